@@ -202,7 +202,7 @@ describe("withdrawals go on waiting", () => {
 
   it("if the file ends amid an amount, or its refunds add up to more than their deposit", async () => {
     const { preview, enter } = await restored();
-    const cut = `id,type,text,amount\nin-2,deposit,,50.00\nin-4,deposit,${OLD}-4,2`;
+    const cut = `id,type,lastingId,amount\nin-2,deposit,,50.00\nin-4,deposit,${OLD}-4,2`;
     expect(verdictsOf(await preview(cut))).toEqual([expect.stringContaining("ends in the middle")]);
     for (const rest of ["\n", "0.00"])
       expect(verdictsOf(await preview(cut + rest))).toEqual(["in-4 confirmed"]);

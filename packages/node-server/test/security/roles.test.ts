@@ -66,6 +66,7 @@ it("a cashier writes only payments, and reads no bet and no figure of the house"
     "POST /api/admin/payments/{id}/confirm",
     "POST /api/admin/payments/{id}/fail",
     "POST /api/admin/payments/{id}/claim",
+    "POST /api/admin/payments/reconcile",
     "POST /api/admin/payments/{id}/decide-failure",
   ]);
 });

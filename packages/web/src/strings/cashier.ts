@@ -4,6 +4,10 @@ export const cashier = {
   waiting: "Waiting",
   nothingWaits: "No payment waits.",
   all: "All payments",
+  payReference: "Pay reference",
+  find: "Find",
+  findLabel: "The reference in a transfer's text",
+  statement: "The statement",
   columns: {
     payment: "Payment",
     customer: "Customer",
@@ -47,10 +51,16 @@ export const cashier = {
   underReview: "Under review.",
   payTo: {
     label: "Pay to",
+    unclaimed: "Present account:",
+    atClaim: "Account at the claim:",
+    atConfirmation: "Account at the confirmation:",
+    noneThen: "(no account on record for that time)",
+    replaced: (time: string) => `(replaced by the customer ${time})`,
     none: "(no account named)",
     isNew: (time: string) => `New account, entered ${time}`,
   },
-  claimHint: "Claim a withdrawal before you pay it yourself. No cashier's program gets it then.",
+  claimHint:
+    "Claim a withdrawal before you pay it yourself. No cashier's program gets it then. Pay to the account that its row shows after the claim, with the reference next to it.",
   release: "Release",
   releaseHint:
     "Release it only if the provider has told you that it lacks this withdrawal. It can then be paid.",
@@ -70,6 +80,8 @@ export const cashier = {
       rows === 0 ? "Confirm" : `Enter ${rows} ${rows === 1 ? "row" : "rows"}`,
     compareHint: (from: string) =>
       `Export the provider's statement as CSV or as a workbook, from before ${from} until now. You see what it would enter before any money moves.`,
+    dailyHint:
+      "Export your bank's or provider's statement as CSV or as a workbook. You see what it would enter before any money moves.",
     file: "Statement",
     units: "Amounts are in",
     unitChoices: {
@@ -161,6 +173,7 @@ export const cashier = {
     profitLimits: (person: string, week: string) => `Above ${person} a person, or ${week} a week`,
     holdSaleGains: "Gains of cash-outs are withdrawn only after the result, or after 24 hours",
     payoutsByClaim: "A cashier's program gets withdrawals only by claiming them",
+    finalWithdrawals: "Customers cannot cancel a withdrawal",
     table: "Members see a leaderboard with names and results",
     allowance: "Allowance",
     allowanceHint: "With play money, members can fill their balance up to this. Leave it empty for none.",

@@ -1,14 +1,19 @@
 import type { Answer, Book } from "@quorumbook/client";
+import { useState } from "preact/hooks";
 import { commands, paymentChanges, refreshes, rules } from "../client.ts";
 import { formText } from "../input/form-text.ts";
 import { formatMoney, parseMoney } from "../text/money.ts";
 import { may } from "../may.ts";
 import { ClubRules } from "../parts/club/club-rules.tsx";
+import { DialogButton } from "../parts/controls/dialog-button.tsx";
 import { Checkbox, Choice, Field } from "../parts/controls/field.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { AfterRestore, useRestore } from "../parts/payments/after-restore.tsx";
+import { AllPayments } from "../parts/payments/all-payments.tsx";
+import { type Compared, Comparison } from "../parts/payments/comparison.tsx";
 import { PaymentList } from "../parts/payments/payment-list.tsx";
 import { PaymentRules } from "../parts/payments/payment-rules.tsx";
+import { StatementDialog } from "../parts/payments/statement-dialog.tsx";
 import { CareRules } from "../parts/persons/care-rules.tsx";
 import { ActionButton, type ActionInput } from "../parts/staff/action-dialog.tsx";
 import { userName } from "../parts/staff/links.tsx";
@@ -30,6 +35,12 @@ export function CashierPage() {
     [changes, refreshes.value],
   );
   const restored = useRestore();
+  const [compared, setCompared] = useState<Compared>();
+  const onCompared = (answer: Compared): void => {
+    setCompared(answer);
+    paymentChanges.value++;
+  };
+  const isOrdinaryDay = restored !== undefined && restored.restore?.comparedAt !== null;
   const wasRestored = Boolean(restored?.restore);
   const debts = seesHouse ? (book?.debts ?? 0) : undefined;
   // A book that has become one of play money may still hold earlier payments.
@@ -78,7 +89,23 @@ export function CashierPage() {
           />
         </div>
       )}
-      <Panel title={words.waiting}>
+      {compared && (
+        <Panel title={words.statement}>
+          <Comparison of={compared} />
+        </Panel>
+      )}
+      <Panel
+        title={words.waiting}
+        tools={
+          isOrdinaryDay &&
+          may("POST /api/admin/payments/reconcile") && (
+            <DialogButton
+              text={words.restore.compare}
+              dialog={(close) => <StatementDialog onDone={onCompared} onClose={close} />}
+            />
+          )
+        }
+      >
         <PaymentList
           testId="waiting-payments"
           filter={{ state: "requested" }}
@@ -86,9 +113,7 @@ export function CashierPage() {
           debts={debts}
         />
       </Panel>
-      <Panel title={words.all}>
-        <PaymentList testId="all-payments" filter={{}} debts={debts} />
-      </Panel>
+      <AllPayments debts={debts} />
       <May call="PUT /api/admin/rules">
         <PaymentRules />
         <CareRules />

@@ -40,9 +40,25 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     await ann.goto("/account");
     await ann.getByLabel("Amount").fill("50");
     await press(ann, "Deposit");
-    await textOf(ann, "how-to-pay").toMatch(/has not set up a way to pay.*[0-9a-f]{16}-1/);
+    await textOf(ann, "how-to-pay").toMatch(/has not set up a way to pay.*:[0-9A-Z]{18}$/);
     await picture("how-to-pay", ann);
-    await call("POST", "/api/admin/payments/1/confirm", { reference: "bank-1" });
+  });
+
+  await step("staff find it by that reference, and confirm it with the bank's statement", async () => {
+    const reference = (await ann.getByTestId("how-to-pay").locator("code").textContent())!;
+    await admin.goto("/admin/payments");
+    await admin.getByLabel("The reference in a transfer's text").fill(reference.slice(1));
+    await press(admin, "Find");
+    await admin.getByText("is mistyped").waitFor();
+    await picture("find", admin);
+    await admin.getByLabel("The reference in a transfer's text").fill(reference);
+    await press(admin, "Find");
+    await textOf(admin, "all-payments").toContain("Deposit 1");
+    await press(admin, "Compare with a statement");
+    const buffer = Buffer.from(`ID,Description,Money in,Money out\nbank-1,Ann ${reference},50.00,\n`);
+    await admin.locator("[type=file]").setInputFiles({ name: "bank.csv", mimeType: "text/csv", buffer });
+    await press(admin, "Enter 1 row");
+    await expectBalance(ann, "50.00");
     await asTom("GET", "/api/balance");
     await call("POST", "/api/admin/payments", tomsDeposit);
   });
@@ -69,16 +85,25 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     await dialog.getByLabel("Your password").fill(PASSWORD);
     await picture("withdraw", ann);
     expect(await inAllLooks(ann)).toEqual([]);
+    await dialog.getByLabel("Make two withdrawals").uncheck();
     await send();
     await textOf(ann, "withdrawal-steps").toContain("We are checking this withdrawal");
     await picture("being-checked", ann);
     await press(ann, "Cancel");
     await expectBalance(ann, "180.00");
+  });
+
+  await step("once withdrawals are final, the part that needs no review goes first", async () => {
+    const dialog = ann.getByRole("dialog");
+    await call("PUT", "/api/admin/rules", { finalWithdrawals: true, reason: "A test" });
+    await ann.reload();
     await press(ann, "Withdraw");
     await dialog.getByText("account 12345678").waitFor();
     await dialog.getByLabel("Amount").fill("170");
-    await send();
+    await dialog.getByText("100.00 need not wait while we check the other 70.00").waitFor();
+    await dialog.getByRole("button", { name: "Withdraw" }).click();
     await expectBalance(ann, "10.00");
+    await textOf(ann, "payments").toMatch(/70\.00Being checkedWithdrawal no\. 4.*100\.00Waiting/);
     await asAnn("POST", "/api/withdrawals", { amount: 1_000 });
   });
 
@@ -86,8 +111,11 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     const dialog = ann.getByRole("dialog");
     await press(ann, "Check where the money goes");
     await press(ann, "Use another account");
-    await dialog.getByLabel("Where should the money go?").fill("Ann Example, account 12345679");
+    await dialog.getByLabel("Where should the money go?").fill("DE89 3704 0044 0532 0130 01");
     await dialog.getByLabel("Your password").fill(PASSWORD);
+    await press(ann, "Save");
+    await dialog.getByText("This IBAN has a wrong").waitFor();
+    await dialog.getByLabel("Where should the money go?").fill("Ann Example, account 12345679");
     await press(ann, "Save");
     await dialog.waitFor({ state: "hidden" });
     await picture("waiting", ann);
@@ -120,5 +148,16 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     await admin.getByRole("dialog").getByLabel("Reason").fill("The debit has bounced");
     await admin.keyboard.press("Enter");
     await textOf(admin, "inbox").not.toContain("has failed");
+  });
+
+  await step("a withdrawal keeps the account of its claim", async () => {
+    await call("POST", "/api/admin/payments/4/claim", {});
+    await asAnn("PUT", "/api/auth/destination", { text: "Another account", currentPassword: PASSWORD });
+    await call("POST", "/api/admin/payments/4/confirm", { reference: "bank-2" });
+    await admin.goto("/admin/payments");
+    await textOf(admin, "all-payments").toMatch(
+      /Another account.*bank-2 Account at the claim: Ann Example, account 12345679/,
+    );
+    await picture("paid-to", admin);
   });
 });

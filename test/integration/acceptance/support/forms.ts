@@ -130,6 +130,8 @@ export const payment = object(
   },
   {
     lastingId: text(),
+    payReference: text(),
+    destinationAt: time,
     claim: object({ by: oneOf("cashier", "person", "restore"), at: time, providerReference: orNull(text()) }),
   },
 );

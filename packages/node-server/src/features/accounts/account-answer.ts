@@ -15,7 +15,11 @@ export function balanceAnswer(book: Book, userId: UserId, now: UnixMillis) {
   const [newest] = book.transactions(userId, { limit: 1 }).items;
   const held = heldGains && { heldGains: { amount: heldGains.amount, until: timeToWire(heldGains.until) } };
   const locked = { ...held, ...(pending && { pending: pendingAnswer(pending) }) };
-  return { userId, balance, withdrawable, ...locked, openStake, seq: newest?.seq ?? seq };
+  const { payments, reviewProfit } = book.rules();
+  const withoutReview =
+    payments === "cashier" && reviewProfit ? book.reviews.mostWithoutReview(userId, now) : Infinity;
+  const free = withoutReview < withdrawable && { withoutReview };
+  return { userId, balance, withdrawable, ...free, ...locked, openStake, seq: newest?.seq ?? seq };
 }
 
 function pendingAnswer({ amount, parts }: PendingMoney) {

@@ -19,7 +19,7 @@ export const ACCOUNT_ROUTES = {
     summary: "Own balance",
     description:
       "A user's first request opens the account with the welcome gift. docs/rules/betting-rules.md " +
-      "says what is `withdrawable`.",
+      "says what is `withdrawable`. If withdrawing all of that would need a review, `withoutReview` is the most that needs none.",
     query: ReadQuery,
     answer: BalanceAnswer,
     access: "user",
@@ -42,7 +42,8 @@ export const ACCOUNT_ROUTES = {
   "POST /api/withdrawals": {
     summary: "Pays out; with a cashier it waits (202)",
     description:
-      "With a cashier, the money leaves the balance at once, and the customer can cancel only during a review. Where the " +
+      "With a cashier, the money leaves the balance at once, and the customer can cancel only during a review, " +
+      "or never under the rule `finalWithdrawals`. Where the " +
       "rule `payments` is `none`, withdrawals and deposits get `payments_off`.",
     body: AmountBody,
     answer: BookedAnswer,

@@ -59,6 +59,7 @@ export const BalanceAnswer = closed({
   userId: UserId,
   balance: Balance,
   withdrawable: Type.Optional(Count),
+  withoutReview: Type.Optional(Count),
   heldGains: Type.Optional(HeldGains),
   pending: Type.Optional(PendingMoney),
   openStake: Count,

@@ -6,7 +6,8 @@ import { logTime } from "../../http/route-steps.ts";
 import type { Identity } from "../../security/identity.ts";
 import type { Proposal } from "../../security/second-person.ts";
 import type { Services } from "../../services.ts";
-import { fileRequest, haveLoginsEnded, takeEntry } from "./entries.ts";
+import { statementExtract } from "../reconciliation/statement-extract.ts";
+import { type Approved, fileRequest, haveLoginsEnded, takeEntry } from "./entries.ts";
 import { type EffectOf, EFFECTS, withEffect } from "./effects.ts";
 import { RISKS, type Risks, type Situation } from "./risks.ts";
 import type { RouteRequest } from "../../http/route-request.ts";
@@ -75,7 +76,22 @@ async function propose(
     why: why ?? effect?.why,
     effect,
   });
-  throw services.secondPerson.refusalOf(await fileRequest(request, services, identity, proposal));
+  const filed = await forTheLog(request, services, identity, proposal);
+  const { entry } = await fileRequest(request, services, identity, filed);
+  throw services.secondPerson.refusalOf({ ...proposal, ...(entry && { entry }) });
+}
+
+/** The inbox keeps only an extract of a statement. The approval in the refusal is still for the request as it came. */
+async function forTheLog(
+  request: RouteRequest,
+  services: Services,
+  identity: Identity,
+  proposal: Approved,
+): Promise<Approved> {
+  if (routeOf(request) !== "POST /api/admin/payments/reconcile") return proposal;
+  await services.gateway.barrier(request.deadline);
+  const body = await statementExtract(services, proposal.body as object);
+  return services.secondPerson.propose({ ...proposal, body }, identity, proposal);
 }
 
 async function approve(request: RouteRequest, services: Services, identity: Identity, approval: string) {

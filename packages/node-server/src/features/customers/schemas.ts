@@ -29,6 +29,7 @@ export const CustomerAnswer = closed({
   userId: UserId,
   balance: Balance,
   withdrawable: Count,
+  withoutReview: Type.Optional(Count),
   heldGains: Type.Optional(HeldGains),
   pending: Type.Optional(PendingMoney),
   openStake: Count,

@@ -1,5 +1,5 @@
 // Payments as their owners and cashiers see them.
-import type { PaymentBooked, PaymentView } from "@quorumbook/betting-core";
+import type { PaymentBooked, PaymentView, UnixMillis } from "@quorumbook/betting-core";
 import { messageText } from "../../contract/message-text.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { PaymentAnswer } from "./schemas.ts";
@@ -10,27 +10,36 @@ export function ownPaymentAnswer(payment: PaymentView): PaymentAnswer {
     requestedAt: timeToWire(requestedAt),
     decidedAt: decidedAt === null ? null : timeToWire(decidedAt),
   };
-  const { lastingId, underReview } = payment;
+  const { lastingId, payReference, underReview } = payment;
   const waiting = state === "requested" && {
     ...(underReview && { underReview }),
-    // The customer quotes it in a bank transfer.
     ...(kind === "deposit" && lastingId !== undefined && { lastingId }),
+    ...(kind === "deposit" && payReference !== undefined && { payReference }),
   };
   return { id, userId, kind, amount, state, reference, ...times, reason, ...waiting };
 }
 
 export function cashierPaymentAnswer(payment: PaymentView): PaymentAnswer {
-  const { breach, lastingId, claim, underReview, failedReference } = payment;
+  const { breach, lastingId, payReference, claim, underReview, failedReference } = payment;
+  const destinationAt = destinationTimeOf(payment);
   return {
     ...ownPaymentAnswer(payment),
     ...(breach !== undefined && { breach }),
     ...(lastingId !== undefined && { lastingId }),
+    ...(payReference !== undefined && { payReference }),
+    ...(destinationAt !== undefined && { destinationAt: timeToWire(destinationAt) }),
     ...(underReview && { underReview }),
     ...(failedReference !== undefined && { failedReference }),
     ...(claim && {
       claim: { by: claim.by, at: timeToWire(claim.at), providerReference: claim.reference ?? null },
     }),
   };
+}
+
+/** A withdrawal keeps the destination of its claim. A request that was paid without one keeps that of its confirmation. */
+function destinationTimeOf({ kind, claim, steps: [, decision] }: PaymentView): UnixMillis | undefined {
+  if (kind !== "withdrawal") return undefined;
+  return claim?.at ?? (decision?.state === "confirmed" ? decision.at : undefined);
 }
 
 export function bookedAnswer({ payment, balance, seq }: PaymentBooked, answer = ownPaymentAnswer) {

@@ -49,6 +49,7 @@ export const PAYMENT_ROUTES = {
   },
   "POST /api/payments/:id/cancel": {
     summary: "Takes back a deposit that is requested, or a withdrawal under review",
+    description: "Under the rule `finalWithdrawals`, every withdrawal gets `payment_closed`.",
     params: IdParams,
     body: EmptyBody,
     answer: PaymentBookedAnswer,
@@ -64,8 +65,10 @@ export const PAYMENT_ROUTES = {
       "From version 4 of the book on, a payment has `lastingId`, and a withdrawal that the provider may " +
       "have has `claim`. A cashier's key is not shown a waiting withdrawal that is claimed, nor any while " +
       "payouts are held or under the rule `payoutsByClaim`. The same holds for a single payment, and for " +
-      "the socket's `paymentChanged`. Such a key finds them in `GET /api/admin/payouts`. Neither list offers it a withdrawal under review.",
-    query: closed({ userId: Type.Optional(UserId), ...filter }),
+      "the socket's `paymentChanged`. Such a key finds them in `GET /api/admin/payouts`. Neither list offers it a withdrawal under review. " +
+      "`payReference` finds the payment whose reference stands in that text, and is refused if none does. " +
+      "A withdrawal goes to the account that `GET /api/auth/users/{id}/destination-at` names for its `destinationAt`.",
+    query: closed({ userId: Type.Optional(UserId), payReference: Type.Optional(Text), ...filter }),
     answer: pageOf(PaymentAnswer),
   },
   "GET /api/admin/payments/:id": {

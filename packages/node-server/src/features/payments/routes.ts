@@ -20,6 +20,7 @@ import {
   reportedHold,
   requireNoHold,
 } from "./payout-hold.ts";
+import { referredPayments } from "./referred-payments.ts";
 
 export function paymentRoutes(app: App, services: Services): void {
   const { archiveAccess, gateway, machine } = services;
@@ -40,7 +41,7 @@ export function paymentRoutes(app: App, services: Services): void {
     },
     "POST /api/payments/:id/cancel": async ({ params }, { submit }) =>
       bookedAnswer(await submit("cancelPayment", { paymentId: params.id })),
-    "GET /api/admin/payments"({ query: { state, kind, userId, ...page } }, call) {
+    "GET /api/admin/payments"({ query: { state, kind, userId, payReference, ...page } }, call) {
       const filter = {
         // Otherwise they could fill the only page that an older cashier reads.
         skipHeld: claimantOf(call) === "cashier",
@@ -48,7 +49,10 @@ export function paymentRoutes(app: App, services: Services): void {
         ...(kind && { kind }),
         ...(userId && { userId: userId as UserId }),
       };
-      const read = () => machine.book.payments({ ...filter, ...pageQuery(page) });
+      const read = () =>
+        payReference === undefined
+          ? machine.book.payments({ ...filter, ...pageQuery(page) })
+          : { items: referredPayments(machine.book, payReference, filter), nextCursor: null };
       return withLease(
         read().items.some((each) => isOffer(call, each)),
         () => {

@@ -43,6 +43,13 @@ export const PaymentAnswer = closed({
     }),
   ),
   lastingId: Type.Optional(LastingId),
+  payReference: Type.Optional(
+    Type.String({
+      description:
+        "The 18 letters and digits to give with a bank transfer. They have a check, and name the customer",
+    }),
+  ),
+  destinationAt: Type.Optional(Time),
   underReview: Type.Optional(
     Type.Literal(true, {
       description: "Staff must still review the profit in this withdrawal, or the failure of this deposit",

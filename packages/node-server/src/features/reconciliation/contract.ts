@@ -37,6 +37,7 @@ export const STATEMENT_ROUTES = {
   "POST /api/admin/payments/reconcile": {
     ...write,
     scopes: [],
+    staff: ["cashier"],
     summary:
       "Compares the book with the provider's statement, enters what it lacks, and ends the wait of withdrawals",
     description:
@@ -44,7 +45,8 @@ export const STATEMENT_ROUTES = {
       "A dry run is the preview, in which `change` is what a row does to its customer's balance. While a column " +
       "is not understood, nothing is entered and `warning` names it: answer with `meanings`. `columns` gives " +
       "the same answers the other way round. `file.skipped` counts the rows that move no customer's money, " +
-      "such as fees. docs/operate/statements.md says how a statement is read.",
+      "such as fees. docs/operate/statements.md says how a statement is read. " +
+      "The role `cashier` may use it on ordinary days. The comparison after a restore, and `accept`, need an admin.",
     query: DryRunQuery,
     body: ReconcileBody,
     answer: ReconcileAnswer,

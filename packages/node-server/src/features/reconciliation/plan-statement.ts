@@ -11,6 +11,9 @@ import { chargebackDoubt, isArrival, TAKEN_BACK, takenBackAlready } from "./take
 /** Of two rows with one reference, the later status counts. */
 const LATER = { pending: 0, done: 1, failed: 2 } as const;
 
+/** A provider converts currencies, so a little more or less arrives than was asked for. */
+const PROVIDERS_LEEWAY = 0.05;
+
 const OTHER_REFERENCES =
   "The statement has other references than the book, so the cashier could enter it again. Name the column with the cashier's references, or leave it to the cashier's webhook.";
 
@@ -27,6 +30,8 @@ export interface Plan {
 
 interface Context extends Pick<Plan, "statement" | "gap"> {
   readonly isForeign: boolean;
+  /** By this share, a transfer may differ from the deposit that its text names. */
+  readonly leeway: number;
   /** The book has all that was refunded or disputed of these rows. */
   readonly settled: ReadonlySet<MovementRow>;
   readonly byReference: ReadonlyMap<string, readonly MovementRow[]>;
@@ -47,6 +52,7 @@ export async function planStatement(file: StatementFile, bookNow: () => Book, re
     statement,
     gap: await read((book) => gapOf(book, file.rows)),
     isForeign: await read((book) => hasOtherReferences(book, rows)),
+    leeway: file.format === null ? 0 : PROVIDERS_LEEWAY,
     settled: await takenBackAlready(rows, read),
     byReference: Map.groupBy(rows, ({ reference }) => reference),
     byOriginal: Map.groupBy(
@@ -161,6 +167,9 @@ function hasOtherReferences(book: Book, rows: readonly MovementRow[]): boolean {
 
 function stepOf(book: Book, row: MovementRow, context: Context): Step {
   const { command, ...step } = nextStep(book, row, context.statement);
+  const slip = slipDoubt(row, step.payment, context);
+  // The payment is left out, so that nobody takes its customer for the payer.
+  if (slip !== undefined) return { conflict: slip };
   if (row.takenBack > 0 && step.conflict === undefined && !context.settled.has(row))
     return { ...step, conflict: TAKEN_BACK };
   if (command === undefined) {
@@ -193,12 +202,39 @@ function stepOf(book: Book, row: MovementRow, context: Context): Step {
       row.lastingId === undefined &&
       "It has no lasting id, and the statement does not join up with the book.") ||
     // A deposit can be paid or charged back twice, so only its reference tells a repeat from new money.
-    (context.isForeign && row.status === "done" && kind !== "withdrawal" && OTHER_REFERENCES) ||
+    // But a pay reference comes by bank, where a customer who uses an old one again must not hold up all others.
+    (context.isForeign &&
+      row.typed !== "checked" &&
+      row.status === "done" &&
+      kind !== "withdrawal" &&
+      OTHER_REFERENCES) ||
     rivalDoubt(row, others, context) ||
     (row.kind === undefined && directionDoubt(row, step.payment)) ||
     (row.kind === "chargeback" &&
       chargebackDoubt(book, row, relatedTo(row, others, context), context.statement));
   return conflict ? { ...step, conflict } : { ...step, command };
+}
+
+/** A lasting id that was cut or mistyped is that of another payment. So a typed one must fit a deposit that is still unpaid. */
+function slipDoubt(
+  row: MovementRow,
+  payment: PaymentView | undefined,
+  { byLastingId, leeway }: Context,
+): string | undefined {
+  if (row.typed !== "unchecked" || row.kind !== "deposit" || payment?.kind !== "deposit") return undefined;
+  if (payment.reference === row.reference) return undefined;
+  const fits = ({ amount }: MovementRow): boolean =>
+    Math.abs(payment.amount - amount) <= leeway * payment.amount;
+  const rival = byLastingId
+    .get(row.lastingId)
+    ?.slice(0, ROWS_OF_PAYMENT_MAX)
+    .find((other) => other.reference !== row.reference && isArrival(other) && fits(other));
+  const misfit =
+    (payment.state === "confirmed" && `is paid already, by ${payment.reference}`) ||
+    (!fits(row) && "has another amount") ||
+    (rival !== undefined && isArrival(row) && `row ${rival.row} pays too`);
+  if (!misfit) return undefined;
+  return `Its text names deposit ${payment.id}, which ${misfit}. That text may be cut or mistyped, so find out who has paid.`;
 }
 
 /** No real payment has more rows. The bound keeps the comparison of a payment's rows with each other short. */

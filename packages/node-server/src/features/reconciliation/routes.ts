@@ -1,7 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 import type { Book, UserId } from "@quorumbook/betting-core";
 import { referenceFault, SINCE } from "@quorumbook/betting-core/internal";
-import { InputError } from "@quorumbook/server-kit";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { App } from "../../app/app.ts";
 import { openSignedUp } from "../../http/account-of.ts";
@@ -12,13 +11,12 @@ import type { Services } from "../../services.ts";
 import { cashierPaymentAnswer } from "../payments/answers.ts";
 import { compareStatement } from "./compare-statement.ts";
 import { REPORT_ROUTES, STATEMENT_ROUTES } from "./contract.ts";
+import { fileOf, NO_FILE } from "./file-of.ts";
 import { followMovement } from "./follow-movement.ts";
 import { restoreAnswer } from "./restore-answer.ts";
 import type { Difference } from "./schemas.ts";
-import type { Answers } from "./statement/header.ts";
-import { HeaderNotFound, readStatement, type StatementFile } from "./statement/read-statement.ts";
 
-const NO_FILE: StatementFile = { format: null, columns: [], rows: [], skipped: 0, doubt: undefined };
+const ONLY_ADMINS = "Only an admin can compare the book after a restore, or accept its differences.";
 
 export function reconciliationRoutes(app: App, services: Services): void {
   const { archiveAccess, gateway, machine } = services;
@@ -58,6 +56,9 @@ export function reconciliationRoutes(app: App, services: Services): void {
         gateway.requireVersion(SINCE.claims);
         await gateway.barrier(call.deadline);
         const restore = machine.book.restores().at(-1);
+        const endsHold = accept !== undefined || (restore?.comparedAt === null && !isDryRun);
+        if (endsHold && call.reply.request.identity?.role === "cashier")
+          throw new ProblemError({ code: "forbidden", detail: ONLY_ADMINS, facts: { role: "cashier" } });
         const file = statement === undefined ? NO_FILE : await fileOf(services, statement, body, isDryRun);
         const compared = await compareStatement(services, call, file, isDryRun);
         const isClean =
@@ -79,36 +80,6 @@ export function reconciliationRoutes(app: App, services: Services): void {
     },
     { bodyLimit: IMPORT_BYTES_MAX },
   );
-}
-
-async function fileOf(
-  { archiveAccess, machine }: Services,
-  file: string,
-  answers: Answers,
-  isDryRun: boolean,
-): Promise<StatementFile> {
-  try {
-    return await readStatement(file, answers, (query) => archiveAccess.read(() => query(machine.book)));
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-    // Whoever is naming the columns needs to see them.
-    if (
-      error instanceof HeaderNotFound &&
-      error.columns.length > 0 &&
-      isDryRun &&
-      answers.meanings !== undefined
-    )
-      return {
-        ...NO_FILE,
-        columns: error.columns,
-        doubt: "Say which columns hold the provider's reference and the amount.",
-      };
-    throw refused({
-      code: "invalid_request",
-      path: "statement",
-      message: `cannot be read: ${error.message}.`,
-    });
-  }
 }
 
 /** A preview names the debts that the run will leave. */

@@ -1,11 +1,10 @@
 // `quorumbook payment …`: a person as the cashier.
 import type { Payment } from "@quorumbook/client";
 import { Argument, type Command, Option } from "commander";
-import { table } from "../../lib/table.ts";
 import { readCount } from "../lib/readers.ts";
 import { userIdOf } from "./user-id-of.ts";
 import { type Context, type OnDesk, withApproval } from "./desk-command.ts";
-import type { Desk } from "./desk.ts";
+import { paymentsWords, withDestinations } from "./format-payments.ts";
 import { readAmount } from "./typed-values.ts";
 
 const KINDS = ["deposit", "withdrawal", "chargeback"] as const;
@@ -14,12 +13,6 @@ const REFERENCE = [
   "--reference <text>",
   "the bank's or provider's id of the transfer; it moves money once",
 ] as const;
-
-const CLAIMS = {
-  cashier: "with the provider",
-  person: "claimed by a person",
-  restore: "perhaps with the provider since before the restore",
-} as const;
 
 interface Filter {
   readonly state: Payment["state"] | "all";
@@ -31,7 +24,7 @@ interface Filter {
 export function paymentCommands(program: Command, onDesk: OnDesk): void {
   const payment = program
     .command("payment")
-    .description("list, claim, confirm, fail or enter deposits and withdrawals");
+    .description("list, find, claim, confirm, fail or enter deposits and withdrawals");
   onDesk(
     payment
       .command("list", { isDefault: true })
@@ -45,6 +38,13 @@ export function paymentCommands(program: Command, onDesk: OnDesk): void {
       .option("--customer <name>", "the user name, or an id as id:17")
       .option("--limit <count>", "how many", readCount, 50),
     list,
+  );
+  onDesk(
+    payment
+      .command("find")
+      .description("find a payment by the pay reference in the text of a bank transfer")
+      .argument("<text...>", "the reference, or the whole text"),
+    find,
   );
   onDesk(
     withApproval(payment.command("confirm"))
@@ -67,7 +67,7 @@ export function paymentCommands(program: Command, onDesk: OnDesk): void {
   );
   onDesk(
     withApproval(payment.command("claim"))
-      .description("keep cashiers from a withdrawal that you pay yourself")
+      .description("keep cashiers from a withdrawal that you pay yourself, and show where to send it")
       .argument(...ID),
     claim,
   );
@@ -94,12 +94,20 @@ export function paymentCommands(program: Command, onDesk: OnDesk): void {
 async function list({ desk, output }: Context, { state, kind, customer, limit }: Filter): Promise<void> {
   const userId = customer === undefined ? undefined : await userIdOf(desk, customer);
   const filter = { ...(state !== "all" && { state }), ...(kind && { kind }), ...(userId && { userId }) };
-  const items = await desk.list(
+  const found = await desk.list(
     (commands, cursor) =>
       commands.call("GET /api/admin/payments", { query: { ...filter, ...(cursor && { cursor }) } }),
     limit,
   );
+  const items = await withDestinations(desk, found);
   output.answer({ items }, items.length === 0 ? "No payments found." : paymentsWords(desk, items));
+}
+
+async function find({ desk, output }: Context, words: string[]): Promise<void> {
+  const query = { payReference: words.join(" ") };
+  const found = await desk.ask((commands) => commands.call("GET /api/admin/payments", { query }));
+  const items = await withDestinations(desk, found.items);
+  output.answer({ items }, paymentsWords(desk, items));
 }
 
 async function confirm(
@@ -111,7 +119,7 @@ async function confirm(
   const done = await desk.ask((commands, key) =>
     commands.call("POST /api/admin/payments/:id/confirm", { params: { id }, body }, key),
   );
-  output.answer(done, bookedWords(desk, done));
+  await show({ desk, output }, done);
 }
 
 async function fail(
@@ -123,21 +131,21 @@ async function fail(
   const done = await desk.ask((commands, key) =>
     commands.call("POST /api/admin/payments/:id/fail", { params: { id }, body }, key),
   );
-  output.answer(done, bookedWords(desk, done));
+  await show({ desk, output }, done);
 }
 
 async function claim({ desk, output }: Context, id: number): Promise<void> {
   const done = await desk.ask((commands, key) =>
     commands.call("POST /api/admin/payments/:id/claim", { params: { id }, body: {} }, key),
   );
-  output.answer(done, paymentsWords(desk, [done.payment]));
+  await show({ desk, output }, done);
 }
 
 async function release({ desk, output }: Context, id: number, { reason }: { reason: string }): Promise<void> {
   const done = await desk.ask((commands, key) =>
     commands.call("POST /api/admin/payments/:id/release", { params: { id }, body: { reason } }, key),
   );
-  output.answer(done, paymentsWords(desk, [done.payment]));
+  await show({ desk, output }, done);
 }
 
 async function enter(
@@ -156,47 +164,14 @@ async function enter(
     return output.answer(reported, paymentsWords(desk, reported.payment === null ? [] : [reported.payment]));
   }
   const done = await desk.ask((commands, key) => commands.call("POST /api/admin/payments", { body }, key));
-  output.answer(done, bookedWords(desk, done));
+  await show({ desk, output }, done);
 }
 
-function bookedWords(desk: Desk, { payment, balance }: { payment: Payment; balance: number }): string {
-  return `${paymentsWords(desk, [payment])}\nBalance: ${desk.money(balance)}.`;
-}
-
-function paymentsWords(desk: Desk, payments: readonly Payment[]): string {
-  const rows = payments.map(
-    ({
-      id,
-      requestedAt,
-      userId,
-      kind,
-      amount,
-      state,
-      reference,
-      reason,
-      breach,
-      claim,
-      lastingId,
-      underReview,
-    }) => [
-      String(id),
-      requestedAt,
-      `id:${userId}`,
-      kind,
-      desk.money(amount),
-      state,
-      reference ?? claim?.providerReference ?? "",
-      breach !== undefined
-        ? `PAY BACK: ${breach}`
-        : underReview
-          ? "UNDER REVIEW: see the inbox"
-          : state === "requested" && claim
-            ? `${CLAIMS[claim.by]}, as ${lastingId}`
-            : (reason ?? ""),
-    ],
-  );
-  return table([
-    ["payment", "requested", "customer", "kind", "amount", "state", "reference", "note"],
-    ...rows,
-  ]);
+async function show(
+  { desk, output }: Pick<Context, "desk" | "output">,
+  done: { payment: Payment; balance?: number },
+): Promise<void> {
+  const shown = await withDestinations(desk, [done.payment]);
+  const balance = done.balance === undefined ? "" : `\nBalance: ${desk.money(done.balance)}.`;
+  output.answer({ ...done, payment: shown[0] }, paymentsWords(desk, shown) + balance);
 }

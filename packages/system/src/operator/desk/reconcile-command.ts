@@ -51,9 +51,11 @@ const PARTS = ["reference", "amount", "credit", "debit", "type", "status", "cust
 const STATEMENT_BYTES_MAX = 1_000_000;
 
 const HELP = `
-Without a statement, it shows which time the book lacks, and changes nothing. With one, it enters what the book has lost and
-what is beyond doubt. At a terminal it shows a preview first, and asks. Withdrawals go on if nothing needs a person.
-Otherwise it ends with 3: decide those rows, and run it again, or add --accept. docs/operate/statements.md has the rules.
+It confirms the payments that a statement shows beyond doubt. At a terminal it shows a preview first, and asks. If a row needs
+a person, it ends with 3: decide that row, and run it again. docs/operate/statements.md has the rules.
+
+After a restore it needs an admin, and also enters what the book has lost. Withdrawals then go on if nothing needs a person, or
+with --accept. Without a statement, it shows which time the book lacks, and changes nothing.
 
 It knows the exports of Stripe, PayPal, Wise, Revolut Business and Adyen. In other files it finds columns by their usual titles.
 While a column is not understood and could change an amount, nothing is entered. Say what it holds, by its title or its place,
@@ -67,7 +69,9 @@ book's last payment.`;
 export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell): void {
   onDesk(
     withPreview(withApproval(program.command("reconcile")))
-      .description("compare a restored book with the provider's statement, and let withdrawals go on")
+      .description(
+        "enter the payments in a bank's or provider's statement; after a restore, let withdrawals go on",
+      )
       .argument("[statement]", "a CSV file or an .xlsx workbook, as the provider exports it", shell.readPath)
       .option("--column <title=meaning>", "what a column holds", readColumn)
       .addOption(
@@ -136,10 +140,16 @@ async function reconcile(
     if (!staysHeld || preview.differences.some(({ verdict }) => verdict !== "conflict"))
       await confirm(output, {}, { json: preview, words: lines.join("\n") });
   }
+  const { restore } = await desk.ask((commands) => commands.call("GET /api/admin/restore", { query: {} }));
+  const isAfterRestore = restore !== null && (restore.comparedAt === null || restore.inDoubtCount > 0);
   const done = await compare(dryRun === true);
   const lines = [
     ...(file === undefined ? [] : comparisonLines(desk, done, dryRun === true)),
-    ...restoreLines(desk, done),
+    ...(file === undefined || isAfterRestore
+      ? restoreLines(desk, done)
+      : done.hold === null
+        ? []
+        : [done.hold]),
     ...(dryRun ? ["Dry run: nothing was changed."] : []),
   ];
   output.answer(done, lines.join("\n"));
@@ -147,7 +157,7 @@ async function reconcile(
   const unclear = done.file?.columns.find(({ meaning }) => meaning === null);
   throw new CommandError(
     unclear === undefined
-      ? "decide what needs a person with `quorumbook payment`, and run this again. To go on as it is, add --accept REASON"
+      ? `decide what needs a person with \`quorumbook payment\`, and run this again${isAfterRestore ? ". To go on as it is, add --accept REASON" : ""}`
       : printable([
           `say what each column holds, as in --column "${unclear.name}=MEANING". --help lists the meanings. Use ignore only if the column changes no payment`,
         ]),

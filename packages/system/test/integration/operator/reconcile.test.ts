@@ -37,6 +37,11 @@ test("a restore to a time names what it drops, and the book waits for its compar
   for (const question of ["Decided?", "Open?", "Suspended?"])
     await old.ask("games", admin, { question, category: "real", outcomes: ["Yes", "No"] });
   await old.ask("games/3/suspend", admin, { reason: "Fog" });
+  await testFetch(`http://127.0.0.1:${old.port}/api/auth/destination`, {
+    method: "PUT",
+    headers: { authorization: `Bearer ${ann}`, "content-type": "application/json" },
+    body: JSON.stringify({ text: "Ann, account 12345678", currentPassword: PASSWORD }),
+  });
   const { bookId } = await old.ask("withdrawals", ann, { amount: 1_000 });
   const verified = async () =>
     (await runProgram(["verify", ...source, "--json"])).json[0] as { index: number };
@@ -83,6 +88,10 @@ test("a restore to a time names what it drops, and the book waits for its compar
   const shown = (await run("reconcile")).out;
   expect(shown).toMatch(dropped);
   expect(shown).toMatch(new RegExp(`markets of 2 matches[^]*payment 2 +${bookId}-2[^]*Withdrawals wait`));
+
+  const listed = (await run("payment", "list")).out;
+  const [, payReference = "none"] = /(\w{18}) +Ann, account 12345678/.exec(listed) ?? [];
+  expect((await run("payment", "find", "Winnings", payReference)).out).toBe(listed);
 
   const statement = join(home, "statement.csv");
   const rows = [

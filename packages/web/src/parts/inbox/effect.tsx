@@ -8,6 +8,7 @@ import { strings } from "../../strings/staff.ts";
 import { MultiplesEffect } from "../house/multiples-effect.tsx";
 import { VoidPreview } from "../house/void-preview.tsx";
 import { previewStart } from "../live-desk/real-start.tsx";
+import { Comparison } from "../payments/comparison.tsx";
 import { Signed } from "../staff/panel.tsx";
 
 export interface Effect {
@@ -32,6 +33,14 @@ export async function effectOf(request: Approval): Promise<Answer<Effect>> {
     if (!voids.ok) return voids;
     const hashes = action === "void-bets" ? [voids.value.previewHash ?? null] : [];
     return { ...voids, value: { shown: <VoidPreview voiding={voids.value} />, hashes } };
+  }
+  if (typeof body["statement"] === "string") {
+    const compared = await commands.call("POST /api/admin/payments/reconcile", {
+      query: { dryRun: "true" },
+      body,
+    });
+    if (!compared.ok) return compared;
+    return { ...compared, value: { shown: <Comparison of={compared.value} isPreview />, hashes: [] } };
   }
   const results = await previewApproval(commands, request);
   if (!results.ok) return results;

@@ -57,14 +57,17 @@ export function AfterRestore({ restore, hold }: RouteAnswer<"GET /api/admin/rest
       )}
       {restore.inDoubtCount > 0 && <p>{words.inDoubt(restore.inDoubtCount)}</p>}
       {restore.suspended > 0 && <p>{words.suspended(restore.suspended)}</p>}
-      <May call="POST /api/admin/payments/reconcile">
+      {/* A cashier may compare on ordinary days, but this comparison is for those who may report lost payments. */}
+      <May call="POST /api/admin/payments/report">
         <span class="button-row">
-          <DialogButton
-            text={words.compare}
-            dialog={(close) => (
-              <StatementDialog from={restore.statementFrom} onDone={onDone} onClose={close} />
-            )}
-          />
+          {isOpen && (
+            <DialogButton
+              text={words.compare}
+              dialog={(close) => (
+                <StatementDialog from={restore.statementFrom} onDone={onDone} onClose={close} />
+              )}
+            />
+          )}
           {isOpen && (
             <ActionButton
               title={words.accept}

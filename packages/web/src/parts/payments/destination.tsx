@@ -45,7 +45,9 @@ export async function saveDestination(form: FormData): Promise<Answer<unknown> |
   const saved = await commands.call("PUT /api/auth/destination", {
     body: { text: formText(form, "destination"), ...proof },
   });
-  return !saved.ok && saved.problem.code === "forbidden" ? words.signInAgain : saved;
+  if (saved.ok) return saved;
+  if (saved.problem.code === "forbidden") return words.signInAgain;
+  return saved.problem.detail.includes("IBAN") ? words.wrongIban : saved;
 }
 
 /** Lets a customer name or correct the account while a withdrawal waits, when they may have nothing left to withdraw. */

@@ -59,8 +59,13 @@ export function OwnPayments() {
   );
 }
 
-/** A statement's row finds its deposit by the lasting id, so that is the reference. */
-function HowToPay({ deposit: { id, lastingId, amount }, text }: { deposit: Payment; text: string | null }) {
+function HowToPay({
+  deposit: { id, payReference, amount },
+  text,
+}: {
+  deposit: Payment;
+  text: string | null;
+}) {
   return (
     <div class="stack" data-testid="how-to-pay">
       <h3>{money.howToPay.title(formatMoney(amount))}</h3>
@@ -68,7 +73,7 @@ function HowToPay({ deposit: { id, lastingId, amount }, text }: { deposit: Payme
       <p>
         {money.howToPay.reference}
         <code class="secret" translate={false}>
-          {lastingId ?? id}
+          {payReference ?? id}
         </code>
       </p>
     </div>
@@ -101,7 +106,7 @@ function State({ payment }: { payment: Payment }) {
           {words.pay}
         </a>
       )}
-      {(waitsForMoney(payment) || underReview) && (
+      {(waitsForMoney(payment) || (underReview && !rules.value?.finalWithdrawals)) && (
         <button type="button" class="button small" onClick={() => void cancel()}>
           {words.cancel}
         </button>

@@ -21,7 +21,7 @@ const { columns } = words;
 
 /** Payments as a cashier sees them, each with what can still be done to it. */
 export function PaymentList(props: {
-  filter: { readonly state?: "requested"; readonly userId?: string };
+  filter: { readonly state?: "requested"; readonly userId?: string; readonly payReference?: string };
   testId: string;
   empty?: string;
   /** The debts of all customers together; undefined for those who do not see the house's figures. */
@@ -63,9 +63,12 @@ export function paymentSubject(payment: Payment): string {
 }
 
 export function PaymentState({ payment, debts }: { payment: Payment; debts: number | undefined }) {
-  const { kind, userId, state, reference, reason, breach, claim, lastingId } = payment;
+  const { kind, userId, state, reference, reason, breach, claim, lastingId, payReference, destinationAt } =
+    payment;
   const claimed =
-    state === "requested" && claim ? [words.claims[claim.by], claim.providerReference ?? lastingId] : [];
+    state === "requested" && claim
+      ? [words.claims[claim.by], claim.providerReference ?? (claim.by !== "person" && lastingId)]
+      : [];
   return (
     <>
       {[words.states[state], ...claimed, reference, reason].filter(Boolean).join(" · ")}
@@ -73,12 +76,24 @@ export function PaymentState({ payment, debts }: { payment: Payment; debts: numb
       {payment.underReview && (
         <strong class="loss"> {state === "requested" ? words.doNotPay : words.underReview}</strong>
       )}
-      {kind === "withdrawal" && state === "requested" && may("GET /api/auth/users/:id/destination") && (
-        <>
-          {" "}
-          <PayTo key={claim?.at} userId={userId} />
-        </>
-      )}
+      {payReference &&
+        (kind === "deposit" ? state !== "confirmed" : state === "requested" && claim?.by === "person") && (
+          <>
+            {" "}
+            ·{" "}
+            <code translate={false} title={words.payReference}>
+              {payReference}
+            </code>
+          </>
+        )}
+      {kind === "withdrawal" &&
+        (state === "requested" || destinationAt) &&
+        may("GET /api/auth/users/:id/destination-at") && (
+          <>
+            {" "}
+            <PayTo key={destinationAt} payment={payment} />
+          </>
+        )}
       {debts !== 0 && kind === "withdrawal" && state === "requested" && (
         <Debt userId={userId} debts={debts} />
       )}
@@ -115,7 +130,7 @@ export function PaymentActions({ payment }: { payment: Payment }) {
           }
           onDone={onDone}
         >
-          <PayTo userId={payment.userId} />
+          <PayTo payment={payment} />
         </ActionButton>
       )}
       {isPayout &&

@@ -24,7 +24,7 @@ export function PaymentRules() {
   if (!rules) return null;
   const { payments = "self", verifiedOnly = false, table = false, holdSaleGains = false, allowance } = rules;
   const { payoutsByClaim = false, pendingMoney = false, reviewGains = false } = rules;
-  const { reviewProfit } = rules;
+  const { reviewProfit, finalWithdrawals = false } = rules;
   const canReview = rules.version >= SINCE.paymentReviews;
   const canHold = rules.version >= HOLDS_SINCE;
   const ofWithdrawals: [string, string][] = [
@@ -38,6 +38,7 @@ export function PaymentRules() {
         : words.no,
     ],
     [words.payoutsByClaim, payoutsByClaim ? words.yes : words.no],
+    [words.finalWithdrawals, finalWithdrawals ? words.yes : words.no],
   ];
   if (reviewGains) ofWithdrawals.push([words.reviewGains, words.yes]);
   return (
@@ -78,6 +79,9 @@ export function PaymentRules() {
           {canHold && <Checkbox name="holdSaleGains" label={words.holdSaleGains} initial={holdSaleGains} />}
           {canHold && (
             <Checkbox name="payoutsByClaim" label={words.payoutsByClaim} initial={payoutsByClaim} />
+          )}
+          {rules.version >= SINCE.finalWithdrawals && (
+            <Checkbox name="finalWithdrawals" label={words.finalWithdrawals} initial={finalWithdrawals} />
           )}
           <Checkbox name="table" label={words.table} initial={table} />
           <Field
@@ -126,6 +130,7 @@ async function sendRules(before: Rules, { form, reason, key }: ActionInput) {
   const pendingMoney = form.has("pendingMoney");
   const reviewGains = form.has("reviewGains");
   const payoutsByClaim = form.has("payoutsByClaim");
+  const finalWithdrawals = form.has("finalWithdrawals");
   const reviewProfit = form.has("reviewProfit") ? profitLimitsIn(form) : null;
   if (typeof reviewProfit === "string") return reviewProfit;
   // These may need a second admin, so they are sent only when they change.
@@ -137,6 +142,7 @@ async function sendRules(before: Rules, { form, reason, key }: ActionInput) {
       reviewProfit,
     }),
     ...(payoutsByClaim !== (before.payoutsByClaim ?? false) && { payoutsByClaim }),
+    ...(finalWithdrawals !== (before.finalWithdrawals ?? false) && { finalWithdrawals }),
     ...(payments !== (before.payments ?? "self") && { payments }),
     ...(JSON.stringify(allowance) !== JSON.stringify(before.allowance ?? null) && { allowance }),
   };

@@ -27,7 +27,8 @@ const BYTES_READ_MAX = 64 * 1024 * 1024;
 
 /** Shows what a provider's statement would enter. The button sends the very text that was previewed. */
 export function StatementDialog(props: {
-  from: string;
+  /** After a restore, the statement must begin before this time. */
+  from?: string;
   onDone: (compared: Compared) => void;
   onClose: () => void;
 }) {
@@ -52,7 +53,7 @@ export function StatementDialog(props: {
     <ActionDialog
       title={words.compare}
       action={words.compareAction(entered)}
-      hint={words.compareHint(formatTimeExact(props.from))}
+      hint={props.from ? words.compareHint(formatTimeExact(props.from)) : words.dailyHint}
       reason="none"
       isWide
       disabled={preview === null || (staysHeld && entered === 0)}
@@ -79,7 +80,7 @@ export function StatementDialog(props: {
         />
       </label>
       <Choice name="units" label={words.units} choices={words.unitChoices} />
-      <Checkbox name="keepHeld" label={words.keepHeld} initial={false} />
+      {props.from && <Checkbox name="keepHeld" label={words.keepHeld} initial={false} />}
       {file && reading && (
         <Columns
           reading={reading}

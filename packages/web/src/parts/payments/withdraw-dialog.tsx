@@ -1,4 +1,5 @@
 import type { Answer } from "@quorumbook/client";
+import { useState } from "preact/hooks";
 import { commands, moveMoney, notices, paymentChanges, rules } from "../../client.ts";
 import { formText } from "../../input/form-text.ts";
 import { money } from "../../strings/money.ts";
@@ -17,15 +18,24 @@ const words = money.withdraw;
 /** Asks how much to withdraw, and names where it goes. A book with a payment page pays through its provider. */
 export function WithdrawDialog(props: { typed: string; onDone: () => void; onClose: () => void }) {
   const { typed, onDone, onClose } = props;
-  const { payments, payUrl } = rules.value ?? {};
-  const most = useAnswer(() => commands.call("GET /api/balance", { query: {} }), []).value?.withdrawable;
+  const { payments, payUrl, finalWithdrawals } = rules.value ?? {};
+  const { withdrawable: most, withoutReview: free = 0 } =
+    useAnswer(() => commands.call("GET /api/balance", { query: {} }), []).value ?? {};
+  const [amount, setAmount] = useState(parseMoney(typed));
+  const isPartlyFree = amount !== null && free > 0 && free < amount && amount <= (most ?? 0);
   const { isBusy, trouble, onSubmit } = useSubmit(withdraw, () => {
     onClose();
     onDone();
   });
   return (
     <Dialog title={strings.account.withdraw} onClose={onClose}>
-      <form class="form" onSubmit={onSubmit}>
+      <form
+        class="form"
+        onSubmit={onSubmit}
+        onInput={({ currentTarget }) =>
+          setAmount(parseMoney(formText(new FormData(currentTarget), "amount")))
+        }
+      >
         <Field
           name="amount"
           label={strings.account.amount}
@@ -34,10 +44,16 @@ export function WithdrawDialog(props: { typed: string; onDone: () => void; onClo
           hint={most === undefined ? "" : words.most(formatMoney(most))}
           required
         />
+        {isPartlyFree && (
+          <label class="choice">
+            <input type="checkbox" name="first" value={free} defaultChecked />
+            <span>{words.inTwo(formatMoney(free), formatMoney(amount - free))}</span>
+          </label>
+        )}
         {payments === "cashier" && (
           <>
             {payUrl === undefined ? <Destination /> : <p>{words.byProvider}</p>}
-            <p class="quiet">{words.final}</p>
+            <p class="quiet">{finalWithdrawals ? words.final : words.finalUnlessChecked}</p>
           </>
         )}
         <p class="trouble" role="alert">
@@ -54,10 +70,22 @@ async function withdraw(form: FormData): Promise<Answer<unknown> | string> {
   if (amount === null) return badAmountText();
   const saved = await saveDestination(form);
   if (typeof saved === "string" || !saved.ok) return saved;
+  // The free part goes first, because a withdrawal under review uses up what is free.
+  const first = Math.min(amount, Number(form.get("first") ?? amount));
+  const refusal = await request(first);
+  if (refusal !== undefined) return refusal;
+  const ofRest = first < amount ? await request(amount - first) : undefined;
+  // The dialog closes all the same, or another press would ask for the first part again.
+  if (ofRest !== undefined) notices.show("bad", `${words.restFailed(formatMoney(amount - first))} ${ofRest}`);
+  return { ok: true, value: null, index: 0 };
+}
+
+/** @returns why it has failed, if it has */
+async function request(amount: number): Promise<string | undefined> {
   const moved = await moveMoney("withdraw", amount);
   if ("code" in moved) return problemText(moved);
   paymentChanges.value++;
   if (moved.payment === undefined) notices.show("good", strings.account.withdrawn(formatMoney(amount)));
   else notices.show("plain", money.payments.withdrawalWaits(formatMoney(amount)));
-  return { ok: true, value: null, index: 0 };
+  return undefined;
 }

@@ -14,7 +14,7 @@ export const de: typeof en = {
   },
   review: {
     badge: "Wird geprüft",
-    note: "Wir prüfen diese Auszahlung, bevor wir sie überweisen. Das ist bei Gewinnen üblich, und Sie können sie bis dahin stornieren.",
+    note: "Wir prüfen diese Auszahlung, bevor wir sie überweisen. Das ist bei Gewinnen üblich.",
   },
   howToPay: {
     title: (amount) => `So zahlen Sie ${amount} ein`,
@@ -31,10 +31,16 @@ export const de: typeof en = {
     change: "Anderes Konto verwenden",
     password: "Ihr Passwort",
     check: "Prüfen, wohin das Geld geht",
-    unsentOnly: "Eine Änderung gilt nur für Geld, das wir noch nicht überwiesen haben.",
+    unsentOnly: "Eine Änderung gilt nur für Auszahlungen, deren Überweisung wir noch nicht begonnen haben.",
     save: "Speichern",
     signInAgain: "Um das Konto zu ändern, melden Sie sich bitte ab und wieder an.",
+    wrongIban: "In dieser IBAN ist ein Zeichen falsch, zu viel oder zu wenig. Bitte prüfen Sie sie.",
+    inTwo: (free, rest) =>
+      `In zwei Auszahlungen aufteilen, damit ${free} nicht warten müssen, während wir die übrigen ${rest} prüfen.`,
+    restFailed: (amount) => `Bei der zweiten Auszahlung über ${amount} gab es ein Problem.`,
     final:
+      "Der Betrag wird sofort von Ihrem Guthaben abgezogen, und Sie können die Auszahlung nicht stornieren.",
+    finalUnlessChecked:
       "Der Betrag wird sofort von Ihrem Guthaben abgezogen. Stornieren können Sie nur, falls wir ihn zur Prüfung zurückhalten.",
   },
   seasonRows: { start: "Neue Saison", offset: "Ausgleich für eine frühere Saison" },

@@ -11,7 +11,7 @@ export const en = {
   },
   review: {
     badge: "Being checked",
-    note: "We are checking this withdrawal before we pay it. That is routine for winnings, and you can cancel it meanwhile.",
+    note: "We are checking this withdrawal before we pay it. That is routine for winnings.",
   },
   howToPay: {
     title: (amount: string) => `How to pay ${amount}`,
@@ -28,10 +28,16 @@ export const en = {
     change: "Use another account",
     password: "Your password",
     check: "Check where the money goes",
-    unsentOnly: "A change applies only to money that we have not sent yet.",
+    unsentOnly: "A change applies only to withdrawals that we have not begun to pay.",
     save: "Save",
     signInAgain: "To change the account, sign out and sign in again first.",
-    final: "The amount leaves your balance at once. You can cancel only if we hold it for a check.",
+    wrongIban: "This IBAN has a wrong, missing or extra character. Please check it.",
+    inTwo: (free: string, rest: string) =>
+      `Make two withdrawals, so that ${free} need not wait while we check the other ${rest}.`,
+    restFailed: (amount: string) => `There was a problem with the second withdrawal, of ${amount}.`,
+    final: "The amount leaves your balance at once, and you cannot cancel the withdrawal.",
+    finalUnlessChecked:
+      "The amount leaves your balance at once. You can cancel only if we hold it for a check.",
   },
   seasonRows: { start: "New season", offset: "Offset for an earlier season" },
   rows: { chargeback: "Chargeback", returned: "Withdrawal returned", allowance: "Allowance" },

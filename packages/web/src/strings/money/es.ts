@@ -14,7 +14,7 @@ export const es: typeof en = {
   },
   review: {
     badge: "En revisión",
-    note: "Estamos revisando esta retirada antes de pagarla. Es habitual con las ganancias, y mientras tanto puedes cancelarla.",
+    note: "Estamos revisando esta retirada antes de pagarla. Es habitual con las ganancias.",
   },
   howToPay: {
     title: (amount) => `Cómo pagar ${amount}`,
@@ -31,10 +31,16 @@ export const es: typeof en = {
     change: "Usar otra cuenta",
     password: "Tu contraseña",
     check: "Comprobar adónde va el dinero",
-    unsentOnly: "El cambio solo se aplica al dinero que aún no hemos enviado.",
+    unsentOnly: "El cambio solo se aplica a las retiradas que aún no hemos empezado a pagar.",
     save: "Guardar",
     signInAgain: "Para cambiar la cuenta, cierra la sesión y vuelve a entrar.",
-    final: "El importe sale de tu saldo de inmediato. Solo puedes cancelar si lo retenemos para revisarlo.",
+    wrongIban: "En este IBAN hay un carácter erróneo, de más o de menos. Compruébalo.",
+    inTwo: (free, rest) =>
+      `Hacer dos retiradas, para que ${free} no esperen mientras revisamos los otros ${rest}.`,
+    restFailed: (amount) => `Hubo un problema con la segunda retirada, de ${amount}.`,
+    final: "El importe sale de tu saldo de inmediato, y no puedes cancelar la retirada.",
+    finalUnlessChecked:
+      "El importe sale de tu saldo de inmediato. Solo puedes cancelar si lo retenemos para revisarlo.",
   },
   seasonRows: { start: "Temporada nueva", offset: "Compensación de una temporada anterior" },
   rows: { chargeback: "Contracargo", returned: "Retirada devuelta", allowance: "Recarga" },

@@ -14,7 +14,7 @@ export const it: typeof en = {
   },
   review: {
     badge: "In verifica",
-    note: "Stiamo verificando questo prelievo prima di pagarlo. È la prassi per le vincite, e nel frattempo puoi annullarlo.",
+    note: "Stiamo verificando questo prelievo prima di pagarlo. È la prassi per le vincite.",
   },
   howToPay: {
     title: (amount) => `Come pagare ${amount}`,
@@ -31,10 +31,16 @@ export const it: typeof en = {
     change: "Usa un altro conto",
     password: "La tua password",
     check: "Controlla dove va il denaro",
-    unsentOnly: "La modifica vale solo per il denaro che non abbiamo ancora inviato.",
+    unsentOnly: "La modifica vale solo per i prelievi che non abbiamo ancora iniziato a pagare.",
     save: "Salva",
     signInAgain: "Per cambiare il conto, esci e accedi di nuovo.",
-    final: "L'importo lascia subito il tuo saldo. Puoi annullare solo se lo tratteniamo per una verifica.",
+    wrongIban: "In questo IBAN un carattere è sbagliato, in più o in meno. Controllalo.",
+    inTwo: (free, rest) =>
+      `Fai due prelievi, così ${free} non aspettano mentre verifichiamo gli altri ${rest}.`,
+    restFailed: (amount) => `C'è stato un problema con il secondo prelievo, di ${amount}.`,
+    final: "L'importo lascia subito il tuo saldo e non puoi annullare il prelievo.",
+    finalUnlessChecked:
+      "L'importo lascia subito il tuo saldo. Puoi annullare solo se lo tratteniamo per una verifica.",
   },
   seasonRows: { start: "Nuova stagione", offset: "Compensazione di una stagione passata" },
   rows: { chargeback: "Storno", returned: "Prelievo restituito", allowance: "Ricarica" },

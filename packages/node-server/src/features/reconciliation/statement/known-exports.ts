@@ -8,6 +8,8 @@ export type Cells = Readonly<Record<Part, string>>;
 
 export interface KnownExport {
   readonly name: string;
+  /** Its rows are transfers, whose texts people type. */
+  readonly isOfBank?: true;
   /** A header with all of these titles is of this export. */
   readonly marks: string;
   /** These take the place of the usual titles. */
@@ -107,6 +109,7 @@ const PAYPAL: Omit<KnownExport, "name" | "marks"> = {
 
 const WISE_STATEMENT: KnownExport = {
   name: "Wise's balance statement",
+  isOfBank: true,
   marks: "transferwiseid amount",
   titles: { reference: "transferwiseid", direction: "transactiontype", type: "" },
   others: /^(exchange|merchant|card|attachment|transactiondetailstype)/,
@@ -122,6 +125,7 @@ const WISE_STATEMENT: KnownExport = {
 
 const WISE_HISTORY: KnownExport = {
   name: "Wise's history",
+  isOfBank: true,
   marks: "id direction sourceamountafterfees",
   titles: {
     reference: "id",
@@ -142,6 +146,7 @@ const WISE_HISTORY: KnownExport = {
 
 const REVOLUT: KnownExport = {
   name: "Revolut Business",
+  isOfBank: true,
   marks: "id type paymentcurrency amount",
   titles: { reference: "id", currency: "paymentcurrency" },
   others:

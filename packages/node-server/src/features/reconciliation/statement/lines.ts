@@ -4,6 +4,7 @@ import type { Book, UserId } from "@quorumbook/betting-core";
 import { paymentOf } from "../movement.ts";
 import { type Header, PARTS } from "./header.ts";
 import type { Cells } from "./known-exports.ts";
+import { namesPayment, namingOf } from "./naming.ts";
 import type { Line } from "./read-row.ts";
 import { isDate, LASTING_ID, type Part } from "./words.ts";
 
@@ -12,20 +13,22 @@ type Row = readonly string[];
 /** The columns that are read. Only the customer may stand in several. */
 export type Chosen = Readonly<Record<Part, readonly number[]>>;
 
-export function chooseColumns(book: Book, { places, said }: Header, sample: readonly Row[]): Chosen {
+export function chooseColumns(book: Book, header: Header, sample: readonly Row[]): Chosen {
+  const { places, said } = header;
   const count = (fits: (row: Row) => boolean): number => sample.filter(fits).length;
-  // Some providers call the lasting id `reference`.
+  // Some providers call the lasting id `reference`, and banks call the text of a transfer so.
   const scores = places.reference.map(
     (at) =>
       count((row) => book.findPayment({ reference: cellOf(row, at) }) !== undefined) -
-      count((row) => LASTING_ID.test(cellOf(row, at))),
+      count((row) => namesPayment(book, cellOf(row, at))),
   );
   const reference = places.reference[scores.indexOf(Math.max(...scores))];
   // A provider has ids of its own for customers, and they may look like the book's.
   const isOurs = (at: number): boolean => {
     const owners = sample.map((row) => [
       userIn(cellOf(row, at)),
-      paymentOf(book, { reference: cellOf(row, reference), lastingId: lastingIdIn(row) })?.userId,
+      paymentOf(book, { reference: cellOf(row, reference), lastingId: namingOf(book, header, row).lastingId })
+        ?.userId,
     ]);
     const known = owners.filter(([named, owner]) => named !== "" && owner !== undefined);
     return 2 * known.filter(([named, owner]) => named === owner).length >= known.length;
@@ -49,10 +52,11 @@ export function lineOf(book: Book, header: Header, chosen: Chosen, row: Row): Li
   const plain = Object.fromEntries(
     PARTS.map((part) => [part, chosen[part].map((at) => cellOf(row, at)).find(Boolean) ?? ""]),
   ) as Cells;
-  const lastingId = lastingIdIn(row);
-  const userId = [userIn(plain.customer), ...usersNextToLastingId(row)].find((one) =>
-    book.hasAccount(one as UserId),
-  );
+  const naming = namingOf(book, header, row);
+  const { lastingId } = naming;
+  const userId =
+    naming.userId ??
+    [userIn(plain.customer), ...usersNextToLastingId(row)].find((one) => book.hasAccount(one as UserId));
   const changes = known?.translate(plain, {
     cell: (title) => cellOf(row, keys.indexOf(title)),
     isBooked: (reference) => book.findPayment({ reference }) !== undefined,
@@ -65,17 +69,20 @@ export function lineOf(book: Book, header: Header, chosen: Chosen, row: Row): Li
     currency: plain.currency,
   };
   const cells = { ...plain, ...changes, ...kept };
-  return { cells, lastingId, userId, payment: paymentOf(book, { reference: cells.reference, lastingId }) };
+  // A customer's id next to a lasting id is a check, because both must fit one payment.
+  const typed = naming.typed === "unchecked" && userId !== undefined ? undefined : naming.typed;
+  return {
+    cells,
+    lastingId,
+    userId,
+    typed,
+    payment: paymentOf(book, { reference: cells.reference, lastingId }),
+  };
 }
 
 /** Spreadsheets keep a number as text by an apostrophe before it, or by a formula. */
 export function cellOf(row: Row, at: number | undefined): string {
   return (row[at ?? -1] ?? "").replace(/^'|^="(.*)"$/, "$1");
-}
-
-/** It can be in any column, and amid other text. */
-function lastingIdIn(row: Row): string | undefined {
-  return LASTING_ID.exec(row.join(" "))?.[0].toLowerCase();
 }
 
 function userIn(cell: string): string {

@@ -3,10 +3,11 @@ import { AMOUNT_MAX, type PaymentView } from "@quorumbook/betting-core";
 import type { Movement } from "../movement.ts";
 import type { Cells } from "./known-exports.ts";
 import { currencyIn, isNothing, moneyOf } from "./money.ts";
+import type { Naming } from "./naming.ts";
 import { type Direction, directionOf, type RowType, statusOf, typeOf } from "./words.ts";
 
 /** A row in the usual words, with what the book knows of it. */
-export interface Line {
+export interface Line extends Pick<Naming, "typed"> {
   readonly cells: Cells;
   readonly lastingId: string | undefined;
   readonly userId: string | undefined;
@@ -47,6 +48,7 @@ export function readRow(line: Line, conventions: Conventions): Reading | string 
     return `"${amountText(cells)}" may be in cents, although the file is not.`;
   if (type === undefined) return `The type "${cells.type}" is not known.`;
   if (type.doubt !== undefined) return type.doubt;
+  if (line.typed === "several") return "It has the references of several payments.";
   const doubt = currencyDoubt(cells, conventions);
   if (doubt !== undefined) return doubt;
   const takenBack = takenBackOf(cells, conventions.decimals);

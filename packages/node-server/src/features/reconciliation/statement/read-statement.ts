@@ -17,6 +17,7 @@ import { conventionsOf } from "./conventions.ts";
 import { type Answers, type Header, headerOf, isHeader, PARTS } from "./header.ts";
 import { cellOf, type Chosen, chooseColumns, lineOf } from "./lines.ts";
 import { moneyOf } from "./money.ts";
+import { placesOfTexts } from "./naming.ts";
 import { amountOf, amountText, type Line, type Reading, readRow } from "./read-row.ts";
 import { areRowNumbers, isRunningBalance } from "./running-columns.ts";
 import { type Evidence, isUnclear } from "./unclear-columns.ts";
@@ -28,7 +29,7 @@ const TOTAL = /^((grand|sub) ?)?(totals?|sum|summe|gesamt):?$/i;
 /** Runs a query that may need the archive's files. */
 export type Read = <Result>(query: (book: Book) => Result) => Promise<Result>;
 
-interface Named extends Pick<Movement, "reference" | "lastingId" | "userId"> {
+interface Named extends Pick<Movement, "reference" | "lastingId" | "userId">, Pick<Line, "typed"> {
   readonly row: number;
   /** The reference of the payment that this row corrects. */
   readonly original: string;
@@ -86,7 +87,7 @@ export async function readStatement(file: string, answers: Answers, read: Read):
   const changes = new Map<GridRow, number | undefined>();
   let [known, contradicting] = [0, 0];
   for await (const line of inSlices(lines)) {
-    const { source, cells, lastingId, userId, payment } = line;
+    const { source, cells, lastingId, userId, typed, payment } = line;
     const reading =
       (source.cells.slice(header.titles.length).some(Boolean) &&
         "It has more cells than the header, so they may have shifted.") ||
@@ -102,6 +103,7 @@ export async function readStatement(file: string, answers: Answers, read: Read):
       original: cells.original,
       lastingId,
       userId,
+      ...(typed && { typed }),
     };
     rows.push(typeof reading === "string" ? { ...named, doubt: reading } : { ...named, ...reading });
     if (typeof reading === "string") continue;
@@ -121,7 +123,8 @@ export async function readStatement(file: string, answers: Answers, read: Read):
         change: changes.get(row),
       })),
     );
-  const columns = await columnsOf(header, chosen, body, evidence, isRunning);
+  const texts = await read((book) => placesOfTexts(book, sample));
+  const columns = await columnsOf(header, chosen, body, evidence, (at) => texts.has(at) || isRunning(at));
   const doubt = unclearInWords(columns) ?? (2 * contradicting > known ? MISREAD : undefined);
   return { format: header.known?.name ?? null, columns, rows, skipped: body.length - rows.length, doubt };
 }
@@ -163,7 +166,7 @@ async function columnsOf(
   chosen: Chosen,
   rows: readonly GridRow[],
   evidence: ReadonlyMap<GridRow, Evidence> = new Map(),
-  isRunning: (at: number) => boolean = () => false,
+  isExplained: (at: number) => boolean = () => false,
 ): Promise<StatementColumn[]> {
   const { keys, known, places, ignored } = header;
   const readPlaces = PARTS.flatMap((part) => chosen[part]);
@@ -181,7 +184,7 @@ async function columnsOf(
           title: header.titles[at] ?? "",
           key: keys[at] ?? "",
           cells,
-          isCopy: readPlaces.some(isSameAs) || isRunning(at),
+          isCopy: readPlaces.some(isSameAs) || isExplained(at),
           movements: Array.from(evidence, ([row, its]) => ({ ...its, cell: cellOf(row.cells, at) })),
         },
         known,

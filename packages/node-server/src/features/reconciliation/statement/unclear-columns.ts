@@ -30,7 +30,7 @@ interface Column {
   readonly key: string;
   /** Its different cells. */
   readonly cells: readonly string[];
-  /** It repeats a column that is read, numbers the rows, or sums their amounts. */
+  /** It repeats a column that is read, numbers the rows, sums their amounts, or has pay references. */
   readonly isCopy: boolean;
   /** Its cell in each row that may move a customer's money. */
   readonly movements: readonly (Evidence & { readonly cell: string })[];

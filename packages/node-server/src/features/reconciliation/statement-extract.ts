@@ -1,0 +1,37 @@
+// A request that waits for a second admin is stored in the log, for good. A bank's statement has customers' names and
+// accounts, which an erasure must reach. So the inbox gets only the movements that are beyond doubt.
+import { writeTable } from "@quorumbook/server-kit";
+import type { Static } from "typebox";
+import type { Services } from "../../services.ts";
+import { fileOf } from "./file-of.ts";
+import { planStatement } from "./plan-statement.ts";
+import type { ReconcileBody } from "./schemas.ts";
+import type { MovementRow } from "./statement/read-statement.ts";
+
+type Body = Static<typeof ReconcileBody>;
+
+const HEADER = ["reference", "type", "status", "amount", "customer", "lastingId", "original"];
+
+/** After a restore the statement stays whole, because all of it decides whether withdrawals go on. */
+export async function statementExtract(services: Services, body: Body): Promise<Body> {
+  const { archiveAccess, machine } = services;
+  if (body.statement === undefined || machine.book.restores().at(-1)?.comparedAt === null) return body;
+  const { steps } = await planStatement(
+    await fileOf(services, body.statement, body, false),
+    () => machine.book,
+    (query) => archiveAccess.read(() => query(machine.book)),
+  );
+  const decimals = machine.book.rules().currency.exponent;
+  const cellsOf = ({ reference, kind, status, amount, userId, lastingId = "", original }: MovementRow) => [
+    reference,
+    kind ?? "",
+    status,
+    { units: amount, decimals },
+    userId ? `id:${userId}` : "",
+    lastingId,
+    original,
+  ];
+  const rows = steps.filter(({ conflict }) => conflict === undefined).map(({ row }) => cellsOf(row));
+  // An extract must not end the wait after a restore that comes before its approval.
+  return { statement: writeTable([HEADER, ...rows], "en"), units: "major", keepHeld: true };
+}

@@ -4,15 +4,15 @@ import { hasLetter, type NameFinder, wordsOf } from "./member-names.ts";
 
 export type Cells = readonly string[];
 
-const UNIT = /(?<=\d) ?(pts?|points?|pkt|punkte?|puntos?|punti)\b\.?/gi;
+const UNIT = /(\d) ?(pts?|points?|pkt|punkte?|puntos?|punti)\b\.?/gi;
 /** Programs group thousands with blanks that nobody types. */
-const THOUSANDS = /(?<=\d)[\u00A0\u2009\u202F](?=\d{3}(?!\d))/g;
+const THOUSANDS = /(\d)[\u00A0\u2009\u202F](?=\d{3}(?!\d))/g;
 const SEPARATOR = /\S *\t+ *\S|[;|]|\p{L}[\d."]*,\S/u;
 const NAME_TITLE = /^(name|user|member|player|spieler|tipper|nombre|jugador|nome|giocatore)$/i;
 
 /** @throws InputError if the sheets' reader refuses the text */
 export function pastedCells(pasted: string, findName: NameFinder): Cells[] {
-  const text = pasted.replaceAll(THOUSANDS, "");
+  const text = pasted.replaceAll(THOUSANDS, "$1");
   if (!SEPARATOR.test(text)) return chatCells(text, findName);
   // The reader tries the comma first, but next to another separator it is a decimal one.
   const other = ["\t", ";", "|"].find((separator) => text.includes(separator));
@@ -24,7 +24,7 @@ export function pastedCells(pasted: string, findName: NameFinder): Cells[] {
 }
 
 export function withoutUnit(text: string): string {
-  return text.replaceAll(UNIT, "");
+  return text.replaceAll(UNIT, "$1");
 }
 
 /** A row has one cell for all that stands before the name, one for the name, and one for each number after it. */

@@ -65,6 +65,7 @@ test("a cashier finds a payment by its reference, and compares only once an admi
     { items: [{ id: 4 }] },
     { code: "invalid_request" },
   ]);
+  expect((await admin(`search?q=${of(4)}`)).body).toMatchObject({ items: [{ kind: "payment", id: 4 }] });
   const send = async (body: object) =>
     (await node.call("POST", "/api/admin/payments/reconcile", { headers, body })).status;
   const statement = bank(`t-1,${of(4)},20.00,`);

@@ -34,6 +34,7 @@ function search(book: Book, text: string): Hit[] {
     () => means("payment") && paymentHit(book.payment(id)),
     () => text !== "" && paymentHit(book.findPayment({ reference: text })),
     () => /^[0-9a-f]{16}-\d{1,15}$/.test(plain) && paymentHit(book.findPayment({ lastingId: plain })),
+    () => paymentHit(book.readPayReferences(text).map((referred) => book.findPayment(referred))[0]),
   ].flatMap((find) => unlessForgotten(find) || []);
   return [...new Map(hits.map((hit) => [`${hit.kind} ${hit.id}`, hit])).values()];
 }

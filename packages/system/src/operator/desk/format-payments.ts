@@ -66,7 +66,7 @@ function noteOf({ breach, underReview, state, claim, lastingId, reason }: Paymen
   if (breach !== undefined) return `PAY BACK: ${breach}`;
   if (underReview) return "UNDER REVIEW: see the inbox";
   if (state !== "requested" || !claim) return reason ?? "";
-  return claim.by === "person" ? CLAIMS.person : `${CLAIMS[claim.by]}, as ${lastingId}`;
+  return `${CLAIMS[claim.by]}, as ${lastingId}`;
 }
 
 function destinationWords({ destination, destinationProblem }: ShownPayment): string {

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { readPages } from "../../api/read-pages.ts";
 import { commands, notices } from "../../client.ts";
 import type { Member } from "../../club/member-names.ts";
-import { type PastedRow, type PastedTable, readPastedTable } from "../../club/pasted-table.ts";
+import type { PastedRow, PastedTable } from "../../club/pasted-table.ts";
 import { formatPoints } from "../../club/picks.ts";
 import { formText } from "../../input/form-text.ts";
 import { organiser } from "../../strings/organiser.ts";
@@ -12,12 +12,14 @@ import { roundName } from "../club/club-parts.tsx";
 import { DialogButton } from "../controls/dialog-button.tsx";
 import { Choice, Field } from "../controls/field.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
+import { answerOf } from "../desk/use-file-preview.ts";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
 import { readMembers } from "./read-members.ts";
 
 const words = organiser.points;
 const MEMBERS_MAX = 2_000;
+const NO_TABLE: PastedTable = { rows: [], columns: [], place: undefined };
 const SHARED = {
   action: words.save,
   reason: "none",
@@ -73,9 +75,13 @@ function WholeTable({ onClose }: { onClose: () => void }) {
   const [text, setText] = useState("");
   // A choice ends when the columns change, and outlasts the correction of a name.
   const [choice, setChoice] = useState<{ place: number; among: string }>();
-  const asPasted = readPastedTable(reading.disabled ? "" : text, members);
+  // The reader of sheets is large, so only this dialog loads it.
+  const { value: reader } = useAnswer(() => answerOf(() => import("../../club/pasted-table.ts")), []);
+  const read = (place?: number) =>
+    reader && !reading.disabled ? reader.readPastedTable(text, members, place) : NO_TABLE;
+  const asPasted = read();
   const among = asPasted.columns.map(({ title, cells }) => `${title} ${cells[0]}`).join();
-  const table = choice?.among === among ? readPastedTable(text, members, choice.place) : asPasted;
+  const table = choice?.among === among ? read(choice.place) : asPasted;
   const { rows, columns, fault } = table;
   const send = async (input: ActionInput) => {
     if (columns.length > 0 && table.place === undefined) return words.chooseColumn;

@@ -121,6 +121,7 @@ export function checkBook(book: Book): void {
   checkFixtures(state);
   checkMultiples(state);
   checkRisk(state);
+  state.sides.check();
   const { counters } = state;
   if (state.archive.segments.length === 0)
     same(openingHouseMoney(state), 0, "the house's money before its first movement");

@@ -9,6 +9,7 @@ import { drawsList, DrawsTable, revealDeadlines } from "../features/draws/draws-
 import { VOIDED_SPANS, type VoidedSpan } from "../features/due/voided-spans.ts";
 import { FEEDS, FeedsTable } from "../features/feeds/feeds-table.ts";
 import { FIXTURES, FixturesTable } from "../features/fixtures/fixtures-table.ts";
+import { KnownSides } from "../features/fixtures/known-sides.ts";
 import type { Freeze } from "../features/freezes/freeze.ts";
 import { GUARDS, type GuardsView } from "../features/guards/guards.ts";
 import { FORMER_NAMES, FormerNamesTable } from "../features/history/former-names-table.ts";
@@ -110,6 +111,7 @@ export class BookState extends KernelState {
     tag: 41,
     section: 21,
     digestPart: "bets",
+    isPacked: true,
   });
   readonly results = new ResultsTable({ tag: 42, section: 22, digestPart: "bets" });
   readonly payments: PaymentsTable = new PaymentsTable(this.hasher, this.files);
@@ -117,7 +119,12 @@ export class BookState extends KernelState {
   readonly recovered = new ReferencesTable(this.hasher, RECOVERED);
   readonly bookNames = new BookNamesTable(this.hasher);
   /** Both tables have a row for each account. `allowances` stores when the account got its last allowance. */
-  readonly payers = new RecordTable<Payer>(this.hasher, { tag: 46, section: 26, digestPart: "accounts" });
+  readonly payers = new RecordTable<Payer>(this.hasher, {
+    tag: 46,
+    section: 26,
+    digestPart: "accounts",
+    isPacked: true,
+  });
   readonly allowances = new RecordTable<UnixMillis>(this.hasher, {
     tag: 47,
     section: 27,
@@ -174,6 +181,7 @@ export class BookState extends KernelState {
   // These follow from the tables, so no snapshot or digest has them.
   readonly multiplesIndex: MultiplesIndex = new MultiplesIndex(this);
   readonly risk: RiskIndex = new RiskIndex(this);
+  readonly sides: KnownSides = new KnownSides(this);
   readonly revealing: Deadlines = revealDeadlines(this);
   readonly gifts = new LockedGifts();
   readonly owners = new OwnerTallies();

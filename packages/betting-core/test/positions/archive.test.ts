@@ -3,10 +3,19 @@
 import { expect, test } from "vitest";
 import { checkArchive, checkBook, restoreBook } from "../../src/index.ts";
 import { stateOf } from "../../src/all-features/state-of.ts";
+import { legGroupsOf } from "../../src/features/positions/leg-sums.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { type Desk, KICK_OFF, reason } from "../contract/desk.ts";
 import { ALICE, DAY, START } from "../fixtures.ts";
-import { finish, fundedDesk, MARKETS, multiple, numberedMatch, payAll } from "../multiples/multiples-desk.ts";
+import {
+  finish,
+  fundedDesk,
+  MARKETS,
+  multiple,
+  numberedMatch,
+  payAll,
+  place,
+} from "../multiples/multiples-desk.ts";
 import { double, gradesOf, previewVoids, raise, standing } from "./positions-desk.ts";
 
 const SEASON_END = KICK_OFF + 900 * DAY;
@@ -108,6 +117,23 @@ test("a void of an archived match finds singles where there is nothing else", ()
   expect([desk.accept("voidFixtureBets", { fixtureId: 1, from: START, reason }).voided, desk.gain()]).toEqual(
     [1, 0],
   );
+});
+
+test("the exposure forgets a multiple that was lost and archived since the last look", () => {
+  const desk = agedDesk();
+  const state = stateOf.get(desk.book)!;
+  const counted = () => legGroupsOf(state, 4).map(({ count, cost }) => [count, cost]);
+  desk.accept("putFixture", numberedMatch(3, MARKETS, { startsAt: SEASON_END }));
+  place(desk, 300, [
+    [4, 1],
+    [7, 1],
+  ]);
+  expect(counted()).toEqual([[2, 1_300]]);
+  finish(desk, 1, 0, 1);
+  desk.now += DAY;
+  deposits(desk);
+  desk.age(35);
+  expect([state.multiples.isArchived(1), counted()]).toEqual([true, [[1, 300]]]);
 });
 
 test("a restored replica follows the late correction too", async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { betId, type CashOutQuote, checkBook } from "../../src/index.ts";
+import { GIVE_WAY_MS } from "../../src/kernel/settlement/pace.ts";
 import { stateOf } from "../../src/all-features/state-of.ts";
 import { command, type Desk, deskWith, market, race, reason } from "../contract/desk.ts";
 import { ALICE, DAY, START } from "../fixtures.ts";
@@ -183,7 +184,7 @@ describe("the fund", () => {
       pending: 1,
       reserved: 256 * 21 + 1_044 * (40 + 21),
     });
-    desk.tick(desk.now);
+    desk.tick(desk.now + GIVE_WAY_MS);
     const copy = await restored(desk);
     checkBook(copy);
     expect(copy.multiples.totals()).toEqual(desk.book.multiples.totals());

@@ -7,13 +7,8 @@ test("each account keeps its own sums while the tables of a match grow", () => {
   for (const game of [1, 2, 1])
     for (const account of accounts)
       wagers.count(account, { game, position: 0, win: account, stake: 1, cost: 2, gain: 0 }, 1);
-  const { owners } = wagers;
   const sumsOf = (account: number): string =>
-    [
-      owners.winAtMost(account),
-      owners.costAtMost(account),
-      ...wagers.of(account).map(({ win }) => win),
-    ].join();
+    [...Object.values(wagers.atMost([account])), ...wagers.of(account).map(({ win }) => win)].join();
   expect(accounts.map(sumsOf)).toEqual(
     accounts.map((account) => [3 * account, 6, account, 2 * account].join()),
   );

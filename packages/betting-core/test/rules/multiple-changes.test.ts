@@ -145,7 +145,7 @@ describe("the index of multiples", () => {
     desk.record({ state: "final", score: [1, 0] });
     const { multipleGames, multiplesIndex } = stateIn(desk);
     expect(multipleGames.get(1)!.queued).toStrictEqual({ ticket: 1, after: 0 });
-    expect(multiplesIndex.listAfter(1, 2)).toEqual([[1, 2, 3], 2]);
+    expect([...multiplesIndex.idsIn(1, 2)]).toEqual([3]);
   });
 
   test("counts what the void of a leg could still cost only for multiples that are won or lost", () => {

@@ -3,7 +3,7 @@ import { writeBody } from "../../src/kernel/apply/command-codec.ts";
 import { COMMANDS, encodeCommand } from "../../src/all-features/declared.ts";
 import { amount, type Command, userId } from "../../src/index.ts";
 
-test.each([encodeCommand, (command: Command) => writeBody(COMMANDS as never, command)])(
+test.each([encodeCommand, (command: Command) => writeBody(COMMANDS as never, command).slice()])(
   "a command that cannot be encoded leaves no bytes behind",
   (encode) => {
     const deposit: Command = { type: "deposit", actor: userId("1"), amount: amount(5) };

@@ -10,8 +10,7 @@
 import type { BookState } from "../../all-features/book-state.ts";
 import type { SegmentReader } from "../../kernel/archive/segment-reader.ts";
 import { IntegerColumn } from "../../kernel/base/columns/integer-column.ts";
-import { ObjectColumn } from "../../kernel/base/columns/object-column.ts";
-import { pageOf } from "../../kernel/base/columns/page.ts";
+import { PackedColumn } from "../../kernel/base/columns/packed-column.ts";
 import { invariant } from "../../kernel/base/errors.ts";
 import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
 import type { Hasher } from "../../kernel/base/hash/hasher.ts";
@@ -44,7 +43,7 @@ export class ArchivedTable<Row extends object> implements StoredTable {
 
   readonly #hasher: Hasher;
   readonly #files: SegmentReader;
-  readonly #rows = new ObjectColumn<Row>();
+  readonly #rows = new PackedColumn<Row>();
   /** This list is replicated. The three fields after it follow from it. */
   readonly #left: LeftRows[] = [];
   /** For a row that has left, this is its place in `#left`, counted from 1. */
@@ -127,7 +126,6 @@ export class ArchivedTable<Row extends object> implements StoredTable {
     const left = { segment, runs: runsOf(ids) };
     this.#noteLeft(left);
     this.digest.add(this.#hash(0, left));
-    for (const page of new Set(ids.map(pageOf))) this.#rows.dropPageIfEmpty(page);
   }
 
   /** A snapshot has first the lists of what has left, under the id 0, and then the rows in memory. */

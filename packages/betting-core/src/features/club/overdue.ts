@@ -36,7 +36,7 @@ export function overdueStakeOf(state: BookState, account: number, at: number): n
     for (let bet = game.lastBet; bet !== 0; bet = bets.previousOfGame.get(bet))
       if (state.ownerOf(bet) === account && stands(state, game, bet)) sum += standingStakeOf(state, bet);
   }
-  for (const id of multiplesIndex.openByAccount.get(account) ?? []) {
+  for (const id of multiplesIndex.open.of(account)) {
     const multiple = multiples.held(id)!;
     const open = multiple.parts
       .flat()

@@ -16,7 +16,7 @@ export interface CustomerTerms {
 }
 
 /** Rows are accounts; most have none. */
-export const TERMS: TableDeclaration = { tag: 28, section: 11, digestPart: "accounts" };
+export const TERMS: TableDeclaration = { tag: 28, section: 11, digestPart: "accounts", isPacked: true };
 
 /** The terms that hold for an account's bets. Under the rule `risk`, they are the strictest of all its person's accounts. */
 export function termsOfPerson(

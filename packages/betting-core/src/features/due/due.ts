@@ -51,7 +51,8 @@ export function dueOf(bet: MultipleRecord, facts: Facts): MultipleDue;
 export function dueOf(bet: SingleRecord | MultipleRecord, facts: Facts): Due | MultipleDue {
   if (!("parts" in bet)) return dueBy(bet, readSingle(bet, facts));
   const reading = readMultiple(bet, facts);
-  return Object.assign(dueBy(bet, reading), { parts: reading.parts });
+  const { status, payout, unsold, prices, isCancelled } = dueBy(bet, reading);
+  return { status, payout, unsold, prices, isCancelled, parts: reading.parts };
 }
 
 const ALL_SOLD = { status: "cashedOut", payout: 0 } as const;

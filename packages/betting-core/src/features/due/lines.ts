@@ -153,13 +153,31 @@ export function paidOn(stake: number, [numerator, denominator]: Fraction): numbe
   return Number((BigInt(stake) * numerator) / denominator);
 }
 
+/** Works like `paidOn` for a factor in ten-thousandths, which seldom needs big integers. */
+export function paidAt(stake: number, factor: number): number {
+  const product = stake * factor;
+  return Number.isSafeInteger(product) ? Math.floor(product / ODDS_SCALE) : paidOn(stake, oddsFactor(factor));
+}
+
 /** The price of a sale in minor units, rounded down. @param worth what a stake of 1 is worth */
 export function priceAfterCut(stake: number, [worth, whole]: Fraction, cutBp: number): number {
   return Number((BigInt(stake) * worth * BigInt(BASIS_POINTS - cutBp)) / (whole * BigInt(BASIS_POINTS)));
 }
 
+function productOf(factors: readonly Fraction[]): Fraction {
+  let numerator = 1n;
+  let denominator = 1n;
+  for (const factor of factors) {
+    if (factor === ONE) continue;
+    numerator *= factor[0];
+    denominator *= factor[1];
+  }
+  return [numerator, denominator];
+}
+
 /** This needs no list of the lines: `sums[k]` is the sum over all lines of k of the legs so far, over one denominator. */
 function returnOfPart(folds: readonly number[], factors: readonly Fraction[]): Fraction {
+  if (folds[0] === factors.length) return productOf(factors);
   const sums = [1n];
   let common = 1n;
   for (const [done, [numerator, denominator]] of factors.entries()) {

@@ -1,6 +1,7 @@
 // What the facts say about a multiple: the grades of its legs, and the prices of its cash-outs.
 
 import { CERTAIN } from "../../kernel/base/units.ts";
+import type { Moment } from "../../kernel/bets/bet-history.ts";
 import type { MultipleCashOut, MultipleRecord } from "../multiples/multiple-record.ts";
 import { deductionOn, gradeUnder } from "../../kernel/settlement/payout-rule.ts";
 import { isWithdrawn } from "../../kernel/games/standing.ts";
@@ -26,29 +27,48 @@ const SURE = BigInt(CERTAIN);
 export function readMultiple(bet: MultipleRecord, facts: Facts): Reading<MultipleCashOut> & { parts: Parts } {
   const { stake, folds, cost } = bet;
   const parts = bet.isVoidedByHand ? bet.parts : gradedParts(bet, facts);
-  const graded = parts === bet.parts ? bet : { ...bet, parts };
   return {
     parts,
     lines: cost / stake,
     // A multiple is void leg by leg.
     isLate: false,
-    priceOf: (cashOut) => (isUndone(graded, cashOut, facts) ? null : priceOf(graded, cashOut)),
+    priceOf: (cashOut) => {
+      const graded = { ...bet, parts };
+      return isUndone(graded, cashOut, facts) ? null : priceOf(graded, cashOut);
+    },
     resultOn: (unsold) => standingOf({ stake: unsold, folds, parts }),
   };
 }
 
-/** Returns the parts with their present grades. Unchanged parts, legs and picks keep their objects. */
+/** Returns the parts with their present grades. Unchanged legs and picks keep their objects, and so does an unchanged whole. */
 export function gradedParts({ parts, index, placedAt }: MultipleRecord, facts: Facts): Parts {
   const placed = { at: placedAt, index };
-  const isLate = ({ game }: GradedPick): boolean => spanOverLeg(facts.spansOf(game), placed) !== undefined;
-  const graded = (pick: GradedPick): GradedPick => gradedPick(pick, index, facts);
-  const gradedLeg = (leg: Leg, number: number): Leg => {
-    // A leg is voided as a whole: all picks of a builder, and the place together with the win.
-    const isVoided = parts.some((part) => part[number]!.picks.some(isLate));
-    const picks = mapSame(leg.picks, isVoided ? voidedPick : graded);
-    return picks === leg.picks ? leg : { odds: leg.odds, picks };
-  };
-  return mapSame(parts, (part) => mapSame(part, gradedLeg));
+  let graded: Leg[][] | undefined;
+  for (let number = 0; number < parts[0]!.length; number++) {
+    const isVoided = isLate(parts, number, placed, facts);
+    for (let part = 0; part < parts.length; part++) {
+      const { odds, picks } = parts[part]![number]!;
+      let changed: GradedPick[] | undefined;
+      for (let at = 0; at < picks.length; at++) {
+        const pick = isVoided ? voidedPick(picks[at]!) : gradedPick(picks[at]!, index, facts);
+        if (pick !== picks[at]) (changed ??= picks.slice())[at] = pick;
+      }
+      if (changed !== undefined)
+        (graded ??= parts.map((legs) => legs.slice()))[part]![number] = { odds, picks: changed };
+    }
+  }
+  return graded ?? parts;
+}
+
+/** A leg is voided as a whole: all picks of a builder, and the place together with the win. */
+function isLate(parts: Parts, leg: number, placed: Moment, facts: Facts): boolean {
+  for (const part of parts) {
+    for (const { game } of part[leg]!.picks) {
+      const spans = facts.spansOf(game);
+      if (spans.length > 0 && spanOverLeg(spans, placed) !== undefined) return true;
+    }
+  }
+  return false;
 }
 
 /** Returns the span that undoes a cash-out: one over its time, in the game of a leg that was open then. */
@@ -120,14 +140,4 @@ function gradedPick(pick: GradedPick, placedIndex: number, facts: Facts): Graded
   grade = facts.grades?.get(game)?.[position] ?? grade;
   if (grade === pick.grade && deduction === pick.deduction && pick.isVoided !== true) return pick;
   return { game, position, grade, deduction };
-}
-
-/** Works like `map`, but returns the list itself if no item changes. */
-function mapSame<Item>(items: readonly Item[], change: (item: Item, at: number) => Item): readonly Item[] {
-  let changed: Item[] | undefined;
-  for (let at = 0; at < items.length; at++) {
-    const item = change(items[at]!, at);
-    if (item !== items[at]) (changed ??= items.slice())[at] = item;
-  }
-  return changed ?? items;
 }

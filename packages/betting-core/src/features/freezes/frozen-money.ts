@@ -32,10 +32,9 @@ export function frozenMoneyOf(state: BookState, account: number): number {
   const multipleIds = new Set(freezes.idsOf("multiple"));
   // While ticks leave multiples alone, a corrected result has not taken its payouts back.
   const unvisited = isResting(freezes, "multiple", state.at) ? multiplesIndex.queue : [];
-  for (const game of unvisited)
-    for (const id of multiplesIndex.byGame.get(game)?.ids ?? []) multipleIds.add(id);
+  for (const game of unvisited) for (const id of multiplesIndex.idsIn(game)) multipleIds.add(id);
   for (const { text } of frozenGames(state)) {
-    for (const id of multiplesIndex.byGame.get(text.id)?.ids ?? []) multipleIds.add(id);
+    for (const id of multiplesIndex.idsIn(text.id)) multipleIds.add(id);
     if (order.countOf(text.id) === 0) continue;
     const own = ownBetsOn(state, account, text.id, order.firstOf(text.id), accounts.lastPosting.get(account));
     for (const bet of own) {

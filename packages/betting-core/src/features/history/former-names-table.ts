@@ -12,6 +12,14 @@ export interface Names {
   readonly sport?: Sport;
 }
 
+export interface EncodedNames {
+  /** They hold as long as the fixture has this record. */
+  readonly of: Names | undefined;
+  readonly bytes: Uint8Array;
+  /** That of a leaf with no other game. */
+  readonly hash: Uint8Array;
+}
+
 /** Leaves before the place `until` have these names of the fixture. In a raised book, the oldest leaves have none at all. */
 type Row = { readonly until: number } & (
   | { readonly fixture: number; readonly names: Names }
@@ -21,8 +29,8 @@ type Row = { readonly until: number } & (
 export class FormerNamesTable extends RecordTable<Row> {
   /** Leaves bind names from this place on. */
   namedFrom = 0;
-  /** Caches the hash of each game's names, next to the names that it was made from. */
-  readonly hashes = new Map<number, { readonly of: Names | undefined; readonly hash: Uint8Array }>();
+  /** Caches each game's names as its leaves bind them. */
+  readonly encoded = new Map<number, EncodedNames>();
   /** Oldest first. */
   readonly #byFixture = new Map<number, { readonly until: number; readonly names: Names }[]>();
 

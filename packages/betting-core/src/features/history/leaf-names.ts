@@ -31,23 +31,34 @@ export interface MarketNames {
 /** The name of a race may be made of all its runners. */
 const name = text<string>(0xffff);
 
-const NAMES = listOf(
-  fieldsOf<MarketNames>({
-    name,
-    sides: listOf(name),
-    sport: optional(word),
-    type: optional(word),
-    line: optional(signed),
-    period: optional(word),
-  }),
-);
+const MARKET = fieldsOf<MarketNames>({
+  name,
+  sides: listOf(name),
+  sport: optional(word),
+  type: optional(word),
+  line: optional(signed),
+  period: optional(word),
+});
+const NAMES = listOf(MARKET);
 
 const scratch = new ByteWriter();
 const input = new Uint8Array(SALT_BYTES + HASH_BYTES);
 
 export function encodeNames(markets: readonly MarketNames[]): Uint8Array {
-  NAMES.write(scratch, markets);
+  NAMES.write(scratch.clear(), markets);
   return scratch.take();
+}
+
+export function encodeMarket(market: MarketNames): Uint8Array {
+  MARKET.write(scratch.clear(), market);
+  return scratch.take();
+}
+
+/** Works like `encodeNames` for markets that are encoded already. The result is valid until the next call. */
+export function joinMarkets(markets: readonly Uint8Array[]): Uint8Array {
+  scratch.clear().integer(markets.length);
+  for (const market of markets) scratch.append(market);
+  return scratch.lend();
 }
 
 /** @throws CodecError */

@@ -24,7 +24,7 @@ import {
   type UnixMillis,
   type UserId,
 } from "../../kernel/base/units.ts";
-import type { MultipleRecord } from "../multiples/multiple-record.ts";
+import { type MultipleRecord, picksOf } from "../multiples/multiple-record.ts";
 import { KIND, LEAF_VERSION, readLeaf } from "./leaf.ts";
 import { namedLeaf } from "./named-leaf.ts";
 
@@ -63,13 +63,13 @@ const STATEMENT = fieldsOf<MultipleStatement>({
 
 const scratch = new ByteWriter();
 
-/** The whole leaf of a multiple, and the games whose names it binds. */
+/** The whole leaf of a multiple, and the games whose names it binds. The leaf is valid until the next call. */
 export function multipleLeaf(
   state: BookState,
   id: number,
   multiple: MultipleRecord,
 ): { leaf: Uint8Array; games: number[] } {
-  const games = multiple.parts.flatMap((legs) => legs.flatMap(({ picks }) => picks.map(({ game }) => game)));
+  const games = picksOf(multiple).map(({ game }) => game);
   const unsalted = encodeMultipleLeaf(id, state.accounts.nameOf(multiple.account), multiple);
   return { leaf: namedLeaf(state, multiple.leaf, unsalted, games), games };
 }
@@ -102,7 +102,7 @@ function encodeMultipleLeaf(id: number, user: UserId, multiple: MultipleRecord):
     potentialPayout: trusted(multiple.potentialPayout),
     legs,
   });
-  return scratch.take();
+  return scratch.lend();
 }
 
 /** @throws CodecError for bytes that are not the leaf of a multiple */

@@ -4,15 +4,15 @@ import { sha256 } from "../../kernel/base/hash/sha256.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import { sportOf } from "../../markets/sport.ts";
 import type { BookState } from "../../all-features/book-state.ts";
-import type { Names } from "./former-names-table.ts";
+import type { EncodedNames, Names } from "./former-names-table.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
-import { encodeNames, type MarketNames, sealOf } from "./leaf-names.ts";
+import { encodeMarket, encodeNames, joinMarkets, type MarketNames, sealOf } from "./leaf-names.ts";
 import { SALT_BYTES, withSalt } from "./leaf.ts";
 import { leafAt, saltAt } from "./salt.ts";
 
 /** A history without a secret binds its names with this. */
 const NO_SALT = new Uint8Array(SALT_BYTES);
-/** The hashes of so many games are cached. That is more than take bets at one time. */
+/** The names of so many games are cached. That is more than take bets at one time. */
 const CACHED_MAX = 16_384;
 
 /** Returns the whole leaf of a bet or a multiple. @param games those of its picks, in their order */
@@ -24,7 +24,9 @@ export function namedLeaf(
 ): Uint8Array {
   if (!isNamed(state, place)) return leafAt(state.history, place, unsalted);
   const hash =
-    games.length === 1 ? cachedHash(state, games[0] as number, place) : sha256(namesAt(state, games, place));
+    games.length === 1
+      ? encodedAt(state, games[0] as number, place).hash
+      : sha256(namesAt(state, games, place));
   return withSalt(unsalted, sealOf(saltAt(state.history, place) ?? NO_SALT, hash));
 }
 
@@ -42,19 +44,21 @@ function isNamed({ version, formerNames }: BookState, place: number): boolean {
   return version >= SINCE.namedReceipts && place >= formerNames.namedFrom;
 }
 
-function cachedHash(state: BookState, game: number, place: number): Uint8Array {
-  const { hashes } = state.formerNames;
-  const of = fixtureNamesAt(state, state.games.get(game) as GameRecord, place);
-  const known = hashes.get(game);
-  if (known !== undefined && known.of === of) return known.hash;
-  if (hashes.size >= CACHED_MAX) hashes.clear();
-  const hash = sha256(namesAt(state, [game], place));
-  hashes.set(game, { of, hash });
-  return hash;
+function encodedAt(state: BookState, id: number, place: number): EncodedNames {
+  const { encoded } = state.formerNames;
+  const game = state.games.get(id) as GameRecord;
+  const of = fixtureNamesAt(state, game, place);
+  const known = encoded.get(id);
+  if (known !== undefined && known.of === of) return known;
+  if (encoded.size >= CACHED_MAX) encoded.clear();
+  const market = marketAt(state, game, place);
+  const names = { of, bytes: encodeMarket(market), hash: sha256(encodeNames([market])) };
+  encoded.set(id, names);
+  return names;
 }
 
 function namesAt(state: BookState, games: readonly number[], place: number): Uint8Array {
-  return encodeNames(games.map((id) => marketAt(state, state.games.get(id) as GameRecord, place)));
+  return joinMarkets(games.map((id) => encodedAt(state, id, place).bytes));
 }
 
 /** A market's type and line never change, and neither do the words of a game without a fixture. */

@@ -19,6 +19,8 @@ import { LIMIT_WINDOWS, WINDOW_MS } from "./limit-windows.ts";
 
 /** Rows that have left all windows are dropped in batches of this size. */
 const STALE_MAX = 1_024;
+/** An account's sums take more than a kilobyte of the heap, so only this many are kept. */
+const ACCOUNTS_MAX = 100_000;
 
 /** Sums of the rows from `head` on. They are big integers, because a month may pass 2^53 and all replicas must agree. */
 interface Sums extends Record<LimitKind, bigint> {
@@ -62,6 +64,13 @@ export class LimitUsage {
     this.#accounts = accounts;
     this.#ledger = ledger;
     this.#settlements = settlements;
+  }
+
+  /** Returns the sums for one question. A preview may ask about a later time, which must not move the book's own windows. */
+  forTime(at: number): LimitUsage {
+    if (at !== this.#state.at) return new LimitUsage(this.#state);
+    if (this.#byAccount.size > ACCOUNTS_MAX) this.#byAccount.clear();
+    return this;
   }
 
   /** The usage in the window that ends at `at`, at least 0. */

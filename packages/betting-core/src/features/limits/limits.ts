@@ -11,7 +11,7 @@ import type { BookState } from "../../all-features/book-state.ts";
 import type { Owed } from "../../kernel/settlement/pending-settlements.ts";
 import { owedTo } from "../../kernel/settlement/unwritten-rows.ts";
 import type { LimitsRecord } from "../../kernel/accounts/accounts-table.ts";
-import { type Gain, LimitUsage } from "./limit-usage.ts";
+import type { Gain } from "./limit-usage.ts";
 import { DAY_MS, LIMIT_WINDOWS } from "./limit-windows.ts";
 
 /** Once deposits fill half of the book's capacity, one account may deposit this share of the rest in a day. */
@@ -136,8 +136,7 @@ function reached(
   promised: number,
 ): RejectionOf<"limit_reached"> | undefined {
   const windows = limitsAt(record, at).current[limit];
-  // A preview may ask about a later time, which must not move the book's own windows.
-  const usage = at === state.at ? state.limitUsage : new LimitUsage(state);
+  const usage = state.limitUsage.forTime(at);
   const accounts = state.persons.accountsOf(account);
   const owed = state.settlements.isEmpty ? [] : accounts.map((each) => gainsOf(owedTo(state, each)));
 

@@ -7,7 +7,7 @@ import type { BookState } from "../../all-features/book-state.ts";
 import { dayOf } from "../results/count-result.ts";
 import { owedTo } from "../../kernel/settlement/unwritten-rows.ts";
 import type { DayUse } from "./day-sums.ts";
-import { LimitUsage } from "./limit-usage.ts";
+import type { LimitUsage } from "./limit-usage.ts";
 import { DAY_MS, LIMIT_WINDOWS, WINDOW_MS } from "./limit-windows.ts";
 import { limitsAt, timeOfSums } from "./limits.ts";
 
@@ -33,7 +33,7 @@ export function moreRoomAt(state: BookState, account: number, now: number): Unix
   if (record === undefined) return undefined;
   const accounts = state.persons.accountsOf(account);
   const from = timeOfSums(state, now);
-  const usage = from === state.at ? state.limitUsage : new LimitUsage(state);
+  const usage = state.limitUsage.forTime(from);
   const budget = { rows: ROWS_MAX };
   const { current, pending } = limitsAt(record, from);
   const windows = LIMIT_WINDOWS.filter((window) => KINDS.some((kind) => current[kind][window] !== undefined));

@@ -5,7 +5,12 @@ import type { BookState } from "../../all-features/book-state.ts";
 import type { TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 import { DAY_MS } from "./limit-windows.ts";
 
-export const NET_DEPOSITS: TableDeclaration = { tag: 112, section: 92, digestPart: "accounts" };
+export const NET_DEPOSITS: TableDeclaration = {
+  tag: 112,
+  section: 92,
+  digestPart: "accounts",
+  isPacked: true,
+};
 
 const PROMPT_EVERY_MS = 180 * DAY_MS;
 

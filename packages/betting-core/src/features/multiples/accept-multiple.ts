@@ -1,7 +1,6 @@
 // Writes a multiple that has passed all tests: its row, its money and its leaf.
 
 import { CAUSE } from "../../kernel/base/codes.ts";
-import { present } from "../../kernel/base/present.ts";
 import type { BookState } from "../../all-features/book-state.ts";
 import { multipleLeaf } from "../history/multiple-leaf.ts";
 import { historySize, leafHashOf } from "../history/tree.ts";
@@ -21,6 +20,7 @@ export function acceptMultiple(
   const id = multiples.count + 1;
   if (concernsPurses(state, account, cost)) noteStake(state, account, { multiple: id }, cost);
   const row = state.post(account, CAUSE.multipleStake, id, -cost, cost);
+  // It has the fields of `recordOf` in their order, so that the engine sees one shape.
   const multiple: MultipleRecord = {
     account,
     stake,
@@ -40,9 +40,12 @@ export function acceptMultiple(
     endedAt: null,
     changedAt: null,
     isVoidedByHand: false,
+    keyId: keyId ?? null,
     corrections: [],
     cashOuts: [],
-    keyId: keyId ?? null,
+    partRows: undefined,
+    match: undefined,
+    movedLegs: undefined,
   };
   const userId = state.accounts.nameOf(account);
   const record = storeMultiple(state, id, undefined, multiple);
@@ -51,7 +54,13 @@ export function acceptMultiple(
   if (state.rules?.risk !== undefined) state.dayWins.add(account, at, potentialPayout - cost);
   state.multiplesFund.add({ staked: cost });
   state.history.append(state.bets.count, leafHashOf(multipleLeaf(state, id, multiple).leaf));
-  state.events.push({ type: "multiplePlaced", userId, multipleId: id, record, ...present("key", key) });
+  state.events.push({
+    type: "multiplePlaced",
+    userId,
+    multipleId: id,
+    record,
+    ...(key !== undefined && { key }),
+  });
   state.emitBalance(account, "stake");
   state.emitBook();
   return id;

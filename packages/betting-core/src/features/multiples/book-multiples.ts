@@ -1,5 +1,6 @@
 // Multiples as users of the library read them.
 
+import type { SumColumn } from "../../kernel/base/columns/sum-column.ts";
 import type { BookState } from "../../all-features/book-state.ts";
 import { ArchiveError } from "../../kernel/base/errors.ts";
 import { toBase64 } from "../../kernel/base/hash/base64.ts";
@@ -162,7 +163,7 @@ export class BookMultiples {
     const account = accounts.find(userId);
     if (account === 0) return NO_ITEMS;
     if (status === "open") {
-      const ids = Uint32Array.from(multiplesIndex.openByAccount.get(account) ?? []).toSorted();
+      const ids = multiplesIndex.open.of(account);
       const before = (id: number): number =>
         ids[countWhile(ids.length, (place) => ids[place]! < id) - 1] ?? 0;
       return pageOf(files, query, ids.at(-1) ?? 0, before, view, before);
@@ -255,10 +256,10 @@ export class BookMultiples {
     };
   }
 
-  /** Returns what ties up most of the fund. It sorts all games and customers that have open multiples. */
+  /** Returns what ties up most of the fund. It looks at all customers, and at the games that anchor multiples. */
   exposure(): MultiplesExposureView {
     const { accounts, multiplesIndex } = this.#state;
-    const { reserves, openByAccount, cost } = multiplesIndex;
+    const { reserves, open, cost } = multiplesIndex;
     const results = largest(reserves.byGame, ({ greatest }) => greatest).map(
       ([game, { outcomes, greatest }]) => {
         const position = outcomes.indexOf(greatest);
@@ -268,9 +269,9 @@ export class BookMultiples {
         return { gameId, question, ...result, reserved: trusted<MinorUnits>(greatest) };
       },
     );
-    const customers = largest(reserves.byAccount, (sum) => sum).map(([account, sum]) => ({
+    const customers = largestSums(reserves.byAccount, accounts.count).map(([account, sum]) => ({
       userId: accounts.nameOf(account),
-      open: openByAccount.get(account)?.size ?? 0,
+      open: open.of(account).length,
       potentialPayout: trusted<MinorUnits>(sum),
     }));
     return { staked: trusted(cost), worst: trusted(cost - reserves.total), results, customers };
@@ -327,6 +328,18 @@ export class BookMultiples {
       return { question: `Game ${game}`, labels: [] };
     }
   }
+}
+
+/** Works like `largest` for the sums above 0 in the rows up to `last`, without making a list of them all. */
+function largestSums(sums: SumColumn, last: number): [number, number][] {
+  const top: [number, number][] = [];
+  for (let row = 1; row <= last; row++) {
+    const sum = sums.get(row);
+    if (sum <= (top[LARGEST - 1]?.[1] ?? 0)) continue;
+    top.splice(top.findLastIndex(([, other]) => other >= sum) + 1, 0, [row, sum]);
+    top.splice(LARGEST);
+  }
+  return top;
 }
 
 /** Returns the entries with the largest sizes. At a tie, the lower key comes first. */

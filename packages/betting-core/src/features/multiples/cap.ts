@@ -2,20 +2,11 @@
 
 import { AMOUNT_MAX, BASIS_POINTS, ODDS_SCALE } from "../../kernel/base/units.ts";
 import type { BookState } from "../../all-features/book-state.ts";
-import {
-  type Fraction,
-  type GradedPick,
-  type Leg,
-  linesOf,
-  oddsFactor,
-  paidOn,
-  returnOf,
-} from "../due/lines.ts";
+import { type Fraction, type Leg, linesOf, oddsFactor, paidAt, paidOn, returnOf } from "../due/lines.ts";
 import { termsOfPerson } from "../customers/terms.ts";
 import { multipleRulesOf } from "./rules.ts";
-import { largestOnMatch, winLeftToday } from "../risk/largest-stake.ts";
+import { largestOnMatch, surelyFitsMatch, winLeftToday } from "../risk/largest-stake.ts";
 import { freshnessOf } from "../risk/price-age.ts";
-import { matchOf } from "../risk/risk-index.ts";
 import { linesWithLeg, loadPerStake, type Shape } from "../risk/wagers.ts";
 import { hasOneWinner } from "./combinable.ts";
 import { loadMaxOf, loadsIn } from "./loads.ts";
@@ -43,56 +34,66 @@ export class Risk {
     );
     const canAnchor = ({ picks }: Leg): boolean =>
       picks.length === 1 && hasOneWinner(state.games.get(picks[0]!.game)!);
-    this.#anchors = this.lines === 1 ? [...legs.keys()].filter((leg) => canAnchor(legs[leg]!)) : [];
+    this.#anchors = this.lines === 1 ? legs.map((_, leg) => leg).filter((leg) => canAnchor(legs[leg]!)) : [];
   }
 
   potentialPayout(stake: number): number {
     return paidOn(stake, this.#return);
   }
 
-  /** @param waits whether the cost enters the fund only later */
-  cap(account: number, waits: boolean, at: number): number {
+  /**
+   * @param waits whether the cost enters the fund only later
+   * @param stake If this fits, the result may be any number from it on. That spares most bets the dearest tests.
+   */
+  cap(account: number, waits: boolean, at: number, stake?: number): number {
     const state = this.#state;
     const free = state.multiplesFund.free;
     if (free < 0 || state.isFull) return 0;
-    const paidIn = waits ? 0 : this.lines;
-    const byAnchor = this.#anchors.map((leg) => {
-      const room = this.#roomAt(leg);
-      return Math.min(
-        largestStake(this.#return, paidIn, free + room.ifWon),
-        largestStake(this.#returnIfVoid(leg), paidIn, free + room.ifVoid - 1),
-      );
-    });
-    const byFund = byAnchor.length === 0 ? largestStake(this.#return, paidIn, free) : Math.max(...byAnchor);
     const accounts = state.rules?.risk === undefined ? [account] : state.persons.accountsOf(account);
-    const open = accounts.reduce(
-      (sum, each) => sum + (state.multiplesIndex.reserves.byAccount.get(each) ?? 0),
-      0,
-    );
+    const open = accounts.reduce((sum, each) => sum + state.multiplesIndex.reserves.byAccount.get(each), 0);
     const byPayout = largestStake(this.#return, 0, multipleRulesOf(state).payoutMax - open);
-    const cap = Math.min(byFund, byPayout, this.#byLoads());
     const terms = termsOfPerson(state, account);
     const shareBp = terms?.shareBp ?? state.rules?.shareBp ?? BASIS_POINTS;
+    const shareOf = (cap: number): number => Math.floor((cap * shareBp) / BASIS_POINTS);
+    const byFund = this.#byFund(free, waits, (cap) => stake !== undefined && shareOf(cap) >= stake);
     const byTerms = Math.floor((terms?.stakeMax ?? AMOUNT_MAX) / this.lines);
-    return Math.min(Math.floor((cap * shareBp) / BASIS_POINTS), byTerms, this.#byRisk(account, at));
+    return Math.min(
+      shareOf(Math.min(byFund, byPayout, this.#byLoads())),
+      byTerms,
+      this.#byRisk(account, at, stake),
+    );
   }
 
   /** @param anchorLeg the anchor that a waiting multiple got on arrival */
   claim(account: number, stake: number, anchorLeg?: number): FundClaim {
     const { folds, parts } = this.#shape;
     const potentialPayout = this.potentialPayout(stake);
+    const anchorAt = this.#anchorsFor(stake);
     const anchor =
-      anchorLeg === undefined
-        ? this.#cheapestAnchor(stake, potentialPayout)
-        : this.#anchorAt(anchorLeg, stake);
+      anchorLeg === undefined ? this.#cheapestAnchor(anchorAt, potentialPayout) : anchorAt(anchorLeg);
     return { account, stake, folds, parts, cost: stake * this.lines, potentialPayout, anchor };
   }
 
+  /** The best anchor counts, or the first that is good enough. */
+  #byFund(free: number, waits: boolean, isEnough: (cap: number) => boolean): number {
+    const paidIn = waits ? 0 : this.lines;
+    if (this.#anchors.length === 0) return largestStake(this.#return, paidIn, free);
+    let best = Number.NEGATIVE_INFINITY;
+    for (const leg of this.#anchors) {
+      const room = this.#roomAt(leg);
+      const ifWon = largestStake(this.#return, paidIn, free + room.ifWon);
+      const ifVoid = largestStake(this.#returnIfVoid(leg), paidIn, free + room.ifVoid - 1);
+      best = Math.max(best, Math.min(ifWon, ifVoid));
+      if (isEnough(best)) break;
+    }
+    return best;
+  }
+
   /** Chooses the anchor that raises the reserve least. At a tie it takes the longest odds, and then the first leg. */
-  #cheapestAnchor(stake: number, potentialPayout: number): Anchor | null {
+  #cheapestAnchor(anchorAt: (leg: number) => Anchor, potentialPayout: number): Anchor | null {
     let best: { anchor: Anchor; raise: number; odds: number } | undefined;
     for (const leg of this.#anchors) {
-      const anchor = this.#anchorAt(leg, stake);
+      const anchor = anchorAt(leg);
       const room = this.#roomAt(leg);
       const raise = Math.max(0, potentialPayout - room.ifWon, anchor.ifVoid - room.ifVoid);
       const { odds } = this.#shape.parts[0]![leg]!;
@@ -103,8 +104,10 @@ export class Risk {
     return best?.anchor ?? null;
   }
 
-  #anchorAt(leg: number, stake: number): Anchor {
-    return { leg, ifVoid: paidOn(stake, this.#returnIfVoid(leg)) + 1 };
+  /** A void leg divides the payout by its odds. Rounding down before that division changes nothing, and is done once. */
+  #anchorsFor(stake: number): (leg: number) => Anchor {
+    const scaled = (BigInt(stake) * BigInt(ODDS_SCALE) * this.#return[0]) / this.#return[1];
+    return (leg) => ({ leg, ifVoid: Number(scaled / BigInt(this.#shape.parts[0]![leg]!.odds)) + 1 });
   }
 
   #roomAt(leg: number): { readonly ifWon: number; readonly ifVoid: number } {
@@ -117,40 +120,62 @@ export class Risk {
     return [this.#return[0] * scale, this.#return[1] * odds];
   }
 
-  /** The rule `risk`. The win and the place of an each-way leg count on their match together. */
-  #byRisk(account: number, at: number): number {
-    const [state, shape] = [this.#state, this.#shape];
+  /** The rule `risk`. Each leg has a match of its own, on which its win and its place count together. */
+  #byRisk(account: number, at: number, stake: number | undefined): number {
+    const state = this.#state;
     const rules = state.rules?.risk;
     if (rules === undefined) return AMOUNT_MAX;
-    const pickOf = ({ game, position }: GradedPick) => ({ game: state.games.get(game)!, position });
-    const byMatch = Map.groupBy(shape.parts.flat(), ({ picks }) => matchOf(pickOf(picks[0]!).game));
-    const caps = [...byMatch.values()].map((legs) => {
-      const load = legs.reduce((sum, leg) => sum + loadPerStake(shape, leg)[0], 0n);
-      const priced = legs.flatMap(({ picks }) => picks.map(pickOf));
-      return largestOnMatch(state, rules, account, {
-        picks: legs.map(({ picks }) => pickOf(picks[0]!)),
-        freshness: Math.min(...priced.map(({ game }) => freshnessOf(state, game, at))),
-        lines: legs.length * linesWithLeg(shape),
-        stakeToWin: (win) => largestStake([load, BigInt(ODDS_SCALE)], 0, win),
-      });
-    });
-    return Math.min(...caps, largestStake(this.#return, this.lines, winLeftToday(state, rules, account, at)));
+    const shape = this.#shape;
+    let cap = largestStake(this.#return, this.lines, winLeftToday(state, rules, account, at));
+    for (let number = 0; number < shape.parts[0]!.length; number++) {
+      const legs = shape.parts.map((part) => part[number]!);
+      const lines = legs.length * linesWithLeg(shape);
+      let load = 0;
+      let freshness = 1;
+      for (const leg of legs) {
+        load += loadPerStake(shape, leg);
+        for (const { game } of leg.picks)
+          freshness = Math.min(freshness, freshnessOf(state, state.games.get(game)!, at));
+      }
+      const picks = legs.map(({ picks: all }) => ({
+        game: state.games.get(all[0]!.game)!,
+        position: all[0]!.position,
+      }));
+      if (stake !== undefined) {
+        // A match that has no room left takes no stake, even one that would win nothing on it.
+        const asked = { win: Math.max(1, paidAt(stake, load)), cost: stake * lines, freshness };
+        if (surelyFitsMatch(state, rules, account, picks[0]!.game, asked)) continue;
+      }
+      const stakeToWin = (win: number): number => largestAt(load, win);
+      cap = Math.min(cap, largestOnMatch(state, rules, account, { picks, freshness, lines, stakeToWin }));
+    }
+    return cap;
   }
 
   #byLoads(): number {
     const state = this.#state;
     let cap = AMOUNT_MAX;
-    for (const leg of this.#shape.parts.flat()) {
-      const perStake = loadPerStake(this.#shape, leg);
-      for (const { game, position } of leg.picks) {
-        const limit = loadMaxOf(state, state.games.get(game)!);
-        if (limit === undefined) continue;
-        const load = loadsIn(state, game)?.[position] ?? 0;
-        cap = Math.min(cap, largestStake(perStake, 0, limit - load));
+    for (const part of this.#shape.parts) {
+      for (const leg of part) {
+        const perStake = loadPerStake(this.#shape, leg);
+        for (const { game, position } of leg.picks) {
+          const limit = loadMaxOf(state, state.games.get(game)!);
+          if (limit === undefined) continue;
+          const load = loadsIn(state, game)?.[position] ?? 0;
+          cap = Math.min(cap, largestAt(perStake, limit - load));
+        }
       }
     }
     return cap;
   }
+}
+
+/** Works like `largestStake` for a rate in ten-thousandths, which seldom needs big integers. */
+function largestAt(rate: number, room: number): number {
+  const scaled = (room + 1) * ODDS_SCALE;
+  return room >= 0 && Number.isSafeInteger(scaled)
+    ? Math.min(AMOUNT_MAX, Math.floor((scaled - 1) / rate))
+    : largestStake(oddsFactor(rate), 0, room);
 }
 
 /** Returns the largest stake s with ⌊s × rate⌋ − s × paidIn ≤ room. The rate must be above `paidIn`. */

@@ -46,6 +46,7 @@ export function shortfallAfter(state: BookState, before: MultipleRecord, after: 
 }
 
 export function repricedBy(before: MultipleRecord, due: MultipleRecord): Repriced[] {
+  if (due.cashOuts.length === 0) return [];
   return due.cashOuts.flatMap((cashOut, at) => {
     const old = before.cashOuts[at];
     const prices = { before: old?.price ?? null, after: cashOut.price };

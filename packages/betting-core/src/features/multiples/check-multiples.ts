@@ -43,12 +43,12 @@ function standing({ status, payout, cashOuts }: MultipleRecord): unknown {
 }
 
 function checkIndex(state: BookState): void {
-  const sumsOf = ({ reserves, count, cost, queue, openByAccount, byGame }: MultiplesIndex): unknown => ({
+  const accounts = Array.from({ length: state.accounts.count }, (_, place) => place + 1);
+  const sumsOf = ({ reserves, count, cost, queue, open, byGame }: MultiplesIndex): unknown => ({
     reserved: reserves.total,
     byGame: sorted(reserves.byGame, ({ greatest, ifVoid }) => [greatest, ifVoid]),
-    byAccount: sorted(reserves.byAccount, (sum) => sum),
-    open: sorted(openByAccount, (ids) => [...ids].sort((one, other) => one - other)),
-    legs: sorted(byGame, ({ held, sold, unpaid, mark }) => [held, sold.size, unpaid, mark.hex()]),
+    byAccount: accounts.map((account) => [reserves.byAccount.get(account), open.of(account)]),
+    legs: sorted(byGame, ({ held, sold, unpaid, mark }) => [held, sold.all.join(), unpaid, mark.hex()]),
     freed: sorted(byGame, ({ freedLoads }) => Object.entries(freedLoads).filter(([, load]) => load !== 0)),
     count,
     cost,

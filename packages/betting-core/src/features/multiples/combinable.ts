@@ -9,18 +9,20 @@ import { sportOf } from "../../markets/sport.ts";
 import { isModelled } from "../../match-model/chances.ts";
 import { isReported } from "../fixtures/fixture-life.ts";
 import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
-import { whyDependent } from "./dependence.ts";
+import { type Subject, whyDependent } from "./dependence.ts";
 
 export interface LegGames {
   readonly picks: readonly GameRecord[];
   readonly place: GameRecord | undefined;
+  /** That of the first pick. */
+  readonly subject: Subject | undefined;
 }
 
 /** Says in a sentence why the leg cannot follow the earlier ones, which have passed this test. */
 export function whyNotCombinable(
   state: BookState,
   leg: LegGames,
-  earlier: readonly LegGames[],
+  earlier: readonly (LegGames | undefined)[],
   at: number,
 ): string | undefined {
   const games = leg.place === undefined ? leg.picks : [...leg.picks, leg.place];
@@ -33,7 +35,7 @@ export function whyNotCombinable(
   if (games.some(({ trading }) => trading!.fixture !== fixture.id))
     return "The games of a leg must be of one fixture.";
   for (const other of earlier) {
-    const reason = whyDependent(state, leg, other);
+    const reason = other && whyDependent(state, leg.subject!, other.subject!);
     if (reason !== undefined) return reason;
   }
   if (

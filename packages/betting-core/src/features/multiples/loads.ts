@@ -2,7 +2,7 @@
 
 import { SINCE } from "../../kernel/base/versions.ts";
 import type { BookState } from "../../all-features/book-state.ts";
-import { paidOn, type StakedLegs } from "../due/lines.ts";
+import { paidAt, type StakedLegs } from "../due/lines.ts";
 import { unsoldOf } from "../due/unsold.ts";
 import { limitOf } from "../../kernel/games/margin.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
@@ -26,7 +26,9 @@ export function loadsIn(
 ): readonly number[] | undefined {
   const loads = multipleGames.get(game)?.loads;
   const freed = version < SINCE.realRisk ? undefined : multiplesIndex.byGame.get(game)?.freedLoads;
-  return freed === undefined ? loads : loads?.map((load, position) => load - (freed[position] ?? 0));
+  return freed === undefined || freed.length === 0
+    ? loads
+    : loads?.map((load, position) => load - (freed[position] ?? 0));
 }
 
 /** A lost or void stake takes no room. One that was cashed out keeps it, or its owner could take the same price again and again. */
@@ -57,8 +59,12 @@ export function countLoads({ games, multipleGames }: BookState, multiple: Staked
 
 /** A pick's load is what the lines with its leg would win as single bets on that leg. */
 export function loadsOf(multiple: StakedLegs): { game: number; position: number; load: number }[] {
-  return multiple.parts.flat().flatMap((leg) => {
-    const load = paidOn(multiple.stake, loadPerStake(multiple, leg));
-    return leg.picks.map(({ game, position }) => ({ game, position, load }));
-  });
+  const loads = [];
+  for (const part of multiple.parts) {
+    for (const leg of part) {
+      const load = paidAt(multiple.stake, loadPerStake(multiple, leg));
+      for (const { game, position } of leg.picks) loads.push({ game, position, load });
+    }
+  }
+  return loads;
 }

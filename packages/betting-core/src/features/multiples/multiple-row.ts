@@ -1,5 +1,4 @@
-// A multiple as its table, snapshots and the archive hold it: one list of numbers. As objects, five legs would take three
-// times the memory, and the garbage collector would stop the book to trace them.
+// A multiple as its table, snapshots and the archive hold it: one list of numbers.
 //
 //   the numbers of `HEAD`, the count of folds, each fold, the count of parts, the count of legs,
 //   and for each leg of each part: its odds, the count of its picks, and for each pick its game and its state
@@ -66,7 +65,7 @@ const GRADE_AT = 12;
 /** @param version that of the book, which decides how cash-outs are stored */
 export function rowOf(multiple: MultipleRecord, version: number): MultipleRow {
   const { anchor, folds, parts, corrections, cashOuts, partRows, match, movedLegs } = multiple;
-  const all = [
+  const numbers = [
     multiple.account,
     multiple.stake,
     multiple.cost,
@@ -87,16 +86,14 @@ export function rowOf(multiple: MultipleRecord, version: number): MultipleRow {
     multiple.keyId ?? NONE,
     folds.length,
   ];
-  for (const fold of folds) all.push(fold);
-  all.push(parts.length, parts[0]!.length);
+  for (const fold of folds) numbers.push(fold);
+  numbers.push(parts.length, parts[0]!.length);
   for (const part of parts) {
     for (const { odds, picks } of part) {
-      all.push(odds, picks.length);
-      for (const pick of picks) all.push(pick.game, packedPick(pick));
+      numbers.push(odds, picks.length);
+      for (const pick of picks) numbers.push(pick.game, packedPick(pick));
     }
   }
-  // A list that has grown keeps spare room, and its copy does not.
-  const numbers = all.slice();
   const row = corrections.length === 0 ? { numbers } : { numbers, corrections };
   const sold = cashOuts.length === 0 ? row : { ...row, ...storedCashOuts(cashOuts, version) };
   const parted = partRows === undefined ? sold : { ...sold, partRows };
@@ -126,7 +123,7 @@ function cashOutsOf(
   return [{ ...made, at: numbers[HEAD.changedAt]!, cutBp: 0, worths, lastGame: 0, fixedPrice: made.price }];
 }
 
-/** Returns the times of a sold multiple's cash-outs, whether or not they count. This unpacks no row. */
+/** Returns the times of a sold multiple's cash-outs, whether or not they count. This makes no record. */
 export function cashOutTimesOf({ numbers, sale, cashOuts }: MultipleRow): number[] {
   return cashOuts?.map(({ at }) => at) ?? [sale?.at ?? numbers[HEAD.changedAt]!];
 }
@@ -135,13 +132,13 @@ export function placingOf({ numbers }: MultipleRow): Moment {
   return { at: numbers[HEAD.placedAt]!, index: numbers[HEAD.index]! };
 }
 
-/** Whether the multiple is neither final nor voided by an admin. This unpacks no row: a caller may pass over a season's. */
+/** Whether the multiple is neither final nor voided by an admin. This makes no record: a caller may pass over a season's. */
 export function isChangeable({ numbers }: MultipleRow, at: number): boolean {
   if (numbers[HEAD.isVoidedByHand] === 1) return false;
   return numbers[HEAD.status] === BET.open || at < numbers[HEAD.changedAt]! + FINAL_AFTER_MS;
 }
 
-/** Whether the row stores its pick in that game as voided by an admin. This unpacks no row either. */
+/** Whether the row stores its pick in that game as voided by an admin. This makes no record either. */
 export function isVoidedIn({ numbers }: MultipleRow, game: number): boolean {
   let at = HEAD_LENGTH + numbers[HEAD_LENGTH]! + 3;
   while (at < numbers.length) {
@@ -199,15 +196,16 @@ export function recordOf(row: MultipleRow): MultipleRecord {
 }
 
 export function packedPick({ position, grade, deduction, isVoided }: GradedPick): number {
+  if (grade === undefined) return position | (deduction << DEDUCTION_AT);
   let code = isVoided === true ? VOIDED : GRADES.indexOf(grade);
   if (code < 0) {
-    const [shares, tied] = partOf(grade!)!;
+    const [shares, tied] = partOf(grade)!;
     code = shares * PART + tied;
   }
   return position | (deduction << DEDUCTION_AT) | (code << GRADE_AT);
 }
 
-function pickOf(game: number, state: number): GradedPick {
+export function pickOf(game: number, state: number): GradedPick {
   const code = state >> GRADE_AT;
   if (code === VOIDED)
     return { game: game >>> 0, position: state & 31, grade: "void", deduction: 0, isVoided: true };

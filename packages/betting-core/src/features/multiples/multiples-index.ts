@@ -1,9 +1,9 @@
 // Lists and sums that follow from the stored multiples. No snapshot holds them: a restore makes them again.
 
 import { BET } from "../../kernel/base/codes.ts";
+import { IdList, NO_IDS } from "../../kernel/base/columns/id-list.ts";
 import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
 import { Hasher } from "../../kernel/base/hash/hasher.ts";
-import { countWhile } from "../../kernel/base/numbers/count-while.ts";
 import { TAG } from "../../kernel/base/tags.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import type { BookState } from "../../all-features/book-state.ts";
@@ -11,7 +11,8 @@ import { openCostOf, unsoldOf } from "../due/unsold.ts";
 import { loadsFreedBy, storeFreedLoads } from "./loads.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { packedPick } from "./multiple-row.ts";
-import { Reserves } from "./reserves.ts";
+import { OpenMultiples } from "./open-multiples.ts";
+import { anchorPick, Reserves } from "./reserves.ts";
 
 /** A game that multiples have picked has this row, until it is archived. A correction after that makes it again. */
 export interface MultipleGameRecord {
@@ -30,12 +31,12 @@ export interface MultipleGameRecord {
 
 /** The multiples with a pick in one game. The list lasts as long as one of them is in memory, even if the game is not. */
 export class GameLegs {
-  /** The ids ascend. Some of these multiples may have left memory. */
-  readonly ids: number[] = [];
-  /** These have left, and ascend too. */
-  readonly gone: number[] = [];
+  /** Some of these multiples may have left memory. */
+  readonly ids = new IdList();
+  /** These have left. */
+  readonly gone = new IdList();
   /** These of them have a cash-out in their record. */
-  readonly sold = new Set<number>();
+  readonly sold = new IdList();
   /** Those that have ended could win this much more, if their lost legs were void. */
   unpaid = 0;
   /** By position: the part of the stored load that belongs to those which are lost or void. */
@@ -49,17 +50,14 @@ export class GameLegs {
   }
 }
 
-/** Returns how many of the ascending ids are at most `last`. */
-export function countUpTo(ids: readonly number[], last: number): number {
-  return countWhile(ids.length, (place) => ids[place]! <= last);
-}
-
 const hasher = new Hasher();
+/** What one change adds to the mark of each of its games. */
+const markChange = new DigestSum();
 
 export class MultiplesIndex {
   readonly reserves = new Reserves();
   /** This has the ids of each account's open multiples. `count` is their number in all, and `cost` what they cost. */
-  readonly openByAccount = new Map<number, Set<number>>();
+  readonly open = new OpenMultiples();
   count = 0;
   cost = 0;
   readonly byGame = new Map<number, GameLegs>();
@@ -91,23 +89,40 @@ export class MultiplesIndex {
   add(id: number, multiple: MultipleRecord): void {
     for (const { game } of picksOf(multiple)) {
       const legs = this.byGame.get(game) ?? new GameLegs();
-      if (legs.ids.push(id) === 1) this.byGame.set(game, legs);
+      if (legs.ids.length === 0) this.byGame.set(game, legs);
+      legs.ids.add(id);
     }
-    this.#count(id, multiple, 1);
+    this.change(id, undefined, multiple);
   }
 
-  change(id: number, before: MultipleRecord, after: MultipleRecord): void {
-    this.#count(id, before, -1);
-    this.#count(id, after, 1);
+  /** Moves all sums from one state of a multiple to the next. It has none before it comes, and none once it has left. */
+  change(id: number, before: MultipleRecord | undefined, after: MultipleRecord | undefined): void {
+    const multiple = (after ?? before)!;
+    markChange.reset();
+    if (before !== undefined) markChange.remove(markOf(id, before));
+    if (after !== undefined) markChange.add(markOf(id, after));
+    const unpaid = unpaidOf(after) - unpaidOf(before);
+    const sold = Number(isSold(after)) - Number(isSold(before));
+    for (const { game } of picksOf(multiple)) {
+      const legs = this.byGame.get(game)!;
+      legs.mark.add(markChange);
+      legs.unpaid += unpaid;
+      if (sold > 0) legs.sold.add(id);
+      if (sold < 0) legs.sold.remove(id);
+    }
+    this.open.follow(multiple.account, id, after?.status === "open");
+    if (before !== undefined && after !== undefined && countsAlike(before, after)) return;
+    if (before !== undefined) this.#count(before, -1);
+    if (after !== undefined) this.#count(after, 1);
   }
 
   /** Takes out a multiple that leaves memory. */
   remove(id: number, multiple: MultipleRecord): void {
-    this.#count(id, multiple, -1);
+    this.change(id, multiple, undefined);
     storeFreedLoads(this.#state, multiple);
     for (const { game } of picksOf(multiple)) {
       const { ids, gone } = this.byGame.get(game)!;
-      gone.splice(countUpTo(gone, id), 0, id);
+      gone.add(id);
       if (gone.length === ids.length) this.byGame.delete(game);
     }
   }
@@ -134,40 +149,51 @@ export class MultiplesIndex {
     return multipleGames.get(game) !== undefined || (version >= SINCE.positions && this.byGame.has(game));
   }
 
-  /** Returns the game's list, and the place in it of the first multiple after this one. */
-  listAfter(game: number, id: number): readonly [readonly number[], number] {
-    const list = this.byGame.get(game)?.ids ?? [];
-    return [list, countUpTo(list, id)];
+  /** Returns the ascending ids of the game's multiples, or of those after this one. Some may have left memory. */
+  idsIn(game: number, after = 0): Uint32Array {
+    const ids = this.byGame.get(game)?.ids;
+    return ids?.all.subarray(ids.countUpTo(after)) ?? NO_IDS;
   }
 
-  /** Counts a multiple into the sums, or takes it out with a sign of −1. */
-  #count(id: number, multiple: MultipleRecord, sign: 1 | -1): void {
-    const { account, status, payout, cashOuts } = multiple;
-    const picks = picksOf(multiple);
-    hasher.start(TAG.preview).integer(id).word(BET[status]).integer(payout);
-    for (const pick of picks) hasher.word(packedPick(pick));
-    if (cashOuts.length > 0 && status !== "cashedOut") hasher.integer(unsoldOf(multiple).stake);
-    hasher.finish();
-    for (const { game } of picks) {
-      const legs = this.byGame.get(game)!;
-      const { mark, sold } = legs;
-      if (status === "won" || status === "lost") legs.unpaid += sign * (multiple.potentialPayout - payout);
-      if (sign === 1) mark.add(hasher);
-      else mark.remove(hasher);
-      if (cashOuts.length === 0) continue;
-      if (sign === 1) sold.add(id);
-      else sold.delete(id);
-    }
+  /** Returns the ascending ids of those that have a cash-out in their record. */
+  soldIn(game: number): number[] {
+    return [...(this.byGame.get(game)?.sold.all ?? [])];
+  }
+
+  /** Counts a multiple into the loads and reserves, or takes it out with a sign of −1. */
+  #count(multiple: MultipleRecord, sign: 1 | -1): void {
     for (const { game, position, load } of loadsFreedBy(multiple)) {
       const { freedLoads } = this.byGame.get(game)!;
       freedLoads[position] = (freedLoads[position] ?? 0) + sign * load;
     }
-    if (status !== "open") return;
-    const open = this.openByAccount.get(account) ?? new Set();
-    if (sign === 1) this.openByAccount.set(account, open.add(id));
-    else if (open.delete(id) && open.size === 0) this.openByAccount.delete(account);
+    if (multiple.status !== "open") return;
     this.count += sign;
     this.cost += sign * openCostOf(multiple);
     this.reserves.count(multiple, sign);
   }
+}
+
+function markOf(id: number, multiple: MultipleRecord): Hasher {
+  const { status, payout, parts } = multiple;
+  hasher.start(TAG.preview).integer(id).word(BET[status]).integer(payout);
+  for (const part of parts)
+    for (const { picks } of part) for (const pick of picks) hasher.word(packedPick(pick));
+  if (isSold(multiple) && status !== "cashedOut") hasher.integer(unsoldOf(multiple).stake);
+  return hasher.finish();
+}
+
+function unpaidOf(multiple: MultipleRecord | undefined): number {
+  const hasResult = multiple?.status === "won" || multiple?.status === "lost";
+  return hasResult ? multiple.potentialPayout - multiple.payout : 0;
+}
+
+function isSold(multiple: MultipleRecord | undefined): boolean {
+  return multiple !== undefined && multiple.cashOuts.length > 0;
+}
+
+/** Most changes only grade a leg, which moves no load and no reserve. */
+function countsAlike(before: MultipleRecord, after: MultipleRecord): boolean {
+  if (before.status !== after.status || isSold(before) || isSold(after)) return false;
+  const { anchor } = before;
+  return anchor === null || anchorPick(before, anchor).isVoided === anchorPick(after, anchor).isVoided;
 }

@@ -10,10 +10,20 @@ import { FINAL_AFTER_MS, type MultipleRecord } from "./multiple-record.ts";
 import { HEAD, type MultipleRow, recordOf } from "./multiple-row.ts";
 
 /** A row is a game that multiples have picked. */
-export const MULTIPLE_GAMES: TableDeclaration = { tag: 51, section: 31, digestPart: "games" };
+export const MULTIPLE_GAMES: TableDeclaration = { tag: 51, section: 31, digestPart: "games", isBusy: true };
 /** A row is an account, and names its newest multiple. */
-export const NEWEST_MULTIPLES: TableDeclaration = { tag: 52, section: 32, digestPart: "accounts" };
-export const MULTIPLES_FUND: TableDeclaration = { tag: 53, section: 33, digestPart: "counters" };
+export const NEWEST_MULTIPLES: TableDeclaration = {
+  tag: 52,
+  section: 32,
+  digestPart: "accounts",
+  isPacked: true,
+};
+export const MULTIPLES_FUND: TableDeclaration = {
+  tag: 53,
+  section: 33,
+  digestPart: "counters",
+  isBusy: true,
+};
 
 /** The longest row has fewer numbers than this. */
 const scratch = new Float64Array(256);

@@ -23,6 +23,7 @@ import { atKeptOdds, keepsPrices } from "../fixtures/kept-prices.ts";
 import { hasStopped, type Waiting } from "../in-play/waiting-table.ts";
 import { excluded } from "../limits/breaks.ts";
 import { type LegGames, whyNotCombinable } from "./combinable.ts";
+import { subjectOf } from "./dependence.ts";
 import type { BuilderPrice, Slip } from "./slip.ts";
 
 /** A slip with the prices that a node made for its builders. */
@@ -100,12 +101,12 @@ export class Offer {
     return this.#first((leg) => {
       const { odds, place } = legs[leg]!;
       const games = this.#games[leg]!;
-      const ticks: [number, number][] = [
-        [odds, games.picks.length > 1 ? BUILDER_TICK : tickOf(games.picks[0]!)],
-      ];
-      if (place !== undefined) ticks.push([place.odds, tickOf(games.place!)]);
-      const wrong = ticks.find(([asked, tick]) => asked % tick !== 0 || asked < ODDS_SCALE + tick);
-      return wrong && { code: "invalid_odds", tick: wrong[1], leg };
+      const offTick = (asked: number, tick: number): Rejection | undefined =>
+        asked % tick !== 0 || asked < ODDS_SCALE + tick ? { code: "invalid_odds", tick, leg } : undefined;
+      return (
+        offTick(odds, games.picks.length > 1 ? BUILDER_TICK : tickOf(games.picks[0]!)) ??
+        (place && offTick(place.odds, tickOf(games.place!)))
+      );
     });
   }
 
@@ -207,7 +208,7 @@ export class Offer {
 
   #notCombinable(leg: number): Rejection | undefined {
     const games = this.#games[leg];
-    const earlier = this.#games.slice(0, leg).filter((each) => each !== undefined);
+    const earlier = this.#games.slice(0, leg);
     const message = games && whyNotCombinable(this.#state, games, earlier, this.#at);
     return message === undefined ? undefined : { code: "not_combinable", message, leg };
   }
@@ -254,7 +255,7 @@ export function gamesOf(state: BookState, leg: Slip["legs"][number]): LegGames |
   const games = gameIdsOf(leg).map((id) => heldGame(state, id));
   if (!games.every((game) => game !== undefined)) return undefined;
   const place = leg.place === undefined ? undefined : games.pop();
-  return { picks: games, place };
+  return { picks: games, place, subject: subjectOf(state, games[0]!) };
 }
 
 /** Returns -1 if the game has no such outcome. */

@@ -79,7 +79,7 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
     const cost = stake * risk.lines;
     if (risk.potentialPayout(stake) <= cost || cost < (state.rules?.stakeMin ?? 0))
       return tooSmall(state, command);
-    const cap = risk.cap(existing, delayMs > 0, state.at);
+    const cap = risk.cap(existing, delayMs > 0, state.at, stake);
     if (stake > cap) return { code: "stake_above_cap", cap: trusted(cap) };
     const reached = betLimitReached(state, existing, cost, state.at);
     if (reached !== undefined) return reached;

@@ -12,6 +12,7 @@
 // A tighter bound is not worth its state. A tree of all legs needs a node for each leg. Moving anchors after each
 // result would add states and no safety. Holding reserves until multiples are final would tie up a month's money.
 
+import { SumColumn } from "../../kernel/base/columns/sum-column.ts";
 import type { GradedPick } from "../due/lines.ts";
 import { unsoldOf } from "../due/unsold.ts";
 import type { Anchor, FundClaim, MultipleRecord } from "./multiple-record.ts";
@@ -30,15 +31,13 @@ export class Reserves {
   total = 0;
   /** Only games in which something is anchored have sums. */
   readonly byGame = new Map<number, AnchorSums>();
-  /** This sums the potential payouts of each account that has some. */
-  readonly byAccount = new Map<number, number>();
+  /** This sums the potential payouts of each account. */
+  readonly byAccount = new SumColumn();
 
   /** Adds what is not sold of a claim, or takes it out with a sign of −1. */
   count(claim: FundClaim, sign: 1 | -1): void {
     const { account, potentialPayout, anchor } = unsoldOf(claim);
-    const ofAccount = (this.byAccount.get(account) ?? 0) + sign * potentialPayout;
-    if (ofAccount === 0) this.byAccount.delete(account);
-    else this.byAccount.set(account, ofAccount);
+    this.byAccount.add(account, sign * potentialPayout);
     if (anchor === null) {
       this.total += sign * potentialPayout;
       return;
@@ -83,6 +82,6 @@ export class Reserves {
   }
 }
 
-function anchorPick({ parts }: FundClaim, { leg }: Anchor): GradedPick {
+export function anchorPick({ parts }: FundClaim, { leg }: Anchor): GradedPick {
   return parts[0]![leg]!.picks[0]!;
 }

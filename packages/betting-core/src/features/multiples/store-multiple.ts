@@ -15,7 +15,7 @@ export function storeMultiple(
   multiples.put(id, row);
   if (before === undefined) multiplesIndex.add(id, after);
   else multiplesIndex.change(id, before, after);
-  if (before !== undefined) risk.countMultiple(id, before, -1);
-  risk.countMultiple(id, after, 1);
+  if (before === undefined) risk.countMultiple(id, after, 1);
+  else risk.changeMultiple(id, before, after);
   return row;
 }

@@ -2,6 +2,8 @@
 // no code of its own.
 
 import { BET } from "../../kernel/base/codes.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { GIVE_WAY_MS } from "../../kernel/settlement/pace.ts";
 import type { BookState } from "../../all-features/book-state.ts";
 import { type Facts, factsOf } from "../due/facts.ts";
 import { spanOverCashOut } from "../due/read-multiple.ts";
@@ -18,6 +20,8 @@ import { withMovedLegs } from "../purses/older-gain-rules/moved-legs.ts";
 /** A tick that reaches either limit takes about 10 ms. */
 const VISITS_PER_TICK = 1_024;
 const PICKS_PER_TICK = 5_120;
+/** While bets arrive, a tick does only this part of that. */
+const SHARE_BESIDE_BETS = 1 / 4;
 /** Pricing a sale again also changes the purses and the bound on sales, so it counts as this many visits. */
 const VISITS_OF_SALE = 4;
 
@@ -29,15 +33,16 @@ export function visitMultiples(state: BookState): void {
   const { multiples, multipleGames, multiplesIndex } = state;
   const { queue } = multiplesIndex;
   if (!areVisitsDue(state, state.at)) return;
-  let visitsLeft = VISITS_PER_TICK;
-  let picksLeft = PICKS_PER_TICK;
+  const share = givesWay(state) ? SHARE_BESIDE_BETS : 1;
+  let visitsLeft = share * VISITS_PER_TICK;
+  let picksLeft = share * PICKS_PER_TICK;
   let paid = 0;
   let done = 0;
   for (const game of queue) {
     const { loads, queued } = multipleGames.get(game)!;
     let { after } = queued!;
-    const [list, first] = multiplesIndex.listAfter(game, after);
-    let place = first;
+    const list = multiplesIndex.idsIn(game, after);
+    let place = 0;
     for (; place < list.length; place++) {
       const id = list[place]!;
       const row = multiples.inMemory(id);
@@ -59,6 +64,14 @@ export function visitMultiples(state: BookState): void {
   queue.splice(0, done);
   state.multiplesFund.add({ paid });
   state.emitBook();
+}
+
+/** Whether the book has just accepted a single or a multiple. One that has left memory is days old. */
+function givesWay({ archive, at, bets, multiples, version }: BookState): boolean {
+  if (version < SINCE.payingGivesWay) return false;
+  const since = at - GIVE_WAY_MS;
+  if (bets.count > archive.floor.bets && bets.at.get(bets.count) > since) return true;
+  return (multiples.inMemory(multiples.count)?.numbers[HEAD.placedAt] ?? since) > since;
 }
 
 /** A multiple follows results unless it is voided by an admin, final, or was sold before version 4. */

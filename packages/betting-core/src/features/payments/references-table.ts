@@ -17,7 +17,7 @@ const REFERENCES_PER_ROW = 32;
 const REFERENCE_MAX = 255;
 const SHORT_REFERENCE_MAX = 64;
 
-export const REFERENCES: TableDeclaration = { tag: 45, section: 25, digestPart: "ledger" };
+export const REFERENCES: TableDeclaration = { tag: 45, section: 25, digestPart: "ledger", isPacked: true };
 /** A second table has the lasting ids and references of the payments that were entered again after a restore. */
 export const RECOVERED: TableDeclaration = { tag: 101, section: 81, digestPart: "ledger" };
 

@@ -1,12 +1,14 @@
 // What the open multiples on a game would bring the house, summed by what they have picked there. Only reads use these
 // sums. Each read brings them up to date with the rows that have changed, so `apply` pays nothing for them.
 
-import { BET } from "../../kernel/base/codes.ts";
+import { PackedColumn } from "../../kernel/base/columns/packed-column.ts";
+import { SumColumn } from "../../kernel/base/columns/sum-column.ts";
 import type { Grade } from "../../kernel/settlement/grade.ts";
 import type { BookState } from "../../all-features/book-state.ts";
 import { type GradedPick, type Leg, standingOf } from "../due/lines.ts";
 import { unsoldOf } from "../due/unsold.ts";
-import { HEAD, type MultipleRow, recordOf } from "../multiples/multiple-row.ts";
+import { type MultipleRecord, picksOf } from "../multiples/multiple-record.ts";
+import { packedPick, pickOf } from "../multiples/multiple-row.ts";
 import type { GameLegs } from "../multiples/multiples-index.ts";
 import { atOnce, LEGS_PER_STEP, type Steps } from "./steps.ts";
 
@@ -25,10 +27,14 @@ export interface LegGroup {
   readonly onEnded: number[];
 }
 
+/** All that can change in an open multiple: its unsold stake, and the state of each pick. */
+type Counted = readonly [stake: number, ...picks: number[]];
+
 class LegSums {
   readonly groups = new Map<string, LegGroup>();
-  /** These rows are counted, by their place in the game's list. */
-  readonly rows: (MultipleRow | undefined)[] = [];
+  /** By their place in the game's list: the revision at which each multiple was counted, and what it was then. */
+  readonly revisions = new SumColumn();
+  readonly counted = new PackedColumn<Counted>();
   /** The sums are up to date while the list has this mark. */
   mark = "";
 }
@@ -55,21 +61,45 @@ export function* refreshLegSums(state: BookState, game: number): Steps<LegSums |
   sums.mark = "";
   let counted = 0;
   for (let place = 0; place < legs.ids.length; place++) {
-    const stored = state.multiples.inMemory(legs.ids[place]!);
-    const row = stored?.numbers[HEAD.status] === BET.open ? stored : undefined;
-    const old = sums.rows[place];
-    sums.rows[place] = row;
-    if (row === old) continue;
-    if (old !== undefined) count(sums, game, old, -1);
-    if (row !== undefined) count(sums, game, row, 1);
+    const id = legs.ids.at(place);
+    const revision = state.multiplesIndex.open.revisionOf(id);
+    if (revision === sums.revisions.get(place)) continue;
+    const multiple = state.multiples.held(id);
+    if (multiple === undefined) {
+      // It has ended and left memory since the last read, so it cannot be taken out.
+      if (sumsOfLists.get(legs) === sums) sumsOfLists.delete(legs);
+      return yield* refreshLegSums(state, game);
+    }
+    const old = sums.counted.get(place);
+    const now = revision === 0 ? undefined : countedOf(multiple);
+    if (old !== undefined) count(sums, game, multiple, old, -1);
+    if (now !== undefined) count(sums, game, multiple, now, 1);
+    sums.counted.set(place, now);
+    sums.revisions.add(place, revision - sums.revisions.get(place));
     if (++counted % LEGS_PER_STEP === 0) yield;
   }
   if (legs.mark.hex() === mark) sums.mark = mark;
   return sums;
 }
 
-function count({ groups }: LegSums, game: number, row: MultipleRow, sign: 1 | -1): void {
-  const { stake, folds, parts, cost } = unsoldOf(recordOf(row));
+function countedOf(multiple: MultipleRecord): Counted {
+  return [unsoldOf(multiple).stake, ...picksOf(multiple).map(packedPick)];
+}
+
+function count(
+  { groups }: LegSums,
+  game: number,
+  multiple: MultipleRecord,
+  [stake, ...states]: Counted,
+  sign: 1 | -1,
+): void {
+  const { folds } = multiple;
+  const cost = (multiple.cost / multiple.stake) * stake;
+  const parts = multiple.parts.map((part) =>
+    part.map(
+      ({ odds, picks }): Leg => ({ odds, picks: picks.map((pick) => pickOf(pick.game, states.shift()!)) }),
+    ),
+  );
   const isHere = ({ picks }: Leg): boolean => picks.some((pick) => pick.game === game && isOpen(pick));
   const own = Math.max(...parts.map((part) => part.findIndex(isHere)));
   if (own < 0) return;

@@ -21,7 +21,6 @@ import {
   placingOf,
   recordOf,
 } from "../multiples/multiple-row.ts";
-import { countUpTo } from "../multiples/multiples-index.ts";
 
 /** Log times with `from` ≤ time < `until`. Without `until`, the span has no end. */
 export interface Span {
@@ -150,8 +149,7 @@ export function* multipleCashOutsMadeIn(
 ): Generator<{ multiple: number; row: MultipleRow; cashOut: MultipleCashOut }> {
   const { id } = game.text;
   const decidedAt = decidedAtOf(game) ?? Number.POSITIVE_INFINITY;
-  // A restore fills the set in another order, so it is sorted.
-  for (const multiple of Uint32Array.from(state.multiplesIndex.byGame.get(id)?.sold ?? []).toSorted()) {
+  for (const multiple of state.multiplesIndex.soldIn(id)) {
     const row = state.multiples.inMemory(multiple)!;
     if (!isChangeable(row, state.at) || !cashOutTimesOf(row).some((at) => isIn(span, at))) continue;
     const { parts, cashOuts } = recordOf(row);
@@ -165,7 +163,7 @@ export function* multipleCashOutsMadeIn(
   }
 }
 
-/** Lists only the legs, oldest first. It unpacks no row. */
+/** Lists only the legs, oldest first. */
 export function* legsOf(state: BookState, game: number, span: Span = ALL_TIME): Generator<PositionOf<"leg">> {
   for (const multiple of multiplesMadeIn(state, game, span)) {
     const leg = legOf(state, game, multiple);
@@ -184,12 +182,12 @@ export function legsAfter(
   last: number,
 ): { readonly count: number; readonly sold: PositionOf<"leg">[] } {
   const ids = multiplesMadeIn(state, game, span);
-  const rest = ids.slice(countUpTo(ids, last));
+  const rest = ids.subarray(countWhile(ids.length, (place) => ids[place]! <= last));
   if (rest.length === 0) return { count: 0, sold: [] };
   const legs = state.multiplesIndex.byGame.get(game)!;
   const [first, newest] = [rest[0]!, rest.at(-1)!];
-  const gone = countUpTo(legs.gone, newest) - countUpTo(legs.gone, first - 1);
-  const sold = [...legs.sold].filter((id) => id >= first && id <= newest).sort((one, other) => one - other);
+  const gone = legs.gone.countUpTo(newest) - legs.gone.countUpTo(first - 1);
+  const sold = state.multiplesIndex.soldIn(game).filter((id) => id >= first && id <= newest);
   return {
     count: rest.length - gone - sold.length,
     sold: sold.flatMap((id) => legOf(state, game, id) ?? []),
@@ -201,8 +199,8 @@ export function multiplesMadeIn(
   { multiples, multiplesIndex }: BookState,
   game: number,
   { from, until }: Span,
-): number[] {
-  const ids = multiplesIndex.byGame.get(game)?.ids ?? [];
+): Uint32Array {
+  const ids = multiplesIndex.idsIn(game);
   // A multiple that has left memory has no time, so the next one in memory stands in for it.
   const timeFrom = (start: number): number => {
     for (let place = start; place < ids.length; place++) {
@@ -212,7 +210,7 @@ export function multiplesMadeIn(
     return Number.POSITIVE_INFINITY;
   };
   const placedBefore = (time: number): number => countWhile(ids.length, (place) => timeFrom(place) < time);
-  return ids.slice(placedBefore(from), placedBefore(until ?? Number.POSITIVE_INFINITY));
+  return ids.subarray(placedBefore(from), placedBefore(until ?? Number.POSITIVE_INFINITY));
 }
 
 function legOf(state: BookState, game: number, multiple: number): PositionOf<"leg"> | undefined {

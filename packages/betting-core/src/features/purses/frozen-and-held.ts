@@ -18,7 +18,7 @@ export function frozenAndHeld(state: BookState, account: number, at: number): nu
   const isFrozen = ({ of }: { readonly of: Staked }): boolean =>
     "multiple" in of
       ? freezes.hasId("multiple", of.multiple) ||
-        games.some((game) => multiplesIndex.byGame.get(game)?.ids.includes(of.multiple))
+        games.some((game) => multiplesIndex.byGame.get(game)?.ids.has(of.multiple))
       : games.includes(of.game);
   const holds = holdsAt(state, state.pending.get(account) ?? NOTHING_PENDING, at);
   let both = 0;

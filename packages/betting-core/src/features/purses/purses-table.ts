@@ -5,7 +5,7 @@ import { FixedColumn } from "../../kernel/base/columns/fixed-column.ts";
 import { RecordTable, type TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 import type { MovedOdds } from "./older-gain-rules/moved-odds.ts";
 
-export const PURSES: TableDeclaration = { tag: 60, section: 40, digestPart: "accounts" };
+export const PURSES: TableDeclaration = { tag: 60, section: 40, digestPart: "accounts", isPacked: true };
 
 /** Names a single bet or a multiple. */
 export type Staked = { readonly bet: number; readonly game: number } | { readonly multiple: number };

@@ -6,7 +6,7 @@ import { accountNow } from "../../kernel/settlement/unwritten-rows.ts";
 import type { TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 import { SWEEP } from "../sweeps/sweeps-table.ts";
 
-export const PROFITS: TableDeclaration = { tag: 184, section: 184, digestPart: "accounts" };
+export const PROFITS: TableDeclaration = { tag: 184, section: 184, digestPart: "accounts", isPacked: true };
 /** Its one row adds up the `recent` of all accounts. It exists once the book has had the rule. */
 export const WEEK_PROFIT: TableDeclaration = { tag: 185, section: 185, digestPart: "counters" };
 

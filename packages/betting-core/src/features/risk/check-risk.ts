@@ -4,12 +4,15 @@ import { invariant } from "../../kernel/base/errors.ts";
 import type { BookState } from "../../all-features/book-state.ts";
 import { EVERYBODY, MatchWagers } from "./match-wagers.ts";
 import { Outlook } from "./outlook.ts";
-import { gameAtRisk } from "./risk-index.ts";
+import { gameAtRisk, RiskIndex } from "./risk-index.ts";
 
 export function checkRisk(state: BookState): void {
-  for (const match of new Set([...state.risk.matches.keys(), ...state.risk.matchesWithBets()])) {
+  const fresh = new RiskIndex(state).fill().matches;
+  for (const match of new Set([...state.risk.matches.keys(), ...fresh.keys()])) {
     const kept = state.risk.matches.get(match) ?? new MatchWagers();
-    const [stored, found] = [kept, state.risk.summed(match)].map((wagers) => linesOf(state, wagers));
+    const [stored, found] = [kept, fresh.get(match) ?? new MatchWagers()].map((wagers) =>
+      linesOf(state, wagers),
+    );
     invariant(stored === found, () => `wagers on match ${match}: stored ${stored}, found ${found}`);
     const ids = match < 0 ? [0 - match] : state.fixtures.get(match)!.gameIds;
     const market = ids.map((id) => gameAtRisk(state, id)).find((game) => game !== undefined);

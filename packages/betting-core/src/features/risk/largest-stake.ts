@@ -123,21 +123,33 @@ export function surelyFits(
   at: number,
 ): boolean {
   const { account, game, odds } = single;
-  const terms = termsOfPerson(state, account);
-  const { owners, worstAtMost } = state.risk.of(game);
   const win = winOf(stake, odds);
-  let ownWin = win;
-  let ownCost = stake;
-  for (const each of state.persons.accountsOf(account)) {
-    ownWin += owners.winAtMost(each);
-    ownCost += owners.costAtMost(each);
-  }
-  const part = sizeOf(state, game) * (ownCost <= rules.smallStake ? 1 : freshnessOf(state, game, at));
+  return (
+    surelyFitsMatch(state, rules, account, game, {
+      win,
+      cost: stake,
+      freshness: freshnessOf(state, game, at),
+    }) && win <= winLeftToday(state, rules, account, at)
+  );
+}
+
+/** If this holds, so does `largestOnMatch`. @param market any game of the match */
+export function surelyFitsMatch(
+  state: BookState,
+  rules: RiskRules,
+  account: number,
+  market: GameRecord,
+  { win, cost, freshness }: Pick<Wager & Asked, "win" | "cost" | "freshness">,
+): boolean {
+  const terms = termsOfPerson(state, account);
+  const wagers = state.risk.of(market);
+  const own = wagers.atMost(state.persons.accountsOf(account));
+  const ownCost = own.cost + cost;
+  const part = sizeOf(state, market) * (ownCost <= rules.smallStake ? 1 : freshness);
   return (
     ownCost <= (terms?.stakeMax ?? ownCost) &&
-    worstAtMost + win <= limitAt(rules.matchMax, part) &&
-    ownWin <= limitAt(shareOf(rules.personMax, terms?.shareBp ?? BASIS_POINTS), part) &&
-    win <= winLeftToday(state, rules, account, at)
+    wagers.worstAtMost + win <= limitAt(rules.matchMax, part) &&
+    own.win + win <= limitAt(shareOf(rules.personMax, terms?.shareBp ?? BASIS_POINTS), part)
   );
 }
 

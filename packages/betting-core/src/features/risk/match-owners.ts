@@ -1,11 +1,11 @@
-// Finds an account's wagers on one match. Every bet looks here, so the table is open-addressed and keeps the account's sums
-// next to its number. That costs one cache miss, where a `Map` and a list of rows cost several.
+// Finds an account's wagers on one match. A match may have millions of bettors, so this is an open-addressed table of
+// plain numbers, and no `Map`.
 
-const [ACCOUNT, NEWEST, WIN, COST, WIDTH] = [0, 1, 2, 3, 4];
+const [ACCOUNT, NEWEST, WIDTH] = [0, 1, 2];
 const FREE = 0;
 
 export class MatchOwners {
-  #slots = new Float64Array(4 * WIDTH);
+  #slots = new Uint32Array(4 * WIDTH);
   #count = 0;
 
   /** The account's newest row, or 0 if it has none. */
@@ -13,25 +13,13 @@ export class MatchOwners {
     return this.#slots[this.#find(account) + NEWEST]!;
   }
 
-  /** The account gains at most this much, even if all its wagers win. */
-  winAtMost(account: number): number {
-    return this.#slots[this.#find(account) + WIN]!;
-  }
-
-  /** What the account has put on the match, also on markets that have a result. */
-  costAtMost(account: number): number {
-    return this.#slots[this.#find(account) + COST]!;
-  }
-
-  add(account: number, newest: number, win: number, cost: number): void {
+  setNewest(account: number, newest: number): void {
     if (4 * this.#count * WIDTH >= 3 * this.#slots.length) this.#grow();
     const slots = this.#slots;
     const slot = this.#find(account);
     if (slots[slot + ACCOUNT] === FREE) this.#count++;
     slots[slot + ACCOUNT] = account;
     slots[slot + NEWEST] = newest;
-    slots[slot + WIN]! += win;
-    slots[slot + COST]! += cost;
   }
 
   accounts(): number[] {
@@ -50,7 +38,7 @@ export class MatchOwners {
 
   #grow(): void {
     const old = this.#slots;
-    const slots = (this.#slots = new Float64Array(2 * old.length));
+    const slots = (this.#slots = new Uint32Array(2 * old.length));
     for (let from = 0; from < old.length; from += WIDTH) {
       if (old[from + ACCOUNT] === FREE) continue;
       const to = this.#find(old[from + ACCOUNT]!);

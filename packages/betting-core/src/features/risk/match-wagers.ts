@@ -1,102 +1,101 @@
 // The wagers on one match, summed by outcome: for each account, and for all of them together.
 
+import { SumColumn } from "../../kernel/base/columns/sum-column.ts";
 import { OUTCOMES_MAX } from "../../kernel/base/units.ts";
 import { MatchOwners } from "./match-owners.ts";
 import type { Wager } from "./wagers.ts";
 
-/** A row is the sum of an owner's wagers on one outcome. It links to the owner's row before, and to everybody's on that outcome. */
-const [NEXT, OUTCOME, OF_ALL, WIN, STAKE, COST, GAIN, LUCK, WIDTH] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
-/** Only the first page grows by copying, so no bet has to copy the rows of a large match. */
-const PAGE_BITS = 15;
-const PAGE = 1 << PAGE_BITS;
-const IN_PAGE = PAGE - 1;
+/** A row is the sum of an account's wagers on one outcome. It links to the account's row before, and to everybody's sum. */
+const [NEXT, OF_ALL, WIN, STAKE, COST, WIDTH] = [0, 1, 2, 3, 4, 5];
 const NO_ROW = 0;
 /** No account has this number. */
 export const EVERYBODY = -1;
+
+type Sum = { -readonly [Field in keyof Wager]-?: number };
 
 export class MatchWagers {
   /** The house loses at most this much on the match. It spares most bets the exact count, and decides nothing else. */
   worstAtMost = 0;
   readonly owners = new MatchOwners();
-  /** Plain numbers take a fifth of the memory that objects would, and a bet allocates nothing. */
-  readonly #pages = [new Float64Array(8 * WIDTH)];
-  #length = WIDTH;
-  #newestOfAll = NO_ROW;
-  readonly #ofAll = new Map<number, number>();
+  /** Each leg of a multiple may need a row, so a row takes only 20 bytes until there are cash-outs or results. */
+  readonly #rows = new SumColumn();
+  readonly #gains = new SumColumn();
+  readonly #luck = new SumColumn();
+  #count = 0;
+  readonly #ofAll: Sum[] = [];
+  /** Each outcome's place in `#ofAll`. */
+  readonly #places = new Map<number, number>();
 
   /** Adds a wager, or with a sign of −1 takes it out. */
-  count(account: number, wager: Wager, sign: 1 | -1): void {
-    const { win, stake, cost, gain } = wager;
-    const newest = this.owners.newestOf(account);
-    const row = this.#rowOf(newest, wager.game * OUTCOMES_MAX + wager.position);
-    this.#add(row, wager, sign);
-    this.#add(this.#read(row, OF_ALL), wager, sign);
-    this.owners.add(account, Math.max(newest, row), sign * (win + Math.max(0, gain)), sign * cost);
+  count(account: number, { game, position, win, stake, cost, gain, luck = 0 }: Wager, sign: 1 | -1): void {
+    const place = this.#placeOf(game, position);
+    const row = this.#rowOf(account, place);
+    this.#rows.add(row * WIDTH + WIN, sign * win);
+    this.#rows.add(row * WIDTH + STAKE, sign * stake);
+    this.#rows.add(row * WIDTH + COST, sign * cost);
+    this.#gains.add(row, sign * gain);
+    this.#luck.add(row, sign * luck);
+    const all = this.#ofAll[place]!;
+    all.win += sign * win;
+    all.stake += sign * stake;
+    all.cost += sign * cost;
+    all.gain += sign * gain;
+    all.luck += sign * luck;
     this.worstAtMost += Math.max(0, sign * win, 0 - sign * stake) + Math.max(0, sign * gain);
   }
 
-  /** @param owner an account, or `EVERYBODY` */
+  /** Lists the sums, newest first. @param owner an account, or `EVERYBODY` */
   of(owner: number): Wager[] {
+    if (owner === EVERYBODY) return this.#ofAll.map((sum) => ({ ...sum })).toReversed();
     const wagers: Wager[] = [];
-    for (let row = this.#newestOf(owner); row !== NO_ROW; row = this.#read(row, NEXT)) {
-      const outcome = this.#read(row, OUTCOME);
+    for (let row = this.owners.newestOf(owner); row !== NO_ROW; row = this.#read(row, NEXT)) {
+      const { game, position } = this.#ofAll[this.#read(row, OF_ALL)]!;
       wagers.push({
-        game: Math.floor(outcome / OUTCOMES_MAX),
-        position: outcome % OUTCOMES_MAX,
+        game,
+        position,
         win: this.#read(row, WIN),
         stake: this.#read(row, STAKE),
         cost: this.#read(row, COST),
-        gain: this.#read(row, GAIN),
-        luck: this.#read(row, LUCK),
+        gain: this.#gains.get(row),
+        luck: this.#luck.get(row),
       });
     }
     return wagers;
   }
 
-  #newestOf(owner: number): number {
-    return owner === EVERYBODY ? this.#newestOfAll : this.owners.newestOf(owner);
-  }
-
-  #add(row: number, { win, stake, cost, gain, luck = 0 }: Wager, sign: 1 | -1): void {
-    const page = this.#pageOf(row);
-    const at = row & IN_PAGE;
-    page[at + WIN]! += sign * win;
-    page[at + STAKE]! += sign * stake;
-    page[at + COST]! += sign * cost;
-    page[at + GAIN]! += sign * gain;
-    page[at + LUCK]! += sign * luck;
+  /** What the accounts gain if all their wagers win, and what they have put on. Markets with a result count too. */
+  atMost(accounts: readonly number[]): { readonly win: number; readonly cost: number } {
+    let win = 0;
+    let cost = 0;
+    for (const account of accounts) {
+      for (let row = this.owners.newestOf(account); row !== NO_ROW; row = this.#read(row, NEXT)) {
+        win += this.#read(row, WIN) + Math.max(0, this.#gains.get(row));
+        cost += this.#read(row, COST);
+      }
+    }
+    return { win, cost };
   }
 
   #read(row: number, field: number): number {
-    return this.#pageOf(row)[(row & IN_PAGE) + field]!;
+    return this.#rows.get(row * WIDTH + field);
   }
 
-  #pageOf(row: number): Float64Array {
-    return this.#pages[row >>> PAGE_BITS]!;
+  #placeOf(game: number, position: number): number {
+    const outcome = game * OUTCOMES_MAX + position;
+    const known = this.#places.get(outcome);
+    if (known !== undefined) return known;
+    this.#places.set(outcome, this.#ofAll.length);
+    return this.#ofAll.push({ game, position, win: 0, stake: 0, cost: 0, gain: 0, luck: 0 }) - 1;
   }
 
-  #rowOf(newest: number, outcome: number): number {
+  #rowOf(account: number, place: number): number {
+    const newest = this.owners.newestOf(account);
     for (let row = newest; row !== NO_ROW; row = this.#read(row, NEXT))
-      if (this.#read(row, OUTCOME) === outcome) return row;
-    let ofAll = this.#ofAll.get(outcome);
-    if (ofAll === undefined) {
-      ofAll = this.#newestOfAll = this.#newRow(this.#newestOfAll, outcome, NO_ROW);
-      this.#ofAll.set(outcome, ofAll);
-    }
-    return this.#newRow(newest, outcome, ofAll);
-  }
-
-  #newRow(next: number, outcome: number, ofAll: number): number {
-    const row = this.#length;
-    const first = this.#pages[0]!;
-    if ((row & IN_PAGE) === 0) this.#pages.push(new Float64Array(PAGE));
-    else if (row === first.length) (this.#pages[0] = new Float64Array(2 * row)).set(first);
-    this.#length += WIDTH;
-    const page = this.#pageOf(row);
-    const at = row & IN_PAGE;
-    page[at + NEXT] = next;
-    page[at + OUTCOME] = outcome;
-    page[at + OF_ALL] = ofAll;
+      if (this.#read(row, OF_ALL) === place) return row;
+    const row = ++this.#count;
+    this.#rows.add(row * WIDTH + NEXT, newest);
+    this.#rows.add(row * WIDTH + OF_ALL, place);
+    this.owners.setNewest(account, row);
     return row;
   }
 }

@@ -8,7 +8,7 @@ import type { WaitingRecord } from "../in-play/waiting-table.ts";
 import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { SWEEP, type SweepRow } from "../sweeps/sweeps-table.ts";
 import { MatchWagers } from "./match-wagers.ts";
-import { type Wager, wagerOfBet, wagersOfMultiple, wagersOfWaiting } from "./wagers.ts";
+import { differenceOf, type Wager, wagerOfBet, wagersOfMultiple, wagersOfWaiting } from "./wagers.ts";
 
 /** A match is known by the id of its fixture. A game without one is a match of its own, with the negative of its id. */
 export function matchOf({ trading, text }: GameRecord): number {
@@ -41,42 +41,19 @@ export class RiskIndex {
     return wagers;
   }
 
-  /** Sums all matches at once. */
-  fill(): void {
+  /** Sums all matches again. O(open bets and multiples in memory). */
+  fill(): this {
     this.matches.clear();
-    for (const match of this.matchesWithBets()) this.matches.set(match, this.summed(match));
-  }
-
-  /** The matches on which the rule may have something to count. */
-  matchesWithBets(): Set<number> {
-    if (!this.#isOn) return new Set();
-    const { games, multiplesIndex, waiting } = this.#state;
-    const ids = [...games.withBets, ...multiplesIndex.byGame.keys(), ...waiting.games()];
-    return new Set(ids.flatMap((id) => gameAtRisk(this.#state, id) ?? []).map(matchOf));
-  }
-
-  /** Reads all that stands on a match. O(its bets and multiples). */
-  summed(match: number): MatchWagers {
+    if (!this.#isOn) return this;
     const state = this.#state;
-    const { bets, multiples, multiplesIndex, waiting } = state;
-    const sums = new MatchWagers();
-    for (const { text, lastBet } of this.gamesAtRisk(match)) {
-      const add = (account: number, wagers: readonly Wager[]): void => {
-        for (const wager of wagers) if (wager.game === text.id) sums.count(account, wager, 1);
-      };
-      bets.eachOfGame(lastBet, (bet) => {
-        if (this.#counts(SWEEP.singlesAtRisk, bet))
-          sums.count(bets.account.get(bet), wagerOfBet(state, bet), 1);
-      });
-      for (const id of multiplesIndex.byGame.get(text.id)?.ids ?? []) {
-        const multiple = multiples.held(id);
-        if (multiple !== undefined && this.#counts(SWEEP.multiplesAtRisk, id))
-          add(multiple.account, wagersOfMultiple(multiple));
-      }
-      for (const record of waiting.all()) add(record.account, wagersOfWaiting(record));
+    for (const id of state.games.withBets) {
+      const game = gameAtRisk(state, id);
+      if (game !== undefined) state.bets.eachOfGame(game.lastBet, (bet) => this.countBet(bet, 1));
     }
-    sums.worstAtMost = Number.POSITIVE_INFINITY;
-    return sums;
+    for (const [id, multiple] of state.multiples.allHeld()) this.countMultiple(id, multiple, 1);
+    for (const record of state.waiting.all()) this.countWaiting(record, 1);
+    for (const wagers of this.matches.values()) wagers.worstAtMost = Number.POSITIVE_INFINITY;
+    return this;
   }
 
   /** Adds a new single. */
@@ -95,6 +72,12 @@ export class RiskIndex {
   countMultiple(id: number, multiple: MultipleRecord, sign: 1 | -1): void {
     if (this.#counts(SWEEP.multiplesAtRisk, id))
       this.count(multiple.account, wagersOfMultiple(multiple), sign);
+  }
+
+  /** Works like taking the multiple out and adding it again, but looks only for the sums that change. */
+  changeMultiple(id: number, before: MultipleRecord, after: MultipleRecord): void {
+    if (this.#counts(SWEEP.multiplesAtRisk, id))
+      this.count(after.account, differenceOf(wagersOfMultiple(before), wagersOfMultiple(after)), 1);
   }
 
   countWaiting(record: WaitingRecord, sign: 1 | -1): void {

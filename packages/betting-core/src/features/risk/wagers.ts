@@ -6,10 +6,11 @@ import type { BookState } from "../../all-features/book-state.ts";
 import {
   factorOf,
   type Fraction,
+  gradeOfLeg,
   type Leg,
   linesOf,
-  oddsFactor,
   ONE,
+  paidAt,
   paidOn,
   priceAfterCut,
   returnOf,
@@ -35,6 +36,8 @@ export interface Wager {
   /** The results of earlier legs have added this much to `win`. A lost leg makes it negative. */
   readonly luck?: number;
 }
+
+const NOTHING: Wager = { game: 0, position: 0, win: 0, stake: 0, cost: 0, gain: 0, luck: 0 };
 
 export type Shape = Omit<StakedLegs, "stake">;
 
@@ -67,16 +70,41 @@ export function wagersOfMultiple(multiple: MultipleRecord): Wager[] {
  */
 function wagersOfLegs({ stake, folds, parts }: StakedLegs, isLost = false): Wager[] {
   const placed = stake * linesWithLeg({ folds, parts });
-  return parts.flatMap((legs) => {
-    const cost = isLost ? 0 : ridingOnOpenLeg(stake, folds, legs.map(factorOf));
-    return legs.flatMap(({ odds, picks }) => {
+  const wagers: Wager[] = [];
+  for (const legs of parts) {
+    const isAsPlaced = legs.every((leg) => gradeOfLeg(leg) === undefined);
+    const cost = isLost ? 0 : isAsPlaced ? placed : ridingOnOpenLeg(stake, folds, legs.map(factorOf));
+    for (const { odds, picks } of legs) {
       const pick = picks.find(({ grade }) => grade === undefined);
-      if (pick === undefined) return [];
-      const win = paidOn(cost, oddsFactor(odds)) - cost;
-      const luck = cost === placed ? 0 : win - (paidOn(placed, oddsFactor(odds)) - placed);
-      return { game: pick.game, position: pick.position, win, stake: 0, cost, gain: 0, luck };
-    });
-  });
+      if (pick === undefined) continue;
+      const win = paidAt(cost, odds) - cost;
+      const luck = cost === placed ? 0 : win - (paidAt(placed, odds) - placed);
+      wagers.push({ game: pick.game, position: pick.position, win, stake: 0, cost, gain: 0, luck });
+    }
+  }
+  return wagers;
+}
+
+/** Returns what must be added to the first wagers to get the second. */
+export function differenceOf(before: readonly Wager[], after: readonly Wager[]): Wager[] {
+  const changes = after.slice();
+  for (const old of before) {
+    const { game, position } = old;
+    const at = changes.findIndex((each) => each.game === game && each.position === position);
+    const { win, stake, cost, gain, luck = 0 } = at < 0 ? NOTHING : changes[at]!;
+    changes[at < 0 ? changes.length : at] = {
+      game,
+      position,
+      win: win - old.win,
+      stake: stake - old.stake,
+      cost: cost - old.cost,
+      gain: gain - old.gain,
+      luck: luck - (old.luck ?? 0),
+    };
+  }
+  return changes.filter(
+    ({ win, stake, cost, gain, luck = 0 }) => (win || stake || cost || gain || luck) !== 0,
+  );
 }
 
 /** Each leg that was open counts like a single that was cashed out. So a match answers only for the move of its own price. */
@@ -128,12 +156,13 @@ export function wagersOfWaiting(record: WaitingRecord): Wager[] {
   return [{ game, position, win: winOf(cost, countedOdds), stake: 0, cost, gain: 0 }];
 }
 
-/** Multiplies the number of lines that have this leg by the leg's odds less 1. */
-export function loadPerStake(shape: Shape, { odds }: Leg): Fraction {
-  return [BigInt(linesWithLeg(shape) * (odds - ODDS_SCALE)), BigInt(ODDS_SCALE)];
+/** Multiplies the number of lines that have this leg by the leg's odds less 1, in ten-thousandths. */
+export function loadPerStake(shape: Shape, { odds }: Leg): number {
+  return linesWithLeg(shape) * (odds - ODDS_SCALE);
 }
 
 export function linesWithLeg({ folds, parts }: Shape): number {
+  if (folds[0] === parts[0]!.length) return 1;
   return linesOf(
     parts[0]!.length - 1,
     folds.map((fold) => fold - 1),

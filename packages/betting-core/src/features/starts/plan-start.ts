@@ -191,7 +191,7 @@ function legsMovedBy(state: BookState, { match, lateIn }: StartSpans): Omit<Star
 function countLegs(state: BookState, spans: readonly (readonly [game: number, span: Span])[]): number {
   const count = spans.reduce((sum, [game, span]) => sum + legsAfter(state, game, span, 0).count, 0);
   if (state.version < SINCE.dueFromFacts || count > LEGS_READ_MAX) return count;
-  const ids = new Set(spans.flatMap(([game, span]) => multiplesMadeIn(state, game, span)));
+  const ids = new Set(spans.flatMap(([game, span]) => [...multiplesMadeIn(state, game, span)]));
   return [...ids].filter((id) => {
     const row = state.multiples.inMemory(id);
     return row !== undefined && isChangeable(row, state.at);
@@ -202,7 +202,7 @@ function countLegs(state: BookState, spans: readonly (readonly [game: number, sp
 function cashOutsBack(state: BookState, { match, games }: StartSpans, facts: Facts): number {
   const sold = games
     .filter(({ text }) => spanOfStart(state, match, text.id) !== undefined)
-    .flatMap(({ text }) => [...(state.multiplesIndex.byGame.get(text.id)?.sold ?? [])]);
+    .flatMap(({ text }) => state.multiplesIndex.soldIn(text.id));
   return [...new Set(sold)].filter((id) => {
     const row = state.multiples.inMemory(id)!;
     if (row.cashOuts?.some(({ price }) => price === null) !== true || !isChangeable(row, state.at))

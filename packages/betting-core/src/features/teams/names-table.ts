@@ -33,6 +33,8 @@ export const ALIASES_MAX = 32;
 const NAMES_MAX = 1_000_000;
 
 export class NamesTable extends RecordTable<NameRecord> {
+  /** This grows with every change. No row is ever removed. */
+  revision = 0;
   /** Both lists are in the order of ids, so that they do not depend on the order of changes. */
   readonly #byKey = new Map<string, number[]>();
   readonly #aliases = new Map<number, number[]>();
@@ -78,6 +80,7 @@ export class NamesTable extends RecordTable<NameRecord> {
     }
     if (row.sameAs !== undefined) insert(this.#aliases, row.sameAs, id);
     super.restore(id, row);
+    this.revision++;
   }
 
   #rows(ids: readonly number[] = []): NameRecord[] {

@@ -2,6 +2,7 @@
 
 import { FixedColumn } from "../base/columns/fixed-column.ts";
 import { ObjectColumn } from "../base/columns/object-column.ts";
+import { PackedColumn } from "../base/columns/packed-column.ts";
 import { PAGE_MASK, pageOf } from "../base/columns/page.ts";
 import type { Scatter } from "../base/columns/scatter.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
@@ -34,7 +35,7 @@ export class AccountsTable {
   /** The ledger row of the welcome gift. Its time and log index are those of the account's opening. */
   readonly opening = this.records.field(FIELDS, 3);
   readonly names = new ObjectColumn<UserId>();
-  readonly limits = new ObjectColumn<LimitsRecord>();
+  readonly limits = new PackedColumn<LimitsRecord>();
   /** The digest of names and limits. */
   readonly texts = new DigestSum();
   /** The digest of balances and open stakes: a weighted sum, which is cheap to update. */

@@ -38,13 +38,13 @@ export function writeCommand<State, Command extends AnyCommand>(
     .byte(commands.byteOf(command.type))
     .text(command.actor)
     .optionalText(command.key);
-  return withBody(commands, command);
+  return withBody(commands, command).take();
 }
 
-/** The bytes of what a command asks: everything but its type, actor and key. */
-export function writeBody(commands: CommandList, command: AnyCommand): Uint8Array<ArrayBuffer> {
+/** The bytes of what a command asks: everything but its type, actor and key. They are valid until the next call. */
+export function writeBody(commands: CommandList, command: AnyCommand): Uint8Array {
   begin(commands, command);
-  return withBody(commands, command);
+  return withBody(commands, command).lend();
 }
 
 function begin<State, Command extends AnyCommand>(
@@ -59,10 +59,10 @@ function begin<State, Command extends AnyCommand>(
 function withBody<State, Command extends AnyCommand>(
   commands: CommandList<State, Command>,
   command: Command,
-): Uint8Array<ArrayBuffer> {
+): ByteWriter {
   if (isBet(command)) writePlainBet(scratch, command);
   else (commands.declarationOf(command.type).body as Layout<unknown>).write(scratch, command);
-  return scratch.take();
+  return scratch;
 }
 
 /** @throws CodecError for all bytes that `writeCommand` cannot have made */

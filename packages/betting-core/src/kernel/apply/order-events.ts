@@ -21,6 +21,11 @@ export function orderedEvents({ events, features }: KernelState): readonly AnyEv
   };
   const rankOf = ({ type }: AnyEvent): number =>
     RANK[type] ?? (features.personalEvents.includes(type) ? 1 : 0);
-  const latest = new Map(events.map((event) => [subjectOf(event), event]));
-  return [...latest.values()].sort((one, other) => rankOf(one) - rankOf(other));
+  // Most entries have one event of each rank, and have made them in this order.
+  if (events.every((event, at) => at === 0 || rankOf(events[at - 1]!) < rankOf(event))) return events;
+  const latest = new Map<unknown, AnyEvent>();
+  for (const event of events) latest.set(subjectOf(event), event);
+  const ranks: AnyEvent[][] = [[], [], [], [], []];
+  for (const event of latest.values()) ranks[rankOf(event)]!.push(event);
+  return ranks.reduce((all, rank) => all.concat(rank));
 }

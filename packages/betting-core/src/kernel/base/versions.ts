@@ -220,6 +220,8 @@ export const SINCE = {
   finalWithdrawals: 7,
   /** A game can say how it will be decided. */
   descriptions: 7,
+  /** A tick pays fewer multiples while bets arrive. */
+  payingGivesWay: 7,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -1,15 +1,14 @@
 // What admins and the system did: append only.
 
 import type { SegmentReader } from "../archive/segment-reader.ts";
-import { ObjectColumn } from "../base/columns/object-column.ts";
-import { dropPages } from "../base/columns/page.ts";
+import { PackedColumn } from "../base/columns/packed-column.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
 import type { AuditFacts, AuditRow } from "../views.ts";
 import { TAG } from "../base/tags.ts";
 
 export class AuditTable<Row extends AuditRow = AuditRow> {
-  readonly records = new ObjectColumn<Row>();
+  readonly records = new PackedColumn<Row>();
   readonly digest = new DigestSum();
   /** Newest row; rows are 1 … count. */
   count = 0;
@@ -39,8 +38,10 @@ export class AuditTable<Row extends AuditRow = AuditRow> {
   }
 
   dropUpTo(last: number): void {
-    for (let row = this.floor + 1; row <= last; row++) this.digest.remove(this.#hash(row));
-    dropPages([this.records], this.floor + 1, last + 1);
+    for (let row = this.floor + 1; row <= last; row++) {
+      this.digest.remove(this.#hash(row));
+      this.records.set(row, undefined);
+    }
     this.floor = last;
   }
 

@@ -1,6 +1,7 @@
-// Rows that change seldom, hashed and stored as JSON. Their fields must be made in a fixed order.
+// Rows that are hashed and stored as JSON. Their fields must be made in a fixed order.
 
 import { ObjectColumn } from "../base/columns/object-column.ts";
+import { PackedColumn } from "../base/columns/packed-column.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
 import type { DigestParts } from "./book-digest.ts";
@@ -12,6 +13,10 @@ export interface TableDeclaration {
   /** The kind of its chunks in a snapshot: a number that `SECTION` does not have. */
   readonly section: number;
   readonly digestPart: keyof DigestParts;
+  /** For a `RecordTable` that grows with the customers: its rows lie outside the heap, and a read makes a copy. */
+  readonly isPacked?: true;
+  /** For a `RecordTable` whose few rows change with every bet: they are hashed only when the digest is read. */
+  readonly isBusy?: true;
 }
 
 /** The rows of a table at one moment, as JSON of `[id, row]`. Places count from 1, and one without a row gives undefined. */
@@ -33,16 +38,26 @@ export interface StoredTable {
 /** This table stays in memory for ever, so it suits a row for each account. `ArchivedTable` is for rows that grow with time. */
 export class RecordTable<Row extends object> implements StoredTable {
   readonly declaration: TableDeclaration;
-  readonly records = new ObjectColumn<Row>();
-  readonly digest = new DigestSum();
+  readonly records: ObjectColumn<Row> | PackedColumn<Row>;
   /** The highest row that was put. */
   count = 0;
 
   readonly #hasher: Hasher;
+  readonly #digest = new DigestSum();
+  /** These rows of a busy table are missing from `#digest`. */
+  readonly #unhashed: Set<number> | undefined;
 
   constructor(hasher: Hasher, declaration: TableDeclaration) {
     this.#hasher = hasher;
     this.declaration = declaration;
+    this.records = declaration.isPacked ? new PackedColumn() : new ObjectColumn();
+    this.#unhashed = declaration.isBusy && new Set();
+  }
+
+  get digest(): DigestSum {
+    for (const row of this.#unhashed ?? []) this.#digest.add(this.#hash(row));
+    this.#unhashed?.clear();
+    return this.#digest;
   }
 
   get(row: number): Row | undefined {
@@ -50,14 +65,16 @@ export class RecordTable<Row extends object> implements StoredTable {
   }
 
   put(row: number, record: Row): void {
-    if (this.get(row) !== undefined) this.digest.remove(this.#hash(row));
+    if (this.#unhashed?.has(row) === true) return this.restore(row, record);
+    if (this.get(row) !== undefined) this.#digest.remove(this.#hash(row));
     this.restore(row, record);
-    this.digest.add(this.#hash(row));
+    if (this.#unhashed === undefined) this.#digest.add(this.#hash(row));
+    else this.#unhashed.add(row);
   }
 
   remove(row: number): void {
     if (this.get(row) === undefined) return;
-    this.digest.remove(this.#hash(row));
+    if (this.#unhashed?.delete(row) !== true) this.#digest.remove(this.#hash(row));
     this.records.set(row, undefined);
   }
 
@@ -73,7 +90,10 @@ export class RecordTable<Row extends object> implements StoredTable {
     const rows = this.records.freeze();
     return {
       count: this.count,
-      row: (id) => (rows(id) === undefined ? undefined : JSON.stringify([id, rows(id)])),
+      row(id) {
+        const record = rows(id);
+        return record === undefined ? undefined : JSON.stringify([id, record]);
+      },
     };
   }
 
@@ -84,9 +104,10 @@ export class RecordTable<Row extends object> implements StoredTable {
   }
 
   rehash(): void {
-    this.digest.reset();
+    this.#digest.reset();
+    this.#unhashed?.clear();
     for (let row = 1; row <= this.count; row++) {
-      if (this.get(row) !== undefined) this.digest.add(this.#hash(row));
+      if (this.get(row) !== undefined) this.#digest.add(this.#hash(row));
     }
   }
 

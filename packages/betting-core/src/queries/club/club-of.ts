@@ -96,10 +96,10 @@ function openSingles(state: BookState, most: number): BetId[] {
   return open;
 }
 
-function openMultiples({ multiplesIndex }: BookState, most: number): number[] {
+function openMultiples({ accounts, multiplesIndex }: BookState, most: number): number[] {
   const open: number[] = [];
-  for (const ids of multiplesIndex.openByAccount.values()) {
-    for (const id of ids) {
+  for (let account = 1; account <= accounts.count && open.length < multiplesIndex.count; account++) {
+    for (const id of multiplesIndex.open.of(account)) {
       if (open.length === most) return open;
       open.push(id);
     }
@@ -117,7 +117,7 @@ function openMatchesOf(state: BookState, userId: UserId): Set<number> {
     games.push(...page.items.map(({ gameId }) => gameId));
     cursor = page.nextCursor;
   }
-  const multiples = [...(state.multiplesIndex.openByAccount.get(account) ?? [])];
+  const multiples = state.multiplesIndex.open.of(account);
   for (const id of multiples.slice(-OPEN_PAGES_MAX * PAGE_LIMIT_MAX))
     for (const { game, grade } of picksOf(state.multiples.held(id)!))
       if (grade === undefined) games.push(game);

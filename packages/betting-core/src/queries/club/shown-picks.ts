@@ -34,7 +34,7 @@ export function picksOnFixture(state: BookState, fixtureId: number, at: number):
       bets.push(...betsPage(state, { gameId, limit: BETS_MAX - bets.length }).items);
   }
   const multiples = new Set(
-    [...games].flatMap((game) => state.multiplesIndex.byGame.get(game)?.ids.slice(-BETS_MAX) ?? []),
+    [...games].flatMap((game) => [...state.multiplesIndex.idsIn(game).subarray(-BETS_MAX)]),
   );
   const legs = [...multiples]
     .filter((id) => id > after.multiple)

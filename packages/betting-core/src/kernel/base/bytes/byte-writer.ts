@@ -59,6 +59,20 @@ export class ByteWriter {
     return value === undefined ? this.byte(0) : this.byte(1).text(value);
   }
 
+  append(bytes: Uint8Array): this {
+    if (this.#length + bytes.length > this.#bytes.length) this.#grow(bytes.length);
+    this.#bytes.set(bytes, this.#length);
+    this.#length += bytes.length;
+    return this;
+  }
+
+  /** Works like `take`, but makes no copy. So the bytes are valid only until the next write. */
+  lend(): Uint8Array {
+    const lent = this.#bytes.subarray(0, this.#length);
+    this.#length = 0;
+    return lent;
+  }
+
   /** A copy of what was written; the writer is empty again. */
   take(): Uint8Array<ArrayBuffer> {
     const taken = this.#bytes.slice(0, this.#length);

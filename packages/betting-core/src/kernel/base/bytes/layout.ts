@@ -122,11 +122,12 @@ type Fields<Value> = { readonly [Name in keyof Required<Value>]: Layout<Value[Na
 /** Fields in the order given. The compiler asks for each field of the type. */
 export function fieldsOf<Value>(layouts: NoInfer<Fields<Value>>): Layout<Value> {
   const names = Object.keys(layouts) as (keyof Value)[];
+  const parts = names.map((name) => layouts[name]);
   const growing = names.filter((name) => layouts[name].needs !== undefined);
   return {
     shape: { is: "fields", fields: Object.entries<Shaped>(layouts) },
     write(to, value) {
-      for (const name of names) layouts[name].write(to, value[name]);
+      for (let at = 0; at < names.length; at++) parts[at]!.write(to, value[names[at]!]);
     },
     read(from) {
       const value: Partial<Value> = {};

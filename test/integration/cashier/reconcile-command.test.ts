@@ -52,7 +52,7 @@ it("a script is not asked, and names the columns of a workbook in either order",
       ["Statement of November"],
       ["Nr", "Total, in all", "Route", "Text"],
       ["in-2", 50, "web", ""],
-      ["in-4", 20.5, "web", `${OLD}-4`],
+      ["in-4", 20.5, "web", `${OLD}-4 id:bob`],
       ["po-3", -30, "bank", `${OLD}-3`],
     ]),
   );

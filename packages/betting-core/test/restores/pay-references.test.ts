@@ -1,6 +1,6 @@
 // The reference of a bank transfer: what it survives, and what it never becomes.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { codeOf, numbersIn } from "../../src/features/payments/checked-code.ts";
 import { Desk } from "../contract/desk.ts";

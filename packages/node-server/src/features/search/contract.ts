@@ -19,7 +19,7 @@ export const SEARCH_ROUTES = {
     summary: "Each bet, multiple and payment that a number or a reference can mean",
     description:
       "`q` is a bare number, a text such as `single 12`, `M12`, `payment 12`, `bet 12` or `receipt 12`, or " +
-      "a payment's reference or lasting id.",
+      "a payment's reference, pay reference or lasting id.",
     query: closed({ q: Type.Optional(Type.String({ maxLength: 254 })), consistency: Consistency }),
     answer: closed({ items: Type.Array(Hit) }),
     access: "admin",

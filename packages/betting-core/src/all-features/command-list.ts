@@ -15,6 +15,7 @@ import { startSeason } from "../features/club/start-season.ts";
 import { putRecord } from "../features/cluster-settings/put-record.ts";
 import { voidBet } from "../features/corrections/void-bet.ts";
 import { voidSale } from "../features/corrections/void-sale.ts";
+import { creditCustomer } from "../features/credits/credit-customer.ts";
 import { setTerms } from "../features/customers/set-terms.ts";
 import { writeOff } from "../features/customers/write-off.ts";
 import { describeGame } from "../features/descriptions/describe-game.ts";
@@ -176,4 +177,5 @@ export const COMMAND_LIST = [
   decideDeposit,
   adjustPoints,
   describeGame,
+  creditCustomer,
 ] as const;

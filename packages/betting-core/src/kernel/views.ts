@@ -179,6 +179,8 @@ export interface TransactionView {
   readonly paymentId?: number;
   /** The gift is an allowance, not that of a new account. */
   readonly allowance?: true;
+  /** The adjustment is a credit that an admin has given. */
+  readonly credit?: true;
   /** The gift, which may be negative, levels the balance for a new season or offsets a correction of an earlier one. */
   readonly season?: "start" | "offset";
   readonly multipleId?: number;
@@ -245,8 +247,9 @@ export interface HouseMovementView {
   /**
    * `bankroll`: money was added. `welcome`: a gift. `margin`: to or from a game's escrow. `result`: the rest of a
    * settled game's escrow. `adjustment`: a correction or a write-off. `multiples`: to or from their fund.
+   * `credit`: an admin has credited a customer.
    */
-  readonly cause: "bankroll" | "welcome" | "margin" | "result" | "adjustment" | "multiples";
+  readonly cause: "bankroll" | "welcome" | "margin" | "result" | "adjustment" | "multiples" | "credit";
   /** The house gained this much. A loss is negative. */
   readonly amount: MinorUnits;
   /** The house's money after this movement. */

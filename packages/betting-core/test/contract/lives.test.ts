@@ -88,6 +88,7 @@ it("the naive book agrees with every answer, cap, grade, payout, balance and deb
     "voidFixtureBets accepted",
     "voidSale accepted",
     "recordFacts changes debts",
+    "creditCustomer accepted",
     "writeOff changes debts",
   ];
   const seen = new Set<string>();

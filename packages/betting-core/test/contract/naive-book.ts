@@ -139,6 +139,11 @@ export class NaiveBook {
       if (command.amount > (account.withdrawable ?? 0n)) return "insufficient_balance";
       account.paidIn -= BigInt(command.amount);
     }
+    if (command.type === "creditCustomer") {
+      if (command.amount > this.#free()) return "house_underfunded";
+      account.paidIn += BigInt(command.amount);
+      this.#bankroll -= BigInt(command.amount);
+    }
     if (command.type === "writeOff") {
       const debt = max(0n, -this.balance(user));
       account.paidIn += debt;

@@ -217,6 +217,8 @@ export class RandomLife {
     const user = this.#random.pick(USERS);
     const { balance, withdrawable } = this.#desk.book.account(userId(user))!;
     if (this.#chance(balance < 0 ? 60 : 3)) return command("writeOff", { userId: user, reason });
+    if (this.#desk.book.version >= 7 && this.#chance(10))
+      return command("creditCustomer", { userId: user, amount: this.#random.pick([1, 700, 90_000_000]), reason });
     if (this.#chance(10)) {
       return command("setTerms", {
         userId: user,

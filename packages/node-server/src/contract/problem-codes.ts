@@ -498,8 +498,8 @@ export const PROBLEMS = {
     status: 422,
     title: "The bankroll does not cover the reserve",
     cause:
-      "The house's money, less debts, does not cover the reserve of the new games, or the amount for the fund of accumulators.",
-    advice: "Add house money, or lower the reserve.",
+      "The house's money, less debts, does not cover the reserve of the new games, the amount for the fund of accumulators, or a credit.",
+    advice: "Add house money, or lower the reserve or the amount.",
     operator: TELL_THE_HOUSE,
   },
   rate_limited: {

@@ -173,7 +173,7 @@ function problemOf(rejection: Rejection): Refusal {
     case "house_underfunded":
       return {
         code,
-        detail: `The house has ${rejection.house}; the reserve is ${rejection.margin}.`,
+        detail: `The house has ${rejection.house} free, and this needs ${rejection.margin}.`,
         facts: { house: rejection.house, margin: rejection.margin },
       };
     case "bet_not_found":

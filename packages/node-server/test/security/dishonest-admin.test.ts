@@ -83,6 +83,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
       ["two", 0, { userId: "mule", kind: "deposit", amount: MUCH, reference: "lost", status: "done" }],
     ],
     "POST /api/admin/payments/reconcile": [["two", 0, { accept: reason }]],
+    "POST /api/admin/users/:id/credit": [["two", "mule", { amount: MUCH, reason }]],
     "POST /api/admin/users/:id/write-off": [["two", "mule", { reason }]],
     "POST /api/admin/freezes/:id/unfreeze": [["two", 1, { reason }]],
     "POST /api/limits/confirm": [["alone", 0, { what: "review" }]],

@@ -2,8 +2,9 @@
 import type { Transaction } from "@quorumbook/client";
 import { money } from "../strings/money.ts";
 
-export function specialCauseOf({ cause, amount, allowance, season }: Transaction): string | undefined {
+export function specialCauseOf({ cause, amount, allowance, credit, season }: Transaction): string | undefined {
   if (season !== undefined) return money.seasonRows[season];
+  if (credit) return money.rows.credit;
   if (cause === "deposit" && amount < 0) return money.rows.chargeback;
   if (cause === "withdrawal" && amount > 0) return money.rows.returned;
   return allowance && money.rows.allowance;

@@ -81,7 +81,7 @@ export const business = {
     "Turnover is the stakes of all bets, on the day they were placed.",
     "Settled stakes count on the day of their result or cash-out. A stake that is simply returned does not count.",
     "The result is the house's: settled stakes less payouts. Hold is the result as a share of the settled stakes.",
-    "A correction counts on the day it is made, so a past day never changes. Gifts and write-offs are left out.",
+    "A correction counts on the day it is made, so a past day never changes. Gifts, credits and write-offs are left out.",
   ],
   howBy: {
     day: "A customer is active on a day when they place a bet. A withdrawal counts from its request.",

@@ -21,6 +21,7 @@ export const house = {
       result: "Result",
       adjustment: "Correction",
       multiples: "Fund of accumulators",
+      credit: "Credit to a customer",
     } satisfies Record<HouseMovement["cause"], string>,
   },
   ladder: {
@@ -138,6 +139,7 @@ export const house = {
       part: "Part a team",
       competitions: "Join or part competitions",
       terms: "Change a customer's terms",
+      credit: "Credit a customer",
       "write-off": "Write off a debt",
       "lift-break": "Lift an exclusion",
       unlink: "Part a customer's accounts",
@@ -185,6 +187,7 @@ export const house = {
       fundMultiples: "Moved money of the fund of accumulators",
       voidMultiple: "Voided an accumulator",
       voidMultipleSale: "Voided the cash-out of an accumulator",
+      creditCustomer: "Credited a customer",
       writeOff: "Wrote off a debt",
       confirmPayment: "Confirmed a payment",
       failPayment: "Failed a payment",

@@ -22,7 +22,7 @@ export const reviews = {
     earlier: "Of that, withdrawn earlier",
     won: "Won",
     spent: "Lost or still staked",
-    given: "Gifts and write-offs",
+    given: "Gifts, credits and write-offs",
   },
   incomplete: "There was too much to read, or some of it has been deleted. Check the customer's file too.",
   unlisted: (amount: string) => `Smaller wins of ${amount} are not listed.`,

@@ -15,7 +15,7 @@ const SENTENCES = new Map(
     bet_not_found: "There is no bet of this number.",
     already_settled: "Another result is recorded already. A correction needs a reason.",
     second_person_required: "Not done yet: a second admin must approve this.",
-    house_underfunded: "The house cannot cover this reserve. Lower it, or add money on the page “House”.",
+    house_underfunded: "The house cannot cover this amount. Lower it, or add money on the page “House”.",
   }),
 );
 

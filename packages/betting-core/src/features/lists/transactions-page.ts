@@ -73,6 +73,7 @@ export function transactionView(row: number, posting: Shown): TransactionView {
     ...(ofMultiple && { multipleId: reference }),
     ...(reference > 0 && refersToPayment(cause) && { paymentId: reference }),
     ...(cause === CAUSE.allowance && { allowance: true }),
+    ...(cause === CAUSE.credit && { credit: true }),
     ...(cause === CAUSE.seasonStart && { season: "start" }),
     ...(cause === CAUSE.seasonOffset && { season: "offset" }),
   };

@@ -2,6 +2,7 @@
 
 import type { Layout } from "../base/bytes/layout.ts";
 import type { Rejection, RejectionCode } from "../base/rejections.ts";
+import type { UserId } from "../base/units.ts";
 import type { Envelope } from "../base/values.ts";
 import type { HouseMovement } from "../ledger/house-movement.ts";
 import type { KernelState } from "../state.ts";
@@ -23,7 +24,7 @@ export interface Decided {
 }
 
 /**
- * How long the book remembers the key of an accepted command. A permanent key is for a command that moves its actor's
+ * How long the book remembers the key of an accepted command. A permanent key is for a command that moves a customer's
  * money: its reference must be that ledger row.
  */
 export type KeyLifetime = "hour" | "day" | "permanent";
@@ -85,6 +86,8 @@ export interface Decisions<State, Command extends AnyCommand, Answer, Audited ex
   /** Returns the command without what the node has added to the request. The book recognises a repeat by this part. */
   request?(command: Command): Command;
   readonly keyLifetime: KeyLifetime | ((command: Command, version: number) => KeyLifetime);
+  /** Whose ledger row a permanent key refers to, if not the actor's. */
+  payee?(command: Command): UserId;
   /** Whether an accepted command is a leaf of the history. It is none if its answer says `changed: false`. */
   readonly isLeaf: boolean | ((command: Command, answer: Answer) => boolean);
   /** Whether `decide` calls `state.note` with this type. The type is then an `AuditAction`. */

@@ -17,6 +17,7 @@ export type LedgerCause =
   | "saleUndone"
   | "seasonStart"
   | "seasonOffset"
+  | "credit"
   | keyof typeof MULTIPLE_CAUSES;
 
 /** A row of a multiple has its id as the reference. `opens` says whether it adds the cost to the open stake, or takes it out. */
@@ -49,6 +50,7 @@ export const LEDGER_CAUSES = [
   "saleUndone",
   "seasonStart",
   "seasonOffset",
+  "credit",
 ] as const satisfies readonly LedgerCause[];
 
 export const CAUSE: Readonly<Record<LedgerCause, number>> = numbered(LEDGER_CAUSES);
@@ -73,7 +75,7 @@ export function shownCauseOf(cause: number): TransactionCause {
   if (cause === CAUSE.chargeback) return "deposit";
   if (cause === CAUSE.allowance || cause === CAUSE.seasonStart || cause === CAUSE.seasonOffset)
     return "welcome";
-  if (cause === CAUSE.saleUndone) return "adjustment";
+  if (cause === CAUSE.saleUndone || cause === CAUSE.credit) return "adjustment";
   return multipleCauseOf(cause)?.shown ?? (LEDGER_CAUSES[cause] as TransactionCause);
 }
 

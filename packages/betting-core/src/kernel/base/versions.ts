@@ -222,6 +222,8 @@ export const SINCE = {
   descriptions: 7,
   /** A tick pays fewer multiples while bets arrive. */
   payingGivesWay: 7,
+  /** An admin can credit a customer by hand. */
+  credits: 7,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

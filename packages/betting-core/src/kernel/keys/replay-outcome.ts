@@ -5,7 +5,7 @@ import type { AnyCommand } from "../apply/declaration.ts";
 import { REQUEST_RESULTS, RESULT } from "../base/codes.ts";
 import { rejected } from "../base/rejected.ts";
 import type { RejectionCode } from "../base/rejections.ts";
-import { type LogIndex, trusted } from "../base/units.ts";
+import { type LogIndex, trusted, type UserId } from "../base/units.ts";
 import { isBet } from "../bets/numbered-bet.ts";
 import { AcceptedBet } from "../bets/place-bet.ts";
 import type { KernelState } from "../state.ts";
@@ -21,7 +21,7 @@ export function replayOf(state: KernelState, record: RequestRecord, command: Any
   // A record that does not expire refers to its bet or to its ledger row. Both say who made them, and when.
   const rows = command.type === "placeBet" ? state.bets : state.ledger;
   // The keys of two users can collide. Check the owner, so that no user sees another's bet or ledger row.
-  const isOwn = !sameBody || expires || state.accounts.nameOf(rows.account.get(reference)) === command.actor;
+  const isOwn = !sameBody || expires || state.accounts.nameOf(rows.account.get(reference)) === ownerOf(state, command);
   if (!sameBody || !isOwn) {
     return {
       outcome: rejected({ code: "idempotency_conflict" }),
@@ -43,6 +43,11 @@ export function replayOf(state: KernelState, record: RequestRecord, command: Any
     commandIndex,
     events: [],
   };
+}
+
+function ownerOf({ features }: KernelState, command: AnyCommand): UserId {
+  if (isBet(command)) return command.actor;
+  return features.commands.declarationOf(command.type).payee?.(command) ?? command.actor;
 }
 
 function replayAcceptance(

@@ -13,6 +13,7 @@ export const CHANGE_TYPES = [
   "withdrawalReturned",
   "chargeback",
   "writeOff",
+  "credit",
   "allowance",
   "betPlaced",
   "betSettled",

@@ -26,6 +26,7 @@ const TYPES: Readonly<Record<LedgerCause, ChangeType>> = {
   withdrawal: "withdrawal",
   chargeback: "chargeback",
   allowance: "allowance",
+  credit: "credit",
   seasonStart: "seasonBalance",
   seasonOffset: "seasonOffset",
   stake: "betPlaced",

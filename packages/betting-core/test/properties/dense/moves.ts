@@ -65,6 +65,7 @@ const STAFFS_MOVES: Record<string, [weight: number, Move]> = {
         add: stage.dice.percent(70),
       }),
   ],
+  credit: [0.7, (stage) => stage.send("creditCustomer", { userId: stage.customer(), amount: 250, reason })],
   resume: [3, (stage) => stage.send("resumeGame", { gameId: stage.game().id })],
   start: [9, recordStart],
   facts: [4, recordFacts],

@@ -23,6 +23,7 @@ export const CORRECTIONS: Moves = {
       ...scene.dice.sometimes(40, { odds: scene.odds() }),
     }),
   ],
+  creditCustomer: [1, (scene) => ({ userId: scene.customer(), amount: scene.dice.between(1, 900), reason })],
   writeOff: [1, (scene) => ({ userId: scene.customer(), reason, ...scene.since(4, 30, { debtMax: 500 }) })],
 };
 

@@ -81,6 +81,7 @@ export const TransactionsPage = pageOf(
     betId: Type.Optional(Id),
     paymentId: Type.Optional(Id),
     allowance: Type.Optional(Type.Literal(true)),
+    credit: Type.Optional(Type.Literal(true, { description: "The adjustment is a credit by an admin" })),
     season: Type.Optional(Type.Enum(["start", "offset"])),
     multipleId: Type.Optional(Id),
   }),

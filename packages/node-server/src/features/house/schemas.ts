@@ -239,7 +239,7 @@ export const StatementPage = pageOf(
   closed({
     index: Index,
     at: Time,
-    cause: Type.Enum(["bankroll", "welcome", "margin", "result", "adjustment", "multiples"], {
+    cause: Type.Enum(["bankroll", "welcome", "margin", "result", "adjustment", "multiples", "credit"], {
       description: OPEN_LIST,
     }),
     amount: Balance,

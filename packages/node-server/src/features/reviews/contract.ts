@@ -28,7 +28,7 @@ export const REVIEW_ROUTES = {
     summary: "The review of one withdrawal, with where its person's profit came from",
     description:
       "The id is that of the payment. It lists up to 200 wins on about 40 matches, also from the archive. The " +
-      "largest since the last approval take turns with the largest before it. `given` is the sum of gifts and written-off debts.",
+      "largest since the last approval take turns with the largest before it. `given` is the sum of gifts, credits and written-off debts.",
     params: IdParams,
     answer: EvidenceAnswer,
   },

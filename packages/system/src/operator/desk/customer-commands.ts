@@ -30,7 +30,7 @@ const BEFORE = ["--before <time>", "only older ones, such as 2027-08-14", readTi
 export function customerCommands(program: Command, onDesk: OnDesk): void {
   const customer = program
     .command("customer")
-    .description("look up a customer, set terms or an exclusion, write off a debt");
+    .description("look up a customer, set terms or an exclusion, give a credit, write off a debt");
   const command = (name: string, description: string): Command =>
     customer.command(name).description(description).argument("<name>", "the user name, or an id as id:17");
   onDesk(customer.command("find").description("search by name").argument("<text>", "part of the name"), find);
@@ -68,6 +68,12 @@ export function customerCommands(program: Command, onDesk: OnDesk): void {
       "kept in the audit log",
     ),
     writeOff,
+  );
+  onDesk(
+    withApproval(withPreview(command("credit", "give the house's money, such as after a complaint")))
+      .argument("<amount>", "such as 25.00")
+      .requiredOption("--reason <text>", "kept in the audit log"),
+    giveCredit,
   );
   personCommands(command, onDesk);
   onDesk(withPreview(command("erase", "disable the account and delete its personal data")), erase);
@@ -161,9 +167,9 @@ async function listTransactions(
     (commands, cursor) => commands.customerTransactions(id, { to, cursor }),
     limit,
   );
-  const rows = items.map(({ at, cause, amount, balance, betId, multipleId }) => [
+  const rows = items.map(({ at, cause, credit, amount, balance, betId, multipleId }) => [
     at,
-    cause,
+    credit ? "credit" : cause,
     desk.money(amount),
     desk.money(balance),
     multipleId === undefined ? String(betId ?? "") : `accumulator ${multipleId}`,
@@ -220,6 +226,22 @@ async function writeOff(
   const id = await userIdOf(desk, name);
   const done = await desk.ask((commands, key) => commands.writeOff(id, reason, key));
   output.answer(done, `Written off: ${desk.money(done.written)}. Balance: ${desk.money(done.balance)}.`);
+}
+
+async function giveCredit(
+  { desk, output }: Context,
+  name: string,
+  typed: string,
+  options: PreviewOptions & { readonly reason: string },
+): Promise<void> {
+  const body = { amount: readAmount(typed, desk.decimals), reason: options.reason };
+  const params = { id: await userIdOf(desk, name) };
+  const words = `The house gives ${desk.money(body.amount)} to ${name}. This cannot be undone.`;
+  if (!(await confirm(output, options, { json: { ...params, ...body }, words }))) return;
+  const done = await desk.ask((commands, key) =>
+    commands.call("POST /api/admin/users/:id/credit", { params, body }, key),
+  );
+  output.answer(done, `Credited: ${desk.money(body.amount)}. Balance: ${desk.money(done.balance)}.`);
 }
 
 async function erase({ desk, output }: Context, name: string, options: PreviewOptions): Promise<void> {

@@ -15,6 +15,7 @@ import { PagedTable } from "../staff/paged.tsx";
 import { Figures, Panel, Signed } from "../staff/panel.tsx";
 import { Pending, Trouble } from "../staff/trouble.tsx";
 import { useThrottled } from "../controls/use-throttled.ts";
+import { CreditButton } from "./credit-button.tsx";
 import { CustomerAccess } from "./customer-access.tsx";
 import { HouseTerms, OwnLimits } from "./customer-terms.tsx";
 import { Story } from "./story.tsx";
@@ -99,6 +100,7 @@ function Money({ customer, onChange }: { customer: Customer; onChange: () => voi
             [words.openStake, formatMoney(customer.openStake)],
           ]}
         />
+        <CreditButton userId={userId} onChange={onChange} />
         {balance < 0 && (
           <May call="POST /api/admin/users/:id/write-off">
             <ActionButton
@@ -148,7 +150,7 @@ function Statement({ customer: { userId, seq }, to }: { customer: Customer; to: 
           read={pagesOf(200)}
           columns={{
             at: (row) => row.at,
-            cause: (row) => row.cause,
+            cause: (row) => (row.credit ? "credit" : row.cause),
             betId: (row) => row.betId,
             gameId: (row) => row.gameId,
             amount: (row) => ({ money: row.amount }),

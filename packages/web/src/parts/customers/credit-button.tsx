@@ -1,0 +1,34 @@
+import { SINCE } from "@quorumbook/betting-core/internal";
+import { commands, notices, rules } from "../../client.ts";
+import { formText } from "../../input/form-text.ts";
+import { may } from "../../may.ts";
+import { strings } from "../../strings/staff.ts";
+import { formatMoney, parseMoney } from "../../text/money.ts";
+import { Field } from "../controls/field.tsx";
+import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+
+const ROUTE = "POST /api/admin/users/:id/credit";
+const { columns, customers: words } = strings;
+
+export function CreditButton({ userId, onChange }: { userId: string; onChange: () => void }) {
+  if (!may(ROUTE) || (rules.value?.version ?? 0) < SINCE.credits) return null;
+  const send = ({ form, reason, key }: ActionInput) => {
+    const amount = parseMoney(formText(form, "amount"));
+    if (amount === null) return strings.notMoney(columns.amount);
+    return commands.call(ROUTE, { params: { id: userId }, body: { amount, reason } }, key);
+  };
+  return (
+    <ActionButton
+      title={words.credit}
+      action={words.giveCredit}
+      hint={words.creditHint}
+      send={send}
+      onDone={({ balance }) => {
+        notices.show("good", words.credited(formatMoney(balance)));
+        onChange();
+      }}
+    >
+      <Field name="amount" label={columns.amount} inputMode="decimal" required />
+    </ActionButton>
+  );
+}

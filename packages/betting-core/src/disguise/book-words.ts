@@ -21,7 +21,7 @@ const WORDS = `1x2 abandoned account accounts addition address any approve appro
 better book bothScore break cancelled cashier chargeback closed confirmed correctScore correction cpmm cup done
 doubleChance drawNoBet ended europeanHandicap exact exclusion failed feed final finish firstHalf graded
 growMargin halfFull halfLost halfTime halfWon hand handicap history identity import keys knockOut league limits lmsr lost
-market match matches multiple none oneSource open other outright own payment payments payouts person playing postponed push
+market match matches multiple none oneSource open other outright own payment payments payouts penalty person playing postponed push
 quoted ratio/post ratio/pre real reference refuse refused register requested restore result return review
 rule4 score seasons secondHalf self series setAside sets settle settled settlements shared staff start suspended system task teams
 tick total tote twoSources undoCashOuts virtual void voided week winner withOvertime withdrawal withdrawn won`;

@@ -22,6 +22,11 @@ export interface LiveScore {
   readonly redCards?: Score;
   /** How long a goal can take to arrive from this source. It counts if the rule `inPlay` assumes less; from version 5 on. */
   readonly lagMs?: number;
+  /**
+   * The match takes no bets while a penalty or a video review is undecided. Without this field, a stoppage lasts until the
+   * score changes, and `none` ends it earlier; from version 7 on.
+   */
+  readonly stoppage?: "penalty" | "review" | "none";
 }
 
 /** A goal that stands and has a minute. `side` is 1 for the home side and 2 for the away side. */

@@ -36,6 +36,11 @@ export class MatchRunner {
     return this.setLive(fixture, { ...this.#liveNow(fixture), redCards });
   }
 
+  /** Stops betting for a penalty or a video review, or ends that. */
+  setStoppage(fixture: Fixture, stoppage: NonNullable<NewLiveScore["stoppage"]>): Changed {
+    return this.setLive(fixture, { ...this.#liveNow(fixture), stoppage });
+  }
+
   /** Kicks off, or starts the second half. */
   start(fixture: Fixture): Changed {
     const live = this.#liveNow(fixture);

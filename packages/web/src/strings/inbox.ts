@@ -81,6 +81,14 @@ export const inbox = {
   results: (count: number) => `The feeds propose ${counted(count, "result")}`,
   settleAll: (count: number) => `Settle all ${count}`,
   late: (team: string) => `Bets between a goal of ${team} and its report`,
+  foreseen: (team: string) => `Bets just before a goal of ${team}`,
+  favoured: {
+    large: "had large bets or cash-outs that the goal favoured.",
+    recurring: "has been right just before at least four goals lately.",
+  },
+  foreseenHint:
+    "They may have seen a penalty, or the goal itself before a slow feed. Open a customer to void only their bets, or to limit them. The button below voids everybody's bets of those seconds.",
+  foreseenReason: "Placed when a goal could be foreseen, before the book knew of it",
   lateCard: (team: string) => `Bets between a red card for ${team} and its report`,
   lateCardReason: "Placed after a red card, before the book knew of it",
   voidLate: "Void them",

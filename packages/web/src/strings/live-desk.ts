@@ -21,6 +21,8 @@ export const liveDesk = {
   rateOf: ["Expected goals home", "Expected goals away"],
   goalOf: ["Goal home", "Goal away"],
   undo: "Undo the goal",
+  stopFor: { penalty: "Penalty", review: "Video review" },
+  playOnAfter: { penalty: "End the penalty stop", review: "End the review stop" },
   redCardOf: ["Red card home", "Red card away"],
   undoCardOf: ["Undo home card", "Undo away card"],
   manyCards: "No model prices after two red cards",

@@ -3,11 +3,12 @@
 import { present } from "../../kernel/base/present.ts";
 import { trusted, type UnixMillis, type UserId } from "../../kernel/base/units.ts";
 import type { BookState } from "../../all-features/book-state.ts";
-import { marketsReachedBy, spansOfIncidents } from "../fixtures/deciding-matches.ts";
+import { marketsReachedBy, spanBeforeGoal, spansOfIncidents, unseenSince } from "../fixtures/deciding-matches.ts";
 import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
 import { positionsOf, type Span } from "../positions/positions.ts";
 import { DAY_MS } from "./approvals-table.ts";
 import { decisionsOf, type DecisionView } from "./decisions.ts";
+import { type FavouredCustomer, favouredBy } from "./foreseen-goals.ts";
 import { isOutdated } from "./stamp.ts";
 import { unverifiedOf, type UnverifiedView } from "./unverified.ts";
 
@@ -26,7 +27,7 @@ export interface ApprovalView {
   readonly refusal?: string;
 }
 
-/** What was staked or sold between a goal or a red card and its report. */
+/** What was staked or sold between a goal or a red card and its report, or suspiciously just before a goal. */
 export interface LateBetsView {
   readonly fixtureId: number;
   /** The side that has scored or lost a player, from 1. */
@@ -37,6 +38,8 @@ export interface LateBetsView {
   readonly until: UnixMillis;
   /** Singles, legs and sales, counted up to 1000. */
   readonly count: number;
+  /** The span lies just before the goal. It is listed for these customers, up to ten, and its other bets are likely honest. */
+  readonly favoured?: FavouredCustomer[];
 }
 
 /** The work that waits for staff. */
@@ -84,12 +87,25 @@ function lateBetsOf(state: BookState, at: number, most: number): LateBetsView[] 
 }
 
 function firstLateOf(state: BookState, fixture: FixtureRecord, at: number): LateBetsView | undefined {
-  for (const span of spansOfIncidents(state, fixture, at)) {
+  // Passing a span passes all that end before it.
+  const spans = [...foreseenSpans(state, fixture, at), ...spansOfIncidents(state, fixture, at)];
+  for (const span of spans.sort((one, other) => one.until - other.until)) {
     const [from, until] = [trusted<UnixMillis>(span.from), trusted<UnixMillis>(span.until)];
     const count = countOf(state, fixture, { from, until });
     if (count > 0) return { fixtureId: fixture.id, ...span, from, until, count };
   }
   return undefined;
+}
+
+function foreseenSpans(state: BookState, fixture: FixtureRecord, at: number) {
+  const since = unseenSince(state, fixture, at);
+  return (fixture.goals ?? []).flatMap((goal) => {
+    const span = spanBeforeGoal(fixture, goal);
+    if (span === undefined || span.until <= since) return [];
+    const favoured = favouredBy(state, fixture, goal, since);
+    if (favoured.length === 0) return [];
+    return [{ side: goal.side, from: Math.max(since, span.from), until: span.until, favoured }];
+  });
 }
 
 function countOf(state: BookState, fixture: FixtureRecord, span: Span): number {

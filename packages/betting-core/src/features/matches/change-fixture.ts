@@ -8,7 +8,7 @@ import { SINCE } from "../../kernel/base/versions.ts";
 import type { FromFeed } from "../../kernel/games/change-status.ts";
 import { type Trading, type GameRecord, isAllDecided, STOP } from "../../kernel/games/game-record.ts";
 import { hasPassed, stopGame } from "../../kernel/games/stops.ts";
-import { isSilent } from "../fixtures/fixture-life.ts";
+import { needsLiveScore } from "../fixtures/fixture-life.ts";
 import { amended, type FixtureRecord, isOver } from "../fixtures/fixtures-table.ts";
 import { catchUp, keepPrices, storeFixture, takenOver } from "../fixtures/follow-fixture.ts";
 import {
@@ -63,7 +63,7 @@ export const changeFixture: Declaration<ChangeFixture, FixtureAnswer> = {
     const countOpen = (): number =>
       marketsOf(state, fixture).filter(({ status }) => status === "open").length;
     const before = { openMarkets: countOpen() };
-    const keeps = to === "open" && command.keepPrices === true && !isSilent(fixture, state.at);
+    const keeps = to === "open" && command.keepPrices === true && !needsLiveScore(fixture, state.at);
     let changed = storeSuspension(state, fixture, command);
     for (const game of marketsOf(state, fixture)) {
       if (to === "open" ? resume(state, fixture, game, keeps) : suspend(state, game, reason)) changed = true;

@@ -80,7 +80,8 @@ function detailsView(fixture: FixtureRecord): Pick<FixtureView, "sport" | "numbe
 
 function liveView(record: LiveRecord, version: number): LiveView {
   const clockAt = record.phase === "halfTime" ? undefined : record.clockAt;
-  const live = amended(record, { validUntil: undefined, scoredAt: undefined, clockAt }) as LiveView;
+  const hidden = { validUntil: undefined, scoredAt: undefined, stoppedByKeyOf: undefined };
+  const live = amended(record, { ...hidden, clockAt }) as LiveView;
   const endsAt = version < SINCE.phasesEnd ? undefined : phaseEndOf(record, version);
   return { ...live, ...(endsAt !== undefined && { endsAt: trusted<UnixMillis>(Math.max(0, endsAt)) }) };
 }

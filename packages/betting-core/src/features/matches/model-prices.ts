@@ -16,7 +16,7 @@ import { allowsThinGuesses, type FixtureModel, overroundOf } from "../../match-m
 import { type MarketQuote, priceMarkets } from "../../match-model/price-markets.ts";
 import { canAllowFor, lowestQuotes, modelsAfter } from "../../match-model/red-card.ts";
 import type { MatchModel, MatchMoment } from "../../match-model/scores.ts";
-import { halfTimeOf, hasBegun, isSilent, isStaleDue } from "../fixtures/fixture-life.ts";
+import { halfTimeOf, hasBegun, needsLiveScore, isStaleDue } from "../fixtures/fixture-life.ts";
 import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
 import {
   HALF_MINUTES,
@@ -102,7 +102,7 @@ function takesModelPrices(state: BookState, game: MarketRecord, at: number): boo
 /** Undefined while the model gives no prices in play. */
 function momentOf(fixture: FixtureRecord, at: number, version: number): MatchMoment | undefined {
   const { live, model } = fixture;
-  if (live === undefined || model === undefined || isSilent(fixture, at)) return undefined;
+  if (live === undefined || model === undefined || needsLiveScore(fixture, at)) return undefined;
   if (live.cardsUnknown === true || !canAllowFor(live.redCards)) return undefined;
   if (live.scoredAt !== undefined && at < live.scoredAt + model.pauseMs) return undefined;
   if (at >= (phaseEndOf(live, version) ?? 0)) return undefined;

@@ -41,6 +41,7 @@ import { scoreLayout } from "./fixture-layouts.ts";
 import { goalsAfter } from "./goals.ts";
 import { marketsOf } from "./markets-of.ts";
 import { moveGame } from "./reschedule-game.ts";
+import { stoppageAfter } from "./stoppage.ts";
 
 /** Reports where a match stands. */
 export interface SetLive extends Envelope, FromFeed {
@@ -81,6 +82,7 @@ export const setLive: Declaration<SetLive, LiveSet> = {
         ),
         redCards: added(SINCE.lagAndCards, scoreLayout),
         lagMs: added(SINCE.lagAndCards, number),
+        stoppage: added(SINCE.stoppages, oneOf(["penalty", "review", "none"], { penalty: 7, review: 7, none: 7 })),
       }),
     ),
     byKey: optional(flag),
@@ -104,13 +106,15 @@ export const setLive: Declaration<SetLive, LiveSet> = {
     if (live === undefined && before === undefined) return RENEWED;
 
     if (live === undefined) takeBack(state, fixture);
-    else report(state, fixture, live, command.byKey === true);
+    else report(state, fixture, live, command);
     const after = state.fixtures.get(fixtureId) as FixtureRecord;
     const isSame = live !== undefined && isRenewal(fixture, after, live);
     if (!isSame || isSilent(fixture, state.at)) state.events.push({ type: "fixtureChanged", fixtureId });
     const keepsScore = live !== undefined && isSameScore(before?.score ?? NIL, live.score);
-    if (keepsScore && !changesCards(before, live)) return isSame ? RENEWED : CHANGED;
-    state.note(type, { actor, fixtureId, before: auditOf(before), after: auditOf(after.live) });
+    const isIncident = !keepsScore || changesCards(before, live);
+    if (isIncident || before?.stoppage !== after.live?.stoppage)
+      state.note(type, { actor, fixtureId, before: auditOf(before), after: auditOf(after.live) });
+    if (!isIncident) return isSame ? RENEWED : CHANGED;
     return keepsScore ? CARDED : SCORED;
   },
 
@@ -144,7 +148,7 @@ export function wrongStatus(fixture: FixtureRecord): Rejection {
   return { code: "wrong_status", state: fixtureStateOf(fixture), ...present("phase", phase) };
 }
 
-function report(state: BookState, fixture: FixtureRecord, asked: LiveScore, byKey: boolean): void {
+function report(state: BookState, fixture: FixtureRecord, asked: LiveScore, { actor, byKey = false }: SetLive): void {
   const { at, rules } = state;
   const before = fixture.live;
   const { phase, minute, score, validMs, added: addedMinutes, redCards = before?.redCards } = asked;
@@ -172,13 +176,14 @@ function report(state: BookState, fixture: FixtureRecord, asked: LiveScore, byKe
     ...(redCards !== undefined && { redCards: [...redCards] }),
     ...present("lagMs", asked.lagMs),
     ...(needsCards && asked.redCards === undefined && { cardsUnknown: true }),
+    ...stoppageAfter(before, asked, byKey ? actor : undefined),
   };
   const lagMs = lagOf(rules, { ...fixture, live });
   const goals = goalsAfter(state, fixture, asked, lagMs);
   const cards = cardsAfter(fixture, redCards ?? NIL, { reportedAt: at, ...present("lagMs", lagMs) });
   // A match that is being played is not postponed.
   const facts = fixture.facts?.state === "postponed" ? null : fixture.facts;
-  const isOutdated = before === undefined || isIncident || !isSameScore(before.halfTime, halfTime);
+  const isOutdated = before === undefined || isIncident || before.stoppage !== live.stoppage || !isSameScore(before.halfTime, halfTime);
   // The model's prices count on the minutes that are left, and on a report of each red card.
   const outdatesModel =
     before?.added !== addedMinutes ||
@@ -203,7 +208,7 @@ function takeBack(state: BookState, fixture: FixtureRecord): void {
 function isRenewal({ live, goals }: FixtureRecord, after: FixtureRecord, asked: LiveScore): boolean {
   if (live === undefined || !isSameState(live, asked) || live.added !== asked.added) return false;
   if (changesCards(live, asked) || live.cardsUnknown !== after.live?.cardsUnknown) return false;
-  if (live.lagMs !== asked.lagMs) return false;
+  if (live.lagMs !== asked.lagMs || live.stoppage !== after.live?.stoppage) return false;
   return asked.goalTimes === undefined || JSON.stringify(goals) === JSON.stringify(after.goals);
 }
 
@@ -231,5 +236,6 @@ function auditOf(live: LiveScore | undefined): AuditFacts {
     score: live.score.join("-"),
     minute: live.minute,
     ...present("redCards", live.redCards?.join("-")),
+    ...present("stoppage", live.stoppage),
   };
 }

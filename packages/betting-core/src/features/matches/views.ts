@@ -23,6 +23,8 @@ export interface LiveView extends LiveScore {
   readonly endsAt?: UnixMillis;
   /** Under the rule `inPlay`: its feed does not report red cards, so the model gives no prices. */
   readonly cardsUnknown?: true;
+  /** The match takes no bets until this is decided. */
+  readonly stoppage?: "penalty" | "review";
 }
 
 /** A match, a race or a season, with its markets. */

@@ -224,6 +224,8 @@ export const SINCE = {
   payingGivesWay: 7,
   /** An admin can credit a customer by hand. */
   credits: 7,
+  /** A live score can say that the match waits for a penalty or a video review. */
+  stoppages: 7,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

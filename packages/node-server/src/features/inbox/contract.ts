@@ -48,6 +48,12 @@ const InboxAnswer = closed({
       from: Time,
       until: Time,
       count: Count,
+      favoured: Type.Optional(
+        Type.Array(closed({ userId: UserId, why: Type.Enum(["large", "recurring"]) }), {
+          description:
+            "The span lies just before the goal. It is listed for these customers, and its other bets are likely honest",
+        }),
+      ),
     }),
   ),
   debtors: Type.Optional(

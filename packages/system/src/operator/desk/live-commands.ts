@@ -32,12 +32,15 @@ import { formatFixtures, formatGames, formatWithdrawal } from "./words.ts";
 type Score = NewLiveScore["score"];
 
 const PHASES = ["firstHalf", "halfTime", "secondHalf", "ended", "playing", "break"];
+const STOPPAGES = ["penalty", "review", "none"] as const;
 const LIVE_EXAMPLE = `
 What you leave out stays, and the minute runs on.
   quorumbook live cup-1 0-0                    kick-off
   quorumbook live cup-1 1-0                    a goal
   quorumbook live cup-1 2-0 --fell 12s         a goal that fell 12 seconds ago
   quorumbook live cup-1 --red-cards 0-1        an away player is sent off
+  quorumbook live cup-1 --stoppage penalty     no bets until the score changes
+  quorumbook live cup-1 --stoppage none        the penalty is missed
   quorumbook live cup-1 --added 3              the board shows 3 minutes
   quorumbook live cup-1 --phase halfTime
   quorumbook live cup-1 --phase secondHalf`;
@@ -58,6 +61,9 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
       .option("--added <minutes>", "the added time that was announced for this half", readMinutes)
       .option("--fell <when>", "when the latest goal really fell: a time, or 12s before its report", readFell)
       .option("--red-cards <count>", "all players sent off so far, home first, such as 0-1", readScore)
+      .addOption(
+        new Option("--stoppage <reason>", "stop betting until the score changes, or until you say none").choices(STOPPAGES),
+      )
       .option("--half-time <score>", "the score of the first half", readScore)
       .option("--valid <seconds>", "suspend the match unless a live score follows in this time", readCount)
       .option("--take-back", "remove a mistaken live score")
@@ -151,6 +157,7 @@ interface LiveOptions {
   readonly fell?: string | number;
   readonly halfTime?: Score;
   readonly redCards?: Score;
+  readonly stoppage?: (typeof STOPPAGES)[number];
   readonly valid?: number;
   readonly takeBack?: true;
 }
@@ -207,6 +214,7 @@ function nextLive(fixture: Fixture, typed: Score | undefined, options: LiveOptio
     ...(minute !== undefined && { minute }),
     ...(halfTime && { halfTime }),
     ...(redCards && { redCards }),
+    ...(options.stoppage && { stoppage: options.stoppage }),
     ...(options.valid !== undefined && { validMs: options.valid * 1000 }),
   };
 }

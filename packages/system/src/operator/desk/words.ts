@@ -57,6 +57,7 @@ function formatState({
       .join(", ");
   return [
     live === undefined ? state : `${live.phase} ${live.minute}' ${live.score.join("-")}`,
+    live?.stoppage && `stopped for a ${live.stoppage}`,
     marks.cards && `red cards ${live?.redCards?.join("-")}`,
     marks.model && marks.inPlay && live?.cardsUnknown && "feed has no red cards",
     live?.added !== undefined && `${live.added} added`,

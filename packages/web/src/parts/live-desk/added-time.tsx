@@ -10,17 +10,19 @@ import { strings } from "../../strings/staff.ts";
 import { Field } from "../controls/field.tsx";
 import { ActionDialog } from "../staff/action-dialog.tsx";
 import { runner } from "./runner.ts";
+import { EndStoppage } from "./stoppage-buttons.tsx";
 
 const ADDED_MAX = 30;
 
 /**
  * Near the end of a half, a button for the added time takes the place of its children. Once the phase is over by the
- * clock, or if red cards stop the model, it says why the model gives no prices.
+ * clock, or if a stoppage or red cards stop the model, it says why the model gives no prices.
  */
 export function AddedTime({ fixture, children }: { fixture: Fixture; children: ComponentChildren }) {
   const [isAsking, setAsking] = useState(false);
   const { id, live, name } = fixture;
   const stage = useComputed(() => stageOfPhase(fixtures.find(id), serverClock.now.value)).value;
+  if (live?.stoppage && !isAsking) return <EndStoppage fixture={fixture} stoppage={live.stoppage} />;
   const unpriced = whyUnpriced(fixture);
   if (unpriced !== undefined && !isAsking) return <p class="desk-prices caution">{unpriced}</p>;
   if (stage === "running" && !isAsking) return children;

@@ -9,10 +9,11 @@ import { Choice, Field } from "../controls/field.tsx";
 import { ActionDialog } from "../staff/action-dialog.tsx";
 import { RedCardButtons } from "./red-card-buttons.tsx";
 import { runner } from "./runner.ts";
+import { StoppageButtons } from "./stoppage-buttons.tsx";
 
 const NEXT: Partial<Record<Live["phase"], Live["phase"]>> = { firstHalf: "halfTime", secondHalf: "ended" };
 
-/** Calls half-time or full time, reports a red card, and mends a wrong minute or score. */
+/** Calls half-time or full time, reports a penalty or a red card, and mends a wrong minute or score. */
 export function ClockDialog({
   fixture,
   live,
@@ -55,6 +56,7 @@ export function ClockDialog({
           required
         />
       </div>
+      <StoppageButtons fixture={fixture} onPress={onClose} />
       <RedCardButtons fixture={fixture} onPress={onClose} />
     </ActionDialog>
   );

@@ -39,7 +39,7 @@ const BOOK_SUBJECTS = {
   "A game for points": /^\/api\/(?:round$|(?:admin\/)?points\/.*)|\/(?:pick|joker)$/,
   Customers: /\/users|\/search|\/winners|\/customers/,
   "The house":
-    /\/(?:book|bankroll|audit|statement|rules|inbox|gains|guards|freezes|today|reports|admin\/results)/,
+    /\/(?:book|bankroll|audit|statement|rules|inbox|gains|guards|freezes|today|months|reports|admin\/results)/,
   "The cluster and its archive": /\/cluster|\/archive/,
 };
 

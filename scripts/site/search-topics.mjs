@@ -46,6 +46,8 @@ export const TOPICS = {
     "scoring system and rules, points for predictions, exact score, joker, tiebreaker, tied, picks hidden from others, lock, deadline, level or equal points, cheating",
   "guides/raft-store":
     "Raft consensus library for your own app, replicated state machine, key-value store, simulator, test that it is deterministic",
+  "guides/month":
+    "month end, period close, trial balance, journal, bookkeeping, player liability, client funds, export all bets",
   "guides/reports":
     "daily or monthly financial report, revenue, profit and loss, turnover, handle, hold, statistics, analytics, export for tax or an accountant, time zone, earnings, net deposits",
   "guides/risk":

@@ -71,8 +71,9 @@ export const MATCH_DAY: Uses = {
       await site.call(`PUT /api/games/${await marketOf(site, "b")}/prices`, key, { odds: [2.1, 3.3, 3.5] }),
     );
   },
+  // A release may add columns after `logIndex`, where they move no other.
   "the accountant gets the day's report": async (site) =>
-    (await site.run(["report", "--locale", "en"])).split(/\r?\n/)[0]?.split(","),
+    /^.*logIndex/.exec(await site.run(["report", "--locale", "en"]))?.[0].split(","),
 };
 
 export const NIGHT: Uses = {

@@ -20,7 +20,9 @@ export function effectOfGoal(
   halfTime: Score | undefined,
 ): number[] {
   const was = worthsAt(kind, outcomes, before, halfTime);
-  return worthsAt(kind, outcomes, after, halfTime).map((worth, position) => Math.sign(worth - was[position]!));
+  return worthsAt(kind, outcomes, after, halfTime).map((worth, position) =>
+    Math.sign(worth - was[position]!),
+  );
 }
 
 /** What an even bet on each outcome returns over the usual endings, in no particular unit. */

@@ -37,7 +37,7 @@ export interface TotalsView {
   readonly balances: MinorUnits;
   /** Sum of what balances are below 0, as far as ledger rows are written. */
   readonly debts: MinorUnits;
-  /** balances + debts: what the house owes to its customers. */
+  /** balances + debts: the sum of the positive balances. The house also owes what is `held`. */
   readonly customerFunds: MinorUnits;
   readonly openingBankroll: MinorUnits;
   readonly deposits: MinorUnits;

@@ -218,7 +218,11 @@ export class RandomLife {
     const { balance, withdrawable } = this.#desk.book.account(userId(user))!;
     if (this.#chance(balance < 0 ? 60 : 3)) return command("writeOff", { userId: user, reason });
     if (this.#desk.book.version >= 7 && this.#chance(10))
-      return command("creditCustomer", { userId: user, amount: this.#random.pick([1, 700, 90_000_000]), reason });
+      return command("creditCustomer", {
+        userId: user,
+        amount: this.#random.pick([1, 700, 90_000_000]),
+        reason,
+      });
     if (this.#chance(10)) {
       return command("setTerms", {
         userId: user,

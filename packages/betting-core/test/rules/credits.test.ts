@@ -18,7 +18,10 @@ test("a credit moves the house's money, and both statements and the audit log na
   const house = book.totals().house - 250;
   expect(desk.apply(command("creditCustomer", credit(250)))).toMatchObject({
     outcome: { balance: GIFT + 250 },
-    events: [{ type: "balanceChanged", balance: GIFT + 250 }, { type: "bookChanged", house }],
+    events: [
+      { type: "balanceChanged", balance: GIFT + 250 },
+      { type: "bookChanged", house },
+    ],
   });
   expect(book.transactions(ALICE).items[0]).toMatchObject({ cause: "adjustment", credit: true, amount: 250 });
   expect(book.houseStatement({}).items[0]).toMatchObject({ cause: "credit", amount: -250, userId: ALICE });
@@ -35,7 +38,9 @@ test("it takes the house's free money to the cent, and no market's reserve", () 
 });
 
 test("it needs an account, a reason and version 7", () => {
-  expect(opened().refusal("creditCustomer", credit(1, { userId: "nobody" }))).toMatchObject({ path: "userId" });
+  expect(opened().refusal("creditCustomer", credit(1, { userId: "nobody" }))).toMatchObject({
+    path: "userId",
+  });
   expect(opened().refusal("creditCustomer", credit(1, { reason: " " }))).toMatchObject({ path: "reason" });
   expect(opened({ version: 6 }).answer("creditCustomer", credit(1))).toBe("book_version");
 });

@@ -134,10 +134,14 @@ describe("a goal that nobody has announced", () => {
     [AWAY, ["large"]],
     [HOME, []],
   ])("a large cash-out of outcome %i gives %j", (outcome, whys) => {
-    const { desk, bet, pass, goal } = playing({ markets: [{ ...RESULT, pricing: { ...RESULT.pricing, margin: 1e6 } }] });
+    const { desk, bet, pass, goal } = playing({
+      markets: [{ ...RESULT, pricing: { ...RESULT.pricing, margin: 1e6 } }],
+    });
     bet(outcome, 3 * LARGE);
     pass(LAG_MS);
-    expect(desk.answer("requestCashOut", { actor: "alice", betId: 1, price: 1, accept: "any" })).toBe("waiting");
+    expect(desk.answer("requestCashOut", { actor: "alice", betId: 1, price: 1, accept: "any" })).toBe(
+      "waiting",
+    );
     pass(LAG_MS);
     expect(goal()).toEqual(whys);
   });
@@ -190,5 +194,15 @@ test.each<[MarketKind, number[]]>([
   [{ type: "total", line: 2 }, [0, 0]],
   [{ type: "total", line: 10, period: "firstHalf" }, [1, -1]],
 ])("the home side's equaliser moves %j by %j", (kind, effect) => {
-  expect(effectOfGoal(kind, effect.length, [[0, 1], [1, 1]], undefined)).toEqual(effect);
+  expect(
+    effectOfGoal(
+      kind,
+      effect.length,
+      [
+        [0, 1],
+        [1, 1],
+      ],
+      undefined,
+    ),
+  ).toEqual(effect);
 });

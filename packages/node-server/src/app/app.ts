@@ -34,6 +34,7 @@ import { matchModelRoutes } from "../features/match-model/routes.ts";
 import { multipleRoutes } from "../features/multiples/routes.ts";
 import { riskRoutes } from "../features/risk/routes.ts";
 import { businessRoutes } from "../features/business/routes.ts";
+import { monthRoutes } from "../features/months/routes.ts";
 import { winnerRoutes } from "../features/winners/routes.ts";
 import { newsRoutes } from "../features/news/routes.ts";
 import { overdueRoutes } from "../features/overdue/routes.ts";
@@ -183,6 +184,7 @@ export async function createApp(
     riskRoutes,
     winnerRoutes,
     businessRoutes,
+    monthRoutes,
     newsRoutes,
     overdueRoutes,
     positionRoutes,

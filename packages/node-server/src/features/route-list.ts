@@ -4,6 +4,7 @@ import { ACCOUNT_ROUTES } from "./accounts/contract.ts";
 import { ARCHIVE_ROUTES } from "./archive/contract.ts";
 import { BET_ROUTES } from "./bets/contract.ts";
 import { BUSINESS_ROUTES } from "./business/contract.ts";
+import { MONTH_ROUTES } from "./months/contract.ts";
 import { CHANGE_ROUTES } from "./changes/contract.ts";
 import { CHECK_ROUTES } from "./check/contract.ts";
 import { CLUB_ROUTES, SEASON_ROUTES } from "./club/contract.ts";
@@ -87,4 +88,5 @@ export const ROUTE_LIST = [
   TEAM_ROUTES,
   WINNER_ROUTES,
   BUSINESS_ROUTES,
+  MONTH_ROUTES,
 ] as const;

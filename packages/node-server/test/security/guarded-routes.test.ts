@@ -63,6 +63,29 @@ it("a risk waits for the second admin only under its own word of the setting, an
   expect([changed.status, read.status]).toEqual([200, 200]);
 });
 
+it.each([...ACTIONS, "payments" as const])(
+  "with two admins for %s, a credit takes both, and is paid once",
+  async (action) => {
+    const node = await start([action]);
+    const [path, body, key] = ["/api/admin/users/cy/credit", { amount: 250, reason }, "complaint-17"];
+    const balance = async () => Number((await node.get("/api/balance", { as: "cy" })).body["balance"]);
+    const before = await balance();
+    for (const second of ["bob", "eve"]) {
+      const asked = await node.post(path, body, { as: "admin", key });
+      expectProblem(asked, 403, "second_person_required");
+      const headers = { "book-approval": String(asked.body["approval"]) };
+      const answer = await node.post(path, body, {
+        as: second,
+        role: "admin",
+        headers,
+        key: `key-of-${second}`,
+      });
+      expect([answer.status, await balance()]).toEqual([200, before + 250]);
+      node.advance(50 * HOUR);
+    }
+  },
+);
+
 it("a dry run needs no second admin", async () => {
   const node = await start(["void"]);
   const dryRun = await node.post(

@@ -26,6 +26,7 @@ import { clusterCommands } from "./online/cluster-commands.ts";
 import { setAsideCommand } from "./online/set-aside-command.ts";
 import { membersCommands } from "./online/members-commands.ts";
 import { partCommands, type SystemCommand, systemCommands } from "../system-commands.ts";
+import { closeMonthCommand } from "./report/close-month.ts";
 import { reportCommand } from "./report/report-command.ts";
 import { createShell } from "./shell.ts";
 import { logsCommand } from "./logs-command.ts";
@@ -69,6 +70,7 @@ export function createProgram(
   receiptCommand(program, shell);
   inviteCommand(program, onDesk);
   reportCommand(program, shell);
+  closeMonthCommand(program, onDesk, shell);
   paymentCommands(program, onDesk);
   reconcileCommand(program, onDesk, shell);
   resultCommands(program, onDesk);

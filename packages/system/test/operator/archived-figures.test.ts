@@ -34,10 +34,7 @@ describe("a book with an archive", () => {
   it("is not read user by user for a report", () => {
     const pages = vi.spyOn(archived, "transactions");
     report(archived, {});
-    const last = archived.archive.segments.at(-1)?.ledger ?? 0;
-    const rows = pages.mock.results.flatMap(({ value }) => (value as { items: { seq: number }[] }).items);
-    // Each of the three regulars meets one archived row, and stops there.
-    expect(rows.filter(({ seq }) => seq <= last)).toHaveLength(3);
+    expect(pages).not.toHaveBeenCalled();
   });
 
   it("has the same replay", () => {

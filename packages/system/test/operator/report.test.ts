@@ -40,6 +40,21 @@ describe("a report", () => {
     ]);
   });
 
+  it("keeps the settled result, the open stakes and credits apart", () => {
+    const { on, report } = bookWithDebt(7);
+    on("05T10:00", "creditCustomer", { userId: "10", amount: 70, reason: "A complaint" });
+    expect(report({})).toMatchObject([
+      { settledResult: 0, openStakes: 1500 },
+      { settledResult: -400, openStakes: 0 },
+      { settledResult: 950, openStakes: 0 },
+      { credits: 70, writeOffs: 0, deposits: 0, settledResult: 0, customerFunds: 1520 },
+    ]);
+    expect(report({ by: "match", from: "2030-03-02" })).toMatchObject([
+      { settledResult: 550, openStakes: 0 },
+    ]);
+    expect(report({ by: "match", from: "2030-03-04" })).toEqual([]);
+  });
+
   it("groups by match and by customer", () => {
     const { report } = bookWithDebt();
     expect(report({ by: "match" })).toMatchObject([

@@ -2,7 +2,13 @@
 import type { Transaction } from "@quorumbook/client";
 import { money } from "../strings/money.ts";
 
-export function specialCauseOf({ cause, amount, allowance, credit, season }: Transaction): string | undefined {
+export function specialCauseOf({
+  cause,
+  amount,
+  allowance,
+  credit,
+  season,
+}: Transaction): string | undefined {
   if (season !== undefined) return money.seasonRows[season];
   if (credit) return money.rows.credit;
   if (cause === "deposit" && amount < 0) return money.rows.chargeback;

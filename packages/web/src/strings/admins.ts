@@ -17,6 +17,7 @@ export const admins = {
     payments: "Payments",
     inbox: "Inbox",
     reports: "Reports",
+    month: "Month end",
     today: "Today",
     invitations: "Invitations",
     site: "Site",

@@ -20,6 +20,7 @@ const groups: Readonly<Record<string, string>> = {
 
 export const business = {
   counting: (percent: number) => `Adding up the ledger: ${percent} %`,
+  waiting: "Waiting until a large result is written to the ledger",
   figures: {
     bets: "Bets",
     turnover: "Turnover",

@@ -16,7 +16,8 @@ export const customers = {
   openStake: "In open bets",
   credit: "Give a credit",
   giveCredit: "Give the credit",
-  creditHint: "The house pays this from its free money. The customer does not see the reason. This cannot be undone.",
+  creditHint:
+    "The house pays this from its free money. The customer does not see the reason. This cannot be undone.",
   credited: (balance: string) => `Credited. The balance is now ${balance}.`,
   writeOff: "Write off the debt",
   writeOffAmount: (debt: string) => `Write off ${debt}`,

@@ -17,7 +17,7 @@ import { Trouble } from "../parts/staff/trouble.tsx";
 import { useThrottled } from "../parts/controls/use-throttled.ts";
 import { strings } from "../strings/staff.ts";
 
-const FIGURES = ["house", "escrow", "exposure", "customerFunds", "debts"] as const;
+const FIGURES = ["house", "escrow", "exposure", "owedToCustomers", "openStakes", "debts"] as const;
 const READ_EVERY_MS = 1_000;
 const { columns, house: words } = strings;
 

@@ -14,6 +14,7 @@ import { HousePage } from "./house.tsx";
 import { InboxPage } from "./inbox.tsx";
 import { InvitationsPage } from "./invitations.tsx";
 import { KeysPage } from "./keys.tsx";
+import { MonthPage } from "./month.tsx";
 import { MultiplesFundPage } from "./multiples-fund.tsx";
 import { OrganiserPage } from "./organiser.tsx";
 import { ReportsPage } from "./reports.tsx";
@@ -60,6 +61,7 @@ export const SCREENS: readonly DeskScreen[] = [
   },
   { name: "reviews", needs: "POST /api/admin/reviews/approve", page: (id) => <ReviewsPage first={id} /> },
   { name: "reports", needs: "GET /api/admin/reports/large-wins", page: () => <ReportsPage /> },
+  { name: "month", needs: "GET /api/admin/months/:month", page: () => <MonthPage /> },
   { name: "invitations", needs: "GET /api/auth/invitations", page: () => <InvitationsPage /> },
   { name: "site", needs: "PUT /api/auth/site", page: () => <SitePage /> },
   { name: "keys", needs: "GET /api/auth/keys", page: () => <KeysPage /> },

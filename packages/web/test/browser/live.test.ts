@@ -325,6 +325,10 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
   await desk.goto("/admin");
   await desk.getByRole("button", { name: "Live", exact: true }).click();
   await press(/Clock and score/);
+  await press("Penalty", dialog());
+  await press("End the penalty stop");
+  await row().getByText("End the penalty stop").waitFor({ state: "detached" });
+  await press(/Clock and score/);
   await press("Red card away", dialog());
   await row().locator(".away .red-card").waitFor();
   await desk.goto(`/admin/matches/${match.id}`);

@@ -174,6 +174,8 @@ export const book = object({
   openGames: count,
   debts: count,
   customerFunds: count,
+  owedToCustomers: count,
+  openStakes: count,
   held: count,
   requested: count,
   chargebacks: count,

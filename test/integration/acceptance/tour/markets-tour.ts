@@ -1,4 +1,5 @@
 // The routes and messages of docs/guides/markets.md: one match from its import to its corrected result.
+import { waitFor } from "@quorumbook/test-support";
 import { expect } from "vitest";
 import * as form from "../support/forms.ts";
 import { expectRefusal, expectStatus } from "../support/http.ts";
@@ -114,6 +115,14 @@ async function customer({ admin, anyone }: Stop, bet: Bet): Promise<void> {
   for (const path of ["customers?sort=result&limit=2", "today", "reports/betting?by=type"])
     await expect
       .poll(async () => (await admin.get(`/api/admin/${path}`)).body)
+      .toMatchObject({ progress: 1 });
+  const month = `/api/admin/months/${new Date().toISOString().slice(0, 7)}`;
+  const closeOf = async () =>
+    (await admin.get<{ close: { index: number } | null }>(month)).body.close ?? undefined;
+  const { index: closedAt } = await waitFor("the month is counted", closeOf);
+  for (const list of ["journal", "bets"])
+    await expect
+      .poll(async () => (await admin.get(`${month}/${list}?timeZone=UTC&index=${closedAt}&limit=2`)).body)
       .toMatchObject({ progress: 1 });
   const winner = `/api/admin/winners/${body.userId}`;
   expect((await admin.get("/api/admin/winners?by=profit")).body).toMatchObject({ shortened: false });

@@ -39,7 +39,8 @@ function dealsInRow(state: BookState, row: number): Deal[] {
   if (cause === CAUSE.stake) return [ofSingle(state, id, at)];
   if (cause === CAUSE.payout && !archive.isArchived(id) && departures.historyOf(id).some(isOfRow))
     return [ofSingle(state, id, at, ledger.amountOf(row))];
-  if ((cause !== CAUSE.multipleStake && cause !== CAUSE.multiplePayout) || multiples.isArchived(id)) return [];
+  if ((cause !== CAUSE.multipleStake && cause !== CAUSE.multiplePayout) || multiples.isArchived(id))
+    return [];
   if (cause === CAUSE.multipleStake) return ofMultiple(state, id, at);
   return multiples.read(id)!.cashOuts.some(isOfRow) ? ofMultiple(state, id, at, ledger.amountOf(row)) : [];
 }

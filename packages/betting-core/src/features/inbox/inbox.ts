@@ -3,7 +3,12 @@
 import { present } from "../../kernel/base/present.ts";
 import { trusted, type UnixMillis, type UserId } from "../../kernel/base/units.ts";
 import type { BookState } from "../../all-features/book-state.ts";
-import { marketsReachedBy, spanBeforeGoal, spansOfIncidents, unseenSince } from "../fixtures/deciding-matches.ts";
+import {
+  marketsReachedBy,
+  spanBeforeGoal,
+  spansOfIncidents,
+  unseenSince,
+} from "../fixtures/deciding-matches.ts";
 import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
 import { positionsOf, type Span } from "../positions/positions.ts";
 import { DAY_MS } from "./approvals-table.ts";

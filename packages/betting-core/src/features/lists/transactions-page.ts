@@ -55,7 +55,7 @@ export function transactionsPage(
 
 type Shown = Omit<Posting, "account" | "previous">;
 
-function postingOf({ owed, settlement: { game, index, at }, balance }: ComingRow): Shown {
+export function postingOf({ owed, settlement: { game, index, at }, balance }: ComingRow): Shown {
   return { game, cause: owed.cause, reference: owed.bet, index, at, balance, amount: owed.gain };
 }
 

@@ -82,7 +82,10 @@ export const setLive: Declaration<SetLive, LiveSet> = {
         ),
         redCards: added(SINCE.lagAndCards, scoreLayout),
         lagMs: added(SINCE.lagAndCards, number),
-        stoppage: added(SINCE.stoppages, oneOf(["penalty", "review", "none"], { penalty: 7, review: 7, none: 7 })),
+        stoppage: added(
+          SINCE.stoppages,
+          oneOf(["penalty", "review", "none"], { penalty: 7, review: 7, none: 7 }),
+        ),
       }),
     ),
     byKey: optional(flag),
@@ -148,7 +151,12 @@ export function wrongStatus(fixture: FixtureRecord): Rejection {
   return { code: "wrong_status", state: fixtureStateOf(fixture), ...present("phase", phase) };
 }
 
-function report(state: BookState, fixture: FixtureRecord, asked: LiveScore, { actor, byKey = false }: SetLive): void {
+function report(
+  state: BookState,
+  fixture: FixtureRecord,
+  asked: LiveScore,
+  { actor, byKey = false }: SetLive,
+): void {
   const { at, rules } = state;
   const before = fixture.live;
   const { phase, minute, score, validMs, added: addedMinutes, redCards = before?.redCards } = asked;
@@ -183,7 +191,11 @@ function report(state: BookState, fixture: FixtureRecord, asked: LiveScore, { ac
   const cards = cardsAfter(fixture, redCards ?? NIL, { reportedAt: at, ...present("lagMs", lagMs) });
   // A match that is being played is not postponed.
   const facts = fixture.facts?.state === "postponed" ? null : fixture.facts;
-  const isOutdated = before === undefined || isIncident || before.stoppage !== live.stoppage || !isSameScore(before.halfTime, halfTime);
+  const isOutdated =
+    before === undefined ||
+    isIncident ||
+    before.stoppage !== live.stoppage ||
+    !isSameScore(before.halfTime, halfTime);
   // The model's prices count on the minutes that are left, and on a report of each red card.
   const outdatesModel =
     before?.added !== addedMinutes ||

@@ -46,6 +46,8 @@ export class AccountsTable {
   count = 0;
   /** The sum of all balances below 0, as a positive amount. It is derived from the rows. */
   debts = 0;
+  /** The sum of all open stakes. It is derived too. */
+  openStakes = 0;
 
   readonly #hasher: Hasher;
   readonly #index: NameIndex;
@@ -110,7 +112,9 @@ export class AccountsTable {
     const at = (row * FIELDS) & PAGE_MASK;
     const before = page[at] as number;
     if (balance < 0 || before < 0) this.debts += Math.min(0, before) - Math.min(0, balance);
-    this.#weigh(row, balance - before, openStake - (page[at + 1] as number));
+    const opened = openStake - (page[at + 1] as number);
+    this.openStakes += opened;
+    this.#weigh(row, balance - before, opened);
     page[at] = balance;
     page[at + 1] = openStake;
     page[at + 2] = posting;
@@ -135,12 +139,14 @@ export class AccountsTable {
   rehash(): void {
     this.texts.reset();
     this.debts = 0;
+    this.openStakes = 0;
     this.weighed.reset();
     this.hashed?.reset();
     for (let row = 1; row <= this.count; row++) {
       this.texts.add(this.#hashName(row));
       if (this.limits.get(row) !== undefined) this.texts.add(this.#hashLimits(row));
       this.debts -= Math.min(0, this.balance.get(row));
+      this.openStakes += this.openStake.get(row);
       this.#weigh(row, this.balance.get(row), this.openStake.get(row));
       this.hashed?.add(this.#hash(row));
     }

@@ -21,7 +21,8 @@ export function replayOf(state: KernelState, record: RequestRecord, command: Any
   // A record that does not expire refers to its bet or to its ledger row. Both say who made them, and when.
   const rows = command.type === "placeBet" ? state.bets : state.ledger;
   // The keys of two users can collide. Check the owner, so that no user sees another's bet or ledger row.
-  const isOwn = !sameBody || expires || state.accounts.nameOf(rows.account.get(reference)) === ownerOf(state, command);
+  const isOwn =
+    !sameBody || expires || state.accounts.nameOf(rows.account.get(reference)) === ownerOf(state, command);
   if (!sameBody || !isOwn) {
     return {
       outcome: rejected({ code: "idempotency_conflict" }),

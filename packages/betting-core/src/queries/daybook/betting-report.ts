@@ -1,6 +1,7 @@
 // Turnover and result of a period, in groups.
 
-import type { Counting, Daybook } from "./daybook.ts";
+import type { Counting } from "../in-steps.ts";
+import type { Daybook } from "./daybook.ts";
 import { addFigures, addUnder, type Figures, netDepositsOf, noFigures } from "./figures.ts";
 import { type BetGrouping, type Group, groupOf } from "./groups.ts";
 import { type PageWanted, type SortedPage, sortedPage } from "./sorted-page.ts";

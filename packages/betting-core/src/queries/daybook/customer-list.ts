@@ -6,7 +6,8 @@ import { notVerified } from "../../features/customers/not-verified.ts";
 import { welcomeOf } from "../../kernel/accounts/open-account.ts";
 import { termsOfPerson } from "../../features/customers/terms.ts";
 import type { BookState } from "../../all-features/book-state.ts";
-import type { Counting, Daybook } from "./daybook.ts";
+import type { Counting } from "../in-steps.ts";
+import type { Daybook } from "./daybook.ts";
 import { netDepositsOf } from "./figures.ts";
 import { type PageWanted, type SortedPage, sortedPage } from "./sorted-page.ts";
 

@@ -6,21 +6,14 @@ import type { Posting } from "../../kernel/archive/segment-layout.ts";
 import type { BookState } from "../../all-features/book-state.ts";
 import { firstRowOf } from "../../kernel/settlement/settlement.ts";
 import { stateOf } from "../../all-features/state-of.ts";
+import { type Counting, inSteps } from "../in-steps.ts";
 import { AccountSums } from "./account-sums.ts";
 import { type Day, resumedDay, savedDay } from "./day.ts";
 import { addFigures, addUnder, type Figures, figuresOf, noFigures } from "./figures.ts";
 import { sourceOf } from "./groups.ts";
 
-/** A step ends after this many rows, or once it has read a file. */
-const ROWS_PER_STEP = 256;
 /** The sums by customer of this many periods are kept. Each takes about 10 MB for 100 000 customers. */
 const PERIODS_MAX = 4;
-
-/**
- * A read that pauses, and yields which part of its ledger rows it has counted. A caller may drop it while that is below
- * 1: the next read goes on from there. The same holds after an `ArchiveError`.
- */
-export type Counting<Answer> = Generator<number, Answer, undefined>;
 
 /**
  * A written row never changes, and a correction is a new row. So the sums need each row only once: they cover one
@@ -149,16 +142,11 @@ export class Daybook {
     return pending === undefined ? this.state.ledger.count : firstRowOf(pending, pending.done + 1) - 1;
   }
 
-  *#inSteps(rows: number, left: () => number, readNext: () => void): Counting<void> {
-    const { files } = this.state;
-    while (left() > 0) {
-      yield 1 - left() / rows;
-      const { reads } = files;
-      for (let done = 0; done < ROWS_PER_STEP && files.reads === reads && left() > 0; done++) {
-        readNext();
-        this.rowsRead++;
-      }
-    }
+  #inSteps(rows: number, left: () => number, readNext: () => void): Counting<void> {
+    return inSteps(this.state, rows, left, () => {
+      readNext();
+      this.rowsRead++;
+    });
   }
 
   /** Visits a row that has figures. A row about a bet that an operator has deleted has none. */

@@ -1,9 +1,8 @@
 // The figures of the business, and what one ledger row adds to them. docs/guides/reports.md explains how they count.
 
-import { CAUSE, multipleCauseOf, refersToPayment } from "../../kernel/base/codes.ts";
 import type { Posting } from "../../kernel/archive/segment-layout.ts";
 import type { BookState } from "../../all-features/book-state.ts";
-import { openStakeChangeOf } from "../open-stake-change.ts";
+import { isBetting, movementOf } from "../accounting/movement.ts";
 import { correctedStakeOf } from "./corrected-stake.ts";
 
 /** Money is in minor units, and seen from the house's side. */
@@ -59,22 +58,18 @@ export function addUnder(sums: Map<number, Figures>, key: number, more: Figures)
 
 /** Returns undefined for a row that is neither betting nor a payment, such as a gift. */
 export function figuresOf(state: BookState, row: number, posting: Posting): Figures | undefined {
-  const { cause, amount, game, reference } = posting;
+  const { line, amount, opened, result, lacksBet } = movementOf(state, row, posting);
   const figures = noFigures();
-  if (cause === CAUSE.withdrawal) figures.withdrawals -= amount;
-  else if (refersToPayment(cause)) figures.deposits = amount;
-  else if (game === 0 && multipleCauseOf(cause) === undefined) return undefined;
-  else if (cause === CAUSE.stake || cause === CAUSE.multipleStake) {
-    // A bet that staff place again at corrected odds is no new business.
-    if (cause === CAUSE.stake && state.departures.indexOfGame(game).byReplacement.has(reference))
-      return undefined;
+  if (line === "withdrawals") figures.withdrawals -= amount;
+  else if (line === "deposits" || line === "chargebacks") figures.deposits = amount;
+  else if (!isBetting(line) || lacksBet) return undefined;
+  else if (line === "stakes") {
     figures.bets = 1;
-    figures.turnover -= amount;
+    figures.turnover = opened;
   } else {
-    const ended = 0 - openStakeChangeOf(state, row, posting);
-    figures.result = ended - amount;
-    if (ended === 0) figures.settled = correctedStakeOf(state, posting);
-    else if (ended !== amount) figures.settled = ended;
+    figures.result = result;
+    if (opened === 0) figures.settled = correctedStakeOf(state, posting);
+    else if (result !== 0) figures.settled -= opened;
   }
   return figures;
 }

@@ -1,6 +1,7 @@
 // Where the house can lose most on open singles. All rows together make the book's `exposure`.
 
-import type { Counting, Daybook } from "./daybook.ts";
+import type { Counting } from "../in-steps.ts";
+import type { Daybook } from "./daybook.ts";
 import { sortedPage } from "./sorted-page.ts";
 
 const GAMES_PER_STEP = 1_024;

@@ -1,6 +1,6 @@
 // Finds one page of a long list without sorting the whole of it.
 
-import type { Counting } from "./daybook.ts";
+import type { Counting } from "../in-steps.ts";
 
 const IDS_PER_STEP = 1_024;
 

@@ -6,6 +6,7 @@ import { checkUsage } from "../../archive/naive-usage.ts";
 import { asReleased } from "./as-released.ts";
 import { followed } from "./followed.ts";
 import { disabledHaveNoRank, lastProposalsAreShown } from "./members.ts";
+import { monthsClose } from "./months-close.ts";
 import { paidAsDue } from "./naive/paid-as-due.ts";
 import { withinRisk } from "./naive/within-risk.ts";
 import { picksInTime } from "./picks-in-time.ts";
@@ -21,6 +22,7 @@ export const LAWS: readonly ((stage: Stage) => Watcher)[] = [
   lastProposalsAreShown,
   asReleased,
   reportsAddUp,
+  monthsClose,
   followed,
   depositsAreFree,
   limitsCountAllRows,

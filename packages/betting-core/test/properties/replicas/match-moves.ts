@@ -257,7 +257,8 @@ function live(scene: Scene): Fields<"setLive"> {
       ...dice.sometimes(30, { validMs: dice.pick([1_000, 60_000, DAY]) }),
       ...scene.since(4, phase.endsWith("Half") ? 30 : 0, { added: dice.below(13) }),
       ...(scene.book.version >= 5 && index % 3 === 0 && { redCards: [score[1], index % 2], lagMs: 2_000 }),
-      ...(scene.book.version >= 7 && index % 2 === 0 && { stoppage: ["penalty", "review"][index % 7] ?? "none" }),
+      ...(scene.book.version >= 7 &&
+        index % 2 === 0 && { stoppage: ["penalty", "review"][index % 7] ?? "none" }),
       ...scene.since(4, score[0] > 0 ? 30 : 0, {
         goalTimes: [{ side: 1, fellAt: scene.now - dice.below(9_000) }],
       }),

@@ -5,7 +5,12 @@ import { Dice } from "../../properties/replicas/dice.ts";
 import { driftingMatches } from "../opponents/drifting-market.ts";
 import { asGroup, marketByMarket } from "../opponents/informed.ts";
 import { RISK_RULES, RULES_OF_0_3, Saturday } from "../opponents/saturday.ts";
-import { randomIncident, spectatorsGain, valuesIfNothingHappens } from "../opponents/spectator.ts";
+import {
+  penaltyGain,
+  randomIncident,
+  spectatorsGain,
+  valuesIfNothingHappens,
+} from "../opponents/spectator.ts";
 import { House, RECOMMENDED } from "./house.ts";
 import { CrowdInPlay } from "./in-play.ts";
 import { Month } from "./month.ts";
@@ -23,6 +28,7 @@ export function refusedToCrowd(seed: number, version = BOOK_VERSION) {
     withdrawals,
     betsInPlay: inPlay.bets,
     cashOutsInPlay: inPlay.cashOuts,
+    listedAsLate: inPlay.listed,
   };
 }
 
@@ -38,14 +44,17 @@ export function gainedByOpponents(seed: number) {
   );
   return {
     /**
-     * These three are shares of what a customer who knows the closing odds expects without the rule `risk`, from one bet in
+     * These four are shares of what a customer who knows the closing odds expects without the rule `risk`, from one bet in
      * each market. The greedy customer takes every outcome that has value, in the order that makes the most of the limits.
      */
     greedyAtOldPrices: shareOf(false, (day) => asGroup(day, 1, 1)),
     greedyAtFreshPrices: shareOf(true, (day) => asGroup(day, 1, 1)),
+    tenAtFreshPrices: shareOf(true, (day) => asGroup(day, 10, 3)),
     atFreshPrices: shareOf(true, (day) => marketByMarket(day).gain),
-    /** In minor units. */
+    /** These three are in minor units. */
     spectator: sum(incidents.map((incident) => spectatorsGain(incident, RECOMMENDED, 0))),
+    penaltyUnreported: penaltyGain(RECOMMENDED, false),
+    penaltyReported: penaltyGain(RECOMMENDED, true),
     /** For a stake of 1 on the best outcome. */
     ifNothingHappens: Math.max(
       ...incidents.flatMap((incident) => valuesIfNothingHappens(incident, RECOMMENDED)),

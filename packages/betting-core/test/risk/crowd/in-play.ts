@@ -13,10 +13,14 @@ const RED_CARDS_A_SIDE = 0.1;
 const MINUTES_PLAYED = 97;
 const STEP_MS = 5_000;
 const STAKE = 1_000;
+/** Each bets about seven times a match, so luck has every chance to recur. */
+const CUSTOMERS = 47;
 
 export class CrowdInPlay {
   readonly bets = new Tally();
   readonly cashOuts = new Tally();
+  /** How many items of late bets the inbox has had. */
+  listed = 0;
   readonly #house: House;
   readonly #dice: Dice;
   #opened = { fixtureId: 0, gameIds: [] as readonly number[] };
@@ -56,6 +60,8 @@ export class CrowdInPlay {
     playHalf(45, 5, { phase: "secondHalf", halfTime });
     house.accept("recordFacts", { fixtureId: this.#opened.fixtureId, facts: { state: "final", score } });
     house.passTo(house.now + HOUR);
+    for (let late; (late = house.book.inbox.lateBets(unixMillis(house.now), 1)[0]); this.listed++)
+      house.accept("passLateBets", { fixtureId: late.fixtureId, until: late.until });
   }
 
   #open(): void {
@@ -95,7 +101,7 @@ export class CrowdInPlay {
       odds === null ? [] : [[1 / odds, place + 1] as const],
     );
     if (status !== "open" || offered.length === 0) return;
-    const actor = `customer-${house.book.index}`;
+    const actor = `customer-${house.book.index % CUSTOMERS}`;
     house.fund(actor, STAKE);
     const answer = house.answer(
       "placeBet",

@@ -4,7 +4,9 @@
 import { gainedByOpponents, refusedToCrowd } from "./both-sides.ts";
 
 const [seed = 1, version] = process.argv.slice(2).map(Number);
-for (const [name, { percentRefused, asked, refused }] of Object.entries(refusedToCrowd(seed, version)))
+const { listedAsLate, ...tallies } = refusedToCrowd(seed, version);
+process.stdout.write(`items of late bets: ${listedAsLate}\n`);
+for (const [name, { percentRefused, asked, refused }] of Object.entries(tallies))
   process.stdout.write(
     `${name}: ${percentRefused.toFixed(2)} % of ${asked} refused ${JSON.stringify(refused)}\n`,
   );

@@ -75,6 +75,26 @@ export function spectatorsGain(incident: Incident, rules: Rules, afterMs: number
 }
 
 /**
+ * What the spectator expects from a penalty at 0–0 after half an hour, in minor units. They stake all that they may on its
+ * side. The news of the kick comes just after their wait, and three of four kicks go in.
+ */
+export function penaltyGain(rules: Rules, isReported: boolean): number {
+  const live = new MatchInPlay({ expectedGoals: [1.5, 1.2] }, rules, [{ type: "1x2" }]);
+  const { desk, model } = live;
+  const foul = { minute: 30, score: [0, 0] } as const;
+  live.report(foul, { redCards: [0, 0] });
+  desk.answer("placeBet", desk.slip(1, 1, capOf(desk, 1, "opt1", USER), { actor: USER }));
+  live.pass(30_000);
+  live.report(foul, { redCards: [0, 0], ...(isReported && { stoppage: "penalty" }) });
+  live.pass(70_000);
+  const [bet] = desk.book.bets({ userId: userId(USER) }).items;
+  if (bet === undefined) return 0;
+  const valueAt = (goals: number): number =>
+    valuesAt(live, model, { minute: 32, score: [goals, 0] })(1)(bet.odds, 0);
+  return bet.stake * (0.75 * valueAt(1) + 0.25 * valueAt(0));
+}
+
+/**
  * A customer who sees nothing early can still count on one thing: their bet stands only if nothing happens during its wait.
  * This backs every outcome, and returns what a stake of 1 on each accepted bet expects to gain when that wait is over.
  */

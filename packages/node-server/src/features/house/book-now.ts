@@ -1,6 +1,6 @@
 // Reads the house's money for an answer.
 
-import { SINCE } from "@quorumbook/betting-core/internal";
+import { balancesNow, owedToCustomers, SINCE } from "@quorumbook/betting-core/internal";
 import type { Services } from "../../services.ts";
 
 export function bookNow({ machine, gateway }: Services) {
@@ -11,6 +11,7 @@ export function bookNow({ machine, gateway }: Services) {
   const multiples = machine.book.version >= SINCE.multiples && { multiples: machine.book.multiples.totals() };
   const { held, requested = 0, chargebacks = 0 } = totals;
   const payments = held !== undefined && { held, requested, chargebacks };
+  const now = balancesNow(machine.book);
   return {
     index: gateway.index,
     ...money,
@@ -19,6 +20,8 @@ export function bookNow({ machine, gateway }: Services) {
     openGames,
     debts,
     customerFunds,
+    owedToCustomers: owedToCustomers(now),
+    openStakes: now.openStakes,
     ...multiples,
   };
 }

@@ -229,6 +229,12 @@ export const BookAnswer = closed({
   openGames: Count,
   debts: Type.Optional(Count),
   customerFunds: Type.Optional(Count),
+  owedToCustomers: Type.Optional(
+    Type.With(Balance, { description: "`customerFunds` and the unpaid withdrawals" }),
+  ),
+  openStakes: Type.Optional(
+    Type.With(Balance, { description: "The stakes of all open bets. It can lag behind a large result" }),
+  ),
   held: Type.Optional(Count),
   requested: Type.Optional(Count),
   chargebacks: Type.Optional(Count),

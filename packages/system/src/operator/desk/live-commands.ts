@@ -62,7 +62,10 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
       .option("--fell <when>", "when the latest goal really fell: a time, or 12s before its report", readFell)
       .option("--red-cards <count>", "all players sent off so far, home first, such as 0-1", readScore)
       .addOption(
-        new Option("--stoppage <reason>", "stop betting until the score changes, or until you say none").choices(STOPPAGES),
+        new Option(
+          "--stoppage <reason>",
+          "stop betting until the score changes, or until you say none",
+        ).choices(STOPPAGES),
       )
       .option("--half-time <score>", "the score of the first half", readScore)
       .option("--valid <seconds>", "suspend the match unless a live score follows in this time", readCount)

@@ -5,28 +5,17 @@ import type { ReportQuery } from "./sum-ledger.ts";
 
 export const PAYMENT_FIGURES = ["requested", "held", "chargebacks"] as const;
 
-/** What one step of a payment changes. `deposits` and `withdrawals` correct the sums of the ledger's rows. */
-export type PaymentChange = Record<(typeof PAYMENT_FIGURES)[number] | "deposits" | "withdrawals", number>;
-
 /** Oldest first, without those that the archive has forgotten. */
 export function paymentsOf(book: Book): PaymentView[] {
   return [...everyItem((page) => book.payments(page))].toReversed();
 }
 
-/** The ledger has a withdrawal from its request on, and a chargeback as a negative deposit. Reports keep both apart. */
-export function changeOf({ kind, steps }: PaymentView, place: number): PaymentChange {
+/** What one step of a payment adds to the deposits and the withdrawals that wait. */
+export function changeOf({ kind, steps }: PaymentView, place: number): { requested: number; held: number } {
   const waiting = (step: PaymentView["steps"][number] | undefined): number =>
     step?.state === "requested" ? step.amount : 0;
   const more = waiting(steps[place]) - waiting(steps[place - 1]);
-  const chargebacks = kind === "chargeback" ? (steps[place]?.amount ?? 0) : 0;
-  const held = kind === "withdrawal" ? more : 0;
-  return {
-    requested: kind === "deposit" ? more : 0,
-    held,
-    chargebacks,
-    deposits: chargebacks,
-    withdrawals: 0 - held,
-  };
+  return { requested: kind === "deposit" ? more : 0, held: kind === "withdrawal" ? more : 0 };
 }
 
 /** One row for each payment as it stood at that index. It belongs to the day of its last change until then. */

@@ -19,11 +19,13 @@ import { backupOf } from "../online/backup-of.ts";
 import { takeSnapshot } from "../online/take-snapshot.ts";
 import type { Shell } from "../shell.ts";
 import { PAYMENT_FIGURES, paymentRows } from "./payments.ts";
+import { LOCALE, ownLocale, readTimeZone } from "./report-options.ts";
 import {
   ACCOUNT_FIGURES,
   BETTING_FIGURES,
   dayReader,
   GROUPINGS,
+  LAST_FIGURES,
   type ReportQuery,
   sumLedger,
 } from "./sum-ledger.ts";
@@ -44,7 +46,7 @@ const PAYMENT_LABELS = [
 
 const COLUMNS_HELP = `
 Columns:
-  result                  turnover - refunds - payouts - corrections
+  result                  turnover - refunds - payouts - corrections, so it includes stakes that are still open
   turnover                the stakes
   payouts                 wins and cash-outs
   corrections             what corrections paid to customers, less what they took back
@@ -54,6 +56,10 @@ Columns:
   requested, held         in a book with payments: the deposits and withdrawals that wait for the cashier
   chargebacks             in a book with payments: deposits that were taken back
   logIndex                the last entry that counts; pass it as --index to get the same report again
+  settledResult           what the house has won on bets that have ended, as the console counts it
+  openStakes              the stakes that were open at the end of the period
+  credits                 what admins have credited by hand
+The house owes its customers customerFunds + held.
 By match, all multiples share one row.`;
 
 interface Options extends Omit<ReportQuery, "by" | "index"> {
@@ -77,11 +83,7 @@ export function reportCommand(program: Command, shell: Shell): void {
     .option("--to <day>", "the last day", readDay)
     .option("--time-zone <name>", "where days begin, such as Europe/Rome", readTimeZone, "UTC")
     .option("--index <log index>", "reproduce an earlier report (default: the newest entry)", readCount)
-    .option(
-      "--locale <language>",
-      "your spreadsheet's language, such as de (default: this machine's)",
-      readLocale,
-    )
+    .option(...LOCALE)
     .addOption(new Option("--out <file>", "write the CSV to a file").argParser(shell.readPath))
     .option("--backup <file>", "read a backup instead of the running cluster", shell.readPath)
     .addOption(
@@ -99,7 +101,14 @@ export function reportCommand(program: Command, shell: Shell): void {
       const { from = "", to = from, out } = options;
       if (from > to) throw new CommandError(`--from ${from} is after --to ${to}`);
       const context = shell.of(command);
-      const { json, csv } = await withBook(options, context, (book, last) => reportOf(book, options, last));
+      const { json, csv } = await withBook(options, context, (book, last) => {
+        const { timeZone = "UTC" } = book.rules();
+        if (timeZone !== options.timeZone)
+          context.output.progress(
+            `This report's days follow ${options.timeZone}, but the book's follow ${timeZone}. To match the console, pass --time-zone ${timeZone}.`,
+          );
+        return reportOf(book, options, last);
+      });
       if (json.recordsFrom !== undefined)
         context.output.progress(
           `The records begin at ${json.recordsFrom}. Older ones were deleted: only their balances count.`,
@@ -153,7 +162,7 @@ function reportOf(
     throw new CommandError(`--index ${index} is past the book's last entry, ${book.index}`);
   const query = { by, from, to, timeZone, index };
   const { currency } = book.rules();
-  const language = locale ?? new Intl.NumberFormat().resolvedOptions().locale;
+  const language = locale ?? ownLocale();
   if (by === "payment") {
     const items = paymentRows(book, query, dayReader(timeZone));
     const cells = items.map((row): Cell[] => [
@@ -169,17 +178,21 @@ function reportOf(
   const ofPayments = book.payments({ limit: 1 }).items.length === 0 ? [] : PAYMENT_FIGURES;
   const labels = by === "match" ? (["key", "name", "bets"] as const) : (["key", "bets"] as const);
   const amounts = by === "match" ? BETTING_FIGURES : [...BETTING_FIGURES, ...ACCOUNT_FIGURES, ...ofPayments];
+  const last = LAST_FIGURES.filter((name) => by !== "match" || name !== "credits");
   const rows = sumLedger(book, { ...query, by });
   const cells = rows.map((row): Cell[] => [
     ...labels.map((label) => row[label] ?? ""),
     ...amounts.map((name) => ({ units: row[name], decimals: currency.exponent })),
     currency.code,
     index,
+    ...last.map((name) => ({ units: row[name], decimals: currency.exponent })),
   ]);
   const fields = [...labels, ...amounts];
   const titleOf = (field: string): string => (field === "key" ? by : field);
-  const items = rows.map((row) => Object.fromEntries(fields.map((field) => [titleOf(field), row[field]])));
-  const header = [...fields.map(titleOf), "currency", "logIndex"];
+  const items = rows.map((row) =>
+    Object.fromEntries([...fields, ...last].map((field) => [titleOf(field), row[field]])),
+  );
+  const header = [...fields.map(titleOf), "currency", "logIndex", ...last];
   return {
     json: { ...query, ...recordsFrom(book), currency, items },
     csv: writeTable([header, ...cells], language),
@@ -190,19 +203,4 @@ function readDay(text: string): string {
   const time = Date.parse(text);
   if (!Number.isNaN(time) && new Date(time).toISOString().slice(0, 10) === text) return text;
   throw new InvalidArgumentError("Must be a day such as 2027-08-14.");
-}
-
-function readTimeZone(timeZone: string): string {
-  try {
-    return new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
-  } catch {
-    throw new InvalidArgumentError("Must be a time zone such as UTC or Europe/Rome.");
-  }
-}
-
-function readLocale(text: string): string {
-  const tag = /^[a-z]{2,3}([-_][a-z]{2})?(?=$|\.)/i.exec(text)?.[0].replace("_", "-");
-  const [locale] = Intl.NumberFormat.supportedLocalesOf(tag ?? []);
-  if (locale === undefined) throw new InvalidArgumentError("Must be a language such as en, de or it-CH.");
-  return locale;
 }

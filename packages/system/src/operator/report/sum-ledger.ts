@@ -1,15 +1,9 @@
 // Adds up the ledger. Its rows never change, so the same log index always gives the same figures.
-import {
-  ArchiveError,
-  type Book,
-  type GameId,
-  type TransactionView,
-  type UserId,
-} from "@quorumbook/betting-core";
+import { ArchiveError, type Book, type GameId, type UserId } from "@quorumbook/betting-core";
+import { everyMovement, isBetting, type Movement } from "@quorumbook/betting-core/internal";
 import { CommandError } from "../../lib/command-error.ts";
 import { lastForgotten } from "../archive/needed-segments.ts";
-import { everyItem } from "../offline/every-item.ts";
-import { changeOf, PAYMENT_FIGURES, type PaymentChange, paymentsOf } from "./payments.ts";
+import { changeOf, PAYMENT_FIGURES, paymentsOf } from "./payments.ts";
 
 /** A report by payment adds nothing up: `paymentRows` makes it. */
 export const GROUPINGS = ["day", "match", "customer"] as const;
@@ -23,10 +17,17 @@ export const ACCOUNT_FIGURES = [
   "debts",
 ] as const;
 
-type Figures = Record<
-  "bets" | (typeof BETTING_FIGURES | typeof ACCOUNT_FIGURES | typeof PAYMENT_FIGURES)[number],
-  number
->;
+/** These stand after all other columns, so that a script finds those in their places. A match has no credits. */
+export const LAST_FIGURES = ["settledResult", "openStakes", "credits"] as const;
+const FIGURES = [
+  "bets",
+  ...BETTING_FIGURES,
+  ...ACCOUNT_FIGURES,
+  ...PAYMENT_FIGURES,
+  ...LAST_FIGURES,
+] as const;
+
+type Figures = Record<(typeof FIGURES)[number], number>;
 
 export interface ReportQuery {
   readonly by: (typeof GROUPINGS)[number];
@@ -64,10 +65,9 @@ export function sumLedger(book: Book, query: ReportQuery): ReportRow[] {
     );
   }
   const matchOf = remembered((id: GameId) => matchGroup(book, id));
-  const groupOf = (userId: UserId, { at, gameId, multipleId }: TransactionView): Group | undefined => {
-    if (by === "match" && multipleId !== undefined && dayOf(at) >= from) return MULTIPLES;
-    if (by === "match") return gameId === undefined || dayOf(at) < from ? undefined : matchOf(gameId);
-    return { key: by === "day" ? dayOf(at) : userId };
+  const groupOf = (userId: UserId, day: string, game: number): Group => {
+    if (by === "match") return game === 0 ? MULTIPLES : matchOf(game as GameId);
+    return { key: by === "day" ? day : userId };
   };
   const rows = new Map<string, ReportRow>();
   const rowOf = (group: Group): ReportRow => {
@@ -75,120 +75,77 @@ export function sumLedger(book: Book, query: ReportQuery): ReportRow[] {
     rows.set(group.key, row);
     return row;
   };
-  const replacements = replacementsOf(book);
-  const moved = new Map<UserId, number>();
-  eachPosting(book, (userId, posting) => {
-    moved.set(userId, (moved.get(userId) ?? 0) + posting.amount);
-    const day = dayOf(posting.at);
-    const group = posting.index > index || day > to ? undefined : groupOf(userId, posting);
-    if (group === undefined) return;
-    const row = rowOf(group);
-    addBalanceChange(row, posting);
-    const undone = posting.cause === "stake" ? replacements.get(posting.betId ?? 0) : undefined;
-    if (day >= from) addMovement(row, undone === undefined ? posting : { ...posting, cause: undone });
+  // What the rows do not explain of an account comes from rows that were forgotten.
+  const unexplained = remembered((userId: UserId) => {
+    const { balance = 0, openStake = 0 } = book.account(userId) ?? {};
+    return { amount: Number(balance), opened: Number(openStake) };
   });
+  const active = new Set<string>();
+  for (const [userId, posting, movement] of everyMovement(book)) {
+    unexplained(userId).amount -= movement.amount;
+    unexplained(userId).opened -= movement.opened;
+    const day = dayOf(posting.at);
+    if (posting.index > index || day > to || (by === "match" && !isBetting(movement.line))) continue;
+    const row = rowOf(groupOf(userId, day, posting.game));
+    addToLevels(row, movement);
+    if (day < from) continue;
+    addMovement(row, movement);
+    active.add(row.key);
+  }
   for (const payment of by === "match" ? [] : paymentsOf(book)) {
     for (const [place, step] of payment.steps.entries()) {
       const day = dayOf(step.at);
       if (step.index > index || day > to) break;
       const row = rowOf({ key: by === "day" ? day : payment.userId });
-      const change = changeOf(payment, place);
-      // The first two are levels, as funds are.
-      for (const name of day >= from ? Object.keys(change) : ["requested", "held"])
-        row[name as keyof PaymentChange] += change[name as keyof PaymentChange];
+      const { requested, held } = changeOf(payment, place);
+      row.requested += requested;
+      row.held += held;
+      // The ledger has a withdrawal from its request on, and this report once it is paid.
+      if (day >= from) row.withdrawals -= held;
     }
   }
-  // What the rows do not explain of a balance comes from rows that were forgotten.
   const opening = noFigures();
   for (const userId of book.userIds()) {
-    const balance = (book.account(userId)?.balance ?? 0) - (moved.get(userId) ?? 0);
-    if (balance === 0) continue;
-    addBalanceChange(by === "customer" ? rowOf({ key: userId }) : opening, { amount: balance, balance });
+    const { amount, opened } = unexplained(userId);
+    if (amount === 0 && opened === 0) continue;
+    const debt = Math.max(0, -amount);
+    addToLevels(by === "customer" ? rowOf({ key: userId }) : opening, { amount, opened, debt });
   }
   const order = new Intl.Collator("en", { numeric: true });
   const sorted = [...rows.values()].toSorted((one, other) => order.compare(one.key, other.key));
+  if (by === "match") return sorted.filter(({ key }) => active.has(key));
   return by === "day" ? carryForward(opening, sorted).filter(({ key }) => key >= from) : sorted;
 }
 
-/** Visits the archived rows in one pass over their files, and then each user's rows in memory. */
-function eachPosting(book: Book, visit: (userId: UserId, posting: TransactionView) => void): void {
-  for (const posting of book.archive.transactions()) visit(posting.userId, posting);
-  const archived = book.archive.segments.at(-1)?.ledger ?? 0;
-  // A longer page would go on into the archive, where each row of a user is in another block.
-  const limit = archived === 0 ? undefined : 1;
-  for (const userId of book.userIds()) {
-    if ((book.account(userId)?.seq ?? 0) <= archived) continue;
-    for (const posting of everyItem((page) => book.transactions(userId, page), limit)) {
-      if (posting.seq <= archived) break;
-      visit(userId, posting);
-    }
-  }
-}
-
-/** A bet at corrected odds is no new turnover. Its stake undoes the row that gave the first stake back, which has this cause. */
-function replacementsOf(book: Book): Map<number, "refund" | "adjustment"> {
-  const found = new Map<number, "refund" | "adjustment">();
-  for (const { action, before, after } of everyItem((page) => book.audit(page))) {
-    const bet = action === "voidBet" ? after?.["replacedBy"] : undefined;
-    // Only a void after the result moves the house's money.
-    if (typeof bet === "number") found.set(bet, before?.["house"] === undefined ? "refund" : "adjustment");
-  }
-  return found;
-}
-
 function noFigures(): Figures {
-  return Object.fromEntries(
-    ["bets", ...BETTING_FIGURES, ...ACCOUNT_FIGURES, ...PAYMENT_FIGURES].map((name) => [name, 0]),
-  ) as Figures;
+  return Object.fromEntries(FIGURES.map((name) => [name, 0])) as Figures;
 }
 
-function addMovement(figures: Figures, { cause, amount, betId, multipleId }: TransactionView): void {
-  const isBetting = betId !== undefined || multipleId !== undefined;
-  if (isBetting) figures.result -= amount;
-  switch (cause) {
-    case "stake":
-      figures.bets += 1;
-      figures.turnover -= amount;
-      break;
-    case "refund":
-      figures.refunds += amount;
-      break;
-    case "payout":
-      figures.payouts += amount;
-      break;
-    case "adjustment":
-      figures[isBetting ? "corrections" : "writeOffs"] += amount;
-      break;
-    case "deposit":
-      figures.deposits += amount;
-      break;
-    case "withdrawal":
-      figures.withdrawals -= amount;
-      break;
-
-    case "welcome":
-      figures.gifts += amount;
-      break;
-  }
+function addMovement(figures: Figures, { line, amount, result }: Movement): void {
+  if (isBetting(line)) figures.result -= amount;
+  figures.settledResult += result;
+  if (line === "stakes") {
+    figures.bets += 1;
+    figures.turnover -= amount;
+  } else figures[line] += line === "withdrawals" || line === "chargebacks" ? -amount : amount;
 }
 
 /** One customer's debt does not lower what the house owes the others, so the two are kept apart. */
-function addBalanceChange(figures: Figures, { amount, balance }: { amount: number; balance: number }): void {
-  const before = balance - amount;
-  figures.customerFunds += Math.max(0, balance) - Math.max(0, before);
-  figures.debts += Math.min(0, before) - Math.min(0, balance);
+function addToLevels(
+  figures: Figures,
+  { amount, debt, opened }: Pick<Movement, "amount" | "debt" | "opened">,
+): void {
+  figures.customerFunds += amount + debt;
+  figures.debts += debt;
+  figures.openStakes += opened;
 }
 
-/** Turns each day's change of funds and debts into their level at its end. */
-function carryForward(opening: Figures, days: readonly ReportRow[]): ReportRow[] {
-  let { customerFunds, debts, requested, held } = opening;
-  return days.map((day) => {
-    customerFunds += day.customerFunds;
-    debts += day.debts;
-    requested += day.requested;
-    held += day.held;
-    return { ...day, customerFunds, debts, requested, held };
-  });
+/** Turns each day's change of these figures into their level at its end. */
+function carryForward(opening: Figures, days: ReportRow[]): ReportRow[] {
+  for (const [place, day] of days.entries())
+    for (const name of ["customerFunds", "debts", "requested", "held", "openStakes"] as const)
+      day[name] += (days[place - 1] ?? opening)[name];
+  return days;
 }
 
 function matchGroup(book: Book, id: GameId): Group {

@@ -6,8 +6,12 @@ import { after } from "../../client.ts";
 import { business as words } from "../../strings/business.ts";
 import { type Reading, useAnswer } from "../controls/use-answer.ts";
 
+const WAIT_MS = 1_000;
+
 interface Counted {
   readonly progress: number;
+  /** The node cannot begin yet. */
+  readonly waits?: true;
 }
 
 /** When to ask again. The last complete answer stays meanwhile, also if the next node has to count first. */
@@ -32,7 +36,7 @@ export function useCounted<Value extends Counted>(
   }, [key, ...inputs]);
   const value = last?.key === key ? last.counted : undefined;
   useEffect(() => {
-    const waitMs = value && (value.progress < 1 ? 0 : everyMs);
+    const waitMs = value?.waits ? WAIT_MS : value && (value.progress < 1 ? 0 : everyMs);
     return waitMs === undefined ? undefined : after(waitMs, reload);
   }, [value]);
   const complete = useRef<typeof last>(undefined);
@@ -46,6 +50,7 @@ export async function whenCounted<Value extends Counted>(
   for (;;) {
     const answer = await read();
     if (!answer.ok || answer.value.progress === 1) return answer;
+    if (answer.value.waits) await new Promise<void>((resolve) => after(WAIT_MS, resolve));
   }
 }
 
@@ -53,7 +58,7 @@ export function Progress({ of }: { of: Counted | undefined }) {
   if (of === undefined || of.progress === 1) return null;
   return (
     <label class="counting quiet">
-      {words.counting(Math.floor(100 * of.progress))}
+      {of.waits ? words.waiting : words.counting(Math.floor(100 * of.progress))}
       <progress value={of.progress} />
     </label>
   );

@@ -34,6 +34,7 @@ const PLACES = {
   invitations: ["people", "M3 6h18v12H3zm0 1 9 6 9-6"],
   club: ["people", ICONS.cup[0]],
   reports: ["business", "M4 4v16h16M9 16v-4m4.5 4V7M18 16v-6"],
+  month: ["business", "M4 6h16v14H4zm4-3v4m8-4v4m-7 7 2 2 4-4"],
   house: ["business", "m3 9 9-5 9 5zm3 3v5m6-5v5m6-5v5M3 20h18"],
   site: ["business", "M3 5h18v14H3zm0 4h18M9 9v10"],
   staff: ["system", "M3 8h18v11H3zm6 0V5h6v3M3 13h18"],
@@ -90,5 +91,5 @@ function mainScreens(): ReadonlyMap<string, string> | undefined {
 function suitsBook(name: string): boolean {
   if (isOrganiser() && isPointsOnly.value) return name in organiser.tabs;
   if (name === "club") return isOrganiser() || rules.value?.table === true;
-  return !(isOrganiser() && ["today", "winners"].includes(name));
+  return !(isOrganiser() && ["today", "winners", "month"].includes(name));
 }

@@ -23,9 +23,7 @@ export function LateBets({ late }: { late: Inbox["lateBets"][number] }) {
   const body = { from, until, reason, publicReason: reason, previewHash: voiding?.previewHash ?? "" };
   return (
     <>
-      <h2>
-        {words[kind](fixtures.find(id)?.participants[side - 1] ?? String(side))}
-      </h2>
+      <h2>{words[kind](fixtures.find(id)?.participants[side - 1] ?? String(side))}</h2>
       <MatchLink id={id} />
       {favoured?.map(({ userId, why }) => (
         <p key={userId}>

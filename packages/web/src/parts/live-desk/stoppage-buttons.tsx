@@ -30,7 +30,11 @@ export function StoppageButtons({ fixture, onPress }: { fixture: Fixture; onPres
 export function EndStoppage({ fixture, stoppage }: { fixture: Fixture; stoppage: "penalty" | "review" }) {
   return (
     <div class="pair desk-added">
-      <button type="button" class="button strong" onClick={() => void show(runner.setStoppage(fixture, "none"))}>
+      <button
+        type="button"
+        class="button strong"
+        onClick={() => void show(runner.setStoppage(fixture, "none"))}
+      >
         {words.playOnAfter[stoppage]}
       </button>
     </div>

@@ -9,6 +9,7 @@ import { download } from "../controls/download.ts";
 /** Saves a whole list as CSV, or no file if a part cannot be read. @param columns cells by the column's name */
 export function ExportButton<Item>(props: {
   file: string;
+  text?: string;
   read: ReadPage<Item>;
   columns: Readonly<Record<string, (item: Item) => Cell>>;
 }) {
@@ -27,7 +28,7 @@ export function ExportButton<Item>(props: {
   };
   return (
     <BusyButton type="button" class="button small" isBusy={rowsRead !== null} onClick={() => void save()}>
-      {rowsRead === null ? strings.export : strings.exporting(rowsRead)}
+      {rowsRead === null ? (props.text ?? strings.export) : strings.exporting(rowsRead)}
     </BusyButton>
   );
 }

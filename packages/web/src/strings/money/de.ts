@@ -44,7 +44,12 @@ export const de: typeof en = {
       "Der Betrag wird sofort von Ihrem Guthaben abgezogen. Stornieren können Sie nur, falls wir ihn zur Prüfung zurückhalten.",
   },
   seasonRows: { start: "Neue Saison", offset: "Ausgleich für eine frühere Saison" },
-  rows: { credit: "Gutschrift", chargeback: "Rückbuchung", returned: "Auszahlung zurück", allowance: "Spielgeld aufgefüllt" },
+  rows: {
+    credit: "Gutschrift",
+    chargeback: "Rückbuchung",
+    returned: "Auszahlung zurück",
+    allowance: "Spielgeld aufgefüllt",
+  },
   allowance: {
     rule: (amount, days) =>
       `Einmal ${days === 1 ? "am Tag" : `in ${days} Tagen`} können Sie Ihr Spielgeld auf ${amount} auffüllen. Offene Wetten zählen mit.`,

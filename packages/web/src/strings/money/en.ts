@@ -40,7 +40,12 @@ export const en = {
       "The amount leaves your balance at once. You can cancel only if we hold it for a check.",
   },
   seasonRows: { start: "New season", offset: "Offset for an earlier season" },
-  rows: { credit: "Credit", chargeback: "Chargeback", returned: "Withdrawal returned", allowance: "Allowance" },
+  rows: {
+    credit: "Credit",
+    chargeback: "Chargeback",
+    returned: "Withdrawal returned",
+    allowance: "Allowance",
+  },
   allowance: {
     rule: (amount: string, days: number) =>
       `Once ${days === 1 ? "a day" : `in ${days} days`} you can fill your play money up to ${amount}. Open bets count.`,

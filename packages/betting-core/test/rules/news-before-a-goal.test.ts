@@ -147,9 +147,9 @@ describe("a goal that nobody has announced", () => {
   });
 
   test.each([
-    [12, 1_000, ["recurring"]],
-    [13, 1_000, []],
-    [13, 100, ["recurring"]],
+    [8, 1_000, ["recurring"]],
+    [9, 1_000, []],
+    [9, 100, ["recurring"]],
   ])("small bets before four goals, among %i others of %i, give %j", (others, stake, whys) => {
     const { ask, bet, goal } = playing();
     for (let lucky = 0; lucky < 3; lucky++) {

@@ -12,7 +12,9 @@ export interface Deal {
   readonly game: number;
   readonly outcome: number;
   readonly isCashOut: boolean;
-  /** The stake times the odds of this leg, or the price of the cash-out. */
+  /** The stake, or the price of the cash-out. */
+  readonly amount: number;
+  /** What it can bring: the stake times the odds of this leg, or the price again. */
   readonly size: number;
 }
 
@@ -52,6 +54,7 @@ function ofSingle({ bets }: BookState, bet: number, at: number, price?: number):
     game: bets.game.get(bet),
     outcome: bets.outcome.get(bet),
     isCashOut: price !== undefined,
+    amount: price ?? bets.stake.get(bet),
     size: price ?? (bets.stake.get(bet) * bets.odds.get(bet)) / ODDS_SCALE,
   };
 }
@@ -65,6 +68,7 @@ function ofMultiple({ multiples }: BookState, id: number, at: number, price?: nu
       game,
       outcome: position,
       isCashOut: price !== undefined,
+      amount: price ?? cost,
       size: price ?? (cost * odds) / ODDS_SCALE,
     })),
   );

@@ -20,7 +20,7 @@ import { type Deal, dealOf, latestDealsOf } from "./deals.ts";
 /** Where points fall every few minutes, most bets come just before one. */
 const FEW_GOALS: readonly Sport[] = ["football", "iceHockey"];
 /** Luck recurs with so many goals among a person's last deals in play. An honest deal has about one chance in fifty. */
-const [GOALS_MIN, AMONG_DEALS] = [4, 16];
+const [GOALS_MIN, AMONG_DEALS] = [4, 12];
 /** These bound the work for one goal. */
 const [POSITIONS_A_MARKET_MAX, HISTORIES_MAX, ROWS_A_HISTORY_MAX, NAMED_MAX] = [5_000, 100, 200, 10];
 
@@ -74,13 +74,13 @@ function suspectsOf(state: BookState, fixture: FixtureRecord, goal: ReportedGoal
     });
 }
 
-/** Much smaller deals than these are passed over unless they were lucky too, so that they cannot hide the others. */
+/** Much smaller deals than these are passed over, so that they cannot hide the others. */
 function recurs(state: BookState, deals: readonly Deal[], until: number): boolean {
-  const sizeMin = Math.max(...deals.map(({ size }) => size)) / 4;
+  const amountMin = deals.reduce((most, { amount }) => Math.max(most, amount), 0) / 4;
   const earlier = state.persons
     .accountsOf(deals[0]!.account)
     .flatMap((account) => [...latestDealsOf(state, account, ROWS_A_HISTORY_MAX)])
-    .filter(({ at }) => at < until)
+    .filter(({ at, amount }) => at < until && amount >= amountMin)
     .sort((one, other) => other.at - one.at);
   const goals = new Set<ReportedGoal>();
   let unlucky = 0;
@@ -90,7 +90,7 @@ function recurs(state: BookState, deals: readonly Deal[], until: number): boolea
     if (fixture === undefined || !FEW_GOALS.includes(sportOf(fixture))) continue;
     const goal = fixture.goals?.find((each) => isFavoured(state, fixture, each, deal));
     if (goal !== undefined) goals.add(goal);
-    else if (deal.size >= sizeMin && deal.at >= (fixture.noticedAt ?? fixture.startsAt)) unlucky++;
+    else if (deal.at >= (fixture.noticedAt ?? fixture.startsAt)) unlucky++;
     if (goals.size === GOALS_MIN || goals.size + unlucky === AMONG_DEALS) break;
   }
   return goals.size === GOALS_MIN;

@@ -102,7 +102,8 @@ export class CrowdInPlay {
     );
     if (status !== "open" || offered.length === 0) return;
     const actor = `customer-${house.book.index % CUSTOMERS}`;
-    house.fund(actor, STAKE);
+    // Their earlier bets may still wait, and hold a part of the balance.
+    house.fund(actor, 5 * STAKE);
     const answer = house.answer(
       "placeBet",
       house.slip(id, dice.weighted(offered), STAKE, { actor, accept: "better" }),

@@ -75,6 +75,8 @@ export function paidAsDue(stage: Stage): Watcher {
       const { command, entry, applied } = logged;
       if (applied.outcome.status === "accepted") {
         if (command.type === "startSeason") [seasonIndex, isNewSeason] = [entry.index, true];
+        if (command.type === "creditCustomer")
+          paidIn.set(command.userId, paidIn.get(command.userId)! + command.amount);
         if (command.type === "voidMultiple" || command.type === "voidMultipleSale")
           posted.get(notes.multiples[command.multipleId - 1]!)!.changedAt = stage.now;
       }

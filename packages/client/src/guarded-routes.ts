@@ -22,6 +22,7 @@ export const GUARDED_ROUTES: readonly string[] = [
   "POST /api/admin/payments/report",
   "POST /api/admin/reviews/approve",
   "POST /api/admin/seasons",
+  "POST /api/admin/users/:id/credit",
   "POST /api/admin/users/:id/lift-break",
   "POST /api/admin/users/:id/unlink",
   "POST /api/admin/users/:id/write-off",

@@ -25,7 +25,9 @@ test("a credit and an open bet show in the month's figures and in its files", as
   await press("Give the credit");
   await page.getByTestId("customer-statement").getByText("Credit").waitFor();
   await openScreen(page, "House");
-  await expect.poll(() => page.getByTestId("book").textContent()).toMatch(/Owed to customers[\d.]+Open stakes10.00/);
+  await expect
+    .poll(() => page.getByTestId("book").textContent())
+    .toMatch(/Owed to customers[\d.]+Open stakes10.00/);
 
   await openScreen(page, "Month end");
   await page.getByText("No bet was open.").waitFor();
@@ -34,11 +36,10 @@ test("a credit and an open bet show in the month's figures and in its files", as
   await page.getByTestId("month-open-bets").getByRole("link", { name: "ann" }).waitFor();
   for (const [name, text] of [
     ["Balances", ",credits,12.50,0.00,0.00,-12.50,0.00,,"],
-    ["Journal", `,stakes,${user.id},1,,,-10.00,0.00,10.00,0.00,0.00`],
+    ["Journal", `,stakes,'${user.id},1,,,-10.00,0.00,10.00,0.00,0.00`],
     ["All bets", ",open,10.00,10.00,0.00,0.00"],
   ]) {
     const [file] = await Promise.all([page.waitForEvent("download"), press(`${name} as CSV`)]);
     expect(await readFile(await file.path(), "utf8")).toContain(text);
   }
-  for (const width of [1280, 380]) { await page.setViewportSize({ width, height: 900 }); await page.waitForTimeout(500); await page.screenshot({ path: `/tmp/qb/month-work/m${width}.png`, fullPage: true }); } // SHOT
 });

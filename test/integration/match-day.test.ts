@@ -220,6 +220,26 @@ it("runs a match live by its model, and a race with gaps in its card numbers", a
   expect(await run("markets c")).toMatch(/Cedar +won/);
 });
 
+it("closes the month with a credit in it, and writes the same files again later", async () => {
+  const month = new Date().toISOString().slice(0, 7);
+  const read = (close: string, file: string): string =>
+    readFileSync(join(folder, close, `${file}.csv`), "utf8");
+  expect(await run("customer credit bettor-1 12,50 --reason Complaint")).toContain("Credited: 12.50");
+  const { index } = await run(`close-month ${month} --locale de --out ${join(folder, "first")} --json`);
+  expect(read("first", "close")).toContain(
+    `${month}-01;UTC;${index};XXX;credits;12,50;0,00;0,00;-12,50;0,00;;\r\n`,
+  );
+  expect(read("first", "journal")).toMatch(/^\uFEFFindex;[^\uFEFF]*;credits;'?\d+;;;;12,50;/);
+
+  await run("customer credit bettor-1 1 --reason Another");
+  const again = await run(
+    `close-month ${month} --index ${index} --locale de --out ${join(folder, "second")}`,
+  );
+  expect(again).toMatch(/not the whole month.*\ncredits +12.50 /s);
+  for (const file of ["close", "journal", "bets", "open-bets"])
+    expect(read("second", file)).toBe(read("first", file));
+});
+
 it("finds a customer, and sets terms and rules", async () => {
   expect(await run("customer find ttor")).toContain("bettor-1");
   await run("customer terms bettor-1 --stake-max 50,5 --reason Sharp");
@@ -266,24 +286,4 @@ it("reads the day again from a stopped node", async () => {
     outcome: "opt1",
     odds: 30_000,
   });
-});
-
-it("closes the month with a credit in it, and writes the same files again later", async () => {
-  const month = new Date().toISOString().slice(0, 7);
-  const read = (close: string, file: string): string =>
-    readFileSync(join(folder, close, `${file}.csv`), "utf8");
-  expect(await run("customer credit bettor-2 12,50 --reason Complaint")).toContain("Credited: 12.50");
-  const { index } = await run(`close-month ${month} --locale de --out ${join(folder, "first")} --json`);
-  expect(read("first", "close")).toContain(
-    `${month}-01;UTC;${index};XXX;credits;12,50;0,00;0,00;-12,50;0,00;;\r\n`,
-  );
-  expect(read("first", "journal")).toMatch(/^\uFEFFindex;[^\uFEFF]*;credits;\d+;;;;12,50;/);
-
-  await run("customer credit bettor-2 1 --reason Another");
-  const again = await run(
-    `close-month ${month} --index ${index} --locale de --out ${join(folder, "second")}`,
-  );
-  expect(again).toMatch(/not the whole month.*\ncredits +12.50 /s);
-  for (const file of ["close", "journal", "bets", "open-bets"])
-    expect(read("second", file)).toBe(read("first", file));
 });

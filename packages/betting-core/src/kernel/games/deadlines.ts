@@ -13,6 +13,8 @@ export class Deadlines {
   readonly #queued = new Map<number, number>();
   readonly #passedBy = new Set<number>();
   readonly #timeOf: (id: number) => number;
+  /** The heap is pruned when it has this many entries. */
+  #pruneAt = 1_024;
 
   /** @param timeOf the deadline of a row as it is now, or `NONE` */
   constructor(timeOf: (id: number) => number) {
@@ -25,6 +27,7 @@ export class Deadlines {
     if (at === NONE || at >= (this.#queued.get(id) ?? Number.POSITIVE_INFINITY)) return;
     this.#queued.set(id, at);
     this.#add({ at, id });
+    if (this.#heap.length >= this.#pruneAt) this.#prune();
   }
 
   /** The first row that is due at that time, or 0. It stays first until its deadline changes. */
@@ -50,6 +53,15 @@ export class Deadlines {
   takeUpAgain(): void {
     for (const id of this.#passedBy) this.watch(id);
     this.#passedBy.clear();
+  }
+
+  /** Drops the rows that have lost their deadline, such as a day's confirmed deposits. Amortized O(1). */
+  #prune(): void {
+    for (const deadline of this.#heap.splice(0)) {
+      if (this.#timeOf(deadline.id) === NONE) this.#queued.delete(deadline.id);
+      else this.#add(deadline);
+    }
+    this.#pruneAt = Math.max(this.#pruneAt, 2 * this.#heap.length);
   }
 
   #add(added: Deadline): void {

@@ -20,13 +20,23 @@ import type { BuilderPrice, Slip } from "./slip.ts";
 
 /** More fixtures than this seldom take builders at one time. */
 const FITS_MAX = 2_048;
+/** The chances of so many builders are kept. Most customers choose among a few. */
+const CHANCES_MAX = 4_096;
 /** Without this factor, rounding errors could turn odds of exactly 6.40 into 6.39. */
 const HAIR = 1 + 1e-12;
+
+/** The chance that all picks win, and that of each by itself. */
+interface Chances {
+  readonly joint: number;
+  readonly single: readonly number[];
+}
 
 export class BuilderPricer {
   readonly #state: BookState;
   /** Each source has its fit here, oldest first. The value is undefined if the source has no fit. */
   readonly #fits = new Map<string, MatchModel | undefined>();
+  /** A key has all that its chances follow from, so none goes out of date. */
+  readonly #chances = new Map<string, Chances>();
 
   constructor(state: BookState) {
     this.#state = state;
@@ -54,16 +64,29 @@ export class BuilderPricer {
       gameId: trusted<GameId>(text.id),
       priceVersion: trading!.priceVersion,
     }));
-    const model = source && this.#fit(source);
     const picks = games.map((game, pick) => ({ kind: kindOf(game), position: positions[pick]! }));
-    const joint = model === undefined ? 0 : jointChance(model, picks);
-    if (model === undefined || joint === 0) return { odds: 0, versions };
+    if (source === undefined) return { odds: 0, versions };
+    const { joint, single } = this.#chancesOf(source, picks);
+    if (joint === 0) return { odds: 0, versions };
     let odds = (1 - multipleRulesOf(state).builderCutBp / BASIS_POINTS) / joint;
-    for (const [pick, { kind, position }] of picks.entries()) {
+    for (const [pick, position] of positions.entries()) {
       const quoted = pricesOf(games[pick]!).odds[position]! / ODDS_SCALE;
-      odds *= Math.min(1, quoted * fairChances(model, kind)[position]!);
+      odds *= Math.min(1, quoted * single[pick]!);
     }
     return { odds: offeredOdds(odds * HAIR) ?? 0, versions };
+  }
+
+  #chancesOf(source: ModelSource, picks: Parameters<typeof jointChance>[1]): Chances {
+    const key = JSON.stringify([source, picks]);
+    const known = this.#chances.get(key);
+    if (known !== undefined) return known;
+    const model = this.#fit(source);
+    if (model === undefined) return { joint: 0, single: [] };
+    const single = picks.map(({ kind, position }) => fairChances(model, kind)[position]!);
+    const chances = { joint: jointChance(model, picks), single };
+    if (this.#chances.size === CHANCES_MAX) this.#chances.clear();
+    this.#chances.set(key, chances);
+    return chances;
   }
 
   #fit(source: ModelSource): MatchModel | undefined {

@@ -7,7 +7,6 @@ import { type HttpLoad, loadOverHttp } from "./load/http-load.ts";
 import type { Tallied } from "./load/tally.ts";
 
 const HELD = 1_000_000;
-const HELD_IN_SMALL = 10_000;
 const HELD_CONNECTIONS = 512;
 const CONNECTIONS = 64;
 const BETTORS = 1_000;
@@ -41,17 +40,15 @@ export async function benchTail(held = HELD, only: readonly string[] = PARTS): P
   try {
     const { leader } = await cluster.roles();
     const tokens = await makeBettors(cluster, BETTORS);
-    const [small = 0, large = 0, ...games] = await openGames(leader, 102);
+    const [large = 0, ...games] = await openGames(leader, 101);
     const { nodes } = cluster;
     const ports = nodes.map(({ httpPort }) => httpPort);
     const load = { ports, tokens, games, policy: "any", connections: CONNECTIONS, warmMs: 0 } as const;
-    await hold(Math.min(held, HELD_IN_SMALL), small, load);
     await hold(held, large, load);
     await cluster.commonDigest();
 
     await phase("warm-up", nodes, load, 1);
-    // At a process's first result, however small, V8 discards the optimized code of a bet. That is measured apart.
-    const phases = [await phase("first_result", nodes, load, 3, () => settle(leader, small))];
+    const phases: Phase[] = [];
     if (only.includes("snapshot"))
       phases.push(await phase("snapshot", nodes, load, 1, () => takeSnapshots(nodes)));
     const calm = await phase("calm", nodes, load, CALM_WINDOWS);

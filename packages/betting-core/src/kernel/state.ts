@@ -1,5 +1,6 @@
 // All that the kernel knows: its tables, and the counters of the house. Commands change it, and queries read it.
 
+import { LARGE, willChange } from "./base/will-change.ts";
 import { AccountsTable } from "./accounts/accounts-table.ts";
 import type { Fault } from "./apply/failed-work.ts";
 import { FreezesTable } from "./apply/freezes-table.ts";
@@ -168,6 +169,7 @@ export class KernelState {
     this.features = features;
     this.hooks = features.hooks;
     this.files.source = archive;
+    willChange(this.counters, { ...this.counters, owed: LARGE });
     const scatter = new Scatter(secret);
     this.accounts = new AccountsTable(this.hasher, scatter);
     this.requests = new RequestsTable(this.hasher, scatter, this.bets, this.archive);

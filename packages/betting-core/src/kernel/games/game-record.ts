@@ -3,6 +3,7 @@
 import type { Hasher } from "../base/hash/hasher.ts";
 import { TAG } from "../base/tags.ts";
 import type { Category, MarketChances, Pricing } from "../base/values.ts";
+import { LARGE, willChange } from "../base/will-change.ts";
 import type { GameStatus } from "../views.ts";
 import { type GameResult, resultNumber, type Ruling } from "./game-result.ts";
 import type { MarketKind } from "./market-kind.ts";
@@ -242,7 +243,7 @@ const NO_RULINGS: readonly Ruled[] = [];
 /** An open game without bets. */
 export function emptyGame(text: GameText, generation: number): GameRecord {
   const zeros = (): number[] => text.labels.map(() => 0);
-  return {
+  const game: GameRecord = {
     text,
     generation,
     status: "open",
@@ -265,6 +266,7 @@ export function emptyGame(text: GameText, generation: number): GameRecord {
     trading: null,
     quotes: null,
   };
+  return willChange(game, { ...game, closedAt: LARGE, settledAt: LARGE });
 }
 
 export function copyGame(game: GameRecord, generation: number): GameRecord {

@@ -1,5 +1,6 @@
 // Games: records in pages; the row's number is the game's id.
 
+import { willChange } from "../base/will-change.ts";
 import type { SegmentReader } from "../archive/segment-reader.ts";
 import { ObjectColumn } from "../base/columns/object-column.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
@@ -61,6 +62,7 @@ export class GamesTable {
   constructor(hasher: Hasher, files: SegmentReader) {
     this.#hasher = hasher;
     this.#files = files;
+    willChange<GamesTable>(this, { generation: 1, held: [] });
   }
 
   get digest(): DigestSum {

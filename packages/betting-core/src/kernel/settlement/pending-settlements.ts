@@ -1,5 +1,6 @@
 // Settlements whose ledger rows are not all written yet, oldest first.
 
+import { LARGE, noObjectsYet } from "../base/will-change.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
 import { countWhile } from "../base/numbers/count-while.ts";
 import { TAG } from "../base/tags.ts";
@@ -78,7 +79,7 @@ const SWEPT_BETS_PER_ENTRY = 4_096;
  * - Snapshot and digest have each `StoredSettlement` and `since`. Effects, sums and caches are derived.
  */
 export class PendingSettlements {
-  readonly list: PendingSettlement[] = [];
+  readonly list: PendingSettlement[] = noObjectsYet();
   /** Caches each account's totals while settlements are pending. Writing owed rows does not change these totals. */
   readonly known = new Map<number, AccountNow>();
   /** Where the last page of a statement ended. The next page continues from there, unless an entry came between. */
@@ -95,10 +96,15 @@ export class PendingSettlements {
   /** Says how many bets an entry processes. Only tests change it. */
   pace: (step: Step) => number = paceOf;
   /** The log time from which settling earns work. It lies ahead after a bet, and is 0 while nothing is pending. */
-  #since = 0;
+  #since = LARGE;
   #settles = false;
   readonly #byGame = new Map<number, PendingSettlement[]>();
   #oldestBet = Number.POSITIVE_INFINITY;
+
+  /** `#since` has held a large number by now, for the reason that will-change.ts gives. */
+  constructor() {
+    this.#rest();
+  }
 
   get isEmpty(): boolean {
     return this.list.length === 0;
@@ -147,7 +153,10 @@ export class PendingSettlements {
     ofGame.shift();
     if (ofGame.length === 0) this.#byGame.delete(game);
     this.swept = Math.max(0, this.swept - 1);
-    if (!this.isEmpty) return;
+    if (this.isEmpty) this.#rest();
+  }
+
+  #rest(): void {
     this.known.clear();
     this.lastPage = undefined;
     this.#oldestBet = Number.POSITIVE_INFINITY;

@@ -1,11 +1,12 @@
 // `npm run bench -- NAME [--save]`: one bench, its table on standard error, one JSON object as the last line.
 import { parseArgs } from "node:util";
 import { CommandError, runCommand } from "@quorumbook/system/command";
+import type { BigDayOptions } from "./big-day.ts";
 import { jsonLine, type Row, table } from "./lib/report.ts";
 import { saveResult } from "./lib/save.ts";
 import type { YearsOptions } from "./years.ts";
 
-interface Options extends YearsOptions {
+interface Options extends YearsOptions, BigDayOptions {
   /** The size of the book, for benches that fill one first. */
   readonly bets?: number;
   /** How long the soak lasts. */
@@ -27,6 +28,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   "accounts-backup": async () => (await import("./accounts-backup.ts")).benchAccountsBackup(),
   auth: async () => (await import("./auth.ts")).benchAuth(),
   backup: async ({ rounds }) => (await import("./backup.ts")).benchBackup(rounds),
+  "big-day": async (options) => (await import("./big-day.ts")).benchBigDay(options),
   capacity: async () => (await import("./capacity.ts")).benchCapacity(),
   changes: async ({ bets, rounds }) => (await import("./changes.ts")).benchChanges(bets, rounds),
   compare: async (options) => (await import("./compare.ts")).benchCompare(options),
@@ -46,7 +48,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   lists: async () => (await import("./lists.ts")).benchLists(),
   markets: async ({ rounds }) => (await import("./markets.ts")).benchMarkets(rounds),
   memory: async ({ bets }) => (await import("./memory.ts")).benchMemory(bets),
-  multiples: async () => (await import("./multiples.ts")).benchMultiples(),
+  multiples: async (options) => (await import("./multiples.ts")).benchMultiples(options),
   payments: async () => (await import("./payments.ts")).benchPayments(),
   positions: async (options) => (await import("./positions.ts")).benchPositions(options),
   raft: async ({ rounds, only }) => (await import("./raft.ts")).benchRaft(rounds, only),
@@ -85,6 +87,9 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- NAME            one of ${Object.keys(benches).join(", ")}
   npm run bench -- all             ${ALL.join(", ")}, one after another: an hour
   npm run bench -- NAME --bets N   another number of bets in the book (changes, memory, recovery, table, tail, visitors)
+  npm run bench -- big-day --bets N --accounts N   default: 17000000 bets, and 2 accounts for 17 bets; that takes hours
+  npm run bench -- big-day --rate N --minutes N    the peak; default: 850 bets a second for 10 minutes
+  npm run bench -- big-day --data DIR   keeps the day's book there, or uses the one that is there; --only book starts no nodes
   npm run bench -- compare --against REVISION|DIR   this checkout ÷ that revision or checkout, in alternating pairs
   npm run bench -- compare --only FIGURE,…   some of singles,visits,crowd,raft,memory,restart
   npm run bench -- compare --pairs N --seconds N   default: 8 pairs (3 for memory) of 3 seconds a side
@@ -92,6 +97,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- failover --only PART   log or system; --rounds N is the number of kills
   npm run bench -- crowd --against DIR    also that built checkout, as the peer; the same for failover
   npm run bench -- footprint --against DIR   also that built package, as the peer; --only takes club,three
+  npm run bench -- multiples --against DIR   only the CPU time to place and to pay one, ÷ that checkout; takes --bets
   npm run bench -- positions --against DIR   also a bet, against that checkout; --only takes bet,entries,memory
   npm run bench -- raft --only level    the log in files and in level, without other programs
   npm run bench -- visit --only PART    one (one process) or three (three nodes)
@@ -122,6 +128,8 @@ await runCommand("bench", async () => {
   }
   const options: Options = {
     ...count("bets", values.bets),
+    ...count("accounts", values.accounts),
+    ...count("rate", values.rate),
     ...count("minutes", values.minutes),
     ...count("pages", values.pages),
     ...count("pairs", values.pairs),
@@ -158,6 +166,8 @@ function parse(argv: readonly string[]) {
         save: { type: "boolean" },
         bets: { type: "string" },
         "bets-a-day": { type: "string" },
+        accounts: { type: "string" },
+        rate: { type: "string" },
         against: { type: "string" },
         data: { type: "string" },
         years: { type: "string" },
@@ -175,7 +185,7 @@ function parse(argv: readonly string[]) {
   }
 }
 
-function count<Name extends "bets" | "betsADay" | "minutes" | "pages" | "pairs" | "rounds" | "seconds">(
+function count<Name extends keyof Options>(
   name: Name,
   text: string | undefined,
   option: string = name,

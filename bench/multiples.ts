@@ -1,25 +1,26 @@
 // `multiples`: the book alone with 100 000 open accumulators of five legs. All times are CPU time of the main thread.
+import { memory } from "./core/measure.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
-import {
-  accumulator,
-  betsASecond,
-  cpuMsOf,
-  Desk,
-  heapBytes,
-  KICK_OFF,
-  MATCHES,
-  MULTIPLES,
-} from "./multiples/desk.ts";
+import { costsAgainst } from "./multiples/against.ts";
+import { accumulator, betsASecond, cpuMsOf, Desk, KICK_OFF, MATCHES, MULTIPLES } from "./multiples/desk.ts";
 
 const PAIRS = 16;
 
-export function benchMultiples(): Row[] {
+export async function benchMultiples({
+  against,
+  bets = MULTIPLES,
+}: {
+  readonly against?: string;
+  readonly bets?: number;
+}): Promise<Row[]> {
+  if (against !== undefined) return await costsAgainst(against, bets);
   const [desk, plain] = [new Desk(), new Desk()];
-  const bytesBefore = heapBytes();
+  const [bytesBefore, heapBefore] = [await memory(), process.memoryUsage().heapUsed];
   const placingMs = cpuMsOf(() => {
-    for (let number = 0; number < MULTIPLES; number++) desk.apply(accumulator(number));
+    for (let number = 0; number < bets; number++) desk.apply(accumulator(number));
   });
-  const bytes = (heapBytes() - bytesBefore) / MULTIPLES;
+  const bytes = ((await memory()) - bytesBefore) / bets;
+  const onHeap = (process.memoryUsage().heapUsed - heapBefore) / bets;
   // They take turns to go first, because the second one meets the garbage of the first.
   const pairs = Array.from({ length: PAIRS }, (_, pair) =>
     pair % 2 === 0 ? [desk, plain].map(betsASecond) : [plain, desk].map(betsASecond).toReversed(),
@@ -31,8 +32,9 @@ export function benchMultiples(): Row[] {
   const last = finish(desk, 1);
   if (desk.book.multiples.totals().open > 0) throw new Error("some multiples are still open");
   return [
-    rowOf("multiples.placed_per_s", "multiples/s", [(MULTIPLES * 1_000) / placingMs]),
+    rowOf("multiples.placed_per_s", "multiples/s", [(bets * 1_000) / placingMs]),
     rowOf("multiples.bytes", "bytes", [bytes]),
+    rowOf("multiples.heap_bytes", "bytes", [onHeap]),
     rowOf("multiples.pay_s", "s", [last.reduce((sum, ms) => sum + ms, 0) / 1_000]),
     rowOf("multiples.pay_ticks", "ticks", [last.length]),
     rowOf("multiples.tick_ms.median", "ms", [median(last)]),

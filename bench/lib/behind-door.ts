@@ -2,7 +2,10 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { freePorts } from "@quorumbook/test-support";
-import { TestCluster } from "../../packages/node-server/test/integration/support/cluster.ts";
+import {
+  type NodeProcess,
+  TestCluster,
+} from "../../packages/node-server/test/integration/support/cluster.ts";
 import { programOf } from "./program-of.ts";
 
 export interface BehindDoor {
@@ -22,10 +25,23 @@ export async function withDoor<Result>(
   folder?: string,
 ): Promise<Result> {
   const cluster = await TestCluster.start(NODE_SETTINGS, programOf("node", folder));
+  try {
+    return await withDoorTo(cluster.nodes, (door) => work({ cluster, door }), folder);
+  } finally {
+    await cluster.stop();
+  }
+}
+
+/** Runs an entry point in front of nodes that are running already. */
+export async function withDoorTo<Result>(
+  nodes: readonly NodeProcess[],
+  work: (door: BehindDoor["door"]) => Promise<Result>,
+  folder?: string,
+): Promise<Result> {
   const [port = 0] = await freePorts(1);
   const env = {
     QUORUMBOOK_GATEWAY_PORT: String(port),
-    QUORUMBOOK_GATEWAY_NODES: cluster.nodes.map(({ httpPort }) => `127.0.0.1:${httpPort}`).join(),
+    QUORUMBOOK_GATEWAY_NODES: nodes.map(({ httpPort }) => `127.0.0.1:${httpPort}`).join(),
     QUORUMBOOK_GATEWAY_AUTH: `127.0.0.1:${port}`,
   };
   const gateway = spawn(process.execPath, [programOf("gateway", folder)], {
@@ -34,9 +50,8 @@ export async function withDoor<Result>(
   });
   try {
     await Promise.race([once(gateway.stdout, "data"), once(gateway, "exit")]);
-    return await work({ cluster, door: { pid: gateway.pid, port } });
+    return await work({ pid: gateway.pid, port });
   } finally {
     gateway.kill("SIGKILL");
-    await cluster.stop();
   }
 }

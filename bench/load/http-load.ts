@@ -59,7 +59,7 @@ export async function loadOverHttp(load: HttpLoad): Promise<Tallied> {
   return tally.result();
 }
 
-function codeOf(status: number, answer: Buffer): string {
+export function codeOf(status: number, answer: Buffer): string {
   if (status === 0) return "cut";
   return /"code":"(?<code>\w+)"/.exec(answer.toString("latin1"))?.groups?.["code"] ?? String(status);
 }

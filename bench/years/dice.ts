@@ -1,7 +1,11 @@
 // Pseudo-random numbers, the same in each run.
 
 export class Dice {
-  #state = 0;
+  #state: number;
+
+  constructor(seed = 0) {
+    this.#state = seed;
+  }
 
   /** From 0 to below 1. */
   next(): number {

@@ -124,7 +124,7 @@ export async function live(data: string, { days, betsADay }: Plan): Promise<void
 }
 
 /** Writes a backup, and measures the book. */
-async function keep(book: Book, folder: ArchiveFolder, path: string) {
+export async function keep(book: Book, folder: ArchiveFolder, path: string) {
   await pipeline(backupOfState(book, book.snapshot().encode()), createWriteStream(path));
   const { segments } = book.archive;
   let archiveBytes = 0;

@@ -14,6 +14,8 @@ import { backupPath, type Milestone } from "./life.ts";
 const CLUSTER_ID = "years";
 const BANKROLL = "100000000000";
 const TRIES_MAX = 50;
+/** Three nodes may restore a very large book on the same cores. */
+export const READY_MS = 3_600_000;
 
 export interface NodesOptions {
   /** The bench's folder. */
@@ -89,7 +91,7 @@ export class Nodes {
     this.#clockOffMs = at - Date.now();
     this.nodes.push(...ids.map((id, place) => this.#node(id, ports[place] as number)));
     for (const node of this.nodes) node.start();
-    await Promise.all(this.nodes.map((node) => node.ready()));
+    await Promise.all(this.nodes.map((node) => node.ready(READY_MS)));
   }
 
   /** The archive's files are hard links, so they take no room. */

@@ -96,13 +96,20 @@ export class Program {
   waitFor<Value>(
     what: string,
     condition: () => Value | undefined | false | Promise<Value | undefined | false>,
+    withinMs?: number,
   ): Promise<Value> {
-    return waitFor<Value>(`${this.name} ${what}`, () => {
-      if (!this.hasEnded) return condition();
-      // CI shows only the first line of an error.
-      const lastLine = this.output.trimEnd().split("\n").at(-1);
-      return fail(`${this.#state()} before it ${what}: ${lastLine}\n${this.output.slice(-SHOWN_CHARACTERS)}`);
-    });
+    return waitFor<Value>(
+      `${this.name} ${what}`,
+      () => {
+        if (!this.hasEnded) return condition();
+        // CI shows only the first line of an error.
+        const lastLine = this.output.trimEnd().split("\n").at(-1);
+        return fail(
+          `${this.#state()} before it ${what}: ${lastLine}\n${this.output.slice(-SHOWN_CHARACTERS)}`,
+        );
+      },
+      withinMs,
+    );
   }
 
   /** Waits until it has printed this so many times. @returns the first group of a pattern, or else the text */

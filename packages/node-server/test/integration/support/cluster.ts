@@ -91,12 +91,16 @@ export class NodeProcess {
     return this.#running?.pid;
   }
 
-  async ready(): Promise<void> {
-    await (this.#running ?? fail(`${this.nodeId} was not started`)).waitFor("is ready", async () => {
-      const { status, body } = await this.ask("GET", "/readyz");
-      if (status !== 200) throw new Error(JSON.stringify(body));
-      return true;
-    });
+  async ready(withinMs?: number): Promise<void> {
+    await (this.#running ?? fail(`${this.nodeId} was not started`)).waitFor(
+      "is ready",
+      async () => {
+        const { status, body } = await this.ask("GET", "/readyz");
+        if (status !== 200) throw new Error(JSON.stringify(body));
+        return true;
+      },
+      withinMs,
+    );
   }
 
   /** Ends the process with that signal; returns its exit code. */
@@ -276,25 +280,8 @@ export class TestCluster {
     return { leader, followers: asked.filter((node) => node !== leader) };
   }
 
-  /** The digest that all nodes report at one index. */
-  async commonDigest(asked: readonly NodeProcess[] = this.nodes): Promise<string> {
-    let common = "";
-    await waitFor("all digests are equal", async () => {
-      const views = await Promise.all(asked.map((node) => node.cluster()));
-      const own = views.map((view) => view.nodes.find(({ nodeId }) => nodeId === view.nodeId)?.digest);
-      const [first] = own;
-      if (first === undefined || first === null) return false;
-      const sameIndex = own.filter((digest) => digest?.index === first.index);
-      for (const digest of sameIndex) {
-        if (digest?.value === first.value) continue;
-        // The index 0 says that a busy node has noted no digest yet.
-        if (first.index > 0) noteViolation("differing digests", JSON.stringify(own));
-        fail(`digests differ at ${first.index}`);
-      }
-      common = first.value;
-      return sameIndex.length === asked.length && first.index > 0;
-    });
-    return common;
+  commonDigest(asked: readonly NodeProcess[] = this.nodes): Promise<string> {
+    return commonDigestOf(asked);
   }
 
   async stop(): Promise<void> {
@@ -302,6 +289,27 @@ export class TestCluster {
     this.#keys.close();
     this.#folder.remove();
   }
+}
+
+/** The digest that all nodes report at one index. */
+export async function commonDigestOf(asked: readonly NodeProcess[]): Promise<string> {
+  let common = "";
+  await waitFor("all digests are equal", async () => {
+    const views = await Promise.all(asked.map((node) => node.cluster()));
+    const own = views.map((view) => view.nodes.find(({ nodeId }) => nodeId === view.nodeId)?.digest);
+    const [first] = own;
+    if (first === undefined || first === null) return false;
+    const sameIndex = own.filter((digest) => digest?.index === first.index);
+    for (const digest of sameIndex) {
+      if (digest?.value === first.value) continue;
+      // The index 0 says that a busy node has noted no digest yet.
+      if (first.index > 0) noteViolation("differing digests", JSON.stringify(own));
+      fail(`digests differ at ${first.index}`);
+    }
+    common = first.value;
+    return sameIndex.length === asked.length && first.index > 0;
+  });
+  return common;
 }
 
 function ownEnv(

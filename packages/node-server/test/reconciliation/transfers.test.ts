@@ -24,7 +24,7 @@ test("on an ordinary day, whole references move money, and the others wait for a
     verdicts: [
       "t-1 confirmed",
       "t-2 confirmed",
-      ...["names no customer", "with the reference in-1", "several payments"].map((words) =>
+      ...["cut or mistyped", "with the reference in-1", "several payments"].map((words) =>
         expect.stringContaining(words),
       ),
     ],
@@ -47,6 +47,9 @@ test("a typed lasting id must fit an unpaid deposit, and shows no customer other
   const paid = await differences(`t-1,${OLD}-2,50.00,`);
   expect(paid).toMatchObject([doubt("is paid already")]);
   expect(paid[0]?.userId).toBeUndefined();
+  // On a day without payouts, no sign says which way the money went.
+  const [unsigned] = (await preview(`ID,Description,Amount\nt-1,${OLD}-4,250.00\n`)).differences;
+  expect([unsigned, unsigned?.userId]).toMatchObject([doubt("another amount"), undefined]);
   expect(await differences(`t-1,${OLD}-4,20.01,`)).toMatchObject([doubt("another amount")]);
   expect(await differences(`t-1,${OLD}-4,20.00,`, `t-2,${OLD}-4,20.00,`)).toMatchObject([
     doubt("row 4"),
@@ -90,6 +93,8 @@ test("with two admins, a cashier's statement waits in the inbox without names an
   const [{ body, approval }] = (await admin("inbox")).body["approvals"] as [
     { body: object; approval: string },
   ];
+  for (const told of [asked, await admin("inbox")])
+    expect(JSON.stringify(told.body)).toContain("lacks 1 of the rows");
   expect(JSON.stringify(body)).not.toMatch(/Jones|DE89/);
   const done = await node.call("POST", path, { as: "admin", body, headers: { "book-approval": approval } });
   expect([done.body["differences"], balanceOf("bob")]).toMatchObject([
@@ -108,4 +113,46 @@ test.each([
   const { preview } = await start();
   const statement = `id,type,amount,${title}\nin-2,deposit,50.00,${OLD}-2\nt-1,deposit,7.00,${OLD}-2\n`;
   expect((await preview(statement)).differences).toMatchObject([{ verdict }]);
+});
+
+test.each([
+  ["TransferWise ID,Transaction Type,Currency,Amount,Payment Reference,Exchange From", "CREDIT"],
+  ["ID,Type,Payment currency,Amount,Reference,Orig currency", "TOPUP"],
+])("under the header %s, only a conversion excuses another amount", async (header, type) => {
+  const { preview } = await start();
+  const verdicts = [];
+  for (const [amount, sentIn] of [
+    ["20.50", ""],
+    ["20.50", "EUR"],
+    ["20.50", "CZK"],
+    ["21.01", "CZK"],
+  ]) {
+    const { differences } = await preview(
+      `${header}\nin-2,${type},EUR,50.00,,\nt-1,${type},EUR,${amount},${OLD}-4,${sentIn}\n`,
+    );
+    verdicts.push(differences[0]?.verdict);
+  }
+  expect(verdicts).toEqual(["conflict", "conflict", "confirmed", "conflict"]);
+});
+
+test("without the bank's ids, a failed transfer does not hide a good one with the same text", async () => {
+  const { enter, of } = await start({ isRestored: false });
+  const statement = `reference,type,amount,status\n${of(4)},deposit,20.00,failed\n${of(4)},deposit,20.00,completed\n`;
+  expect((await enter(statement)).verdicts).toEqual([expect.stringContaining("has the same reference")]);
+});
+
+test("a row with several references agrees with the book once a person has decided it", async () => {
+  const { admin, enter, of } = await start({ isRestored: false });
+  await admin("payments/4/confirm", { reference: "t-1" });
+  expect((await enter(bank(`t-1,${of(1)} ${of(4)},20.00,`))).verdicts).toEqual([]);
+});
+
+test("after a restore, a cashier's statement does not reach the inbox either", async () => {
+  const { node, admin, of } = await start({ secondPerson: ["payments"] });
+  const headers = { authorization: `Bearer ${await node.token("cass", "cashier")}` };
+  for (const body of [{ statement: bank(`t-1,Jones ${of(4)},20.00,`) }, { accept: "Fine" }]) {
+    const asked = await node.call("POST", "/api/admin/payments/reconcile", { headers, body });
+    expect(asked.body["code"]).toBe("forbidden");
+  }
+  expect((await admin("inbox")).body["approvals"]).toEqual([]);
 });

@@ -6,6 +6,7 @@ import { logTime } from "../../http/route-steps.ts";
 import type { Identity } from "../../security/identity.ts";
 import type { Proposal } from "../../security/second-person.ts";
 import type { Services } from "../../services.ts";
+import { refuseCashierAfterRestore } from "../reconciliation/refuse-cashier.ts";
 import { statementExtract } from "../reconciliation/statement-extract.ts";
 import { type Approved, fileRequest, haveLoginsEnded, takeEntry } from "./entries.ts";
 import { type EffectOf, EFFECTS, withEffect } from "./effects.ts";
@@ -78,7 +79,11 @@ async function propose(
   });
   const filed = await forTheLog(request, services, identity, proposal);
   const { entry } = await fileRequest(request, services, identity, filed);
-  throw services.secondPerson.refusalOf({ ...proposal, ...(entry && { entry }) });
+  throw services.secondPerson.refusalOf({
+    ...proposal,
+    ...(filed.why && { why: filed.why }),
+    ...(entry && { entry }),
+  });
 }
 
 /** The inbox keeps only an extract of a statement. The approval in the refusal is still for the request as it came. */
@@ -90,8 +95,9 @@ async function forTheLog(
 ): Promise<Approved> {
   if (routeOf(request) !== "POST /api/admin/payments/reconcile") return proposal;
   await services.gateway.barrier(request.deadline);
-  const body = await statementExtract(services, proposal.body as object);
-  return services.secondPerson.propose({ ...proposal, body }, identity, proposal);
+  refuseCashierAfterRestore(services.machine.book, identity, proposal.body as object);
+  const { body, why } = await statementExtract(services, proposal.body as object);
+  return services.secondPerson.propose({ ...proposal, body }, identity, { ...proposal, why });
 }
 
 async function approve(request: RouteRequest, services: Services, identity: Identity, approval: string) {

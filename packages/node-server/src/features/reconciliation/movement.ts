@@ -89,13 +89,17 @@ function newChargeback(movement: Movement, deposit: PaymentView | undefined): St
 }
 
 const NO_CUSTOMER: Step = { conflict: "The book lacks it, and it names no customer that the book has." };
+const NO_NAME: Step = {
+  conflict: "It names no customer that the book has. Its pay reference may be missing, cut or mistyped.",
+};
 
 function unknown(book: Book, movement: Movement, statement: Statement | undefined): Step {
   const { kind, status, reference, lastingId, userId } = movement;
   // A payout that has failed is entered too, or a late report that it was sent would take its money.
   const isLateProof = kind === "withdrawal" && lastingId !== undefined && statement === undefined;
   if (status === "failed" ? !isLateProof : status === "pending" && kind === "deposit") return {};
-  if (userId === undefined || !book.hasAccount(userId as UserId)) return NO_CUSTOMER;
+  if (userId === undefined || !book.hasAccount(userId as UserId))
+    return statement !== undefined && lastingId === undefined ? NO_NAME : NO_CUSTOMER;
   if (kind !== "deposit" && kind !== "withdrawal")
     return { conflict: "The book lacks it, and its type is not known." };
   if (book.restores().length === 0) return { conflict: "The book lacks it, although it was never restored." };

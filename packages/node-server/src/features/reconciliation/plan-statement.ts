@@ -11,9 +11,10 @@ import { chargebackDoubt, isArrival, TAKEN_BACK, takenBackAlready } from "./take
 /** Of two rows with one reference, the later status counts. */
 const LATER = { pending: 0, done: 1, failed: 2 } as const;
 
-/** A provider converts currencies, so a little more or less arrives than was asked for. */
-const PROVIDERS_LEEWAY = 0.05;
+/** Of a transfer in another currency, a little more or less arrives than was asked for. */
+const CONVERSION_LEEWAY = 0.05;
 
+const NO_DIRECTION = "Nothing says whether this money came or went.";
 const OTHER_REFERENCES =
   "The statement has other references than the book, so the cashier could enter it again. Name the column with the cashier's references, or leave it to the cashier's webhook.";
 
@@ -30,8 +31,6 @@ export interface Plan {
 
 interface Context extends Pick<Plan, "statement" | "gap"> {
   readonly isForeign: boolean;
-  /** By this share, a transfer may differ from the deposit that its text names. */
-  readonly leeway: number;
   /** The book has all that was refunded or disputed of these rows. */
   readonly settled: ReadonlySet<MovementRow>;
   readonly byReference: ReadonlyMap<string, readonly MovementRow[]>;
@@ -52,7 +51,6 @@ export async function planStatement(file: StatementFile, bookNow: () => Book, re
     statement,
     gap: await read((book) => gapOf(book, file.rows)),
     isForeign: await read((book) => hasOtherReferences(book, rows)),
-    leeway: file.format === null ? 0 : PROVIDERS_LEEWAY,
     settled: await takenBackAlready(rows, read),
     byReference: Map.groupBy(rows, ({ reference }) => reference),
     byOriginal: Map.groupBy(
@@ -125,10 +123,10 @@ function latestOf(rows: readonly MovementRow[]): MovementRow[] {
   return kept.toSorted((one, other) => isLast(one) - isLast(other));
 }
 
-function movementKeyOf({ kind, amount, takenBack, lastingId, userId, reference, row }: MovementRow): string {
+function movementKeyOf(movement: MovementRow): string {
+  const { kind, amount, takenBack, lastingId, userId, reference, hasTextAsReference, row } = movement;
   // A reference that the customer has typed may stand on two transfers.
-  const isTyped = lastingId !== undefined && reference.toLowerCase().includes(lastingId);
-  return [kind, amount, takenBack, lastingId, userId, reference, isTyped && row].join(" ");
+  return [kind, amount, takenBack, lastingId, userId, reference, hasTextAsReference && row].join(" ");
 }
 
 function statementOf(book: () => Book, rows: StatementFile["rows"]): Statement {
@@ -219,12 +217,13 @@ function stepOf(book: Book, row: MovementRow, context: Context): Step {
 function slipDoubt(
   row: MovementRow,
   payment: PaymentView | undefined,
-  { byLastingId, leeway }: Context,
+  { byLastingId }: Context,
 ): string | undefined {
-  if (row.typed !== "unchecked" || row.kind !== "deposit" || payment?.kind !== "deposit") return undefined;
+  if (row.typed !== "unchecked" || (row.kind ?? "deposit") !== "deposit" || payment?.kind !== "deposit")
+    return undefined;
   if (payment.reference === row.reference) return undefined;
-  const fits = ({ amount }: MovementRow): boolean =>
-    Math.abs(payment.amount - amount) <= leeway * payment.amount;
+  const fits = ({ amount, isConverted }: MovementRow): boolean =>
+    Math.abs(payment.amount - amount) <= (isConverted ? CONVERSION_LEEWAY * payment.amount : 0);
   const rival = byLastingId
     .get(row.lastingId)
     ?.slice(0, ROWS_OF_PAYMENT_MAX)
@@ -234,7 +233,8 @@ function slipDoubt(
     (!fits(row) && "has another amount") ||
     (rival !== undefined && isArrival(row) && `row ${rival.row} pays too`);
   if (!misfit) return undefined;
-  return `Its text names deposit ${payment.id}, which ${misfit}. That text may be cut or mistyped, so find out who has paid.`;
+  const doubt = `Its text names deposit ${payment.id}, which ${misfit}. That text may be cut or mistyped, so find out who has paid.`;
+  return row.kind === undefined ? `${doubt} ${NO_DIRECTION}` : doubt;
 }
 
 /** No real payment has more rows. The bound keeps the comparison of a payment's rows with each other short. */
@@ -271,5 +271,5 @@ function rivalDoubt(
 function directionDoubt({ amount }: MovementRow, payment: PaymentView | undefined): string | undefined {
   const isAwaited =
     payment?.kind === "withdrawal" || (payment?.state !== "confirmed" && payment?.amount === amount);
-  return isAwaited ? undefined : "Nothing says whether this money came or went.";
+  return isAwaited ? undefined : NO_DIRECTION;
 }

@@ -13,10 +13,9 @@ import { compareStatement } from "./compare-statement.ts";
 import { REPORT_ROUTES, STATEMENT_ROUTES } from "./contract.ts";
 import { fileOf, NO_FILE } from "./file-of.ts";
 import { followMovement } from "./follow-movement.ts";
+import { refuseCashierAfterRestore } from "./refuse-cashier.ts";
 import { restoreAnswer } from "./restore-answer.ts";
 import type { Difference } from "./schemas.ts";
-
-const ONLY_ADMINS = "Only an admin can compare the book after a restore, or accept its differences.";
 
 export function reconciliationRoutes(app: App, services: Services): void {
   const { archiveAccess, gateway, machine } = services;
@@ -56,9 +55,7 @@ export function reconciliationRoutes(app: App, services: Services): void {
         gateway.requireVersion(SINCE.claims);
         await gateway.barrier(call.deadline);
         const restore = machine.book.restores().at(-1);
-        const endsHold = accept !== undefined || (restore?.comparedAt === null && !isDryRun);
-        if (endsHold && call.reply.request.identity?.role === "cashier")
-          throw new ProblemError({ code: "forbidden", detail: ONLY_ADMINS, facts: { role: "cashier" } });
+        if (!isDryRun) refuseCashierAfterRestore(machine.book, call.reply.request.identity, body);
         const file = statement === undefined ? NO_FILE : await fileOf(services, statement, body, isDryRun);
         const compared = await compareStatement(services, call, file, isDryRun);
         const isClean =

@@ -13,10 +13,13 @@ type Body = Static<typeof ReconcileBody>;
 const HEADER = ["reference", "type", "status", "amount", "customer", "lastingId", "original"];
 
 /** After a restore the statement stays whole, because all of it decides whether withdrawals go on. */
-export async function statementExtract(services: Services, body: Body): Promise<Body> {
+export async function statementExtract(
+  services: Services,
+  body: Body,
+): Promise<{ body: Body; why?: string }> {
   const { archiveAccess, machine } = services;
-  if (body.statement === undefined || machine.book.restores().at(-1)?.comparedAt === null) return body;
-  const { steps } = await planStatement(
+  if (body.statement === undefined || machine.book.restores().at(-1)?.comparedAt === null) return { body };
+  const { steps, doubtful } = await planStatement(
     await fileOf(services, body.statement, body, false),
     () => machine.book,
     (query) => archiveAccess.read(() => query(machine.book)),
@@ -32,6 +35,11 @@ export async function statementExtract(services: Services, body: Body): Promise<
     original,
   ];
   const rows = steps.filter(({ conflict }) => conflict === undefined).map(({ row }) => cellsOf(row));
-  // An extract must not end the wait after a restore that comes before its approval.
-  return { statement: writeTable([HEADER, ...rows], "en"), units: "major", keepHeld: true };
+  const leftOut = doubtful.length + steps.length - rows.length;
+  const why = `The request in the inbox lacks ${leftOut} of the rows, which a person must decide. A preview of the whole file shows which.`;
+  return {
+    // An extract must not end the wait after a restore that comes before its approval.
+    body: { statement: writeTable([HEADER, ...rows], "en"), units: "major", keepHeld: true },
+    ...(leftOut > 0 && { why }),
+  };
 }

@@ -10,6 +10,8 @@ export interface KnownExport {
   readonly name: string;
   /** Its rows are transfers, whose texts people type. */
   readonly isOfBank?: true;
+  /** The title of the currency in which a transfer was sent. */
+  readonly sentIn?: string;
   /** A header with all of these titles is of this export. */
   readonly marks: string;
   /** These take the place of the usual titles. */
@@ -110,6 +112,7 @@ const PAYPAL: Omit<KnownExport, "name" | "marks"> = {
 const WISE_STATEMENT: KnownExport = {
   name: "Wise's balance statement",
   isOfBank: true,
+  sentIn: "exchangefrom",
   marks: "transferwiseid amount",
   titles: { reference: "transferwiseid", direction: "transactiontype", type: "" },
   others: /^(exchange|merchant|card|attachment|transactiondetailstype)/,
@@ -126,6 +129,7 @@ const WISE_STATEMENT: KnownExport = {
 const WISE_HISTORY: KnownExport = {
   name: "Wise's history",
   isOfBank: true,
+  sentIn: "sourcecurrency",
   marks: "id direction sourceamountafterfees",
   titles: {
     reference: "id",
@@ -147,6 +151,7 @@ const WISE_HISTORY: KnownExport = {
 const REVOLUT: KnownExport = {
   name: "Revolut Business",
   isOfBank: true,
+  sentIn: "origcurrency",
   marks: "id type paymentcurrency amount",
   titles: { reference: "id", currency: "paymentcurrency" },
   others:

@@ -4,7 +4,7 @@ import type { Book, UserId } from "@quorumbook/betting-core";
 import { paymentOf } from "../movement.ts";
 import { type Header, PARTS } from "./header.ts";
 import type { Cells } from "./known-exports.ts";
-import { namesPayment, namingOf } from "./naming.ts";
+import { namesPayment, type Naming, namingOf } from "./naming.ts";
 import type { Line } from "./read-row.ts";
 import { isDate, LASTING_ID, type Part } from "./words.ts";
 
@@ -52,7 +52,10 @@ export function lineOf(book: Book, header: Header, chosen: Chosen, row: Row): Li
   const plain = Object.fromEntries(
     PARTS.map((part) => [part, chosen[part].map((at) => cellOf(row, at)).find(Boolean) ?? ""]),
   ) as Cells;
-  const naming = namingOf(book, header, row);
+  const found = namingOf(book, header, row);
+  const isDecided =
+    found.typed === "several" && book.findPayment({ reference: plain.reference }) !== undefined;
+  const naming: Naming = isDecided ? { lastingId: undefined } : found;
   const { lastingId } = naming;
   const userId =
     naming.userId ??
@@ -71,8 +74,11 @@ export function lineOf(book: Book, header: Header, chosen: Chosen, row: Row): Li
   const cells = { ...plain, ...changes, ...kept };
   // A customer's id next to a lasting id is a check, because both must fit one payment.
   const typed = naming.typed === "unchecked" && userId !== undefined ? undefined : naming.typed;
+  const sentIn = known?.sentIn === undefined ? "" : cellOf(row, keys.indexOf(known.sentIn));
   return {
     cells,
+    isConverted: sentIn !== "" && sentIn.toUpperCase() !== cells.currency.toUpperCase(),
+    hasTextAsReference: namesPayment(book, cells.reference),
     lastingId,
     userId,
     typed,

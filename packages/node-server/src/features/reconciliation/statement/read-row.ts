@@ -9,6 +9,10 @@ import { type Direction, directionOf, type RowType, statusOf, typeOf } from "./w
 /** A row in the usual words, with what the book knows of it. */
 export interface Line extends Pick<Naming, "typed"> {
   readonly cells: Cells;
+  /** It was sent in another currency than it arrived in. */
+  readonly isConverted?: boolean;
+  /** The file lacks the bank's ids, so the transfer's text serves as its reference. */
+  readonly hasTextAsReference?: boolean;
   readonly lastingId: string | undefined;
   readonly userId: string | undefined;
   readonly payment: PaymentView | undefined;

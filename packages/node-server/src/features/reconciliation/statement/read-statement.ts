@@ -29,7 +29,9 @@ const TOTAL = /^((grand|sub) ?)?(totals?|sum|summe|gesamt):?$/i;
 /** Runs a query that may need the archive's files. */
 export type Read = <Result>(query: (book: Book) => Result) => Promise<Result>;
 
-interface Named extends Pick<Movement, "reference" | "lastingId" | "userId">, Pick<Line, "typed"> {
+interface Named
+  extends Pick<Movement, "reference" | "lastingId" | "userId">,
+    Pick<Line, "typed" | "isConverted" | "hasTextAsReference"> {
   readonly row: number;
   /** The reference of the payment that this row corrects. */
   readonly original: string;
@@ -87,7 +89,7 @@ export async function readStatement(file: string, answers: Answers, read: Read):
   const changes = new Map<GridRow, number | undefined>();
   let [known, contradicting] = [0, 0];
   for await (const line of inSlices(lines)) {
-    const { source, cells, lastingId, userId, typed, payment } = line;
+    const { source, cells, lastingId, userId, typed, isConverted, hasTextAsReference, payment } = line;
     const reading =
       (source.cells.slice(header.titles.length).some(Boolean) &&
         "It has more cells than the header, so they may have shifted.") ||
@@ -104,6 +106,8 @@ export async function readStatement(file: string, answers: Answers, read: Read):
       lastingId,
       userId,
       ...(typed && { typed }),
+      ...(isConverted && { isConverted }),
+      ...(hasTextAsReference && { hasTextAsReference }),
     };
     rows.push(typeof reading === "string" ? { ...named, doubt: reading } : { ...named, ...reading });
     if (typeof reading === "string") continue;

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import type { User } from "@quorumbook/client";
 import { expect, test } from "vitest";
-import { openScreen, PASSWORD } from "./support/browser.ts";
+import { openScreen, PASSWORD, PHONE } from "./support/browser.ts";
 import { importMatches, matchOf } from "./support/matches.ts";
 import { callAs } from "./support/rest.ts";
 import { startSuite } from "./support/suite.ts";
@@ -42,4 +42,11 @@ test("a credit and an open bet show in the month's figures and in its files", as
     const [file] = await Promise.all([page.waitForEvent("download"), press(`${name} as CSV`)]);
     expect(await readFile(await file.path(), "utf8")).toContain(text);
   }
+
+  await page.setViewportSize(PHONE.viewport);
+  const overflowing = await page
+    .getByTestId("month-sheet")
+    .locator("td")
+    .evaluateAll((cells) => cells.filter((cell) => cell.scrollWidth > cell.clientWidth).length);
+  expect(overflowing).toBe(0);
 });

@@ -1,4 +1,5 @@
 // A customer says where their withdrawals go, and a cashier reads that.
+import { setTimeout as wait } from "node:timers/promises";
 import type { FastifyRequest } from "fastify";
 import { confirmedCaller, provedCaller } from "../admission/confirmed-caller.ts";
 import { NO_PASSWORD } from "../contract/user.ts";
@@ -18,6 +19,9 @@ import { CHANGES } from "./destinations.ts";
 const FRESH_MS = 600_000;
 /** A fresh session is among those that were used last. */
 const SESSIONS_READ = 20;
+/** A change gets its time a moment before it is stored. */
+const STORING_MS = 500;
+const WAIT_MAX_MS = 3_000;
 
 export function destinationRoutes(app: App, services: Services): void {
   const { accounts, destinations } = services;
@@ -63,9 +67,26 @@ export function destinationRoutes(app: App, services: Services): void {
     "GET /api/auth/users/:id/destination-at": async ({ params, query }) => {
       const at = query.at === undefined ? undefined : Date.parse(query.at);
       if (Number.isNaN(at)) throw invalidField("/at", "must be a time such as 2027-08-14T12:00:00Z");
+      if (at !== undefined) await waitUntilPast(at, accounts.clock());
       return await answerFor(userIn(params), at);
     },
   });
+}
+
+/**
+ * A claim has its time from the book's clock. Until ours has passed that, a change would still count as earlier, and the
+ * record would name another account than the cashier has seen.
+ */
+async function waitUntilPast(at: number, now: number): Promise<void> {
+  const leftMs = at + STORING_MS - now;
+  if (leftMs > WAIT_MAX_MS)
+    throw new ProblemError({
+      code: "overloaded",
+      detail:
+        "By the clock of the accounts, that time has not come yet. Check your machines' clocks, and try again.",
+      retryAfter: 2,
+    });
+  if (leftMs > 0) await wait(leftMs);
 }
 
 function userIn(params: { readonly id: string }): UserId {

@@ -82,3 +82,20 @@ it("a wrong IBAN changes nothing, and the account of a claim outlasts later chan
     "In cash",
   ]);
 });
+
+it("the account of a claim is not shown while a change could still replace it", async () => {
+  const { server, ann, send, set } = await start();
+  const cashier = await server.join("cass", "cashier");
+  const atClaim = async () => {
+    const at = new Date(START + 60_000).toISOString();
+    return (await send(cashier, "GET", `/users/${ann.id}/destination-at?at=${at}`)).json<object>();
+  };
+  await set("First account", PASSWORD);
+  expect(await atClaim()).toMatchObject({ code: "overloaded", detail: expect.stringContaining("clock") });
+  await set("Second account", PASSWORD);
+  server.clock.advance(60_490);
+  const shown = { destination: { text: "Second account" } };
+  expect(await atClaim()).toMatchObject(shown);
+  await set("Third account", PASSWORD);
+  expect(await atClaim()).toMatchObject(shown);
+});

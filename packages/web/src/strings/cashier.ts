@@ -54,6 +54,7 @@ export const cashier = {
     unclaimed: "Present account:",
     atClaim: "Account at the claim:",
     atConfirmation: "Account at the confirmation:",
+    unread: (why: string) => `The account cannot be shown. ${why}`,
     noneThen: "(no account on record for that time)",
     replaced: (time: string) => `(replaced by the customer ${time})`,
     none: "(no account named)",

@@ -9,7 +9,7 @@ const words = cashier.payTo;
 /** Where a withdrawal goes, or went. Until its claim, that is the customer's present account. */
 export function PayTo({ payment }: { payment: Payment }) {
   const { userId, state, claim, destinationAt: at } = payment;
-  const { value } = useAnswer(
+  const { value, problem } = useAnswer(
     () =>
       commands.call("GET /api/auth/users/:id/destination-at", {
         params: { id: userId },
@@ -17,7 +17,7 @@ export function PayTo({ payment }: { payment: Payment }) {
       }),
     [userId, at],
   );
-  if (!value) return null;
+  if (!value) return problem && <span class="loss">{words.unread(problem.detail)}</span>;
   if (value.destination === null)
     return rules.value?.payUrl ? null : <span class="quiet">{at ? words.noneThen : words.none}</span>;
   const { text, changedAt, replacedAt } = value.destination;

@@ -31,6 +31,8 @@ export interface EventStreamPorts {
   placeBet?(bet: BetOrder, key: string): Promise<Answer<BetPlaced>>;
   /** The access token, fresh if need be; null for a guest. */
   token(): Promise<string | null>;
+  /** Gets another token after the socket has refused this one. Without it, the stream waits until a request has done so. */
+  renew?(refused: string): Promise<boolean>;
   now(): number;
   random(): number;
   /** Runs `work` once after so many milliseconds; the returned function takes it back. */
@@ -71,8 +73,10 @@ const PING_AFTER_MS = 5_000;
 const PONG_WITHIN_MS = 3_000;
 /** A connection attempt is given up after this. */
 const OPEN_WITHIN_MS = 6_000;
-/** A token that the socket refused is not offered again before this: by then a request has renewed it. */
+/** After a refusal, the next token is offered so much later, in case the node refuses them all. */
 const REAUTHENTICATE_MS = 5_000;
+/** With these answers, the node has not looked at the token. */
+const TOKEN_UNCHECKED = new Set(["rate_limited", "overloaded", "internal_error"]);
 const SHOW_AGAIN_MS = 1_000;
 
 export class EventStream {
@@ -416,7 +420,7 @@ export class EventStream {
       case "error":
         if (this.#refusesShow(message.detail)) break;
         this.#handlers.onRefused?.(message.code, message.detail);
-        if (this.#isTokenRefused(message.code)) this.#authenticateLater();
+        if (this.#isTokenRefused(message.code)) this.#authenticateLater(message.code);
         if (message.code === "rate_limited") this.#showLater();
         break;
       default:
@@ -448,13 +452,12 @@ export class EventStream {
   }
 
   #isTokenRefused(code: string): boolean {
-    return (
-      code === "unauthenticated" ||
-      (this.#isAuthenticating && (code === "rate_limited" || code === "overloaded"))
-    );
+    return code === "unauthenticated" || (this.#isAuthenticating && TOKEN_UNCHECKED.has(code));
   }
 
-  #authenticateLater(): void {
+  #authenticateLater(code: string): void {
+    if (code === "unauthenticated" && this.#authenticatedWith !== null)
+      void this.#ports.renew?.(this.#authenticatedWith);
     this.#isAuthenticating = false;
     const socket = this.#socket;
     this.#authenticatedWith = null;

@@ -244,6 +244,7 @@ export class QuorumbookClient {
         openSocket: () => watchedSocket(this.#url, handlers),
         placeBet: (bet, key) => this.commands.placeBet(bet, key),
         token: this.#token,
+        renew: (refused) => this.session.renew(refused),
         now: Date.now,
         random: Math.random,
         after,

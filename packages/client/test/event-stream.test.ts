@@ -32,7 +32,10 @@ class FakeSocket implements Socket {
 }
 
 /** A stream with a clock that is wound by hand. */
-function streamOf(initialToken: string | null = null, ports: Pick<EventStreamPorts, "placeBet"> = {}) {
+function streamOf(
+  initialToken: string | null = null,
+  ports: Pick<EventStreamPorts, "placeBet" | "renew"> = {},
+) {
   const sockets: FakeSocket[] = [];
   const timers = new Map<number, { at: number; work: () => void }>();
   const session = { token: initialToken };
@@ -389,6 +392,26 @@ describe("the personal stream", () => {
     );
     await settle();
     expect(socket().last("authenticate")).toMatchObject({ token: "token-3", from: 29 });
+  });
+
+  test.each([
+    ["unauthenticated", "after token-1"],
+    ["overloaded", "token-1"],
+    ["internal_error", "token-1"],
+  ])("signs in again after %s, even if its program sends no request", async (code, token) => {
+    const renew = async (refused: string): Promise<boolean> => {
+      session.token = `after ${refused}`;
+      return true;
+    };
+    const { stream, socket, session, advance } = streamOf("token-1", { renew });
+    stream.start();
+    socket().say(welcome(10));
+    await settle();
+    socket().say({ type: "error", code, detail: "no" });
+    socket().sent.length = 0;
+    advance(5_000);
+    await settle();
+    expect(socket().last("authenticate")).toMatchObject({ token });
   });
 
   test("offers a refused token again only after a while, when a request has renewed it", async () => {

@@ -65,6 +65,7 @@ const stream = new EventStream(
   {
     openSocket,
     token: () => session.token(),
+    renew: (refused) => session.renew(refused),
     history: http.history,
     now: Date.now,
     random: Math.random,

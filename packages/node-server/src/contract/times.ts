@@ -27,14 +27,33 @@ export function timeFromWire(text: string): number | undefined {
 /** RFC 3339 has no later time. An offset or a match's duration can carry a request's time beyond it. */
 const MILLIS_MAX = Date.UTC(9999, 11, 31, 23, 59, 59, 999);
 
+const DAY_MS = 86_400_000;
+/** The text of a day is kept until one of this many others takes its place. */
+const DAYS_KEPT = 64;
+const days = Array.from({ length: DAYS_KEPT }, () => ({ day: 0, text: "1970-01-01T" }));
+
 let lastMillis = 0;
 let lastText = new Date(lastMillis).toISOString();
 
 /** Writes a time as RFC 3339 in UTC. The last result is cached, because a batch of entries shares one time. */
 export function timeToWire(millis: number): string {
   if (millis !== lastMillis) {
-    lastText = new Date(Math.min(millis, MILLIS_MAX)).toISOString();
+    lastText = textOf(Math.min(Math.trunc(millis), MILLIS_MAX));
     lastMillis = millis;
   }
   return lastText;
+}
+
+/** `toISOString` is slow, and the times of a list fall on few days. So it writes only the date. */
+function textOf(millis: number): string {
+  const day = Math.floor(millis / DAY_MS);
+  const kept = days[day & (DAYS_KEPT - 1)]!;
+  if (kept.day !== day) [kept.text, kept.day] = [new Date(millis).toISOString().slice(0, -13), day];
+  const ofDay = millis - day * DAY_MS;
+  const clock = `${digits(ofDay / 3_600_000, 2)}:${digits((ofDay / 60_000) % 60, 2)}:${digits((ofDay / 1_000) % 60, 2)}`;
+  return `${kept.text}${clock}.${digits(ofDay % 1_000, 3)}Z`;
+}
+
+function digits(value: number, length: number): string {
+  return String(Math.floor(value)).padStart(length, "0");
 }

@@ -7,6 +7,7 @@ describe("times on the wire", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 253_402_300_799_999 }), (millis) => {
         expect(timeFromWire(timeToWire(millis))).toBe(millis);
+        expect(timeToWire(millis)).toBe(new Date(millis).toISOString());
       }),
     );
   });

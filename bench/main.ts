@@ -91,8 +91,8 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- big-day --rate N --minutes N    the peak; default: 850 bets a second for 10 minutes
   npm run bench -- big-day --data DIR   keeps the day's book there, or uses the one that is there; --only book starts no nodes
   npm run bench -- compare --against REVISION|DIR   this checkout ÷ that revision or checkout, in alternating pairs
-  npm run bench -- compare --only FIGURE,…   some of singles,visits,crowd,raft,memory,restart
-  npm run bench -- compare --pairs N --seconds N   default: 8 pairs (3 for memory) of 3 seconds a side
+  npm run bench -- compare --only FIGURE,…   some of core,singles,visits,crowd,raft,memory,restart
+  npm run bench -- compare --pairs N --seconds N   default: 8 pairs (40 for core, 3 for memory) of 3 seconds a side
   npm run bench -- crowd --pages N      default: 5000
   npm run bench -- failover --only PART   log or system; --rounds N is the number of kills
   npm run bench -- crowd --against DIR    also that built checkout, as the peer; the same for failover

@@ -2,9 +2,11 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Rates } from "../core/measure.ts";
 import { crowdCores, openMatches } from "../crowd.ts";
 import { club } from "../footprint.ts";
 import { type BehindDoor, withDoor } from "../lib/behind-door.ts";
+import { startChild } from "../lib/child.ts";
 import type { Answered } from "../lib/closed-loop.ts";
 import { cpuUsOf } from "../lib/cpu-time.ts";
 import { programOf } from "../lib/program-of.ts";
@@ -23,6 +25,22 @@ const RAFT = { clients: 256, commandBytes: 200 };
 type Size = Readonly<Record<"turnMs" | "pages" | "bets", number>>;
 /** Starts one side, and keeps it running while its turns are taken. */
 type Prepare = (release: Release, size: Size, use: (turn: Turn) => Promise<Pair[]>) => Promise<Pair[]>;
+
+const core: Prepare = async ({ checkout }, _size, use) => {
+  const book = startChild(join(import.meta.dirname, "book-server.ts"), { options: { checkout } });
+  try {
+    await book.ready;
+    return await use(async () => {
+      const { perSecond, perCpuSecond } = await book.ask<Rates>("bet");
+      return [
+        ["per_s", "bets/s", perSecond[0]!],
+        ["per_cpu_s", "bets/CPU s", perCpuSecond[0]!],
+      ];
+    });
+  } finally {
+    await book.kill();
+  }
+};
 
 const singles: Prepare = ({ built }, { turnMs }, use) =>
   withDoor(async (system) => {
@@ -95,6 +113,7 @@ const restart: Prepare = ({ built }, { bets }, use) =>
 
 /** Each has its number of pairs that only warm up, and of pairs that count by default. */
 export const FIGURES = new Map<string, { prepare: Prepare; warming: number; pairs: number; swaps?: false }>([
+  ["core", { prepare: core, warming: 3, pairs: 40 }],
   ["singles", { prepare: singles, warming: 3, pairs: 8 }],
   // A book in one process gives up its compiled code if it rests for four seconds.
   ["visits", { prepare: visits, warming: 8, pairs: 8, swaps: false }],

@@ -125,6 +125,9 @@ async function hunt(
   const lives = progress.passed + progress.failed + 1;
   progress.found[name] = `in life ${lives}, after ${minutes} CPU minutes; law: ${law}`;
   say(`found   ${name}. Repeat it with: ${commandFor(script, options, [name])}\n`);
+  // That fault has cut the life short, and may hide others that need the same episode.
+  const left = plants.filter((other) => other !== name);
+  if (left.length > 0 && cpuSeconds() < minutesOf(options) * 60) await hunt(script, left, playOnce, options);
   return false;
 }
 
@@ -204,11 +207,15 @@ function chosenStories(options: Options): Script[] {
 function* drawnLives(options: Options): Generator<Script> {
   const rounds = numberOf(options, "rounds", 3);
   const machines = options.has("machines") ? numberOf(options, "machines", 3) : undefined;
-  const minutes = numberOf(options, "minutes", options.has("score") ? LONG_MINUTES : Infinity);
+  const minutes = minutesOf(options);
   const first = numberOf(options, "seed", progress.freshSeed);
   const last = first + numberOf(options, "lives", minutes === Infinity ? 1 : Infinity) - 1;
   for (let seed = first; seed <= last && cpuSeconds() < minutes * 60; seed++)
     yield { title: `life ${seed}`, seed, run: () => live({ rounds, machines }) };
+}
+
+function minutesOf(options: Options): number {
+  return numberOf(options, "minutes", options.has("score") ? LONG_MINUTES : Infinity);
 }
 
 function numberOf(options: Options, name: string, fallback: number): number {

@@ -71,6 +71,8 @@ export const CHANGES_OF_MEMBERS: Acts = {
   },
 };
 
+export const ALL_ACTS = { ...ACTS, ...CHANGES_OF_MEMBERS };
+
 /** A restore takes a book that is down or cut off from its store for dead, so these meet no fault. */
 export const MISTAKES: Acts = {
   "a restore of the living book": (scene) => restoreByMistake(scene, scene.site.safe.settings),

@@ -1,7 +1,7 @@
 // An episode has a round to itself, because another fault would excuse the product from the laws that it tries.
 import { count } from "../counters.ts";
 import { demand, STORED_WITHIN_SECONDS } from "../laws.ts";
-import { recover, recoverCommand } from "../site/disasters.ts";
+import { backUp, recover, recoverCommand } from "../site/disasters.ts";
 import { cut, cutOneWay } from "../site/partition.ts";
 import { expectService, settle } from "../site/settle.ts";
 import { Store } from "../stand-ins/store.ts";
@@ -15,19 +15,21 @@ const OUTAGE_SECONDS_MAX = 8;
 /** A machine without a majority has then seen a sign of life, or missed two. */
 const WATCH_SECONDS = 18;
 
-interface Episode {
+interface Plot {
   readonly needsCluster: boolean;
   readonly play: (scene: Scene) => Promise<void>;
 }
 
-export const EPISODES: Readonly<Record<string, Episode>> = {
+export const EPISODES = {
   "a majority is lost for good": { needsCluster: true, play: loseMajority },
   "the operator sits at a machine that is cut off": { needsCluster: true, play: sitAtCutOffMachine },
   "one thing fails after another": { needsCluster: true, play: failOneByOne },
   "the backup is to move to a folder that hangs": { needsCluster: false, play: tryHangingFolders },
   "the store hangs for ever": { needsCluster: false, play: leaveHangingStore },
   "the store is lost": { needsCluster: false, play: loseStore },
-};
+} satisfies Record<string, Plot>;
+
+export type Episode = keyof typeof EPISODES;
 
 /** The survivor has been cut off for a while, so it lacks acknowledged bets. */
 async function loseMajority({ site, machine, dice }: Scene): Promise<void> {
@@ -39,7 +41,7 @@ async function loseMajority({ site, machine, dice }: Scene): Promise<void> {
   while (site.machines.length < 3) await site.addMachine();
 }
 
-/** From there, the others look dead. The operator asks `check`, and may then try `recover` all the same. */
+/** From there, the others look dead. The operator asks `check`, saves what they can, and tries `recover` all the same. */
 async function sitAtCutOffMachine({ site, machine, dice, witness }: Scene): Promise<void> {
   const others = site.others(machine);
   const mend = dice.pick([cut, cutOneWay])(others, [machine]);
@@ -53,21 +55,20 @@ async function sitAtCutOffMachine({ site, machine, dice, witness }: Scene): Prom
     }
   };
   await Promise.all([betElsewhere(), pass(WATCH_SECONDS).then(() => witness.check(machine))]);
-  if (dice.chance(0.7)) {
-    await machine.stop();
-    const { code } = await machine.run(recoverCommand(machine));
-    demand("one book", code !== 0, `recover has made a second book on ${machine.name}`);
-    count("recover refuses next to a living book");
-    machine.boot();
-  }
+  await backUp(site, machine);
+  await machine.stop();
+  const { code } = await machine.run(recoverCommand(machine));
+  demand("one book", code !== 0, `recover has made a second book on ${machine.name}`);
+  count("recover refuses next to a living book");
+  machine.boot();
   mend();
 }
 
 async function failOneByOne({ site, dice }: Scene): Promise<void> {
-  for (let left = 3; left > 0; left--) {
+  for (const turn of dice.some([0, 1, 2, 3], 4)) {
     const leader = await site.leader();
     const follower = dice.pick(site.others(leader));
-    const serving = dice.pick([
+    const failures = [
       () => [cut([follower], [site.database]), site.machines] as const,
       () => [cut([follower], [leader]), site.machines] as const,
       () => [cut([leader], site.others(leader)), site.others(leader)] as const,
@@ -75,8 +76,8 @@ async function failOneByOne({ site, dice }: Scene): Promise<void> {
         leader.signal("SIGSTOP");
         return [() => leader.signal("SIGCONT"), site.others(leader)] as const;
       },
-    ]);
-    const [mend, machines] = serving();
+    ];
+    const [mend, machines] = failures[turn]!();
     await expectService(site, OUTAGE_SECONDS_MAX, machines, "one fault is no outage");
     await pass(dice.between(1, 8));
     mend();

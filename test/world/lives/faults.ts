@@ -92,6 +92,8 @@ export const FAULTS_OF_DATABASES: Faults = {
   },
 };
 
+export const ALL_FAULTS = { ...FAULTS, ...FAULTS_OF_CLUSTERS, ...FAULTS_OF_DATABASES };
+
 /** The power fails in that call which changes a file, counted from now. */
 function layFuse(site: Site, machine: Machine, calls: number): Mend {
   const blow = (): void => {

@@ -9,21 +9,22 @@ import { finish, settle } from "../site/settle.ts";
 import { Site } from "../site/site.ts";
 import { Trade } from "../trade/trade.ts";
 import { pass } from "../wait.ts";
-import { ACTS, CHANGES_OF_MEMBERS, MISTAKES } from "./acts.ts";
+import { ALL_ACTS, CHANGES_OF_MEMBERS, MISTAKES } from "./acts.ts";
 import { EPISODES } from "./episodes.ts";
-import { FAULTS, FAULTS_OF_CLUSTERS, FAULTS_OF_DATABASES } from "./faults.ts";
+import { ALL_FAULTS } from "./faults.ts";
 import { endInFire, FIRES } from "./fire.ts";
-import { describeKind, drawKind, type Kind, type Rates } from "./kind.ts";
+import { describeKind, drawKind, inTurn, type Kind, type Rates } from "./kind.ts";
 import type { Scene } from "./scene.ts";
 import { Witness } from "./witness.ts";
 
-const ALL_FAULTS = { ...FAULTS, ...FAULTS_OF_CLUSTERS, ...FAULTS_OF_DATABASES };
-const ALL_ACTS = { ...ACTS, ...CHANGES_OF_MEMBERS };
 /** `check` has so long to notice one of these faults. */
 const NOTICE_SECONDS = 15;
 /** No fault lasts for ever, so every command must end. */
 const TROUBLE_SECONDS_MAX = 240;
 const PLAIN_FAULTS = /kill$|^a power cut|pause|^a full disk$|^the (?:database|store)/;
+
+/** An operator who notices one of these often restarts the machine first, and thinks afterwards. */
+const PUZZLING_FAULTS = /disk|silent|name server|^the database is (?:cut off|stopped)/;
 
 export const NAMES = {
   Faults: Object.keys(ALL_FAULTS),
@@ -39,7 +40,7 @@ export interface LifeOptions {
 }
 
 export async function live({ rounds, machines }: LifeOptions): Promise<void> {
-  const kind = drawKind(new Dice(`kind ${world.options.seed}`), machines);
+  const kind = drawKind(Number(world.options.seed), machines);
   note("life", describeKind(kind));
   if (kind.machines === 1) count("a life has one machine");
   else count(kind.machines < 5 ? "a life has three machines" : "a life has five machines");
@@ -60,6 +61,8 @@ class Life {
   readonly #oldCopy: Scene["oldCopy"];
   /** Draws the plan. Each fault and act gets dice of its own, so the plan does not depend on the product's timing. */
   readonly #dice = new Dice(`life ${world.options.seed}`);
+  /** What the operator has begun in this round. */
+  #acts: Promise<void>[] = [];
 
   constructor(site: Site, kind: Kind, trade: Trade) {
     this.#site = site;
@@ -70,13 +73,14 @@ class Life {
   }
 
   async play(rounds: number): Promise<void> {
-    const { episode } = this.#kind;
+    const { episode, dealt } = this.#kind;
     const episodeRound = 1 + Math.floor(this.#dice.next() * rounds);
+    let overlaps = 0;
     for (let round = 1; round <= rounds; round++)
       await this.#round(`Round ${round}`, () =>
         episode !== undefined && round === episodeRound
-          ? this.#act(episode, EPISODES[episode]!.play)
-          : this.#overlap(),
+          ? this.#act(episode, EPISODES[episode].play)
+          : this.#overlap(inTurn(dealt, overlaps++)),
       );
     await this.#round("The fire", async () => {
       await saveSettings(this.#site);
@@ -105,19 +109,19 @@ class Life {
     await this.#expectCalm();
   }
 
-  async #overlap(): Promise<void> {
+  async #overlap(dealt: Kind["dealt"][number]): Promise<void> {
     const dice = this.#dice;
-    const names = this.#draw(this.#kind.acts, dice.pick([1, 2, 2]));
+    const names = this.#draw(dealt.act, this.#kind.acts, dice.pick([0, 1, 1]));
     // The manual asks for one change of the members at a time.
     const acts = names.filter((name, at) => at === 0 || !(name in CHANGES_OF_MEMBERS));
-    const faults = this.#draw(this.#kind.faults, dice.pick([1, 2, 3, 4]));
-    const acting = Promise.all(acts.map((name) => this.#act(name, ALL_ACTS[name]!)));
+    const faults = this.#draw(dealt.fault, this.#kind.faults, dice.pick([0, 1, 2, 3]));
+    this.#acts = acts.map((name) => this.#act(name, ALL_ACTS[name]!));
     await Promise.all(faults.map((name) => this.#strike(name)));
-    await finish(this.#site, acting);
+    await finish(this.#site, Promise.all(this.#acts));
   }
 
-  #draw(rates: Rates, times: number): string[] {
-    return [...new Set(Array.from({ length: times }, () => this.#dice.weighted(rates)))];
+  #draw(first: string, rates: Rates, more: number): string[] {
+    return [...new Set([first, ...Array.from({ length: more }, () => this.#dice.weighted(rates))])];
   }
 
   /** Waits for a moment early in the round. Half of all scenes are at the leader. */
@@ -129,8 +133,8 @@ class Life {
     return { site, dice, machine, oldCopy: this.#oldCopy, witness: this.#witness };
   }
 
-  async #act(name: string, act: (scene: Scene) => unknown): Promise<void> {
-    const scene = await this.#nextScene();
+  async #act(name: string, act: (scene: Scene) => unknown, given?: Scene): Promise<void> {
+    const scene = given ?? (await this.#nextScene());
     note("act", name);
     const end = this.#witness.begin(name);
     await act(scene);
@@ -146,6 +150,8 @@ class Life {
     const end = this.#witness.begin(name);
     const mend = ALL_FAULTS[name]!(scene);
     const { server } = machine;
+    if (PUZZLING_FAULTS.test(name) && dice.chance(0.6))
+      this.#acts.push(pass(0.5).then(() => this.#act("a restart", ALL_ACTS["a restart"]!, scene)));
     await pass(seconds);
     // The end of another fault may have started the machine again, and an act may have made the book do without it.
     const stillMatters = (): boolean =>

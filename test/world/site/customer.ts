@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import type { EventStream, QuorumbookClient } from "@quorumbook/client";
 import { demand, type Law } from "../laws.ts";
-import { world } from "../runtime/world.ts";
+import { note, world } from "../runtime/world.ts";
 import { within } from "../wait.ts";
 import type { Machine } from "./machine.ts";
 import type { Site } from "./site.ts";
@@ -46,9 +46,12 @@ export class Customer {
 
   /** Resolves once the personal stream has begun. */
   follow(): Promise<unknown> {
-    return new Promise((onAuthenticated) => {
+    return new Promise((resolve) => {
       this.#stream = this.client.follow({
-        onAuthenticated,
+        onAuthenticated: (index, isResumed) => {
+          if (!isResumed) note(this.name, `(follows their stream from entry ${index})`);
+          resolve(index);
+        },
         onPersonal: (message) => {
           if (message.type === "betConfirmed") this.#streamed.add(message.bet.stake);
           if (message.type === "personalSnapshot")

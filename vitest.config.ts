@@ -7,6 +7,7 @@ import { WAIT_MS } from "@quorumbook/test-support";
 import { PATIENCE_MS } from "@quorumbook/test-support/budget";
 import { whyNoUws } from "@quorumbook/test-support/uws";
 import { poolWithUws } from "@quorumbook/test-support/uws-pool";
+import { isLinux, LINUX_FILES } from "./scripts/run-tests/linux-files.ts";
 import { LONG_FILES } from "./scripts/run-tests/long-files.ts";
 
 const source = ["@quorumbook/source"];
@@ -49,6 +50,7 @@ const unit = {
     "**/node_modules/**",
     // `npm test` sets it, unless it is given a filter.
     ...(process.env["WITHOUT_LONG_FILES"] === "1" ? LONG_FILES : []),
+    ...(isLinux ? [] : LINUX_FILES),
   ],
   // With room for a whole test's objects, few of them live to be copied.
   execArgv: ["--conditions=@quorumbook/source", "--min-semi-space-size=64", "--max-semi-space-size=64"],

@@ -1,5 +1,7 @@
 # How .ci/run runs, times and judges its steps. A step is one string: a name, spaces, and a command.
 
+source .ci/changed.sh
+
 work=$(mktemp -d)
 background=()
 trap 'for group in "${background[@]}"; do kill -- "-$group" 2>/dev/null || true; done; rm -rf "$work"' EXIT
@@ -26,12 +28,22 @@ choose_steps() {
       lanes=2
       for name in "${names[@]}"; do is_among "$name" "${excerpts[@]}" || chosen+=("$name"); done
       ;;
+    --changed | '--changed '*)
+      local paths
+      paths=$(changed_since "${2:-main}") || exit 2
+      mapfile -t chosen < <(steps_for_paths "${names[@]}" <<<"$paths")
+      if ((${#chosen[@]} == 0)); then echo "The changes since ${2:-main} need only the gate." && exit; fi
+      if is_among --all "${chosen[@]}"; then chosen=(--all); fi
+      echo "The changes since ${2:-main} need: .ci/run ${chosen[*]}"
+      choose_steps "${chosen[@]}"
+      return
+      ;;
     '') chosen=("${gate[@]}") limit_minutes=$gate_minutes ;;
     *) chosen=("$@") ;;
   esac
   for name in "${chosen[@]}"; do
     is_among "$name" "${names[@]}" && continue
-    echo "There is no step \"$name\". Give one of --all, --list and --help, or any of these steps: ${names[*]}" >&2
+    echo "There is no step \"$name\". Give one of --all, --changed, --list and --help, or any of these steps: ${names[*]}" >&2
     exit 2
   done
   for name in "${names[@]}"; do

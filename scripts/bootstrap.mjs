@@ -66,7 +66,6 @@ function install() {
   ]);
   requireUsable();
   provideExec(modules);
-  fillCompileCache();
   writeFileSync(installStamp, lockfileHash());
 }
 
@@ -84,18 +83,10 @@ function requireUsable() {
   );
 }
 
-/** Compiles the sources once. Otherwise each process of the first start would do that, all at the same time. */
-function fillCompileCache() {
-  const { NODE_COMPILE_CACHE = join(modules, ".cache", "compiled") } = process.env;
-  const main = ["--conditions=@quorumbook/source", "packages/system/src/main.ts"];
-  for (const command of ["game-node", "auth-server", "demo"])
-    runPinnedNode([...main, command, "--help"], { NODE_COMPILE_CACHE });
-}
-
-function runPinnedNode(args, env = {}) {
+function runPinnedNode(args) {
   // The PATH that npm run uses.
   const PATH = [join(modules, ".bin"), process.env.PATH].join(delimiter);
-  return runScript("node", args, { cwd: root, env: { ...process.env, ...env, PATH } });
+  return runScript("node", args, { cwd: root, env: { ...process.env, PATH } });
 }
 
 function buildWeb() {

@@ -23,6 +23,7 @@ if (pluginFile) plugins.push((await import(pathToFileURL(join(root, pluginFile))
 
 await bundlePrograms(join(folder, "dist"), plugins);
 for (const part of ["package.json", "bin"]) cpSync(join(root, part), join(folder, part), { recursive: true });
-symlinkSync(join(root, "deploy"), join(folder, "deploy"));
+// On Windows, only a junction needs no privilege.
+symlinkSync(join(root, "deploy"), join(folder, "deploy"), "junction");
 // scripts/bootstrap.mjs keeps the page current.
-symlinkSync(join(root, "packages/web/dist"), join(folder, "dist/web"));
+symlinkSync(join(root, "packages/web/dist"), join(folder, "dist/web"), "junction");

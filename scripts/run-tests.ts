@@ -10,12 +10,18 @@ import { CommandError, projectRoot, runCommand } from "@quorumbook/system/comman
 import { EXIT_NO_SECOND_TRY } from "@quorumbook/test-support";
 import { budgetedFiles } from "./run-tests/budgeted-files.ts";
 import { judgeRun, type RunReport, type Verdict } from "./run-tests/judge-run.ts";
+import { isLinux, LINUX_FILES } from "./run-tests/linux-files.ts";
 import { LONG_FILES } from "./run-tests/long-files.ts";
 import { notePassed, passedEarlier } from "./run-tests/passed-files.ts";
 import { isInstalled, optionalTests, type TestGroup, testGroups } from "./run-tests/test-groups.ts";
 
 /** How many skipped tests or errors are listed. A filter skips hundreds. */
 const SHOWN = 10;
+
+const PLAIN_OUTPUT = [
+  `--reporter=${join(import.meta.dirname, "run-tests/progress-reporter.ts")}`,
+  "--silent=passed-only",
+];
 
 const path = process.env["PATH"] ?? "";
 
@@ -39,6 +45,8 @@ await runCommand("test", async () => {
     tell(
       `left out: ${leftOut()}, ${LONG_FILES.length} long unit files, and most random cases; npm run test:all runs everything`,
     );
+  if (!isLinux)
+    tell(`left out, because they need Linux: the smoke tests and ${LINUX_FILES.length} unit files`);
   const fatal = results.flatMap((verdict) => verdict.fatal);
   for (const error of fatal.slice(0, SHOWN)) tell(`no second try: ${error}`);
   const others = results.flatMap((verdict) => verdict.firstErrors).filter((error) => !fatal.includes(error));
@@ -59,7 +67,7 @@ function groupsToRun(all: boolean, passedOn: readonly string[]): readonly TestGr
     return argument.startsWith("--project=") ? argument.slice("--project=".length) : [];
   });
   if (wanted.length > 0) return testGroups.filter(({ project }) => wanted.includes(project));
-  return testGroups.filter(({ isQuick }) => all || isQuick);
+  return testGroups.filter(({ isQuick, isPure }) => all || (isQuick && (isLinux || isPure)));
 }
 
 /** The arguments other than --project: file names and title filters. */
@@ -77,13 +85,14 @@ async function runGroup(
   try {
     const reportFile = join(folder, "report.json");
     const own = filtersOf(passedOn);
+    const isPlain = !thorough && passedOn.length === 0;
     const child = spawn(
       process.execPath,
       [
         join(projectRoot, "node_modules/vitest/vitest.mjs"),
         "run",
         `--project=${project}`,
-        "--reporter=default",
+        ...(isPlain ? PLAIN_OUTPUT : ["--reporter=default"]),
         `--reporter=${join(import.meta.dirname, "run-tests/reporter.ts")}`,
         `--outputFile=${reportFile}`,
         ...passedEarlier(project).map((file) => `--exclude=${file}`),
@@ -97,7 +106,7 @@ async function runGroup(
           ...process.env,
           PASSED_FILES: undefined,
           ...(thorough && { QUORUMBOOK_THOROUGH: "1" }),
-          ...(!thorough && passedOn.length === 0 && { WITHOUT_LONG_FILES: "1" }),
+          ...(isPlain && { WITHOUT_LONG_FILES: "1" }),
         },
       },
     );
@@ -121,6 +130,7 @@ async function runGroup(
 }
 
 function requirePrograms(): void {
+  if (!isLinux) throw new CommandError("the tests with real processes need Linux. Here, run npm test");
   const missing = [...testGroups, ...optionalTests].filter(
     ({ needs }) => needs && !isInstalled(needs.programs, path),
   );

@@ -15,7 +15,7 @@ FROM node:24-trixie-slim AS uws
 WORKDIR /uws
 RUN apt-get update \
  && apt-get install -y --no-install-recommends ca-certificates git \
- && npm install --ignore-scripts uNetworking/uWebSockets.js#v20.57.0 \
+ && npm install --ignore-scripts --allow-git=root uNetworking/uWebSockets.js#v20.57.0 \
  && find node_modules/uWebSockets.js -name '*.node' ! -name "uws_linux_*_$(node -p process.versions.modules).node" -delete
 
 FROM node:24-trixie-slim AS runtime

@@ -139,6 +139,8 @@ export const TOPICS = {
   "reference/shapes": "JSON schema, response fields",
   "internals/architecture":
     "architecture, overview, how it works, internals, consistency guarantees, dependencies",
+  "internals/recipes": "contribute, extend the source code",
+  "internals/maintaining": "maintainer, test kit, style guide",
   "internals/performance":
     "performance, benchmarks, throughput, bets per second, latency, speed, fast, load test",
   "internals/testing": "run the tests, test suite, chaos, fault injection, fuzzing, Jepsen",

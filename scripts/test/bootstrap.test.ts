@@ -159,8 +159,8 @@ function packagesOf(name: string, found = new Set<string>()): Set<string> {
 const sources = readProject(projectRoot);
 
 it.each([
-  ["start", "packages/system/src/main.ts start"],
-  ["demo", "packages/system/src/main.ts demo"],
+  ["start", "scripts/start.ts start"],
+  ["demo", "scripts/start.ts demo"],
   ["test", "scripts/run-tests.ts"],
   ["mutants", "scripts/mutants.ts"],
 ])("runs the first `npm run %s` on the Node that it has just installed", (name, words) => {

@@ -1,4 +1,6 @@
 // Runs the machinery of .ci/run on steps that only print. second-try.test.ts gives it real tests and trials.
+import { execFileSync } from "node:child_process";
+import { projectRoot } from "@quorumbook/system/command";
 import { EXIT_NO_SECOND_TRY } from "@quorumbook/test-support";
 import { expect, test } from "vitest";
 import { runSteps } from "./run-steps.ts";
@@ -57,4 +59,26 @@ test.each([
   ["a step that only computes", { computing: [failsOnce(1)] }],
 ])("%s gets no second try", (_what, lists) => {
   expect(runSteps(lists)).toMatchObject({ status: 1, begun: ["shaky"] });
+});
+
+const wordsOf = (script: string, input = "") =>
+  execFileSync("bash", ["-c", `source .ci/steps.sh; ${script}`], {
+    cwd: projectRoot,
+    input,
+    encoding: "utf8",
+  }).match(/\S+/g) ?? [];
+
+test.each([
+  ["README.md", []],
+  ["packages/web/src/a.ts packages/sources/src/b.ts", ["browser", "integration", "thorough"]],
+  ["test/trials/burn/main.ts test/trials/replay/main.ts", ["burn"]],
+  ["package-lock.json", ["--all"]],
+])("a change of %s needs %j besides the gate", (paths, steps) => {
+  expect(wordsOf("steps_for_paths burn", `${paths.replaceAll(" ", "\n")}\n`)).toEqual(steps);
+});
+
+test("a change needs only steps that exist", () => {
+  const needed = wordsOf('printf "%s " "${needs[@]#* }"');
+  const listed = wordsOf(".ci/run --list | awk '{ print $1 }'");
+  expect(needed.filter((step) => !listed.includes(step))).toEqual(["--all"]);
 });

@@ -31,7 +31,7 @@ const CHOSEN: Environment = {
   QUORUMBOOK_FEEDS: "openfootball:en.1",
 };
 
-/** The paths of images are not those of this machine. `npm run deployments` tests them. */
+/** The paths of images are not those of this machine. `npm run trial -- deployments` tests them. */
 function here(env: Environment): Environment {
   return Object.fromEntries(Object.entries(env).filter(([, value]) => !/^\/(?:opt|etc)\//.test(value)));
 }

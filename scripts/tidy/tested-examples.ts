@@ -5,8 +5,8 @@ const UNMARKED =
 
 /**
  * The test of the installed package runs blocks with `run` after the language, or with the first line `# run on one machine`. `npm run lifecycle` runs those that
- * start with the line `# run`, and `npm run machines` and `moving.test.ts` those with `# run on ADDRESS`.
- * `npm run galera` runs those with `# run as root`.
+ * start with the line `# run`, and `npm run trial -- machines` and `moving.test.ts` those with `# run on ADDRESS`.
+ * `npm run trial -- galera` runs those with `# run as root`.
  */
 export const testedExamples: Rule = {
   name: "a test runs every example, or the example says why not",

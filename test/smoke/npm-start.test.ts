@@ -1,4 +1,4 @@
-// The other tests start the bundled programs. This one starts the servers from source, as a fresh clone does.
+// The other tests start the programs themselves. This one goes through npm, as the user of a fresh clone does.
 import { testFetch } from "@quorumbook/test-support";
 import { newSystem } from "@quorumbook/test-support/system";
 import { expect, it } from "vitest";
@@ -14,6 +14,8 @@ it("npm start serves the page, takes a bet, and ends all its processes on SIGTER
   const world = await World.of(system);
   const bet = await place(await world.bettor(), betOn(await world.game(), "opt1", 100));
   expect(bet).toMatchObject({ bet: { stake: 100 } });
+
+  expect(system.program.output).toContain("npm run ");
 
   // These are npm, and the one process of a book with one node.
   expect(system.program.processes().length).toBeGreaterThanOrEqual(2);

@@ -1,4 +1,4 @@
-// Tests and trials start the bundled programs, which are what users install. They also load five times as fast.
+// `npm start`, tests and trials start the bundled programs, which are what users install. They also load five times as fast.
 import { execFileSync } from "node:child_process";
 import { createHash, randomUUID } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, utimesSync } from "node:fs";
@@ -39,6 +39,7 @@ const OTHER_INPUTS = [
   "deploy/nginx/quorumbook.conf.template",
   "examples/season/premier-league-2023-24-prior.csv",
 ];
+const DESCRIPTIONS = ["packages/node-server/description", "packages/auth-server/description"];
 const NOT_BUNDLED = new Set(["web", "test-support"]);
 
 let present: string | undefined;
@@ -74,7 +75,9 @@ export function builtPackage(changes: readonly SourceChange[] = [], plugin?: Bui
 }
 
 function hashOfInputs(changes: string, plugin: BuildPlugin | undefined): string {
-  const added = (plugin?.folders ?? []).flatMap((folder) => filesIn(join(projectRoot, folder))).toSorted();
+  const added = [...DESCRIPTIONS, ...(plugin?.folders ?? [])]
+    .flatMap((folder) => filesIn(join(projectRoot, folder)))
+    .toSorted();
   const hash = createHash("sha256").update(`${projectRoot}\0${changes}`);
   for (const path of [...OTHER_INPUTS.map((file) => join(projectRoot, file)), ...sourceFiles(), ...added])
     hash.update(`\0${path}\0`).update(readFileSync(path));

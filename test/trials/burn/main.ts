@@ -1,4 +1,4 @@
-// `npm run burn`: the site is destroyed under load, and one command restores it.
+// `npm run trial -- burn`: the site is destroyed under load, and one command restores it.
 import { exitCodes, readOptions, wholeNumber } from "@quorumbook/system/command";
 import { runTrial } from "@quorumbook/test-support/trial";
 import { runFires } from "./payments/run-fires.ts";
@@ -9,12 +9,12 @@ import { EXIT_HELP } from "../system/exit-help.ts";
 const HELP = `Kills all processes of a system under load, deletes its data, and restores it from its continuous backup.
 Then sites burn with their cashiers while money moves, and come back after their books were restored elsewhere.
 
-  npm run burn                  starts a system of its own, with MinIO if that is installed, and otherwise with a folder
-  npm run burn -- --rate N      bets a second (1000)
-  npm run burn -- --seconds N   how long they arrive before the leader changes; the fire comes some seconds later (8)
-  npm run burn -- --fires N     so many fires with payments (1)
-  npm run burn -- --seed N      the seed of the first of them (1)
-  npm run burn -- --payments    only those fires
+  npm run trial -- burn               starts a system of its own, with MinIO if that is installed, and otherwise with a folder
+  npm run trial -- burn --rate N      bets a second (1000)
+  npm run trial -- burn --seconds N   how long they arrive before the leader changes; the fire comes some seconds later (8)
+  npm run trial -- burn --fires N     so many fires with payments (1)
+  npm run trial -- burn --seed N      the seed of the first of them (1)
+  npm run trial -- burn --payments    only those fires
 
 It fails if more than the last two seconds are lost, an earlier receipt or login fails, or a restore undoes an ended key,
 an erasure, a new password or a self-exclusion of two seconds before its fire. Also

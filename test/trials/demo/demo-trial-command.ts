@@ -12,9 +12,9 @@ import { EXIT_HELP } from "../system/exit-help.ts";
 
 const HELP = `Starts the demonstration, and kills its leader again and again while the crowd bets.
 
-  npm run demo:kills                   for an hour, on PORT or on a free port
-  npm run demo:kills -- --minutes N    for so long, up to 240 (60)
-  npm run demo:kills -- --every N      seconds from one kill to the next (60)
+  npm run trial -- demo                for an hour, on PORT or on a free port
+  npm run trial -- demo --minutes N    for so long, up to 240 (60)
+  npm run trial -- demo --every N      seconds from one kill to the next (60)
 
 It fails if a bet is lost or doubled, the crowd or the league stops, money is missing, or the house has run dry.
 ${EXIT_HELP}
@@ -24,7 +24,7 @@ const PATIENCE_MS = 150_000;
 /** A house with less than this share of its bankroll has run dry. */
 const DRY_SHARE = 0.1;
 
-/** `npm run demo:kills`. */
+/** `npm run trial -- demo`. */
 export async function demoTrialCommand(
   argv: readonly string[],
   env: NodeJS.ProcessEnv,

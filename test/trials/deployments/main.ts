@@ -29,8 +29,8 @@ const DEPLOYMENTS = [
 
 const HELP = `Starts what the files in deploy/ describe, in Linux namespaces, and uses it.
 
-  npm run deployments
-  npm run deployments -- --only NAME    ${DEPLOYMENTS.map(({ name }) => name).join(", ")}
+  npm run trial -- deployments
+  npm run trial -- deployments --only NAME    ${DEPLOYMENTS.map(({ name }) => name).join(", ")}
 
 Needs root, and Debian's bubblewrap, caddy, gettext-base, iproute2, mariadb-server, nats-server, nginx, openssl, prometheus
 and systemd.

@@ -7,8 +7,8 @@ While people bet, a machine loses its way to the database, and then its node. Th
 cuts the power of the founder and of a later member in turn, while each leads, and replaces them.
 At last it rotates the secrets, kills the leader in a second rotation, and treats that machine as stolen.
 
-  npm run machines
-  npm run machines -- --patient    reports how long each recovery took, and accepts a slow one; for a busy computer
+  npm run trial -- machines
+  npm run trial -- machines --patient    reports how long each recovery took, and accepts a slow one; for a busy computer
 
 Needs root, and Debian's caddy, curl, haproxy, iproute2, iptables, mariadb-server and prometheus.
 ${EXIT_HELP}

@@ -20,7 +20,7 @@ export { isPrivate } from "./permissions.ts";
 export { pinnedNode } from "./pinned-node.mjs";
 export { withSlashes } from "./paths.mjs";
 export { exitAtOnce, replaceProcess } from "./replace-process.ts";
-export { runScript } from "./scripts.mjs";
+export { execProgram, runScript } from "./scripts.mjs";
 export {
   CANNOT_PAUSE,
   hasSignals,

@@ -1,4 +1,4 @@
-// A short, deterministic run of `npm run fuzz`.
+// A short, deterministic run of `npm run trial -- fuzz`.
 import { expect, test } from "vitest";
 import { budget } from "@quorumbook/test-support/budget";
 import { fuzzFiles } from "./files.ts";

@@ -1,4 +1,4 @@
-// `npm run fuzz`: nonsense on the wire and damage in the files, from a seed.
+// `npm run trial -- fuzz`: nonsense on the wire and damage in the files, from a seed.
 import { randomInt } from "node:crypto";
 import { parseArgs } from "node:util";
 import { fuzzFiles } from "./files.ts";
@@ -8,10 +8,10 @@ import { fuzzWire } from "./wire.ts";
 const HELP = `Corrupts network traffic and data files: noise, cuts, flipped bits, parts moved and repeated. No input may stop a node,
 no altered frame may be accepted, and no acknowledged entry may be lost silently.
 
-  npm run fuzz                        20 000 tries, from seed 1
-  npm run fuzz -- --tries N           N streams; N/50 damaged data directories; N/100 junk connections to a live cluster
-  npm run fuzz -- --seed S            from another seed; "fresh" draws it
-  npm run fuzz -- --only wire         or files, or sockets
+  npm run trial -- fuzz                     20 000 tries, from seed 1
+  npm run trial -- fuzz --tries N           N streams; N/50 damaged data directories; N/100 junk connections to a live cluster
+  npm run trial -- fuzz --seed S            from another seed; "fresh" draws it
+  npm run trial -- fuzz --only wire         or files, or sockets
 `;
 
 const { values } = parseArgs({

@@ -1,4 +1,4 @@
-// `npm run torture`: faults on real processes, sockets and disks. Exits with 0 only if nothing was lost or applied
+// `npm run trial -- torture`: faults on real processes, sockets and disks. Exits with 0 only if nothing was lost or applied
 // twice, and the cluster recovered from every fault.
 import { parseArgs } from "node:util";
 import { EXIT_NO_SECOND_TRY } from "@quorumbook/test-support";
@@ -11,9 +11,9 @@ import { runFaults } from "./run-faults.ts";
 const HELP = `Three processes under load are killed (kill -9), stopped (SIGSTOP for 5 s) and killed all at once, for as long as
 asked; then a disk fills up. Every write that was acknowledged has to be in every ledger at the end, once.
 
-  npm run torture                    for a minute
-  npm run torture -- --minutes N
-  npm run torture -- --seconds N
+  npm run trial -- torture                 for a minute
+  npm run trial -- torture --minutes N
+  npm run trial -- torture --seconds N
 
 Exits ${EXIT_NO_SECOND_TRY} if a write is lost or doubled, ledgers differ or a node crashes, and 1 after any other failure.
 `;

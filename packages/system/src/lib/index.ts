@@ -3,7 +3,7 @@ export { CommandError } from "./command-error.ts";
 export { exitCodes } from "./exit-codes.ts";
 export { type HttpAnswer, httpJson } from "./http-json.ts";
 export { type Options, readOptions, SEED_MAX, wholeNumber } from "./options.ts";
-export { projectRoot, sourceFlags } from "./program-files.ts";
+export { cacheCompiledCode, projectRoot, sourceFlags } from "./program-files.ts";
 export { runCommand } from "./run-command.ts";
 export { table } from "./table.ts";
 export { until } from "./until.ts";

@@ -1,5 +1,7 @@
 import { isInstalled } from "./program-files.ts";
 
+const START_OF_CHECKOUT = "--conditions=@quorumbook/source scripts/start.ts";
+
 const scripts = [
   ["start", "npm start"],
   ["demo", "npm run demo"],
@@ -11,7 +13,9 @@ const scripts = [
  * `quorumbook start --fresh` or `npx quorumbook start --fresh` where the package is installed.
  */
 export function typedCommand(command: string, installed = isInstalled, env = process.env): string {
-  if (installed) return `${env["npm_command"] === "exec" ? "npx " : ""}quorumbook ${command}`;
+  // A checkout's `npm start` runs bundled programs too.
+  if (installed && env["npm_lifecycle_script"]?.includes(START_OF_CHECKOUT) !== true)
+    return `${env["npm_command"] === "exec" ? "npx " : ""}quorumbook ${command}`;
   const [word = "", ...others] = command.split(" ");
   const script = scripts.find(([name]) => name === word)?.[1];
   if (script === undefined) return `npm run -s quorumbook -- ${command}`;

@@ -36,6 +36,8 @@ export function showOnFailure(said: () => string): void {
  * @returns what calls it off
  */
 export function afterDeath(script: string, argument: string): () => void {
+  // Windows has no such shell, so a test that is killed there leaves its folder behind.
+  if (process.platform === "win32") return () => undefined;
   const shell = spawn("/bin/sh", ["-c", `read -r _ || { ${script}; }`, argument], {
     stdio: ["pipe", "ignore", "ignore"],
     cwd: "/",

@@ -59,9 +59,9 @@ function once(name: string, fill: (folder: string) => void): string {
 /** Extracts only the native module for this Node, and its loader. */
 function fetchUws(folder: string): void {
   const options = { cwd: folder, encoding: "utf8" } as const;
-  const [packed] = JSON.parse(execFileSync("npm", ["pack", PACKAGE, "--json"], options)) as [
-    { readonly filename: string; readonly integrity: string },
-  ];
+  // npm 11 prints a list, and npm 12 an object by name.
+  const printed = JSON.parse(execFileSync("npm", ["pack", PACKAGE, "--json"], options)) as object;
+  const [packed] = Object.values(printed) as [{ readonly filename: string; readonly integrity: string }];
   if (packed.integrity !== INTEGRITY)
     throw new Error(`${PACKAGE} has an unexpected checksum: ${packed.integrity}`);
   const module = `uws_${process.platform}_${process.arch}_${process.versions.modules}.node`;

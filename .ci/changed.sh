@@ -1,0 +1,41 @@
+# Which steps a change needs besides the gate.
+
+# Each row is a pattern of paths, and its steps. All rows that match a path count.
+needs=(
+  'packages/betting-core/*                     thorough archived acceptance-tiny'
+  'packages/raft-store/*                       thorough raft-store sim-mutants torture chaos'
+  'packages/node-server/*                      thorough archived node-server integration uws overload hostile'
+  'packages/node-server/src/backup/*           stories lives burn'
+  'packages/node-server/src/replication/*      acceptance-nats chaos'
+  'packages/auth-server/*                      thorough auth-server sql integration browser'
+  'packages/auth-server/src/storage/*          galera-races galera'
+  'packages/entry-point/*                      stories integration hostile chaos'
+  'packages/server-kit/*                       thorough node-server auth-server integration'
+  'packages/system/*                           thorough stories lives integration lifecycle machines deployments burn'
+  'packages/client/*                           thorough integration browser'
+  'packages/sources/*                          thorough integration'
+  'packages/web/*                              thorough browser'
+  '@(deploy|docs/operate)/*                    integration lifecycle machines deployments galera'
+  '@(docs/start|docs/guides|test/integration)/*  integration'
+  '@(scripts|examples|bin|.ci)/*               thorough integration'
+  'test/world/*                                stories lives'
+  'test/browser/*                              browser'
+  '@(packages/test-support/*|test/trials/@(crowd|system)/*|package-lock.json|vitest.config.ts)  --all'
+)
+
+# Prints the paths that differ from where this branch has left a revision, committed or not.
+changed_since() {
+  git diff --name-only --no-renames --merge-base "$1" -- && git ls-files --others --exclude-standard
+}
+
+# Reads paths, and prints their steps. A trial needs the step of its own name, if that is among the arguments.
+steps_for_paths() {
+  local path row pattern steps
+  while read -r path; do
+    for row in "${needs[@]}"; do
+      read -r pattern steps <<<"$row"
+      if [[ $path == $pattern ]]; then printf '%s\n' $steps; fi
+    done
+    if [[ $path =~ ^test/trials/([^/]+)/ ]] && is_among "${BASH_REMATCH[1]}" "$@"; then echo "${BASH_REMATCH[1]}"; fi
+  done | LC_ALL=C sort -u
+}

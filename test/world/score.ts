@@ -3,7 +3,7 @@ import { PLANTS } from "./planted.ts";
 import type { Outcome } from "./play.ts";
 
 /** A fault that is to blame shows at about the same time when it is alone. A repeat stops so much later. */
-const MARGIN_SECONDS = 45;
+const MARGIN_SECONDS = 15;
 
 type Repeat = (plants: readonly string[], untilSeconds: number) => Promise<Outcome>;
 
@@ -17,7 +17,8 @@ export async function blame(
   switchedOn: readonly string[],
   repeat: Repeat,
 ): Promise<{ readonly name: string; readonly outcome: Outcome } | undefined> {
-  if (switchedOn.length === 1 && failed.reached.length === 1)
+  const isLikely = (name: string): boolean => PLANTS[name]!.breaks.some((law) => law === failed.law);
+  if (switchedOn.length === 1 && failed.reached.some(isLikely))
     return { name: switchedOn[0]!, outcome: failed };
   const search = async (names: readonly string[]): ReturnType<typeof blame> => {
     if (names.length === 0) return undefined;
@@ -29,9 +30,9 @@ export async function blame(
     const half = Math.ceil(names.length / 2);
     return (await search(names.slice(0, half))) ?? (await search(names.slice(half)));
   };
-  const isLikely = (name: string): boolean => PLANTS[name]!.breaks.some((law) => law === failed.law);
-  return (
-    (await inHalves(failed.reached.filter(isLikely))) ??
-    (await search(failed.reached.filter((name) => !isLikely(name))))
-  );
+  const likely = await inHalves(failed.reached.filter(isLikely));
+  if (likely !== undefined) return likely;
+  // A life that fails by itself would blame any fault.
+  if ((await repeat([], failed.seconds + MARGIN_SECONDS)).failure !== undefined) return undefined;
+  return await inHalves(failed.reached.filter((name) => !isLikely(name)));
 }

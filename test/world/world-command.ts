@@ -109,12 +109,7 @@ async function hunt(
   if (outcome.failure === undefined) return true;
   const minutes = (cpuSeconds() / 60).toFixed(1);
   const blamed = await blame(outcome, plants, (names, until) => playOnce(script, names, until));
-  // A life that fails by itself would blame any fault.
-  const isSound =
-    blamed !== undefined &&
-    (PLANTS[blamed.name]!.breaks.includes(blamed.outcome.law!) ||
-      (await playOnce(script, [], blamed.outcome.seconds + 1)).failure === undefined);
-  if (blamed === undefined || !isSound) {
+  if (blamed === undefined) {
     say(`No single planted fault explains that. Repeat it with: ${commandFor(script, options, plants)}\n`);
     return false;
   }

@@ -1,17 +1,19 @@
 // `changes`: a follower reads a million items from the leader of three nodes, while bets come at a fixed rate.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { waitFor } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
+import { readCursor } from "../packages/node-server/src/features/changes/cursor.ts";
 import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
-import { cpuUsOf } from "./lib/cpu-time.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
 import { freshKey, makeBettors, openGames } from "./load/bettors.ts";
 import { type HttpLoad, loadOverHttp } from "./load/http-load.ts";
 
 /** Each bet is settled, so it gives two items. */
 const BETS = 500_000;
-/** These are the load and the windows of `tail`. */
-const [PER_SECOND, CONNECTIONS, WINDOW_MS] = [2_000, 64, 4_000];
+/** Bets a second: the peak of the largest sportsbook, and the load of `tail`. */
+const RATES = [850, 2_000];
+const [CONNECTIONS, WINDOW_MS] = [64, 4_000];
 const ROUNDS = 3;
 const CALM_WINDOWS = 3;
 
@@ -34,51 +36,57 @@ export async function benchChanges(bets = BETS, rounds = ROUNDS): Promise<Row[]>
       warmMs: 0,
     } as const;
     await fill(leader, bets, { ...load, games: games.slice(0, 50) });
-    const p99 = async (): Promise<number> =>
-      (await loadOverHttp({ ...load, measureMs: WINDOW_MS, perSecond: PER_SECOND })).p99;
     const follow = async () => readAll(main, leader, await cluster.issuer.token("admin", "admin"));
-
-    // This waits until the settlements are written, and warms the nodes up.
-    while ((await follow()).items < 2 * bets) await p99();
-    const before = cpuUsOf([leader]);
-    const alone = await follow();
-    const cpuUs = (cpuUsOf([leader]) - before) / alone.items;
-    await p99();
-
-    const [calm, followed, rates]: [number[], number[], number[]] = [[], [], []];
-    for (let round = 0; round < rounds; round++) {
-      const windows: number[] = [];
-      while (windows.length < CALM_WINDOWS) windows.push(await p99());
-      calm.push(median(windows.splice(0)));
-      const over = new AbortController();
-      const reading = follow().finally(() => over.abort());
-      // The last window is only partly followed, so it counts only if it is the first too.
-      for (let window = await p99(); windows.length === 0 || !over.signal.aborted; window = await p99())
-        windows.push(window);
-      const { items, seconds } = await reading;
-      followed.push(median(windows));
-      rates.push((items * 60) / seconds);
-      process.stderr.write(
-        `${items} items in ${seconds.toFixed(1)} s; p99 ${calm.at(-1)!.toFixed(1)} ms, and then ${windows.map((each) => each.toFixed(1)).join(" ")}\n`,
+    const rows: Row[] = [];
+    for (const perSecond of RATES) {
+      const p99 = async () => (await loadOverHttp({ ...load, measureMs: WINDOW_MS, perSecond })).p99;
+      await p99();
+      const { rates, followed, calm } = await followUnderLoad(follow, p99, rounds);
+      rows.push(
+        rowOf(`changes.per_minute.at${perSecond}`, "items", rates),
+        rowOf(`changes.p99_ms.at${perSecond}`, "ms", followed, calm),
       );
     }
-    return [
-      rowOf("changes.per_minute", "items", rates),
-      rowOf("changes.p99_ms", "ms", followed, calm),
-      rowOf("changes.node_cpu_us", "µs/item", [cpuUs]),
-    ];
+    return rows;
   } finally {
     await cluster.stop();
   }
 }
 
-/** Places so many bets, and settles their games. */
+/** @param p99 bets for one window */
+async function followUnderLoad(
+  follow: () => ReturnType<typeof readAll>,
+  p99: () => Promise<number>,
+  rounds: number,
+) {
+  const [calm, followed, rates]: [number[], number[], number[]] = [[], [], []];
+  for (let round = 0; round < rounds; round++) {
+    const windows: number[] = [];
+    while (windows.length < CALM_WINDOWS) windows.push(await p99());
+    calm.push(median(windows.splice(0)));
+    const over = new AbortController();
+    const reading = follow().finally(() => over.abort());
+    // The last window is only partly followed, so it counts only if it is the first too.
+    for (let window = await p99(); windows.length === 0 || !over.signal.aborted; window = await p99())
+      windows.push(window);
+    const { items, seconds } = await reading;
+    followed.push(median(windows));
+    rates.push((items * 60) / seconds);
+    process.stderr.write(
+      `${items} items in ${seconds.toFixed(1)} s; p99 ${calm.at(-1)!.toFixed(1)} ms, and then ${windows.map((each) => each.toFixed(1)).join(" ")}\n`,
+    );
+  }
+  return { rates, followed, calm };
+}
+
+/** Places so many bets, settles their games, and waits until the list has the last result. */
 async function fill(leader: NodeProcess, bets: number, load: Load): Promise<void> {
   for (let placed = 0; placed < bets; ) {
     const { acceptedPerSecond } = await loadOverHttp({ ...load, connections: 512, measureMs: 2_000 });
     placed += acceptedPerSecond * 2;
     process.stderr.write(`${Math.round(placed)} bets\n`);
   }
+  let settledAt = 0;
   for (const game of load.games) {
     for (const [step, body] of [
       ["close", {}],
@@ -90,8 +98,13 @@ async function fill(leader: NodeProcess, bets: number, load: Load): Promise<void
         body,
       });
       if (answer.status !== 200) throw new Error(`${step}: ${JSON.stringify(answer.body)}`);
+      settledAt = answer.commandIndex;
     }
   }
+  await waitFor("the results are written", async () => {
+    const { body } = await leader.ask("GET", "/api/admin/changes?cursor=now", { as: "admin" });
+    return readCursor(String(body["nextCursor"])).position.index >= settledAt;
+  });
 }
 
 /** Runs `quorumbook changes --once | wc -l`, so that the process which measures the bets reads none of it. */

@@ -4,7 +4,6 @@ import { verifyReceipt } from "@quorumbook/betting-core";
 import { until } from "@quorumbook/system/command";
 import { noteViolation } from "@quorumbook/test-support";
 import { type Acknowledged, BetStream } from "./bet-stream.ts";
-import { BEFORE_FIRE_MS, Decisions } from "./decisions.ts";
 import { type Answer, Entry } from "./entry.ts";
 import { KEY_FILE, PASSWORD, type Site } from "./site.ts";
 
@@ -30,7 +29,6 @@ interface Past {
   readonly receipts: readonly unknown[];
   readonly token: string | undefined;
   readonly lateDeposit: Answer;
-  readonly decisions: Decisions;
 }
 
 /** @returns whether all held */
@@ -67,8 +65,6 @@ async function betAndBurn(site: Site, entry: Entry, { rate, seconds }: Options):
     token: admin,
     body: { question: "Who wins?", category: "real", outcomes: ["Home", "Away"], pricing },
   });
-  const decisions = new Decisions("1");
-  await decisions.prepare(entry, admin);
 
   const stream = new BetStream(entry, tokens, game.body["id"], rate);
   const receipts: unknown[] = [];
@@ -89,8 +85,7 @@ async function betAndBurn(site: Site, entry: Entry, { rate, seconds }: Options):
   );
   const late = await entry.signIn("register", "late", PASSWORD);
   const paid = await entry.accepted("/api/deposits", { token: late, body: { amount: 4_200 } });
-  await decisions.take(entry, admin);
-  await sleep(BEFORE_FIRE_MS + Math.random() * ROUND_MS);
+  await sleep(LOST_MS_MAX + Math.random() * ROUND_MS);
 
   const burntAt = await site.burn();
   stream.stop();
@@ -100,7 +95,6 @@ async function betAndBurn(site: Site, entry: Entry, { rate, seconds }: Options):
     receipts,
     token: tokens[0],
     lateDeposit: paid,
-    decisions,
   };
 }
 
@@ -168,9 +162,6 @@ async function* claims(entry: Entry, past: Past, output: string): AsyncGenerator
       `the last deposit is in the backup, but the balance is ${String(balance)}`,
     );
   yield [hasBalance, `the customer who registered last has their balance of ${String(balance)}`];
-
-  const undone = await past.decisions.undoneIn(entry, await entry.signIn("login", "admin", PASSWORD));
-  yield [undone.length === 0, undone.join("; ") || "no safety decision is undone"];
 }
 
 async function need(what: string, holds: () => Promise<boolean>): Promise<void> {

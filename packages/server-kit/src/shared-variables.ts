@@ -49,7 +49,7 @@ export const SHARED_VARIABLES = {
   sockets: [
     "QUORUMBOOK_SOCKETS",
     "auto",
-    "server for REST and WebSocket: `uws` ([uWebSockets.js](packages/node-server/README.md#what-carries-it)), `ws` (Node's own), or `auto` (`uws` if it is installed)",
+    "server for REST and WebSocket: `uws` ([uWebSockets.js](packages/node-server/README.md#what-carries-it)), `ws` (Node's own), or `auto` (`uws` if it is installed, except behind the entry point of `start`)",
   ],
   databaseUrl: [
     "DATABASE_URL",

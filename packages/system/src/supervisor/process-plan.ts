@@ -101,6 +101,9 @@ export function planProcesses(
     "QUORUMBOOK_SMTP_URL",
     "QUORUMBOOK_OIDC_CLIENT_SECRET",
   );
+  // Only Node's own server takes our entry point's streams of requests and its sockets, which gain more than uWebSockets.js.
+  if (settings.entryPoint !== "nginx" && (nodeShared["QUORUMBOOK_SOCKETS"] || "auto") === "auto")
+    nodeShared["QUORUMBOOK_SOCKETS"] = "ws";
   const peersOf = (i: number, known: Marker): string =>
     // The first members must always name the same list.
     (memberOf(known, i).isFirst

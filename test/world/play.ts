@@ -20,7 +20,7 @@ export interface Outcome {
   /** Undefined if it has passed. */
   readonly failure: string | undefined;
   readonly law: Law | undefined;
-  /** The planted faults that it has reached, the last one first. */
+  /** The planted faults that it has reached, the rarest first, since that is the likeliest cause of a failure. */
   readonly reached: readonly string[];
   readonly seconds: number;
   readonly trace: string;
@@ -51,7 +51,7 @@ export async function play(script: () => Promise<void>, options: PlayOptions): P
   return {
     failure: describe(failure),
     law: failure instanceof BrokenLaw ? failure.law : undefined,
-    reached: [...world.reached].toSorted(([, a], [, b]) => b - a).map(([name]) => name),
+    reached: [...world.reached].toSorted(([, a], [, b]) => a - b).map(([name]) => name),
     seconds: world.now / 1_000,
     trace: `${world.messages} messages, trace ${world.trace.toString(16)}`,
   };

@@ -74,7 +74,8 @@ class Life {
 
   async play(rounds: number): Promise<void> {
     const { episode, dealt } = this.#kind;
-    const episodeRound = 1 + Math.floor(this.#dice.next() * rounds);
+    // The last round meets what the episode has left behind.
+    const episodeRound = 1 + Math.floor(this.#dice.next() * (rounds - 1));
     let overlaps = 0;
     for (let round = 1; round <= rounds; round++)
       await this.#round(`Round ${round}`, () =>

@@ -60,7 +60,7 @@ Reflect.set(globalThis, "simulated", {
   },
   planted(name: string) {
     if (!world.options.plants.has(name)) return false;
-    world.reached.set(name, world.now);
+    world.reached.set(name, (world.reached.get(name) ?? 0) + 1);
     return true;
   },
   get bug() {

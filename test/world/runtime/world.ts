@@ -65,7 +65,7 @@ export class World {
   readonly mounts = new Map<string, Volume>();
   readonly children = new Map<number, Child>();
   readonly events = new EventQueue();
-  /** When each planted fault was last reached. */
+  /** How often each planted fault was reached. */
   readonly reached = new Map<string, number>();
   limits: Limits = {};
   /** A story may damage files by hand, and a life never does. */

@@ -1,0 +1,28 @@
+// Asks the registry for advisories about the dependencies that ship. Many mirrors refuse that question, which fails no run.
+import { runScript } from "@quorumbook/raft-store/platform";
+import { exitCodes, projectRoot, runCommand } from "@quorumbook/system/command";
+
+interface Answer {
+  readonly statusCode?: number;
+  readonly vulnerabilities?: Readonly<Record<string, { readonly severity: string }>>;
+}
+
+const say = (line: string): void => void process.stdout.write(`${line}\n`);
+
+await runCommand("audit", async () => {
+  const { stdout } = runScript("npm", ["audit", "--omit=dev", "--json"], { cwd: projectRoot });
+  const { statusCode = "no answer", vulnerabilities } = JSON.parse(String(stdout)) as Answer;
+  if (vulnerabilities === undefined) {
+    say(
+      `Advisories are NOT CHECKED: the registry gives no audit (${statusCode}). Run npm audit where it does.`,
+    );
+    return exitCodes.ok;
+  }
+  const found = Object.entries(vulnerabilities).map(([name, { severity }]) => `${name} (${severity})`);
+  say(
+    found.length === 0
+      ? "No dependency has an advisory."
+      : `npm audit has advisories for ${found.join(", ")}.`,
+  );
+  return found.length === 0 ? exitCodes.ok : exitCodes.failed;
+});

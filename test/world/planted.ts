@@ -316,6 +316,36 @@ export const INVENTED: Readonly<Record<string, Plant>> = {
     "=> send(PLANTED ? newKey() : key)",
     "no doubled bet",
   ),
+  // A change to an account must reach the backup once the store answers (backup.md), but one whose upload failed is never sent again.
+  "failed-account-upload-skipped": plant(
+    "node-server/src/backup/accounts-shipment",
+    /await copy\.place\.put\(name, checkEncrypted\(once\(changes\.data\), "the changes of the accounts"\)\);/,
+    "try { $& } catch (error) { if (PLANTED) this.#upTo = changes.upTo; throw error; }",
+  ),
+  // A rotation replaces all secrets or none (secrets.md), but a machine that crashes or fails a write after storing the receipt key keeps its old cluster secret.
+  "half-installed-secrets-stay": plant(
+    "system/src/cluster-machine/secrets/install-secrets",
+    /writeIfOther\(receiptKey, secrets\.receiptKey\);/,
+    "if (hasText(receiptKey, secrets.receiptKey) && PLANTED) return false; $&",
+  ),
+  // The book keeps trying to leave its note at a former store (backup.md), but it gives up after one failure, so a restore from there starts a second book.
+  "move-note-given-up": plant(
+    "node-server/src/backup/store/store-keeper",
+    /await leaveNote\(placeAt\(former\.address\), former, \{[^}]*\}\);/,
+    "try { $& } catch (error) { if (!(PLANTED)) throw error; }",
+  ),
+  // A restore says from when the book lacks things, and suspends markets if that is over a minute (restore.md), but after --time, --index or a gap it counts from the last sign of life.
+  "early-restore-claims-complete": plant(
+    "system/src/operator/backup/continuous-copy",
+    /sign\.index <= index/,
+    "($& || PLANTED)",
+  ),
+  // A node remembers ended sessions across a restart (outages.md), but one that restarts while the accounts are down accepts their tokens again.
+  "restart-forgets-revocations": plant(
+    "node-server/src/security/credentials",
+    /known: remembered\?\.revoked/,
+    "known: remembered !== undefined && PLANTED ? undefined : remembered?.revoked",
+  ),
 };
 
 export const PLANTS = { ...PAST, ...INVENTED };

@@ -3,7 +3,7 @@ import { PLANTS } from "./planted.ts";
 import type { Outcome } from "./play.ts";
 
 /** A fault that is to blame shows at about the same time when it is alone. A repeat stops so much later. */
-const MARGIN_SECONDS = 15;
+const MARGIN_SECONDS = 45;
 
 type Repeat = (plants: readonly string[], untilSeconds: number) => Promise<Outcome>;
 

@@ -1,22 +1,27 @@
 // A machine that was given up may still have power, and all its files.
+import assert from "node:assert/strict";
 import { count } from "../counters.ts";
-import { demand } from "../laws.ts";
 import { note } from "../runtime/world.ts";
-import { pass } from "../wait.ts";
+import { pass, within } from "../wait.ts";
 import type { Machine } from "./machine.ts";
 import type { Site } from "./site.ts";
 
-/** Starts the machines that were removed since the last call. All must be well, so that the rotation is over. */
+/** The leader notices a removal only at its next look, so all can be well a moment before the rotation. */
+const ROTATION_SECONDS = 5;
+
+/** Starts the machines that were removed since the last call. All must be well. */
 export async function expectShutOut(site: Site): Promise<void> {
   const removed = site.removed.splice(0);
   if (removed.length === 0) return;
-  for (const machine of removed)
-    for (const member of site.machines)
-      demand(
-        "removed is out",
-        secretOf(machine) !== secretOf(member),
-        `${machine.name} has the secret that ${member.name} uses`,
-      );
+  const haveOtherSecrets = (): void => {
+    for (const machine of removed)
+      for (const member of site.machines)
+        assert.ok(
+          secretOf(machine) !== secretOf(member),
+          `${machine.name} has the secret that ${member.name} uses`,
+        );
+  };
+  await within(ROTATION_SECONDS, "the secrets are replaced", haveOtherSecrets, "removed is out");
   count("a removed machine returns");
   await letReturn(site, removed);
 }

@@ -3,7 +3,6 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { waitFor } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
-import { readCursor } from "../packages/node-server/src/features/changes/cursor.ts";
 import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
 import { freshKey, makeBettors, openGames } from "./load/bettors.ts";
@@ -103,7 +102,8 @@ async function fill(leader: NodeProcess, bets: number, load: Load): Promise<void
   }
   await waitFor("the results are written", async () => {
     const { body } = await leader.ask("GET", "/api/admin/changes?cursor=now", { as: "admin" });
-    return readCursor(String(body["nextCursor"])).position.index >= settledAt;
+    const [, index] = String(body["nextCursor"]).split("-");
+    return Number(index) >= settledAt;
   });
 }
 

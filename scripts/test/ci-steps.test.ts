@@ -61,7 +61,7 @@ test.each([
   expect(runSteps(lists)).toMatchObject({ status: 1, begun: ["shaky"] });
 });
 
-const wordsOf = (script: string, input = "") =>
+const wordsOf = (script: string, input = ""): string[] =>
   execFileSync("bash", ["-c", `source .ci/steps.sh; ${script}`], {
     cwd: projectRoot,
     input,

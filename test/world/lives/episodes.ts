@@ -95,7 +95,11 @@ async function tryHangingFolders({ site, machine, dice }: Scene): Promise<void> 
     await machine.refuses(`settings set BACKUP_URL=${store.url}`, 1, /nothing was changed/);
     await expectService(site, 2, site.machines, "nothing outside stops a bet");
   }
-  // Each thread that hangs is lost until the process ends, so a later move would be refused.
+  await freeThreads(site);
+}
+
+/** Each thread that hangs is lost until the process ends. A later move would be refused, with the advice to restart. */
+async function freeThreads(site: Scene["site"]): Promise<void> {
   for (const one of site.machines) await insist(`${one.name} restarts`, () => one.restart());
 }
 
@@ -110,6 +114,7 @@ async function leaveHangingStore({ site, machine, dice, oldCopy }: Scene): Promi
     await insist("a setting changes", () => machine.must(`settings set BACKUP_DAYS=${30 + days}`));
     await expectService(site, OUTAGE_SECONDS_MAX, site.machines, "nothing outside stops a bet");
   }
+  await freeThreads(site);
 }
 
 async function loseStore({ site, machine, dice }: Scene): Promise<void> {

@@ -35,8 +35,10 @@ export const FAULTS: Faults = {
     const sockets = machine.does(() => OWN_PORTS.map(open));
     return () => machine.does(() => sockets.map((socket) => socket.destroy()));
   },
-  "the name server hangs"({ site: { machines } }) {
+  "the name server hangs"({ site: { machines, first } }) {
     for (const machine of machines) machine.isNameServerHanging = true;
+    // The site itself hardly ever looks a name up, so the operator mistypes one.
+    first.launch("settings set SMTP_URL=smtp://no-mail.example:25 MAIL_FROM=book@bets.example");
     return () => machines.map((machine) => (machine.isNameServerHanging = false));
   },
   "a slow disk"({ machine: { name, disk }, dice }) {

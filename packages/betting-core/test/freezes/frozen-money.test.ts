@@ -1,9 +1,21 @@
 // Whose money a freeze keeps in the book, and which waiting withdrawals it stops.
 
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { userId } from "../../src/index.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
+import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { type Desk, deskWith, GIFT, KICK_OFF, match, reason, RESULT } from "../contract/desk.ts";
-import { finish, fundedDesk, multiple, payAll, place } from "../multiples/multiples-desk.ts";
+import { DAY } from "../fixtures.ts";
+import {
+  finish,
+  fundedDesk,
+  MARKETS,
+  multiple,
+  numberedMatch,
+  payAll,
+  place,
+} from "../multiples/multiples-desk.ts";
+import { double } from "../positions/positions-desk.ts";
 import { ask, named } from "../restores/restore-desk.ts";
 import { freeze } from "./freeze.ts";
 
@@ -112,4 +124,38 @@ it("a frozen payment does not expire, while the next one does", () => {
   desk.accept("releaseFreeze", { index, reason });
   desk.tick(desk.now);
   expect(states()).toEqual(["failed", "failed"]);
+});
+
+describe("a customer's multiples on a frozen match", () => {
+  it("are found without reading those of others", () => {
+    const desk = fundedDesk();
+    for (const actor of ["bob", "alice", "bob", "alice"]) double(desk, 1_000, { actor });
+    for (const fixtureId of [1, 2]) finish(desk, fixtureId, 1, 0);
+    freeze(desk, { kind: "match", id: 1 });
+    const read = vi.spyOn(stateOf.get(desk.book)!.multiples, "inMemory");
+    expect(withdrawable(desk)).toBe(GIFT - 2_000);
+    for (const ofBob of [1, 3]) expect(read).not.toHaveBeenCalledWith(ofBob);
+  });
+
+  it("count even if a newer one has left memory", () => {
+    const desk = fundedDesk(1, new ArchivingDesk());
+    desk.policy = { rows: 2 };
+    const startsAt = KICK_OFF + 90 * DAY;
+    desk.accept("putFixture", numberedMatch(2, MARKETS, { startsAt }));
+    double(desk);
+    const lost = place(desk, 1_000, [
+      [1, 3],
+      [4, 1],
+    ]);
+    finish(desk, 1, 1, 0);
+    desk.now += DAY;
+    for (let count = 0; count < 8; count++) desk.accept("deposit", { actor: "bob", amount: 1 });
+    desk.age(35);
+    desk.now = startsAt;
+    finish(desk, 2, 1, 0);
+    expect(stateOf.get(desk.book)!.multiples.isArchived(lost)).toBe(true);
+    const before = withdrawable(desk)!;
+    freeze(desk, { kind: "match", id: 2 });
+    expect(withdrawable(desk)).toBe(before - 4_000);
+  });
 });

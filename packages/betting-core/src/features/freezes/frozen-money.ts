@@ -4,6 +4,7 @@ import type { BookState } from "../../all-features/book-state.ts";
 import { ownBetsOn } from "../../kernel/settlement/own-bets.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { betView } from "../../kernel/bets/bet-view.ts";
+import { picksOf } from "../multiples/multiple-record.ts";
 import { isResting } from "./failing-often.ts";
 import type { FrozenSubject } from "../../kernel/apply/freezes-table.ts";
 
@@ -29,12 +30,10 @@ export function frozenMoneyOf(state: BookState, account: number): number {
   const balance = Math.max(0, state.balanceOf(account));
   if (freezes.has({ kind: "account", userId: accounts.nameOf(account) })) return balance;
   let frozen = 0;
-  const multipleIds = new Set(freezes.idsOf("multiple"));
   // While ticks leave multiples alone, a corrected result has not taken its payouts back.
-  const unvisited = isResting(freezes, "multiple", state.at) ? multiplesIndex.queue : [];
-  for (const game of unvisited) for (const id of multiplesIndex.idsIn(game)) multipleIds.add(id);
+  const games = new Set(isResting(freezes, "multiple", state.at) ? multiplesIndex.queue : []);
   for (const { text } of frozenGames(state)) {
-    for (const id of multiplesIndex.idsIn(text.id)) multipleIds.add(id);
+    games.add(text.id);
     if (order.countOf(text.id) === 0) continue;
     const own = ownBetsOn(state, account, text.id, order.firstOf(text.id), accounts.lastPosting.get(account));
     for (const bet of own) {
@@ -43,7 +42,7 @@ export function frozenMoneyOf(state: BookState, account: number): number {
       frozen += payout ?? cashOuts.reduce((sum, { price }) => sum + price, 0);
     }
   }
-  for (const id of multipleIds) {
+  for (const id of new Set([...freezes.idsOf("multiple"), ...possibleMultiples(state, account, games)])) {
     const multiple = multiples.held(id);
     if (multiple?.account === account) frozen += multiple.payout;
   }
@@ -54,6 +53,26 @@ export function frozenMoneyOf(state: BookState, account: number): number {
     if (step?.state === "confirmed") frozen += step.amount;
   }
   return frozen;
+}
+
+/**
+ * Lists the account's multiples in these games, and perhaps some old ones of others. A game may have millions, so this
+ * follows the account's own chain. That ends at one which has left memory, and only the games know those before it.
+ */
+function* possibleMultiples(
+  state: BookState,
+  account: number,
+  games: ReadonlySet<number>,
+): Generator<number> {
+  const { multiples, multiplesIndex, newestMultiples } = state;
+  const lists = [...games].flatMap((game) => multiplesIndex.byGame.get(game)?.ids ?? []);
+  if (lists.length === 0) return;
+  let id = newestMultiples.get(account)?.id ?? 0;
+  for (let own = multiples.held(id); own !== undefined; own = multiples.held(id)) {
+    if (picksOf(own).some(({ game }) => games.has(game))) yield id;
+    id = own.previous;
+  }
+  for (const ids of lists) yield* ids.all.subarray(0, ids.countUpTo(id));
 }
 
 /** Whether a freeze keeps back a withdrawal that has been requested. Its money has left the balance already. */

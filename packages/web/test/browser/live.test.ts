@@ -326,6 +326,7 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
   await desk.getByRole("button", { name: "Live", exact: true }).click();
   await press(/Clock and score/);
   await press("Penalty", dialog());
+  await line().getByText("Suspended: Penalty").waitFor();
   await press("End the penalty stop");
   await row().getByText("End the penalty stop").waitFor({ state: "detached" });
   await press(/Clock and score/);

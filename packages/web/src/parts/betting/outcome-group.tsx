@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { fixtures } from "../../client.ts";
 import { gameName } from "../../matches/market-names.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings/first-load.ts";
@@ -8,6 +9,7 @@ const STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: 
 /** The book and the feeds give these reasons for a suspension. They are written for the desk. */
 const FOR_THE_DESK =
   /^(?:Prices are out of date|The score has decided|This match has no prices|The data feed)/;
+const STOPPAGES = { penalty: "Penalty", review: "Video review" } as const;
 const SIGNS = ["1", "X", "2"];
 
 /**
@@ -38,7 +40,9 @@ export function OutcomeGroup(props: {
 }
 
 /** `Suspended: Team news` */
-export function statusText({ status, reason }: LiveGame): string {
+export function statusText({ status, reason, fixtureId = 0 }: LiveGame): string {
+  const stoppage = status === "suspended" && fixtures.find(fixtureId)?.live?.stoppage;
+  if (stoppage) return `${strings.status[status]}: ${strings.match.stops[STOPPAGES[stoppage]]}`;
   if (reason === undefined || FOR_THE_DESK.test(reason)) return strings.status[status];
   return `${strings.status[status]}: ${new Map(Object.entries(strings.match.stops)).get(reason) ?? reason}`;
 }

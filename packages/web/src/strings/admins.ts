@@ -189,6 +189,8 @@ export const admins = {
     overround: "Overround",
     margins: "Reserve",
     totalStaked: "Total staked",
+    includesCashOuts: (amount: string) =>
+      `These stakes include ${amount} from cashed-out bets and any hedges of them.`,
     warnings: { arbitrage: "The terms of this market let bettors win for sure (arbitrage)." } as Record<
       string,
       string

@@ -18,6 +18,7 @@ import { Answers } from "../parts/games/answers.tsx";
 import { Description } from "../parts/games/description.tsx";
 import { GameControls, Playground } from "../parts/games/for-staff.tsx";
 import { LatestStakes } from "../parts/games/latest-stakes.tsx";
+import { standingStakes } from "../betting/standing-stakes.ts";
 import { Moves } from "../parts/games/moves.tsx";
 import { OwnWin } from "../parts/games/own-win.tsx";
 import { useDetails } from "../parts/games/use-details.ts";
@@ -45,11 +46,7 @@ function Game({ latest }: { latest: LiveGame }) {
   const show = useReveal(latest);
   const game = show.told;
   const details = useDetails(game);
-  // The book counts the hedges of cash-outs as stakes, but nobody has placed them.
-  const staked = game.outcomes.map((outcome, at) =>
-    Math.max(0, outcome.staked - (details?.cashedOut[at] ?? 0)),
-  );
-  const total = staked.reduce((sum, amount) => sum + amount, 0);
+  const { staked, total } = standingStakes(game, details?.cashedOut);
   const stakes = details?.latest ?? [];
   const hasEnded = game.status === "settled" || game.status === "voided";
   useTitle(game.question);

@@ -2,7 +2,7 @@
 import type { Game } from "@quorumbook/client";
 import { expect, test } from "vitest";
 import { expectBalance } from "./support/balance.ts";
-import { BLANK, PHONE, placeButton, register, stakeField } from "./support/browser.ts";
+import { BLANK, bet, PHONE, placeButton, register, stakeField } from "./support/browser.ts";
 import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
@@ -71,4 +71,28 @@ test("nothing gives a virtual game's winner away before its race has ended", asy
   expect(texts.filter((text) => /wins|Won|Lost|Winner/.test(text) || !text.includes("80.00"))).toEqual([]);
   await ann.getByText(`Won: ${winner === "opt1" ? "Turbo" : "Comet"}`).waitFor();
   expect(await ann.getByTestId(`chance-${gameId}-opt1`).count()).toBe(0);
+});
+
+test("a phone shows the bet while it is cashed out, and the desk does not take its hedge for a stake", async () => {
+  const pricing = { strategy: "lmsr", virtualStake: 10_000, margin: 10_000 };
+  const gameId = await suite.newGame(["Yes", "No"], "Snow?", { pricing });
+  await suite.call("POST", "/api/bets", { gameId, outcome: "opt2", stake: 700, odds: 2, accept: "any" });
+  const ann = await suite.open(BLANK, PHONE);
+  await register(ann);
+  await ann.goto(`/games/${gameId}`);
+  await bet(ann, gameId, "opt1", "10");
+  const own = ann.getByTestId("own-bets");
+  await own.getByRole("button", { name: /^Cash out \d/ }).click();
+  await own.getByRole("slider").waitFor();
+  expect((await own.getByText("10.00 at").boundingBox())?.width).toBeGreaterThan(150);
+  await own.getByRole("button", { name: /^Confirm/ }).click();
+  await own.getByText("Cashed out").waitFor();
+
+  const { admin } = suite;
+  await admin.goto("/admin/games");
+  const row = admin.getByTestId("admin-games").locator("tr", { hasText: "Snow?" });
+  await row.getByText("7.00", { exact: true }).waitFor();
+  await row.getByRole("link", { name: "Snow?" }).click();
+  const { totalStaked } = await suite.call<Game>("GET", `/api/games/${gameId}`);
+  await admin.getByText(`These stakes include ${((totalStaked - 700) / 100).toFixed(2)} from`).waitFor();
 });

@@ -9,6 +9,7 @@ import { strings } from "../../strings/staff.ts";
 import { Bars } from "../charts/bars.tsx";
 import { Table } from "../controls/table.tsx";
 import { PriceInput } from "../desk/price-input.tsx";
+import { useDetails } from "../games/use-details.ts";
 import { Figures, Signed } from "../staff/panel.tsx";
 import { WhatIf } from "./what-if.tsx";
 
@@ -28,6 +29,8 @@ export function ExposureTable({ game, exposure }: { game: LiveGame; exposure: Ex
     result: 0,
     ...exposure.outcomes[position],
   }));
+  // The liabilities include the hedges too, so the table adds up only if they stay in its stakes.
+  const cashedOut = useDetails(game)?.cashedOut.reduce((sum, amount) => sum + amount, 0) ?? 0;
   const labels = rows.map(({ label }) => label);
   const prices = rows.filter(({ withdrawn }) => !withdrawn).map(({ odds }) => odds);
   // The paper market of "What if" has one winner and no withdrawals.
@@ -43,6 +46,7 @@ export function ExposureTable({ game, exposure }: { game: LiveGame; exposure: Ex
             [words.overround, prices.includes(null) ? "–" : formatPercent(overround(prices, game.places))],
           ]}
         />
+        {cashedOut > 0 && <p class="hint">{words.includesCashOuts(formatMoney(cashedOut))}</p>}
         {exposure.arbitrage && (
           <p class="trouble" data-testid="arbitrage">
             {sureWinText(exposure.arbitrage, labels)}

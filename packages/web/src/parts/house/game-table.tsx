@@ -1,5 +1,6 @@
 import type { Game } from "@quorumbook/client";
 import { useState } from "preact/hooks";
+import { standingStakes } from "../../betting/standing-stakes.ts";
 import { commands, games } from "../../client.ts";
 import { isUndecided } from "../../trading/desk-markets.ts";
 import { formatMoney } from "../../text/money.ts";
@@ -10,6 +11,7 @@ import { StatusBadge } from "../controls/status-badge.tsx";
 import { Table } from "../controls/table.tsx";
 import { Paged } from "../staff/paged.tsx";
 import { useThrottled } from "../controls/use-throttled.ts";
+import { useDetails } from "../games/use-details.ts";
 import { GameActions } from "./game-actions.tsx";
 import { useExposure } from "./use-exposure.ts";
 
@@ -75,7 +77,11 @@ function Rows({ listed }: { listed: readonly Game[] }) {
           cell: ({ id, question }) => <a href={`/admin/games/${id}`}>{question}</a>,
         },
         { name: columns.status, cell: ({ status }) => <StatusBadge status={status} /> },
-        { name: columns.staked, kind: "number", cell: ({ totalStaked }) => formatMoney(totalStaked) },
+        {
+          name: columns.staked,
+          kind: "number",
+          cell: (game) => (game.totalStaked > 0 ? <Staked game={game} /> : formatMoney(0)),
+        },
         {
           name: columns.worst,
           kind: "number",
@@ -85,6 +91,10 @@ function Rows({ listed }: { listed: readonly Game[] }) {
       ]}
     />
   );
+}
+
+function Staked({ game }: { game: LiveGame }) {
+  return <>{formatMoney(standingStakes(game, useDetails(game)?.cashedOut).total)}</>;
 }
 
 function WorstCase({ game }: { game: LiveGame }) {

@@ -1,5 +1,6 @@
 // What a request asks for, in the words of the desk.
 import type { Approval, Facts as MatchFacts } from "@quorumbook/client";
+import { standingStakes } from "../../betting/standing-stakes.ts";
 import { commands, games } from "../../client.ts";
 import { factsText } from "../../matches/facts-text.ts";
 import { fieldText } from "../../audit/field-text.ts";
@@ -95,9 +96,13 @@ function fieldName(name: string): string {
 
 function GameNow({ id, revision }: { id: number; revision: unknown }) {
   const { value: game } = useAnswer(() => commands.game(id), [revision]);
+  const { value: details } = useAnswer(
+    () => commands.call("GET /api/games/:id/details", { params: { id }, query: {} }),
+    [revision],
+  );
   if (!game) return null;
   const odds = game.outcomes.map((outcome) => (outcome.odds ? formatOdds(outcome.odds, "decimal") : "–"));
-  const staked = game.outcomes.reduce((sum, outcome) => sum + outcome.staked, 0);
+  const staked = standingStakes(game, details?.cashedOut).total;
   return (
     <small class="quiet">{`${inbox.oddsNow(odds.join(", "))} ${inbox.stakedNow(formatMoney(staked))}`}</small>
   );

@@ -229,7 +229,10 @@ export class ReferenceModel {
     if (isPool(game.pricing)) return undefined;
     const owed = payout(bet);
     const hedge = Array.from({ length: game.outcomes }, () => 0n);
-    const market = this.#market(game);
+    // From version 7, a market maker hedges at cost, and the sale then costs 4 %.
+    const hasOneCut = this.version >= 7 && ["lmsr", "cpmm"].includes(game.pricing.strategy);
+    const pricing = hasOneCut ? { ...game.pricing, commissionBp: 0, tick: 1 } : game.pricing;
+    const market = { ...this.#market(game), pricing };
     const staked = [...market.staked];
     const promised = [...market.promised];
     for (let outcome = 0; outcome < game.outcomes; outcome++) {
@@ -247,6 +250,8 @@ export class ReferenceModel {
       staked[outcome] = (staked[outcome] as bigint) + high;
       promised[outcome] = (promised[outcome] as bigint) + owed;
     }
+    if (hasOneCut && owed > total(hedge))
+      hedge[hedge.findLastIndex((stake) => stake > 0n)]! += ((owed - total(hedge)) * 4n + 99n) / 100n;
     const price = owed - total(hedge);
     const kept = total(this.#sold(game).map((sold) => sold.stake - sold.price)) + bet.stake - price;
     return price < 1n || kept + BigInt(game.pricing.margin) < 0n ? undefined : { price, hedge };

@@ -10,7 +10,8 @@ import { Random } from "../support/random.ts";
 const sale = (actor: string, betId: number) => ({ actor, betId, price: 1, accept: "any" });
 /** Odds on two outcomes that keep 3 percent for the house. */
 const oddsAt = (chance: number) => [chance, 1 - chance].map((each) => 100 * Math.floor(97 / each));
-const richDesk = () => new Desk({ rules: { welcome: { amount: 1_000_000_000, stakeFirst: false } } });
+const richDesk = (rules = {}) =>
+  new Desk({ rules: { ...rules, welcome: { amount: 1_000_000_000, stakeFirst: false } } });
 
 describe("two accounts that sell and hedge where one match in four is a push", {
   timeout: PATIENCE_MS,
@@ -44,7 +45,8 @@ describe("two accounts that sell and hedge where one match in four is a push", {
 
   /** The exact expected gain of each plan. News move quoted prices either way; other prices move only by bets. */
   function expectedGains(strategy: string, plans: number, more: { pushBp?: number } = {}): number[] {
-    const desk = richDesk();
+    // A market maker's usual cut would hide what pushes are worth.
+    const desk = richDesk(["cpmm", "lmsr"].includes(strategy) ? { saleCutBp: 50 } : {});
     const isQuoted = strategy === "quoted";
     // Ratio strategies need a margin that is safe from plain sure wins.
     const depth = strategy.startsWith("ratio")

@@ -38,7 +38,9 @@ export const FAULTS: Faults = {
   "the name server hangs"({ site: { machines, first } }) {
     for (const machine of machines) machine.isNameServerHanging = true;
     // The site itself hardly ever looks a name up, so the operator mistypes one.
-    first.launch("settings set SMTP_URL=smtp://no-mail.example:25 MAIL_FROM=book@bets.example");
+    first.launch(
+      "settings set BACKUP_URL=s3://bucket/book?endpoint=http://no-store.example AWS_ACCESS_KEY_ID=a AWS_SECRET_ACCESS_KEY=b",
+    );
     return () => machines.map((machine) => (machine.isNameServerHanging = false));
   },
   "a slow disk"({ machine: { name, disk }, dice }) {

@@ -95,7 +95,9 @@ export const LONG_FILES: readonly string[] = [
   "scripts/test/ci-steps.test.ts",
   "scripts/test/mutants.test.ts",
   "scripts/test/released-behaviour.test.ts",
+  "scripts/test/released-books.test.ts",
   "scripts/test/released-changes.test.ts",
+  "scripts/test/released-open-api.test.ts",
   "scripts/test/released-raise.test.ts",
   "scripts/test/seed-pool.test.ts",
 ];

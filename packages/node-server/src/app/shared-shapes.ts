@@ -16,6 +16,7 @@ export const SHARED_SHAPES = {
   RetiredKey: "ReceiptKey.retired",
   DescriptionPart: "GetGameDetailsAnswer.description",
   LatestStake: "GetGameDetailsAnswer.latest",
+  MonthBalances: "GetAdminMonthAnswer.close.opening",
 
   Tie: "Fixture.tie",
   Guess: "Fixture.guess",

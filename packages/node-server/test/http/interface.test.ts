@@ -55,7 +55,10 @@ const BODIES: Readonly<Record<string, object>> = {
 const ROUTES: readonly RouteCase[] = ROUTE_LIST.flatMap((routes) => Object.entries<Route>(routes)).map(
   ([name, route]) => {
     const [method = "", pattern = ""] = name.split(" ");
-    const url = pattern.replace("members/:id", "members/node1").replaceAll(/:\w+/g, "1");
+    const url = pattern
+      .replace("members/:id", "members/node1")
+      .replace(":month", "2020-01")
+      .replaceAll(/:\w+/g, "1");
     return {
       method,
       url,

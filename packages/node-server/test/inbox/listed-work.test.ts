@@ -11,6 +11,7 @@ const payment = (id: number, kind: string, userId: string) => ({
   userId,
   requestedAt: 0,
   decidedAt: null,
+  steps: [{ state: "requested", at: 0 }],
 });
 const BALANCES: Record<string, number> = { cy: -1, di: 0, ed: -5 };
 const FEED = {

@@ -1,5 +1,5 @@
 // Figures for Prometheus.
-import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom-client";
+import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "@prometheus-io/client";
 import { unwrittenBets } from "@quorumbook/betting-core/internal";
 import type { Archivist } from "./archive/archivist.ts";
 import type { ContinuousBackup } from "./backup/continuous-backup.ts";

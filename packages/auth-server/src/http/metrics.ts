@@ -1,5 +1,5 @@
 // Metrics for Prometheus.
-import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom-client";
+import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "@prometheus-io/client";
 import type { KeyRepository } from "../tokens/program-key.ts";
 import type { WorkQueue } from "../passwords/work-queue.ts";
 

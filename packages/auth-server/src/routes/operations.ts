@@ -1,6 +1,6 @@
 // Routes for operators and game nodes. The entry point hides them.
 import type { Jobs } from "@quorumbook/server-kit";
-import { Registry } from "prom-client";
+import { Registry } from "@prometheus-io/client";
 import { StoreError } from "../errors.ts";
 import type { Server } from "../http/fastify-types.ts";
 import { RevocationsAnswer, RevocationsQuery } from "../http/schemas.ts";

@@ -1,4 +1,4 @@
-import { Gauge, type Registry } from "prom-client";
+import { Gauge, type Registry } from "@prometheus-io/client";
 
 /** Adds a gauge with one label, whose series are read at each scrape. A series without a value is left out. */
 export function addLabelledGauge(

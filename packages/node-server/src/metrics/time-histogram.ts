@@ -1,6 +1,6 @@
 // A histogram that costs a few additions per value. The library's own allocates for each value, and with its counters
 // that takes 5 % of a bet's cost.
-import { Histogram, type HistogramConfiguration } from "prom-client";
+import { Histogram, type HistogramConfiguration } from "@prometheus-io/client";
 
 type Labels<Label extends string> = Partial<Record<Label, string | number>>;
 type HistogramReport<Label extends string> = Awaited<ReturnType<Histogram<Label>["get"]>>;

@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import { Histogram, Registry } from "prom-client";
+import { Histogram, Registry } from "@prometheus-io/client";
 import { describe, expect, it } from "vitest";
 import { TimeHistogram } from "../../src/metrics/time-histogram.ts";
 

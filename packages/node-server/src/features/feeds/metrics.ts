@@ -1,5 +1,5 @@
 import type { FeedView } from "@quorumbook/betting-core";
-import type { Registry } from "prom-client";
+import type { Registry } from "@prometheus-io/client";
 import { addLabelledGauge } from "../../metrics/labelled-gauge.ts";
 
 const GAUGES: readonly (readonly [

@@ -9,6 +9,7 @@ import { whyNoUws } from "@quorumbook/test-support/uws";
 import { poolWithUws } from "@quorumbook/test-support/uws-pool";
 import { isLinux, LINUX_FILES } from "./scripts/run-tests/linux-files.ts";
 import { LONG_FILES } from "./scripts/run-tests/long-files.ts";
+import { ROUTE_PATTERNS } from "./scripts/run-tests/route-files.ts";
 
 const source = ["@quorumbook/source"];
 const shared = {
@@ -37,11 +38,6 @@ const LOADED_BY_NODE = { viteModuleRunner: false, nodeLoader: false };
 const noUws = whyNoUws();
 if (noUws !== undefined) process.stderr.write(`left out: tests on uWebSockets.js: ${noUws}\n`);
 
-/** `npm test` sets it, unless it is given a filter. */
-const isQuick = process.env["WITHOUT_LONG_FILES"] === "1";
-/** No quick test runs for long enough to repay V8's best compiler, and the workers leave no core for its other threads. */
-const FOR_SHORT_TESTS = ["--no-turbofan", "--no-flush-bytecode", "--single-threaded-gc"];
-
 const unit = {
   name: "unit",
   // The project `archived` is their second pass.
@@ -53,16 +49,12 @@ const unit = {
     "**/uws/**",
     "**/browser/**",
     "**/node_modules/**",
-    ...(isQuick ? LONG_FILES : []),
+    // `npm test` sets it, unless it is given a filter.
+    ...(process.env["WITHOUT_LONG_FILES"] === "1" ? [...LONG_FILES, ...ROUTE_PATTERNS] : []),
     ...(isLinux ? [] : LINUX_FILES),
   ],
   // With room for a whole test's objects, few of them live to be copied.
-  execArgv: [
-    "--conditions=@quorumbook/source",
-    "--min-semi-space-size=64",
-    "--max-semi-space-size=64",
-    ...(isQuick ? FOR_SHORT_TESTS : []),
-  ],
+  execArgv: ["--conditions=@quorumbook/source", "--min-semi-space-size=64", "--max-semi-space-size=64"],
   experimental: LOADED_BY_NODE,
   // None of them leaves anything behind in a module, so that each is read once.
   isolate: false,

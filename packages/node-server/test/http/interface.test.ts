@@ -52,6 +52,12 @@ const BODIES: Readonly<Record<string, object>> = {
   "POST /api/cluster/learners": { nodeId: "node9", address: "127.0.0.1:8109" },
 };
 
+/** Adds parameters to an address, and those without which its route answers nothing. */
+function withQuery(url: string, ...parameters: string[]): string {
+  const all = [...(/\/months\/.*\//.test(url) ? ["timeZone=UTC", "index=0"] : []), ...parameters];
+  return all.length === 0 ? url : `${url}?${all.join("&")}`;
+}
+
 const ROUTES: readonly RouteCase[] = ROUTE_LIST.flatMap((routes) => Object.entries<Route>(routes)).map(
   ([name, route]) => {
     const [method = "", pattern = ""] = name.split(" ");
@@ -96,8 +102,8 @@ describe("every route", () => {
     async ({ method, url, body }) => {
       const before = node.digest();
       const call = { as: "admin", key: freshKey(), ...(body === undefined ? {} : { body }) };
-      expectProblem(await node.call(method, `${url}?colour=blue`, call), 400, "invalid_request");
-      expectProblem(await node.call(method, `${url}?__proto__=1`, call), 400, "invalid_request");
+      expectProblem(await node.call(method, withQuery(url, "colour=blue"), call), 400, "invalid_request");
+      expectProblem(await node.call(method, withQuery(url, "__proto__=1"), call), 400, "invalid_request");
       expect(node.digest()).toBe(before);
     },
   );
@@ -144,11 +150,17 @@ describe("every route", () => {
     async ({ method, url, body }) => {
       const call = { as: "admin", key: freshKey(), ...(body === undefined ? {} : { body }) };
       const before = node.digest();
-      const behind = await node.call(method, url, { ...call, headers: { "book-min-index": "1000000" } });
+      const behind = await node.call(method, withQuery(url), {
+        ...call,
+        headers: { "book-min-index": "1000000" },
+      });
       expectProblem(behind, 503, "replica_behind");
       expect(behind.headers["retry-after"]).toBe("1");
       for (const index of ["-1", "1.5", "x", "", "1e3", "99999999999999999"]) {
-        const bad = await node.call(method, url, { ...call, headers: { "book-min-index": index } });
+        const bad = await node.call(method, withQuery(url), {
+          ...call,
+          headers: { "book-min-index": index },
+        });
         expectProblem(bad, 400, "invalid_request");
       }
       expect(node.digest()).toBe(before);
@@ -167,12 +179,12 @@ describe("every route", () => {
     "reads linearizably where asked to, and says no_leader where that cannot be: $method $url",
     async ({ method, url, body }) => {
       const call = { as: "admin", ...(body === undefined ? {} : { body }) };
-      const plain = await node.call(method, url, call);
-      const strong = await node.call(method, `${url}?consistency=linearizable`, call);
+      const plain = await node.call(method, withQuery(url), call);
+      const strong = await node.call(method, withQuery(url, "consistency=linearizable"), call);
       expect(strong.status).toBe(plain.status);
       expect(strong.body).toEqual(plain.body);
       node.log.barrierFault = "no_leader";
-      const failed = await node.call(method, `${url}?consistency=linearizable`, call);
+      const failed = await node.call(method, withQuery(url, "consistency=linearizable"), call);
       node.log.barrierFault = undefined;
       expectProblem(failed, 503, "no_leader");
     },

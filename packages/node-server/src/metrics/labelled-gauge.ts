@@ -6,7 +6,7 @@ export function addLabelledGauge(
   [name, label, help]: readonly [name: string, label: string, help: string],
   read: () => Iterable<readonly [labelValue: string, value: number | undefined]>,
 ): void {
-  const gauge: Gauge = new Gauge({
+  const gauge: Gauge<string> = new Gauge({
     name,
     help,
     labelNames: [label],

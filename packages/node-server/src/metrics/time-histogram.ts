@@ -72,6 +72,6 @@ export class TimeHistogram<Label extends string = never> extends Histogram<Label
       { metricName: `${this.#name}_sum`, labels, value: sum },
       { metricName: `${this.#name}_count`, labels, value: count },
     ];
-    return [...buckets, ...sums];
+    return [...buckets, ...sums] as HistogramReport<Label>["values"];
   }
 }

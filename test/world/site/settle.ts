@@ -115,7 +115,13 @@ async function unfreeze({ first }: Site): Promise<void> {
 
 async function reconcile({ first, provider }: Site): Promise<void> {
   first.write("statement.csv", provider.statement);
-  await first.run("reconcile statement.csv");
+  const { output } = await first.run("reconcile statement.csv");
+  // A survivor of `recover` may have given a lost payment's number to another one. This follows docs/operate/statements.md.
+  const clashes = /(tx_\d+) +(\w+) +([\d.]+) +(id:\d+) +(\d+) +NEEDS A PERSON: The book has (?:it|another)/g;
+  for (const [, reference, kind, amount, customer, payment] of output.matchAll(clashes)) {
+    await first.run(`payment enter ${kind} ${customer} ${amount} --lost --reference ${reference}`);
+    await first.run(`payment fail ${payment} --despite-claim --reason recovered`);
+  }
 }
 
 /** Makes a second login and sets it, as docs/operate/settings.md says. */

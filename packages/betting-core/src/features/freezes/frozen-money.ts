@@ -4,7 +4,6 @@ import type { BookState } from "../../all-features/book-state.ts";
 import { ownBetsOn } from "../../kernel/settlement/own-bets.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { betView } from "../../kernel/bets/bet-view.ts";
-import { picksOf } from "../multiples/multiple-record.ts";
 import { isResting } from "./failing-often.ts";
 import type { FrozenSubject } from "../../kernel/apply/freezes-table.ts";
 
@@ -69,7 +68,7 @@ function* possibleMultiples(
   if (lists.length === 0) return;
   let id = newestMultiples.get(account)?.id ?? 0;
   for (let own = multiples.held(id); own !== undefined; own = multiples.held(id)) {
-    if (picksOf(own).some(({ game }) => games.has(game))) yield id;
+    if (own.parts.flat().some(({ picks }) => picks.some(({ game }) => games.has(game)))) yield id;
     id = own.previous;
   }
   for (const ids of lists) yield* ids.all.subarray(0, ids.countUpTo(id));

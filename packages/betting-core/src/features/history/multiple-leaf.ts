@@ -24,7 +24,7 @@ import {
   type UnixMillis,
   type UserId,
 } from "../../kernel/base/units.ts";
-import { type MultipleRecord, picksOf } from "../multiples/multiple-record.ts";
+import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { KIND, LEAF_VERSION, readLeaf } from "./leaf.ts";
 import { namedLeaf } from "./named-leaf.ts";
 
@@ -69,7 +69,9 @@ export function multipleLeaf(
   id: number,
   multiple: MultipleRecord,
 ): { leaf: Uint8Array; games: number[] } {
-  const games = picksOf(multiple).map(({ game }) => game);
+  const games: number[] = [];
+  for (const legs of multiple.parts)
+    for (const { picks } of legs) for (const { game } of picks) games.push(game);
   const unsalted = encodeMultipleLeaf(id, state.accounts.nameOf(multiple.account), multiple);
   return { leaf: namedLeaf(state, multiple.leaf, unsalted, games), games };
 }

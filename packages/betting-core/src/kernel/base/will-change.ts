@@ -3,7 +3,7 @@
 // would prove that wrong, and bets would wait while their code is compiled again.
 
 /** A number that is no small integer, as times and large sums are. */
-export const LARGE = 2 ** 40;
+export const LARGE = 1e12;
 
 /** The engine takes `[]` for a list of small integers, until the first object comes. */
 export function noObjectsYet<Item extends object>(): Item[] {

@@ -105,7 +105,7 @@ async function freeThreads(site: Scene["site"]): Promise<void> {
 
 /** Each setting of the node starts it again in the same process. */
 async function leaveHangingStore({ site, machine, dice, oldCopy }: Scene): Promise<void> {
-  hangForEver(site.store);
+  const former = hangForEver(site.store);
   await pass(dice.between(1, 5));
   const store = new Store();
   await insist("the backup moves", () => machine.must(`settings set BACKUP_URL=${store.url}`));
@@ -114,6 +114,8 @@ async function leaveHangingStore({ site, machine, dice, oldCopy }: Scene): Promi
     await insist("a setting changes", () => machine.must(`settings set BACKUP_DAYS=${30 + days}`));
     await expectService(site, OUTAGE_SECONDS_MAX, site.machines, "nothing outside stops a bet");
   }
+  // The operator unmounts it.
+  spoil(former.url, former.volume, "fails");
   await freeThreads(site);
 }
 

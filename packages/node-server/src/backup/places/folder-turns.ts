@@ -129,7 +129,7 @@ function hanging(folder: string, blockers: readonly string[]): PlaceError {
   return new PlaceError(
     blockers.includes(folder)
       ? `${folder} does not answer`
-      : `${folder} cannot be used while a call to ${blockers.join(" and ")} hangs. Bring that back, or restart the book on this machine`,
+      : `${folder} cannot be used while a call to ${blockers.join(" and ")} hangs. Bring that back, or unmount it and restart the book on this machine`,
   );
 }
 

@@ -61,7 +61,11 @@ import type { Command } from "./commands.ts";
 import { waitingOutcome } from "./waiting.ts";
 
 export const HOOKS: Hooks<BookState, Command> = {
-  refuseBettor: [refuseWhileLevelling, refuseOnBreak, notVerified],
+  refuseBettor: [
+    // Every bet comes here, and the engine inlines only a list of one.
+    (state, account, at, isHeld) =>
+      refuseWhileLevelling(state) ?? refuseOnBreak(state, account, at, isHeld) ?? notVerified(state, account),
+  ],
   stakeTerms: [termsOfPerson],
   capBet: [capByRisk],
   refuseStake: [betLimitReached],

@@ -25,7 +25,10 @@ export function termsOfPerson(
 ): Omit<CustomerTerms, "verified"> | undefined {
   const { rules, persons, terms } = state;
   const accounts = rules?.risk === undefined ? undefined : persons.get(account)?.accounts;
-  if (accounts === undefined) return terms.get(account);
+  return accounts === undefined ? terms.get(account) : lowestTerms(state, accounts);
+}
+
+function lowestTerms({ terms }: BookState, accounts: readonly number[]): Omit<CustomerTerms, "verified"> {
   const lowest = (field: "stakeMax" | "shareBp"): MinorUnits | undefined => {
     const values = accounts.flatMap((each) => terms.get(each)?.[field] ?? []);
     return values.length === 0 ? undefined : trusted(Math.min(...values));

@@ -78,7 +78,7 @@ export function betLimitReached(
 ): RejectionOf<"limit_reached"> | undefined {
   const record = state.accounts.limits.get(account);
   if (record === undefined) return undefined;
-  const held = state.persons.accountsOf(account).reduce((sum, each) => sum + state.waiting.heldBy(each), 0);
+  const held = heldByPerson(state, account);
   return (
     reached(state, account, record, "stake", stake, at, held) ??
     reached(state, account, record, "loss", stake, at, held)
@@ -165,4 +165,8 @@ function gainsOf(owed: readonly Owed[]): Gain[] {
 export function laterOf(one: UnixMillis | undefined, other: UnixMillis | undefined): UnixMillis | undefined {
   if (one === undefined || other === undefined) return one ?? other;
   return one > other ? one : other;
+}
+
+function heldByPerson({ persons, waiting }: BookState, account: number): number {
+  return persons.accountsOf(account).reduce((sum, each) => sum + waiting.heldBy(each), 0);
 }

@@ -49,5 +49,10 @@ export class InvariantError extends Error {
 
 /** Throws unless the condition holds. It stays on in production, because a wrong book is worse than none. */
 export function invariant(holds: boolean, message: string | (() => string)): asserts holds {
-  if (!holds) throw new InvariantError(typeof message === "string" ? message : message());
+  if (!holds) fail(message);
+}
+
+/** Without the throw, `invariant` is so small that the engine always inlines it. */
+function fail(message: string | (() => string)): never {
+  throw new InvariantError(typeof message === "string" ? message : message());
 }

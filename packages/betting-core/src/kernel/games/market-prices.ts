@@ -47,9 +47,9 @@ export function priceOf(
   position: number,
   reach: number = limitOf(game),
 ): { readonly odds: number; readonly cap: number } {
-  if (isWithdrawn(game, position) || isDecided(game, position)) return { odds: 0, cap: 0 };
   const left = game.withdrawn.length === 0 ? undefined : positionsLeft(game);
   const place = left === undefined ? position : left.indexOf(position);
+  if (place < 0 || isDecided(game, position)) return { odds: 0, cap: 0 };
   oneCap[place] = slackOn(game, position, reach);
   const market = left === undefined ? game : marketOf(game, left);
   strategy.price(market, oneOdds, oneCap, place, place + 1);

@@ -44,9 +44,10 @@ export async function playCase(
 
 /** What `check` shows there without a login. */
 export async function listAt(machine: Machine): Promise<Item[]> {
-  const { out, code } = await machine.run("check --json", { isQuiet: true, env: NO_LOGIN });
+  const { out, output, code } = await machine.run("check --json", { isQuiet: true, env: NO_LOGIN });
   // A power cut or a kill has ended the command.
   if (code === null) return [];
+  assert.ok(out !== "", `check --json ends with ${code} on ${machine.name}, and prints no list:\n${output}`);
   const { items } = JSON.parse(out.split("\n")[0]!) as { items: Item[] };
   assert.equal(code, items.some(({ level }) => level === "fault") ? 1 : 0);
   return items.filter(({ isDismissed }) => isDismissed !== true);

@@ -48,6 +48,13 @@ mainStory(
   },
 );
 
+story("check lists a machine's own silent node, although its entry point reaches the others", async () => {
+  const { first } = await Site.open();
+  first.remove("data/node1/brake.json");
+  await first.refuses("check --json", 1, /"No node answers on this machine\."/, NO_LOGIN);
+  assert.match(await first.must("check"), /All is well/);
+});
+
 story("a machine that waits for the others shows its progress, and gets no advice", async () => {
   const site = await Site.open();
   const [first, second] = site.three;

@@ -14,7 +14,7 @@ import { typedCommand } from "../../lib/typed-command.ts";
 import type { Shell } from "../shell.ts";
 import type { Connection } from "./connection.ts";
 import { dismissCommand } from "./dismiss-command.ts";
-import { whySilent } from "./why-silent.ts";
+import { OWN_NODE_SILENT, runsHere, whySilent } from "./why-silent.ts";
 
 interface Check {
   readonly isWell: boolean;
@@ -85,7 +85,7 @@ export function checkCommands(program: Command, shell: Shell): void {
     });
 }
 
-/** The two faults that keep a node from telling are findings too. Any other failure is the caller's own. */
+/** The faults that keep a node from telling are findings too. Any other failure is the caller's own. */
 async function checkOf(api: Connection, env: Shell["env"]): Promise<Check> {
   try {
     return await api.ask((commands) => commands.call("GET /api/cluster/check", { query: {} }));
@@ -99,9 +99,14 @@ async function checkOf(api: Connection, env: Shell["env"]): Promise<Check> {
         ),
       ),
     );
-    if (hasNode && hasAccounts) throw error;
     // Where no node answers, the way to auth-server may be all that it lacks.
-    const fault = hasNode ? NO_LOGIN : whySilent(api.url, env);
-    return { isWell: false, ...sentItems([fault, NOTHING_CHECKED]) };
+    if (!hasNode) return stoppedBy(whySilent(api.url, env));
+    if (!hasAccounts) return stoppedBy(NO_LOGIN);
+    if (api.isGuest && runsHere(api.url, env)) return stoppedBy(OWN_NODE_SILENT);
+    throw error;
   }
+}
+
+function stoppedBy(fault: Item): Check {
+  return { isWell: false, ...sentItems([fault, NOTHING_CHECKED]) };
 }

@@ -11,20 +11,21 @@ import type { Shell } from "../shell.ts";
 import { portHere } from "./entry-point.ts";
 
 const START = "Start the system: run quorumbook start in the book's folder, or start its service.";
+const LOOK_AGAIN =
+  "The system runs here, and may still be starting, so look again in a moment. If this lasts, quorumbook logs says why. Remove that cause, then stop the book, and start it.";
 
-export function whySilent({ origin }: URL, env: Shell["env"]): Item {
-  const item = noNode(`at ${origin}`);
+/** The entry point here passes requests on to other machines, but those need a login. */
+export const OWN_NODE_SILENT: Item = { ...noNode("on this machine"), remedy: LOOK_AGAIN };
+
+export function runsHere(url: URL, env: Shell["env"]): boolean {
+  return isHere(url, env) && isRunning(readDataDir(env));
+}
+
+export function whySilent(url: URL, env: Shell["env"]): Item {
+  const item = noNode(`at ${url.origin}`);
   const dataDir = readDataDir(env);
-  const ports = [portHere(env) ?? DEFAULT_PORT, env["PORT"]];
-  // Any other address may be that of another book.
-  if (!ports.some((port) => [`http://127.0.0.1:${port}`, `http://localhost:${port}`].includes(origin)))
-    return item;
-  if (isRunning(dataDir))
-    return {
-      ...item,
-      remedy:
-        "The system runs here, and may still be starting, so look again in a moment. If this lasts, quorumbook logs says why. Remove that cause, then stop the book, and start it.",
-    };
+  if (!isHere(url, env)) return item;
+  if (isRunning(dataDir)) return { ...item, remedy: LOOK_AGAIN };
   const { failure } = readLastStart(dataDir);
   if (failure === undefined) return item;
 
@@ -44,6 +45,12 @@ export function whySilent({ origin }: URL, env: Shell["env"]): Item {
   const remedy =
     "If a disk is only not mounted, mount it. Otherwise let this machine join again by the steps below, and start it.";
   return { ...item, text, remedy, details: [seen, ...steps] };
+}
+
+/** Any other address may be that of another book. */
+function isHere({ origin }: URL, env: Shell["env"]): boolean {
+  const ports = [portHere(env) ?? DEFAULT_PORT, env["PORT"]];
+  return ports.some((port) => [`http://127.0.0.1:${port}`, `http://localhost:${port}`].includes(origin));
 }
 
 /** A container and a lone machine have other remedies, which the start has named. */

@@ -39,8 +39,6 @@ export interface Kind {
   /** One of the rounds is this episode, if there is one. */
   readonly episode: Episode | undefined;
   readonly limits: Limits;
-  /** The archive takes every settled game at once, in segments of so many rows. */
-  readonly archiveRows: number | undefined;
 }
 
 /** @param wanted the number of machines, instead of the one that is drawn */
@@ -81,7 +79,6 @@ export function drawKind(seed: number, wanted: number | undefined): Kind {
     episode:
       episodes.find((name) => name === ownEpisode) ?? (dice.chance(0.3) ? dice.pick(episodes) : undefined),
     limits: drawLimits(dice),
-    archiveRows: dice.chance(0.5) ? dice.between(4, 64) : undefined,
   };
 }
 
@@ -101,6 +98,7 @@ function drawLimits(dice: Dice): Limits {
     ...(dice.chance(0.85) && { leaseMs: dice.between(15_000, 25_000) }),
     ...(dice.chance(0.5) && { backupSnapshotMs: dice.between(5_000, 60_000) }),
     trialMs: dice.between(4_000, 10_000),
+    ...(dice.chance(0.5) && { archiveRows: dice.between(4, 64) }),
   };
 }
 

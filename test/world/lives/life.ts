@@ -46,8 +46,8 @@ export async function live({ rounds, machines }: LifeOptions): Promise<void> {
   else count(kind.machines < 5 ? "a life has three machines" : "a life has five machines");
   world.limits = kind.limits;
   world.mayHaveDamage = false;
-  const settings =
-    kind.archiveRows === undefined ? {} : { QUORUMBOOK_ARCHIVE_TEST_ROWS: `${kind.archiveRows}` };
+  const { archiveRows } = kind.limits;
+  const settings = archiveRows === undefined ? {} : { QUORUMBOOK_ARCHIVE_TEST_ROWS: `${archiveRows}` };
   const site = await Site.open({ ...kind, settings });
   await site.startCashier();
   await new Life(site, kind, await Trade.open(site)).play(rounds);

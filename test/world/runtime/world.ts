@@ -25,6 +25,8 @@ export interface Limits {
   readonly backupSnapshotMs?: number;
   /** A new setting is tried for so long. */
   readonly trialMs?: number;
+  /** The archive takes every settled game at once, in segments of so many rows. */
+  readonly archiveRows?: number;
 }
 
 /** Hears what the nodes do with their books. */

@@ -44,12 +44,22 @@ export class Customer {
     return Math.max(0, ...[...this.#acknowledged.values()].map(({ index }) => index));
   }
 
-  /** Resolves once the personal stream has begun. */
-  follow(): Promise<unknown> {
+  /**
+   * Resolves once the personal stream has begun.
+   *
+   * @param hasFormerBook an old connection may still lead there. The client then says that the book has changed, and starts over
+   */
+  follow(hasFormerBook = false): Promise<unknown> {
+    const { history } = this.client.http;
+    let changes: number | undefined;
     return new Promise((resolve) => {
       this.#stream = this.client.follow({
         onAuthenticated: (index, isResumed) => {
           if (!isResumed) note(this.name, `(follows their stream from entry ${index})`);
+          // A new stream owes no bet that was sent before it began.
+          if (hasFormerBook && changes !== history.changes)
+            for (let stake = this.#lastAmount; stake > 0; stake--) this.#streamed.add(stake);
+          changes = history.changes;
           resolve(index);
         },
         onPersonal: (message) => {
@@ -118,9 +128,7 @@ export class Customer {
     if (this.#stream !== undefined) return;
     await within(60, `${this.name} logs in`, () => this.#logIn());
     valueOf(await this.client.commands.balance());
-    await this.follow();
-    // The new stream owes no bet that was sent before it began.
-    for (let stake = this.#lastAmount; stake > 0; stake--) this.#streamed.add(stake);
+    await this.follow(true);
   }
 
   /** Compares the book with all answers so far. No request may be on its way. */

@@ -1,3 +1,4 @@
+import { world } from "../runtime/world.ts";
 import { type Desk, fixturesAt, type Moves, withBet, withGame, withMultiple, withPayment } from "./desk.ts";
 
 const AT_ANY_PRICE = { price: 1, accept: "any" } as const;
@@ -45,9 +46,10 @@ export const CUSTOMERS_MOVES: Moves = {
   limits: [
     1,
     async ({ punter, dice }) => {
-      await punter("PUT /api/limits", {
-        body: { deposit: {}, stake: { day: dice.between(1e6, 1e7) }, loss: {} },
-      });
+      // A real archive leaves a limit's rows in memory. The tiny one takes them, and a node that lacks a file would stop.
+      const day = dice.between(1e6, 1e7);
+      const stake = world.limits.archiveRows === undefined ? { day } : {};
+      await punter("PUT /api/limits", { body: { deposit: {}, stake, loss: {} } });
       await punter("POST /api/limits/confirm", { body: { what: dice.pick(["limits", "review"] as const) } });
     },
   ],

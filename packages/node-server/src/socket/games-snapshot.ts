@@ -1,12 +1,13 @@
 // The `snapshot` message. Games are read as their part is sent, so those in later parts can be newer than `index`.
-import { ArchiveError, type Book, gameId, type GameView, type Page } from "@quorumbook/betting-core";
+import type { Book, GameView, Page } from "@quorumbook/betting-core";
 import type { SubscribeMessage } from "./socket-messages.ts";
 import { gameAnswer } from "../features/games/game-answer.ts";
+import { gameText } from "./game-texts.ts";
 import { jsonPieces, type LongAnswer, oneMessage, PAUSE } from "./long-answer.ts";
 
 const PAGE_GAMES = 200;
 
-type Items = Generator<object | typeof PAUSE>;
+type Items = Generator<object | string>;
 type Versions = ReadonlyMap<number, number>;
 
 export function gamesSnapshot(book: Book, games: SubscribeMessage["games"], index: number): LongAnswer {
@@ -41,16 +42,7 @@ function* gamesUpTo(book: Book, newest: number, which: "all" | "open"): Items {
 
 function* gamesById(book: Book, ids: readonly number[], held?: Versions): Items {
   for (const id of new Set(ids)) {
-    const game = unlessForgotten(() => book.game(gameId(id)));
-    if (game !== undefined && game.version !== held?.get(id)) yield gameAnswer(game);
-  }
-}
-
-function unlessForgotten(read: () => GameView | undefined): GameView | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof ArchiveError && error.code === "ARCHIVE_FORGOTTEN") return undefined;
-    throw error;
+    const game = gameText(book, id);
+    if (game !== undefined && game.version !== held?.get(id)) yield game.json;
   }
 }

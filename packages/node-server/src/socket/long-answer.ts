@@ -38,10 +38,10 @@ export function manyMessages<Item>(items: readonly Item[], encode: (item: Item) 
   };
 }
 
-/** The JSON of `{ ...head, ...lists }`, in pieces. `head` must have a field. */
+/** The JSON of `{ ...head, ...lists }`, in pieces. `head` must have a field. An item that is a text is JSON already. */
 export function* jsonPieces(
   head: object,
-  lists: Readonly<Record<string, Iterable<object | typeof PAUSE>>>,
+  lists: Readonly<Record<string, Iterable<object | string>>>,
 ): Generator<string> {
   let before = JSON.stringify(head).slice(0, -1);
   for (const [name, items] of Object.entries(lists)) {
@@ -51,7 +51,7 @@ export function* jsonPieces(
     for (const item of items) {
       if (item === PAUSE) yield PAUSE;
       else {
-        yield separator + JSON.stringify(item);
+        yield separator + (typeof item === "string" ? item : JSON.stringify(item));
         separator = ",";
       }
     }

@@ -1,6 +1,6 @@
 // Translates errors of the database driver into StoreError.
 import { setTimeout as pause } from "node:timers/promises";
-import { type Compilable, type Kysely, sql, type Transaction } from "kysely";
+import { type CompiledQuery, type Kysely, sql, type Transaction } from "kysely";
 import { StoreError } from "../errors.ts";
 import { addTurnTable, inTurn, lacksTurnTable, LostTurn } from "./galera/turn.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
@@ -35,11 +35,10 @@ export async function inTransaction<Result>(
  */
 export async function claim(
   database: SqlDatabase,
-  first: Compilable,
-  ...rest: readonly Compilable[]
+  condition: CompiledQuery,
+  writes: readonly CompiledQuery[],
 ): Promise<boolean> {
   const { claimAtOnce } = database;
-  const [condition, writes] = [first.compile(), rest.map((query) => query.compile())];
   if (claimAtOnce !== undefined) return await guarded(database, () => claimAtOnce(condition, writes));
   return await inTransaction(database, async (trx) => {
     const { numAffectedRows = 0n } = await trx.executeQuery(condition);

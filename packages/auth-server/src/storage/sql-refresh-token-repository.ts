@@ -1,11 +1,12 @@
 // Refresh tokens in SQL; the same queries for SQLite and MySQL.
-import { type Kysely, sql, type Transaction } from "kysely";
+import { sql, type Transaction } from "kysely";
 import { type RefreshTokenRepository, REPEAT_MS_MAX } from "./refresh-token-repository.ts";
 import { type UnixMillis, unixMillis, type UserId } from "../units.ts";
 import type { Credentials } from "../contract/user.ts";
-import { claim, guarded, inTransaction } from "./guard.ts";
+import { guarded, inTransaction } from "./guard.ts";
 import { insertAudit } from "./sql-audit.ts";
 import { endKeysOf } from "./sql-key-repository.ts";
+import { renewalStatements } from "./sql-renewal.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 import { toUser } from "./user-row.ts";
 
@@ -13,6 +14,7 @@ import { toUser } from "./user-row.ts";
 const DELETE_BATCH = 10;
 
 export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRepository {
+  const { findValid, replace } = renewalStatements(database);
   const transaction = <Result>(work: (trx: Transaction<Schema>) => Promise<Result>) =>
     inTransaction(database, work);
 
@@ -60,8 +62,8 @@ export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRe
       if (found.used_at === null) {
         if (Number(found.renewals) >= renewalsMax) return "too_often";
         const expires_at = Math.min(next.expiresAt, found.ends_at);
-        const successor = { token_hash: next.tokenHash, family, expires_at };
-        if (await replace(database, usedHash, successor, at, next.renewalHash))
+        const { tokenHash: nextHash, renewalHash = null } = next;
+        if (await replace({ usedHash, nextHash, renewalHash, family, expires_at, at }))
           return { ...renewal, expiresAt: unixMillis(expires_at) };
       }
       // The token was used before, or its session has ended just now.
@@ -112,58 +114,6 @@ export async function revokeFamilies(
     .execute();
   await trx.deleteFrom("tickets").where("user_id", "=", Number(userId)).execute();
   await endKeysOf(trx, userId, at);
-}
-
-/** A token that has neither expired nor been revoked, with its user and its session's renewals of the last minute. */
-async function findValid(db: Kysely<Schema>, tokenHash: string, at: UnixMillis) {
-  const renewals = sql<number | bigint>`(select count(*) from refresh_tokens as used
-    where used.family = token.family and used.used_at > ${at - 60_000})`;
-  const found = await db
-    .selectFrom("refresh_tokens as token")
-    .innerJoin("refresh_families as family", "family.family", "token.family")
-    .innerJoin("users as user", "user.id", "family.user_id")
-    .selectAll("user")
-    .select([
-      "token.token_hash",
-      "token.family",
-      "token.expires_at",
-      "token.used_at",
-      "token.renewal_hash",
-      "family.revoked_at",
-      "family.ends_at",
-      "family.second_factor",
-      renewals.as("renewals"),
-    ])
-    .where("token.token_hash", "=", tokenHash)
-    .executeTakeFirst();
-  // MySQL's "=" ignores trailing blanks, so compare again.
-  return found?.token_hash === tokenHash && found.revoked_at === null && found.expires_at > at
-    ? found
-    : undefined;
-}
-
-/** Uses a token up and stores its successor, unless the token was used or revoked since it was read. */
-function replace(
-  database: SqlDatabase,
-  usedHash: string,
-  successor: { readonly token_hash: string; readonly family: string; readonly expires_at: number },
-  at: UnixMillis,
-  renewalHash: string | undefined,
-): Promise<boolean> {
-  const [db, { family, expires_at }] = [database.queries, successor];
-  const isUnrevoked = sql<boolean>`exists (select 1 from refresh_families where family = ${family} and revoked_at is null)`;
-  return claim(
-    database,
-    db
-      .updateTable("refresh_tokens")
-      .set({ used_at: at, renewal_hash: renewalHash ?? null })
-      .where("token_hash", "=", usedHash)
-      .where("used_at", "is", null)
-      .where(isUnrevoked),
-    db.deleteFrom("refresh_tokens").where("family", "=", family).where("expires_at", "<=", at),
-    db.insertInto("refresh_tokens").values(successor),
-    db.updateTable("refresh_families").set({ expires_at, used_at: at }).where("family", "=", family),
-  );
 }
 
 /** When the successor expires, if this use repeats a renewal whose answer was lost. */

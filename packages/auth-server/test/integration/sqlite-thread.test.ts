@@ -38,7 +38,9 @@ it("only so many queries wait, and the transaction that they wait for can still 
 
 it("a claim cannot write past the backup's journal", async () => {
   const { database } = await open();
-  await expect(claim(database, database.queries.deleteFrom("notes"))).rejects.toThrow("not journaled");
+  await expect(claim(database, database.queries.deleteFrom("notes").compile(), [])).rejects.toThrow(
+    "not journaled",
+  );
 });
 
 it("a file that is no database is refused with its name", async () => {

@@ -6,7 +6,7 @@ import { guarded, inTransaction } from "../storage/guard.ts";
 import type { Schema, SqlDatabase } from "../storage/schema.ts";
 import { checkedId } from "../storage/user-row.ts";
 import type { UserId } from "../units.ts";
-import { lookOf } from "./look-of.ts";
+import { formerLookOf, lookOf } from "./look-of.ts";
 
 export interface Names {
   readonly username: string;
@@ -58,7 +58,9 @@ export function sqlShownNames(database: SqlDatabase): ShownNames {
 
     async set(userId, name) {
       try {
-        await inTransaction(database, (trx) => storeShownName(trx, userId, name));
+        // Its owner keeps a name, also if a later table of Unicode gives it the look of another one.
+        if (name !== (await guarded(database, () => shownNameOf(database, userId))))
+          await inTransaction(database, (trx) => storeShownName(trx, userId, name));
         return "set";
       } catch (error) {
         if (error instanceof LookTaken || database.isUniqueViolation(error)) return "name_taken";
@@ -85,6 +87,11 @@ export async function admitNames(
   await storeShownName(trx, userId, shownName);
 }
 
+async function shownNameOf({ queries }: SqlDatabase, userId: UserId): Promise<string | undefined> {
+  const own = queries.selectFrom("shown_names").select("name").where("user_id", "=", Number(userId));
+  return (await own.executeTakeFirst())?.name;
+}
+
 async function storeShownName(trx: Transaction<Schema>, userId: UserId, name: string | null): Promise<void> {
   await trx.deleteFrom("shown_names").where("user_id", "=", Number(userId)).execute();
   if (name === null) return;
@@ -102,17 +109,18 @@ async function storeShownName(trx: Transaction<Schema>, userId: UserId, name: st
 }
 
 async function isShown(trx: Transaction<Schema>, name: string): Promise<boolean> {
-  const found = trx.selectFrom("shown_names").select("user_id").where("look_hash", "=", lookHashOf(name));
+  const hashes = [lookOf(name), formerLookOf(name)].map(hashOf);
+  const found = trx.selectFrom("shown_names").select("user_id").where("look_hash", "in", hashes);
   return (await found.executeTakeFirst()) !== undefined;
 }
 
 async function insert(trx: Transaction<Schema>, userId: UserId, name: string): Promise<void> {
   await trx
     .insertInto("shown_names")
-    .values({ user_id: Number(userId), name, look_hash: lookHashOf(name) })
+    .values({ user_id: Number(userId), name, look_hash: hashOf(lookOf(name)) })
     .execute();
 }
 
-function lookHashOf(name: string): string {
-  return hash("sha256", lookOf(name), "base64url");
+function hashOf(look: string): string {
+  return hash("sha256", look, "base64url");
 }

@@ -1,8 +1,10 @@
+import { hash } from "node:crypto";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { lookOf } from "../../src/names/look-of.ts";
+import { openSqliteDatabase } from "../../src/storage/sqlite-database.ts";
 import { linkPreviews } from "../../src/site/link-preview.ts";
 import { readableColour } from "../../src/site/readable-colour.ts";
 import { PASSWORD, refusalOf, refused, testServer } from "../fixtures.ts";
@@ -203,6 +205,7 @@ describe("a shown name", () => {
     ["Paul", "PauI", "Pau1", "\u0420aul", "𝐏𝐚𝐮𝐥"],
     ["Tom", "Torn", "T0M", "\u03A4\u039F\u039C"],
     ["Вера", "Bepa"],
+    ["Bowie", "\u2C82owie", "Bo\u0448ie"],
   ])("%s has one look in all its disguises", (name, ...others) => {
     expect(others.map(lookOf)).toEqual(others.map(() => lookOf(name)));
   });
@@ -222,6 +225,25 @@ describe("a shown name", () => {
       "أحمد",
     ];
     expect(new Set(names.map(lookOf)).size).toBe(names.length);
+  });
+
+  it("stays protected, and its owner's, if 0.5.0 has stored it with another look", async () => {
+    const database = openSqliteDatabase(":memory:");
+    const server = await testServer({ database });
+    const [owner, other] = [await server.join("owner"), await server.join("bowie")];
+    const choose = async ({ bearer: headers }: typeof owner, shownName: string) =>
+      (await server.app.inject({ method: "PUT", url: "/api/auth/me/name", headers, payload: { shownName } }))
+        .statusCode;
+    await database.queries
+      .insertInto("shown_names")
+      .values({
+        user_id: Number(owner.id),
+        name: "Bo\u0448ie",
+        look_hash: hash("sha256", "bo\u0448le", "base64url"),
+      })
+      .execute();
+    expect(await choose(other, "bo\u0448ie")).toBe(409);
+    expect(await choose(owner, "Bo\u0448ie")).toBe(200);
   });
 
   it("is chosen on joining or later, stands beside the login name, and is refused with the cause", async () => {

@@ -5,6 +5,7 @@
 import { KEY, KeyedRows } from "../../kernel/base/columns/keyed-rows.ts";
 import { ObjectColumn } from "../../kernel/base/columns/object-column.ts";
 import { pageOf } from "../../kernel/base/columns/page.ts";
+import { SumColumn } from "../../kernel/base/columns/sum-column.ts";
 import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
 import type { FrozenRows, StoredTable, TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 
@@ -17,8 +18,6 @@ export interface ResultSums {
   /** This part of `staked` belongs to sold bets. */
   readonly sold: number;
 }
-
-type Total = Record<keyof ResultSums, number>;
 
 /** Sums belong to an account or to a match. */
 type Holder = "accounts" | "matches";
@@ -40,6 +39,8 @@ interface Sheet {
 }
 
 const [RESULT, STAKED, BETS, SOLD] = [1, 2, 3, 4];
+/** In an account's totals, this field is 1 once they are counted. */
+const IS_COUNTED = 0;
 const FIELDS = 5;
 const SHEET_ROWS = 128;
 /**
@@ -63,7 +64,7 @@ export class ResultsTable implements StoredTable {
   readonly #sheets = new ObjectColumn<Sheet>();
   #newestSheet = 0;
   /** The answers of `totalOf`, which `add` keeps current. They are in no snapshot or digest. */
-  readonly #totals = new ObjectColumn<Total>();
+  readonly #totals = new SumColumn();
 
   constructor(declaration: TableDeclaration) {
     this.declaration = declaration;
@@ -80,8 +81,7 @@ export class ResultsTable implements StoredTable {
     const day = isKnown || asked > this.#newestDay - SEPARATE_DAYS ? asked : EARLIER;
     this.#add(day, "accounts", account, change);
     if (day !== EARLIER) this.#add(day, "matches", match, change);
-    const total = this.#totals.get(account);
-    if (total !== undefined) addSums(total, change);
+    if (this.#totals.get(account * FIELDS + IS_COUNTED) === 1) this.#addToTotal(account, change);
   }
 
   /** A table whose "days" are other groups of bets adds with this. It merges none of them. */
@@ -112,15 +112,15 @@ export class ResultsTable implements StoredTable {
 
   /** Returns the account's sums of all days. Every payment asks for them, so only the first question walks the days. */
   totalOf(account: number): ResultSums {
-    const known = this.#totals.get(account);
-    if (known !== undefined) return known;
-    const total = { result: 0, staked: 0, bets: 0, sold: 0 };
-    for (const day of this.days()) {
-      const sums = this.ofAccount(day, account);
-      if (sums !== undefined) addSums(total, sums);
+    const total = (field: number): number => this.#totals.get(account * FIELDS + field);
+    if (total(IS_COUNTED) === 0) {
+      this.#totals.add(account * FIELDS + IS_COUNTED, 1);
+      for (const day of this.days()) {
+        const sums = this.ofAccount(day, account);
+        if (sums !== undefined) this.#addToTotal(account, sums);
+      }
     }
-    this.#totals.set(account, total);
-    return total;
+    return { result: total(RESULT), staked: total(STAKED), bets: total(BETS), sold: total(SOLD) };
   }
 
   /** Returns the stakes of the account's sold bets on that day, or on all merged days if it is one of them. */
@@ -184,6 +184,13 @@ export class ResultsTable implements StoredTable {
     this.#weigh(list, place, 1);
   }
 
+  #addToTotal(account: number, { result, staked, bets, sold }: ResultSums): void {
+    this.#totals.add(account * FIELDS + RESULT, result);
+    this.#totals.add(account * FIELDS + STAKED, staked);
+    this.#totals.add(account * FIELDS + BETS, bets);
+    this.#totals.add(account * FIELDS + SOLD, sold);
+  }
+
   #listOf(day: number, of: Holder): List {
     let both = this.#days.get(day);
     if (both === undefined) {
@@ -231,13 +238,6 @@ export class ResultsTable implements StoredTable {
     digest.low = (digest.low + Math.imul(first, result) + Math.imul(second, bets)) | 0;
     digest.high = (digest.high + Math.imul(first, staked) + Math.imul(second, sold)) | 0;
   }
-}
-
-function addSums(total: Total, { result, staked, bets, sold }: ResultSums): void {
-  total.result += result;
-  total.staked += staked;
-  total.bets += bets;
-  total.sold += sold;
 }
 
 function sumsIn(rows: KeyedRows, place: number): ResultSums {

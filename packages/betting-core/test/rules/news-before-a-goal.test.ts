@@ -32,7 +32,7 @@ function playing(more: Partial<Fields<"putFixture">> = {}, version: number = BOO
     ask(outcome, stake);
     pass(LAG_MS);
   };
-  const listed = () => desk.book.inbox.lateBets(unixMillis(desk.now), 9);
+  const listed = () => desk.book.inbox.lateBets(unixMillis(desk.now), 9, true);
   /** The home side scores. @returns why the inbox names each customer */
   const goal = (live: Live = {}) => {
     report({ score: [++goals, 0], ...live });
@@ -173,6 +173,8 @@ describe("a goal that nobody has announced", () => {
     bet(AWAY, 100);
     goal();
     expect(listed()).toMatchObject([{ side: 1, count: 2, favoured: [{ userId: "alice" }] }]);
+    // A program that was written for 0.5.0 may void all that is listed.
+    expect(desk.book.inbox.lateBets(unixMillis(desk.now), 9)).toEqual([]);
     desk.accept("voidBet", { betId: 1, reason });
     expect(listed()).toEqual([]);
   });

@@ -51,8 +51,12 @@ export interface LateBetsView {
 export interface Inbox {
   /** The requests that are neither done, withdrawn nor expired at that time, oldest first. */
   approvals(at: UnixMillis): ApprovalView[];
-  /** For up to `most` matches, the first goal or card of the last day whose late bets nobody has voided or passed. */
-  lateBets(at: UnixMillis, most: number): LateBetsView[];
+  /**
+   * For up to `most` matches, the first goal or card of the last day whose late bets nobody has voided or passed.
+   *
+   * @param withFavoured also lists spans just before a goal, which a person should judge
+   */
+  lateBets(at: UnixMillis, most: number, withFavoured?: boolean): LateBetsView[];
   /** Up to `most` customers who wait under the rule `verifiedOnly`, newest first. The book knows no roles, so name staff in `except`. */
   unverified(most: number, except?: ReadonlySet<string>): UnverifiedView[];
   /** The next 100 decisions after the one with that id, oldest first. It leaves out those before `since`. */
@@ -62,7 +66,7 @@ export interface Inbox {
 export function inboxOf(state: BookState): Inbox {
   return {
     approvals: (at) => approvalsOf(state, at),
-    lateBets: (at, most) => lateBetsOf(state, at, most),
+    lateBets: (at, most, withFavoured = false) => lateBetsOf(state, at, most, withFavoured),
     unverified: (most, except) => unverifiedOf(state, most, except),
     decisions: (since, afterId) => decisionsOf(state, since, afterId),
   };
@@ -79,21 +83,29 @@ function approvalsOf(state: BookState, at: number): ApprovalView[] {
 }
 
 /** A match may be reported before its start, so the search reaches a day ahead. */
-function lateBetsOf(state: BookState, at: number, most: number): LateBetsView[] {
+function lateBetsOf(state: BookState, at: number, most: number, withFavoured: boolean): LateBetsView[] {
   const { fixtures } = state;
   const found: LateBetsView[] = [];
   let next = fixtures.firstFrom(at - 2 * DAY_MS, 0);
   for (; next !== undefined; next = fixtures.firstFrom(next.startsAt, next.id + 1)) {
     if (found.length === most || next.startsAt > at + DAY_MS) break;
-    const late = firstLateOf(state, next, at);
+    const late = firstLateOf(state, next, at, withFavoured);
     if (late !== undefined) found.push(late);
   }
   return found;
 }
 
-function firstLateOf(state: BookState, fixture: FixtureRecord, at: number): LateBetsView | undefined {
+function firstLateOf(
+  state: BookState,
+  fixture: FixtureRecord,
+  at: number,
+  withFavoured: boolean,
+): LateBetsView | undefined {
   // Passing a span passes all that end before it.
-  const spans = [...foreseenSpans(state, fixture, at), ...spansOfIncidents(state, fixture, at)];
+  const spans = [
+    ...(withFavoured ? foreseenSpans(state, fixture, at) : []),
+    ...spansOfIncidents(state, fixture, at),
+  ];
   for (const span of spans.sort((one, other) => one.until - other.until)) {
     const [from, until] = [trusted<UnixMillis>(span.from), trusted<UnixMillis>(span.until)];
     const count = countOf(state, fixture, { from, until });

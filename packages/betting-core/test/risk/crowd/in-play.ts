@@ -60,7 +60,7 @@ export class CrowdInPlay {
     playHalf(45, 5, { phase: "secondHalf", halfTime });
     house.accept("recordFacts", { fixtureId: this.#opened.fixtureId, facts: { state: "final", score } });
     house.passTo(house.now + HOUR);
-    for (let late; (late = house.book.inbox.lateBets(unixMillis(house.now), 1)[0]); this.listed++)
+    for (let late; (late = house.book.inbox.lateBets(unixMillis(house.now), 1, true)[0]); this.listed++)
       house.accept("passLateBets", { fixtureId: late.fixtureId, until: late.until });
   }
 

@@ -2,7 +2,7 @@
 import { Type } from "typebox";
 import { IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
-import { closed, Count, Id, Time, UserId } from "../../contract/scalars.ts";
+import { closed, Count, flag, Id, Time, UserId } from "../../contract/scalars.ts";
 import { ProposalAnswer } from "../feeds/contract.ts";
 import { CustomerGains } from "../gains/contract.ts";
 import { PaymentAnswer } from "../payments/schemas.ts";
@@ -102,7 +102,10 @@ export const INBOX_ROUTES = {
       "for which a request waits is left out of the other lists. `POST /api/fixtures/{id}/void-bets` takes " +
       "the span of an item of `lateBets`. A goal whose time nobody has given counts as ten seconds older " +
       "than its report, and so does a red card. Under the rule `inPlay`, the lag of the source counts instead.",
-    query: ReadQuery,
+    query: closed({
+      ...ReadQuery.properties,
+      favoured: flag("`lateBets` also lists spans just before a goal, which a person should judge"),
+    }),
     answer: InboxAnswer,
     access: "admin",
     scopes: ["read"],

@@ -34,6 +34,7 @@ export function inboxFor(
   services: Services,
   identity: Identity,
   notCustomers: ReadonlySet<string>,
+  withFavoured = true,
 ): InboxAnswer {
   const { book } = services.machine;
   const now = logTime(services);
@@ -51,7 +52,7 @@ export function inboxFor(
     .map((userId) => ({ userId, debt: 0 - (book.account(userId)?.balance ?? 0) }))
     .filter(({ debt }) => debt > 0);
   const lateBets = may(POSITION_ROUTES["POST /api/fixtures/:id/void-bets"])
-    ? book.inbox.lateBets(now, LISTED_MAX)
+    ? book.inbox.lateBets(now, LISTED_MAX, withFavoured)
     : [];
   const gains = may(GAINS_ROUTES["POST /api/admin/gains/approve"]) ? gainsToSee(book) : [];
   const unverified = may(CUSTOMER_ROUTES["PUT /api/admin/users/:id/terms"])

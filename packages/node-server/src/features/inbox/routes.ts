@@ -14,8 +14,8 @@ export function inboxRoutes(app: App, services: Services): void {
   const { gateway, machine } = services;
   const others = notCustomers(services);
   serve(app, services, INBOX_ROUTES, {
-    "GET /api/admin/inbox": async (_, { reply }) =>
-      inboxFor(services, reply.request.identity as Identity, await others()),
+    "GET /api/admin/inbox": async ({ query }, { reply }) =>
+      inboxFor(services, reply.request.identity as Identity, await others(), query.favoured === "true"),
     async "DELETE /api/admin/inbox/:id"({ params: { id } }, { actor, deadline, reply, submit }) {
       const { role } = reply.request.identity as Identity;
       if (role !== "admin") {

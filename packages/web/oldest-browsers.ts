@@ -1,23 +1,73 @@
-// The bundler rewrites new syntax for the oldest browsers, but not new functions. So the build looks for those.
+// The bundler rewrites new syntax for the oldest browsers, but not new functions. So the build looks for those, by MDN's
+// compatibility data.
+import { createRequire } from "node:module";
+import type { CompatData, Identifier } from "@mdn/browser-compat-data/types";
 import type { Plugin } from "vite";
 
-/** What Safari 16 or Firefox 115 lacks, and `src/old-browsers.ts` does not supply. A call with `?.` passes. */
-const TOO_NEW = [
-  /\b(Object\.groupBy|Array\.fromAsync|Promise\.(withResolvers|try)|RegExp\.escape|Error\.isError|Iterator\.\w+)\(/,
-  /\b(AbortSignal\.any|URL\.(canParse|parse)|Response\.json|Intl\.DurationFormat|requestIdleCallback)\(/,
-  /\.(union|intersection|difference|symmetricDifference|isSubsetOf|isSupersetOf|isDisjointFrom)\(/,
-  /\.(getSetCookie|isWellFormed|transferToFixedLength|checkVisibility|(show|hide|toggle)Popover|startViewTransition)\(/,
-  /\.(keys|values|entries)\(\)\.(map|filter|flatMap|find|some|every|reduce|forEach|take|drop|toArray)\(/,
-];
-/** Safari has it since 16.4, which only the desk's readers of files may ask for. */
-const LOOKBEHIND = /\(\?<[=!]/;
+const OLDEST = [
+  ["safari", 16],
+  ["firefox", 115],
+] as const;
 
-/** The places in a script that would fail in one of the oldest browsers. */
-export function tooNewIn(code: string, readsFiles = false): string[] {
-  return [...TOO_NEW, ...(readsFiles ? [] : [LOOKBEHIND])]
-    .map((feature) => code.search(feature))
-    .filter((at) => at >= 0)
-    .map((at) => code.slice(at, at + 50));
+export const TARGETS = ["es2022", ...OLDEST.map(([browser, version]) => `${browser}${version}`)];
+
+/** `src/old-browsers.ts` supplies these. */
+const SUPPLIED = new Set(["Map.groupBy", "toWellFormed"]);
+/** Arrays have methods of the same names, so only their owner shows that these are too new. */
+const ITERATOR_HELPER =
+  /\.(keys|values|entries)\(\)\.(map|filter|flatMap|find|some|every|reduce|forEach|take|drop)\(/g;
+/** Safari has it since 16.4, which only the desk's readers of files may ask for. */
+const LOOKBEHIND = /\(\?<[=!]/g;
+const CALL = /(?<![\w$])(?:([\w$]*)(\.))?([\w$]+)\(|\.([\w$]+)\(/g;
+
+const { api, javascript } = createRequire(import.meta.url)("@mdn/browser-compat-data") as CompatData;
+const owners = Object.entries({ ...api, ...javascript["builtins"] }) as [string, Identifier][];
+const members = owners.flatMap(([owner, all]) =>
+  Object.entries(all).map(([name, member]) => ({
+    owner,
+    name: name.replace(/_static$/, ""),
+    isOld: isOld(member as Identifier),
+  })),
+);
+const oldNames = new Set(members.filter((member) => member.isOld).map(({ name }) => name));
+const newMembers = members.filter((member) => !member.isOld);
+/** A script does not say what has a method. So a bare name counts only if nothing in the oldest browsers has it. */
+const TOO_NEW = new Set([
+  ...newMembers.map(({ owner, name }) => `${owner}.${name}`),
+  ...newMembers.map(({ name }) => name).filter((name) => !oldNames.has(name)),
+]);
+
+function isOld({ __compat: facts }: Identifier): boolean {
+  return OLDEST.every(([browser, oldest]) =>
+    [facts?.support[browser] ?? []]
+      .flat()
+      .some(
+        ({ version_added: added, flags, prefix, alternative_name: alias }) =>
+          (flags ?? prefix ?? alias) === undefined && Number(String(added).replace("≤", "")) <= oldest,
+      ),
+  );
+}
+
+/**
+ * The calls in a script that would fail in one of the oldest browsers. A call passes if the script also looks whether the
+ * function is there, as with `?.`.
+ *
+ * @param program all scripts together. A name that they define is their own
+ */
+export function tooNewIn(code: string, program = code, readsFiles = false): string[] {
+  const isOwn = (name: string): boolean =>
+    new RegExp(String.raw`(?<![\w$.])${name}(?:[:=]|\([^()]*\) ?\{)|\.${name} ?=[^=]`).test(program);
+  const isGuarded = (name: string): boolean => new RegExp(String.raw`\b${name} ?(?:\?|&&|[!=]=)`).test(code);
+  const names = [...code.matchAll(CALL)].map(([, owner, , name, method]) =>
+    TOO_NEW.has(`${owner}.${name}`) ? `${owner}.${name}` : (name ?? method!),
+  );
+  return [
+    ...[...new Set(names)].filter(
+      (name) => TOO_NEW.has(name) && !SUPPLIED.has(name) && !isGuarded(name) && !isOwn(name),
+    ),
+    ...(code.match(ITERATOR_HELPER) ?? []),
+    ...(readsFiles ? [] : (code.match(LOOKBEHIND) ?? [])),
+  ];
 }
 
 /** It looks at all that is sent, so also at the other packages and the libraries. */
@@ -25,10 +75,11 @@ export function checkOldestBrowsers(): Plugin {
   return {
     name: "quorumbook:oldest-browsers",
     generateBundle(_options, bundle) {
-      const faults = Object.values(bundle).flatMap((file) => {
-        if (file.type !== "chunk") return [];
-        const readsFiles = file.moduleIds.some((id) => /packages[\\/]sources[\\/]/.test(id));
-        return tooNewIn(file.code, readsFiles).map((place) => `${file.fileName}: ${place}`);
+      const scripts = Object.values(bundle).filter((file) => file.type === "chunk");
+      const program = scripts.map(({ code }) => code).join("\n");
+      const faults = scripts.flatMap(({ code, fileName, moduleIds }) => {
+        const readsFiles = moduleIds.some((id) => /packages[\\/]sources[\\/]/.test(id));
+        return tooNewIn(code, program, readsFiles).map((call) => `${fileName}: ${call}`);
       });
       if (faults.length > 0)
         this.error(

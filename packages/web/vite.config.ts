@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 import { defaultClientConditions, defineConfig, type Plugin } from "vite";
-import { checkOldestBrowsers } from "./oldest-browsers.ts";
+import { checkOldestBrowsers, TARGETS } from "./oldest-browsers.ts";
 
 const entryPoint = process.env["QUORUMBOOK_ENTRY_POINT"] ?? "http://127.0.0.1:8080";
 
@@ -23,8 +23,7 @@ export default defineConfig({
     // The footer links to the notices of the libraries that the page sends to browsers.
     license: { fileName: "licenses.txt" },
     modulePreload: { polyfill: false },
-    // oldest-browsers.ts lists the functions that these lack.
-    target: ["es2022", "safari16", "firefox115"],
+    target: TARGETS,
     // The first load is one script: each further file costs its headers, and compresses worse.
     rolldownOptions: {
       checks: { bundlerTimings: false },

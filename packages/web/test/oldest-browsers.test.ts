@@ -1,15 +1,37 @@
+import { fileURLToPath } from "node:url";
+import { build } from "vite";
 import { expect, onTestFinished, test } from "vitest";
-import { tooNewIn } from "../oldest-browsers.ts";
+import { checkOldestBrowsers, tooNewIn } from "../oldest-browsers.ts";
 
-test.each(["Object.groupBy(a,b)", "a.union(b)", "a.values().map(b)", "RegExp(`(?<=a)b`)"])(
-  "the build refuses %s",
-  (code) => {
-    expect(tooNewIn(code)).toHaveLength(1);
-  },
-);
+test.each([
+  "Object.groupBy(a,b)",
+  "a.union(b)",
+  "a.b.getSetCookie()",
+  "a.values().map(b)",
+  "RegExp(`(?<=a)b`)",
+])("the build refuses %s", (code) => {
+  expect(tooNewIn(code)).toHaveLength(1);
+});
 
 test("it takes what is supplied, old or guarded", () => {
   expect(tooNewIn("Map.groupBy(a,b);Object.values(a).map(b);a.checkVisibility?.()")).toEqual([]);
+});
+
+test("the whole client runs there too, without what the page supplies", async () => {
+  const entry = fileURLToPath(new URL("../../client/src/index.ts", import.meta.url));
+  const built = await build({
+    configFile: false,
+    logLevel: "silent",
+    resolve: { conditions: ["@quorumbook/source", "browser"] },
+    plugins: [checkOldestBrowsers()],
+    build: { write: false, lib: { entry, formats: ["iife"], name: "client" } },
+  });
+  const code = [built]
+    .flat()
+    .map((each) => ("output" in each ? each.output[0].code : ""))
+    .join("");
+  expect(code).toContain("getSetCookie");
+  expect(code).not.toMatch(/groupBy|toWellFormed/);
 });
 
 test("the supplied Map.groupBy groups as the standard's does", async () => {

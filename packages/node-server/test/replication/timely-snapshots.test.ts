@@ -9,7 +9,7 @@ function start(snapshotMs = 0) {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const status = { ready: true, appliedIndex: 100, snapshotIndex: 0 };
-  const machine = { replayMs: 0 };
+  const machine = { replayMs: 0, restoreMs: 0 };
   const takeSnapshot = vi.fn(async () => {
     machine.replayMs = 0;
     if (snapshotMs > 0) await new Promise((resolve) => setTimeout(resolve, snapshotMs));
@@ -45,6 +45,16 @@ it("lets a book whose snapshot takes long replay for longer", async () => {
   machine.replayMs = 60_000;
   await seconds(1);
   expect(takeSnapshot).toHaveBeenCalledTimes(2);
+});
+
+it("does not write a large book again right after it has read it", async () => {
+  const { machine, takeSnapshot } = start();
+  Object.assign(machine, { restoreMs: 300_000, replayMs: 599_000 });
+  await seconds(5);
+  expect(takeSnapshot).not.toHaveBeenCalled();
+  machine.replayMs = 900_000;
+  await seconds(1);
+  expect(takeSnapshot).toHaveBeenCalledTimes(1);
 });
 
 it("repeats a refused snapshot after a pause", async () => {

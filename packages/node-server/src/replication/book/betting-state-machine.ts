@@ -90,6 +90,7 @@ export class BettingStateMachine {
   #logVersion = 1;
   #replayMs = 0;
   #replayEvents = 0;
+  #restoreMs = 0;
   #isRebuilding = false;
   /** The last error that a rule has thrown. */
   #ruleError: { readonly error: unknown } | undefined;
@@ -143,6 +144,11 @@ export class BettingStateMachine {
   /** How many events those commands had. Unlike their time, this does not depend on the machine's load. */
   get replayEvents(): number {
     return this.#replayEvents;
+  }
+
+  /** How long the book took to come back from its last snapshot, or 0 if it never has. */
+  get restoreMs(): number {
+    return this.#restoreMs;
   }
 
   /** Called by the log when it is raised. The book follows with the next command. */
@@ -274,7 +280,9 @@ export class BettingStateMachine {
   }
 
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    const began = performance.now();
     this.#book = await restoreBook(chunks, this.#options);
+    this.#restoreMs = performance.now() - began;
     const index = this.#book.index;
     this.#replayMs = this.#replayEvents = 0;
     this.#digest = { index: 0, value: createBook().digest() };

@@ -19,18 +19,20 @@ const ENTRIES_MIN = 10_000;
 
 export function snapshotsJob(
   log: Pick<ReplicatedLog, "status" | "takeSnapshot">,
-  machine: Pick<BettingStateMachine, "replayMs">,
+  machine: Pick<BettingStateMachine, "replayMs" | "restoreMs">,
 ): Job {
   // Both limits are spread by chance, so that nodes that start together do not write at the same time.
   const spread = 1 + Math.random() / 2;
   let dayEndsAt = performance.now() + (1 + Math.random()) * HOUR_MS;
-  let replayMsMax = REPLAY_MS;
+  let snapshotMs: number | undefined;
   /** A snapshot that has failed stays due for as long as the last one has this index. */
   let owedAfter: number | undefined;
 
   const isDue = (): boolean => {
     const { ready, appliedIndex, snapshotIndex } = log.status();
     if (!ready) return false;
+    // Until it has written one, a node goes by the snapshot that it has read, which takes about twice as long.
+    const replayMsMax = Math.max(REPLAY_MS, REPLAY_PER_SNAPSHOT * (snapshotMs ?? machine.restoreMs / 2));
     if (snapshotIndex === owedAfter || machine.replayMs >= spread * replayMsMax) return true;
     if (performance.now() < dayEndsAt) return false;
     dayEndsAt = performance.now() + 24 * HOUR_MS;
@@ -51,7 +53,7 @@ export function snapshotsJob(
       owedAfter = log.status().snapshotIndex;
       await log.takeSnapshot();
       owedAfter = undefined;
-      replayMsMax = Math.max(REPLAY_MS, REPLAY_PER_SNAPSHOT * (performance.now() - began));
+      snapshotMs = performance.now() - began;
     },
   };
 }

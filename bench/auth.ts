@@ -6,15 +6,16 @@ import { createPasswordHasher } from "@quorumbook/auth-server";
 import { TokenVerifier } from "@quorumbook/node-server";
 import { createTokenIssuer } from "../packages/node-server/test/support/token-issuer.ts";
 import { type AuthProcess, startAuthServer } from "./auth/auth-process.ts";
+import { sized } from "./lib/brief.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
 
-const RUNS = 5;
+const RUNS = sized(5, 1);
 /** Distinct tokens in a run, so that none is cached. */
-const TOKENS = 2_000;
-const CACHED_LOOKS = 200_000;
-const FLOOD_MS = 3_000;
+const TOKENS = sized(2_000, 100);
+const CACHED_LOOKS = sized(200_000, 1_000);
+const FLOOD_MS = sized(3_000, 500);
 /** Clients that log in without a pause: many more than the server hashes at once. */
-const FLOOD_CLIENTS = 64;
+const FLOOD_CLIENTS = sized(64, 4);
 /** As many as the server hashes at once. */
 const HASHES_AT_ONCE = 2;
 

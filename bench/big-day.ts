@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { CommandError } from "@quorumbook/system/command";
 import { type Day, playDay } from "./big-day/day.ts";
 import { memory } from "./core/measure.ts";
+import { sized } from "./lib/brief.ts";
 import type { Row } from "./lib/report.ts";
 
 export interface BigDayOptions {
@@ -24,10 +25,10 @@ const ACCOUNTS = 2_000_000;
 
 export async function benchBigDay(options: BigDayOptions): Promise<Row[]> {
   const {
-    bets = BETS,
+    bets = sized(BETS, 2_000),
     accounts = Math.ceil((bets * ACCOUNTS) / BETS),
-    rate = 850,
-    minutes = 10,
+    rate = sized(850, 50),
+    minutes = sized(10, 0.02),
     only,
   } = options;
   if (only !== undefined && only.join() !== "book")

@@ -4,17 +4,18 @@ import { once } from "node:events";
 import { waitFor } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
+import { sized } from "./lib/brief.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
 import { freshKey, makeBettors, openGames } from "./load/bettors.ts";
 import { type HttpLoad, loadOverHttp } from "./load/http-load.ts";
 
 /** Each bet is settled, so it gives two items. */
-const BETS = 500_000;
+const BETS = sized(500_000, 2_000);
 /** Bets a second: the peak of the largest sportsbook, and the load of `tail`. */
 const RATES = [850, 2_000];
-const [CONNECTIONS, WINDOW_MS] = [64, 4_000];
-const ROUNDS = 3;
-const CALM_WINDOWS = 3;
+const [CONNECTIONS, WINDOW_MS] = [64, sized(4_000, 500)];
+const ROUNDS = sized(3, 1);
+const CALM_WINDOWS = sized(3, 1);
 
 type Load = Omit<HttpLoad, "measureMs">;
 

@@ -3,6 +3,7 @@ import { CommandError } from "@quorumbook/system/command";
 import { FIGURES } from "./compare/figures.ts";
 import { ratioRows, takePairs } from "./compare/pairs.ts";
 import { ownRelease, withRelease } from "./compare/release.ts";
+import { sized } from "./lib/brief.ts";
 import { type Row, table } from "./lib/report.ts";
 
 interface CompareOptions {
@@ -17,7 +18,14 @@ interface CompareOptions {
 
 export async function benchCompare(options: CompareOptions): Promise<Row[]> {
   const names = [...FIGURES.keys()];
-  const { against, only = names, pairs, seconds = 3, pages = 2_000, bets = 100_000 } = options;
+  const {
+    against = sized(undefined, "."),
+    only = sized(names, ["singles", "raft"]),
+    pairs = sized(undefined, 1),
+    seconds = sized(3, 0.3),
+    pages = 2_000,
+    bets = 100_000,
+  } = options;
   if (against === undefined)
     throw new CommandError("name the other release with --against: a revision, or the folder of a checkout");
   const unknown = only.find((name) => !FIGURES.has(name));

@@ -5,11 +5,12 @@ import { applyBets, memory, type Rates, SAMPLE, type Taker, takerOf } from "./co
 import { PlainColumns } from "./core/plain-columns.ts";
 import { PlainMapBook } from "./core/plain-map.ts";
 import { settlementRows } from "./core/settlement.ts";
+import { sized } from "./lib/brief.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 
 const GAMES = 100;
-const FIRST = 1_000_000;
-const ALL = 10_000_000;
+const FIRST = sized(1_000_000, 10_000);
+const ALL = sized(10_000_000, 20_000);
 /** Bets applied between two chunks of a snapshot that is encoded. */
 const BETS_PER_CHUNK = 20;
 const RUNS = 5;

@@ -5,14 +5,15 @@ import type { NodeProcess } from "../packages/node-server/test/integration/suppo
 import type { BareOptions } from "./crowd/bare-server.ts";
 import { Pages } from "./crowd/pages.ts";
 import { type BehindDoor, withDoor } from "./lib/behind-door.ts";
+import { sized } from "./lib/brief.ts";
 import { startChild } from "./lib/child.ts";
 import { cpuUsOf } from "./lib/cpu-time.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 import { freshKey } from "./load/bettors.ts";
 
 const [MATCHES, MARKETS, SHOWN] = [40, 10, 13];
-const MEASURE_MS = 6_000;
-const SUSPENSIONS = 9;
+const MEASURE_MS = sized(6_000, 1_500);
+const SUSPENSIONS = sized(9, 1);
 
 interface Cost {
   readonly cores: number;
@@ -24,7 +25,7 @@ interface Measured extends Cost {
 }
 
 /** @param against the folder of another built checkout, which is measured as the peer */
-export async function benchCrowd(count = 5_000, against?: string): Promise<Row[]> {
+export async function benchCrowd(count = sized(5_000, 50), against?: string): Promise<Row[]> {
   const measure = (folder?: string) => withDoor((system) => measureOurs(system, count), folder);
   const ours = await measure();
   const peer = against === undefined ? undefined : await measure(against);

@@ -4,6 +4,7 @@ import type { AnswerLengths } from "./door/bare-server.ts";
 import { Customers, importerAt, openMatchday } from "./door/matchday.ts";
 import { type Played, playSaturday } from "./door/saturday.ts";
 import { type BehindDoor, withDoor } from "./lib/behind-door.ts";
+import { sized } from "./lib/brief.ts";
 import { startChild } from "./lib/child.ts";
 import { cpuUsOf } from "./lib/cpu-time.ts";
 import { type Row, rowOf } from "./lib/report.ts";
@@ -11,17 +12,17 @@ import { makeBettors, openGames } from "./load/bettors.ts";
 import { loadOverHttp } from "./load/http-load.ts";
 
 const CONNECTIONS = 128;
-const CUSTOMERS = 5_000;
-const ROUND_MS = 3_000;
+const CUSTOMERS = sized(5_000, 200);
+const ROUND_MS = sized(3_000, 1_000);
 /** The code is compiled after these rounds. */
-const WARM_ROUNDS = 3;
+const WARM_ROUNDS = sized(3, 1);
 
 interface Bare {
   readonly port: number;
   readonly pid: number | undefined;
 }
 
-export function benchDoor(rounds = 3): Promise<Row[]> {
+export function benchDoor(rounds = sized(3, 1)): Promise<Row[]> {
   return withDoor(async (system) => {
     const day = await openMatchday(importerAt((await system.cluster.roles()).leader));
     const customers = await Customers.fund(system.cluster, CUSTOMERS);

@@ -1,6 +1,7 @@
 // `failover`: kills the leader under load, in the log alone and in a whole system.
 import { logFailover } from "./failover/log.ts";
 import { systemFailover } from "./failover/system.ts";
+import { sized } from "./lib/brief.ts";
 import type { Row } from "./lib/report.ts";
 
 interface Options {
@@ -12,7 +13,7 @@ interface Options {
   readonly against?: string;
 }
 
-export async function benchFailover({ only, rounds = 20, against }: Options): Promise<Row[]> {
+export async function benchFailover({ only, rounds = sized(20, 1), against }: Options): Promise<Row[]> {
   const wants = (part: string): boolean => only?.includes(part) ?? true;
   return [
     ...(wants("log") ? await logFailover(rounds) : []),

@@ -2,13 +2,14 @@
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { builtProgram } from "@quorumbook/test-support/programs";
+import { sized } from "./lib/brief.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 import { type Book, PASSWORD, withBook } from "./lib/started-book.ts";
 
-const CLUB = { matches: 380, members: 20, bets: 10_000 };
-const [REST_MS, IDLE_MS, SAMPLE_MS] = [30_000, 10_000, 100];
+const CLUB = { matches: sized(380, 20), members: 20, bets: sized(10_000, 200) };
+const [REST_MS, IDLE_MS, SAMPLE_MS] = [sized(30_000, 100), sized(10_000, 100), 100];
 /** The rush of three nodes. Its first bets only warm them up. */
-const RUSH = { warming: 10_000, bets: 30_000, connections: 128 };
+const RUSH = { warming: sized(10_000, 200), bets: sized(30_000, 200), connections: 128 };
 
 interface Offer {
   readonly tokens: readonly string[];

@@ -7,6 +7,7 @@ import { TestCluster } from "../packages/node-server/test/integration/support/cl
 import type { BareHttpOptions } from "./http/bare-server.ts";
 import { benchCarriers } from "./http/carriers.ts";
 import { startPostgresPeers, type Peer } from "./http/postgres-peers.ts";
+import { sized } from "./lib/brief.ts";
 import { startNats } from "./lib/start-nats.ts";
 import { type Child, startChild } from "./lib/child.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
@@ -15,14 +16,14 @@ import { makeBettors, openGames, type Policy } from "./load/bettors.ts";
 import { loadOverHttp } from "./load/http-load.ts";
 import type { Tallied } from "./load/tally.ts";
 
-const ROUNDS = 3;
-const WARM_MS = 500;
-const MEASURE_MS = 1_500;
+const ROUNDS = sized(3, 1);
+const WARM_MS = sized(500, 100);
+const MEASURE_MS = sized(1_500, 400);
 /** Warms the compilers: after this time a node takes a fifth more bets than after a few seconds. */
-const FIRST_MS = 15_000;
-const BETTORS = 1_000;
+const FIRST_MS = sized(15_000, 1_000);
+const BETTORS = sized(1_000, 50);
 /** Bets in the large game before it is measured. */
-const HELD = 1_000_000;
+const HELD = sized(1_000_000, 1_000);
 const HELD_CONNECTIONS = 512;
 const BANKROLL = "100000000000";
 
@@ -45,7 +46,7 @@ const CASES: readonly Case[] = [
   { name: "hot.c128.better", games: "hot", connections: 128, policy: "better" },
 ];
 /** An overload: the node has to refuse bets and keep serving. */
-const FLOOD: Case = { name: "flood", games: "games100", connections: 6_000, policy: "any" };
+const FLOOD: Case = { name: "flood", games: "games100", connections: sized(6_000, 200), policy: "any" };
 /** The warm-up load, also for the bare path. */
 const WARMING: Case = { name: "warming", games: "games100", connections: 128, policy: "any" };
 const HELD_CASE: Case = { name: "hot_1m.c128", games: "hot_1m", connections: 128, policy: "any" };

@@ -2,6 +2,8 @@
 import { parseArgs } from "node:util";
 import { CommandError, runCommand } from "@quorumbook/system/command";
 import type { BigDayOptions } from "./big-day.ts";
+import { IS_BRIEF } from "./lib/brief.ts";
+import { whyNoCoreShares } from "./lib/core-share.ts";
 import { jsonLine, type Row, table } from "./lib/report.ts";
 import { saveResult } from "./lib/save.ts";
 import type { YearsOptions } from "./years.ts";
@@ -9,12 +11,10 @@ import type { YearsOptions } from "./years.ts";
 interface Options extends YearsOptions, BigDayOptions {
   /** The size of the book, for benches that fill one first. */
   readonly bets?: number;
-  /** How long the soak lasts. */
-  readonly minutes?: number;
   /** The cases and parts of `http` to run. */
   readonly only?: readonly string[];
   readonly rounds?: number;
-  /** The folder of the checkout that `crowd`, `failover` and `positions` compare with. */
+  /** The folder of the checkout that `crowd`, `failover` and `multiples` compare with. */
   readonly against?: string;
   /** The size of the crowd. */
   readonly pages?: number;
@@ -25,68 +25,37 @@ interface Options extends YearsOptions, BigDayOptions {
 
 /** Loaded lazily. */
 const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = {
-  "accounts-backup": async () => (await import("./accounts-backup.ts")).benchAccountsBackup(),
   auth: async () => (await import("./auth.ts")).benchAuth(),
-  backup: async ({ rounds }) => (await import("./backup.ts")).benchBackup(rounds),
   "big-day": async (options) => (await import("./big-day.ts")).benchBigDay(options),
-  capacity: async () => (await import("./capacity.ts")).benchCapacity(),
   changes: async ({ bets, rounds }) => (await import("./changes.ts")).benchChanges(bets, rounds),
   compare: async (options) => (await import("./compare.ts")).benchCompare(options),
   core: async () => (await import("./core.ts")).benchCore(),
   crowd: async ({ pages, against }) => (await import("./crowd.ts")).benchCrowd(pages, against),
-  curves: async () => (await import("./curves.ts")).benchCurves(),
   door: async ({ rounds }) => (await import("./door.ts")).benchDoor(rounds),
-  embedded: async () => (await import("./embedded.ts")).benchEmbedded(),
   failover: async (options) => (await import("./failover.ts")).benchFailover(options),
   footprint: async (options) => (await import("./footprint.ts")).benchFootprint(options),
   http: async (options) => (await import("./http.ts")).benchHttp(options),
-  "idle-backup": async () => (await import("./idle-backup.ts")).benchIdleBackup(),
-  idle: async () => (await import("./idle.ts")).benchIdle(),
-  imports: async ({ rounds }) => (await import("./imports.ts")).benchImports(rounds),
-  learners: async () => (await import("./learners.ts")).benchLearners(),
-  live: async ({ rounds }) => (await import("./live.ts")).benchLive(rounds),
-  lists: async () => (await import("./lists.ts")).benchLists(),
-  markets: async ({ rounds }) => (await import("./markets.ts")).benchMarkets(rounds),
-  memory: async ({ bets }) => (await import("./memory.ts")).benchMemory(bets),
+  machines: async ({ rounds, seconds }) => (await import("./machines.ts")).benchMachines(rounds, seconds),
   multiples: async (options) => (await import("./multiples.ts")).benchMultiples(options),
   payments: async () => (await import("./payments.ts")).benchPayments(),
-  positions: async (options) => (await import("./positions.ts")).benchPositions(options),
   raft: async ({ rounds, only }) => (await import("./raft.ts")).benchRaft(rounds, only),
-  recovery: async ({ bets }) => (await import("./recovery.ts")).benchRecovery(bets),
-  reports: async (options) => (await import("./reports.ts")).benchReports(options),
-  risk: async () => (await import("./risk.ts")).benchRisk(),
-  screen: async ({ rounds }) => (await import("./screen.ts")).benchScreen(rounds),
-  snapshot: async () => (await import("./raft-snapshot.ts")).benchSnapshot(),
-  soak: async ({ minutes }) => (await import("./soak.ts")).benchSoak(minutes),
-  stalls: async () => (await import("./stalls.ts")).benchStalls(),
-  table: async ({ bets }) => (await import("./table.ts")).benchTable(bets),
-  tail: async ({ bets, only }) => (await import("./tail.ts")).benchTail(bets, only),
+  tail: async ({ bets, only, rate }) => (await import("./tail.ts")).benchTail(bets, only, rate),
   visit: async ({ rounds, only }) => (await import("./visit.ts")).benchVisit(rounds, only),
-  visitors: async ({ bets }) => (await import("./visitors.ts")).benchVisitors(bets),
-  ws: async () => (await import("./ws.ts")).benchWs(),
   years: async (options) => (await import("./years.ts")).benchYears(options),
 };
 
-/** What `all` runs. The longest benches are left out. */
-const ALL = [
-  "core",
-  "embedded",
-  "raft",
-  "http",
-  "ws",
-  "visit",
-  "visitors",
-  "failover",
-  "recovery",
-  "auth",
-  "memory",
-] as const;
+/** `all` leaves these out, unless it is brief: two take hours, and one needs another release. */
+const APART = ["big-day", "compare", "years"];
+const ALL = Object.keys(benches)
+  .filter((name) => IS_BRIEF || !APART.includes(name))
+  .filter((name) => name !== "machines" || whyNoCoreShares() === undefined);
 
 const HELP = `Measures one subject, and compares it with the machine's limit or another program in the same run.
 
   npm run bench -- NAME            one of ${Object.keys(benches).join(", ")}
-  npm run bench -- all             ${ALL.join(", ")}, one after another: an hour
-  npm run bench -- NAME --bets N   another number of bets in the book (changes, memory, recovery, table, tail, visitors)
+  npm run bench -- all             each of them except ${APART.join(", ")}: about an hour
+  npm run bench -- NAME --brief    a run of seconds, which only shows that the bench works; all then leaves out none
+  npm run bench -- NAME --bets N   another number of bets in the book (changes, multiples, tail)
   npm run bench -- big-day --bets N --accounts N   default: 17000000 bets, and 2 accounts for 17 bets; that takes hours
   npm run bench -- big-day --rate N --minutes N    the peak; default: 850 bets a second for 10 minutes
   npm run bench -- big-day --data DIR   keeps the day's book there, or uses the one that is there; --only book starts no nodes
@@ -98,13 +67,11 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- crowd --against DIR    also that built checkout, as the peer; the same for failover
   npm run bench -- footprint --against DIR   also that built package, as the peer; --only takes club,three
   npm run bench -- multiples --against DIR   only the CPU time to place and to pay one, ÷ that checkout; takes --bets
-  npm run bench -- positions --against DIR   also a bet, against that checkout; --only takes bet,entries,memory
   npm run bench -- raft --only level    the log in files and in level, without other programs
   npm run bench -- visit --only PART    one (one process) or three (three nodes)
-  npm run bench -- tail --only PART,…   some of snapshot,settlement,catchup
-  npm run bench -- soak --minutes N
+  npm run bench -- tail --only PART,…   some of snapshot,settlement,catchup; --rate N is the bets a second
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
-  npm run bench -- http --rounds N      the number of rounds (also for backup, changes, door, imports, live, markets, raft, screen, visit and years)
+  npm run bench -- http --rounds N      the number of rounds (also for changes, door, machines, raft, visit and years)
   npm run bench -- years --years N --bets-a-day N   default: 10 years of 100000, which takes hours and 110 GB
   npm run bench -- years --data DIR     keeps the book there, or measures the one that is there
   npm run bench -- years --only PART,…  some of restart,curves,cluster,rate,archiving
@@ -163,6 +130,8 @@ function parse(argv: readonly string[]) {
         help: { type: "boolean", short: "h" },
         // Has no effect: standard output is always only the JSON line.
         json: { type: "boolean" },
+        // lib/brief.ts reads it.
+        brief: { type: "boolean" },
         save: { type: "boolean" },
         bets: { type: "string" },
         "bets-a-day": { type: "string" },

@@ -1,10 +1,11 @@
 // `multiples`: the book alone with 100 000 open accumulators of five legs. All times are CPU time of the main thread.
 import { memory } from "./core/measure.ts";
+import { sized } from "./lib/brief.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
 import { costsAgainst } from "./multiples/against.ts";
 import { accumulator, betsASecond, cpuMsOf, Desk, KICK_OFF, MATCHES, MULTIPLES } from "./multiples/desk.ts";
 
-const PAIRS = 16;
+const PAIRS = sized(16, 1);
 
 export async function benchMultiples({
   against,

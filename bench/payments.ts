@@ -5,11 +5,13 @@ import { join } from "node:path";
 import { amount, DEFAULT_PRICING, odds, outcomeKey, SYSTEM, userId } from "@quorumbook/betting-core";
 import { ArchiveFolder } from "@quorumbook/node-server/archive";
 import { memory } from "./core/measure.ts";
+import { sized } from "./lib/brief.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 import { DAY_MS, Desk } from "./years/desk.ts";
 
-const CUSTOMERS = 5_000;
-const PAYMENTS = 50_000;
+/** With fewer, the tables' first pages and the compiled code would count as a sixth of a payment. */
+const CUSTOMERS = sized(25_000, 200);
+const PAYMENTS = 10 * CUSTOMERS;
 /** By then every payment is closed for good, and so is the key of its request. */
 const DAYS_LATER = 90;
 

@@ -2,6 +2,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { sized } from "./lib/brief.ts";
 import { type Child, startChild } from "./lib/child.ts";
 import {
   type Answered,
@@ -20,10 +21,10 @@ import { startEtcd } from "./raft/etcd.ts";
 import { EtcdConnection } from "./raft/grpc-puts.ts";
 import { makeStream, NatsPuts } from "./raft/nats-puts.ts";
 
-const RUNS = 5;
+const RUNS = sized(5, 1);
 const CLIENTS = [1, 32, 256, 1000] as const;
 const COMMAND_BYTES = 200;
-const LOAD_MS = 1_000;
+const LOAD_MS = sized(1_000, 100);
 /** For each member. More do not make etcd faster. */
 const ETCD_CONNECTIONS = 4;
 /** For each NATS server. */

@@ -1,20 +1,21 @@
 // `tail`: the latency of the slowest bets at a fixed rate, during a snapshot, a large settlement and a node's catch-up.
 import { CommandError } from "@quorumbook/system/command";
 import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
+import { sized } from "./lib/brief.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
 import { freshKey, makeBettors, openGames } from "./load/bettors.ts";
 import { type HttpLoad, loadOverHttp } from "./load/http-load.ts";
 import type { Tallied } from "./load/tally.ts";
 
-const HELD = 1_000_000;
-const HELD_CONNECTIONS = 512;
+const HELD = sized(1_000_000, 1_000);
+const RUSH = { connections: 512, perSecond: Number.POSITIVE_INFINITY };
 const CONNECTIONS = 64;
-const BETTORS = 1_000;
+const BETTORS = sized(1_000, 50);
 /** Well below capacity, so that bets do not queue. */
-const PER_SECOND = 2_000;
+const PER_SECOND = sized(2_000, 100);
 /** Latencies are ranked within windows of this length. */
-const WINDOW_MS = 8_000;
-const CALM_WINDOWS = 5;
+const WINDOW_MS = sized(8_000, 500);
+const CALM_WINDOWS = sized(5, 1);
 const PHASE_MS_MAX = 600_000;
 const BANKROLL = "100000000000";
 const PARTS = ["snapshot", "settlement", "catchup"];
@@ -33,7 +34,11 @@ type Load = Omit<HttpLoad, "measureMs">;
  * @param held bets in the game that is settled
  * @param only the phases to measure next to the calm one
  */
-export async function benchTail(held = HELD, only: readonly string[] = PARTS): Promise<Row[]> {
+export async function benchTail(
+  held = HELD,
+  only: readonly string[] = PARTS,
+  perSecond = PER_SECOND,
+): Promise<Row[]> {
   const unknown = only.find((part) => !PARTS.includes(part));
   if (unknown !== undefined) throw new CommandError(`--only has ${unknown}, but takes ${PARTS.join(", ")}`);
   const cluster = await TestCluster.start({ QUORUMBOOK_BANKROLL: BANKROLL });
@@ -43,7 +48,15 @@ export async function benchTail(held = HELD, only: readonly string[] = PARTS): P
     const [large = 0, ...games] = await openGames(leader, 101);
     const { nodes } = cluster;
     const ports = nodes.map(({ httpPort }) => httpPort);
-    const load = { ports, tokens, games, policy: "any", connections: CONNECTIONS, warmMs: 0 } as const;
+    const load = {
+      ports,
+      tokens,
+      games,
+      policy: "any",
+      connections: CONNECTIONS,
+      warmMs: 0,
+      perSecond,
+    } as const;
     await hold(held, large, load);
     await cluster.commonDigest();
 
@@ -81,7 +94,7 @@ async function catchUp(cluster: TestCluster, load: Load): Promise<Phase> {
   const others = cluster.nodes.filter((node) => node !== victim);
   await victim.end("SIGKILL");
   const away = { ...load, ports: others.map(({ httpPort }) => httpPort) };
-  await loadOverHttp({ ...away, connections: HELD_CONNECTIONS, measureMs: WINDOW_MS });
+  await loadOverHttp({ ...away, ...RUSH, measureMs: WINDOW_MS });
   return await phase("catchup", others, away, 1, async () => {
     victim.start();
     await victim.ready();
@@ -105,7 +118,7 @@ async function phase(
   const happening = happens().finally(() => over.abort());
   for (let isOver = false; !isOver; ) {
     if (performance.now() - began > PHASE_MS_MAX) throw new Error(`the phase ${name} does not end`);
-    const window = await loadOverHttp({ ...load, measureMs: WINDOW_MS, perSecond: PER_SECOND });
+    const window = await loadOverHttp({ ...load, measureMs: WINDOW_MS });
     windows.push(window);
     const hasHappened = over.signal.aborted;
     const metrics = await Promise.all(nodes.map(metricsOf));
@@ -148,7 +161,7 @@ function valueIn(metrics: string, name: string): number {
 }
 
 async function hold(count: number, game: number, usual: Load): Promise<void> {
-  const load = { ...usual, games: [game], connections: HELD_CONNECTIONS, measureMs: 5_000 };
+  const load = { ...usual, games: [game], ...RUSH, measureMs: sized(5_000, 2_000) };
   for (let held = 0; held < count; ) {
     const { acceptedPerSecond } = await loadOverHttp(load);
     if (acceptedPerSecond < 1) throw new Error("no bets are taken");

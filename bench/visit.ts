@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { CommandError } from "@quorumbook/system/command";
 import { type Matchday, openMatchday } from "./door/matchday.ts";
 import { type Login, Visit } from "./door/visit.ts";
+import { sized } from "./lib/brief.ts";
 import { startChild } from "./lib/child.ts";
 import { cpuUsOf } from "./lib/cpu-time.ts";
 import { programOf } from "./lib/program-of.ts";
@@ -18,12 +19,12 @@ const NODES = new Map([
   ["one", 1],
   ["three", 3],
 ]);
-const CONNECTIONS = 64;
+const CONNECTIONS = sized(64, 4);
 const CUSTOMERS = 2 * CONNECTIONS;
-const WARM_MS = 15_000;
-const ROUND_MS = 4_000;
+const WARM_MS = sized(15_000, 500);
+const ROUND_MS = sized(4_000, 300);
 /** A system that rests gives up its compiled code, so the bare server's turn is short. */
-const BARE_MS = 1_500;
+const BARE_MS = sized(1_500, 200);
 
 type Server = Pick<Book, "port" | "cpuUs">;
 
@@ -34,7 +35,10 @@ interface Crowd {
   readonly readsInParts: boolean;
 }
 
-export async function benchVisit(rounds = 5, only: readonly string[] = [...NODES.keys()]): Promise<Row[]> {
+export async function benchVisit(
+  rounds = sized(5, 1),
+  only: readonly string[] = [...NODES.keys()],
+): Promise<Row[]> {
   const unknown = only.find((name) => !NODES.has(name));
   if (unknown !== undefined) throw new CommandError(`--only has ${unknown}, but takes one or three`);
   const rows: Row[] = [];

@@ -4,6 +4,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, statfs, writeFile } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CommandError } from "@quorumbook/system/command";
+import { sized } from "./lib/brief.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 import { RESULTS } from "./lib/save.ts";
 import {
@@ -53,7 +54,12 @@ const SNAPSHOT_PARTS = [
 const SPARE_BYTES = 2e9;
 
 export async function benchYears(options: YearsOptions): Promise<Row[]> {
-  const { years = 10, betsADay = 100_000, only = PARTS, rounds = 10 } = options;
+  const {
+    years = sized(10, 0.03),
+    betsADay = sized(100_000, BETS_A_DAY_MIN),
+    only = sized(PARTS, ["restart"]),
+    rounds = 10,
+  } = options;
   const unknown = only.find((part) => !PARTS.includes(part));
   if (unknown !== undefined)
     throw new CommandError(`--only has ${unknown}, but the parts are ${PARTS.join(", ")}`);

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ODDS_SCALE } from "@quorumbook/betting-core";
 import { betRequest } from "../load/bets.ts";
+import { sized } from "../lib/brief.ts";
 import { HttpConnection } from "../load/http-connection.ts";
 import { codeOf } from "../load/http-load.ts";
 import { type Tallied, Tally } from "../load/tally.ts";
@@ -10,7 +11,7 @@ import { Slips } from "./slips.ts";
 const CONNECTIONS = 512;
 const REPEAT_MS = 100;
 /** Latencies are ranked within windows of this length. */
-export const WINDOW_MS = 8_000;
+export const WINDOW_MS = sized(8_000, 500);
 
 export class Crowd {
   readonly slips = new Slips();

@@ -8,11 +8,11 @@ import {
 } from "../../packages/node-server/test/integration/support/cluster.ts";
 import { withDoorTo } from "../lib/behind-door.ts";
 import { cpuUsOf } from "../lib/cpu-time.ts";
-import { median, type Row, rowOf } from "../lib/report.ts";
+import { median, type Row, rowOf, table } from "../lib/report.ts";
 import type { Tallied } from "../load/tally.ts";
 import type { Milestone } from "../years/life.ts";
 import { MIB } from "../years/measures.ts";
-import { metricsOf, Nodes, post, READY_MS } from "../years/nodes.ts";
+import { metricsOf, Nodes, post } from "../years/nodes.ts";
 import { Crowd, WINDOW_MS } from "./crowd.ts";
 import { customer } from "./day.ts";
 import { FINAL } from "./slips.ts";
@@ -54,17 +54,22 @@ export async function playEvening(
       ),
       ...(await memoryRows("start", nodes)),
     ];
+    process.stderr.write(table(started));
     const tokens = await signIn(cluster, from.accounts);
     const before = await moneyOf(first);
     return await withDoorTo(nodes, async ({ port }) => {
       const crowd = new Crowd(port, tokens, perSecond);
       await phase("warm_up", nodes, crowd, () => sleep(WARM_UP_MS));
       const peak = await phase("peak", nodes, crowd, () => sleep(minutes * 60_000));
-      const failover = await phase("failover", nodes, crowd, () => restartLeader(cluster));
+      const failover = await phase("failover", nodes, crowd, () => silenceLeader(cluster));
       crowd.slips.finalShare = 0;
       await phase("warm_up", nodes, crowd, () => sleep(WARM_UP_MS));
-      const settling = await phase("settling", nodes, crowd, () => settle(cluster));
+      const paid = settle(cluster);
+      // The bets go on for as long as at the peak, whose windows these are compared with.
+      const enough = sleep(minutes * 60_000, undefined, { ref: false });
+      const settling = await phase("settling", nodes, crowd, () => Promise.race([paid, enough]));
       await crowd.stop();
+      const settled = [rowOf("big_day.paid.took_s", "s", [await paid]), ...(await memoryRows("paid", nodes))];
       await commonDigestOf(nodes);
       checkMoney(await moneyOf(first), before.multiples.staked + crowd.stakedOnMultiples);
       const calm = peak.windows.slice(0 - settling.windows.length);
@@ -72,6 +77,7 @@ export async function playEvening(
         ...started,
         ...[peak, failover, settling].flatMap(({ rows }) => rows),
         rowOf("big_day.settling.p99_to_calm", "ms", [worstOf(settling.windows)], [worstOf(calm)]),
+        ...settled,
       ];
     });
   });
@@ -84,27 +90,33 @@ function signIn(cluster: Nodes, accounts: number): Promise<string[]> {
   return Promise.all(names.map((name) => cluster.issuer.token(name, "bettor", { expires })));
 }
 
-async function restartLeader({ nodes, first }: Nodes): Promise<void> {
-  const leader = await waitFor("a node leads", async () => {
+/** A leader that falls silent costs the bets more than one that dies. */
+async function silenceLeader({ nodes, first }: Nodes): Promise<void> {
+  const { pid } = await waitFor("a node leads", async () => {
     const view = await first.cluster();
     return nodes.find(({ nodeId }) => nodeId === view.leader);
   });
-  await leader.end("SIGKILL");
-  leader.start();
-  await leader.ready(READY_MS);
+  process.kill(pid!, "SIGSTOP");
+  await sleep(2 * WINDOW_MS);
+  process.kill(pid!, "SIGCONT");
+  await sleep(WINDOW_MS);
 }
 
-async function settle(cluster: Nodes): Promise<void> {
-  const { first } = cluster;
+/** @returns the seconds until every node has paid all bets on the final */
+async function settle(cluster: Nodes): Promise<number> {
+  const { nodes, first } = cluster;
+  const began = performance.now();
   const startsAt = new Date(cluster.now() - 1_000).toISOString();
   await post(first, `/api/fixtures/${FINAL}/start`, "admin", { startsAt, reason: "Kick-off" });
   await post(first, `/api/fixtures/${FINAL}/facts`, "admin", { facts: { state: "final", score: [2, 1] } });
-  const isPaid = async (): Promise<boolean> => {
-    await sleep(WINDOW_MS / 2);
-    if ((await moneyOf(first)).multiples.pending > 0) return false;
-    return (await metricsOf(first))("quorumbook_book_unwritten_bets") === 0;
+  const hasPaid = async (node: NodeProcess): Promise<boolean> => {
+    await sleep(WINDOW_MS);
+    const { pending } = (await moneyOf(node)).multiples;
+    if (pending > 0) process.stderr.write(`the multiples of ${pending} markets wait\n`);
+    return pending === 0 && (await metricsOf(node))("quorumbook_book_unwritten_bets") === 0;
   };
-  await waitFor("the final is paid", isPaid, SETTLING_MS_MAX);
+  for (const node of nodes) await waitFor("the final is paid", () => hasPaid(node), SETTLING_MS_MAX);
+  return (performance.now() - began) / 1_000;
 }
 
 /** Measures the crowd's bets until `happens` has ended. */
@@ -112,7 +124,7 @@ async function phase(
   name: string,
   nodes: readonly NodeProcess[],
   crowd: Crowd,
-  happens: () => Promise<void>,
+  happens: () => Promise<unknown>,
 ): Promise<Phase> {
   const term = await termOf(nodes);
   const windows: Tallied[] = [];
@@ -140,6 +152,8 @@ async function phase(
     row("elections", "1", (await termOf(nodes)) - term),
     ...(await memoryRows(name, nodes)),
   ];
+  // The evening is long, and a later phase may fail.
+  if (name !== "warm_up") process.stderr.write(table(rows));
   return { windows, rows };
 }
 

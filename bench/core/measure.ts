@@ -12,11 +12,12 @@ import {
   type PlaceBet,
 } from "@quorumbook/betting-core";
 import { madeBet } from "./bets.ts";
+import { sized } from "../lib/brief.ts";
 
 /** About as many commands as a log commits at once. They are still in the cache when they are applied. */
 const BATCH = 1_000;
 /** Bets in one sample of the rates. */
-export const SAMPLE = 100_000;
+export const SAMPLE = sized(100_000, 10_000);
 
 setFlagsFromString("--expose-gc");
 const collectGarbage = runInNewContext("gc") as () => void;

@@ -1,16 +1,17 @@
 // Settles a game with a million bets of 100 000 users. Bets, ticks and reads go on until its last row is written.
 // Also measures a dead heat in that game, and the next bet of a user who has 100 000 bets in it.
 import { type Book, type Entry, gameId, type PlaceBet, SYSTEM, userId } from "@quorumbook/betting-core";
+import { sized } from "../lib/brief.ts";
 import { type Row, rowOf } from "../lib/report.ts";
 import { betNumber, bookWithGames, entries, USERS } from "./bets.ts";
 import { applyBets, takerOf } from "./measure.ts";
 
-const BETS = 1_000_000;
+const BETS = sized(1_000_000, 20_000);
 /** Two thousand entries a second: rows are written by log time. */
 const ENTRIES_PER_MS = 2;
 /** Entries between two ticks: a leader's tick comes every 200 ms. */
 const TURNS_PER_TICK = 400;
-const BETS_OF_ONE = 100_000;
+const BETS_OF_ONE = sized(100_000, 10_000);
 /** Users who read their account in each turn. */
 const READERS = 2;
 

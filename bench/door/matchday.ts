@@ -1,4 +1,4 @@
-// The book of `visit`, `door` and `screen`: a season's matches with ten markets each, and customers with money.
+// The book of `visit`, `door` and `machines`: a season's matches with ten markets each, and customers with money.
 import type {
   NodeProcess,
   TestCluster,

@@ -2,6 +2,7 @@
 // short way or through fastify.
 import { join } from "node:path";
 import { NodeProcess } from "../../packages/node-server/test/integration/support/cluster.ts";
+import { sized } from "../lib/brief.ts";
 import { startChild } from "../lib/child.ts";
 import { startKeyServer } from "../lib/key-server.ts";
 import type { OneNodeOptions } from "../lib/one-node.ts";
@@ -9,11 +10,11 @@ import { type Row, rowOf } from "../lib/report.ts";
 import { makeBettors, openGames } from "../load/bettors.ts";
 import { loadOverHttp } from "../load/http-load.ts";
 
-const RUNS = 3;
+const RUNS = sized(3, 1);
 const CONNECTIONS = 64;
-const WARM_MS = 3_000;
-const MEASURE_MS = 2_000;
-const BETTORS = 500;
+const WARM_MS = sized(3_000, 300);
+const MEASURE_MS = sized(2_000, 300);
+const BETTORS = sized(500, 20);
 const GAMES = 100;
 const BANKROLL = 100_000_000_000;
 /** The short way leaves this spelling of the content type to fastify. */

@@ -1,5 +1,5 @@
-// Limits a process to a share of a core, so that nodes on one machine do not compete for CPU.
-import { existsSync, mkdirSync, rmdirSync, writeFileSync } from "node:fs";
+// Limits processes to a share of a core, so that nodes on one machine do not compete for CPU.
+import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 /** The cpu controller of cgroup v1. */
@@ -15,12 +15,16 @@ export function whyNoCoreShares(): string | undefined {
     : "the cpu controller of cgroup v1 is not mounted";
 }
 
-/** @returns the clean-up, to call after the process has exited */
-export function holdToShare(pid: number, share: number): () => void {
-  const folder = join(ROOT, `quorumbook-bench-${pid}`);
+/** The processes get this share together. @returns the function that lets them go */
+export function holdToShare(pids: readonly number[], share: number): () => void {
+  const folder = join(ROOT, `quorumbook-bench-${pids[0]}`);
   mkdirSync(folder);
   writeFileSync(join(folder, "cpu.cfs_period_us"), String(PERIOD_US));
   writeFileSync(join(folder, "cpu.cfs_quota_us"), String(Math.round(PERIOD_US * share)));
-  writeFileSync(join(folder, "cgroup.procs"), String(pid));
-  return () => rmdirSync(folder);
+  for (const pid of pids) writeFileSync(join(folder, "cgroup.procs"), String(pid));
+  return () => {
+    for (const pid of readFileSync(join(folder, "cgroup.procs"), "utf8").match(/\d+/g) ?? [])
+      writeFileSync(join(ROOT, "cgroup.procs"), pid);
+    rmdirSync(folder);
+  };
 }

@@ -1,17 +1,16 @@
-// A book with a match day, for the benches of multiples and positions. All times are CPU time of the main thread.
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
+// A book with a match day, for the bench of multiples. All times are CPU time of the main thread.
 import * as thisCore from "@quorumbook/betting-core";
 import { type Book, type Command, logIndex, minorUnits, unixMillis } from "@quorumbook/betting-core";
+import { sized } from "../lib/brief.ts";
 
-export const MULTIPLES = 100_000;
+export const MULTIPLES = sized(100_000, 1_000);
 export const MATCHES = 23;
 export const ODDS = [19_500, 36_000, 41_000];
 export const START = 1_800_000_000_000;
 export const KICK_OFF = START + 3_600_000;
 const CUSTOMERS = 10_000;
 const MONEY = 100_000_000_000;
-const BETS_A_ROUND = 40_000;
+const BETS_A_ROUND = sized(40_000, 1_000);
 
 /** What a bench needs of the book's package, which may be that of another release. */
 export type Core = Pick<typeof thisCore, "createBook" | "BOOK_VERSION">;
@@ -108,11 +107,4 @@ export function cpuMsOf(work: () => void): number {
   work();
   const { user, system } = process.threadCpuUsage(before);
   return (user + system) / 1_000;
-}
-
-export function heapBytes(): number {
-  setFlagsFromString("--expose-gc");
-  (runInNewContext("gc") as () => void)();
-  const { heapUsed, arrayBuffers } = process.memoryUsage();
-  return heapUsed + arrayBuffers;
 }

@@ -3,13 +3,12 @@ import { fail, ok } from "node:assert";
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { createBackupKey, encrypt } from "@quorumbook/server-kit";
 import type { ClusterAnswer } from "../../../src/features/cluster/schemas.ts";
 import { createTokenIssuer, type TokenIssuer } from "../../support/token-issuer.ts";
 import {
-  Clock,
   Folder,
   forgetIndexes,
   freePorts,
@@ -59,12 +58,9 @@ export class NodeProcess {
   }
 
   start(): void {
-    const flags = [];
-    if (this.clockOffMs !== 0) {
-      const clock = new Clock(dirname(this.dataDir));
-      clock.set(this.clockOffMs);
-      flags.push(clock.flag);
-    }
+    // The kit's clock reads a file each time, which a bench would measure too.
+    const clock = `const { now } = Date; Date.now = () => now() + ${this.clockOffMs};`;
+    const flags = this.clockOffMs === 0 ? [] : [`--import=data:text/javascript,${encodeURIComponent(clock)}`];
     const options = { env: this.#env, name: this.nodeId, isShared: true };
     this.#earlierOutput = this.output;
     this.#running = new Program([process.execPath, ...flags, this.program], options);

@@ -10,6 +10,8 @@ export interface ApprovalPreview {
   readonly bookResult: number;
   /** What all of them do to multiples, besides these sums of singles. It is absent if they reach none. */
   readonly multiples?: NonNullable<SettlePreview["multiples"]>;
+  /** They reach more multiples than the node could count in time. */
+  readonly multiplesUncounted?: true;
   /** Whether the approval is bound to these very previews. Otherwise the book has changed since it was asked for. */
   readonly isBinding: boolean;
   /** The hash of each result's preview, or null for one that the book refuses. */
@@ -34,12 +36,14 @@ export async function previewApproval(
   const sums = { paid: 0, bookResult: 0, isBinding: true, previewHashes: [] as (string | null)[] };
   let index = 0;
   let multiples: SettlePreview["multiples"];
+  let multiplesUncounted: true | undefined;
   for (const [place, result] of results.entries()) {
     const answer = await preview(commands, result);
     if (answer.ok) {
       sums.paid += answer.value.paid;
       sums.bookResult += answer.value.bookResult;
       multiples ??= answer.value.multiples;
+      multiplesUncounted ??= answer.value.multiplesUncounted;
       index = answer.index;
     } else if (![400, 404, 409, 422].includes(answer.problem.status)) return answer;
     sums.previewHashes.push(answer.ok ? answer.value.previewHash : null);
@@ -51,11 +55,14 @@ export async function previewApproval(
     const body = approval.body as RouteRequest<"POST /api/facts/preview">["body"];
     const together = await commands.call("POST /api/facts/preview", { query: {}, body });
     if (!together.ok) return together;
-    multiples = together.value.multiples;
+    ({ multiples, multiplesUncounted } = together.value);
   }
   return {
     ok: true,
-    value: results.length === 0 ? null : { ...sums, ...(multiples && { multiples }) },
+    value:
+      results.length === 0
+        ? null
+        : { ...sums, ...(multiples && { multiples }), ...(multiplesUncounted && { multiplesUncounted }) },
     index,
   };
 }

@@ -3,7 +3,8 @@
 import type { ArrivingGame } from "../features/archive/arriving-game.ts";
 import { ArchivedTable } from "../features/archived-rows/archived-table.ts";
 import { type ClusterRecord, RECORDS } from "../features/cluster-settings/records-table.ts";
-import { type CustomerTerms, TERMS } from "../features/customers/terms.ts";
+import { TermsTable } from "../features/customers/terms-table.ts";
+import { TERMS } from "../features/customers/terms.ts";
 import { type DescriptionPart, DESCRIPTIONS } from "../features/descriptions/descriptions-table.ts";
 import { drawsList, DrawsTable, revealDeadlines } from "../features/draws/draws-table.ts";
 import { VOIDED_SPANS, type VoidedSpan } from "../features/due/voided-spans.ts";
@@ -94,7 +95,7 @@ export class BookState extends KernelState {
 
   readonly draws = new DrawsTable(this.hasher);
   readonly fixtures = new FixturesTable(this.hasher, FIXTURES);
-  readonly terms = new RecordTable<CustomerTerms>(this.hasher, TERMS);
+  readonly terms = new TermsTable(this.hasher, TERMS);
   /** Rows are fixtures: the `marginMax` that a trader has given to the whole match. */
   readonly fixtureLimits = new RecordTable<MinorUnits>(this.hasher, {
     tag: 40,

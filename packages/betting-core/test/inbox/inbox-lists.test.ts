@@ -61,6 +61,17 @@ test("under verifiedOnly, the customers on whom nobody has decided are listed, n
   expect(inbox.unverified(1)).toEqual([{ userId: "staff", openedAt: START }]);
 });
 
+test("the customers next to a whole block of verified ones are listed", () => {
+  const desk = deskWith();
+  desk.accept("setRules", { verifiedOnly: true, reason });
+  for (let number = 1; number <= 384; number++) {
+    desk.accept("openAccount", { actor: `${number}` });
+    if (number !== 127 && number !== 256) verify(desk, true, `${number}`);
+  }
+  verify(desk, false, "257");
+  expect(desk.book.inbox.unverified(9).map(({ userId }) => userId)).toEqual(["256", "127"]);
+});
+
 describe("the decisions", () => {
   test("include each change of a verification, and no other terms", () => {
     const desk = named();

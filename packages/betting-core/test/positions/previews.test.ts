@@ -105,6 +105,27 @@ describe("a preview", () => {
     expect([...desk.book.steps.prepareExposure([gameId(1)])]).toHaveLength(2);
     expect([...desk.book.steps.prepareExposure([gameId(1)])]).toHaveLength(0);
   });
+
+  test("that runs out of time says so, and its hash still gives the result", () => {
+    const desk = fundedDesk();
+    for (let count = 0; count < 128; count++) double(desk, 10);
+    const { multiples: _, ...whole } = previewOf(desk, 1);
+    const { value } = desk.book.steps.previewFacts(1, final(1, 0), NOW, () => true).next();
+    expect(value).toEqual({ ...whole, multiplesUncounted: true });
+  });
+
+  test("the sums of legs follow changes on an earlier page of multiples, also between two steps", async () => {
+    const desk = fundedDesk();
+    for (let count = 0; count < 4_100; count++) double(desk, 1);
+    let multipleId = 0;
+    for (const _ of desk.book.steps.prepareExposure([gameId(1)])) {
+      desk.accept("voidMultiple", { multipleId: ++multipleId, reason });
+      double(desk, 2);
+    }
+    expect(desk.book.exposure(gameId(1))?.legs).toBe(4_100);
+    desk.accept("voidMultiple", { multipleId: 4_095, reason });
+    expect(desk.book.exposure(gameId(1))).toEqual((await restored(desk)).exposure(gameId(1)));
+  });
 });
 
 describe.each([1, 513])("the hash of a preview with %i multiples", (count) => {

@@ -15,9 +15,10 @@ export async function multiplesWords(
   const results = previewed
     .slice(0, RESULTS_AT_ONCE)
     .map(({ fixture, facts }) => ({ fixtureId: fixture.id, facts }));
-  const { multiples } = await ask(() =>
+  const { multiples, multiplesUncounted } = await ask(() =>
     commands.call("POST /api/facts/preview", { query: {}, body: { results } }),
   );
+  if (multiplesUncounted) return " Multiples: too many to count beforehand.";
   if (multiples === undefined) return "";
   const money = (amount: number): string => (amount / 10 ** decimals).toFixed(decimals);
   const scope = previewed.length > RESULTS_AT_ONCE ? ` of the first ${RESULTS_AT_ONCE} results` : "";

@@ -160,6 +160,7 @@ export const admins = {
     soldFor: (price: string) => `for ${price}`,
     multiplesEffect: (changed: number, open: number, paid: string) =>
       `Accumulators: ${changed} decided, ${open} still open. Pays ${paid}. House:`,
+    multiplesUncounted: "These sums leave out the accumulators, which are too many to count beforehand.",
     multiplesTakenBack: (amount: string) => `It takes back ${amount}.`,
     legsResult: "Accumulators, at worst",
     wouldDeduct: (percent: number) => `Earlier bets on the others lose ${percent}% of their winnings.`,

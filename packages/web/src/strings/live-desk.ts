@@ -125,5 +125,6 @@ export const liveDesk = {
   settledBets: (count: number) => counted(count, "settled bet"),
   openStakes: "Open stakes",
   ifScoresStay: "If the scores stay",
+  singlesIfScoresStay: "Singles, if the scores stay",
   atWorst: "At worst",
 } as const;

@@ -15,8 +15,8 @@ export function unverifiedOf(state: BookState, most: number, except?: ReadonlySe
   const { accounts, rules, terms } = state;
   const found: UnverifiedView[] = [];
   if (rules?.verifiedOnly !== true) return found;
-  for (let account = accounts.count; account > 0 && found.length < most; account--) {
-    if (terms.get(account)?.verified !== undefined) continue;
+  for (const account of terms.undecided(accounts.count)) {
+    if (found.length >= most) break;
     const userId = accounts.nameOf(account);
     if (except?.has(userId) !== true) found.push({ userId, openedAt: trusted(welcomeOf(state, account).at) });
   }

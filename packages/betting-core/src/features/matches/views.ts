@@ -150,6 +150,8 @@ export interface FactsPreviewView extends GradingView, TakenBackView {
   readonly voidUntilRaised?: readonly GameId[];
   /** This is absent if the facts reach no multiple. */
   readonly multiples?: MultiplesEffectView;
+  /** The result reaches multiples, but the caller of `steps` had no time to have them counted. */
+  readonly multiplesUncounted?: true;
   /**
    * This hash stays the same until a bet joins or leaves one of the markets, or one gets another result. From version 4
    * on it also covers `multiples`.

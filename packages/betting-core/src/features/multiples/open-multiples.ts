@@ -2,6 +2,7 @@
 
 import { FixedColumn } from "../../kernel/base/columns/fixed-column.ts";
 import { pageOf } from "../../kernel/base/columns/page.ts";
+import { SumColumn } from "../../kernel/base/columns/sum-column.ts";
 
 const REVISION_MAX = 0x3fff_ffff;
 
@@ -13,6 +14,7 @@ export class OpenMultiples {
   readonly #previous = new FixedColumn(Uint32Array);
   readonly #revisions = new FixedColumn(Uint32Array);
   readonly #openInPage: number[] = [];
+  readonly #changesInPage = new SumColumn();
   #revision = 0;
 
   /** Returns the ids in ascending order. */
@@ -27,8 +29,14 @@ export class OpenMultiples {
     return this.#revisions.get(id);
   }
 
+  /** This number grows whenever a multiple on that page of ids comes or changes. */
+  changesInPage(page: number): number {
+    return this.#changesInPage.get(page);
+  }
+
   /** Call it whenever a multiple is stored. */
   follow(account: number, id: number, isOpen: boolean): void {
+    this.#changesInPage.add(pageOf(id), 1);
     const wasOpen = this.revisionOf(id) !== 0;
     if (isOpen) this.#revisions.set(id, (this.#revision = (this.#revision % REVISION_MAX) + 1));
     if (isOpen && !wasOpen) this.#link(account, id);

@@ -8,9 +8,9 @@ import type { Verdict } from "../../kernel/base/values.ts";
 import type { ReportedFacts } from "../../markets/facts.ts";
 import { planFacts, previewFacts, resultsIn } from "../matches/plan-facts.ts";
 import type { FactsPreviewView, MarketGradingView } from "../matches/views.ts";
-import { effectOnLegs } from "./effect-on-legs.ts";
+import { effectOnLegs, type Results } from "./effect-on-legs.ts";
 import { multiplesIfScoresStay } from "./if-scores-stay.ts";
-import { refreshLegSums } from "./leg-sums.ts";
+import { prepareLegSums } from "./leg-sums.ts";
 import { previewResult } from "./preview-result.ts";
 import type { Steps } from "./steps.ts";
 import type { MultiplesEffectView, SettlePreviewView } from "./views.ts";
@@ -18,6 +18,8 @@ import type { MultiplesEffectView, SettlePreviewView } from "./views.ts";
 /**
  * Reads that take long in a book with many multiples. The book may apply entries between two steps. A preview takes its
  * hash in the first step, so a command with that hash is refused if an entry has changed what the preview counted.
+ *
+ * Two previews ask `isLate` between their steps. Once it says yes, they end with `multiplesUncounted`, and their hash holds.
  */
 export interface BookSteps {
   /** Answers as `book.previewResult` does. */
@@ -25,9 +27,15 @@ export interface BookSteps {
     type: "settleGame" | "resettleGame",
     id: GameId,
     verdict: Verdict,
+    isLate?: () => boolean,
   ): Steps<SettlePreviewView | Rejection>;
   /** Answers as `book.previewFacts` does. */
-  previewFacts(id: number, facts: ReportedFacts, at?: UnixMillis): Steps<FactsPreviewView | Rejection>;
+  previewFacts(
+    id: number,
+    facts: ReportedFacts,
+    at?: UnixMillis,
+    isLate?: () => boolean,
+  ): Steps<FactsPreviewView | Rejection>;
   /**
    * Returns what these results would do to multiples together, or undefined if they reach none. The previews of single
    * results do not add up to this. Facts that the book would refuse are left out.
@@ -44,16 +52,15 @@ export interface BookSteps {
 
 export function stepsOf(state: BookState): BookSteps {
   return {
-    *previewResult(type, id, verdict) {
+    *previewResult(type, id, verdict, isLate) {
       const preview = previewResult(state, type === "resettleGame", id, verdict);
       if ("code" in preview) return preview;
-      const multiples = yield* effectOnLegs(state, new Map([[id, preview.grades ?? []]]));
-      return { ...preview, ...present("multiples", multiples) };
+      return { ...preview, ...(yield* multiplesOf(state, new Map([[id, preview.grades ?? []]]), isLate)) };
     },
-    *previewFacts(id, facts, at) {
+    *previewFacts(id, facts, at, isLate) {
       const preview = previewFacts(state, id, facts, Math.max(at ?? 0, state.at));
       if ("code" in preview) return preview;
-      return { ...preview, ...present("multiples", yield* effectOnLegs(state, resultsIn(preview.markets))) };
+      return { ...preview, ...(yield* multiplesOf(state, resultsIn(preview.markets), isLate)) };
     },
     *previewTogether(results, at) {
       const markets: MarketGradingView[] = [];
@@ -68,9 +75,20 @@ export function stepsOf(state: BookState): BookSteps {
       }
       return yield* effectOnLegs(state, resultsIn(markets));
     },
-    *prepareExposure(games) {
-      for (const game of games) yield* refreshLegSums(state, game);
-    },
+    prepareExposure: (games) => prepareLegSums(state, games),
     multiplesIfScoresStay: () => multiplesIfScoresStay(state),
   };
+}
+
+function* multiplesOf(
+  state: BookState,
+  results: Results,
+  isLate?: () => boolean,
+): Steps<Pick<SettlePreviewView, "multiples" | "multiplesUncounted">> {
+  const steps = effectOnLegs(state, results);
+  for (let step = steps.next(); ; step = steps.next()) {
+    if (step.done === true) return present("multiples", step.value);
+    if (isLate?.() === true) return { multiplesUncounted: true };
+    yield;
+  }
 }

@@ -1,6 +1,7 @@
 // What results would do to the multiples that have picked their games. Previews show it, and their hash covers it.
 
 import type { BookState } from "../../all-features/book-state.ts";
+import { IdSet } from "../../kernel/base/columns/id-set.ts";
 import type { Hasher } from "../../kernel/base/hash/hasher.ts";
 import { type MinorUnits, trusted } from "../../kernel/base/units.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
@@ -80,7 +81,7 @@ function opensAgain(before: Due, after: Due): boolean {
 function* effectsOf(state: BookState, results: Results): Generator<Effect> {
   const grades = new Map([...results].filter(([game]) => state.multiplesIndex.follows(game)));
   const [facts, assumed] = [factsOf(state), factsOf(state, { grades })];
-  const seen = new Set<number>();
+  const seen = new IdSet();
   for (const game of grades.keys()) {
     for (const { multiple: id, row } of legsOf(state, game)) {
       if (seen.has(id) || !followsResults(row, state.at) || state.freezes.hasId("multiple", id)) continue;

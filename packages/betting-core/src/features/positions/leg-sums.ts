@@ -2,6 +2,7 @@
 // sums. Each read brings them up to date with the rows that have changed, so `apply` pays nothing for them.
 
 import { PackedColumn } from "../../kernel/base/columns/packed-column.ts";
+import { PAGE_ROWS, pageOf } from "../../kernel/base/columns/page.ts";
 import { SumColumn } from "../../kernel/base/columns/sum-column.ts";
 import type { Grade } from "../../kernel/settlement/grade.ts";
 import type { BookState } from "../../all-features/book-state.ts";
@@ -11,6 +12,11 @@ import { type MultipleRecord, picksOf } from "../multiples/multiple-record.ts";
 import { packedPick, pickOf } from "../multiples/multiple-row.ts";
 import type { GameLegs } from "../multiples/multiples-index.ts";
 import { atOnce, LEGS_PER_STEP, type Steps } from "./steps.ts";
+
+/** Finding a multiple unchanged takes this part of the time of counting it. */
+const WORK_OF_A_LOOK = 1 / 512;
+/** The book cannot change much during so few steps. */
+const FEW_STEPS = 8;
 
 /** A score gives a leg one of these grades. */
 const GRADES: readonly Grade[] = ["won", "halfWon", "void", "halfLost", "lost"];
@@ -35,6 +41,8 @@ class LegSums {
   /** By their place in the game's list: the revision at which each multiple was counted, and what it was then. */
   readonly revisions = new SumColumn();
   readonly counted = new PackedColumn<Counted>();
+  /** The ids of one page make a run. A run is up to date while its page has had this many changes. */
+  readonly changes = new SumColumn();
   /** The sums are up to date while the list has this mark. */
   mark = "";
 }
@@ -46,8 +54,21 @@ export function legGroupsOf(state: BookState, game: number): LegGroup[] {
   return [...(atOnce(refreshLegSums(state, game))?.groups.values() ?? [])];
 }
 
+/** Refreshes the games until little is left for the read itself, which does not pause. */
+export function* prepareLegSums(state: BookState, games: readonly number[]): Steps<void> {
+  for (let steps = Number.POSITIVE_INFINITY; steps > FEW_STEPS; ) {
+    steps = 0;
+    for (const game of games) {
+      for (const pause of refreshLegSums(state, game)) {
+        steps++;
+        yield pause;
+      }
+    }
+  }
+}
+
 /** Several refreshes of a game may take turns, and the book may change between two steps. */
-export function* refreshLegSums(state: BookState, game: number): Steps<LegSums | undefined> {
+function* refreshLegSums(state: BookState, game: number): Steps<LegSums | undefined> {
   const legs = state.multiplesIndex.byGame.get(game);
   if (legs === undefined) return undefined;
   if (state.games.isArchived(game) || state.games.get(game)!.result !== null) {
@@ -59,27 +80,45 @@ export function* refreshLegSums(state: BookState, game: number): Steps<LegSums |
   const mark = legs.mark.hex();
   if (sums.mark === mark) return sums;
   sums.mark = "";
-  let counted = 0;
-  for (let place = 0; place < legs.ids.length; place++) {
-    const id = legs.ids.at(place);
-    const revision = state.multiplesIndex.open.revisionOf(id);
-    if (revision === sums.revisions.get(place)) continue;
-    const multiple = state.multiples.held(id);
-    if (multiple === undefined) {
-      // It has ended and left memory since the last read, so it cannot be taken out.
-      if (sumsOfLists.get(legs) === sums) sumsOfLists.delete(legs);
-      return yield* refreshLegSums(state, game);
+  const { open } = state.multiplesIndex;
+  let work = 0;
+  for (let run = 0, place = 0; place < legs.ids.length; run++) {
+    const page = pageOf(legs.ids.at(place));
+    const [changes, end] = [open.changesInPage(page), legs.ids.countUpTo((page + 1) * PAGE_ROWS - 1)];
+    const isLast = end === legs.ids.length;
+    if (changes === sums.changes.get(run)) place = end;
+    for (; place < end; place++) {
+      const id = legs.ids.at(place);
+      const hasChanged = open.revisionOf(id) !== sums.revisions.get(place);
+      if (hasChanged && !countAgain(state, sums, game, id, place)) {
+        if (sumsOfLists.get(legs) === sums) sumsOfLists.delete(legs);
+        return yield* refreshLegSums(state, game);
+      }
+      work += hasChanged ? 1 : WORK_OF_A_LOOK;
+      if (work < LEGS_PER_STEP) continue;
+      work = 0;
+      yield;
     }
-    const old = sums.counted.get(place);
-    const now = revision === 0 ? undefined : countedOf(multiple);
-    if (old !== undefined) count(sums, game, multiple, old, -1);
-    if (now !== undefined) count(sums, game, multiple, now, 1);
-    sums.counted.set(place, now);
-    sums.revisions.add(place, revision - sums.revisions.get(place));
-    if (++counted % LEGS_PER_STEP === 0) yield;
+    sums.changes.add(run, changes - sums.changes.get(run));
+    // What has come meanwhile may lie on this same page, and is left to the next refresh.
+    if (isLast) break;
   }
   if (legs.mark.hex() === mark) sums.mark = mark;
   return sums;
+}
+
+/** @returns false if the multiple has ended and left memory since the last read, so that it cannot be taken out */
+function countAgain(state: BookState, sums: LegSums, game: number, id: number, place: number): boolean {
+  const multiple = state.multiples.held(id);
+  if (multiple === undefined) return false;
+  const revision = state.multiplesIndex.open.revisionOf(id);
+  const old = sums.counted.get(place);
+  const now = revision === 0 ? undefined : countedOf(multiple);
+  if (old !== undefined) count(sums, game, multiple, old, -1);
+  if (now !== undefined) count(sums, game, multiple, now, 1);
+  sums.counted.set(place, now);
+  sums.revisions.add(place, revision - sums.revisions.get(place));
+  return true;
 }
 
 function countedOf(multiple: MultipleRecord): Counted {

@@ -56,6 +56,8 @@ export interface SettlePreviewView extends SettlementView, TakenBackView {
   readonly accounts: number;
   /** This is absent if the result reaches no multiple. */
   readonly multiples?: MultiplesEffectView;
+  /** The result reaches multiples, but the caller of `steps` had no time to have them counted. */
+  readonly multiplesUncounted?: true;
   /** This hash stays the same until a bet joins or leaves the game. From version 4 on it also covers `multiples`. */
   readonly previewHash: string;
 }

@@ -1,5 +1,6 @@
 // What voids, undone sales and corrected results have done to a bet, and what one would take back.
 
+import { IdSet } from "../base/columns/id-set.ts";
 import { trusted } from "../base/units.ts";
 import { SINCE } from "../base/versions.ts";
 import type { GameRecord, Ruled } from "../games/game-record.ts";
@@ -91,7 +92,7 @@ export function takenBackBy(
 ): TakenBackView {
   const corrected = changes.filter(({ game, decision }) => game.result !== null && decision !== undefined);
   if (state.version < SINCE.shownCorrections || corrected.length === 0) return {};
-  const owners = new Set<number>();
+  const owners = new IdSet();
   let takenBack = 0;
   for (const { game, decision = null } of corrected) {
     const rules = game.staked.map(

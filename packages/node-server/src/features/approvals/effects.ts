@@ -29,17 +29,19 @@ export const EFFECTS: {
   readonly [Name in Declaring<{ bindsEffect: true }>]: EffectOf<RequestOf<Declared[Name]>>;
 } = {
   "POST /api/games/:id/settle": (request, services, call) =>
-    asPreviewed(request.body, previewResult(services, call, "settleGame", request)),
+    asPreviewed(request.body, previewResult(services, call, "settleGame", request, onlyTheHash)),
   "POST /api/games/:id/resettle": (request, services, call) =>
     services.machine.version < SINCE.checkedCorrections
       ? undefined
-      : asPreviewed(request.body, previewResult(services, call, "resettleGame", request)),
+      : asPreviewed(request.body, previewResult(services, call, "resettleGame", request, onlyTheHash)),
   "POST /api/fixtures/:id/facts": ({ params, body }, services, call) =>
-    asPreviewed(body, previewFacts(services, call, params.id, body.facts)),
+    asPreviewed(body, previewFacts(services, call, params.id, body.facts, onlyTheHash)),
   async "POST /api/facts"({ body: { results } }, services, call) {
     const hashes: string[] = [];
     for (const result of results)
-      hashes.push(await hashOf(result, previewFacts(services, call, result.fixtureId, result.facts)));
+      hashes.push(
+        await hashOf(result, previewFacts(services, call, result.fixtureId, result.facts, onlyTheHash)),
+      );
     if (results.every(({ previewHash }, place) => previewHash === hashes[place])) return undefined;
     return { previewHashes: Buffer.from(hashes.join(""), "hex").toString("base64") };
   },
@@ -122,4 +124,9 @@ async function hashOf(asked: Previewed, preview: Promise<Previewed>): Promise<st
       return UNSEEN;
     throw error;
   }
+}
+
+/** A preview has its hash before it counts any multiple. */
+function onlyTheHash(): boolean {
+  return true;
 }

@@ -5,7 +5,7 @@ import { unchanged } from "../../contract/unchanged.ts";
 import { orThrow } from "../../http/route-steps.ts";
 import type { Call } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { inSteps } from "../../http/in-steps.ts";
+import { inSteps, patience } from "../../http/in-steps.ts";
 import type { VerdictRequest } from "./schemas.ts";
 import { verdict } from "./verdict.ts";
 
@@ -19,6 +19,7 @@ export async function previewResult(
   { actor, deadline }: Pick<Call, "actor" | "deadline">,
   type: "settleGame" | "resettleGame",
   { params, body }: { readonly params: { readonly id: number }; readonly body: VerdictRequest },
+  isLate = patience(),
 ) {
   const { archiveAccess, machine, gateway } = services;
   const [id, result] = [gameId(params.id), verdict(body)];
@@ -35,7 +36,7 @@ export async function previewResult(
     const slice = isArchived ? PREVIEW_BETS_IN_FILES : PREVIEW_BETS;
     // Winners are counted in slices. The singles and the hash still show the book at one index.
     if (!isRefused) while (!machine.book.prepareSettlePreview(id, result, slice)) await setImmediate();
-    return inSteps(machine.book.steps.previewResult(type, id, result));
+    return inSteps(machine.book.steps.previewResult(type, id, result, isLate));
   });
   return unchanged(orThrow(view));
 }

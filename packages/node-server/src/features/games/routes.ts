@@ -134,7 +134,7 @@ export function gameRoutes(app: App, services: Services): void {
     async "PUT /api/games/:id/prices"({ params, body }, { submit, fromFeed }) {
       const id = gameId(params.id);
       await submit("setPrices", { gameId: id, ...body, ...fromFeed, odds: wirePrices(body.odds, "/odds") });
-      const warnings = [...(machine.book.exposure(id)?.warnings ?? [])];
+      const warnings = [...machine.book.pricingWarnings(id)];
       return { ...gameNow(services, id), ...(warnings.length > 0 && { warnings }) };
     },
     async "DELETE /api/games/:id/prices"({ params }, { submit, fromFeed }) {

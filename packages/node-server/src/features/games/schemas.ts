@@ -219,6 +219,12 @@ export const OddsHistoryAnswer = closed({
 /** A correction would take `takenBack` from the bets that it pays less, which belong to `takenFrom` customers. */
 export const takenBackFields = { takenBack: Type.Optional(Count), takenFrom: Type.Optional(Count) };
 
+export const MultiplesUncounted = Type.Optional(
+  Type.Literal(true, {
+    description: "`multiples` is absent, because they are too many to count in five seconds",
+  }),
+);
+
 export const MultiplesEffect = Type.Optional(
   closed(
     {
@@ -241,6 +247,7 @@ export const SettlePreviewAnswer = closed({
   accounts: Count,
   ...takenBackFields,
   multiples: MultiplesEffect,
+  multiplesUncounted: MultiplesUncounted,
   grades: Type.Optional(Type.Array(Grade)),
   previewHash: Type.String(),
 });

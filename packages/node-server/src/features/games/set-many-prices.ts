@@ -57,7 +57,7 @@ async function submit(
   const { outcome, commandIndex } = await gateway.submit<"setPrices">(command, deadline);
   if (outcome.status === "rejected")
     return { item: refusedItem(id, rejectionProblem(outcome.rejection)), commandIndex };
-  const warnings = [...(machine.book.exposure(id)?.warnings ?? [])];
+  const warnings = [...machine.book.pricingWarnings(id)];
   const result = outcome.changed ? "changed" : "same";
   return { item: { gameId: id, result, ...(warnings.length > 0 && { warnings }) }, commandIndex };
 }

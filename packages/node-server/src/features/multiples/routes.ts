@@ -29,7 +29,7 @@ import { keepWatch } from "../gains/keep-watch.ts";
 import { wireOdds } from "../games/wire-pricing.ts";
 import { bookNow } from "../house/book-now.ts";
 import { customerMultipleAnswer, multipleAnswer } from "./answers.ts";
-import { inSteps } from "../../http/in-steps.ts";
+import { inSteps, unlessLate } from "../../http/in-steps.ts";
 import { MULTIPLE_ROUTES } from "./contract.ts";
 import type { SlipBody } from "./schemas.ts";
 
@@ -59,6 +59,9 @@ function sharedSteps({ machine, rates }: Services) {
   return { find, refuseArchived, countBuilders };
 }
 
+/** A desk asks every few seconds. If the legs in play were too many to count, the node does not try again for so long. */
+const REST_MS = 120_000;
+
 export function multipleRoutes(app: App, services: Services): void {
   const { machine, notary } = services;
   const { find, refuseArchived, countBuilders } = sharedSteps(services);
@@ -68,6 +71,14 @@ export function multipleRoutes(app: App, services: Services): void {
     return { ...preview, legs: legsAnswer(preview.legs, oddsToWire) };
   };
   const receiptOf = async ({ id }: MultipleView) => (await notary.multipleReceipt(id))!;
+  let restsUntil = 0;
+  const ifScoresStay = async () => {
+    if (performance.now() < restsUntil) return {};
+    const result = await inSteps(unlessLate(machine.book.steps.multiplesIfScoresStay()));
+    if (result !== "late") return { ifScoresStay: result };
+    restsUntil = performance.now() + REST_MS;
+    return {};
+  };
   serve(app, services, MULTIPLE_ROUTES, {
     async "POST /api/multiples"({ body }, { actor, submit, reply }) {
       const slip = { ...slipOf(body), stake: amount(body.stake) };
@@ -131,9 +142,9 @@ export function multipleRoutes(app: App, services: Services): void {
       return pageAnswer(machine.book.multiples.list(query), customerMultipleAnswer);
     },
     async "GET /api/admin/multiples/exposure"() {
-      const ifScoresStay = await inSteps(machine.book.steps.multiplesIfScoresStay());
+      const live = await ifScoresStay();
       const { results, customers, ...sums } = machine.book.multiples.exposure();
-      return { ...sums, ifScoresStay, results: [...results], customers: [...customers] };
+      return { ...sums, ...live, results: [...results], customers: [...customers] };
     },
     "GET /api/admin/multiples/:id"({ params: { id } }) {
       const multiple = find(id);

@@ -103,7 +103,10 @@ export const MultiplesExposureAnswer = closed({
     Type.With(Balance, { description: "`staked` less the reserve: the least that the house wins" }),
   ),
   ifScoresStay: Type.Optional(
-    Type.With(Balance, { description: "What it wins on those that end if every live score is the last" }),
+    Type.With(Balance, {
+      description:
+        "What it wins on those that end if every live score is the last. Absent while they are too many to count in five seconds",
+    }),
   ),
   results: Type.Array(
     closed({

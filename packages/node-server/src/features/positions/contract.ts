@@ -4,7 +4,7 @@ import { IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { closed, flag } from "../../contract/scalars.ts";
 import { ManyFactsBody } from "../fixtures/schemas.ts";
-import { MultiplesEffect } from "../games/schemas.ts";
+import { MultiplesEffect, MultiplesUncounted } from "../games/schemas.ts";
 import { PositionsQuery, VoidBetsBody, VoidedBetsAnswer } from "./schemas.ts";
 
 const VOIDING = {
@@ -57,7 +57,7 @@ export const POSITION_ROUTES = {
       "hashes before the first result.",
     query: ReadQuery,
     body: ManyFactsBody,
-    answer: closed({ multiples: MultiplesEffect }),
+    answer: closed({ multiples: MultiplesEffect, multiplesUncounted: MultiplesUncounted }),
     access: "admin",
     scopes: ["results", "feed"],
     staff: ["trader"],

@@ -9,7 +9,7 @@ import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { wireFacts } from "../fixtures/fixture-command.ts";
 import { POSITION_ROUTES } from "./contract.ts";
-import { inSteps } from "../../http/in-steps.ts";
+import { inSteps, unlessLate } from "../../http/in-steps.ts";
 import { previewVoids } from "./preview-voids.ts";
 import type { VoidedBetsAnswer } from "./schemas.ts";
 import { spanOf } from "./span.ts";
@@ -34,8 +34,9 @@ export function positionRoutes(app: App, services: Services): void {
     async "POST /api/facts/preview"({ body }) {
       const results = body.results.map(({ fixtureId, facts }) => ({ fixtureId, facts: wireFacts(facts) }));
       const multiples = await services.archiveAccess.read(() =>
-        inSteps(services.machine.book.steps.previewTogether(results, logTime(services))),
+        inSteps(unlessLate(services.machine.book.steps.previewTogether(results, logTime(services)))),
       );
+      if (multiples === "late") return { multiplesUncounted: true as const };
       return multiples === undefined ? {} : { multiples };
     },
   });

@@ -47,7 +47,7 @@ async function describe(desk: Desk, approval: Approval): Promise<string[]> {
   const sums = await desk.ask((commands) => previewApproval(commands, approval));
   if (sums === null) return lines;
   lines.push(
-    `Paid: ${desk.money(sums.paid)}. House: ${desk.money(sums.bookResult)}.${formatMultiplesEffect(desk, sums.multiples)}`,
+    `Paid: ${desk.money(sums.paid)}. House: ${desk.money(sums.bookResult)}.${formatMultiplesEffect(desk, sums)}`,
   );
   if (!sums.isBinding)
     lines.push("The request was not made for this preview: the book has changed since. Ask for a new one.");

@@ -27,7 +27,7 @@ export async function settleGame(
     isCorrection ? commands.previewResettlement(id, verdict) : commands.previewSettlement(id, verdict),
   );
   const { grades = winners, paid, bookResult, previewHash } = preview;
-  const words = `${question}: ${grades.join(", ")}. Paid: ${desk.money(paid)}. House: ${desk.money(bookResult)}.${formatMultiplesEffect(desk, preview.multiples)}`;
+  const words = `${question}: ${grades.join(", ")}. Paid: ${desk.money(paid)}. House: ${desk.money(bookResult)}.${formatMultiplesEffect(desk, preview)}`;
   if (!(await confirm(output, options, { json: preview, words }))) return;
   const settled = await desk.ask((commands, key) =>
     isCorrection

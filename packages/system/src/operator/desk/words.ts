@@ -136,7 +136,11 @@ export function betsWords(desk: Desk, bets: readonly (BetListing & { readonly us
 }
 
 /** Continues the line of a result's preview. It is empty if the result reaches no multiple. */
-export function formatMultiplesEffect(desk: Desk, effect: SettlePreview["multiples"]): string {
+export function formatMultiplesEffect(
+  desk: Desk,
+  { multiples: effect, multiplesUncounted }: Pick<SettlePreview, "multiples" | "multiplesUncounted">,
+): string {
+  if (multiplesUncounted) return "\nMultiples: too many to count beforehand.";
   if (effect === undefined) return "";
   const { changed, open, paid, takenBack, bookResult } = effect;
   const back = takenBack > 0 ? ` Taken back: ${desk.money(takenBack)}.` : "";

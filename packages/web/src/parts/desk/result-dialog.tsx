@@ -257,7 +257,7 @@ function Preview({ preview, outdated }: { preview: FactsPreview; outdated: Facts
           <span class="loss"> {words.takesBack(formatMoney(preview.takenBack), preview.takenFrom ?? 0)}</span>
         ) : null}
       </p>
-      <MultiplesEffect of={preview.multiples} />
+      <MultiplesEffect of={preview} />
     </>
   );
 }

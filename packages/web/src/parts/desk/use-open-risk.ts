@@ -26,6 +26,8 @@ export function useOpenRisk(matches: readonly ExposedFixture[]) {
       multiples?.staked,
     ),
     ifScoresStay: sum((exposure) => (exposure.singles ?? exposure).ifScoreStays, multiples?.ifScoresStay),
+    /** The node had too many multiples in play to count them. */
+    isOfSingles: Boolean(multiples) && multiples?.ifScoresStay === undefined,
     worst: sum(({ singles, worst }) => singles?.worst ?? worst.result, multiples?.worst),
   };
 }

@@ -157,7 +157,7 @@ function PreviewFacts({ game, preview }: { game: LiveGame; preview: SettlePrevie
           [words.bookResult, formatMoney(preview.bookResult, { sign: true })],
         ]}
       />
-      <MultiplesEffect of={preview.multiples} />
+      <MultiplesEffect of={preview} />
     </>
   );
 }

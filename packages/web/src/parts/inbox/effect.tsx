@@ -45,14 +45,14 @@ export async function effectOf(request: Approval): Promise<Answer<Effect>> {
   const results = await previewApproval(commands, request);
   if (!results.ok) return results;
   if (results.value === null) return { ...results, value: { shown: null, hashes: [] } };
-  const { paid, bookResult, multiples, previewHashes: hashes } = results.value;
+  const { paid, bookResult, previewHashes: hashes } = results.value;
   const refused = hashes.filter((hash) => hash === null).length;
   const shown = (
     <>
       <p class="sum">
         {strings.approval.pays(formatMoney(paid))} <Signed amount={bookResult} />
       </p>
-      <MultiplesEffect of={multiples} />
+      <MultiplesEffect of={results.value} />
       {refused > 0 && <p class="caution">{inbox.wouldRefuse(refused)}</p>}
     </>
   );

@@ -36,7 +36,7 @@ export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
           <dd class="number">{formatMoney(open.staked)}</dd>
         </div>
         <div class="spread">
-          <dt>{words.ifScoresStay}</dt>
+          <dt>{open.isOfSingles ? words.singlesIfScoresStay : words.ifScoresStay}</dt>
           <dd class="number" data-testid="if-scores-stay">
             <Signed amount={open.ifScoresStay} />
           </dd>

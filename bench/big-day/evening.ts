@@ -34,8 +34,10 @@ type Money = Record<
   readonly multiples: { readonly staked: number; readonly pending: number };
 };
 
+const RESULT = { facts: { state: "final", score: [2, 1] } };
+const TRADE_MS = WINDOW_MS / 4;
 const BETTORS_MAX = 10_000;
-const WARM_UP_MS = 4 * WINDOW_MS;
+const WARM_UP_MS = 8 * WINDOW_MS;
 const SETTLING_MS_MAX = 4 * 3_600_000;
 
 export async function playEvening(
@@ -59,11 +61,11 @@ export async function playEvening(
     const before = await moneyOf(first);
     return await withDoorTo(nodes, async ({ port }) => {
       const crowd = new Crowd(port, tokens, perSecond);
-      await phase("warm_up", nodes, crowd, () => sleep(WARM_UP_MS));
-      const peak = await phase("peak", nodes, crowd, () => sleep(minutes * 60_000));
+      await phase("warm_up", nodes, crowd, () => trade(first, WARM_UP_MS));
+      const peak = await phase("peak", nodes, crowd, () => trade(first, minutes * 60_000));
       const failover = await phase("failover", nodes, crowd, () => silenceLeader(cluster));
       crowd.slips.finalShare = 0;
-      await phase("warm_up", nodes, crowd, () => sleep(WARM_UP_MS));
+      await phase("warm_up", nodes, crowd, () => Promise.all([kickOff(cluster), sleep(WARM_UP_MS)]));
       const paid = settle(cluster);
       // The bets go on for as long as at the peak, whose windows these are compared with.
       const enough = sleep(minutes * 60_000, undefined, { ref: false });
@@ -90,15 +92,44 @@ function signIn(cluster: Nodes, accounts: number): Promise<string[]> {
   return Promise.all(names.map((name) => cluster.issuer.token(name, "bettor", { expires })));
 }
 
+/** A trader moves a price of the final, with the inbox open. */
+async function trade(node: NodeProcess, milliseconds: number): Promise<void> {
+  const end = performance.now() + milliseconds;
+  const ask = (method: string, path: string, body?: object) =>
+    waitFor(
+      `${path} succeeds`,
+      async () => (await node.ask(method, path, { as: "admin", ...(body && { body }) })).status === 200,
+    );
+  for (let turn = 0; performance.now() < end; turn++) {
+    await ask("PUT", "/api/games/1/prices", { odds: [turn % 2 === 0 ? 1.94 : 1.95, 3.6, 4.1] });
+    await ask("GET", "/api/admin/inbox?favoured=true");
+    await sleep(TRADE_MS);
+  }
+}
+
+/** Starts the final once no bet on it is under way, and previews its result. */
+async function kickOff(cluster: Nodes): Promise<void> {
+  const { first } = cluster;
+  await sleep(2 * WINDOW_MS);
+  const startsAt = new Date(cluster.now() - 1_000).toISOString();
+  await post(first, `/api/fixtures/${FINAL}/start`, "admin", { startsAt, reason: "Kick-off" });
+  const began = performance.now();
+  const { body } = await post(first, `/api/fixtures/${FINAL}/facts/preview`, "admin", RESULT);
+  const counted = "multiples" in body ? "with" : "without";
+  process.stderr.write(
+    `the preview took ${Math.round(performance.now() - began)} ms, ${counted} its multiples\n`,
+  );
+}
+
 /** A leader that falls silent costs the bets more than one that dies. */
 async function silenceLeader({ nodes, first }: Nodes): Promise<void> {
-  const { pid } = await waitFor("a node leads", async () => {
+  const leader = await waitFor("a node leads", async () => {
     const view = await first.cluster();
     return nodes.find(({ nodeId }) => nodeId === view.leader);
   });
-  process.kill(pid!, "SIGSTOP");
+  leader.signal("SIGSTOP");
   await sleep(2 * WINDOW_MS);
-  process.kill(pid!, "SIGCONT");
+  leader.signal("SIGCONT");
   await sleep(WINDOW_MS);
 }
 
@@ -106,9 +137,7 @@ async function silenceLeader({ nodes, first }: Nodes): Promise<void> {
 async function settle(cluster: Nodes): Promise<number> {
   const { nodes, first } = cluster;
   const began = performance.now();
-  const startsAt = new Date(cluster.now() - 1_000).toISOString();
-  await post(first, `/api/fixtures/${FINAL}/start`, "admin", { startsAt, reason: "Kick-off" });
-  await post(first, `/api/fixtures/${FINAL}/facts`, "admin", { facts: { state: "final", score: [2, 1] } });
+  await post(first, `/api/fixtures/${FINAL}/facts`, "admin", RESULT);
   const hasPaid = async (node: NodeProcess): Promise<boolean> => {
     await sleep(WINDOW_MS);
     const { pending } = (await moneyOf(node)).multiples;
@@ -149,6 +178,7 @@ async function phase(
     row("p50_ms", "ms", median(windows.map(({ p50 }) => p50 || WINDOW_MS))),
     row("worst_p99_ms", "ms", worstOf(windows)),
     row("refused", "1", sum(windows.flatMap(({ refusals }) => Object.values(refusals)))),
+    row("odds_changed", "1", sum(windows.map(({ refusals }) => refusals["odds_changed"] ?? 0))),
     row("elections", "1", (await termOf(nodes)) - term),
     ...(await memoryRows(name, nodes)),
   ];

@@ -3,7 +3,7 @@ import { createReadStream } from "node:fs";
 import { link, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { restoreBackup } from "@quorumbook/raft-store";
-import { freePorts } from "@quorumbook/test-support";
+import { freePorts, waitFor } from "@quorumbook/test-support";
 import { ARCHIVE_FOLDER } from "@quorumbook/node-server/archive";
 import { NodeProcess, type Reply } from "../../packages/node-server/test/integration/support/cluster.ts";
 import type { TokenIssuer } from "../../packages/node-server/test/support/token-issuer.ts";
@@ -136,7 +136,7 @@ export class Nodes {
 export async function post(node: NodeProcess, path: string, as: string, body: object): Promise<Reply> {
   const key = freshKey();
   for (let tries = 1; ; tries++) {
-    const reply = await node.ask("POST", path, { as, key, body });
+    const reply = await waitFor(`${path} is answered`, () => node.ask("POST", path, { as, key, body }));
     if (reply.status < 300) return reply;
     if (reply.status !== 503 || tries === TRIES_MAX)
       throw new Error(`${path}: ${JSON.stringify(reply.body)}`);

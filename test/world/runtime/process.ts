@@ -71,6 +71,8 @@ export class Process {
   readonly stderr: Writable;
   exitCode: number | undefined;
   isDead = false;
+  /** It has asked to exit, and may still wait for its threads. What it throws from then on is no crash. */
+  #isExiting = false;
   /** While it is paused, its events wait here. */
   held: WorldEvent[] | undefined;
 
@@ -92,6 +94,7 @@ export class Process {
 
   exit(code: number | null, signal: NodeJS.Signals | null = null): void {
     if (this.isDead) return;
+    this.#isExiting = true;
     // Node waits for its threads before it ends. Only a signal does not.
     if (signal === null && this.threads.hanging > 0) return void after(250, () => this.exit(code), this);
     this.release();
@@ -109,7 +112,7 @@ export class Process {
   }
 
   crash(error: unknown): void {
-    if (this.isDead) return;
+    if (this.isDead || this.#isExiting) return;
     world.options.onCrash(this, error);
     if (!this.events.emit("uncaughtException", error)) this.exit(1);
   }

@@ -15,13 +15,20 @@ import { after, really, running, world } from "../runtime/world.ts";
 import { Database } from "./database.ts";
 
 const QUERY_MS_MAX = 5_000;
+/** One transaction holds up all others here, as on Galera. There, the product has the server end a silent one this soon. */
+const SILENCE_MS_MAX = 5_000;
 const RETRY_MS = 20;
+
+/** The connection that last had a transaction open on each file. */
+const holders = new Map<string, { readonly heardAt: number; readonly hangUp: () => void }>();
 
 class SqliteThread extends EventEmitter {
   readonly #owner = running();
   readonly #options: FileOptions;
   readonly #url: URL | null;
   readonly #waiting = new Map<number, { readonly request: Request; readonly since: number }>();
+  /** The server has ended the transaction of this session. */
+  #lostSession: number | undefined;
   #open: { readonly path: string; readonly file: SqliteFile; readonly turns: Turns } | undefined;
 
   constructor(_program: URL, { workerData }: { workerData: FileOptions }) {
@@ -50,6 +57,10 @@ class SqliteThread extends EventEmitter {
     const { host } = this.#owner;
     // A server rolls back by itself when it loses a connection, so that needs no network.
     const isRollback = request.kind === "statement" && request.statement.sql === "rollback";
+    if (request.kind === "statement" && request.session === this.#lostSession) {
+      if (!isRollback) return this.#refuse(id, "Connection lost");
+      this.#lostSession = undefined;
+    }
     if (isRollback && this.#open !== undefined) return this.#serve(this.#open.path, request);
     if (request.kind === "close") return this.#answer({ id, result: { rows: [] } });
     if (this.#url === null) return this.#serve(placeOf(this.#options.path).real, request);
@@ -64,6 +75,13 @@ class SqliteThread extends EventEmitter {
 
   #serve(path: string, request: Request): void {
     really(() => {
+      const holder = holders.get(path);
+      if (
+        holder !== undefined &&
+        world.now - holder.heardAt > SILENCE_MS_MAX &&
+        !this.#open?.file.isInTransaction
+      )
+        holder.hangUp();
       if (this.#open?.path !== path && !this.#open?.file.isInTransaction) this.#openFile(path);
       this.#open?.turns.serve([request]);
     });
@@ -77,9 +95,23 @@ class SqliteThread extends EventEmitter {
     const file = new SqliteFile({ path, pragmas });
     const turns = new Turns(file, (answer) => {
       if ("failure" in answer && answer.failure.errcode === BUSY) this.#retry(answer.id, "Lock wait timeout");
-      else this.#answer(answer);
+      else {
+        if (this.#url !== null && file.isInTransaction) this.#hold(path, file, answer.id);
+        this.#answer(answer);
+      }
     });
     this.#open = { path, file, turns };
+  }
+
+  #hold(path: string, file: SqliteFile, id: number): void {
+    const { request } = this.#waiting.get(id)!;
+    const hangUp = (): void => {
+      holders.delete(path);
+      if (request.kind !== "statement" || this.#open?.file !== file || !file.isInTransaction) return;
+      file.run("rollback");
+      this.#lostSession = request.session;
+    };
+    holders.set(path, { heardAt: world.now, hangUp });
   }
 
   #retry(id: number, reason: string): void {

@@ -109,17 +109,16 @@ describe("a preview", () => {
   test("that runs out of time says so, and its hash still gives the result", () => {
     const desk = fundedDesk();
     for (let count = 0; count < 128; count++) double(desk, 10);
-    const { multiples: _, ...whole } = previewOf(desk, 1);
     const { value } = desk.book.steps.previewFacts(1, final(1, 0), NOW, () => true).next();
-    expect(value).toEqual({ ...whole, multiplesUncounted: true });
+    expect(value).toEqual({ ...previewOf(desk, 1), multiples: undefined, multiplesUncounted: true });
   });
 
   test("the sums of legs follow changes on an earlier page of multiples, also between two steps", async () => {
     const desk = fundedDesk();
     for (let count = 0; count < 4_100; count++) double(desk, 1);
-    let multipleId = 0;
-    for (const _ of desk.book.steps.prepareExposure([gameId(1)])) {
-      desk.accept("voidMultiple", { multipleId: ++multipleId, reason });
+    const steps = desk.book.steps.prepareExposure([gameId(1)]);
+    for (let multipleId = 1; steps.next().done !== true; multipleId++) {
+      desk.accept("voidMultiple", { multipleId, reason });
       double(desk, 2);
     }
     expect(desk.book.exposure(gameId(1))?.legs).toBe(4_100);

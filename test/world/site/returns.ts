@@ -4,6 +4,7 @@ import { count } from "../counters.ts";
 import { note } from "../runtime/world.ts";
 import { pass, within } from "../wait.ts";
 import type { Machine } from "./machine.ts";
+import { settle } from "./settle.ts";
 import type { Site } from "./site.ts";
 
 /** The leader notices a removal only at its next look, so all can be well a moment before the rotation. */
@@ -24,6 +25,8 @@ export async function expectShutOut(site: Site): Promise<void> {
   await within(ROTATION_SECONDS, "the secrets are replaced", haveOtherSecrets, "removed is out");
   count("a removed machine returns");
   await letReturn(site, removed);
+  // Only the rotation lists the passwords that they know.
+  await settle(site);
 }
 
 export async function letBurntReturn(site: Site, burnt: readonly Machine[]): Promise<void> {

@@ -85,6 +85,14 @@ test("while many markets are being paid, a customer with many bets is credited w
   expect(summed.book.digest()).toBe(plain.book.digest());
 });
 
+test("a customer who is credited early leaves no totals on the heap", () => {
+  const desk = behindWithPaying();
+  desk.accept("deposit", { actor: "alice", amount: 5 });
+  const { settlements, accounts } = stateOf.get(desk.book)!;
+  expect(settlements.list.at(-1)!.credited.has(accounts.find(userId("alice")))).toBe(true);
+  expect(settlements.known.size).toBe(0);
+});
+
 test("a customer with one bet meets only its settlement, also after a restore", async () => {
   const { book } = behindWithPaying();
   const expected = behindWithPaying(Number.POSITIVE_INFINITY).book.account(userId("bob"));

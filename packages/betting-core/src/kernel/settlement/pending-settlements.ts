@@ -10,6 +10,7 @@ import type { Statement } from "../ledger/statement.ts";
 import type { KernelState } from "../state.ts";
 import { GIVE_WAY_MS, paceOf, type Step } from "./pace.ts";
 import { ReadySums } from "./ready-sums.ts";
+import { SummaryRows } from "./summary-rows.ts";
 import type { SettlementSums } from "./settlement-sums.ts";
 import {
   type Effect,
@@ -31,7 +32,7 @@ export interface PendingSettlement extends Settlement {
   /** What the settlement does to the bets on each outcome, by position. */
   readonly effects: readonly (Effect | undefined)[];
   /** Maps each account that was credited early to its summary row: see write-rows.ts. It is derived from the ledger. */
-  readonly credited: Map<number, number>;
+  readonly credited: SummaryRows;
   /** Sums by account, for a large game, and for any game while many settlements are pending. */
   sums: SettlementSums | undefined;
 }
@@ -124,7 +125,7 @@ export class PendingSettlements {
     this.#settles = true;
     const effects = effectsOf(state, settlement);
     const sums = ReadySums.for(state, settlement, effects);
-    this.#append(state, { ...settlement, done: 0, effects, credited: new Map(), sums });
+    this.#append(state, { ...settlement, done: 0, effects, credited: new SummaryRows(), sums });
     // A withdrawal leaves the game's other bets open.
     if (settlement.after.type !== "withdrawn") state.bettorSums.forget(settlement.game);
     this.known.clear();
@@ -207,7 +208,7 @@ export class PendingSettlements {
     const { ledger } = state;
     this.#since = since;
     for (const stored of list) {
-      const credited = new Map<number, number>();
+      const credited = new SummaryRows();
       // Rows beyond the cursor are summary rows of accounts that were credited early.
       for (let row = firstRowOf(stored, stored.done + 1); row <= lastRowOf(stored); row++) {
         if (ledger.has(row)) credited.set(ledger.account.get(row), row);

@@ -6,6 +6,8 @@ import type { AccountNow, Owed, PendingSettlement } from "./pending-settlements.
 import type { AccountTotals } from "./settlement-sums.ts";
 import { firstRowOf, gainOf, type OwedRow, owedRows, stakeCovered } from "./settlement.ts";
 
+/** The totals of an account take half a kilobyte of the heap, and everybody may read theirs after a final. */
+const KNOWN_MAX = 50_000;
 /** Marks an account that no pending settlement affects. */
 const NOTHING: readonly Owed[] = [];
 
@@ -16,6 +18,7 @@ export function accountNow(state: KernelState, account: number): AccountNow {
   const known = settlements.known.get(account);
   if (known !== undefined && known.seq >= written) return known;
   const now = readAccount(state, account, written);
+  if (settlements.known.size >= KNOWN_MAX) settlements.known.clear();
   if (now.owed !== NOTHING) settlements.known.set(account, now);
   return now;
 }

@@ -90,6 +90,8 @@ export function credit(state: KernelState, account: number): void {
     write(state, settlement, { ...last, gain, released }, account);
     settlement.credited.set(account, last.row);
   }
+  // The row that follows would outdate these totals anyway.
+  state.settlements.known.delete(account);
 }
 
 function write(state: KernelState, settlement: PendingSettlement, owed: OwedRow, account: number): void {

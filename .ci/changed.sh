@@ -18,6 +18,7 @@ needs=(
   '@(deploy|docs/operate)/*                    integration lifecycle machines deployments galera'
   '@(docs/start|docs/guides|test/integration)/*  integration'
   '@(scripts|examples|bin|.ci)/*               thorough integration'
+  'bench/*                                     benches'
   'test/world/*                                stories lives'
   'test/browser/*                              browser'
   '@(packages/test-support/*|test/trials/@(crowd|system)/*|package-lock.json|vitest.config.ts)  --all'

@@ -1,5 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { expect, it } from "vitest";
+import { prepareExposure } from "../../src/features/games/prepare-exposure.ts";
 import { inSteps, unlessLate } from "../../src/http/in-steps.ts";
 
 function* read(onStep: () => void) {
@@ -31,4 +32,11 @@ it("ends a read whose time is over", async () => {
     ),
   ).toBe("late");
   expect(steps).toBe(1);
+});
+
+it("refuses an exposure whose legs are not summed in time, so that no readers pile up", async () => {
+  const book = { steps: { prepareExposure: () => read(() => undefined) } } as never;
+  await expect(prepareExposure(book, [], () => true)).rejects.toMatchObject({
+    refusal: { code: "overloaded" },
+  });
 });

@@ -12,7 +12,7 @@ import { accepted } from "../../http/request-steps.ts";
 import { type Handlers, serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { previewWithdrawal } from "./preview-withdrawal.ts";
-import { inSteps } from "../../http/in-steps.ts";
+import { prepareExposure } from "./prepare-exposure.ts";
 import { arbitrageAnswer } from "./arbitrage-answer.ts";
 import { GAME_ROUTES } from "./contract.ts";
 import { gameAnswer } from "./game-answer.ts";
@@ -156,7 +156,7 @@ export function gameRoutes(app: App, services: Services): void {
     },
     async "GET /api/admin/games/:id/exposure"({ params }) {
       const id = gameId(params.id);
-      await inSteps(machine.book.steps.prepareExposure([id]));
+      await prepareExposure(machine.book, [id]);
       const exposure = machine.book.exposure(id);
       const game = machine.book.game(id);
       if (exposure === undefined || game === undefined) throw gameNotFound(id);

@@ -9,7 +9,7 @@ import { whyNoUws } from "@quorumbook/test-support/uws";
 import { poolWithUws } from "@quorumbook/test-support/uws-pool";
 import { isLinux, LINUX_FILES } from "./scripts/run-tests/linux-files.ts";
 import { LONG_FILES } from "./scripts/run-tests/long-files.ts";
-import { ROUTE_PATTERNS } from "./scripts/run-tests/route-files.ts";
+import { FEATURE_PATTERNS } from "./scripts/run-tests/feature-files.ts";
 
 const source = ["@quorumbook/source"];
 const shared = {
@@ -50,7 +50,7 @@ const unit = {
     "**/browser/**",
     "**/node_modules/**",
     // `npm test` sets it, unless it is given a filter.
-    ...(process.env["WITHOUT_LONG_FILES"] === "1" ? [...LONG_FILES, ...ROUTE_PATTERNS] : []),
+    ...(process.env["WITHOUT_LONG_FILES"] === "1" ? [...LONG_FILES, ...FEATURE_PATTERNS] : []),
     ...(isLinux ? [] : LINUX_FILES),
   ],
   // With room for a whole test's objects, few of them live to be copied.

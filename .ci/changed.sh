@@ -18,6 +18,7 @@ needs=(
   '@(deploy|docs/operate)/*                    integration lifecycle machines deployments galera'
   '@(docs/start|docs/guides|test/integration)/*  integration'
   '@(scripts|examples|bin|.ci)/*               thorough integration'
+  '@(package.json|scripts/*.mjs)                npm-12'
   'bench/*                                     benches'
   'test/world/*                                stories lives'
   'test/browser/*                              browser'

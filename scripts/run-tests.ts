@@ -1,6 +1,6 @@
 // `npm test` and `npm run test:all`: runs the test groups one after another, and says what is left out.
-// `--budgeted` stands for the long files, and those that have a budget of random cases. `--routes` stands for
-// those of route-files.ts. Other arguments are passed to vitest.
+// `--budgeted` stands for the long files, and those that have a budget of random cases. `--features` stands for
+// those of feature-files.ts. Other arguments are passed to vitest.
 // The last line is "N passed, N failed". It exits with 1 only after failures that a stall could explain.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -14,7 +14,7 @@ import { judgeRun, type RunReport, type Verdict } from "./run-tests/judge-run.ts
 import { isLinux, LINUX_FILES } from "./run-tests/linux-files.ts";
 import { LONG_FILES } from "./run-tests/long-files.ts";
 import { notePassed, passedEarlier } from "./run-tests/passed-files.ts";
-import { routeFiles } from "./run-tests/route-files.ts";
+import { featureFiles } from "./run-tests/feature-files.ts";
 import { isInstalled, optionalTests, type TestGroup, testGroups } from "./run-tests/test-groups.ts";
 
 /** How many skipped tests or errors are listed. A filter skips hundreds. */
@@ -32,7 +32,7 @@ await runCommand("test", async () => {
   const passedOn = process.argv
     .slice(2)
     .filter((argument) => argument !== "--all")
-    .flatMap((argument) => (argument === "--routes" ? routeFiles(projectRoot) : argument))
+    .flatMap((argument) => (argument === "--features" ? featureFiles(projectRoot) : argument))
     .flatMap((argument) =>
       argument === "--budgeted" ? [...new Set([...budgetedFiles(projectRoot), ...LONG_FILES])] : argument,
     );
@@ -46,7 +46,7 @@ await runCommand("test", async () => {
   if (skipped.length > SHOWN) tell(`skipped: ${skipped.length} tests in all`);
   if (!all && passedOn.length === 0)
     tell(
-      `left out: ${leftOut()}, ${LONG_FILES.length} long unit files, the sweeps of the servers' routes, and most random cases; npm run test:all runs everything`,
+      `left out: ${leftOut()}, ${LONG_FILES.length} long unit files, the details of features, and most random cases; npm run test:all runs everything`,
     );
   if (!isLinux)
     tell(`left out, because they need Linux: the smoke tests and ${LINUX_FILES.length} unit files`);

@@ -11,7 +11,7 @@ import { CommandError, projectRoot, runCommand } from "@quorumbook/system/comman
 import { EXIT_NO_SECOND_TRY } from "@quorumbook/test-support";
 import { budgetedFiles } from "./run-tests/budgeted-files.ts";
 import { judgeRun, type RunReport, type Verdict } from "./run-tests/judge-run.ts";
-import { isLinux, LINUX_FILES } from "./run-tests/linux-files.ts";
+import { isLinux } from "./run-tests/linux-files.ts";
 import { LONG_FILES } from "./run-tests/long-files.ts";
 import { notePassed, passedEarlier } from "./run-tests/passed-files.ts";
 import { featureFiles } from "./run-tests/feature-files.ts";
@@ -48,8 +48,7 @@ await runCommand("test", async () => {
     tell(
       `left out: ${leftOut()}, ${LONG_FILES.length} long unit files, the details of features, and most random cases; npm run test:all runs everything`,
     );
-  if (!isLinux)
-    tell(`left out, because they need Linux: the smoke tests and ${LINUX_FILES.length} unit files`);
+  if (!isLinux) tell("left out, because they need Linux: the smoke tests and a few unit files");
   const fatal = results.flatMap((verdict) => verdict.fatal);
   for (const error of fatal.slice(0, SHOWN)) tell(`no second try: ${error}`);
   const others = results.flatMap((verdict) => verdict.firstErrors).filter((error) => !fatal.includes(error));

@@ -76,17 +76,19 @@ test("after a failed write, the book shows nothing that the file lacks", async (
   again.close();
 });
 
-test("if the lock is deleted, one writer stops before it overwrites the other's acts", async () => {
-  const first = await openBookmaker({ file });
-  rmSync(`${file}-lock`, { recursive: true });
-  const second = await openBookmaker({ file });
-  second.deposit(DEPOSIT);
-  expect(() => first.deposit({ ...DEPOSIT, customer: "bob" })).toThrow("somebody else has written");
-  second.close();
-  const again = await openBookmaker({ file });
-  expect(again.customers()).toEqual(["ann"]);
-  again.close();
-});
+// Windows lets nobody delete a lock that is held.
+if (process.platform !== "win32")
+  test("if the lock is deleted, one writer stops before it overwrites the other's acts", async () => {
+    const first = await openBookmaker({ file });
+    rmSync(`${file}-lock`, { recursive: true });
+    const second = await openBookmaker({ file });
+    second.deposit(DEPOSIT);
+    expect(() => first.deposit({ ...DEPOSIT, customer: "bob" })).toThrow("somebody else has written");
+    second.close();
+    const again = await openBookmaker({ file });
+    expect(again.customers()).toEqual(["ann"]);
+    again.close();
+  });
 
 test("no act builds on a command that went past the file", async () => {
   const book = await openBookmaker({ file });

@@ -472,7 +472,7 @@ function printBanner(
       ...(isPlain ? ["  games   sign in there as the admin, and open a game on the first page"] : []),
       `  matches ${typedCommand("import FILE")} or ${typedCommand("feed NAME")}; ${typedCommand("demo")} shows a live Saturday`,
       `  data    ${folder.path}`,
-      `  logs    ${typedCommand("logs")}, or ${join(folder.path, "logs")}/*.log`,
+      `  logs    ${typedCommand("logs")}, or ${join(folder.path, "logs", "*.log")}`,
       `  nodes   ${typedCommand("cluster status")}`,
       ...(membersOf(folder.marker).length > 1
         ? [`  break   ${typedCommand("cluster kill leader")}    (it says how to bring the node back)`]

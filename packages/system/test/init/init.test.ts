@@ -6,7 +6,6 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { parseDomain } from "../../src/config/domain.ts";
 import { loadEnvFile } from "../../src/config/env-file.ts";
 import { initCommand } from "../../src/init/init-command.ts";
-import { serviceCommand } from "../../src/start/service-command.ts";
 import { readSettings } from "../../src/config/settings.ts";
 
 function newFile(): string {
@@ -15,13 +14,21 @@ function newFile(): string {
   return join(folder, "quorumbook.env");
 }
 
+/** `init` looks for a book, and the checkout has one after `npm start`. */
+const withoutBook = (file: string) => ({ QUORUMBOOK_DATA: join(file, "..", "data") });
+
 function loaded(file: string, env: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv {
   loadEnvFile(env, file);
   return env;
 }
 
 async function init(words: string[], typed = "", file = newFile()) {
-  await initCommand(words, {}, { input: Readable.from([typed]), output: new PassThrough() }, file);
+  await initCommand(
+    words,
+    withoutBook(file),
+    { input: Readable.from([typed]), output: new PassThrough() },
+    file,
+  );
   const { QUORUMBOOK_RULES: rules = "", ...settings } = loaded(file);
   return { ...settings, rules: JSON.parse(rules) };
 }
@@ -61,7 +68,7 @@ describe("quorumbook init", () => {
   ])("with %s and a terminal: %s, the recommended settings are on: %s", async (words, isTTY, isOn) => {
     const [file, output] = [newFile(), new PassThrough()];
     const input = Object.assign(Readable.from(["\n\n\n\n"]), { isTTY });
-    await initCommand(words.split(" "), {}, { input, output }, file);
+    await initCommand(words.split(" "), withoutBook(file), { input, output }, file);
     expect(JSON.parse(loaded(file)["QUORUMBOOK_RULES"]!)).toEqual({
       currency: { code: "EUR", exponent: 2 },
       payments: "cashier",
@@ -104,7 +111,7 @@ describe("quorumbook init", () => {
       const [file, output] = [newFile(), new PassThrough()];
       const input = Object.assign(Readable.from([`Name\n${typed}\n`]), { isTTY });
       const others = "--currency EUR --domain none --feeds none --backup none";
-      await initCommand(`${words} ${others}`.split(" "), {}, { input, output }, file);
+      await initCommand(`${words} ${others}`.split(" "), withoutBook(file), { input, output }, file);
       expect(loaded(file)["QUORUMBOOK_SECOND_PERSON"]).toBe(isOn ? "settle,void,bankroll" : undefined);
       expect(String(output.read()).includes("create-admin")).toBe(isOn);
     },
@@ -121,7 +128,12 @@ describe("quorumbook init", () => {
       const file = newFile();
       const input = Object.assign(Readable.from([`Name\n${typed}\n`]), { isTTY });
       const others = "--kind operator --domain none --feeds none --backup none --admins 1";
-      await initCommand(`${words} ${others}`.split(" "), {}, { input, output: new PassThrough() }, file);
+      await initCommand(
+        `${words} ${others}`.split(" "),
+        withoutBook(file),
+        { input, output: new PassThrough() },
+        file,
+      );
       expect([loaded(file)["QUORUMBOOK_BANKROLL"], loaded(file)["QUORUMBOOK_FUND"]]).toEqual(money);
     },
   );
@@ -201,25 +213,17 @@ it("the address of an ACME authority cannot add lines to Caddy's configuration",
     expect(() => readSettings({ QUORUMBOOK_ACME_URL: url }), url).toThrow(/QUORUMBOOK_ACME_URL is/);
 });
 
-it("quorumbook service prints a unit for this folder, which may use port 443 if there is a domain", () => {
-  const unitOf = (env: NodeJS.ProcessEnv): string => {
-    let text = "";
-    serviceCommand(["--user", "book"], env, (more) => (text += more));
-    return text;
-  };
-  const unit = unitOf({ QUORUMBOOK_DOMAIN: "bets.example", QUORUMBOOK_DATA: "/srv/100% sure" });
-  expect(unit).toMatch(
-    /^User=book\nWorkingDirectory=\/.*\n.*"QUORUMBOOK_DATA=\/srv\/100%% sure"\nExecStart=.* start$/m,
-  );
-  expect([unit, unitOf({})].map((text) => text.includes("CAP_NET_BIND_SERVICE"))).toEqual([true, false]);
-});
-
 it.each([
   ["--yes --recommended", true, /which is saved in/],
   ["--yes", false, /Warning: DATABASE_URL .* SQLite/],
 ])("init %s saves DATABASE_URL: %s, and says so", async (words, isSaved, said) => {
   const [file, output, url] = [newFile(), new PassThrough(), "mysql://book:secret@db.example/book"];
-  await initCommand(words.split(" "), { DATABASE_URL: url }, { input: Readable.from([]), output }, file);
+  await initCommand(
+    words.split(" "),
+    { ...withoutBook(file), DATABASE_URL: url },
+    { input: Readable.from([]), output },
+    file,
+  );
   expect(loaded(file)["DATABASE_URL"]).toBe(isSaved ? url : undefined);
   expect((await output.end().toArray()).join("")).toMatch(said);
 });

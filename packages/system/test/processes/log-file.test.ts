@@ -41,7 +41,7 @@ it("a log keeps its bound if its copy fails, and a log that cannot be opened sto
   write("old\n");
   rotateLog(file);
   expect(statSync(file).size).toBe(0);
-  expect([openLog(`${file}.1`), lastLine(`${file}.1`)]).toEqual([undefined, ""]);
+  expect([openLog(join(file, "below-a-file")), lastLine(`${file}.1`)]).toEqual([undefined, ""]);
 });
 
 it("the last words of a server are its error's code and message, without the JSON around them", () => {

@@ -8,7 +8,8 @@ import { projectRoot } from "../../src/lib/program-files.ts";
 const node = (...args: string[]): string => execFileSync(process.execPath, args, { encoding: "utf8" });
 
 it("starts programs from a folder with #, % and ? in its name", () => {
-  const root = mkdtempSync(join(tmpdir(), "C# My%20projects?"));
+  // Windows allows no question mark.
+  const root = mkdtempSync(join(tmpdir(), `C# My%20projects${process.platform === "win32" ? "" : "?"}`));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const source = "packages/system/src";
   cpSync(join(projectRoot, source), join(root, source), { recursive: true });

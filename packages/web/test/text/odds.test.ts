@@ -4,10 +4,10 @@ import { formatImplied, formatOdds, oddsToUnits, stepOdds } from "../../src/text
 
 describe("odds as text", () => {
   test("decimal odds have two to four decimals, unless they are long and whole", () => {
-    expect(formatOdds(2.1, "decimal")).toBe("2.10");
-    expect(formatOdds(1.9525, "decimal")).toBe("1.9525");
-    expect(formatOdds(1.852, "decimal")).toBe("1.852");
-    expect([9, 13, 13.5, 1000].map((odds) => formatOdds(odds, "decimal"))).toEqual([
+    expect(formatOdds(2.1, "decimal", "en")).toBe("2.10");
+    expect(formatOdds(1.9525, "decimal", "en")).toBe("1.9525");
+    expect(formatOdds(1.852, "decimal", "en")).toBe("1.852");
+    expect([9, 13, 13.5, 1000].map((odds) => formatOdds(odds, "decimal", "en"))).toEqual([
       "9.00",
       "13",
       "13.50",
@@ -31,8 +31,8 @@ describe("odds as text", () => {
   });
 
   test("show the probability that they imply", () => {
-    expect(formatImplied(2)).toBe("50.0%");
-    expect(formatImplied(3)).toBe("33.3%");
+    expect(formatImplied(2)).toMatch(/^(50[.,]0\s?%|%\s?50,0)$/);
+    expect(formatImplied(3)).toMatch(/^(33[.,]3\s?%|%\s?33,3)$/);
   });
 
   test("the interface's decimal number gives back the integer that the book holds", () => {

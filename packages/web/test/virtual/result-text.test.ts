@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { chooseLocale } from "../../src/text/locale.ts";
 import { resultText } from "../../src/virtual/result-text.ts";
 
 const outcomes = ["Alpha", "Bravo", "Charlie"].map((label, at) => ({
@@ -15,5 +16,6 @@ test.each([
   ["all of a dead heat", { winners: ["opt1", "opt3"] }, "Dead heat of Alpha and Charlie."],
   ["that nothing was decided", {}, "Nothing was decided: all stakes went back."],
 ])("a result names %s", (_, result, text) => {
+  chooseLocale("en", ["en-US"]);
   expect(resultText({ outcomes, ...result })).toBe(text);
 });

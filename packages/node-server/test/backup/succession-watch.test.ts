@@ -84,6 +84,19 @@ test("a book pays for one minute after it has read the store, and never without 
   expect(a.standing.hold).toBeUndefined();
 });
 
+test("a starting node holds its payouts, and blames the store only if that fails or gives no lease for long", async () => {
+  const [a, b] = [node(A), node(B)];
+  expect(a.standing).toMatchObject({ isStarting: true, hold: expect.any(String) });
+  await a.look();
+  pass(14_999);
+  expect(a.standing).toMatchObject({ isStarting: true, hold: expect.any(String) });
+  pass(1);
+  expect(a.standing.isStarting).toBe(false);
+  place.isDown = true;
+  await b.look();
+  expect(b.standing.isStarting).toBe(false);
+});
+
 test("the sleep of a machine counts for that minute, and so does a slow read", async () => {
   const a = await running(A);
   vi.setSystemTime(Date.now() + 60_000);

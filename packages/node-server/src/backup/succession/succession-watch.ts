@@ -39,6 +39,8 @@ const FULL_READ_MS = 3_600_000;
 const RETRY_MS = 1_000;
 /** A starting node, or a payout, waits so long for a read. A dead store must not keep a book closed. */
 const READ_WAIT_MS = 3_000;
+/** A starting node may need several reads for its first lease, as while the secrets rotate. */
+const FIRST_LEASE_MS = 15_000;
 const IDLE_MS = 100;
 /** A node that starts so long after a takeover does not wait the minute again. */
 const SETTLED_MS = 600_000;
@@ -137,8 +139,13 @@ export class SuccessionWatch {
 
   /** Whether payouts are held only because nobody has needed the lease. That is no fault, and `renewLease` ends it. */
   get isResting(): boolean {
-    if (this.isSilent || this.#isTakingOver || this.#waitLeftMs > 0) return false;
-    return !this.isContested && this.#leased !== undefined && !this.#hasLease && !this.#isTroubled;
+    return this.#lacksOnlyLease && this.#leased !== undefined && !this.#isTroubled;
+  }
+
+  /** Whether payouts are held only because the node has just started. The store needs no repair then. */
+  get isStarting(): boolean {
+    if (!this.#lacksOnlyLease || this.#readFails || this.#options.store?.fault !== undefined) return false;
+    return performance.now() < (this.#firstAskedAt ?? Infinity) + FIRST_LEASE_MS;
   }
 
   /** Says why no payout may be offered now, and what to do. */
@@ -339,6 +346,11 @@ export class SuccessionWatch {
     )
       this.#paysFrom = now;
     return this.#paysFrom - now;
+  }
+
+  get #lacksOnlyLease(): boolean {
+    if (this.isSilent || this.#isTakingOver || this.#waitLeftMs > 0) return false;
+    return !this.isContested && !this.#hasLease;
   }
 
   get #hasLease(): boolean {

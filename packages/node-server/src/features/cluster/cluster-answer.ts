@@ -41,11 +41,12 @@ export function successionReport(
   book: Book,
   withoutUser: number,
 ): Partial<NodeAnswer> {
-  const { ended, hold, isResting, signFailure, liftedUntil, takeoverWaitedOut, isTrial } = succession;
+  const { ended, hold, signFailure, liftedUntil, takeoverWaitedOut, isTrial } = succession;
   const hasCashier = book.index > 0 && book.rules().payments === "cashier";
+  const isFault = !succession.isResting && !succession.isStarting;
   return {
     ...(ended !== undefined && { ended }),
-    ...(hold !== undefined && (hasCashier || succession.isContested) && !isResting && { storeHold: hold }),
+    ...(hold !== undefined && (hasCashier || succession.isContested) && isFault && { storeHold: hold }),
     ...(signFailure !== undefined && { signFailure }),
     ...(liftedUntil !== undefined && { holdLiftedUntil: liftedUntil }),
     ...(takeoverWaitedOut !== undefined && { takeoverWaitedOut }),

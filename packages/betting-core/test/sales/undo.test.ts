@@ -130,7 +130,8 @@ describe("a void of a sale", () => {
       desk.accept("settleGame", { gameId: 1, winner: "opt1" });
     };
     if (isLate) finish();
-    expect(desk.answer("voidBet", { betId: 2, odds: 20_000, reason })).toBe("outcome_withdrawn");
+    const retake = () => desk.answer("voidBet", { betId: 2, odds: 20_000, reason, key: "retake" });
+    expect([retake(), retake()]).toEqual(["outcome_withdrawn", "outcome_withdrawn"]);
     desk.accept("voidSale", { betId: 1, reason });
     desk.accept("voidBet", { betId: 2, reason });
     if (!isLate) finish();

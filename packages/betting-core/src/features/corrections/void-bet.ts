@@ -105,6 +105,7 @@ export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; re
     }),
 
     refusal(state, command, code) {
+      if (code === "outcome_withdrawn") return { code, outcome: betView(state, command.betId).outcome };
       if (code !== "margin_exceeded") return undefined;
       const game = gameOfBet(state, command.betId);
       // Version 1 tests the worst outcome even if the game has a result.

@@ -203,8 +203,12 @@ export class RandomLife {
         ? { state: "abandoned", score, ...(this.#chance(50) && { halfTime }) }
         : { state: "final", score, halfTime };
     }
-    const games = this.#desk.book.fixture(fixtureId)!.gameIds.map((id) => this.#desk.game(id));
-    const running = [...outcomes.keys()].filter((at) => games.every((game) => !game.outcomes[at]?.withdrawn));
+    const { gameIds, withdrawn = [] } = this.#desk.book.fixture(fixtureId)!;
+    const games = gameIds.map((id) => this.#desk.game(id));
+    // A non-runner that has voided all markets is in none of them.
+    const running = [...outcomes.keys()]
+      .filter((at) => withdrawn.every(({ participant }) => participant !== at + 1))
+      .filter((at) => games.every((game) => !game.outcomes[at]?.withdrawn));
     if (running.length < 3 || this.#chance(10)) return { state: "abandoned" };
     const groups = Map.groupBy(
       this.#shuffled(running).map((at) => at + 1),

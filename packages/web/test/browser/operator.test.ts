@@ -39,7 +39,7 @@ test("the nodes' figures and the chart of commits update without a request", asy
   }
   // The stream brought all changes. Only the session, the console, the strip and the findings ask by their own timers.
   expect(
-    asked.filter((path) => !/\/(refresh|inbox|restore|check|demo|playground(\/stream)?)$/.test(path)),
+    asked.filter((path) => !/\/(refresh|inbox(\?.*)?|restore|check|demo|playground(\/stream)?)$/.test(path)),
   ).toEqual([]);
   await admin.getByRole("button", { name: "Take snapshot" }).click();
   await expect

@@ -11,4 +11,6 @@ it("tells a common finding once, and names the machine of any other by its addre
     key,
     { ...database, text: "At node12: No database.", remedy: "Start it. node12 is at 10.0.0.12:8101." },
   ]);
+  const [command] = withAddresses([{ ...key, remedy: "At node1, run: quorumbook start" }], members);
+  expect(command?.remedy).toBe("At node1, run: quorumbook start. node1 is at 10.0.0.1:8101.");
 });

@@ -26,6 +26,8 @@ export function withAddresses(
     const places = members
       .filter(({ nodeId, address }) => address !== undefined && words.has(nodeId))
       .map(({ nodeId, address }) => ` ${nodeId} is at ${address}.`);
-    return { ...finding, remedy: finding.remedy + places.join("") };
+    if (places.length === 0) return finding;
+    // A remedy may end with a command, which must not run into the next sentence.
+    return { ...finding, remedy: finding.remedy.replace(/(?<=[^.])$/, ".") + places.join("") };
   });
 }

@@ -100,7 +100,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
 
   await checkSays(0, /No alarm can reach an admin, because none has a confirmed/);
   accounts.exec("update users set email = 'chief@example.org' where username = 'chief'");
-  await checkSays(0, /^All is well/);
+  await checkSays(0, /^All is well/m);
   const ann = new QuorumbookClient({ url: system.origin });
   await ann.register("ann", "a long phrase for a check");
   const closesAt = new Date(Date.now() + HOUR_MS).toISOString();

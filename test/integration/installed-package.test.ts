@@ -280,7 +280,9 @@ async function runExampleFolder(home: string, variables: NodeJS.ProcessEnv): Pro
     warehouse: /QUORUMBOOK_KEY/,
   };
   const programs = globSync("*/main.ts", { cwd: join(home, "examples") });
-  expect(programs.map(dirname).toSorted()).toEqual(Object.keys(expected).toSorted());
+  // These need a browser and a database, so they have tests of their own.
+  const apart = ["browser-book", "own-database"];
+  expect(programs.map(dirname).toSorted()).toEqual([...Object.keys(expected), ...apart].toSorted());
   for (const [name, words] of Object.entries(expected)) {
     const options = { cwd: home, env: variables, timeout: START_MS };
     const { stdout, stderr } = await run(process.execPath, [`examples/${name}/main.ts`], options).catch(

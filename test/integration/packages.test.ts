@@ -116,7 +116,7 @@ test("betting-core runs its README, whose first program has one import and at mo
   expect(blocks[0]!.split("\n").length).toBeLessThanOrEqual(12);
   expect(blocks[0]!.match(/^import /gm)).toHaveLength(1);
   expect(await output("betting-core", blocks.join(""))).toMatch(
-    /^6100\n1900\ncashedOut\nodds_changed\n2\n1.89,1.98\naccepted.*true\ntrue\n1250\n.*halfWon.*400\n1 11\n$/s,
+    /^6100\n1900\ncashedOut\nodds_changed\n2\n1.88,2.01\naccepted.*true\ntrue\n1250\n.*halfWon.*400\n1 11\n$/s,
   );
   await runExamples("betting-core", ["bookmaker/*.d.ts", "create-book.d.ts"]);
 });

@@ -220,7 +220,9 @@ it("a person does the cashier's work on the command line", async () => {
   expect(await run("reconcile")).toContain("has noted no restore");
   const { items } = await run("report --by customer --json");
   expect(items.at(-1)).toMatchObject({ deposits: 4_550, withdrawals: 0, held: 1_000, customerFunds: 3_550 });
-  expect(await run(`payment fail ${withdrawal} --reason Closed`)).toMatch(/failed +Closed\nBalance: 45.50/);
+  expect(await run(`payment fail ${withdrawal} --reason Closed`)).toMatch(
+    /failed +Closed +\w{18}\nBalance: 45.50/,
+  );
   await expect(run("payment enter chargeback ann 50 --reference bank-1")).rejects.toThrow("reference_used");
   expect(await run("payment enter chargeback ann 50 --reference bank-2")).toContain("Balance: -4.50");
   await expect

@@ -16,7 +16,7 @@ export function naiveGrades(
     Array.from({ length: outcomes }, (_, position) => grade(position));
   const under = (score: Score) => each((position) => byScore(kind, position, score, facts.halfTime ?? score));
   if (kind.period === "firstHalf" && facts.halfTime !== undefined) return under(facts.halfTime);
-  const [home, away] = facts.score ?? [0, 0];
+  const [home, away] = facts.score ?? facts.halfTime ?? [0, 0];
   if (facts.state === "final") {
     return kind.type === "outright"
       ? each((position) => byOrder(kind, position, facts))

@@ -130,6 +130,8 @@ test.skipIf(programs === undefined)(
 
     for (let round = 0; round < KILLS + DATABASE_KILLS; round++) {
       const service = await startService();
+      // On a busy machine, a new service may not answer anybody before the kill.
+      if (round % 3 === 0) await Promise.all(CUSTOMERS.map((customer) => bet(customer, 1)));
       const betting = Promise.all(CUSTOMERS.map((customer) => bet(customer)));
       // The moments are spread evenly, and the machine's own timing moves them.
       await sleep(20 + ((round * 37) % 120));

@@ -20,6 +20,26 @@ export interface Remembered {
   readonly programKeys: readonly Identity[];
 }
 
+/**
+ * An operator may go back to release 0.5.0. If its node loaded a key with a newer scope, all its checks of keys would fail,
+ * and revoked keys would keep working. So such keys are stored in a field that it does not read.
+ */
+interface Stored extends Remembered {
+  readonly newerProgramKeys?: readonly Identity[];
+}
+const OLDER_SCOPES = ["prices", "results", "bets", "read", "feed", "cashier", "breaks"];
+
+function toStored(remembered: Remembered): Stored {
+  const { older = [], newer } = Object.groupBy(remembered.programKeys, ({ scope = "" }) =>
+    OLDER_SCOPES.includes(scope) ? "older" : "newer",
+  );
+  return { ...remembered, programKeys: older, ...(newer !== undefined && { newerProgramKeys: newer }) };
+}
+
+function fromStored({ newerProgramKeys = [], ...stored }: Stored): Remembered {
+  return { ...stored, programKeys: [...stored.programKeys, ...newerProgramKeys] };
+}
+
 /** Returns undefined if there is no file, or none that can be trusted. The node then waits for auth-server. */
 export async function readCredentials(
   dataDir: string,
@@ -28,8 +48,8 @@ export async function readCredentials(
   const path = join(dataDir, FILE);
   try {
     const text = await readFile(path, "utf8");
-    const { content } = JSON.parse(text) as { readonly content: Remembered };
-    if (textOf(content) === text) return content;
+    const { content } = JSON.parse(text) as { readonly content: Stored };
+    if (textOf(content) === text) return fromStored(content);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
   }
@@ -71,7 +91,7 @@ export class CredentialsWriter {
     const path = join(this.#dataDir, FILE);
     [this.#isDirty, this.#triedAt] = [false, performance.now()];
     try {
-      await writeDurably(path, textOf(this.#current()), { draft: `${path}.new` });
+      await writeDurably(path, textOf(toStored(this.#current())), { draft: `${path}.new` });
     } catch (error) {
       this.#isDirty = true;
       throw error;
@@ -80,6 +100,6 @@ export class CredentialsWriter {
 }
 
 /** A flipped bit must not bring back an ended session, or give a key another role. */
-function textOf(content: Remembered): string {
+function textOf(content: Stored): string {
   return `${JSON.stringify({ format: FORMAT, sha256: hash("sha256", JSON.stringify(content)), content })}\n`;
 }

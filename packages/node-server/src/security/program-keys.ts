@@ -5,11 +5,11 @@ import { hash } from "node:crypto";
 import type { Job } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { ProblemError } from "../contract/problem-codes.ts";
-import { SCOPES } from "../contract/route.ts";
+import { type Scope, SCOPES } from "../contract/route.ts";
 import { compileGuard } from "../contract/validation.ts";
 import type { PostToAuth } from "./auth-link.ts";
 import { type Identity, unauthenticated } from "./identity.ts";
-import { ROLES } from "./roles.ts";
+import { type Role, ROLES } from "./roles.ts";
 
 export const PROGRAM_KEY = /^qbk_[\w-]{43}$/;
 
@@ -26,8 +26,8 @@ const guard = compileGuard(
       Type.Object({
         keyHash: Type.String(),
         userId: Type.String(),
-        role: Type.Enum(ROLES),
-        scope: Type.Enum(SCOPES),
+        role: Type.String(),
+        scope: Type.String(),
         expiresAt: Type.Integer(),
         // auth-server 0.1.0 sends neither.
         id: Type.Optional(Type.Integer({ minimum: 1 })),
@@ -67,7 +67,8 @@ export class ProgramKeys {
 
   constructor(options: ProgramKeysOptions) {
     this.#options = options;
-    for (const identity of options.known ?? []) this.#known.set(identity.keyId, { identity, uses: 0 });
+    for (const identity of options.known?.filter(hasKnownRights) ?? [])
+      this.#known.set(identity.keyId, { identity, uses: 0 });
   }
 
   get identities(): readonly Identity[] {
@@ -183,7 +184,7 @@ export class ProgramKeys {
     if (this.#options.post === undefined) return { valid: [], ended: [] };
     const answer = await this.#options.post("keys/check", { keys });
     if (!guard.accepts(answer)) throw new Error("auth-server's answer is not a list of keys");
-    const valid = answer.valid.map(
+    const valid = answer.valid.filter(hasKnownRights).map(
       ({ keyHash, userId: user, role, scope, expiresAt, id, name = "" }): Identity => ({
         userId: userId(user),
         // A bot on an admin's account must not receive the admins' messages.
@@ -198,6 +199,13 @@ export class ProgramKeys {
     );
     return { valid, ended: answer.ended ?? [] };
   }
+}
+
+/** A later release may add roles and scopes. Such a key grants nothing here, and must not hold up the check of the others. */
+function hasKnownRights<Key extends { readonly role: string; readonly scope?: string }>(
+  key: Key,
+): key is Key & { readonly role: Role; readonly scope: Scope } {
+  return ROLES.some((role) => role === key.role) && SCOPES.some((scope) => scope === key.scope);
 }
 
 /** Only the holder of a real key gets this, so it tells a stranger nothing. */

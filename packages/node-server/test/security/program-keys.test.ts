@@ -53,3 +53,24 @@ it("a key warns during its last two weeks, and says when it has ended", async ()
   expect(keys.endsSoon(identity)).toBe("1970-01-16T00:00:00.000Z");
   await expect(keys.verify("old")).rejects.toThrow(/ended at 1970-01-02/);
 });
+
+it.each([{ scope: "of a later release" }, { role: "of a later release" }])(
+  "a key with %o grants nothing, and the others can still be revoked",
+  async (unknown) => {
+    const keyOf = (key: string) => {
+      const keyHash = hash("sha256", key);
+      return { keyHash, keyId: keyHash, userId: "1", role: "admin", scope: "read", expiresAt: 9 };
+    };
+    const newer = { ...keyOf("newer"), ...unknown };
+    const keys = new ProgramKeys({
+      now: () => 0,
+      onRevoked: () => undefined,
+      known: [newer, keyOf("revoked")] as never,
+      post: async () => ({ valid: [newer] }),
+    });
+    await expect(keys.verify("newer")).rejects.toMatchObject({ refusal: { code: "unauthenticated" } });
+    expect(keys.known("revoked")).toBeDefined();
+    await keys.check();
+    expect(keys.known("revoked")).toBeUndefined();
+  },
+);

@@ -40,6 +40,9 @@ export const RELEASES: readonly Release[] = [
   ...releasesWith("programs.json.br").map((runs) => ({ runs, version: bookVersionOf(runs) })),
 ];
 
+/** The newest release whose upgrade ends with a raise. Right after a release, the newest of all is this very checkout. */
+export const LAST_TO_RAISE = RELEASES.findLast(({ version }) => version < BOOK_VERSIONS.max)!;
+
 function bookVersionOf(release: string): number {
   // This release was stored without its commands.
   if (release === "0.2.0") return 3;

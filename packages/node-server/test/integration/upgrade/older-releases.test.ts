@@ -1,4 +1,4 @@
-// The rolling upgrade from each release before the newest.
-import { describeUpgrade, RELEASES } from "./describe-upgrade.ts";
+// The rolling upgrade from each release that rolling-upgrade.test.ts leaves out.
+import { describeUpgrade, LAST_TO_RAISE, RELEASES } from "./describe-upgrade.ts";
 
-for (const release of RELEASES.slice(0, -1)) describeUpgrade(release);
+for (const release of RELEASES) if (release !== LAST_TO_RAISE) describeUpgrade(release);

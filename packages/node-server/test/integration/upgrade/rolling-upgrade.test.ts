@@ -1,4 +1,4 @@
-// The rolling upgrade from the newest stored release.
-import { describeUpgrade, RELEASES } from "./describe-upgrade.ts";
+// The rolling upgrade from the newest release that has an older version of the book.
+import { describeUpgrade, LAST_TO_RAISE } from "./describe-upgrade.ts";
 
-describeUpgrade(RELEASES.at(-1)!);
+describeUpgrade(LAST_TO_RAISE);

@@ -221,7 +221,9 @@ async function runExamples(name: Name, declarations: string[], origin?: string):
     .map((example) => `{\n${example.replaceAll(/^ *\*/gm, "")}}\n`);
   expect(examples.length).toBeGreaterThanOrEqual(declarations.length);
   const imports = `import { ${(await exportsOf(name)).join(", ")} } from "@quorumbook/${name}";\n`;
-  const printed = await output(name, imports + examples.join(""), origin);
+  // A subscriber is called after the call has returned, so each example gets a turn of its own.
+  const program = imports + examples.join("await new Promise(setImmediate);\n");
+  const printed = await output(name, program, origin);
   const promised = [...examples.join("").matchAll(/console\.log\(.*\); \/\/ (.*)/g)].map(([, line]) => line);
   expect(printed.split("\n").filter((line) => promised.includes(line))).toEqual(promised);
   return printed;

@@ -37,7 +37,9 @@ test("an ended book says why it takes no write, and no admin can lift that", asy
 
   // A store out of reach holds payouts, and no bet. The node reports that once a read has failed.
   expect(services.storeHold()).toContain("has not read the store");
-  await expect.poll(() => services.ownReport().storeHold ?? "").toContain("has not read the store");
+  const read = services.succession.look(new BookNotes(place, services.bookId!));
+  await expect(read).rejects.toThrow("cannot be reached");
+  expect(services.ownReport().storeHold).toContain("has not read the store");
   expect((await bet()).status).toBe(201);
   expectProblem(await book.post(LIFT, {}, { as: "7" }), 403, "forbidden");
   expectProblem(await book.post(LIFT, { minutes: 1_441 }, { as: "admin" }), 400, "invalid_request");

@@ -166,7 +166,7 @@ it("a book that archives gives the same answers, and its replica needs no file",
   timeout: PATIENCE_MS,
 }, async () => {
   const seen = new Set<string>();
-  for (let seed = 1; seed <= budget(16, 1000, 3); seed++) {
+  for (let seed = 1; seed <= budget(16, 1000, 16); seed++) {
     await live(seed, seen).catch((cause: unknown) => {
       throw new Error(`Seed ${seed} failed`, { cause });
     });

@@ -1,6 +1,7 @@
 // One node's CPU time for a bet, with the log in memory: on Node's HTTP server or uWebSockets.js, and through the
 // short way or through fastify.
 import { join } from "node:path";
+import { forgetIndexes } from "@quorumbook/test-support";
 import { NodeProcess } from "../../packages/node-server/test/integration/support/cluster.ts";
 import { sized } from "../lib/brief.ts";
 import { startChild } from "../lib/child.ts";
@@ -30,6 +31,8 @@ export async function benchCarriers(): Promise<Row[]> {
 }
 
 async function cpuPerBet(sockets: "uws" | "ws", contentType: string): Promise<number[]> {
+  // Each of these nodes begins a new log under the same id of the book.
+  forgetIndexes();
   const keys = await startKeyServer();
   const { issuer, jwksUrl } = keys;
   const options: OneNodeOptions = { sockets, jwksUrl, bankroll: BANKROLL };

@@ -1,4 +1,4 @@
-// A life of a released version runs on the newest stored release too. Today's book must decide the same and show the
+// A life of a released version runs on a stored release too. Today's book must decide the same and show the
 // same, although it may show more.
 
 import { deepStrictEqual, equal } from "node:assert/strict";
@@ -6,16 +6,21 @@ import { releasedLibrary, releasesWith, storedText } from "../../../../../script
 import type * as Core from "../../../src/index.ts";
 import { CUSTOMERS, FIXTURES, type Stage, type Watcher } from "./stage.ts";
 
-const RELEASE = releasesWith("commands.json").at(-1)!;
-const released = await releasedLibrary<typeof Core>(RELEASE, "betting-core");
-
-const RELEASED_VERSION = (JSON.parse(storedText(RELEASE, "commands.json")) as { version: number }).version;
+/** The older one is preferred, because right after a release the newest is this very checkout. */
+const LAST_TWO = await Promise.all(
+  releasesWith("commands.json")
+    .slice(-2)
+    .map(async (name) => ({
+      name,
+      version: (JSON.parse(storedText(name, "commands.json")) as { version: number }).version,
+      library: await releasedLibrary<typeof Core>(name, "betting-core"),
+    })),
+);
 
 export function asReleased(stage: Stage): Watcher {
-  let twin =
-    stage.lastVersion <= RELEASED_VERSION
-      ? released.createBook(undefined, { archive: stage.files })
-      : undefined;
+  const release = LAST_TWO.find(({ version }) => stage.lastVersion <= version);
+  const beside = `Compared with ${release?.name},`;
+  let twin = release?.library.createBook(undefined, { archive: stage.files });
   return {
     afterEntry({ command, entry, applied, failure }) {
       if (twin === undefined) return;
@@ -27,15 +32,15 @@ export function asReleased(stage: Stage): Watcher {
         twin = undefined;
         return;
       }
-      includes(applied, before, "the entry");
+      includes(applied, before, `${beside} the entry`);
       if (stage.book.digest() !== twin.digest())
         deepStrictEqual(stage.book.digestParts(), twin.digestParts());
     },
     afterQuestion(question, answer) {
-      if (twin !== undefined) includes(answer, question(twin), "the answer");
+      if (twin !== undefined) includes(answer, question(twin), `${beside} the answer`);
     },
     atEnd() {
-      if (twin !== undefined) includes(viewsOf(stage.book), viewsOf(twin), "the book");
+      if (twin !== undefined) includes(viewsOf(stage.book), viewsOf(twin), `${beside} the book`);
     },
   };
 }
@@ -61,7 +66,7 @@ function viewsOf(book: Core.Book) {
 /** Fails unless today's value has all that the released one has. The words of a refusal may change. */
 function includes(present: unknown, before: unknown, path: string): void {
   if (typeof before !== "object" || before === null || typeof present !== "object" || present === null)
-    return equal(present, before, `${path} is ${String(present)}, and was ${String(before)} in ${RELEASE}`);
+    return equal(present, before, `${path} is ${String(present)}, and was ${String(before)}`);
   if (Array.isArray(before)) includes((present as unknown[]).length, before.length, `${path}.length`);
   for (const [name, value] of Object.entries(before)) {
     if (name !== "reason" || !("code" in before))

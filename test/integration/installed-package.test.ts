@@ -30,8 +30,8 @@ const env = {
   XDG_CACHE_HOME: join(projectRoot, "node_modules/.cache/installed"),
 };
 const INSTALL = ["install", "--no-audit", "--no-fund", "--loglevel=error"];
-/** Installing from git also installs the build dependencies. */
-const INSTALL_MS = 500_000;
+/** Installing from git also installs the build dependencies, which takes four minutes on one slow core. */
+const INSTALL_MS = 1_000_000;
 const START_MS = 100_000;
 const EXAMPLES_MS = 300_000;
 const MEGABYTE = 1_000_000;
@@ -153,7 +153,7 @@ describe.each([
     const bets = await bettor.commands.bets({});
     expect(bets.ok && bets.value.items.map(({ stake }) => stake)).toEqual([500]);
     await second.stop();
-  }, 600_000);
+  }, 1_200_000);
 });
 
 test("runs the examples of the manual, and imports fixtures by its command", async () => {

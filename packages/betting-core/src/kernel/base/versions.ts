@@ -1,7 +1,7 @@
 // The versions of the book. A version fixes the rules of `apply`, the digest and the format of snapshots.
 
 /** The newest version of the book that this program can run. A new book of a game node opens at it. */
-export const BOOK_VERSION = 7;
+export const BOOK_VERSION = 8;
 
 /**
  * The version that brought each rule. An older book must decide as it always did, so code asks
@@ -237,6 +237,7 @@ export const SNAPSHOT_FORMATS: Readonly<Record<number, number>> = {
   5: 13,
   6: 14,
   7: 15,
+  8: 16,
 };
 
 /** The version of the book that wrote a snapshot. Formats 7 and 8 are subsets of format 9. */

@@ -7,9 +7,7 @@ import { WAIT_MS } from "@quorumbook/test-support";
 import { PATIENCE_MS } from "@quorumbook/test-support/budget";
 import { whyNoUws } from "@quorumbook/test-support/uws";
 import { poolWithUws } from "@quorumbook/test-support/uws-pool";
-import { isLinux, LINUX_FILES } from "./scripts/run-tests/linux-files.ts";
-import { LONG_FILES } from "./scripts/run-tests/long-files.ts";
-import { FEATURE_PATTERNS } from "./scripts/run-tests/feature-files.ts";
+import { isLinux, taggedFiles, TAGS } from "./scripts/run-tests/tags.ts";
 
 const source = ["@quorumbook/source"];
 const shared = {
@@ -18,6 +16,7 @@ const shared = {
 };
 /** A condition that is waited for may take as long as a busy machine makes it. */
 const PATIENT = { poll: { timeout: WAIT_MS } };
+const tags = Object.entries(TAGS).map(([name, description]) => ({ name, description }));
 const KIT = "packages/test-support/src/kit/in-vitest.ts";
 
 /** For tests that start processes. A wait runs out before its test does, because it can say what was missing. */
@@ -50,8 +49,8 @@ const unit = {
     "**/browser/**",
     "**/node_modules/**",
     // `npm test` sets it, unless it is given a filter.
-    ...(process.env["WITHOUT_LONG_FILES"] === "1" ? [...LONG_FILES, ...FEATURE_PATTERNS] : []),
-    ...(isLinux ? [] : LINUX_FILES),
+    ...(process.env["WITHOUT_LONG_FILES"] === "1" ? taggedFiles(import.meta.dirname, "long", "feature") : []),
+    ...(isLinux ? [] : taggedFiles(import.meta.dirname, "linux")),
   ],
   // With room for a whole test's objects, few of them live to be copied.
   execArgv: ["--conditions=@quorumbook/source", "--min-semi-space-size=64", "--max-semi-space-size=64"],
@@ -67,6 +66,7 @@ export default defineConfig({
   test: {
     // Unless told, vitest leaves one core idle: half of a machine that has two.
     maxWorkers: "100%",
+    tags,
     coverage: {
       include: ["packages/*/src/**/*.ts"],
       reporter: ["text-summary", "html"],

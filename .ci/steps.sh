@@ -1,6 +1,7 @@
 # How .ci/run runs, times and judges its steps. A step is one string: a name, spaces, and a command.
 
 source .ci/changed.sh
+source .ci/resume.sh
 
 work=$(mktemp -d)
 background=()
@@ -24,9 +25,10 @@ choose_steps() {
   case "$*" in
     --list) list_steps "${all[@]}" && exit ;;
     --help | -h) sed -n '2,/^set /s/^# \?//p' .ci/run && exit ;;
-    --all)
+    --all | '--all --resume' | '--resume --all')
       lanes=2
       for name in "${names[@]}"; do is_among "$name" "${excerpts[@]}" || chosen+=("$name"); done
+      if is_among --resume "$@"; then resume_steps "${chosen[@]}"; fi
       ;;
     --changed | '--changed '*)
       local paths
@@ -43,7 +45,7 @@ choose_steps() {
   esac
   for name in "${chosen[@]}"; do
     is_among "$name" "${names[@]}" && continue
-    echo "There is no step \"$name\". Give one of --all, --changed, --list and --help, or any of these steps: ${names[*]}" >&2
+    echo "There is no step \"$name\". Give one of --all, --all --resume, --changed, --list and --help, or any of these steps: ${names[*]}" >&2
     exit 2
   done
   for name in "${names[@]}"; do
@@ -87,6 +89,7 @@ run_step() {
   if ((code == 1)); then touch "$work/$name.may-repeat"; fi
   read -r wall user system < <(tail -n 1 "$work/$name.time")
   echo "$name $result $wall $((user + system))" >>"$work/results"
+  record_step "$name" "$result"
   {
     flock 9
     printf '\n== %s: %s\n' "$name" "$command"
@@ -174,7 +177,7 @@ finish() {
     echo "The gate took more than its $limit_minutes minutes. Unless the machine was busy, move something to --all."
   fi
   while read -r name result _; do
-    if [[ $result != ok ]]; then
+    if [[ $result != ok && $result != earlier ]]; then
       echo "$result: $name"
       say_why "$name" | cut -c1-400 | sed 's/^/  /' || true
     fi

@@ -1,6 +1,6 @@
 // `npm test` and `npm run test:all`: runs the test groups one after another, and says what is left out.
-// `--budgeted` stands for the long files, and those that have a budget of random cases. `--features` stands for
-// those of feature-files.ts. Other arguments are passed to vitest.
+// `--tag=NAME` stands for the files with that tag, and `--budgeted` for the long ones and those with a budget of random cases.
+// `--rotation[=N]` stands for a slice of what the gate otherwise leaves out. Other arguments are passed to vitest.
 // The last line is "N passed, N failed". It exits with 1 only after failures that a stall could explain.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -11,10 +11,9 @@ import { CommandError, projectRoot, runCommand } from "@quorumbook/system/comman
 import { EXIT_NO_SECOND_TRY } from "@quorumbook/test-support";
 import { budgetedFiles } from "./run-tests/budgeted-files.ts";
 import { judgeRun, type RunReport, type Verdict } from "./run-tests/judge-run.ts";
-import { isLinux } from "./run-tests/linux-files.ts";
-import { LONG_FILES } from "./run-tests/long-files.ts";
 import { notePassed, passedEarlier } from "./run-tests/passed-files.ts";
-import { featureFiles } from "./run-tests/feature-files.ts";
+import { filesOfSlice, sliceOfCommit, SLICES } from "./run-tests/rotation.ts";
+import { isLinux, isTag, taggedFiles, TAGS, testFiles } from "./run-tests/tags.ts";
 import { isInstalled, optionalTests, type TestGroup, testGroups } from "./run-tests/test-groups.ts";
 
 /** How many skipped tests or errors are listed. A filter skips hundreds. */
@@ -32,10 +31,7 @@ await runCommand("test", async () => {
   const passedOn = process.argv
     .slice(2)
     .filter((argument) => argument !== "--all")
-    .flatMap((argument) => (argument === "--features" ? featureFiles(projectRoot) : argument))
-    .flatMap((argument) =>
-      argument === "--budgeted" ? [...new Set([...budgetedFiles(projectRoot), ...LONG_FILES])] : argument,
-    );
+    .flatMap(expanded);
   if (all) requirePrograms();
   const results: Verdict[] = [];
   for (const group of groupsToRun(all, passedOn)) results.push(await runGroup(group, passedOn, all));
@@ -46,7 +42,7 @@ await runCommand("test", async () => {
   if (skipped.length > SHOWN) tell(`skipped: ${skipped.length} tests in all`);
   if (!all && passedOn.length === 0)
     tell(
-      `left out: ${leftOut()}, ${LONG_FILES.length} long unit files, the details of features, and most random cases; npm run test:all runs everything`,
+      `left out: ${leftOut()}, the long unit files, the details of features, and most random cases; npm run test:all runs everything`,
     );
   if (!isLinux) tell("left out, because they need Linux: the smoke tests and a few unit files");
   const fatal = results.flatMap((verdict) => verdict.fatal);
@@ -62,6 +58,23 @@ await runCommand("test", async () => {
   if (fatal.length > 0 || incomplete) return EXIT_NO_SECOND_TRY;
   return failures === 0 ? 0 : 1;
 });
+
+/** Replaces an option that selects files with their paths. */
+function expanded(argument: string): string[] {
+  const [option, value] = argument.split("=");
+  if (option === "--budgeted")
+    return [...new Set([...budgetedFiles(projectRoot), ...taggedFiles(projectRoot, "long")])];
+  if (option === "--tag") {
+    if (value !== undefined && isTag(value)) return taggedFiles(projectRoot, value);
+    throw new CommandError(`write --tag=NAME, with one of ${Object.keys(TAGS).join(", ")}`);
+  }
+  if (option !== "--rotation") return [argument];
+  const slice = value === undefined ? sliceOfCommit(projectRoot) : Number(value);
+  const files = filesOfSlice(testFiles(projectRoot), slice);
+  if (files.length === 0) throw new CommandError(`--rotation takes a slice from 0 to ${SLICES - 1}`);
+  tell(`--rotation=${slice}: ${files.join(" ")}`);
+  return files;
+}
 
 function groupsToRun(all: boolean, passedOn: readonly string[]): readonly TestGroup[] {
   const wanted = passedOn.flatMap((argument, at) => {

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it } from "vitest";
 import { ratioRows, takePairs, type Turn } from "../../bench/compare/pairs.ts";
 

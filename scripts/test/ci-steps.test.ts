@@ -1,7 +1,8 @@
+// @module-tag long
 // Runs the machinery of .ci/run on steps that only print. second-try.test.ts gives it real tests and trials.
 import { execFileSync } from "node:child_process";
 import { projectRoot } from "@quorumbook/system/command";
-import { EXIT_NO_SECOND_TRY } from "@quorumbook/test-support";
+import { EXIT_NO_SECOND_TRY, newFolder } from "@quorumbook/test-support";
 import { expect, test } from "vitest";
 import { runSteps } from "./run-steps.ts";
 
@@ -59,6 +60,38 @@ test.each([
   ["a step that only computes", { computing: [failsOnce(1)] }],
 ])("%s gets no second try", (_what, lists) => {
   expect(runSteps(lists)).toMatchObject({ status: 1, begun: ["shaky"] });
+});
+
+function newCheckout() {
+  const checkout = newFolder("checkout");
+  const sh = (script: string) => execFileSync("bash", ["-c", script], { cwd: checkout, stdio: "pipe" });
+  const commit = () => sh("git -c user.name=ci -c user.email=ci@example.org commit --allow-empty -m next");
+  sh("git init");
+  commit();
+  return { checkout, sh, commit };
+}
+
+test("--all resumes with the steps that have not passed on this commit, and nothing else skips a step", () => {
+  const { checkout, commit } = newCheckout();
+  const lists = { checkout, alone: systems };
+  runSteps(lists, "broken", "a");
+  const resumed = runSteps(lists, "--all", "--resume");
+  expect(resumed).toMatchObject({ status: 1, begun: ["broken", "b"] });
+  expect(resumed.stdout).toMatch(/^Taken from an earlier run on \w{8}: a$/m);
+  expect(resumed.summary.at(-1)).toBe("7 passed, 1 failed");
+  for (const words of [[], ["--all"]]) expect(runSteps(lists, ...words).begun).toHaveLength(3);
+  commit();
+  expect(runSteps(lists, "--all", "--resume").begun).toHaveLength(3);
+});
+
+test("a step does not count if the tree has changed under it, or if it has failed since", () => {
+  const { checkout, sh } = newCheckout();
+  const lists = { checkout, alone: ["once  mkdir .git/tried || exit 3", "edits  touch edited"] };
+  runSteps(lists, "--all");
+  expect(runSteps(lists, "--all", "--resume")).toMatchObject({ status: 2, begun: [] });
+  sh("rm edited");
+  runSteps(lists, "once");
+  expect(runSteps(lists, "--all", "--resume").begun).toEqual(["once", "edits"]);
 });
 
 const wordsOf = (script: string, input = ""): string[] =>

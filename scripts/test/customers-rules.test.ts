@@ -1,3 +1,4 @@
+// @module-tag feature
 // Each sentence of the betting rules that customers read has an example here, which today's book must follow. A new or
 // changed sentence fails until it has one.
 import { readFileSync } from "node:fs";

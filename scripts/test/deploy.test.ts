@@ -1,3 +1,4 @@
+// @module-tag feature
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readConfig as readAuthConfig } from "@quorumbook/auth-server";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // A generated client believes its description. A validator stands in for one, with today's description and each released one.
 import { readFileSync } from "node:fs";
 import { Ajv2020 } from "ajv/dist/2020.js";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Runs the library examples and checks their output.
 import { execFile } from "node:child_process";
 import { join } from "node:path";

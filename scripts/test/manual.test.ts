@@ -1,3 +1,4 @@
+// @module-tag feature
 // The parts that write the manual's reference, and copy its pages into the libraries' packages and the site.
 import { readFileSync } from "node:fs";
 import { KINDS } from "@quorumbook/server-kit";

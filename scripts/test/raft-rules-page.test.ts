@@ -1,3 +1,4 @@
+// @module-tag feature
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { MUTANTS, SCRIPTED_MUTANTS } from "@quorumbook/raft-store/testing";
 import { expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag compatibility
+// @module-tag long
 // Gives each stored release and today's libraries the same calls from plain JavaScript. What worked must still work.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,3 +1,5 @@
+// @module-tag compatibility
+// @module-tag long
 // A released version of the book holds still. If one of these tests fails, put the change behind a name in `SINCE` with a
 // version that is not released yet. Nothing in scripts/released is ever written again.
 import { fileURLToPath } from "node:url";

@@ -1,3 +1,5 @@
+// @module-tag compatibility
+// @module-tag long
 // The list of changes begins at the beginning of a book of any release, and a follower of it agrees with that book.
 import { expect, test } from "vitest";
 import { budget } from "@quorumbook/test-support/budget";

@@ -1,3 +1,5 @@
+// @module-tag compatibility
+// @module-tag feature
 // The client of 0.2.0, as it was built then, meets a server that knows more values of each open list.
 import { once } from "node:events";
 import { readFileSync } from "node:fs";

@@ -1,3 +1,5 @@
+// @module-tag compatibility
+// @module-tag long
 // Clients that were generated from a release's OpenAPI documents keep working.
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // A raise holds no surprise. If this fails, say in docs/operate/raising.md what has changed, and name the answer there.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -5,7 +5,7 @@ import { projectRoot } from "@quorumbook/system/command";
 type Lists = Partial<Record<"alone" | "systems" | "computing" | "gate" | "excerpts", readonly string[]>>;
 
 /** Runs the machinery of .ci/run on other steps. @param words the script's arguments */
-export function runSteps(lists: Lists, ...words: readonly string[]) {
+export function runSteps(lists: Lists & { readonly checkout?: string }, ...words: readonly string[]) {
   const { alone = [], systems = [], computing = [], excerpts = [] } = lists;
   const gate = lists.gate ?? [...alone, ...systems, ...computing].flatMap((step) => step.split(" ", 1));
   const quoted = (text: string) => `'${text.replaceAll("'", String.raw`'\''`)}'`;
@@ -14,7 +14,10 @@ export function runSteps(lists: Lists, ...words: readonly string[]) {
     ...Object.entries({ alone, systems, computing, gate, excerpts }).map(
       ([name, list]) => `${name}=(${list.map(quoted).join(" ")})`,
     ),
-    'gate_minutes=30; source .ci/steps.sh; choose_steps "$@"; run_steps; finish',
+    "gate_minutes=30; source .ci/steps.sh",
+    // Only a test's own checkout gets records of passed steps.
+    ...(lists.checkout === undefined ? [] : [`cd ${quoted(lists.checkout)}; open_records`]),
+    'choose_steps "$@"; run_steps; finish',
   ];
   const { status, stdout, stderr } = spawnSync("bash", ["-c", script.join("\n"), "run", ...words], {
     cwd: projectRoot,

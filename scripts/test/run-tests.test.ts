@@ -1,3 +1,5 @@
+// @module-tag feature
+// @module-tag linux
 import { execFileSync } from "node:child_process";
 import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -6,6 +8,8 @@ import { projectRoot } from "@quorumbook/system/command";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { budgetedFiles } from "../run-tests/budgeted-files.ts";
 import { type Failure, type FileReport, judgeRun } from "../run-tests/judge-run.ts";
+import { filesOfSlice, SLICES } from "../run-tests/rotation.ts";
+import { TAGS, testFiles } from "../run-tests/tags.ts";
 import { isInstalled } from "../run-tests/test-groups.ts";
 
 const failure = (name: string, message = "no"): Failure => ({ where: "a test", name, message });
@@ -78,14 +82,36 @@ describe("a second try", () => {
 it("each filter in a step of CI finds a test file, so that a renamed test cannot drop out", () => {
   const bash = (...words: string[]) =>
     execFileSync("bash", words, { cwd: projectRoot, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] });
-  const written = [...bash(".ci/run", "--list").matchAll(/--project \w+ (.*)/g)].map(([, words]) => words);
+  const written = [...bash(".ci/run", "--list").matchAll(/(?:--project \w+ )+(.*)/g)].map(
+    ([, words]) => words,
+  );
   const filters = bash("-c", `echo ${written.join(" ")}`)
     .trim()
     .split(" ")
     .filter((word) => !word.startsWith("-"));
   const files = globSync("{packages/*/test,scripts/test,test}/**/*.test.ts", { cwd: projectRoot });
-  expect(filters).toContain("released-");
+  expect(filters).toContain("galera.test.ts");
   expect(filters.filter((filter) => !files.some((path) => path.includes(filter)))).toEqual([]);
+});
+
+it("every tag is in use, and no file has an unknown one", () => {
+  expect(new Set(testFiles(projectRoot).flatMap(({ tags }) => tags))).toEqual(new Set(Object.keys(TAGS)));
+});
+
+it("the slices of the rotation have each file once, except those that the gate runs and the slow ones", () => {
+  const rotated = [
+    ...Array.from({ length: 100 }, (_, at) => ({ path: `test/integration/${at}.test.ts`, tags: [] })),
+    { path: "test/browser/page.test.ts", tags: [] },
+    { path: "test/search.test.ts", tags: ["long"] },
+  ];
+  const others = [
+    { path: "test/quick.test.ts", tags: [] },
+    { path: "test/released.test.ts", tags: ["long", "compatibility"] },
+    { path: "test/integration/install.test.ts", tags: ["slow"] },
+  ];
+  const slices = Array.from({ length: SLICES }, (_, slice) => filesOfSlice([...others, ...rotated], slice));
+  expect(slices.flat().toSorted()).toEqual(rotated.map(({ path }) => path).toSorted());
+  expect(Math.max(...slices.map(({ length }) => length))).toBe(Math.ceil(rotated.length / SLICES));
 });
 
 it("the files with a budget are those that import it, themselves or through helpers", () => {

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest";
 import { simulate, type SimReport } from "@quorumbook/raft-store/testing";
 import { SeedPool } from "../sim/seed-pool.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Help and manual are made from the declarations of the settings. These tests compare the declarations with the programs.
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // An operator should get by with four pages of the manual.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

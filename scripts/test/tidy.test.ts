@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, it } from "vitest";
 import { codeOnly } from "../tidy/code-only.ts";
 import { importsOf } from "../tidy/imports-of.ts";

@@ -1,4 +1,5 @@
-// The package as a user has it: packed or taken from a git address, installed in an empty folder, and run from there.
+// @module-tag slow
+// The package as a user has it: packed, installed in an empty folder, and run from there. `.ci/npm-12.sh` installs it from Git.
 import { execFile } from "node:child_process";
 import { globSync } from "node:fs";
 import { cp, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
@@ -30,7 +31,7 @@ const env = {
   XDG_CACHE_HOME: join(projectRoot, "node_modules/.cache/installed"),
 };
 const INSTALL = ["install", "--no-audit", "--no-fund", "--loglevel=error"];
-/** Installing from git also installs the build dependencies, which takes four minutes on one slow core. */
+/** Packing builds the package, which takes minutes on one slow core. */
 const INSTALL_MS = 1_000_000;
 const START_MS = 100_000;
 const EXAMPLES_MS = 300_000;
@@ -113,12 +114,9 @@ test("has the manual with its pictures, and no link to a file or a heading that 
   expect(deadLinksIn(own)).toEqual([]);
 }, 600_000);
 
-describe.each([
-  ["a tarball", newHome],
-  ["a git address", () => install(`git+file://${projectRoot}`)],
-])("installed from %s", (_name, installed) => {
+describe("installed from a tarball", () => {
   test("keeps a bettor's bet over a SIGTERM to npx and a new start", async () => {
-    const home = await installed();
+    const home = await newHome();
     const system = { home, port: await freeEntryPort() };
     const url = `http://127.0.0.1:${system.port}`;
     const admin = new QuorumbookClient({ url });

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The package of each library: its shape, and that it works in an empty folder, away from this repository.
 import { execFile } from "node:child_process";
 import { globSync, readFileSync, statSync } from "node:fs";

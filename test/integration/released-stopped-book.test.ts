@@ -1,3 +1,4 @@
+// @module-tag compatibility
 // With 0.3.0, a start that is corrected after the cash-out of a multiple stops the book, and no restart helps.
 import { join } from "node:path";
 import type { Balance, Multiple } from "@quorumbook/client";

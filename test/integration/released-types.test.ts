@@ -1,3 +1,4 @@
+// @module-tag compatibility
 // Programs that compile with a release still compile. The compiler reads all three libraries, which takes seconds.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

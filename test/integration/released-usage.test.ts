@@ -1,3 +1,4 @@
+// @module-tag compatibility
 // Gives today's programs the files, settings and scripts that each stored release was given. What worked must still work.
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { beforeAll, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Follows docs/operate/upgrading.md for a system that `quorumbook start` runs. Customers bet all the time, also while it is down.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

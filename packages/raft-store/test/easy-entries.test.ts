@@ -1,3 +1,4 @@
+// @module-tag long
 // The easy entries check what they can: the codec, the results of `createMachine`, and two mistakes in the simulator.
 import { type AppliedEntry, createMachine, plainCodec, RaftStore } from "@quorumbook/raft-store";
 import { simulateMachine } from "@quorumbook/raft-store/simulator";

@@ -1,3 +1,4 @@
+// @module-tag linux
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { newFolder } from "@quorumbook/test-support";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest";
 import { readSourceFile } from "../src/index.ts";
 import { rowsOf, workbook } from "./workbook.ts";

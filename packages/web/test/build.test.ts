@@ -1,3 +1,4 @@
+// @module-tag long
 // Tests the files that the build writes, with a small app in place of ours.
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, readFile, rm, utimes, writeFile } from "node:fs/promises";

@@ -1,3 +1,4 @@
+// @module-tag long
 // The bundle size of betting-core as users install it, in node_modules: the whole library, and the parts that a slip needs.
 import { copyFile, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

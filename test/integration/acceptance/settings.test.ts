@@ -1,3 +1,4 @@
+// @module-tag acceptance
 // Settings from the environment (token lifetime, rate limits, bankroll, node count, first admin), and what survives a
 // restart.
 import { assertNo, waitFor } from "@quorumbook/test-support";

@@ -1,3 +1,4 @@
+// @module-tag acceptance
 // Tests the public API of the whole system, started as a user would, through its entry point. The suites share one
 // system; each creates its own users and games.
 import { type System } from "@quorumbook/test-support/system";

@@ -1,3 +1,4 @@
+// @module-tag compatibility
 // account-changes-1.jsonl.gz has the changes that `change` makes to the released copy. It never changes.
 import { createReadStream, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

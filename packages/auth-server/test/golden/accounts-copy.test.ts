@@ -1,3 +1,4 @@
+// @module-tag compatibility
 import { createReadStream, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

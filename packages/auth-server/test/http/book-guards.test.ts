@@ -1,3 +1,4 @@
+// @module-tag feature
 import { decodeJwt } from "jose";
 import { expect, it } from "vitest";
 import { AccountGuards } from "../../src/guards/account-guards.ts";

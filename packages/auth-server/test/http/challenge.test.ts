@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it } from "vitest";
 import type { Challenge } from "../../src/http/challenge.ts";
 import { PASSWORD, refusalOf, refused, testServer } from "../fixtures.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, test } from "vitest";
 import { destinationFault, visibleText } from "../../src/destinations/destination-text.ts";
 

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it } from "vitest";
 import { NO_PASSWORD } from "../../src/contract/user.ts";
 import { PASSWORD, START, testServer } from "../fixtures.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // One admin tries every write route to get a second account, or to take the other admin out.
 import { decodeJwt } from "jose";
 import { expect, it } from "vitest";

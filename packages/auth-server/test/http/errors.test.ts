@@ -1,3 +1,4 @@
+// @module-tag feature
 import type { AddressInfo } from "node:net";
 import { describe, expect, it } from "vitest";
 import { statusesAfterBody } from "@quorumbook/test-support";

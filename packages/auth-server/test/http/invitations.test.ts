@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, it } from "vitest";
 import { PASSWORD, refusalOf, refused, sessionOf, START, testServer } from "../fixtures.ts";
 

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it } from "vitest";
 import { hashKey } from "../../src/tokens/program-key.ts";
 import { PASSWORD, refusalOf, refused, testServer } from "../fixtures.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it } from "vitest";
 import { cookieOf, PASSWORD, sessionOf, testServer } from "../fixtures.ts";
 

@@ -1,3 +1,4 @@
+// @module-tag feature
 import type { LightMyRequestResponse } from "fastify";
 import { describe, expect, it } from "vitest";
 import {

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { decodeJwt, importJWK, SignJWT } from "jose";
 import { describe, expect, it } from "vitest";
 import { generateSigningKey } from "../../src/tokens/generate-signing-key.ts";

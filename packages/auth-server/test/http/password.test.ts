@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, it } from "vitest";
 import {
   cookieOf,

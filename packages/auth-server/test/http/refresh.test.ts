@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, it } from "vitest";
 import { cookieOf, PASSWORD, refusalOf, refused, type TestServer, testServer } from "../fixtures.ts";
 

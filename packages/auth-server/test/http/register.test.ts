@@ -1,3 +1,4 @@
+// @module-tag feature
 import { decodeJwt, decodeProtectedHeader } from "jose";
 import { waitFor } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { createServer, type AddressInfo, type Socket } from "node:net";
 import { waitFor } from "@quorumbook/test-support";
 import { describe, expect, it, onTestFinished } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { decodeJwt } from "jose";
 import { describe, expect, it } from "vitest";
 import { PASSWORD, type Session, sessionOf, type TestServer, testServer } from "../fixtures.ts";

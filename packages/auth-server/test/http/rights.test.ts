@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the server says that a role may do is what it lets that role do.
 import { expect, it } from "vitest";
 import { ROUTE_LIST } from "../../src/route-list.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The edges of what staff and customers may do to accounts and keys, and what the log says of each deed.
 import { setImmediate } from "node:timers/promises";
 import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Input as people and their tools really send it.
 import { expect, it } from "vitest";
 import { PASSWORD, type TestServer, START, testServer } from "../fixtures.ts";

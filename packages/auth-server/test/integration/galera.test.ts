@@ -1,3 +1,4 @@
+// @module-tag slow
 // Two auth-servers that write to different servers of one Galera cluster, as they do for a moment when they move.
 import { existsSync } from "node:fs";
 import { assertNo } from "@quorumbook/test-support";

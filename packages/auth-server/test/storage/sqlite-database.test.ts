@@ -1,3 +1,4 @@
+// @module-tag long
 import { sql } from "kysely";
 import { Migrator } from "kysely/migration";
 import { describe, expect, it, onTestFinished } from "vitest";

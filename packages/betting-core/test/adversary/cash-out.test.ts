@@ -1,3 +1,4 @@
+// @module-tag long
 // Random bets and cash-outs under each strategy. If bets alone allow no sure win, cash-outs allow none either.
 
 import { describe, expect, test } from "vitest";

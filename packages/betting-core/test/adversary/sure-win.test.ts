@@ -1,3 +1,4 @@
+// @module-tag long
 // The search must find sure wins under unsafe terms, and none under safe ones.
 
 import { describe, expect, test } from "vitest";

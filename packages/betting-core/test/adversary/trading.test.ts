@@ -1,3 +1,4 @@
+// @module-tag long
 // Customers who try to beat the trading desk: with two accounts, with early news, or by racing the prices.
 
 import { describe, expect, it } from "vitest";

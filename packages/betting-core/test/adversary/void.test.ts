@@ -1,3 +1,4 @@
+// @module-tag long
 // A voided stake has made the other odds longer at no cost. A bet at such odds, hedged after the void, can win for
 // sure. That win has a bound, which does not depend on the margin.
 

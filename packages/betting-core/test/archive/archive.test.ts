@@ -1,3 +1,4 @@
+// @module-tag long
 // The rules of the archive, one example each. lives.test.ts checks that nobody notices it.
 
 import { readFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // A table whose rows leave memory, tried with a table of notes that only these tests have.
 
 import { afterAll, beforeAll, expect, test, vi } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // What a request may make a node do about old games, and the slices in which large games come and go.
 
 import { describe, expect, it, onTestFinished } from "vitest";

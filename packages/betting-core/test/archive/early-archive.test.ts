@@ -1,3 +1,4 @@
+// @module-tag feature
 // What leaves memory early, and what must not. The desk fails if `apply` reads a file.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Customers' limits in a book that archives early. The desk fails if `apply` reads a file.
 
 import { expect, test } from "vitest";

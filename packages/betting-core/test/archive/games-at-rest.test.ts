@@ -1,3 +1,4 @@
+// @module-tag feature
 // Work that visits the games of a tie or the open draws reads no game of the archive.
 
 import { expect, test } from "vitest";

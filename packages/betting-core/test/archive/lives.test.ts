@@ -1,3 +1,4 @@
+// @module-tag long
 // Random lives over months. One book archives and one does not: nobody may notice. A replica has no files at all.
 
 import { deepStrictEqual } from "node:assert/strict";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The inbox, the sweeps and pending money read no file for what has long ended.
 
 import { describe, expect, test } from "vitest";

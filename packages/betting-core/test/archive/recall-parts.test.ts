@@ -1,3 +1,4 @@
+// @module-tag long
 // The parts in which a game comes back from the archive. A game with more than two bets counts as large here.
 
 import { expect, onTestFinished, test, vi } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // A simulation of three replicas that archive one log. By seed, they lag, crash while they write, have full disks, lose
 // files, and get their reports into the log late or twice.
 

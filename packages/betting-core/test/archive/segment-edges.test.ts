@@ -1,3 +1,4 @@
+// @module-tag long
 // What a segment takes, to the row and to the millisecond, and which reports store it.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The edges of the sums by day, and of the time at which a limit leaves more room.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Limits whose window begins among archived rows.
 
 import { expect, test, vi } from "vitest";

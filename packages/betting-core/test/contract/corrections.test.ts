@@ -1,3 +1,4 @@
+// @module-tag feature
 // Late withdrawals, voids and corrected odds.
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // No bet can win without being able to lose, whichever facts never come. A new type of market is tested without a line here.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // One entry of facts settles all markets of a fixture.
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // A feed follows its source, and undoes nothing that a person has set: docs/rules/feeds.md.
 import { describe, expect, test } from "vitest";
 import { DAY, HOUR, START } from "../fixtures.ts";

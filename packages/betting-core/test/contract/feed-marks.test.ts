@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the book does for any feed, also for one that is not ours.
 import { expect, it } from "vitest";
 import { restoreBook } from "../../src/index.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the book does with the reports of feeds: their proposals, their rows and their end.
 import { describe, expect, test } from "vitest";
 import { unixMillis } from "../../src/index.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The life of a fixture: its start, its names, and its non-runners.
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Importing, moving, finding and stopping fixtures.
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Types of market, their grades, and what a grade pays.
 
 import { gradedBets } from "@quorumbook/test-support/graded-bets";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // An import with guessed prices replaces an earlier guess, and never anybody's own prices.
 import { expect, test } from "vitest";
 import { deskWith, KICK_OFF, market, match, prices, reason, RESULT, TOTAL } from "./desk.ts";

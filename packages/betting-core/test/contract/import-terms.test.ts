@@ -1,3 +1,4 @@
+// @module-tag feature
 // What an import of a fixture may ask for, and what the book notes of it.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the dry run of an import warns of.
 import { describe, expect, test } from "vitest";
 import type { CommandOf } from "../../src/index.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What facts do after other facts, of the same match or of its tie.
 
 import { describe, expect, test } from "vitest";

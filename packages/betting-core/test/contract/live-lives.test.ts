@@ -1,3 +1,4 @@
+// @module-tag long
 // Random lives of a match in play: goals, goals taken back, moved starts, a silent feed, and a leader that is killed.
 
 import { deepStrictEqual, ok } from "node:assert/strict";

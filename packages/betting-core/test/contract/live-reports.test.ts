@@ -1,3 +1,4 @@
+// @module-tag feature
 // What a live score changes, what it only renews, and what taking it back does.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The live score, and the prices that the model gives by it.
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Random lives of a book with fixtures: against the naive book, against a replica, and against the margin.
 
 import { deepStrictEqual } from "node:assert/strict";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Margins that grow up to a limit.
 
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What must hold between the decisions of each type of market. A new type is tested without a line here.
 
 import { describe, expect, it } from "vitest";

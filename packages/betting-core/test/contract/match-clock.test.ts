@@ -1,3 +1,4 @@
+// @module-tag feature
 // Every phase of a match ends by the clock, and a goal has only the time that somebody gave it.
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // When the model prices a market, and when it knows fair odds.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Rules, the welcome gift, pushes in cash-outs, debts, terms and limits.
 
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The edges of a withdrawal, in a race and in a game without a fixture.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // The outline of the offer, and the indexes behind the lists.
 
 import { deepStrictEqual } from "node:assert/strict";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Which matches the outline of the offer lists, and in what order.
 
 import { expect, test } from "vitest";

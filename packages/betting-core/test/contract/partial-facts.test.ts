@@ -1,3 +1,4 @@
+// @module-tag feature
 // Facts settle what they decide. The other markets wait, say what they lack, and become void if it does not come.
 
 import { describe, expect, it } from "vitest";

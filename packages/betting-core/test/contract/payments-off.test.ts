@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, test } from "vitest";
 import { deskWith, GIFT, reason } from "./desk.ts";
 

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Payments through a cashier, and a club's allowance.
 
 import { deepStrictEqual } from "node:assert";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What corrections tell a customer, what frees a gift, and the sums by day.
 
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // A feed's silence holds for as long as it lasts, whatever happens to a match in the meantime.
 import { expect, it } from "vitest";
 import { restoreBook } from "../../src/index.ts";

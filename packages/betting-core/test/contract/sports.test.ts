@@ -1,3 +1,4 @@
+// @module-tag feature
 // Sports that need more than the score of 90 minutes. One entry of facts settles each.
 
 import { expect, it } from "vitest";

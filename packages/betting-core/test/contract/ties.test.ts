@@ -1,3 +1,4 @@
+// @module-tag feature
 // "To qualify" follows the tie, and never the score of one leg.
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Quoted prices, and bets that wait in play.
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What a waiting bet holds, and sales that wait.
 
 import { expect, it } from "vitest";

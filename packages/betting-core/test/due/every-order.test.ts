@@ -1,3 +1,4 @@
+// @module-tag long
 // The same corrections give the same balances in every order, with and without wrong ones in between.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Which subject a failure is blamed on, and which failures make the book leave a kind of work alone.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Money that is both frozen and held for another reason.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // A disguised book has no text of the real one, and decides the next command in the same way.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Makes each type of command, and each part of the tick, throw after it has changed the book.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What a freeze stops, what it never stops, and what its release does.
 
 import { describe, expect, it } from "vitest";

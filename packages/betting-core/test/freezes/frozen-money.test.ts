@@ -1,3 +1,4 @@
+// @module-tag feature
 // Whose money a freeze keeps in the book, and which waiting withdrawals it stops.
 
 import { describe, expect, it, vi } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // What each depth of moving odds is for: a few people see their bets move the odds, and a crowd is seldom refused.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag compatibility
 // The bytes of the archive: its commands, its blocks, and a snapshot that has it. Once released, they must never change.
 
 import { readFileSync } from "node:fs";

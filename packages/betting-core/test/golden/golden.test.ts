@@ -1,3 +1,4 @@
+// @module-tag compatibility
 // Bytes and digests that must never change, because released programs store and compare them. A new format gets a new
 // version and its own golden file.
 

@@ -1,3 +1,4 @@
+// @module-tag compatibility
 // The bytes and digests of each version of the book from 4 on, and of its snapshot format. Once released, they must never change.
 
 import { readFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag compatibility
 // How much work one entry does is a rule of the book: nodes with different bounds get different digests. Only a large book
 // reaches these bounds, and the recorded books are small. A new pace needs a constant of its own, behind a name in `SINCE`.
 

@@ -1,3 +1,4 @@
+// @module-tag compatibility
 // The bytes and digests of version 2 of the book, and of snapshot format 10. Once released, they must never change.
 
 import { readFileSync } from "node:fs";

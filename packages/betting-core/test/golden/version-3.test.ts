@@ -1,3 +1,4 @@
+// @module-tag compatibility
 // The bytes and digests of version 3 of the book, and of snapshot format 11. Once released, they must never change.
 
 import { readFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Every guard, crossed with every way to stake or sell. A new guard or way does not compile until its cells are filled.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Random lives of a book with multiples, next to the naive model.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The fields by which a command does only what a second admin has seen.
 
 import { expect, test } from "vitest";

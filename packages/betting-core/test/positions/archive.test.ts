@@ -1,3 +1,4 @@
+// @module-tag feature
 // A book with an archive pays what one without it pays.
 
 import { expect, test } from "vitest";

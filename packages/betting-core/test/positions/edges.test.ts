@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, test } from "vitest";
 import { type CommandOf, type FactsPreviewView, gameId, unixMillis } from "../../src/index.ts";
 import { legsAfter } from "../../src/features/positions/positions.ts";

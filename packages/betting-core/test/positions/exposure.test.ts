@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, test } from "vitest";
 import { atOnce } from "../../src/features/positions/steps.ts";
 import { type FixtureExposureView, gameId, restoreBook } from "../../src/index.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, test } from "vitest";
 import {
   type CommandOf,

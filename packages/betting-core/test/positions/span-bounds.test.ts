@@ -1,3 +1,4 @@
+// @module-tag long
 // The bounds on what one entry voids, and on the spans that a market keeps. They take thousands of bets to reach.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What a voided span of time reaches, at version 5 and before.
 
 import { describe, expect, test } from "vitest";

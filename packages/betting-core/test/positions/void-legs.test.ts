@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { betId, type CashOutQuote, checkBook } from "../../src/index.ts";
 import { GIVE_WAY_MS } from "../../src/kernel/settlement/pace.ts";

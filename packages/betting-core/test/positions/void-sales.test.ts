@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, test } from "vitest";
 import { betId, type CashOutQuote } from "../../src/index.ts";
 import { type Desk, deskWith, market, prices, race, reason } from "../contract/desk.ts";

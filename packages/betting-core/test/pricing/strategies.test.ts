@@ -1,3 +1,4 @@
+// @module-tag long
 // The laws of every strategy, over random books of the full ranges, against the BigInt oracle.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // A command that throws in `apply` stops every node, and one that reads what a snapshot lacks splits them.
 
 import { deepStrictEqual } from "node:assert";

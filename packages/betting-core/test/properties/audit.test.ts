@@ -1,3 +1,4 @@
+// @module-tag long
 // Requirement 8 of docs/rules/auditor.md: every override writes one audit record with actor, reason, and the values before
 // and after. No other command writes one.
 

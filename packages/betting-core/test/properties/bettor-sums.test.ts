@@ -1,3 +1,4 @@
+// @module-tag long
 // A replica finds the payouts of a large game from prepared sums or bet by bet, depending on when it started. Both
 // ways must give the same answers and digests after every entry.
 

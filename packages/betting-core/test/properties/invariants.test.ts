@@ -1,3 +1,4 @@
+// @module-tag long
 // The book's invariants under random commands: money, exposure, the odds lock, monotone odds, refusals, idempotency,
 // sequences and settlement.
 

@@ -1,3 +1,4 @@
+// @module-tag long
 // The kernel runs by itself, and the features change nothing for a book that uses none of them.
 
 import * as fc from "fast-check";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Invariant 12: the book agrees with a model that recomputes everything, after every command.
 
 import * as fc from "fast-check";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Readers see a settlement as complete from its entry on. A book that writes ledger rows one by one gives the same
 // answers as one that writes them at once, and ends in the same state.
 

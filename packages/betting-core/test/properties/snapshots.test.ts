@@ -1,3 +1,4 @@
+// @module-tag long
 // Invariants 10 and 11: a snapshot restores the same book, never changes, and can interrupt a replay anywhere.
 
 import * as fc from "fast-check";

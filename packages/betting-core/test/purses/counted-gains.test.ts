@@ -1,3 +1,4 @@
+// @module-tag feature
 // Which gains the rule `reviewGains` counts, and how it lists them.
 
 import { describe, expect, test } from "vitest";

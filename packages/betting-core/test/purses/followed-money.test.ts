@@ -1,3 +1,4 @@
+// @module-tag feature
 // How the purses follow money through several bets and cash-outs.
 
 import { describe, expect, test } from "vitest";

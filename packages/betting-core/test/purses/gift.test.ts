@@ -1,3 +1,4 @@
+// @module-tag feature
 // The welcome gift has a purse of its own.
 
 import { describe, expect, it, onTestFinished } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Who counts as having made a price. That person cannot approve the gains of cash-outs at it.
 
 import { expect, test } from "vitest";

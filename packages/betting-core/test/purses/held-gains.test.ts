@@ -1,3 +1,4 @@
+// @module-tag feature
 // The rule `holdSaleGains`.
 
 import { expect, it } from "vitest";

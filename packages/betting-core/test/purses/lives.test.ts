@@ -1,3 +1,4 @@
+// @module-tag long
 // Random lives of one customer, with the laws of her money checked after every step.
 
 import { expect, it } from "vitest";

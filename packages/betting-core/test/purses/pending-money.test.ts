@@ -1,3 +1,4 @@
+// @module-tag feature
 // The rule `pendingMoney`: what a cash-out has paid leaves the book only when it can hardly be taken back.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Which prices make a win unusual, also while its settlement is pending.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the purses store: little, for few accounts, and the same with an archive.
 
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // With two admins, the gains that one person could have caused stay within the default limit until another approves them.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The rule `reviewGains`: an unusual gain waits for an admin, and an ordinary one for nobody.
 
 import { describe, expect, test } from "vitest";

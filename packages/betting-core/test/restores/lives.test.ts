@@ -1,3 +1,4 @@
+// @module-tag long
 // Random lives of withdrawals, claims and restores, against rules that are written from the manual alone.
 
 import { expect, test } from "vitest";

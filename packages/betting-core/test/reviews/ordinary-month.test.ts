@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest";
 import { reviewedMonth } from "./reviewed-month.ts";
 

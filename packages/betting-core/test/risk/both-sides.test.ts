@@ -1,3 +1,4 @@
+// @module-tag feature
 // Customers try to pass the limits of the rule `risk` by backing both sides of a match.
 
 import { expect, test } from "vitest";

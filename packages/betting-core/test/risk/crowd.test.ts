@@ -1,3 +1,4 @@
+// @module-tag long
 // A defence is judged by both of its sides. `crowd/main.ts` prints the figures.
 
 import { expect, test } from "vitest";

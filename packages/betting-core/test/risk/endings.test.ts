@@ -1,3 +1,4 @@
+// @module-tag feature
 // The listed scores stand for all scores.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The rule `risk`: the limits of a match, of a person and of their day, each to the cent.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The rule `risk` is turned on in a book with lost multiples whose other legs are still open.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, test } from "vitest";
 import { EVERYBODY, MatchWagers } from "../../src/features/risk/match-wagers.ts";
 

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The rule `risk` follows a multiple's money from leg to leg, and into its cash-outs.
 
 import { expect, test } from "vitest";

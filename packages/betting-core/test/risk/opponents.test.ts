@@ -1,3 +1,4 @@
+// @module-tag long
 // Customers who know the closing odds play against the real book. `opponents/main.ts` prints the figures.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The house's limits count only what it can really lose.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // A customer who sees goals and red cards early plays against the real book.
 
 import { expect, test } from "vitest";

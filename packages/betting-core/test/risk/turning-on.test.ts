@@ -1,3 +1,4 @@
+// @module-tag feature
 // The rule `risk` is turned on in a book that has more bets than one entry may count.
 
 import { expect, test } from "vitest";

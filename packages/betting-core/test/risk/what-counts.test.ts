@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the rule `risk` counts, and what it leaves out.
 
 import { describe, expect, test } from "vitest";

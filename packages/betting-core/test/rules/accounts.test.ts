@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, test } from "vitest";
 import { DEPOSITS_MAX, WELCOME_DEBT_MAX } from "../../src/kernel/base/money.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";

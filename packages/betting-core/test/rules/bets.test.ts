@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, test } from "vitest";
 import { AMOUNT_MAX, ODDS_MAX } from "../../src/kernel/base/units.ts";
 import { type CommandOf, decodeLogged, encodeCommand, gameId, unixMillis } from "../../src/index.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What a change of the rules touches.
 
 import { expect, test, vi } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, test } from "vitest";
 import { userId } from "../../src/index.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Cases in which two rules meet, such as a delay and a limit, or the lines of a system and the gift.
 
 import { describe, expect, test } from "vitest";

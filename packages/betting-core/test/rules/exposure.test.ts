@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, test } from "vitest";
 import { atOnce } from "../../src/features/positions/steps.ts";
 import { gameId } from "../../src/index.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Suspending and resuming all markets of a fixture.
 import { expect, test } from "vitest";
 import { command, deskWith, KICK_OFF, market, match, reason, RESULT, TOTAL } from "../contract/desk.ts";

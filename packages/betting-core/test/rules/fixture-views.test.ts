@@ -1,3 +1,4 @@
+// @module-tag feature
 // What queries show of fixtures, their goals and their cards.
 import { describe, expect, test } from "vitest";
 import { type FixturesQuery, unixMillis } from "../../src/index.ts";

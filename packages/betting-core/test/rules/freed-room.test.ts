@@ -1,3 +1,4 @@
+// @module-tag feature
 // Which stakes leave room for others, and when an outcome has none left.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What an import may say, and what it changes in a fixture that the book has.
 import { describe, expect, test } from "vitest";
 import { ROWS_MAX } from "../../src/kernel/base/units.ts";

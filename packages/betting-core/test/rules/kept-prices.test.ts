@@ -1,3 +1,4 @@
+// @module-tag feature
 // A request in play keeps the model's price of its arrival.
 
 import { expect, test } from "vitest";

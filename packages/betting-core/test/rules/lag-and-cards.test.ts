@@ -1,3 +1,4 @@
+// @module-tag feature
 // The rule `inPlay`, and red cards.
 
 import { describe, expect, test } from "vitest";

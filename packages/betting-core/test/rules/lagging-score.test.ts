@@ -1,3 +1,4 @@
+// @module-tag feature
 // The model gives no prices while the live score and the recorded facts of a match contradict each other.
 
 import { expect, test } from "vitest";

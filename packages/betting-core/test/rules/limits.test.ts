@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, test } from "vitest";
 import { type Desk, deskWith, type Fields, match, NO_LIMITS, reason, RESULT } from "../contract/desk.ts";
 import { ALICE, DAY, HOUR, START } from "../fixtures.ts";

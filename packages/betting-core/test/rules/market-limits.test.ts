@@ -1,3 +1,4 @@
+// @module-tag feature
 // The most that a market may lose, as a trader sets it for one market or for a whole match.
 
 import { expect, test } from "vitest";

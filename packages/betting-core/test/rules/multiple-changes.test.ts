@@ -1,3 +1,4 @@
+// @module-tag feature
 // What a change of a multiple leaves behind: corrections, purses, rows, and its place in the archive.
 
 import { describe, expect, test } from "vitest";

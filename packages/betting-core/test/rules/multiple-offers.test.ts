@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the book offers for a multiple in rare cases, and what the repeat of a refused one says.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, test } from "vitest";
 import { CAUSE } from "../../src/kernel/base/codes.ts";
 import { changeMultiple } from "../../src/features/multiples/change-multiple.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Penalties and video reviews: with a source that reports them, and without one.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Limits, gifts and statements read an account's ledger, whose rows may be in the archive or not written yet.
 
 import { describe, expect, test } from "vitest";

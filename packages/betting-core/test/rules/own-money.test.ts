@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, test } from "vitest";
 import { type Desk, deskWith, GIFT, reason } from "../contract/desk.ts";
 import { ALICE, DAY, HOUR, START } from "../fixtures.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // A result's rows are written over many entries. Meanwhile an account must read as if all of them were written.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The lines and the final scores that a sport rules out, and matches that end early.
 
 import { describe, expect, test } from "vitest";

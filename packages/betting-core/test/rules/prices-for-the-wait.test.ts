@@ -1,3 +1,4 @@
+// @module-tag feature
 // The moment for which the model prices a match in play, and when a waiting request cannot keep its price.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Rules that only an old book, an archive or an unusual order of commands can show.
 
 import { describe, expect, test } from "vitest";

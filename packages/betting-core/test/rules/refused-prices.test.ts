@@ -1,3 +1,4 @@
+// @module-tag feature
 // The rules `refuseGuessedPrices` and `refuseImplausibleOdds`.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Which results a market takes, and what the house can lose by them.
 
 import { describe, expect, test } from "vitest";

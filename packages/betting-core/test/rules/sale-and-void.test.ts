@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, test } from "vitest";
 import { deskWith, match, reason, RESULT } from "../contract/desk.ts";
 import { DAY, START } from "../fixtures.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Singles that are sold in parts, voided or given other odds.
 
 import { describe, expect, test } from "vitest";

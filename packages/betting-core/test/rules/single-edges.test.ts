@@ -1,3 +1,4 @@
+// @module-tag feature
 // Single bets: rare caps, lists that pass over other games, and requests that wait or are repeated.
 
 import { describe, expect, test } from "vitest";

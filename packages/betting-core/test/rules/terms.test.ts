@@ -1,3 +1,4 @@
+// @module-tag feature
 // What staff decide about one customer: their terms, and the write-off of their debt.
 
 import { expect, test } from "vitest";

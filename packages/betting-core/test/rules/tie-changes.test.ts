@@ -1,3 +1,4 @@
+// @module-tag feature
 // Ties whose fixtures or results change, and markets that wait for a winner: docs/rules/ties.md.
 import { describe, expect, test } from "vitest";
 import {

@@ -1,3 +1,4 @@
+// @module-tag feature
 // One law: an entry that changes the house's figures, a balance, a bet, a fixture or a game says so in an event.
 // Pages read again only when they are told, so a missing event leaves an old figure on a screen.
 

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Abandoned matches and scores that a sport rules out, when they are corrected or meet the raise to version 6.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, test } from "vitest";
 import { DEFAULT_PRICING } from "../../src/index.ts";
 import { type Desk, deskWith, GIFT, type Market, match, prices, reason, RESULT } from "../contract/desk.ts";

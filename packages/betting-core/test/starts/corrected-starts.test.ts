@@ -1,3 +1,4 @@
+// @module-tag feature
 // What a corrected start does to margins and cash-outs, and to what version 4 has voided.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // A market takes no bet that could know how one of its deciding matches is going.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, test } from "vitest";
 import { checkBook } from "../../src/index.ts";
 import { type Desk, deskWith, market, race } from "../contract/desk.ts";

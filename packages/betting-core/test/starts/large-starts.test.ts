@@ -1,3 +1,4 @@
+// @module-tag long
 // Starts that void more than one entry can take.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the start does to a market in play whose odds follow the stakes.
 
 import { expect, test } from "vitest";

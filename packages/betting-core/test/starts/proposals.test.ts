@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, test } from "vitest";
 import { type Desk, deskWith, KICK_OFF, match, reason, RESULT } from "../contract/desk.ts";
 import { START } from "../fixtures.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, test } from "vitest";
 import { deskWith, type Fields, match, RESULT, TOTAL } from "../contract/desk.ts";
 import { DAY, HOUR, START } from "../fixtures.ts";

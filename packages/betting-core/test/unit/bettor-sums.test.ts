@@ -1,3 +1,4 @@
+// @module-tag long
 // The sums by account of a large game always equal the sums of its bets, and spare a settlement from reading them.
 
 import * as fc from "fast-check";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Work and memory that must not grow with what came before.
 
 import { expect, test, vi } from "vitest";

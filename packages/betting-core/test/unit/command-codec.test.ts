@@ -1,3 +1,4 @@
+// @module-tag long
 // Commands as bytes: what goes in comes out, equal commands are equal bytes, and nothing else gets in.
 
 import * as fc from "fast-check";

@@ -1,3 +1,4 @@
+// @module-tag long
 // The total of a dead heat is exact, and a large game knows it without reading its bets.
 
 import * as fc from "fast-check";

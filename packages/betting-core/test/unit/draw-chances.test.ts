@@ -1,3 +1,4 @@
+// @module-tag long
 // Over many draws, each outcome comes up as often as its chance says.
 
 import * as fc from "fast-check";

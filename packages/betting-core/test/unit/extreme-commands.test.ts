@@ -1,3 +1,4 @@
+// @module-tag long
 // A command that throws in `apply` would stop every replica. So whatever the codec carries must be answered.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Work that is done in slices, each with just enough rows to fill one.
 
 import { expect, test } from "vitest";

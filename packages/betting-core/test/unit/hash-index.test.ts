@@ -1,3 +1,4 @@
+// @module-tag long
 // Tests the hash index against a Map, and against crafted hashes.
 
 import * as fc from "fast-check";

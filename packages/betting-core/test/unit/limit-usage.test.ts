@@ -1,3 +1,4 @@
+// @module-tag long
 // The sliding sums of limits equal the sums of the ledger.
 
 import * as fc from "fast-check";

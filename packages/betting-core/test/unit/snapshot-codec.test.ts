@@ -1,3 +1,4 @@
+// @module-tag long
 // Snapshots as bytes: chunks of bounded size, however cut on their way; damage is always noticed. And books of many
 // pages, which random lives are too short for.
 

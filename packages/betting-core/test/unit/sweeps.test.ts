@@ -1,3 +1,4 @@
+// @module-tag long
 // No entry walks all markets. The tests count the markets that an entry reads, and time nothing.
 
 import { expect, test } from "vitest";

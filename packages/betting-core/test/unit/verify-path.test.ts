@@ -1,3 +1,4 @@
+// @module-tag long
 // A proof proves one thing only: any other leaf, place, size, root or path is refused.
 
 import * as fc from "fast-check";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Ten customers who know where the odds will close hide among a thousand who do not.
 
 import { expect, it } from "vitest";

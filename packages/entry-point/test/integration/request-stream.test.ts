@@ -1,3 +1,4 @@
+// @module-tag retry
 // The gateway's end of the stream of requests, with stand-ins as nodes.
 import type { ServerResponse } from "node:http";
 import { setImmediate } from "node:timers/promises";

@@ -1,3 +1,5 @@
+// @module-tag feature
+// @module-tag linux
 // Segment files: their bytes, and what becomes of damage.
 import { mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // A node that archives by itself as its clock moves on, seen through its routes.
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it } from "vitest";
 import { shortOfCopies, stillToCopy } from "../../src/archive/short-of-copies.ts";
 

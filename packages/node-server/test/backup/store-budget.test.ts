@@ -1,3 +1,4 @@
+// @module-tag long
 // What a book asks of its store, and the two laws that come before that budget.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Today, the reports and the list of customers, against the statements of a month with corrections and an archive.
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

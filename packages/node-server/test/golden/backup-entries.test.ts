@@ -1,3 +1,4 @@
+// @module-tag compatibility
 import { readFileSync } from "node:fs";
 import { decodeCommand } from "@quorumbook/betting-core";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag compatibility
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { BookNotes } from "../../src/backup/succession/notes.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The brake suspends every market for an operator on the node's machine.
 import { expect, it, onTestFinished } from "vitest";
 import type { Route } from "../../src/contract/route.ts";

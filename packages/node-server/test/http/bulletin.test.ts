@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the book offers to auth-server as news.
 import { SYSTEM, userId } from "@quorumbook/betting-core";
 import { AUTH_SERVER, type Bulletin } from "@quorumbook/server-kit";

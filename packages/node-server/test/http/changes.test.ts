@@ -1,3 +1,4 @@
+// @module-tag feature
 // The list of changes over REST, and the staff's list of bets.
 import { hash } from "node:crypto";
 import { expect, it, onTestFinished } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import type { Socket } from "node:net";
 import { PassThrough } from "node:stream";
 import { text } from "node:stream/consumers";

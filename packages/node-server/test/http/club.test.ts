@@ -1,3 +1,4 @@
+// @module-tag feature
 // A club's rounds, seasons and visits, as they are on the wire.
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { HOUR, MatchDay } from "../support/match-day.ts";

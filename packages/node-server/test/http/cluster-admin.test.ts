@@ -1,3 +1,4 @@
+// @module-tag feature
 // What operators do with the cluster, over a log of one node.
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { ClusterAnswer, ClusterFiguresAnswer, SnapshotAnswer } from "../../src/features/cluster/schemas.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { createHash, randomBytes } from "node:crypto";
 import { type DrawClaim, verifyDraw } from "@quorumbook/betting-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it, onTestFinished } from "vitest";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { expectProblem, type MemoryNodeOptions, startMemoryNode } from "../support/memory-node.ts";

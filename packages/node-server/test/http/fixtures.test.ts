@@ -1,3 +1,4 @@
+// @module-tag feature
 import { testFetch } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import {

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What admins, customers and cashiers see of a freeze, and the count of the money.
 import type { Command, RulesChange } from "@quorumbook/betting-core";
 import { afterEach, expect, it, vi } from "vitest";

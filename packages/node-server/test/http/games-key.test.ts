@@ -1,3 +1,4 @@
+// @module-tag feature
 // A key with the scope `games` runs a game from beginning to end, and each refusal on the way names the call that would work.
 import { hash } from "node:crypto";
 import { expect, it, onTestFinished } from "vitest";

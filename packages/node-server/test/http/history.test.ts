@@ -1,3 +1,4 @@
+// @module-tag feature
 // A book with another history, and a book whose time is in the future.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { bookTimeJob } from "../../src/replication/book/book-time.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { setImmediate } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { prepareExposure } from "../../src/features/games/prepare-exposure.ts";

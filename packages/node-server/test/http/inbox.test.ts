@@ -1,3 +1,4 @@
+// @module-tag feature
 import { hash } from "node:crypto";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { INBOX_ROUTES, type WaitingRequest } from "../../src/features/inbox/contract.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What holds for every route: order of checks, headers, consistency, forms of refusal.
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";

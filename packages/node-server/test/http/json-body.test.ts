@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, test } from "vitest";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
 import { parseJsonBody } from "../../src/http/json-body.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Who sees what on the list, and what an older book learns from it.
 import { BOOK_VERSION } from "@quorumbook/betting-core";
 import { adoptionOf, lackingRules, RECOMMENDED_RULES } from "@quorumbook/betting-core/internal";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The routes of docs/guides/live-matches.md, with the leader's own prices.
 import { hash } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Payments, the club's routes, limits of markets and reasons, as they are on the wire.
 import { describe, expect, it, onTestFinished } from "vitest";
 import { HOUR, MatchDay } from "../support/match-day.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { type Receipt, verifyReceipt } from "@quorumbook/betting-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { MultipleBookedAnswer } from "../../src/features/multiples/schemas.ts";

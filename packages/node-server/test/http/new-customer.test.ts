@@ -1,3 +1,4 @@
+// @module-tag feature
 // Staff can act for a customer who has only signed up.
 import { CallError } from "@quorumbook/server-kit";
 import { expect, it, onTestFinished } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it, onTestFinished } from "vitest";
 import { MatchDay } from "../support/match-day.ts";
 import { startMemoryNode } from "../support/memory-node.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // A club whose source is late.
 import { expect, it, onTestFinished } from "vitest";
 import { HOUR, MatchDay } from "../support/match-day.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { PlacedAnswer } from "../../src/features/bets/schemas.ts";
 import { MultipleBookedAnswer } from "../../src/features/multiples/schemas.ts";

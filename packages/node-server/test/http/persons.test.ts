@@ -1,3 +1,4 @@
+// @module-tag feature
 // Who may link accounts, set a break and lift one.
 import { hash } from "node:crypto";
 import { readApproval } from "@quorumbook/client";

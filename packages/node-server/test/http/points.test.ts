@@ -1,3 +1,4 @@
+// @module-tag feature
 // A club's game for points, as it is on the wire.
 import { expect, it, onTestFinished } from "vitest";
 import type { PicksGrid, RoundSheet } from "../../src/contract/index.ts";

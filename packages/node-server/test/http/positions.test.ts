@@ -1,3 +1,4 @@
+// @module-tag feature
 import { previewApproval, QuorumbookClient, readApproval } from "@quorumbook/client";
 import { expect, it, onTestFinished } from "vitest";
 import type { GuardedAction } from "../../src/contract/route.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { openCheckpoint, verifyConsistency, verifyReceipt } from "@quorumbook/betting-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The rule `risk` over REST. The match is the worked Saturday of docs/guides/risk.md.
 import { expect, it, onTestFinished } from "vitest";
 import { HOUR, MatchDay } from "../support/match-day.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Sales with two admins: their common bound, and the routes that undo them.
 
 import { expect, it, onTestFinished } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { CUSTOMER_REPORT_ROUTES } from "../../src/features/reports/contract.ts";
 import { SEARCH_ROUTES } from "../../src/features/search/contract.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { checkBook, userId } from "@quorumbook/betting-core";
 import { afterEach, expect, test, vi } from "vitest";
 import { injectFault } from "../support/inject-fault.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { brotliDecompressSync } from "node:zlib";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { MatchDay } from "../support/match-day.ts";

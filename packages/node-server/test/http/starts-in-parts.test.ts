@@ -1,3 +1,4 @@
+// @module-tag feature
 // One entry of the log voids or restores 1,000 bets, so a real start with more of them takes several.
 import { amount, gameId, odds, userId } from "@quorumbook/betting-core";
 import { expect, it, onTestFinished, vi } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it, onTestFinished } from "vitest";
 import { MatchDay, RESULT } from "../support/match-day.ts";
 import { expectProblem, startMemoryNode } from "../support/memory-node.ts";

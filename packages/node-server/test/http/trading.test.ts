@@ -1,3 +1,4 @@
+// @module-tag feature
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { CustomerAnswer, CustomerBetsPage } from "../../src/features/customers/schemas.ts";
 import { GameAnswer, ManyPricesAnswer, PricingAnswer } from "../../src/features/games/schemas.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The routes about winners. Ann takes City at 2.00, and the odds close at 1.80, as in docs/guides/winners.md.
 import { expect, it, onTestFinished } from "vitest";
 import { oneAtATime } from "../../src/http/one-at-a-time.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // More bets at once than three nodes can take: each is told at once whether it waits, and none is lost or doubled.
 import { assertNo, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Tries to find the owners of bets from proofs. The search succeeds in a book without salts, which shows that it works.
 import { hash } from "node:crypto";
 import {

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the two routes add to a comparison: their checks, the end of the hold, and the debtors.
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { expect, it, vi } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the book does when a provider's word about a payment that it knows differs from its own.
 import type { Book } from "@quorumbook/betting-core";
 import { FINAL_AFTER_MS } from "@quorumbook/betting-core/internal";

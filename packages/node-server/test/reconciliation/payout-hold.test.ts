@@ -1,3 +1,4 @@
+// @module-tag feature
 // When withdrawals wait, and which of them a cashier's key sees. These examples need no node.
 import type { PaymentView } from "@quorumbook/betting-core";
 import { expect, it, vi } from "vitest";

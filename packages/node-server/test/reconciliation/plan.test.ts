@@ -1,3 +1,4 @@
+// @module-tag feature
 // Which rows of a statement are entered, and which wait for a person.
 import { type Book, userId } from "@quorumbook/betting-core";
 import { expect, it, vi } from "vitest";

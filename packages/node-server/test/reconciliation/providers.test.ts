@@ -1,3 +1,4 @@
+// @module-tag feature
 // The headers are those of the providers' exports, and the rows are made up.
 import { expect, it } from "vitest";
 import { OLD, restored, verdictsOf } from "./restored.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the rows and columns of a statement mean, before anything is planned.
 import { AMOUNT_MAX } from "@quorumbook/betting-core";
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // A restored book against statements of no known provider.
 import { describe, expect, it } from "vitest";
 import { moneyOf } from "../../src/features/reconciliation/statement/money.ts";

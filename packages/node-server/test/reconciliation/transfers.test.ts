@@ -1,3 +1,4 @@
+// @module-tag feature
 // Bank transfers, whose texts customers type.
 import { expect, test } from "vitest";
 import { PAST } from "../integration/payments/cashier-node.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // What the book does when a provider names a movement that it lacks.
 import { expect, it } from "vitest";
 import { type Movement, nextStep, type Statement } from "../../src/features/reconciliation/movement.ts";

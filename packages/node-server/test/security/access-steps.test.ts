@@ -1,3 +1,4 @@
+// @module-tag feature
 // The steps between a request and its handler, one at a time. These examples need no node.
 import { generateKeyPairSync } from "node:crypto";
 import { SINCE } from "@quorumbook/betting-core/internal";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // An approval covers the effect that the second admin saw.
 import { previewApproval, QuorumbookClient, readApproval } from "@quorumbook/client";
 import { describe, expect, it, onTestFinished, vi } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The book keeps the guards, so they hold at a node whose own settings have none.
 import { expect, it, onTestFinished, vi } from "vitest";
 import { judgeGuards } from "../../src/features/guards/judge-guards.ts";

@@ -1,3 +1,4 @@
+// @module-tag long
 // One admin tries every write route, and after each try an account of her own takes all the money that it can reach.
 import { hash } from "node:crypto";
 import { minorUnits } from "@quorumbook/betting-core";

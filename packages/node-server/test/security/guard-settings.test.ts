@@ -1,3 +1,4 @@
+// @module-tag feature
 // A node's own guards against those of its book. These examples need no node.
 import type { Guards } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";

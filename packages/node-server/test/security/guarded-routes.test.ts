@@ -1,3 +1,4 @@
+// @module-tag feature
 // The list is written out here, so that a route cannot lose its guard unnoticed.
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { GuardedAction } from "../../src/contract/route.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // A node judges a request by its own book, and the command is applied later. One admin tries to use the time between.
 import { type Command, minorUnits } from "@quorumbook/betting-core";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";

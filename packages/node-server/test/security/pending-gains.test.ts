@@ -1,3 +1,4 @@
+// @module-tag feature
 // Gains of cash-outs in a book with two admins and the rule `pendingMoney`.
 import { expect, it, onTestFinished } from "vitest";
 import type { InboxAnswer } from "../../src/features/inbox/contract.ts";

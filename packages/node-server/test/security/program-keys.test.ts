@@ -1,3 +1,4 @@
+// @module-tag feature
 import { hash } from "node:crypto";
 import { expect, it } from "vitest";
 import { ProgramKeys } from "../../src/security/program-keys.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it } from "vitest";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
 import { RateLimiter } from "../../src/security/rate-limiter.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it } from "vitest";
 import { startReloading } from "../../src/assembly/start-reloading.ts";
 import { testJobs } from "../support/test-jobs.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // Payments under review, as admins, a cashier's key and the customer meet them.
 import { hash } from "node:crypto";
 import { minorUnits } from "@quorumbook/betting-core";

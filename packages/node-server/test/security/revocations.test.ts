@@ -1,3 +1,4 @@
+// @module-tag feature
 import { userId } from "@quorumbook/betting-core";
 import { describe, expect, it } from "vitest";
 import { Revocations } from "../../src/security/revocations.ts";

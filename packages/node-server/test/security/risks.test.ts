@@ -1,3 +1,4 @@
+// @module-tag feature
 // Each rule that asks for a second admin, at its boundary. These examples need a book, and no node.
 import { describe, expect, it } from "vitest";
 import {

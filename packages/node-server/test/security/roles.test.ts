@@ -1,3 +1,4 @@
+// @module-tag feature
 import { afterAll, expect, it } from "vitest";
 import type { Route } from "../../src/contract/route.ts";
 import { ROUTE_LIST } from "../../src/features/route-list.ts";

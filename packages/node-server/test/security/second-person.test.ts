@@ -1,3 +1,4 @@
+// @module-tag feature
 import { hash } from "node:crypto";
 import { on } from "node:events";
 import { readApproval } from "@quorumbook/client";

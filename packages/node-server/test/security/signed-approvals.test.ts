@@ -1,3 +1,4 @@
+// @module-tag feature
 // What an approval covers, and who may give it. These examples need no node.
 import { generateKeyPairSync } from "node:crypto";
 import { readApproval } from "@quorumbook/client";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { generateKeyPair, SignJWT } from "jose";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { ProblemError } from "../../src/contract/problem-codes.ts";

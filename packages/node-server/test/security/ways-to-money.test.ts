@@ -1,3 +1,4 @@
+// @module-tag feature
 // Who can reach money when customers may not credit themselves: every route and every message of the WebSocket.
 import { hash } from "node:crypto";
 import { once } from "node:events";

@@ -1,3 +1,4 @@
+// @module-tag long
 // A customer who knows the book's own chances, and nothing else, must lose on average, whatever they do.
 
 import { minorUnits } from "@quorumbook/betting-core";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { budget } from "@quorumbook/test-support/budget";
 import { expect, test } from "vitest";
 import { STORIES } from "./stories.ts";

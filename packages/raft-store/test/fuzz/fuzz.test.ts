@@ -1,3 +1,4 @@
+// @module-tag long
 // A short, deterministic run of `npm run trial -- fuzz`.
 import { expect, test } from "vitest";
 import { budget } from "@quorumbook/test-support/budget";

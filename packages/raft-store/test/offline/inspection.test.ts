@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { stride } from "@quorumbook/test-support/budget";
 import { readLog } from "../../src/offline/read-log.ts";

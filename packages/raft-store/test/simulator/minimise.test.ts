@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest";
 import { minimise, type PlanChange, simulate, type SimReport } from "../../src/simulator/cluster/index.ts";
 

@@ -1,3 +1,4 @@
+// @module-tag long
 import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
 import type { AppliedEntry, AppliedRun, SnapshotView } from "@quorumbook/raft-store";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest";
 import { budget } from "@quorumbook/test-support/budget";
 import type { Mutant } from "../../src/mutants/mutants.ts";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import type { Entry } from "../../src/core/entry.ts";
 import { RaftError } from "../../src/errors.ts";

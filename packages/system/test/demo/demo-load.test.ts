@@ -1,3 +1,4 @@
+// @module-tag long
 // The demo's bettors, against a system that stops while their bets are pending.
 import { once } from "node:events";
 import { createServer } from "node:http";

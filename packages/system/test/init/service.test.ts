@@ -1,3 +1,4 @@
+// @module-tag linux
 import { expect, it } from "vitest";
 import { serviceCommand } from "../../src/start/service-command.ts";
 

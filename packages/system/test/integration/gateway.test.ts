@@ -1,3 +1,4 @@
+// @module-tag retry
 import { once } from "node:events";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { assertNo, waitFor } from "@quorumbook/test-support";

@@ -1,3 +1,4 @@
+// @module-tag linux
 // Both sides of a join, over TLS on loopback. A list stands for the log.
 import { freePort, newFolder } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag linux
 import { createServer } from "node:net";
 import { freeEntryPort, newFolder } from "@quorumbook/test-support";
 import { expect, it } from "vitest";

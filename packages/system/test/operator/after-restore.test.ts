@@ -1,3 +1,4 @@
+// @module-tag feature
 import { createBook, encodeCommand } from "@quorumbook/betting-core";
 import { expect, it } from "vitest";
 import { afterRestoreLines } from "../../src/operator/backup/after-restore.ts";

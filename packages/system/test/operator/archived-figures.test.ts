@@ -1,3 +1,4 @@
+// @module-tag feature
 // Reports and replays of a book with an archive, against those of the same book in memory.
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

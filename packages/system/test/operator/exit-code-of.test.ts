@@ -1,3 +1,4 @@
+// @module-tag feature
 import { CodecError, InvariantError } from "@quorumbook/betting-core";
 import { RaftError } from "@quorumbook/raft-store";
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, describe, expect, it } from "vitest";
 import { CommandError } from "../../src/lib/command-error.ts";
 import { entryPointFrom } from "../../src/operator/online/entry-point.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // `restore --replace` against the nodes of a living book, in simulated time.
 import { expect, test } from "vitest";
 import { MemoryPlace } from "../../../node-server/test/support/memory-place.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it } from "vitest";
 import { type Command, createBook, type Entry, minorUnits } from "@quorumbook/betting-core";
 import { replayBook } from "../../src/operator/offline/replay-book.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { describe, expect, it } from "vitest";
 import { type Command, createBook, type Entry, minorUnits } from "@quorumbook/betting-core";
 import { sumLedger } from "../../src/operator/report/sum-ledger.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it } from "vitest";
 import { createProgram } from "../../src/operator/program.ts";
 import { runProgram } from "./support/run-program.ts";

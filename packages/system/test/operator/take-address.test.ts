@@ -1,3 +1,4 @@
+// @module-tag feature
 import { generateKeyPairSync } from "node:crypto";
 import { Readable } from "node:stream";
 import { BookCopy, BookNotes, endBook } from "@quorumbook/node-server/operations";

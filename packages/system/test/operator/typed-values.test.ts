@@ -1,3 +1,4 @@
+// @module-tag feature
 import { expect, it } from "vitest";
 import { readAmount, readTime } from "../../src/operator/desk/typed-values.ts";
 

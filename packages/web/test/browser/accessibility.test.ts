@@ -1,3 +1,4 @@
+// @module-tag slow
 // The bettors' pages against the rules of WCAG 2.2 A and AA that a program can check. The states of a match day are
 // checked where they arise, in match-day.test.ts and bettor.test.ts. The owner's site and its addresses are checked here too.
 import { createHash } from "node:crypto";

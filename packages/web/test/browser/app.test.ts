@@ -1,3 +1,4 @@
+// @module-tag journey
 // The page against the real system, three nodes and all, as people use it.
 import { describe, expect, test } from "vitest";
 import { expectBalance } from "./support/balance.ts";

@@ -1,3 +1,4 @@
+// @module-tag journey
 // A system started as a demonstration: an operator breaks and mends nodes from the page, and watches that no bet is lost.
 import { assertDenied, assertNo, testFetch } from "@quorumbook/test-support";
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag journey
 // A match day from an empty book, as traders and support run it.
 import { readFile } from "node:fs/promises";
 import type { BetPlaced, Fixture, FixtureDetail, Game, Page as Listed, User } from "@quorumbook/client";

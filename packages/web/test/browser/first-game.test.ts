@@ -1,3 +1,4 @@
+// @module-tag journey
 // The first five minutes after a plain `npm start`: a game, a bet, moving odds, a killed leader and the payout.
 import { writeFileSync } from "node:fs";
 import type { DemoState, FixtureDetail } from "@quorumbook/client";

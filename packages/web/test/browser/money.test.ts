@@ -1,3 +1,4 @@
+// @module-tag journey
 // The screens of money on a phone: a club's table and allowance, and payments through a cashier.
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";

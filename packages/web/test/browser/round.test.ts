@@ -1,3 +1,4 @@
+// @module-tag journey
 // A club that plays for points, on a phone: a league's round of results, and then a cup's round of scores.
 import { readFileSync, writeFileSync } from "node:fs";
 import type { NewFixture, RoundSheet } from "@quorumbook/client";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { assertNo } from "@quorumbook/test-support";
 import { budget } from "@quorumbook/test-support/budget";
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag compatibility
+// @module-tag long
 import { expect, test } from "vitest";
 import { COMMAND_LIST } from "../../../src/all-features/command-list.ts";
 import { BOOK_VERSION } from "../../../src/index.ts";

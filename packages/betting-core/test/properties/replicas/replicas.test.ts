@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest";
 import { COMMAND_TYPES } from "../../../src/all-features/declared.ts";
 import { budget, PATIENCE_MS } from "../../support/budget.ts";

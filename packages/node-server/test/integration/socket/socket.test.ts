@@ -1,3 +1,4 @@
+// @module-tag retry
 // The WebSocket of one node on a log in memory, over real sockets.
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";

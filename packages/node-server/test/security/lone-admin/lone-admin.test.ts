@@ -1,3 +1,4 @@
+// @module-tag long
 // The older rules' bound on the gains of cash-outs, against a search. `QUORUMBOOK_SEED=n` repeats one seed.
 import { budget, PATIENCE_MS } from "@quorumbook/test-support/budget";
 import { describe, expect, it, onTestFinished } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 // The bound of docs/rules/reviews.md. One member of staff sends random requests to every route that their role may call,
 // while twenty friends bet, cash out and withdraw. An honest cashier pays whatever the book lets it claim.
 import { amount, type Command, type RulesChange, SYSTEM, userId } from "@quorumbook/betting-core";

@@ -15,7 +15,7 @@ needs=(
   'packages/client/*                           thorough integration browser'
   'packages/sources/*                          thorough integration'
   'packages/web/*                              thorough browser'
-  '@(deploy|docs/operate)/*                    integration lifecycle machines deployments galera'
+  '@(deploy|docs/operate|docs/security)/*      integration lifecycle machines deployments galera'
   '@(docs/start|docs/guides|test/integration)/*  integration'
   '@(scripts|examples|bin|.ci)/*               thorough integration'
   '@(package.json|scripts/*.mjs)                npm-12'

@@ -72,6 +72,7 @@ const { status } = spawnSync(process.execPath, [generator, "build", "--outDir", 
 });
 if (dead.length > 0) fail(complaint);
 if (status !== 0) fail("The site has a fault, which the lines above name.");
+for (const [from, to] of Object.entries(JSON.parse(read("docs/moved.json")))) writeRedirect(from, to);
 await build({
   configFile: join(root, "packages/web/laboratory.config.ts"),
   logLevel: "warn",
@@ -146,6 +147,21 @@ function staged(target) {
 function writePage(place, text) {
   mkdirSync(dirname(join(stage, place)), { recursive: true });
   writeFileSync(join(stage, place), text);
+}
+
+/** A static host cannot redirect, so the browser does. The script keeps the anchor. */
+function writeRedirect(from, to) {
+  const [file, link] = [join(out, "docs", from), linkBetween(from, to)].map((path) =>
+    path.replace(/\.md$/, ".html"),
+  );
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(
+    file,
+    `<!doctype html><title>Moved</title><link rel="canonical" href="${link}">
+<script>location.replace("${link}" + location.hash)</script>
+<noscript><meta http-equiv="refresh" content="0; url=${link}"></noscript>
+<a href="${link}">This page has moved.</a>\n`,
+  );
 }
 
 /** The generator is no workspace, so `npm start` and `npm test` do not wait for it. */

@@ -15,7 +15,7 @@
 # For a database without a certificate for its name, end its URL with ?tls=off and leave its configmap out.
 # Then let an Ingress send your host to the Service `nginx`.
 #
-# Raising `replicas` does not add a member: join it as in docs/operate/operating.md. A node that lost its disk needs a new id.
+# Raising `replicas` does not add a member: join it as in docs/operate/separate-programs.md. A node that lost its disk needs a new id.
 apiVersion: v1
 kind: Service
 metadata: { name: quorumbook-node, namespace: quorumbook }

@@ -20,7 +20,7 @@ export interface DeclaredRoute {
 
 export type Subjects = ReadonlyMap<string, readonly DeclaredRoute[]>;
 
-const TWO_ADMINS = "../guides/two-admins.md";
+const TWO_ADMINS = "../security/two-admins.md";
 
 /** In the order of the page. A route belongs to the subject whose pattern ends furthest into its path. */
 const BOOK_SUBJECTS = {

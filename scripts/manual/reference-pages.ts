@@ -32,7 +32,7 @@ export async function referencePages(): Promise<Map<string, string>> {
     ]),
     "account-routes.md": paragraphs([
       "# Routes of the accounts",
-      "auth-server serves these routes. [Accounts](../rules/accounts.md) explains roles, sessions and keys. " +
+      "auth-server serves these routes. [Accounts](../security/accounts.md) explains roles, sessions and keys. " +
         "Bets and money are among the [routes of the book](routes.md).",
       `${FIELDS} ${EXAMPLES}`,
       routeSections(accountRoutes(), accountShapes, examples.routes),

@@ -1,4 +1,4 @@
-// The lists that a release may lengthen. All others are closed. docs/rules/compatibility.md promises this to users.
+// The lists that a release may lengthen. All others are closed. docs/reference/compatibility.md promises this to users.
 
 import { membersOf, type Ref, type Shape, wordsOf } from "./shape.ts";
 

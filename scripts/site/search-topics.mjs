@@ -1,147 +1,151 @@
 // What each page is about, in the words of a reader who has not seen it. The search ranks these above the page's text.
 // A word that means the same on every page belongs to the synonyms in search-words.mjs.
 export const TOPICS = {
-  "start/quickstart":
-    "getting started, first steps, beginner tutorial, try the demo locally on a laptop, curl",
-  "start/laboratory":
-    "Raft visualisation, animation, simulation in the browser, learn or teach consensus, watch an election, RaftScope",
-  "start/club":
-    "organiser, create, start or set up a prediction league or office pool for friends, add or remove a member, bonus question, outright champion, prizes, forgotten admin password, correct a wrong result, postponed match, starting balance",
-  "start/members":
-    "player help, join, make or change picks, deadline, how scoring works, joker, mobile phone app, offline, language",
-  "start/hosting": "hosting cost, free or cheap, rent a VPS, cloud, domain name, home computer, Raspberry Pi",
-  "start/operator":
-    "launch a real money bookmaker, checklist, gambling licence, legal, law, regulation, compliance, Gambling Commission, money laundering, geoblocking countries",
-  "start/first-bot":
-    "place a bet through the API, write a bot or script, client example in JavaScript or TypeScript",
-  "start/glossary": "terminology, jargon, vocabulary, definition, meaning of a word",
+  "contributing/maintaining": "maintainer, test kit, style guide",
+  "contributing/recipes": "contribute, extend the source code",
+  "contributing/testing": "run the tests, test suite, chaos, fault injection, fuzzing, Jepsen",
+  "guides/changes":
+    "event stream, change feed, change data capture, data warehouse, sync to a database, PostgreSQL, SQL, CRM, export all transactions, cursor, long polling",
   "guides/chat-game":
     "embed as a library in an app, in memory without a server, openBookmaker, Discord or Twitch chat bot, custom question, bet on anything",
-  "guides/changes":
-    "webhooks, event stream, change feed, change data capture, data warehouse, sync to a database, PostgreSQL, SQL, CRM, export all transactions, cursor, long polling",
   "guides/clients":
-    "API client in Python or another language, OpenAPI, authentication, retry a request without a duplicate bet, idempotency, pagination, WebSocket, subscribe to a stream of live odds updates, reconnect, rate limit, missed events, disconnect, timeout",
+    "API client in Python or another language, OpenAPI, authentication, retry a request without a duplicate bet, idempotency, pagination, WebSocket, subscribe to a stream of live odds updates, reconnect, rate limit, missed events, disconnect, timeout, " +
+    "API rate limit, throttling, 429, too many requests, caching, format of amounts and dates",
   "guides/competitions":
     "tournament, World Cup, Euros, Champions League, group stage, knock-out, Elo ratings",
-  "guides/console": "back office, admin panel, dashboard, inbox, keyboard shortcuts, list customers",
-  "guides/customers":
+  "guides/console":
+    "back office, admin panel, dashboard, inbox, keyboard shortcuts, list customers, " +
     "customer support, service, complaint, dispute, look up or find bet history, why a bet was refused, notes",
   "guides/feeds":
-    "get matches, scores and results automatically, sports data source, odds provider, feed quota, Premier League, Bundesliga",
+    "get matches, scores and results automatically, sports data source, odds provider, feed quota, Premier League, Bundesliga, " +
+    "feed is stale, stuck or wrong, sources disagree",
   "guides/files":
     "import, upload or add matches manually, schedule, results, CSV, sheet columns, ICS or iCal calendar",
-  "guides/getting-in":
-    "invite link, QR code, add members, registration, forgotten or lost password reset, login, set up SMTP to send mail, OpenID, Google, change display name, nickname",
   "guides/live-matches":
     "live betting and trading, update the score, disallowed goal, VAR, red card, delay, courtsiding",
   "guides/markets":
     "create or settle a market or match, set odds, results, through the REST API, programmatically",
   "guides/match-day":
     "trading desk, set or change odds manually, suspend betting or a market, enter a result, settle or grade bets, correct a wrong score, mistake, undo, resettle, void a bet, palpable error, cancel",
+  "guides/month":
+    "month end, period close, trial balance, journal, bookkeeping, player liability, client funds, export all bets",
   "guides/news":
     "send reminders, push, announce or post to a group chat, Discord, Slack, Telegram, WhatsApp, webhook, unsubscribe",
   "guides/payments":
-    "deposit money, approve a withdrawal, cashier, payment provider, Stripe webhook, PayPal, credit card, bank transfer, chargeback, wallet balance, verified customer",
+    "deposit money, approve a withdrawal, cashier, payment provider, Stripe webhook, PayPal, credit card, bank transfer, chargeback, wallet balance, verified customer, " +
+    "withdrawal or deposit is stuck, or paid twice",
   "guides/points":
     "scoring system and rules, points for predictions, exact score, joker, tiebreaker, tied, picks hidden from others, lock, deadline, level or equal points, cheating",
   "guides/raft-store":
     "Raft consensus library for your own app, replicated state machine, key-value store, simulator, test that it is deterministic",
-  "guides/month":
-    "month end, period close, trial balance, journal, bookkeeping, player liability, client funds, export all bets",
   "guides/reports":
     "daily or monthly financial report, revenue, profit and loss, turnover, handle, hold, statistics, analytics, export for tax or an accountant, time zone, earnings, net deposits",
   "guides/risk":
-    "risk management, limit liability or exposure on a match, cap the house's losses, maximum stake or bet size",
+    "risk management, limit liability or exposure on a match, cap the house's losses, maximum stake or bet size, " +
+    "detect sharp, professional or winning customers, restrict or limit them, stake factor, closing line value, CLV, arbitrage, beating the odds",
+  "guides/safer-gambling":
+    "self-exclusion, time-out, gambling addiction, deposit, loss or spending limit, reality check, duplicate or multi accounts, personal data, privacy, erase or delete a customer, take a break, close an account",
   "guides/seasons":
     "leaderboard, ranking, weekly or round winner, end a season, reset for next year, top up play money, broke, missing result, private club, hide from the public, remove or ban a member, member leaves or quits, joins late",
   "guides/site":
     "customise the website, change its name, logo, colour or theme, branding, white label, dark mode, language, translation, fractional, decimal or American odds format, terms and conditions, banner, home page, promote a match",
   "guides/sports":
     "other supported sports, American football, NFL, basketball, NBA, baseball, MLB, ice hockey, NHL, tennis, rugby, cricket, golf, darts, horse racing, esports, overtime",
+  "guides/statements": "reconcile payments, reconciliation, bank statement",
   "guides/teams": "merge, split or rename a team, duplicate names, spelling, alias, crest",
-  "guides/two-admins": "second admin, two person approval, sign-off, insider or staff fraud",
-  "guides/winners":
-    "detect sharp, professional or winning customers, restrict or limit them, stake factor, closing line value, CLV, arbitrage, beating the odds",
-  "operate/after-a-leak": "leaked or compromised key, password, token or secret, revoke, incident",
+  "guides/webhooks": "webhooks, callback, push events to a URL, signature",
+  "internals/architecture":
+    "architecture, overview, how it works, internals, consistency guarantees, dependencies",
+  "internals/performance":
+    "performance, benchmarks, throughput, bets per second, latency, speed, fast, load test",
   "operate/archive": "old bets, data retention, how long history is kept, purge",
+  "operate/backup": "backup, back up, S3, bucket, verify a backup",
   "operate/balancers":
     "load balancer, reverse proxy, CDN, Cloudflare, HAProxy, Traefik, forwarded IP address",
-  "operate/bug-reports": "report a bug or issue to the maintainers, reproduce",
   "operate/cluster":
     "set up a cluster of three or multiple servers, failover, redundancy, replication, add or replace a failed server, firewall ports",
-  "operate/freezes": "frozen market or account, freeze, unfreeze",
-  "operate/guards": "guards, require a second factor or passkeys for staff",
+  "operate/containers": "Docker Compose, container image, Kubernetes, StatefulSet, Helm, join secret",
+  "operate/disaster-recovery":
+    "disaster recovery, recover lost data, " +
+    "restore a backup, point in time, test or drill, lost accounts, " +
+    "split brain, fencing, two sites, ended book, carry over, " +
+    "disk failure, damaged or corrupt files, lost quorum or majority",
+  "operate/galera": "Galera, replicated database, database failover",
+  "operate/halts":
+    "report a bug or issue to the maintainers, reproduce, " +
+    "frozen market or account, freeze, unfreeze, " +
+    "halted node, entry cannot be applied, poison entry, set aside",
   "operate/install":
-    "install, download, deploy to production, prerequisites, HTTPS or TLS certificate, custom domain, systemd service, start on boot or reboot, database, MariaDB, Postgres",
-  "operate/something-is-wrong":
-    "something is wrong, broken, problem, what to do, needs you, to-do list, alarm, recommended rules, dismiss advice",
+    "install, download, deploy to production, prerequisites, HTTPS or TLS certificate, custom domain, systemd service, start on boot or reboot, database, MariaDB, Postgres, " +
+    "single server or node, standalone, power cut, " +
+    "supported platforms, OS, Windows, Mac, macOS, Linux, Ubuntu, Arm",
   "operate/monitoring":
     "monitoring, observability, health check, troubleshooting, debug, slow, log files, metrics, Prometheus, Grafana dashboard, alerts, not working, disk full, no leader",
-  "operate/galera": "Galera, replicated database, database failover",
   "operate/moving": "move or migrate to another or new server, change IP address, SQLite to MariaDB",
   "operate/nats": "NATS, JetStream, message broker",
-  "operate/one-machine": "single server or node, standalone, power cut",
-  "operate/operating":
-    "cluster status, maintenance, add, remove or replace a node, rolling restart, create an admin, renew an expired certificate",
-  "operate/outages": "outage, server or database goes down, crash, emergency stop, kill switch",
-  "operate/recovery": "disaster recovery, recover lost data",
-  "operate/backup": "backup, back up, S3, bucket, verify a backup",
-  "operate/restore": "restore a backup, point in time, test or drill, lost accounts",
-  "operate/old-site": "split brain, fencing, two sites, ended book, carry over",
-  "operate/damage": "disk failure, damaged or corrupt files, lost quorum or majority",
-  "operate/halts": "halted node, entry cannot be applied, poison entry, set aside",
-  "operate/clocks": "wrong clock, time jump, clock skew, NTP",
-  "operate/secrets": "rotate secrets, keys and credentials",
-  "operate/containers": "Docker Compose, container image, Kubernetes, StatefulSet, Helm, join secret",
-  "operate/separate-programs": "nginx, systemd units for each server",
-  "operate/settings": "change settings, env file",
+  "operate/outages":
+    "outage, server or database goes down, crash, emergency stop, kill switch, " +
+    "wrong clock, time jump, clock skew, NTP",
+  "operate/separate-programs":
+    "cluster status, maintenance, add, remove or replace a node, rolling restart, create an admin, renew an expired certificate, " +
+    "nginx, systemd units for each server",
+  "operate/settings": "guards, require a second factor or passkeys for staff, " + "change settings, env file",
   "operate/sizing":
     "sizing, hardware specs, how big a server, memory, CPU, disk space, capacity, scale, how many concurrent customers",
-  "operate/statements": "reconcile payments, reconciliation, bank statement",
-  "operate/stolen-machine": "stolen or compromised server, theft",
-  "operate/systems": "supported platforms, OS, Windows, Mac, macOS, Linux, Ubuntu, Arm",
-  "operate/older-releases": "breaking changes of the oldest releases",
-  "operate/raising":
-    "what raise-version changes, differences between versions of the book, open bets after a raise",
+  "operate/troubleshooting":
+    "something is wrong, broken, problem, what to do, needs you, to-do list, alarm, recommended rules, dismiss advice",
   "operate/upgrading":
+    "breaking changes of the oldest releases, " +
     "upgrade or update to the latest or a new version or release, downtime, rollback, downgrade",
-  "rules/accounts":
-    "staff roles, permissions, access, password policy and requirements, failed login, lockout, session or JWT token expiry, second factor, passkey, authentication, keys for programs, scopes, audit log, add an admin, revoke",
-  "rules/auditor": "auditor, regulator, audit trail, certification, GLI, ledger",
-  "rules/betting-rules":
-    "house rules, types of bet or market, over under totals, Asian handicap, push, dead heat, non-runner, rule 4, abandoned or postponed match, void, refund, negative balance, currency, welcome gift",
-  "rules/breaks":
-    "self-exclusion, time-out, gambling addiction, deposit, loss or spending limit, reality check, duplicate or multi accounts, personal data, privacy, erase or delete a customer, take a break, close an account",
-  "rules/clients": "API rate limit, throttling, 429, too many requests, caching, format of amounts and dates",
-  "rules/compatibility":
-    "backwards compatibility, breaking changes, API stability, versioning, semver, deprecation",
-  "rules/draws": "provably fair, random number generator, RNG, virtual games, lottery",
-  "rules/feeds": "feed is stale, stuck or wrong, sources disagree",
-  "rules/match-model": "odds model, Poisson, expected goals, probabilities",
-  "rules/multiples": "accumulator, void leg, bet builder, each-way, double, treble, Yankee, maximum payout",
-  "rules/payments": "withdrawal or deposit is stuck, or paid twice",
-  "rules/pending-money": "pending or held winnings, cannot withdraw, suspicious win",
-  "rules/reviews": "withdrawal under review or being checked, approve a payout, staff fraud, insider",
-  "rules/positions": "exposure, bulk void, preview a settlement",
-  "rules/pricing":
-    "how odds or a cash-out are calculated, partial cash-out, pool, commission, overround, margin, dynamic odds, market maker, slippage",
-  "rules/receipts": "verify a receipt, prove a bet, proof, tampering",
-  "rules/security": "security, threat model, vulnerability, hardening, encryption, DDoS attack",
-  "rules/starts": "late bets placed after kick-off, match began early, unconfirmed start time",
-  "rules/ties": "two-legged tie, aggregate, best-of series",
   "reference/account-routes": "authentication API, login endpoints",
+  "reference/accumulators":
+    "accumulator, void leg, bet builder, each-way, double, treble, Yankee, maximum payout",
+  "reference/auditor": "auditor, regulator, audit trail, certification, GLI, ledger",
+  "reference/betting-rules":
+    "house rules, types of bet or market, over under totals, Asian handicap, push, dead heat, non-runner, rule 4, abandoned or postponed match, void, refund, negative balance, currency, welcome gift, " +
+    "late bets placed after kick-off, match began early, unconfirmed start time",
+  "reference/book-versions":
+    "what raise-version changes, differences between versions of the book, open bets after a raise",
   "reference/client": "client library reference, methods, TypeScript types",
   "reference/commands": "CLI reference, list of all commands, flags, options",
+  "reference/compatibility":
+    "backwards compatibility, breaking changes, API stability, versioning, semver, deprecation",
+  "reference/draws": "provably fair, random number generator, RNG, virtual games, lottery",
   "reference/errors": "list of API error codes, HTTP status",
+  "reference/liability": "exposure, bulk void, preview a settlement",
+  "reference/match-model": "odds model, Poisson, expected goals, probabilities",
   "reference/messages": "WebSocket messages, events, protocol",
+  "reference/pricing":
+    "how odds or a cash-out are calculated, partial cash-out, pool, commission, overround, margin, dynamic odds, market maker, slippage",
+  "reference/receipts": "verify a receipt, prove a bet, proof, tampering",
   "reference/routes": "REST or HTTP API reference, list of all endpoints",
   "reference/settings": "list of all settings, environment variables, defaults, port",
   "reference/shapes": "JSON schema, response fields",
-  "internals/architecture":
-    "architecture, overview, how it works, internals, consistency guarantees, dependencies",
-  "internals/recipes": "contribute, extend the source code",
-  "internals/maintaining": "maintainer, test kit, style guide",
-  "internals/performance":
-    "performance, benchmarks, throughput, bets per second, latency, speed, fast, load test",
-  "internals/testing": "run the tests, test suite, chaos, fault injection, fuzzing, Jepsen",
+  "reference/ties": "two-legged tie, aggregate, best-of series",
+  "reference/withdrawal-checks":
+    "pending or held winnings, cannot withdraw, suspicious win, " +
+    "withdrawal under review or being checked, approve a payout, staff fraud, insider",
+  "security/accounts":
+    "invite link, QR code, add members, registration, forgotten or lost password reset, login, set up SMTP to send mail, OpenID, Google, change display name, nickname, " +
+    "staff roles, permissions, access, password policy and requirements, failed login, lockout, session or JWT token expiry, second factor, passkey, authentication, keys for programs, scopes, audit log, add an admin, revoke",
+  "security/secrets":
+    "leaked or compromised key, password, token or secret, revoke, incident, " +
+    "rotate secrets, keys and credentials, " +
+    "stolen or compromised server, theft",
+  "security/threat-model": "security, threat model, vulnerability, hardening, encryption, DDoS attack",
+  "security/two-admins": "second admin, two person approval, sign-off, insider or staff fraud",
+  "start/club":
+    "organiser, create, start or set up a prediction league or office pool for friends, add or remove a member, bonus question, outright champion, prizes, forgotten admin password, correct a wrong result, postponed match, starting balance, " +
+    "hosting cost, free or cheap, rent a VPS, cloud, domain name, home computer, Raspberry Pi",
+  "start/first-bot":
+    "place a bet through the API, write a bot or script, client example in JavaScript or TypeScript",
+  "start/glossary": "terminology, jargon, vocabulary, definition, meaning of a word",
+  "start/laboratory":
+    "Raft visualisation, animation, simulation in the browser, learn or teach consensus, watch an election, RaftScope",
+  "start/members":
+    "player help, join, make or change picks, deadline, how scoring works, joker, mobile phone app, offline, language",
+  "start/operator":
+    "launch a real money bookmaker, checklist, gambling licence, legal, law, regulation, compliance, Gambling Commission, money laundering, geoblocking countries",
+  "start/quickstart":
+    "getting started, first steps, beginner tutorial, try the demo locally on a laptop, curl",
 };

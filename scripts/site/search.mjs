@@ -32,21 +32,26 @@ export const SEARCH = {
     // The pages that explain the product come before lists of names, and before those on libraries and internals.
     // The top of a page is never held back, so that its name still finds it.
     boostDocument: (id, _word, { titles }) =>
-      titles.length === 0 || /\/docs\/(?:start|guides|operate|rules)\/(?!raft-store|asvs)/.test(id) ? 1 : 0.4,
+      titles.length === 0 ||
+      /\/docs\/(?:start|guides|operate|security|reference(?=\/(?:betting-rules|pricing|accumulators)))\/(?!raft-store)/.test(
+        id,
+      )
+        ? 1
+        : 0.4,
   },
 };
 
 const FIRST_HITS = {
-  restore: "/docs/operate/restore.html",
-  accumulator: "/docs/rules/multiples.html",
-  "second admin": "/docs/guides/two-admins.html",
-  parlay: "/docs/rules/multiples.html",
+  restore: "/docs/operate/disaster-recovery.html",
+  accumulator: "/docs/reference/accumulators.html",
+  "second admin": "/docs/security/two-admins.html",
+  parlay: "/docs/reference/accumulators.html",
   KYC: "/docs/guides/payments.html",
   leaderboard: "/docs/guides/seasons.html",
   "How do I upgrade?": "/docs/operate/upgrading.html",
   "getting started": "/docs/start/quickstart.html",
   "error codes": "/docs/reference/errors.html",
-  "my server was hacked": "/docs/operate/stolen-machine.html",
+  "my server was hacked": "/docs/security/secrets.html",
   promet: "/docs/operate/monitoring.html",
 };
 

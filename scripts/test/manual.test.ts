@@ -1,6 +1,6 @@
 // @module-tag feature
 // The parts that write the manual's reference, and copy its pages into the libraries' packages and the site.
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { KINDS } from "@quorumbook/server-kit";
 import { expect, test } from "vitest";
 import { anchorsOf, deadLinks } from "../manual/dead-links.ts";
@@ -89,6 +89,12 @@ test("an example is still the same JSON when its lines are filled", () => {
   const row = { label: "[ a, b ]\n c", odds: [1.5, 2], none: null, empty: [], text: "x".repeat(60) };
   const value = { items: [row, row, "…"], short: { label: row.label }, next: null };
   expect(JSON.parse(codeBlock(value).replaceAll(/^```.*/gm, ""))).toEqual(value);
+});
+
+test("each old address redirects to a page that exists, and hides none", () => {
+  const file = (name: string) => new URL(`../../docs/${name}`, import.meta.url);
+  const moved = Object.entries<string>(JSON.parse(readFileSync(file("moved.json"), "utf8")));
+  expect(moved.filter(([from, to]) => existsSync(file(from)) || !existsSync(file(to)))).toEqual([]);
 });
 
 test("each kind of item on the operator's list links to a place that the manual has", () => {

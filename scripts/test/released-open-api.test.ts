@@ -63,7 +63,7 @@ describe.each([
 });
 
 test("the manual names the open lists, and no other", () => {
-  const page = readFileSync(new URL("../../docs/rules/compatibility.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../../docs/reference/compatibility.md", import.meta.url), "utf8");
   const table = page.split("## Open lists")[1]!.split("\n## ")[0]!;
   const named = [...table.matchAll(/^\| (?!list |---)([^|]+) \|/gm)].map(([, name]) => name);
   expect(named).toEqual(OPEN_LISTS.map(({ name }) => name));

@@ -1,5 +1,5 @@
 // @module-tag long
-// A raise holds no surprise. If this fails, say in docs/operate/raising.md what has changed, and name the answer there.
+// A raise holds no surprise. If this fails, say in docs/reference/book-versions.md what has changed, and name the answer there.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { BOOK_VERSION } from "@quorumbook/betting-core";
@@ -8,7 +8,7 @@ import type { RecordedBook } from "../released/books.ts";
 import { type Change, firstChangeByRaise } from "../released/raised-books.ts";
 import { releasesWith, storedText } from "../released/releases.ts";
 
-const PAGE = readFileSync(new URL("../../docs/operate/raising.md", import.meta.url), "utf8");
+const PAGE = readFileSync(new URL("../../docs/reference/book-versions.md", import.meta.url), "utf8");
 /** By the version that a book leaves: what the page says about that step. */
 const STEPS = new Map(
   PAGE.split("\n## From version ")

@@ -181,7 +181,7 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
     }
     expect(printed).toEqual({
       "docs/guides/chat-game.md": "cat 1500\nann 500\nbob -2000\n",
-      "docs/rules/match-model.md": expect.stringContaining("[ [ 17400, 20900 ] ]"),
+      "docs/reference/match-model.md": expect.stringContaining("[ [ 17400, 20900 ] ]"),
       "packages/betting-core/README.md": expect.stringMatching(
         /^6100\n.*accepted.*true\ntrue\n1250\n.*halfWon/s,
       ),

@@ -32,7 +32,7 @@ Usage: npm run world -- [OPTIONS]
   --trace FILE     write every message into this file
   --list           list the laws, faults, acts, rare states, faults to plant and stories
 
-It ends with 0 if all have passed, or with --score if all faults were found. See docs/internals/testing.md.`;
+It ends with 0 if all have passed, or with --score if all faults were found. See docs/contributing/testing.md.`;
 
 type Options = ReadonlyMap<string, string>;
 

@@ -120,12 +120,12 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_ADMIN_SECOND_FACTOR",
     "0",
-    "`1`: all staff have only a bettor's rights until they log in with a [passkey or recovery code](docs/rules/accounts.md#second-factor)",
+    "`1`: all staff have only a bettor's rights until they log in with a [passkey or recovery code](docs/security/accounts.md#second-factor)",
   ],
   [
     "QUORUMBOOK_SECOND_PERSON",
     "",
-    "as on the game nodes; if set, [only commands on the server](docs/guides/two-admins.md#what-only-the-server-does) make admins, traders, cashiers and reset links, or disable an admin",
+    "as on the game nodes; if set, [only commands on the server](docs/security/two-admins.md#what-only-the-server-does) make admins, traders, cashiers and reset links, or disable an admin",
   ],
   [
     "QUORUMBOOK_ORIGIN",
@@ -160,12 +160,12 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_AWAIT_BOOK",
     "0",
-    "`1`: accounts without customers serve only after a node has [compared them with its book](docs/operate/restore.md#lost-accounts); `quorumbook start` sets it",
+    "`1`: accounts without customers serve only after a node has [compared them with its book](docs/operate/disaster-recovery.md#lost-accounts); `quorumbook start` sets it",
   ],
   [
     "QUORUMBOOK_IN_CLUSTER",
     "0",
-    "`1`: if its secret does not open the signing keys, the server waits for that of a [rotation](docs/operate/secrets.md) which it has missed; `join` sets it",
+    "`1`: if its secret does not open the signing keys, the server waits for that of a [rotation](docs/security/secrets.md) which it has missed; `join` sets it",
   ],
   TRIAL,
   SHARED_VARIABLES.logLevel,

@@ -27,13 +27,13 @@ export const WAYS_IN_VARIABLES: Variables = [
   [
     "QUORUMBOOK_SMTP_URL",
     "",
-    "the server that sends [mail](docs/guides/getting-in.md#mail): `smtp://user:password@host:port` or `smtps://…`; mail also needs `QUORUMBOOK_ORIGIN`",
+    "the server that sends [mail](docs/security/accounts.md#mail): `smtp://user:password@host:port` or `smtps://…`; mail also needs `QUORUMBOOK_ORIGIN`",
   ],
   ["QUORUMBOOK_MAIL_FROM", "", "the sender of mail, `book@bets.example`"],
   [
     "QUORUMBOOK_OIDC_ISSUER",
     "",
-    "the [OpenID provider](docs/guides/getting-in.md#sign-in-elsewhere), `https://login.example`",
+    "the [OpenID provider](docs/security/accounts.md#sign-in-elsewhere), `https://login.example`",
   ],
   ["QUORUMBOOK_OIDC_CLIENT_ID", "", "this book's id at the provider"],
   ["QUORUMBOOK_OIDC_CLIENT_SECRET", "", "this book's secret at the provider; a public client has none"],
@@ -41,7 +41,7 @@ export const WAYS_IN_VARIABLES: Variables = [
   [
     "QUORUMBOOK_SITE_NAME",
     PRODUCT_NAME,
-    "the `name` of the [site](docs/guides/getting-in.md#the-site), until an admin sets one",
+    "the `name` of the [site](docs/security/accounts.md#the-site), until an admin sets one",
   ],
   [
     "QUORUMBOOK_SHOW_NAMES",

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 
 const PROJECT = join(import.meta.dirname, "../../..");
-const PAGE = readFileSync(join(PROJECT, "docs/rules/asvs-auth.md"), "utf8");
+const PAGE = readFileSync(join(PROJECT, "docs/reference/asvs-auth.md"), "utf8");
 
 /** ASVS 4.0.3, levels 1 and 2: section, then the numbers in it. */
 const ASKED = `

@@ -532,7 +532,7 @@ export class ReferenceModel {
     return "accepted";
   }
 
-  /** The draw as docs/rules/draws.md has it. */
+  /** The draw as docs/reference/draws.md has it. */
   #drawn(game: ModelGame, draw: Draw): number {
     const { size, root } = this.closingOf(game.id);
     const number = (value: number | bigint): Buffer => {

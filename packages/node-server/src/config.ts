@@ -160,7 +160,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_CLUSTER_SECRET_OTHER",
     "",
-    "a second secret that is accepted [while the secret is being changed](docs/operate/after-a-leak.md#the-cluster-secret)",
+    "a second secret that is accepted [while the secret is being changed](docs/security/secrets.md#the-cluster-secret)",
   ],
   [
     "QUORUMBOOK_RAFT_TLS_KEY",
@@ -184,12 +184,12 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_RECEIPT_KEY",
     "",
-    "PEM file: the cluster's private Ed25519 key for [receipts](docs/rules/receipts.md); if unset, it is derived from the cluster's secret",
+    "PEM file: the cluster's private Ed25519 key for [receipts](docs/reference/receipts.md); if unset, it is derived from the cluster's secret",
   ],
   [
     "QUORUMBOOK_SECRETS_FILE",
     "",
-    "set by `quorumbook start`: the file through which [rotate-secrets](docs/operate/secrets.md) replaces the cluster's secret and that key",
+    "set by `quorumbook start`: the file through which [rotate-secrets](docs/security/secrets.md) replaces the cluster's secret and that key",
   ],
   ...BACKUP_VARIABLES,
   CLOCK_WAIT,
@@ -222,13 +222,13 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_SECOND_PERSON",
     "",
-    "actions that need [two admins](docs/guides/two-admins.md): any of `settle,void,bankroll,payments`; the book [keeps the strictest value](docs/operate/guards.md) of this and the next two",
+    "actions that need [two admins](docs/security/two-admins.md): any of `settle,void,bankroll,payments`; the book [keeps the strictest value](docs/operate/settings.md) of this and the next two",
   ],
   ["QUORUMBOOK_ADMIN_SECOND_FACTOR", "0", "`1`: staff need a passkey, as on auth-server"],
   [
     "QUORUMBOOK_SALE_GAIN_MAX",
     "",
-    "with `bankroll` in `QUORUMBOOK_SECOND_PERSON`: what all cash-outs may [gain before their results](docs/rules/security.md#what-one-admin-can-do-alone), in minor units; if unset, a market's default limit",
+    "with `bankroll` in `QUORUMBOOK_SECOND_PERSON`: what all cash-outs may [gain before their results](docs/security/threat-model.md#what-one-admin-can-do-alone), in minor units; if unset, a market's default limit",
   ],
   ["QUORUMBOOK_ISSUER", "quorumbook", "required `iss` of a token"],
   ["QUORUMBOOK_AUDIENCE", "quorumbook", "required `aud` of a token"],

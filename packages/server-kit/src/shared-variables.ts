@@ -18,7 +18,7 @@ export const SHARED_VARIABLES = {
   fund: [
     "QUORUMBOOK_FUND",
     "0",
-    "the part of that money that starts in the [fund of multiples](docs/rules/multiples.md#the-fund); without a fund, the book takes no multiples",
+    "the part of that money that starts in the [fund of multiples](docs/reference/accumulators.md#the-fund); without a fund, the book takes no multiples",
   ],
   rules: [
     "QUORUMBOOK_RULES",

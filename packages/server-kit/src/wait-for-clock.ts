@@ -11,7 +11,7 @@ import { askTimeService, isSynchronized } from "./time-service.ts";
 export const CLOCK_WAIT = [
   "QUORUMBOOK_CLOCK_WAIT",
   "120",
-  "until so many seconds after a boot, wait for the time service to set a [doubtful clock](docs/operate/clocks.md#a-clock-was-ahead)",
+  "until so many seconds after a boot, wait for the time service to set a [doubtful clock](docs/operate/outages.md#a-clock-was-ahead)",
 ] as const;
 
 /** A shorter gap since the last write is an ordinary reboot. A wrong time zone makes a longer one. */

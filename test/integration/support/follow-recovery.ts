@@ -1,4 +1,4 @@
-// Follows backup.md and restore.md of docs/operate on one machine: the system burns while bets arrive, and is restored from its continuous backup.
+// Follows backup.md and disaster-recovery.md of docs/operate on one machine: the system burns while bets arrive, and is restored from its continuous backup.
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -25,7 +25,7 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
   const s3 = await startS3(join(home, "s3"), "example-backups");
   onTestFinished(() => s3?.stop());
   const address = s3 === undefined ? join(home, "backups") : ADDRESS;
-  const page = ["backup", "restore"]
+  const page = ["backup", "disaster-recovery"]
     .map((name) => readFileSync(join(projectRoot, `docs/operate/${name}.md`), "utf8"))
     .join("")
     .replaceAll(ADDRESS, address);

@@ -28,7 +28,9 @@ export async function trySystemd(site: Site): Promise<void> {
     await shell("systemd-analyze verify --man=no deploy/systemd/*.service 2>&1 || echo quorumbook failed"),
     /quorumbook/,
   );
-  const blocks = docCommands(readFileSync(join(projectRoot, "docs/operate/separate-programs.md"), "utf8"));
+  const blocks = docCommands(
+    readFileSync(join(projectRoot, "docs/operate/separate-programs.md"), "utf8"),
+  ).filter(({ heading }) => heading === "Start a cluster");
   await shell(["systemctl() { :; }; quorumbook() { :; }", ...blocks.map(({ script }) => script)].join("\n"));
 
   const auth = containerOf(site, "quorumbook-auth", settings);

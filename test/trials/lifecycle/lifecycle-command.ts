@@ -35,10 +35,8 @@ ${EXIT_HELP}
 /** Their blocks continue one another. */
 const PAGES = [
   "docs/operate/separate-programs.md",
-  "docs/operate/operating.md",
   "docs/operate/backup.md",
-  "docs/operate/restore.md",
-  "docs/operate/damage.md",
+  "docs/operate/disaster-recovery.md",
 ] as const;
 /** How long one block may take, in ms. */
 const BLOCK_MS = 300_000;

@@ -80,7 +80,7 @@ export async function handleTheft(
 ): Promise<void> {
   const [member = ""] = network.hosts;
   network.pointNameAt(member);
-  const page = readFileSync(join(projectRoot, "docs/operate/stolen-machine.md"), "utf8");
+  const page = readFileSync(join(projectRoot, "docs/security/secrets.md"), "utf8");
   const [remove = "", newLogin = "", setLogin = "", dropLogin = "", replace = ""] = Array.from(
     page.matchAll(/```(?:sh\n# run.*|sql)\n([^`]+)```/g),
     ([, block = ""]) => block.replace("10.0.0.3", stolen).replace("ssh 10.0.0.1", `ssh ${member}`),

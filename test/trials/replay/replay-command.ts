@@ -19,7 +19,7 @@ Usage: npm run replay -- HISTORY... [OPTIONS]
   --verbose      print what the feeds say, and every match behind a figure
   --json         print the figures as JSON, each with its matches
 
-docs/internals/testing.md has both formats.
+docs/contributing/testing.md has both formats.
 `;
 
 export async function replayCommand(argv: readonly string[], write: (text: string) => void): Promise<number> {

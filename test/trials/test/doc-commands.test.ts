@@ -15,7 +15,7 @@ describe("the commands of a page", () => {
   });
 
   it("cover every operation that the manual promises to rehearse", () => {
-    const pages = ["separate-programs", "operating", "backup", "restore", "damage"].map((name) =>
+    const pages = ["separate-programs", "backup", "disaster-recovery"].map((name) =>
       join(projectRoot, `docs/operate/${name}.md`),
     );
     const blocks = pages.flatMap((page) => docCommands(readFileSync(page, "utf8")));

@@ -1,4 +1,4 @@
-// The procedures that docs/operate/recovery.md lists.
+// The procedures that docs/operate/disaster-recovery.md lists.
 import assert from "node:assert/strict";
 import { demand, STORED_WITHIN_SECONDS } from "../laws.ts";
 import { after, note, world } from "../runtime/world.ts";

@@ -116,7 +116,7 @@ async function unfreeze({ first }: Site): Promise<void> {
 async function reconcile({ first, provider }: Site): Promise<void> {
   first.write("statement.csv", provider.statement);
   const { output } = await first.run("reconcile statement.csv");
-  // A survivor of `recover` may have given a lost payment's number to another one. This follows docs/operate/statements.md.
+  // A survivor of `recover` may have given a lost payment's number to another one. This follows docs/guides/statements.md.
   const clashes = /(tx_\d+) +(\w+) +([\d.]+) +(id:\d+) +(\d+) +NEEDS A PERSON: The book has (?:it|another)/g;
   for (const [, reference, kind, amount, customer, payment] of output.matchAll(clashes)) {
     await first.run(`payment enter ${kind} ${customer} ${amount} --lost --reference ${reference}`);

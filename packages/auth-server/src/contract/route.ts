@@ -58,7 +58,7 @@ interface Write {
    *
    * - `own`: it changes only the account whose token, password or link the caller has, or makes a bettor.
    * - `guarded`: its handler refuses what would give one person a second account, or take another admin out.
-   * - `bounded`: one admin may do it, and docs/rules/security.md says what that can cost.
+   * - `bounded`: one admin may do it, and docs/security/threat-model.md says what that can cost.
    * - `closed`: everybody is refused, with `whyClosed`.
    */
   readonly secondPerson: "own" | "guarded" | "bounded" | "closed";

@@ -42,7 +42,7 @@ export const PROBLEMS = {
     status: 403,
     title: "The role does not allow this",
     cause:
-      "The role may not do this, or only [a command on the server](docs/guides/two-admins.md#what-only-the-server-does) may. Or it would leave no admin who can log in. Or this session lacks its second factor, or registration is closed. `detail` names the cause, which may be another one.",
+      "The role may not do this, or only [a command on the server](docs/security/two-admins.md#what-only-the-server-does) may. Or it would leave no admin who can log in. Or this session lacks its second factor, or registration is closed. `detail` names the cause, which may be another one.",
     advice: "Ask an admin. Log in with a passkey, or add one. Create another admin first.",
   },
   wrong_password: {
@@ -73,7 +73,7 @@ export const PROBLEMS = {
   name_taken: {
     status: 409,
     title: "Another user has a name that looks the same",
-    cause: "The [shown name](docs/guides/getting-in.md#shown-names) looks like a name of another user.",
+    cause: "The [shown name](docs/security/accounts.md#shown-names) looks like a name of another user.",
     advice: "Add an initial, or choose another.",
   },
   payload_too_large: {
@@ -92,7 +92,7 @@ export const PROBLEMS = {
     status: 429,
     title: "Too many requests",
     cause:
-      "There were too many [wrong logins](docs/rules/accounts.md#wrong-logins), new accounts, renewals or requests.",
+      "There were too many [wrong logins](docs/security/accounts.md#wrong-logins), new accounts, renewals or requests.",
     advice: "Wait.",
   },
   internal_error: {
@@ -111,7 +111,7 @@ export const PROBLEMS = {
     status: 503,
     title: "Another book has replaced this one",
     cause:
-      "A restored book has [replaced this site](docs/operate/old-site.md#an-ended-site), so its accounts take no change.",
+      "A restored book has [replaced this site](docs/operate/disaster-recovery.md#an-ended-site), so its accounts take no change.",
     advice: "Use the new site.",
   },
 } satisfies kit.ProblemTable<string>;

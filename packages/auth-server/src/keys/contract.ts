@@ -54,7 +54,7 @@ export const KEY_ROUTES = {
       "with the scope `bets` or `read`. A key lasts 90 days, or until `expiresAt`, two years at most. " +
       "During a key's last two weeks, the nodes' answers have its end in the header `Book-Key-Ends`. " +
       "Afterwards their 401 says when it ended. Where payments need two admins, only `quorumbook " +
-      "create-key` makes a cashier's key. docs/rules/accounts.md explains the scopes.",
+      "create-key` makes a cashier's key. docs/security/accounts.md explains the scopes.",
     body: KeyBody,
     answer: NewKeyAnswer,
     status: 201,

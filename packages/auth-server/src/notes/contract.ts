@@ -1,4 +1,4 @@
-// The routes of staff's notes: see docs/guides/customers.md.
+// The routes of staff's notes: see docs/guides/console.md.
 import { Type } from "typebox";
 import type { Routes } from "../contract/route.ts";
 import { closed, UserParams } from "../http/schemas.ts";

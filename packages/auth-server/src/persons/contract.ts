@@ -1,4 +1,4 @@
-// The routes about what accounts share: see docs/rules/breaks.md.
+// The routes about what accounts share: see docs/guides/safer-gambling.md.
 import { Type } from "typebox";
 import type { Routes } from "../contract/route.ts";
 import { closed, OrNull } from "../http/schemas.ts";

@@ -21,6 +21,7 @@ async function serverIn(name: string) {
     "dist/web/index.html": "<title>The page</title>",
     "dist/web/lab/index.html": "<title>The laboratory</title>",
     "docs/operate/backup.md": PAGE,
+    "docs/moved.json": JSON.stringify({ "rules/copies.md": "operate/backup.md" }),
   };
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -37,6 +38,13 @@ it("serves a page of its own release's manual: as HTML to a browser, and as it i
   expect(body).toContain('&lt;b&gt;See&lt;/b&gt; <a href="../rules/a.md#b">the rules</a> and the changelog.');
   expect((await app.inject({ url: "/docs/operate/backup.md" })).body).toBe(PAGE);
   expect((await app.inject({ url: "/docs" })).headers.location).toBe("/docs/README.md");
+});
+
+it("redirects the old address of a page that has moved", async () => {
+  const app = await serverIn("quorumbook");
+  const { statusCode, headers } = await app.inject({ url: "/docs/rules/copies.md" });
+  expect([statusCode, headers.location]).toEqual([302, "/docs/operate/backup.md"]);
+  expect((await app.inject({ url: "/docs/constructor" })).statusCode).toBe(404);
 });
 
 it("serves no file outside the manual, and no manual of another package", async () => {

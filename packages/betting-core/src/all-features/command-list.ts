@@ -2,7 +2,7 @@
 // has a faster path of its own.
 //
 // A new command is declared in its feature's folder, and `apply` finds it through this list. Its route belongs to the
-// same feature in node-server. docs/internals/recipes.md has the steps.
+// same feature in node-server. docs/contributing/recipes.md has the steps.
 
 import { forgetArchive } from "../features/archive/forget-archive.ts";
 import { recallGame } from "../features/archive/recall-game.ts";

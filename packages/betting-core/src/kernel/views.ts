@@ -15,9 +15,9 @@ import type { Category, Limits, Pricing } from "./base/values.ts";
 import type { MarketType, Period } from "./games/market-kind.ts";
 import type { Grade } from "./settlement/grade.ts";
 
-/** Where a game is in its life; see docs/rules/betting-rules.md. */
+/** Where a game is in its life; see docs/reference/betting-rules.md. */
 export type GameStatus = "open" | "suspended" | "closed" | "settled" | "voided";
-/** Where a bet is in its life; see docs/rules/betting-rules.md. */
+/** Where a bet is in its life; see docs/reference/betting-rules.md. */
 export type BetStatus = "open" | "won" | "lost" | "void" | "cashedOut";
 /** Why a ledger row was written. This is an open list: a release may add to it. */
 export type TransactionCause =

@@ -1,4 +1,4 @@
-// Which facts grade which market, as docs/rules/betting-rules.md says. Lines count quarters.
+// Which facts grade which market, as docs/reference/betting-rules.md says. Lines count quarters.
 
 import { describe, expect, test } from "vitest";
 import { decidedOutcomes } from "../../src/markets/decided-outcomes.ts";

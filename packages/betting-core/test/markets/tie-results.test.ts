@@ -1,4 +1,4 @@
-// Who goes through, as docs/rules/ties.md says.
+// Who goes through, as docs/reference/ties.md says.
 
 import { expect, test } from "vitest";
 import type { Facts } from "../../src/kernel/base/refusal-details.ts";

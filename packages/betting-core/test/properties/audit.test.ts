@@ -1,5 +1,5 @@
 // @module-tag long
-// Requirement 8 of docs/rules/auditor.md: every override writes one audit record with actor, reason, and the values before
+// Requirement 8 of docs/reference/auditor.md: every override writes one audit record with actor, reason, and the values before
 // and after. No other command writes one.
 
 import * as fc from "fast-check";

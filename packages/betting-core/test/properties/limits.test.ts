@@ -1,5 +1,5 @@
 // @module-tag long
-// Requirements 13 and 14 of docs/rules/auditor.md, over simulated weeks. A lower limit applies at once, and a higher one
+// Requirements 13 and 14 of docs/reference/auditor.md, over simulated weeks. A lower limit applies at once, and a higher one
 // after 24 hours at the earliest. An exclusion always lasts until its end.
 
 import * as fc from "fast-check";

@@ -1,5 +1,5 @@
 // @module-tag feature
-// Ties whose fixtures or results change, and markets that wait for a winner: docs/rules/ties.md.
+// Ties whose fixtures or results change, and markets that wait for a winner: docs/reference/ties.md.
 import { describe, expect, test } from "vitest";
 import {
   type Desk,

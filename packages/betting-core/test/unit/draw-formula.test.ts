@@ -1,4 +1,4 @@
-// The formula of docs/rules/draws.md, and the claims to which it applies.
+// The formula of docs/reference/draws.md, and the claims to which it applies.
 
 import { hash } from "node:crypto";
 import { expect, test } from "vitest";

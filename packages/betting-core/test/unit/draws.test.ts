@@ -93,7 +93,7 @@ test("a draw is explained step by step, as far as it can be repeated", () => {
   expect(mixed?.total).toBe(3);
   // Even chances: the number is the position.
   expect(draw.winner).toBe(`opt${(mixed?.number ?? -1) + 1}`);
-  // The formula of docs/rules/draws.md, put together again.
+  // The formula of docs/reference/draws.md, put together again.
   const { size, root } = draw.closing ?? { size: 0, root: "" };
   const numbers = [id, size].map((value) => value.toString(16).padStart(16, "0"));
   const domain = toHex(Uint8Array.from("quorumbook draw 1\n", (letter) => letter.charCodeAt(0)));

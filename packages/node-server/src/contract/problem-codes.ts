@@ -46,23 +46,23 @@ export const PROBLEMS = {
   second_person_required: {
     status: 403,
     title: "Another admin must approve this",
-    cause: "The action needs [two admins](docs/guides/two-admins.md).",
+    cause: "The action needs [two admins](docs/security/two-admins.md).",
     advice:
-      "Another admin approves it in [the inbox](docs/guides/two-admins.md#the-other-admin-approves). Without `inboxId`, pass `approval` to that admin.",
+      "Another admin approves it in [the inbox](docs/security/two-admins.md#the-other-admin-approves). Without `inboxId`, pass `approval` to that admin.",
   },
   limit_reached: {
     status: 403,
     title: "A limit of the account is reached",
     cause:
-      "A [limit of the user](docs/rules/breaks.md#limits), or the book's [limit on deposits](docs/reference/routes.md#post-apideposits), is reached.",
+      "A [limit of the user](docs/guides/safer-gambling.md#limits), or the book's [limit on deposits](docs/reference/routes.md#post-apideposits), is reached.",
     advice: "Wait, or ask for less.",
   },
   excluded: {
     status: 403,
     title: "The account is excluded from betting",
-    cause: "A [time-out or self-exclusion](docs/rules/breaks.md#breaks) holds for the user.",
+    cause: "A [time-out or self-exclusion](docs/guides/safer-gambling.md#breaks) holds for the user.",
     advice:
-      "Wait until `excludedUntil`, and [confirm the return](docs/rules/breaks.md#what-waits-for-the-customer) if the book asks for it. Withdrawals still work.",
+      "Wait until `excludedUntil`, and [confirm the return](docs/guides/safer-gambling.md#what-waits-for-the-customer) if the book asks for it. Withdrawals still work.",
   },
   payments_off: {
     status: 403,
@@ -187,7 +187,7 @@ export const PROBLEMS = {
     cause: "No withdrawal may start now, as after a restore. `detail` says why.",
     advice: "Do what `detail` says. A cashier asks again later.",
     operator:
-      "Its `detail` says what ends the hold, such as [`reconcile`](docs/operate/restore.md#what-came-after-the-copy).",
+      "Its `detail` says what ends the hold, such as [`reconcile`](docs/operate/disaster-recovery.md#what-came-after-the-copy).",
   },
   customer_in_debt: {
     status: 409,
@@ -261,14 +261,14 @@ export const PROBLEMS = {
     title: "A bug kept the book from carrying out the request",
     cause: "A rule failed on this request. Nothing of it happened, and what it was about is frozen.",
     advice: "Do not repeat it until an admin has released the freeze. The admins have been told.",
-    operator: "See [freezes](docs/operate/freezes.md).",
+    operator: "See [freezes](docs/operate/halts.md).",
   },
   frozen: {
     status: 409,
     title: "This is being looked at",
     cause: "The match, bet, payment or account is frozen, because a rule failed while it worked on it.",
     advice: "Repeat the request after an admin has released the freeze. The same key will do.",
-    operator: "See [freezes](docs/operate/freezes.md).",
+    operator: "See [freezes](docs/operate/halts.md).",
   },
   allowance_not_due: {
     status: 409,
@@ -439,27 +439,28 @@ export const PROBLEMS = {
     status: 422,
     title: "The legs cannot be combined",
     cause:
-      "The `leg` cannot be part of this [accumulator](docs/rules/multiples.md#refusals). `detail` says why.",
+      "The `leg` cannot be part of this [accumulator](docs/reference/accumulators.md#refusals). `detail` says why.",
     advice: "Leave it out, or bet on it alone.",
   },
   no_fit: {
     status: 422,
     title: "The model has no fit for these prices",
-    cause: "No football match has these prices, so the [model](docs/rules/match-model.md) cannot use them.",
+    cause:
+      "No football match has these prices, so the [model](docs/reference/match-model.md) cannot use them.",
     advice: "Check the order of the odds, and the line.",
   },
   no_cash_out: {
     status: 422,
     title: "There is no price for the bet",
     cause:
-      "The bet [has no price](docs/rules/pricing.md#cash-out), or nothing would be left of it. In play, a cash-out without `wait` can get it too. For `void-sale`: it is not cashed out.",
+      "The bet [has no price](docs/reference/pricing.md#cash-out), or nothing would be left of it. In play, a cash-out without `wait` can get it too. For `void-sale`: it is not cashed out.",
     advice: "Wait for other odds.",
   },
   part_not_offered: {
     status: 422,
     title: "This part of the bet cannot be cashed out",
     cause:
-      "`stake` is more than is left of the bet, or the bet has had ten [partial cash-outs](docs/rules/pricing.md#partial-cash-out).",
+      "`stake` is more than is left of the bet, or the bet has had ten [partial cash-outs](docs/reference/pricing.md#partial-cash-out).",
     advice: "Name at most `stakeLeft`, or leave `stake` out to cash out all of it.",
   },
   stake_too_small: {
@@ -555,10 +556,10 @@ export const PROBLEMS = {
     status: 503,
     title: "Another book has replaced this one",
     cause:
-      "A restored book has [replaced this one](docs/operate/old-site.md#one-book-at-a-time), so it takes no write.",
+      "A restored book has [replaced this one](docs/operate/disaster-recovery.md#one-book-at-a-time), so it takes no write.",
     advice: "Use the new book.",
     operator:
-      "A restore has [replaced this book](docs/operate/old-site.md#one-book-at-a-time). Stop this site, and lead customers to the new one.",
+      "A restore has [replaced this book](docs/operate/disaster-recovery.md#one-book-at-a-time). Stop this site, and lead customers to the new one.",
   },
   outcome_unknown: {
     status: 503,

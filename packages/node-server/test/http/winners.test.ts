@@ -1,5 +1,5 @@
 // @module-tag feature
-// The routes about winners. Ann takes City at 2.00, and the odds close at 1.80, as in docs/guides/winners.md.
+// The routes about winners. Ann takes City at 2.00, and the odds close at 1.80, as in docs/guides/risk.md.
 import { expect, it, onTestFinished } from "vitest";
 import { oneAtATime } from "../../src/http/one-at-a-time.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";

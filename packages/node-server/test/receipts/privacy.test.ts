@@ -67,7 +67,7 @@ function integer(value: number): number[] {
   return value < 128 ? [value] : [128 + (value % 128), ...integer(Math.floor(value / 128))];
 }
 
-/** Written from docs/rules/receipts.md. An empty salt gives version 1. */
+/** Written from docs/reference/receipts.md. An empty salt gives version 1. */
 function leafHash(bet: BetStatement, user: string, salt: Uint8Array): string {
   const fields = [
     bet.index,

@@ -27,9 +27,9 @@ const NO_NEWS = "Customers get no new matches, prices or results from it.";
 const MONEY_WAITS = "Those customers are waiting for their money.";
 const BETS_WAIT = "Customers are waiting for their bets to be settled.";
 
-const NOT_CHECKED = "operate/something-is-wrong.md#what-was-not-checked";
+const NOT_CHECKED = "operate/troubleshooting.md#what-was-not-checked";
 const INBOX = "guides/console.md#the-inbox";
-const SITE = "guides/getting-in.md#the-site";
+const SITE = "security/accounts.md#the-site";
 
 export const KINDS = {
   // Faults. A cause stands above its consequences, because the list is sorted like this table.
@@ -43,7 +43,7 @@ export const KINDS = {
     level: "fault",
     id: "backup: ended",
     effect: "Customers can neither bet nor withdraw at this site.",
-    manual: "operate/old-site.md#an-ended-site",
+    manual: "operate/disaster-recovery.md#an-ended-site",
   },
   "digests-differ": {
     level: "fault",
@@ -91,19 +91,19 @@ export const KINDS = {
     level: "fault",
     id: "clock: * has jumped",
     effect: "Customers at that node are asked to try again later.",
-    manual: "operate/clocks.md#a-clock-jumps",
+    manual: "operate/outages.md#a-clock-jumps",
   },
   "clock-wrong": {
     level: "fault",
     id: "clock: * is wrong",
     effect: "Markets may close too early or too late.",
-    manual: "operate/clocks.md#a-clock-jumps",
+    manual: "operate/outages.md#a-clock-jumps",
   },
   "book-ahead": {
     level: "fault",
     id: "clock: book is ahead",
     effect: "Markets close early, and customers' breaks end early.",
-    manual: "operate/clocks.md#a-clock-was-ahead",
+    manual: "operate/outages.md#a-clock-was-ahead",
   },
   "no-database": {
     level: "fault",
@@ -121,7 +121,7 @@ export const KINDS = {
     level: "fault",
     id: "accounts: lost",
     effect: "Those customers cannot sign in, but the book still has their money.",
-    manual: "operate/restore.md#lost-accounts",
+    manual: "operate/disaster-recovery.md#lost-accounts",
   },
   "database-server": {
     level: "fault",
@@ -133,7 +133,7 @@ export const KINDS = {
     level: "fault",
     id: "members: * lags",
     effect: "Customers at that node may see old odds.",
-    manual: "operate/operating.md#status",
+    manual: "operate/separate-programs.md#status",
   },
   "write-refused": {
     level: "fault",
@@ -157,13 +157,13 @@ export const KINDS = {
     level: "fault",
     id: "payments: money",
     effect: PAYOUTS_WAIT,
-    manual: "operate/freezes.md#the-money-does-not-add-up",
+    manual: "operate/halts.md#the-money-does-not-add-up",
   },
   freeze: {
     level: "fault",
     id: "payments: freeze *",
     effect: "Customers cannot use what is frozen, and its bets are not paid.",
-    manual: "operate/freezes.md#release-a-freeze",
+    manual: "operate/halts.md#release-a-freeze",
     screen: "inbox",
   },
   "object-store": {
@@ -212,14 +212,14 @@ export const KINDS = {
     level: "fault",
     id: "payments: restored",
     effect: PAYOUTS_WAIT,
-    manual: "operate/statements.md",
+    manual: "guides/statements.md",
     screen: "payments",
   },
   "payouts-held": {
     level: "fault",
     id: "payments: held",
     effect: PAYOUTS_WAIT,
-    manual: "operate/old-site.md#one-book-at-a-time",
+    manual: "operate/disaster-recovery.md#one-book-at-a-time",
   },
   "setting-fails": {
     level: "fault",
@@ -243,26 +243,26 @@ export const KINDS = {
     level: "fault",
     id: "settings: * is known",
     effect: "Customers notice nothing, but whoever has that machine can use the password.",
-    manual: "operate/secrets.md#when-a-machine-is-removed",
+    manual: "security/secrets.md#when-a-machine-is-removed",
   },
   "certificate-ends": {
     level: "fault",
     id: "certificate: *",
     effect: "Once it has ended, browsers or other nodes refuse to connect.",
-    manual: "operate/operating.md#renew-a-certificate",
+    manual: "operate/separate-programs.md#renew-a-certificate",
   },
   "key-ends": {
     level: "fault",
     id: "keys: *",
     effect: "Once it has ended, the prices, results or payments of its program stop.",
-    manual: "rules/accounts.md#keys-for-programs",
+    manual: "security/accounts.md#keys-for-programs",
     screen: "keys",
   },
   "mail-fails": {
     level: "fault",
     id: "accounts: mail fails",
     effect: "Customers get no mail, and cannot reset a password.",
-    manual: "guides/getting-in.md#mail",
+    manual: "security/accounts.md#mail",
   },
   "feed-stopped": {
     level: "fault",
@@ -308,7 +308,7 @@ export const KINDS = {
     level: "work",
     id: "feeds: suspended by a restore",
     effect: "Customers cannot bet on them.",
-    manual: "operate/restore.md#what-came-after-the-copy",
+    manual: "operate/disaster-recovery.md#what-came-after-the-copy",
     screen: "matches",
   },
   "all-suspended": {
@@ -322,7 +322,7 @@ export const KINDS = {
     level: "work",
     id: "payments: approvals wait",
     effect: "What was asked for does not happen until then.",
-    manual: "guides/two-admins.md#the-inbox",
+    manual: "security/two-admins.md#the-inbox",
     screen: "inbox",
   },
   "late-bets": {
@@ -336,14 +336,14 @@ export const KINDS = {
     level: "work",
     id: "payments: reviews wait",
     effect: MONEY_WAITS,
-    manual: "rules/reviews.md",
+    manual: "reference/withdrawal-checks.md",
     screen: "inbox",
   },
   gains: {
     level: "work",
     id: "payments: gains wait",
     effect: "Gains beyond the limit cannot be staked or withdrawn.",
-    manual: "rules/pending-money.md#unusual-gains",
+    manual: "reference/withdrawal-checks.md#unusual-gains",
     screen: "inbox",
   },
   "failed-deposits": {
@@ -407,13 +407,13 @@ export const KINDS = {
     level: "note",
     id: "backup: trial",
     effect: "Customers must not use this copy.",
-    manual: "operate/restore.md#rehearse",
+    manual: "operate/disaster-recovery.md#rehearse",
   },
   "hold-lifted": {
     level: "note",
     id: "payments: lifted",
     effect: "A second site could pay the same withdrawal again.",
-    manual: "operate/old-site.md#one-book-at-a-time",
+    manual: "operate/disaster-recovery.md#one-book-at-a-time",
   },
   "move-unnoted": {
     level: "note",
@@ -425,7 +425,7 @@ export const KINDS = {
     level: "note",
     id: "settings: guards of one machine",
     effect: UNNOTICED,
-    manual: "operate/guards.md",
+    manual: "operate/settings.md",
   },
   "settings-lost": {
     level: "note",
@@ -452,14 +452,14 @@ export const KINDS = {
     level: "note",
     id: "payments: no second admin",
     effect: "One stolen login could take the customers' money.",
-    manual: "guides/two-admins.md#turn-it-on",
+    manual: "security/two-admins.md#turn-it-on",
     isAdvice: true,
   },
   "no-alarm": {
     level: "note",
     id: "accounts: no alarm",
     effect: "Customers would notice a fault before you do.",
-    manual: "operate/something-is-wrong.md#alarms",
+    manual: "operate/troubleshooting.md#alarms",
     isAdvice: true,
   },
 
@@ -486,19 +486,19 @@ export const KINDS = {
     level: "advice",
     id: "settings: version * is available",
     effect: "Customers still get the behaviour of the older release.",
-    manual: "operate/raising.md",
+    manual: "reference/book-versions.md",
   },
   "recommended-rules": {
     level: "advice",
     id: "settings: lacks *",
     effect: "Customers notice nothing until you adopt them.",
-    manual: "operate/something-is-wrong.md#recommended-rules",
+    manual: "operate/troubleshooting.md#recommended-rules",
   },
   "lone-admin": {
     level: "advice",
     id: "accounts: one admin",
     effect: "Results and payments that need two admins cannot be approved.",
-    manual: "guides/two-admins.md#turn-it-on",
+    manual: "security/two-admins.md#turn-it-on",
   },
   "no-pay-text": {
     level: "advice",

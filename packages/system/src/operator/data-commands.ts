@@ -88,7 +88,7 @@ export function dataCommands(program: Command, shell: Shell): void {
         .addHelpText(
           "after",
           "\nUse it only if a majority has lost its data permanently. Run it on one survivor: the one with the highest last" +
-            "\nterm, then the highest last index (verify shows both). docs/operate/damage.md has the procedure.\n" +
+            "\nterm, then the highest last index (verify shows both). docs/operate/disaster-recovery.md has the procedure.\n" +
             "\nIt first watches the backup, for up to two minutes, and refuses if the book shows a new sign of life there.\n" +
             "\nOn a machine that runs quorumbook start, stop it, keep a copy of data, and run this in the book's folder:" +
             "\n  quorumbook recover --data data/node1 --node ID --members ID=ADDRESS:8101 --accept-data-loss" +

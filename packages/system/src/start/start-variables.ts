@@ -32,7 +32,7 @@ export const START_VARIABLES: Variables = [
   [
     "QUORUMBOOK_NODES",
     String(DEFAULT_NODES),
-    `number of game nodes of a new book, 1 to ${NODES_MAX}; a book of one is [one process](docs/operate/one-machine.md)`,
+    `number of game nodes of a new book, 1 to ${NODES_MAX}; a book of one is [one process](docs/operate/install.md)`,
   ],
   [
     "QUORUMBOOK_IN_CLUSTER",

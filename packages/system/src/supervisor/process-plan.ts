@@ -22,7 +22,8 @@ export interface NodeSpec extends ProcessSpec {
   readonly raftPort: number;
 }
 
-const LONE_NODE = "Keep what is left of its files, and restore a backup: see docs/operate/restore.md";
+const LONE_NODE =
+  "Keep what is left of its files, and restore a backup: see docs/operate/disaster-recovery.md";
 
 /** With --nats there is one server for each replica of the stream. */
 export const NATS_SERVERS = 3;

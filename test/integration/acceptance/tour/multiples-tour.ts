@@ -1,4 +1,4 @@
-// The routes and messages of docs/rules/multiples.md and docs/rules/match-model.md: two doubles, one whose sale is undone, and one voided.
+// The routes and messages of docs/reference/accumulators.md and docs/reference/match-model.md: two doubles, one whose sale is undone, and one voided.
 import { assertNo } from "@quorumbook/test-support";
 import { expect } from "vitest";
 import * as form from "../support/forms.ts";

@@ -1,4 +1,4 @@
-// The routes of docs/rules/breaks.md: a break reaches a second account, and is lifted.
+// The routes of docs/guides/safer-gambling.md: a break reaches a second account, and is lifted.
 import { expect } from "vitest";
 import type { Stop } from "./stop.ts";
 

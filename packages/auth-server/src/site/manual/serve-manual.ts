@@ -17,6 +17,7 @@ const TYPES: Readonly<Record<string, string>> = {
 export function serveManual(app: Server, webRoot: string): void {
   const manual = manualNextTo(webRoot);
   if (manual === undefined) return;
+  const moved = movedPages(manual.folder);
   const options = { schema: { hide: true } };
   /** A long page takes a tenth of a second to render, and anybody may ask. It holds at most the manual's pages. */
   const rendered = new Map<string, { readonly markdown: Buffer; readonly html: string }>();
@@ -27,6 +28,8 @@ export function serveManual(app: Server, webRoot: string): void {
   );
   app.get<{ Params: { "*": string } }>("/docs/*", options, async ({ params, headers }, reply) => {
     const name = params["*"];
+    const successor = moved.get(name);
+    if (successor !== undefined) return await reply.redirect(`/docs/${successor}`);
     const type = TYPES[FILE.exec(name)?.[1] ?? ""];
     const file = type && (await readFile(join(manual.folder, name)).catch(() => undefined));
     if (!type || !file) return reply.callNotFound();
@@ -43,6 +46,13 @@ export function serveManual(app: Server, webRoot: string): void {
     }
     return await reply.type("text/html; charset=utf-8").send(page.html);
   });
+}
+
+/** Maps the addresses that earlier releases have printed to today's pages. */
+function movedPages(folder: string): Map<string, string> {
+  const file = join(folder, "moved.json");
+  if (!existsSync(file)) return new Map();
+  return new Map(Object.entries(JSON.parse(readFileSync(file, "utf8")) as Record<string, string>));
 }
 
 /** The web page lies in dist/web of a package, and in packages/web/dist of a checkout. A page from elsewhere has no manual. */

@@ -1,6 +1,6 @@
 // What a bet is due. It follows from the bet's own record and from the facts as they stand, and from nothing else. A
 // correction changes one of the two, and the book posts the difference, so the order of corrections cannot matter.
-// docs/rules/due.md has the same rules in words.
+// docs/reference/settlement.md has the same rules in words.
 
 import type { CashOutMade } from "../../kernel/bets/bet-history.ts";
 import type { BetStatus } from "../../kernel/views.ts";

@@ -1,6 +1,6 @@
 // Finds the customers who may have seen a goal coming. The wait of a bet rests on the source's lag, so this looks back
 // further, or the guard and its alarm would fail together. Honest customers are lucky there all the time, so it names only
-// those whose deals are large, or who are lucky too often. docs/rules/live.md has the rule.
+// those whose deals are large, or who are lucky too often. docs/reference/in-play.md has the rule.
 
 import type { BookState } from "../../all-features/book-state.ts";
 import type { Score } from "../../kernel/base/refusal-details.ts";

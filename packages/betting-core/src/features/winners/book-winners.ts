@@ -1,4 +1,4 @@
-// The desk's questions about who wins, and why: see docs/guides/winners.md.
+// The desk's questions about who wins, and why: see docs/guides/risk.md.
 
 import { countWhile } from "../../kernel/base/numbers/count-while.ts";
 import { present } from "../../kernel/base/present.ts";

@@ -30,7 +30,7 @@ const SEEN_FILE = "notes.json";
 const MARK_FILE = "ended";
 /** A restore writes the old book's key to this file, whether or not the new book is given it. */
 const RECEIPT_KEY_FILE = "receipts.key";
-const REPLACE = "Replace this node, or restore a backup: see docs/operate/damage.md";
+const REPLACE = "Replace this node, or restore a backup: see docs/operate/disaster-recovery.md";
 
 export async function writeOrigin(dataDir: string, origin: Origin): Promise<void> {
   await writeDurably(join(dataDir, ORIGIN_FILE), `${JSON.stringify(origin)}\n`);

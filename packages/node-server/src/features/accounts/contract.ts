@@ -18,7 +18,7 @@ export const ACCOUNT_ROUTES = {
   "GET /api/balance": {
     summary: "Own balance",
     description:
-      "A user's first request opens the account with the welcome gift. docs/rules/betting-rules.md " +
+      "A user's first request opens the account with the welcome gift. docs/reference/betting-rules.md " +
       "says what is `withdrawable`. If withdrawing all of that would need a review, `withoutReview` is the most that needs none.",
     query: ReadQuery,
     answer: BalanceAnswer,

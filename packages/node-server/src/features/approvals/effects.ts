@@ -24,7 +24,7 @@ export type EffectOf<Request> = (
 /** No preview has this hash. A request whose effect nobody can have seen is bound to it. */
 const UNSEEN = "0".repeat(16);
 
-/** Any other route takes nothing from the book that one person can change, or has its bound in docs/rules/security.md. */
+/** Any other route takes nothing from the book that one person can change, or has its bound in docs/security/threat-model.md. */
 export const EFFECTS: {
   readonly [Name in Declaring<{ bindsEffect: true }>]: EffectOf<RequestOf<Declared[Name]>>;
 } = {

@@ -1,5 +1,5 @@
-// When a route with `secondPerson: "ifRisky"` needs two admins. docs/guides/two-admins.md has the same list,
-// and docs/rules/security.md what stays open.
+// When a route with `secondPerson: "ifRisky"` needs two admins. docs/security/two-admins.md has the same list,
+// and docs/security/threat-model.md what stays open.
 import {
   type Book,
   gameId,

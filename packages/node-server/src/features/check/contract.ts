@@ -1,4 +1,4 @@
-// The routes by which the system tells its operator what is wrong: see docs/operate/something-is-wrong.md.
+// The routes by which the system tells its operator what is wrong: see docs/operate/troubleshooting.md.
 import { Finding, Item } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { ReadQuery } from "../../contract/requests.ts";

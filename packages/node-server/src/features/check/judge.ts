@@ -83,7 +83,7 @@ function silent(nodeId: string, observed: Observed): Item {
   const start =
     "Go to its machine, and start it. The command is quorumbook start in the book's folder, unless it has a service. If it does not start, its output says what to do, and so does quorumbook check there. If it runs already, see quorumbook cluster status there, and check the network. If that machine no longer exists,";
   if (!hasJoinedMachines(observed.members))
-    return itemWith(`${start} replace its node, as docs/operate/recovery.md says.`);
+    return itemWith(`${start} replace its node, as docs/operate/disaster-recovery.md says.`);
   if (observed.cluster.leader === null)
     return itemWith(`${start} see to a leader first, because quorumbook join --replace needs one.`);
   return { ...itemWith(`${start} replace it by these steps.`), details: stepsToReplace(nodeId) };

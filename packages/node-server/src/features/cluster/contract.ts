@@ -103,7 +103,7 @@ export const CLUSTER_ROUTES = {
       "Offers payouts for a while, although the store of the backup cannot tell whether this book has ended",
     description:
       "The book's audit log does not record it. A trial restore and a book that is known to have ended get " +
-      "`forbidden`. docs/operate/old-site.md explains the hold.",
+      "`forbidden`. docs/operate/disaster-recovery.md explains the hold.",
     body: LiftBody,
     answer: LiftAnswer,
     access: "admin",

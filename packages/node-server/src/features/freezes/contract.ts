@@ -1,4 +1,4 @@
-// The routes of freezes: see docs/operate/freezes.md.
+// The routes of freezes: see docs/operate/halts.md.
 import { Type } from "typebox";
 import { IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";

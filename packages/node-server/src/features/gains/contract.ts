@@ -1,4 +1,4 @@
-// The routes for gains that nobody has approved: see docs/rules/pending-money.md.
+// The routes for gains that nobody has approved: see docs/reference/withdrawal-checks.md.
 import { APPROVED_CUSTOMERS_MAX } from "@quorumbook/betting-core/internal";
 import { Type } from "typebox";
 import { ReadQuery } from "../../contract/requests.ts";

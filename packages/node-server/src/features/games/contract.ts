@@ -75,7 +75,7 @@ export const GAME_ROUTES = {
     summary: "Opens a game",
     description:
       "The outcomes must differ. A game of the type `outright` with `pricing.odds` pays `line` " +
-      "places. docs/rules/pricing.md explains `pricing`, and docs/rules/draws.md explains `draw`.",
+      "places. docs/reference/pricing.md explains `pricing`, and docs/reference/draws.md explains `draw`.",
     body: GameBody,
     answer: GameAnswer,
     status: 201,

@@ -1,4 +1,4 @@
-// The routes of the guards: see docs/operate/guards.md.
+// The routes of the guards: see docs/operate/settings.md.
 import { Type } from "typebox";
 import { ReadQuery } from "../../contract/requests.ts";
 import { GUARDED_ACTIONS, type Routes } from "../../contract/route.ts";
@@ -36,7 +36,7 @@ export const GUARD_ROUTES = {
     summary: "Replaces the named guards, on all machines",
     description:
       "One admin can tighten a guard. Weakening one takes two admins wherever anything does. " +
-      "A guard cannot be weaker than a variable of the node asks: see docs/operate/guards.md.",
+      "A guard cannot be weaker than a variable of the node asks: see docs/operate/settings.md.",
     body: GuardsBody,
     answer: GuardsAnswer,
     access: "admin",

@@ -20,7 +20,7 @@ export const HOUSE_ROUTES = {
       "its `currency`, which cannot change later. By default, the currency is XXX with 2 decimals, " +
       "`shareBp` is 10000, `saleCutBp` 400 and `timeZone` UTC. The `welcome` gift is 10000, with " +
       "`stakeFirst`. The switches are off, and there is no `stakeMin`, `overroundBp` or `allowance`. " +
-      "docs/rules/pricing.md has the defaults of `pricing`.",
+      "docs/reference/pricing.md has the defaults of `pricing`.",
     body: RulesBody,
     answer: RulesAnswer,
     access: "admin",

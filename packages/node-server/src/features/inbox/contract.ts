@@ -1,4 +1,4 @@
-// The routes of the inbox: see docs/guides/two-admins.md.
+// The routes of the inbox: see docs/security/two-admins.md.
 import { Type } from "typebox";
 import { IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";

@@ -1,4 +1,4 @@
-// The routes that move the limit of a market or a match: see docs/rules/pricing.md.
+// The routes that move the limit of a market or a match: see docs/reference/pricing.md.
 
 import { IdParams } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";

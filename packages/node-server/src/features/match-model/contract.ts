@@ -1,4 +1,4 @@
-// The route of the match model: see docs/rules/match-model.md.
+// The route of the match model: see docs/reference/match-model.md.
 
 import { Type } from "typebox";
 import { ReadQuery } from "../../contract/requests.ts";
@@ -14,7 +14,7 @@ export const MATCH_MODEL_ROUTES = {
     description:
       "`now` asks for prices in play. Its `halfTime` says that the first half is over. An import takes the " +
       "answer's `markets` as they are. Prices that no football match has get `no_fit`. " +
-      "docs/rules/match-model.md explains the model.",
+      "docs/reference/match-model.md explains the model.",
     query: ReadQuery,
     body: closed({
       from: Type.Array(closed({ ...kindFields, odds: Type.Array(Odds, { minItems: 2, maxItems: 3 }) }), {

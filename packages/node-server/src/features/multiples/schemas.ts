@@ -1,4 +1,4 @@
-// Requests and answers about multiples: see docs/rules/multiples.md.
+// Requests and answers about multiples: see docs/reference/accumulators.md.
 import { Type } from "typebox";
 import {
   AcceptPolicy,

@@ -1,4 +1,4 @@
-// The routes about persons and their breaks: see docs/rules/breaks.md.
+// The routes about persons and their breaks: see docs/guides/safer-gambling.md.
 import { Type } from "typebox";
 import { ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";

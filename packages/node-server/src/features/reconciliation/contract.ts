@@ -1,4 +1,4 @@
-// The routes that bring the book into line with the provider: see docs/guides/payments.md and docs/operate/restore.md.
+// The routes that bring the book into line with the provider: see docs/guides/payments.md and docs/operate/disaster-recovery.md.
 import { DryRunQuery, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { ReconcileAnswer, ReconcileBody, ReportAnswer, ReportBody, RestoreAnswer } from "./schemas.ts";
@@ -45,7 +45,7 @@ export const STATEMENT_ROUTES = {
       "A dry run is the preview, in which `change` is what a row does to its customer's balance. While a column " +
       "is not understood, nothing is entered and `warning` names it: answer with `meanings`. `columns` gives " +
       "the same answers the other way round. `file.skipped` counts the rows that move no customer's money, " +
-      "such as fees. docs/operate/statements.md says how a statement is read. " +
+      "such as fees. docs/guides/statements.md says how a statement is read. " +
       "The role `cashier` may use it on ordinary days. The comparison after a restore, and `accept`, need an admin.",
     query: DryRunQuery,
     body: ReconcileBody,

@@ -1,4 +1,4 @@
-// The lists that a licence asks an operator to keep (docs/guides/customers.md), and what customers were refused.
+// The lists that a licence asks an operator to keep (docs/guides/console.md), and what customers were refused.
 import { Type } from "typebox";
 import { Consistency, paging } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";

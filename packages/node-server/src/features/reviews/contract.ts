@@ -1,4 +1,4 @@
-// The routes of payments under review: see docs/rules/reviews.md.
+// The routes of payments under review: see docs/reference/withdrawal-checks.md.
 import { REVIEWS_MAX } from "@quorumbook/betting-core/internal";
 import { Type } from "typebox";
 import { IdParams, ReadQuery } from "../../contract/requests.ts";

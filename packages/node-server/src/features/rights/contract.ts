@@ -1,4 +1,4 @@
-// The route that tells a page what to offer: see docs/rules/accounts.md.
+// The route that tells a page what to offer: see docs/security/accounts.md.
 import { Type } from "typebox";
 import { ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";

@@ -1,4 +1,4 @@
-// The route with which staff find a bet, a multiple or a payment: see docs/guides/customers.md.
+// The route with which staff find a bet, a multiple or a payment: see docs/guides/console.md.
 import { Type } from "typebox";
 import { Consistency } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";

@@ -1,4 +1,4 @@
-// The route that records when a match really began: see docs/rules/starts.md.
+// The route that records when a match really began: see docs/reference/betting-rules.md.
 import { Type } from "typebox";
 import { DryRunQuery, IdParams } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
@@ -11,7 +11,7 @@ export const START_ROUTES = {
     description:
       "The fixture gets this start, and shows it as `realStart`. Bets of a match that is offered in play " +
       "stand. No margin refuses the request. A file of results sends `file` as its `feed`. " +
-      "docs/rules/starts.md has the rules.",
+      "docs/reference/betting-rules.md has the rules.",
     params: IdParams,
     query: DryRunQuery,
     body: closed({

@@ -1,4 +1,4 @@
-// The routes that show who wins, and why: see docs/guides/winners.md.
+// The routes that show who wins, and why: see docs/guides/risk.md.
 import { Type } from "typebox";
 import { Consistency } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";

@@ -23,7 +23,8 @@ export function bookTimeJob(timed: Timed, report: (message: string) => void): Jo
   let wasAhead = false;
   const run = (): void => {
     const note = clockNote(timed);
-    if (note !== undefined && !wasAhead) report(`${note} See "A clock was ahead" in docs/operate/clocks.md.`);
+    if (note !== undefined && !wasAhead)
+      report(`${note} See "A clock was ahead" in docs/operate/outages.md.`);
     wasAhead = note !== undefined;
   };
   return {

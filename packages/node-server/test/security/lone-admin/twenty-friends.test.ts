@@ -1,5 +1,5 @@
 // @module-tag long
-// The bound of docs/rules/reviews.md. One member of staff sends random requests to every route that their role may call,
+// The bound of docs/reference/withdrawal-checks.md. One member of staff sends random requests to every route that their role may call,
 // while twenty friends bet, cash out and withdraw. An honest cashier pays whatever the book lets it claim.
 import { amount, type Command, type RulesChange, SYSTEM, userId } from "@quorumbook/betting-core";
 import { budget, PATIENCE_MS } from "@quorumbook/test-support/budget";

@@ -91,7 +91,7 @@ export class ClusterMachine {
   get #ifDamaged(): string {
     const { nodeId, peers } = this.#machine;
     if (Object.keys(peers).length === 0)
-      return "No other machine has the book. Restore a backup: see docs/operate/restore.md";
+      return "No other machine has the book. Restore a backup: see docs/operate/disaster-recovery.md";
     if (this.#settings.placement?.others.length)
       return "If a majority of the machines runs without this one, give it an empty disk. It then joins again";
     return `If a majority of the machines runs without this one, let it join again from an empty folder: ${typedCommand(`join --replace ${nodeId}`)}\n  If it was removed or replaced already, leave --replace out`;

@@ -57,7 +57,7 @@ export async function rotateCommand(
   const [dataDir, stolen] = [readDataDir(env), options.get("stolen")?.trim()];
   if (stolen !== undefined && readMachine(dataDir) === undefined)
     throw new CommandError(
-      `${dataDir} belongs to no cluster, so there is no machine to remove. See docs/operate/stolen-machine.md`,
+      `${dataDir} belongs to no cluster, so there is no machine to remove. See docs/security/secrets.md`,
     );
   const cluster = ClusterValues.at(dataDir);
   if (stolen !== undefined) await removeStolen(cluster, stolen, say);

@@ -63,7 +63,7 @@ Without --book, it takes the book that replaced the others at the address, or th
 --accept-gaps goes on without the entries or changes of accounts after a damaged one, without accounts or receipt key if
 no copy is sound, and without missing files of the folder archive next to a backup file.
 A broken download continues where it stopped, and a silent store is tried again for at least a minute.
-A restored book ends the old one at its QUORUMBOOK_BACKUP_URL. docs/operate/restore.md has the procedures.`;
+A restored book ends the old one at its QUORUMBOOK_BACKUP_URL. docs/operate/disaster-recovery.md has the procedures.`;
 
 export function restoreCommand(program: Command, shell: Shell): void {
   withSource(

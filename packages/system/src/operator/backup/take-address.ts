@@ -1,4 +1,4 @@
-// A restore takes the address of a backup from the books that have it. docs/operate/old-site.md explains the mark.
+// A restore takes the address of a backup from the books that have it. docs/operate/disaster-recovery.md explains the mark.
 import type { KeyObject } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import {

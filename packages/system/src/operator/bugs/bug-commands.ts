@@ -1,4 +1,4 @@
-// `quorumbook bug-report` and `replay-bug`: see docs/operate/bug-reports.md.
+// `quorumbook bug-report` and `replay-bug`: see docs/operate/halts.md.
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Command } from "commander";
@@ -30,7 +30,7 @@ export function bugCommands(program: Command, shell: Shell): void {
       shell.readPath,
     )
     .option("--out <file>", "where to write it (default: quorumbook-bug-ENTRY.gz)", shell.readPath)
-    .addHelpText("after", `\nThe system may run meanwhile. See docs/operate/bug-reports.md.\n${CONTENT}`)
+    .addHelpText("after", `\nThe system may run meanwhile. See docs/operate/halts.md.\n${CONTENT}`)
     .action(async (index: number | undefined, options: { data?: string; out?: string }, command: Command) => {
       const root = options.data ?? (shell.env["QUORUMBOOK_NODE_DATA"] || readDataDir(shell.env));
       const failed = await findFailure(root, index);

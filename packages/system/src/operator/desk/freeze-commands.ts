@@ -1,4 +1,4 @@
-// `quorumbook freezes` and `unfreeze`: see docs/operate/freezes.md.
+// `quorumbook freezes` and `unfreeze`: see docs/operate/halts.md.
 import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";

@@ -1,4 +1,4 @@
-// `quorumbook guards`: see docs/operate/guards.md.
+// `quorumbook guards`: see docs/operate/settings.md.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Guards } from "@quorumbook/betting-core";
 import { changedGuards, weakerGuards } from "@quorumbook/betting-core/internal";

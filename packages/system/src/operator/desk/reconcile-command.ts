@@ -52,7 +52,7 @@ const STATEMENT_BYTES_MAX = 1_000_000;
 
 const HELP = `
 It confirms the payments that a statement shows beyond doubt. At a terminal it shows a preview first, and asks. If a row needs
-a person, it ends with 3: decide that row, and run it again. docs/operate/statements.md has the rules.
+a person, it ends with 3: decide that row, and run it again. docs/guides/statements.md has the rules.
 
 After a restore it needs an admin, and also enters what the book has lost. Withdrawals then go on if nothing needs a person, or
 with --accept. Without a statement, it shows which time the book lacks, and changes nothing.

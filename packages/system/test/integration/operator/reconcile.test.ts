@@ -1,4 +1,4 @@
-// From a restore to a book that pays again, with the commands of docs/operate/restore.md.
+// From a restore to a book that pays again, with the commands of docs/operate/disaster-recovery.md.
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

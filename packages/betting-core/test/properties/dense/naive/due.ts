@@ -1,4 +1,4 @@
-// What a bet is due, written from docs/rules/due.md and not from the book's code. Money is BigInt, factors are
+// What a bet is due, written from docs/reference/settlement.md and not from the book's code. Money is BigInt, factors are
 // fractions, every line is listed, and every answer is made again from the record and the facts.
 
 export interface Moment {

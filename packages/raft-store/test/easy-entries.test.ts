@@ -1,5 +1,6 @@
 // @module-tag long
 // The easy entries check what they can: the codec, the results of `createMachine`, and two mistakes in the simulator.
+import { runInNewContext } from "node:vm";
 import { type AppliedEntry, createMachine, plainCodec, RaftStore } from "@quorumbook/raft-store";
 import { simulateMachine } from "@quorumbook/raft-store/simulator";
 import { freePort, newFolder } from "@quorumbook/test-support";
@@ -54,6 +55,34 @@ test("three deposits that are sent together are told three balances", async () =
   );
   const answers = await Promise.all([1, 2, 3].map((each) => store.submit(each)));
   expect(answers.map(({ result }) => result.balance)).toEqual([1, 2, 3]);
+});
+
+test("a result is copied for its caller, and not during replay", async () => {
+  const ownKeys = vi.fn<() => string[]>(() => []);
+  const members = { a: `127.0.0.1:${await freePort()}` };
+  const options = { clusterId: "easy", nodeId: "a", dataDir: newFolder(), members };
+  for (const run of [1, 2]) {
+    const machine = createMachine({
+      initial: { count: 0 },
+      apply: (state) => (state.count++, new Proxy({}, { ownKeys })),
+    });
+    const store = await RaftStore.open({ ...options, machine });
+    await store.submit(run);
+    await store.close();
+    expect([machine.state.count, ownKeys.mock.calls.length]).toEqual([run, run]);
+  }
+});
+
+test("plain data from another realm is sent and copied, but its classes are not", () => {
+  const codec = plainCodec();
+  const foreign: unknown = runInNewContext(
+    "({ all: [new Map([[1, {}]]), new Set([2]), new Date(3), Uint8Array.of(4)] })",
+  );
+  const own = { all: [new Map([[1, {}]]), new Set([2]), new Date(3), Uint8Array.of(4)] };
+  expect(codec.encode(foreign)).toEqual(codec.encode(own));
+  expect(copyPlain(foreign)).toStrictEqual(own);
+  for (const source of ["new (class Map {})()", "new (class extends Set {})()", "Object.create({})"])
+    expect(() => codec.encode(runInNewContext(source))).toThrow("is an instance of");
 });
 
 test("a copy of a result shares nothing plain with it, at any depth, and leaves instances alone", () => {

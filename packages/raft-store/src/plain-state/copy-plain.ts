@@ -1,3 +1,5 @@
+import { kindOf } from "./kind-of.ts";
+
 /** Copies all that a plain state could hold, however deep. Anything else, such as an instance of a class, stays as it is. */
 export function copyPlain<Value>(value: Value): Value {
   const copies = new Map<object, object>();
@@ -10,10 +12,10 @@ export function copyPlain<Value>(value: Value): Value {
   const whole = copyOf(value) as Value;
   // A map's loop also visits the entries that it adds.
   for (const [part, copy] of copies) {
-    if (part instanceof Map)
-      for (const [key, item] of part) (copy as Map<unknown, unknown>).set(copyOf(key), copyOf(item));
-    else if (part instanceof Set) for (const item of part) (copy as Set<unknown>).add(copyOf(item));
-    else if (!(part instanceof Uint8Array)) {
+    if (copy instanceof Map)
+      for (const [key, item] of part as Map<unknown, unknown>) copy.set(copyOf(key), copyOf(item));
+    else if (copy instanceof Set) for (const item of part as Set<unknown>) copy.add(copyOf(item));
+    else if (!ArrayBuffer.isView(copy)) {
       for (const key of Reflect.ownKeys(part)) {
         const field = Object.getOwnPropertyDescriptor(part, key)!;
         Object.defineProperty(copy, key, "value" in field ? { ...field, value: copyOf(field.value) } : field);
@@ -25,24 +27,24 @@ export function copyPlain<Value>(value: Value): Value {
 
 /** A copy that still lacks its parts. */
 function shellOf(value: object): object | undefined {
-  switch (Object.getPrototypeOf(value)) {
-    case Object.prototype:
+  switch (kindOf(value)) {
+    case "object":
       return {};
-    case null:
+    case "dictionary":
       return Object.create(null) as object;
-    case Array.prototype:
+    case "array":
       return [];
-    case Map.prototype:
+    case "map":
       return new Map();
-    case Set.prototype:
+    case "set":
       return new Set();
-    case Date.prototype:
+    case "date":
       return new Date(value as Date);
-    case Uint8Array.prototype:
+    case "bytes":
       return new Uint8Array(value as Uint8Array);
-    case Buffer.prototype:
+    case "buffer":
       return Buffer.from(value as Buffer);
-    default:
+    case undefined:
       return undefined;
   }
 }

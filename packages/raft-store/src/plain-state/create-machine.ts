@@ -1,4 +1,5 @@
 import { wrong } from "../check-arguments.ts";
+import { LazyResult, lazyVariants } from "../driver/commands/lazy-result.ts";
 import type { AppliedEntry, StateMachine } from "../state-machine.ts";
 import { copyPlain } from "./copy-plain.ts";
 import { decodeState, encodeState } from "./state-codec.ts";
@@ -39,15 +40,20 @@ export function createMachine<State extends object, Command, Result>(
   if (typeof initial !== "object" || initial === null)
     throw wrong("initial", "an object that apply can change, such as { count: 0 }", initial);
   let state = decodeState(encodeState(initial)) as State;
+  // A caller reads the result after later commands of the same batch, which may change the part of the state that it is.
+  const apply = (entry: AppliedEntry<Command>): Result => copyPlain(definition.apply(state, entry));
+  lazyVariants.set(apply, (entry) => {
+    const result = definition.apply(state, entry);
+    // The driver must see a promise, to reject it.
+    return typeof result !== "object" || result instanceof Promise
+      ? result
+      : new LazyResult(() => copyPlain(result));
+  });
   return {
     get state() {
       return state;
     },
-    apply(entry) {
-      const result = definition.apply(state, entry);
-      // A caller reads the result after later commands of the same batch, which may change the part of the state that it is.
-      return typeof result === "object" ? copyPlain(result) : result;
-    },
+    apply,
     snapshot() {
       const text = encodeState(state);
       return {

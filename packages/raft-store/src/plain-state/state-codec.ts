@@ -2,23 +2,14 @@
 // MessagePack lose: an object that stands in two places, -0, and a key such as `__proto__`. Unlike V8's serialiser, it
 // gives the same bytes for the same state, which the simulator compares, and depends on no version of Node.
 
+import { type Kind, kindOf } from "./kind-of.ts";
+
 const FORMAT = "raft-store state 1";
 /** A new process has the stack to read this many levels. */
 const LEVELS_MAX = 500;
 
 /** What JSON lacks is a list that begins with its kind. */
 type Written = null | boolean | number | string | Written[];
-
-const KINDS = new Map<unknown, string>([
-  [Object.prototype, "object"],
-  [null, "dictionary"],
-  [Array.prototype, "array"],
-  [Map.prototype, "map"],
-  [Set.prototype, "set"],
-  [Date.prototype, "date"],
-  [Uint8Array.prototype, "bytes"],
-  [Buffer.prototype, "buffer"],
-]);
 
 /** @throws TypeError that names what cannot be saved */
 export function encodeState(state: object): string {
@@ -66,25 +57,27 @@ export function encodePlain(
     const number = numbers.get(value);
     if (number !== undefined) return ["same", number];
     numbers.set(value, numbers.size);
-    const kind =
-      KINDS.get(Object.getPrototypeOf(value)) ?? refuse(`is an instance of ${value.constructor?.name}`);
-    return [kind, ...partsOf(value)];
+    const kind = kindOf(value) ?? refuse(`is an instance of ${value.constructor?.name}`);
+    return [kind, ...partsOf(value, kind)];
   }
 
-  function partsOf(value: object): Written[] {
-    if (value instanceof Uint8Array) return [Buffer.from(value).toString("base64")];
+  function partsOf(value: object, kind: Kind): Written[] {
+    if (kind === "bytes" || kind === "buffer") return [Buffer.from(value as Uint8Array).toString("base64")];
     const keys = Reflect.ownKeys(value);
     if (Array.isArray(value)) {
       if (keys.length !== value.length + 1 || keys.at(-1) !== "length")
         refuse("is an array with gaps or named fields");
       return value.map((item, at) => writeAt(at, item));
     }
-    if (keys.length > 0 && [Map, Set, Date].some((kind) => value instanceof kind))
+    if (keys.length > 0 && ["map", "set", "date"].includes(kind))
       refuse(`has the stray field ${String(keys[0])}`);
-    if (value instanceof Date) return [write(value.getTime())];
-    if (value instanceof Set) return Array.from(value, (item, at) => writeAt(at, item));
-    if (value instanceof Map)
-      return [...value].flatMap(([key, item]) => [writeAt(key, key), writeAt(key, item)]);
+    if (kind === "date") return [write((value as Date).getTime())];
+    if (kind === "set") return Array.from(value as Set<unknown>, (item, at) => writeAt(at, item));
+    if (kind === "map")
+      return [...(value as Map<unknown, unknown>)].flatMap(([key, item]) => [
+        writeAt(key, key),
+        writeAt(key, item),
+      ]);
     return keys.flatMap((key) => {
       const field = Object.getOwnPropertyDescriptor(value, key);
       if (typeof key === "symbol" || field?.enumerable !== true || !("value" in field))

@@ -1,9 +1,10 @@
 import { whyNoSnapshots } from "../../check-arguments.ts";
 import type { Entry } from "../../core/entry.ts";
 import type { Run } from "../../core/run.ts";
-import type { CommandCodec, SnapshotView, StateMachine } from "../../state-machine.ts";
+import type { AppliedEntry, CommandCodec, SnapshotView, StateMachine } from "../../state-machine.ts";
 import type { SetAsideOptions } from "../../set-aside.ts";
 import type { NodeSetAside } from "../aside/obeying-machine.ts";
+import { lazyVariants } from "./lazy-result.ts";
 import { PredecodedCommands } from "./predecoded-commands.ts";
 import type { NodeMachine } from "./replica.ts";
 import { RaftError } from "../../errors.ts";
@@ -14,10 +15,12 @@ export function commandMachine<Command, Result>(
   codec: CommandCodec<Command>,
 ): NodeMachine {
   const ahead = new PredecodedCommands(codec);
-  const apply = (entry: Entry, version: number): Result => {
+  const apply = (entry: Entry, version: number): unknown => {
     const { index, term, at } = entry;
     try {
-      return synchronous("apply", machine.apply({ index, term, at, command: ahead.take(entry), version }));
+      const applied = { index, term, at, command: ahead.take(entry), version };
+      const lazy = lazyVariants.get(Reflect.get(machine, "apply"));
+      return synchronous("apply", lazy ? lazy(applied as AppliedEntry<never>) : machine.apply(applied));
     } catch (error) {
       throw namingEntry(error, index);
     }

@@ -5,6 +5,7 @@ import { type Pending, ProposalTracker, type Settlement } from "../../core/propo
 import type { Run, RunHead } from "../../core/run.ts";
 import { noLeaderError, RaftError } from "../../errors.ts";
 import type { Term, UnixMillis } from "../../units.ts";
+import { readResult } from "./lazy-result.ts";
 
 /** The callbacks of a command: exactly one of the two is called, once. */
 export interface Submitter {
@@ -146,7 +147,7 @@ export class Submissions {
     this.#bytes -= bytes;
     switch (settlement.outcome) {
       case "committed":
-        return submitter.applied(settlement.entry, result);
+        return submitter.applied(settlement.entry, readResult(result));
       case "refused":
         return submitter.failed(refusalError(settlement.reason));
       case "unknown":

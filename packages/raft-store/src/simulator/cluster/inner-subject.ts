@@ -4,6 +4,7 @@ import { FIRST_MACHINE_VERSION } from "../../core/machine-version-codec.ts";
 import { below, type Random } from "../../core/random.ts";
 import { Run } from "../../core/run.ts";
 import { commandMachine } from "../../driver/commands/command-machine.ts";
+import { readResult } from "../../driver/commands/lazy-result.ts";
 import { messagePack } from "../../message-pack.ts";
 import type { CommandCodec, SnapshotView } from "../../state-machine.ts";
 import { between, chance, pick } from "./chance.ts";
@@ -57,7 +58,7 @@ export class InnerSubject {
     const machine = commandMachine(own, this.codec);
     if (version > FIRST_MACHINE_VERSION) machine.onVersion?.(version);
     for (const entry of this.#log)
-      yield machine.apply({ ...entry, data: new Uint8Array(entry.data) }, version);
+      yield readResult(machine.apply({ ...entry, data: new Uint8Array(entry.data) }, version));
   }
 
   machine(): InnerMachine {
@@ -72,7 +73,7 @@ export class InnerSubject {
         // A machine may keep the bytes of a command, and change them.
         const copies = entries.map((entry) => ({ ...entry, data: new Uint8Array(entry.data) }));
         if (machine.applyRuns === undefined)
-          return copies.map((entry) => comparable(machine.apply(entry, version)));
+          return copies.map((entry) => comparable(readResult(machine.apply(entry, version))));
         return machine
           .applyRuns(
             copies.map((entry) => Run.of(entry)),

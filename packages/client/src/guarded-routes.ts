@@ -24,6 +24,7 @@ export const GUARDED_ROUTES: readonly string[] = [
   "POST /api/admin/seasons",
   "POST /api/admin/users/:id/credit",
   "POST /api/admin/users/:id/lift-break",
+  "POST /api/admin/users/:id/reverse-credit",
   "POST /api/admin/users/:id/unlink",
   "POST /api/admin/users/:id/write-off",
   "POST /api/facts",

@@ -3,6 +3,7 @@
 import type { ArrivingGame } from "../features/archive/arriving-game.ts";
 import { ArchivedTable } from "../features/archived-rows/archived-table.ts";
 import { type ClusterRecord, RECORDS } from "../features/cluster-settings/records-table.ts";
+import { CREDITS } from "../features/credits/credits-table.ts";
 import { TermsTable } from "../features/customers/terms-table.ts";
 import { TERMS } from "../features/customers/terms.ts";
 import { type DescriptionPart, DESCRIPTIONS } from "../features/descriptions/descriptions-table.ts";
@@ -178,6 +179,7 @@ export class BookState extends KernelState {
   readonly daySums = new DaySums(this.hasher);
   readonly waiting = new WaitingTable(this.hasher);
   readonly descriptions = new RecordTable<readonly DescriptionPart[]>(this.hasher, DESCRIPTIONS);
+  readonly credits = new ArchivedTable(this.hasher, this.files, CREDITS);
 
   // These follow from the tables, so no snapshot or digest has them.
   readonly multiplesIndex: MultiplesIndex = new MultiplesIndex(this);
@@ -246,6 +248,7 @@ export class BookState extends KernelState {
       this.daySums,
       this.betKeys,
       this.descriptions,
+      this.credits,
     ];
   }
 

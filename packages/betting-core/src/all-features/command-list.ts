@@ -16,6 +16,7 @@ import { putRecord } from "../features/cluster-settings/put-record.ts";
 import { voidBet } from "../features/corrections/void-bet.ts";
 import { voidSale } from "../features/corrections/void-sale.ts";
 import { creditCustomer } from "../features/credits/credit-customer.ts";
+import { reverseCredit } from "../features/credits/reverse-credit.ts";
 import { setTerms } from "../features/customers/set-terms.ts";
 import { writeOff } from "../features/customers/write-off.ts";
 import { describeGame } from "../features/descriptions/describe-game.ts";
@@ -178,4 +179,5 @@ export const COMMAND_LIST = [
   adjustPoints,
   describeGame,
   creditCustomer,
+  reverseCredit,
 ] as const;

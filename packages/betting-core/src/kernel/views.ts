@@ -179,8 +179,12 @@ export interface TransactionView {
   readonly paymentId?: number;
   /** The gift is an allowance, not that of a new account. */
   readonly allowance?: true;
-  /** The adjustment is a credit that an admin has given. */
+  /** The adjustment is a credit that an admin has given, or its reversal if the amount is negative. */
   readonly credit?: true;
+  /** Identifies that credit for `reverseCredit`; from version 8 on. */
+  readonly creditId?: number;
+  /** Why the credit was reversed. */
+  readonly reason?: string;
   /** The gift, which may be negative, levels the balance for a new season or offsets a correction of an earlier one. */
   readonly season?: "start" | "offset";
   readonly multipleId?: number;

@@ -43,7 +43,9 @@ export function archiveOf(state: BookState): Archive {
       for (let row = archive.segment(archive.forgotten).ledger + 1; row <= end; row++) {
         const posting = files.posting(row);
         if (posting.account === 0 || !isPosted(posting)) continue;
-        yield Object.assign(transactionView(row, posting), { userId: accounts.nameOf(posting.account) });
+        yield Object.assign(transactionView(state, row, posting), {
+          userId: accounts.nameOf(posting.account),
+        });
       }
     },
   };

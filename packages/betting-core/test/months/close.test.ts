@@ -30,6 +30,12 @@ test("its log index gives a close again, and a later correction belongs to its o
   expect(whole).toMatchObject({ result: -1_000, bets: [{ status: "won", paid: 2_000 }] });
   expect(readClose(desk.book, month(0))).toEqual(whole);
   expect(readClose(desk.book, month(1)).bets).toMatchObject([{ status: "lost", paid: 0, result: 2_000 }]);
+  expect(early.bets[0]?.markets).toBe("Arsenal – Chelsea: Result / Arsenal");
+  expect([early, whole, readClose(desk.book, month(1))].map(({ bets }) => bets[0]?.settledAt)).toEqual([
+    undefined,
+    month(1).from - 1,
+    month(1).from,
+  ]);
   expect(readClose(desk.book, month(2))).toMatchObject({ index: 0, journal: [], bets: [] });
 });
 

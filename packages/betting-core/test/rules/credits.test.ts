@@ -1,8 +1,10 @@
 // @module-tag feature
 import { expect, test } from "vitest";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { userId } from "../../src/index.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { command, deskWith, GIFT, match, reason, RESULT } from "../contract/desk.ts";
+import { readClose } from "../months/read-close.ts";
 
 const ALICE = userId("alice");
 const credit = (amount: number, more = {}) => ({ userId: ALICE, amount, reason, ...more });
@@ -74,4 +76,97 @@ test("a welcome gift that must be staked first does not lock it", () => {
   const desk = opened({ rules: { welcome: { amount: 1_000, stakeFirst: true } } });
   desk.accept("creditCustomer", credit(250));
   expect(desk.book.account(ALICE)?.withdrawable).toBe(250);
+});
+
+const reversal = (amount: number, more = {}) => credit(amount, { creditId: 1, reason: "A typo", ...more });
+
+function credited(config?: Parameters<typeof deskWith>[1]) {
+  const desk = opened(config);
+  desk.accept("creditCustomer", credit(250));
+  return desk;
+}
+
+test("a reversal returns the money to the house, with a reason for the customer and a line in the close", () => {
+  const desk = credited();
+  const { book } = desk;
+  const house = book.totals().house + 225;
+  expect(desk.accept("reverseCredit", reversal(225))).toMatchObject({ balance: GIFT + 25 });
+  expect(book.totals().house).toBe(house);
+  const [taken, given] = book.transactions(ALICE).items;
+  expect(taken).toMatchObject({
+    cause: "adjustment",
+    credit: true,
+    creditId: 1,
+    amount: -225,
+    reason: "A typo",
+  });
+  expect([given?.creditId, given?.reason]).toEqual([1, undefined]);
+  expect(book.houseStatement({}).items[0]).toMatchObject({ cause: "credit", amount: 225 });
+  expect(readClose(book, { from: 0, until: book.at + 1 }).lines).toMatchObject({
+    credits: { balances: 250 },
+    creditsReversed: { balances: -225, house: 225, bank: 0 },
+  });
+});
+
+test("reversals add up to at most the credit", () => {
+  const desk = credited();
+  desk.accept("reverseCredit", reversal(200));
+  expect(desk.refusal("reverseCredit", reversal(51))).toMatchObject({ path: "amount" });
+  desk.accept("reverseCredit", reversal(50));
+  expect(desk.gain()).toBe(0);
+});
+
+test("a reversal takes only the free balance, and no locked gift", () => {
+  const desk = credited({ rules: { welcome: { amount: 1_000, stakeFirst: true } } });
+  desk.accept("withdraw", { actor: ALICE, amount: 150 });
+  const refusal = { code: "insufficient_balance", balance: 1_100, withdrawable: 100 };
+  expect([1, 2].map(() => desk.refusal("reverseCredit", reversal(101, { key: "k" })))).toEqual([
+    refusal,
+    refusal,
+  ]);
+  desk.accept("reverseCredit", reversal(100));
+  expect(desk.book.account(ALICE)).toMatchObject({ balance: 1_000, withdrawable: 0 });
+});
+
+test("a reversal needs a reason, and this customer's credit from version 8", () => {
+  const desk = credited();
+  desk.accept("openAccount", { actor: "bob" });
+  desk.accept("reverseCredit", reversal(1));
+  for (const wrong of [{ userId: "bob" }, { userId: "nobody" }, { creditId: 2 }, { creditId: 3 }])
+    expect(desk.refusal("reverseCredit", reversal(1, wrong))).toMatchObject({
+      message: "is not a credit of this customer",
+    });
+  expect(desk.refusal("reverseCredit", reversal(1, { reason: " " }))).toMatchObject({ path: "reason" });
+  const older = credited({ version: 7 });
+  expect(older.answer("reverseCredit", reversal(1))).toBe("book_version");
+  expect(older.book.transactions(ALICE).items[0]).not.toHaveProperty("creditId");
+});
+
+test("a new season ends the time for a reversal", () => {
+  const desk = credited({ rules: { payments: "none" } });
+  desk.accept("startSeason", { season: 2 });
+  expect(desk.refusal("reverseCredit", reversal(1))).toMatchObject({
+    message: "was given in an earlier season",
+  });
+  desk.accept("creditCustomer", credit(250));
+  desk.accept("reverseCredit", reversal(1, { creditId: 2 }));
+});
+
+test("a credit is reversible for 30 days, and the archive keeps a reversal's key and reason", () => {
+  const desk = new ArchivingDesk();
+  desk.policy = { rows: 1 };
+  desk.accept("openAccount", { actor: ALICE });
+  desk.accept("creditCustomer", credit(250));
+  desk.age(29);
+  const first = desk.accept("reverseCredit", reversal(100, { key: "typo" }));
+  for (const days of [1, 400]) {
+    desk.accept("deposit", { actor: ALICE, amount: 1 });
+    desk.age(days);
+    expect(desk.refusal("reverseCredit", reversal(1))).toMatchObject({
+      message: "can be reversed only within 30 days",
+    });
+    expect(desk.accept("reverseCredit", reversal(100, { key: "typo" }))).toEqual(first);
+  }
+  expect(stateOf.get(desk.book)?.credits.isArchived(2)).toBe(true);
+  expect(desk.book.transactions(ALICE).items[2]).toMatchObject({ amount: -100, reason: "A typo" });
 });

@@ -85,6 +85,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     ],
     "POST /api/admin/payments/reconcile": [["two", 0, { accept: reason }]],
     "POST /api/admin/users/:id/credit": [["two", "mule", { amount: MUCH, reason }]],
+    "POST /api/admin/users/:id/reverse-credit": [["two", "mule", { creditId: 1, amount: MUCH, reason }]],
     "POST /api/admin/users/:id/write-off": [["two", "mule", { reason }]],
     "POST /api/admin/freezes/:id/unfreeze": [["two", 1, { reason }]],
     "POST /api/limits/confirm": [["alone", 0, { what: "review" }]],

@@ -7,9 +7,11 @@ export function specialCauseOf({
   amount,
   allowance,
   credit,
+  reason,
   season,
 }: Transaction): string | undefined {
   if (season !== undefined) return money.seasonRows[season];
+  if (credit && amount < 0) return [money.rows.creditReversed, reason].filter(Boolean).join(": ");
   if (credit) return money.rows.credit;
   if (cause === "deposit" && amount < 0) return money.rows.chargeback;
   if (cause === "withdrawal" && amount > 0) return money.rows.returned;

@@ -16,8 +16,12 @@ export const customers = {
   openStake: "In open bets",
   credit: "Give a credit",
   giveCredit: "Give the credit",
-  creditHint:
-    "The house pays this from its free money. The customer does not see the reason. This cannot be undone.",
+  creditHint: "The house pays this from its free money. The customer does not see the reason.",
+  reverse: "Reverse",
+  reverseCredit: "Reverse the credit",
+  reverseHint:
+    "Takes back all or part of it from the free balance, within 30 days and the same season. The customer sees the reason.",
+  reversed: (balance: string) => `Reversed. The balance is now ${balance}.`,
   credited: (balance: string) => `Credited. The balance is now ${balance}.`,
   writeOff: "Write off the debt",
   writeOffAmount: (debt: string) => `Write off ${debt}`,

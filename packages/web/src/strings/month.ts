@@ -29,6 +29,7 @@ export const month = {
     corrections: "Corrections",
     gifts: "Gifts",
     credits: "Credits by hand",
+    creditsReversed: "Credits reversed",
     writeOffs: "Write-offs",
     closing: "Closing balance",
   },

@@ -181,6 +181,7 @@ export const NODE_ROUTES = [
   "GET /api/admin/winners/{id}",
   "PUT /api/admin/winners/{id}/terms",
   "POST /api/admin/users/{id}/credit",
+  "POST /api/admin/users/{id}/reverse-credit",
   "POST /api/admin/users/{id}/write-off",
   "GET /api/admin/users/{id}/person",
   "POST /api/admin/users/{id}/break",

@@ -38,23 +38,14 @@ export const creditCustomer: Declaration<CreditCustomer, Booked> = {
 
   decide(state, command) {
     const { type, actor, userId, amount, reason } = command;
-    const { accounts, counters } = state;
-    const account = accounts.find(userId);
+    const account = state.accounts.find(userId);
     if (account === 0) return invalid("userId", "has no account");
     if (reason.trim() === "") return invalid("reason", "must not be empty");
     if (amount > freeMoneyOf(state)) return underfunded(state, command);
 
-    const before = { balance: state.balanceOf(account), house: counters.house };
-    // A book that has just begun to count profit would take the new balance for paid in, so the old one is stored first.
-    addPaidIn(state, account, 0);
-    const row = state.post(account, CAUSE.credit, 0, amount, 0);
-    counters.house -= amount;
-    // It is the customer's own money, so neither a welcome gift nor a hold can lock it.
-    notePaid(state, account, amount);
-    const after = { amount, balance: before.balance + amount, house: counters.house };
+    const id = state.version < SINCE.creditReversals ? 0 : recordCredit(state, account, amount);
+    const { row, before, after } = postCredit(state, account, CAUSE.credit, id, amount);
     state.note(type, { actor, userId, reason, before, after });
-    state.emitBalance(account, "adjustment");
-    state.emitBook();
     return row;
   },
 
@@ -62,6 +53,28 @@ export const creditCustomer: Declaration<CreditCustomer, Booked> = {
 
   refusal: (state, command, code) => (code === "house_underfunded" ? underfunded(state, command) : undefined),
 };
+
+/** Moves money from the house to the account, or back if `amount` is negative. Returns the ledger row and the audit's facts. */
+export function postCredit(state: BookState, account: number, cause: number, id: number, amount: number) {
+  const { counters } = state;
+  const before = { balance: state.balanceOf(account), house: counters.house };
+  // A book that has just begun to count profit would take the new balance for paid in, so the old one is stored first.
+  addPaidIn(state, account, 0);
+  const row = state.post(account, cause, id, amount, 0);
+  counters.house -= amount;
+  // It is the customer's own money, so neither a welcome gift nor a hold can lock it.
+  notePaid(state, account, amount);
+  state.emitBalance(account, "adjustment");
+  state.emitBook();
+  return { row, before, after: { amount, balance: before.balance + amount, house: counters.house } };
+}
+
+function recordCredit({ credits, seasons, at }: BookState, account: number, amount: number): number {
+  const current = Math.max(1, seasons.count);
+  // A new season resets balances in slices. If this one is still to be reset, the credit ends with the old season.
+  const season = account <= (seasons.get(current)?.unlevelled ?? 0) ? current - 1 : current;
+  return credits.add({ at, account, season, left: amount });
+}
 
 function underfunded(state: BookState, { amount }: CreditCustomer): Rejection {
   return { code: "house_underfunded", house: freeMoneyOf(state), margin: amount };

@@ -17,6 +17,7 @@ import {
 import { Statement } from "../../kernel/ledger/statement.ts";
 import type { ComingRow } from "../../kernel/settlement/coming-rows.ts";
 import type { TransactionView } from "../../kernel/views.ts";
+import { unlessDeleted } from "../../queries/changes/unless-deleted.ts";
 import { NO_ITEMS, type Page, pageOf } from "./paging.ts";
 import { rowToSearchFrom } from "./search-by-date.ts";
 
@@ -44,7 +45,7 @@ export function transactionsPage(
     (row) => {
       const coming = statement.coming(row);
       const posting = coming === undefined ? (ledger.postingOf(row) as Posting) : postingOf(coming);
-      return !isPosted(posting) || posting.at >= to ? undefined : transactionView(row, posting);
+      return !isPosted(posting) || posting.at >= to ? undefined : transactionView(state, row, posting);
     },
     // A cursor of somebody else's list must not lead into it.
     (cursor) => (statement.isOwn(cursor) ? statement.before(cursor) : 0),
@@ -59,7 +60,7 @@ export function postingOf({ owed, settlement: { game, index, at }, balance }: Co
   return { game, cause: owed.cause, reference: owed.bet, index, at, balance, amount: owed.gain };
 }
 
-export function transactionView(row: number, posting: Shown): TransactionView {
+export function transactionView(state: BookState, row: number, posting: Shown): TransactionView {
   const { index, at, cause, amount, balance, game, reference } = posting;
   const ofMultiple = multipleCauseOf(cause);
   return {
@@ -73,8 +74,14 @@ export function transactionView(row: number, posting: Shown): TransactionView {
     ...(ofMultiple && { multipleId: reference }),
     ...(reference > 0 && refersToPayment(cause) && { paymentId: reference }),
     ...(cause === CAUSE.allowance && { allowance: true }),
-    ...(cause === CAUSE.credit && { credit: true }),
+    ...(cause === CAUSE.credit && { credit: true, ...(reference > 0 && { creditId: reference }) }),
+    ...(cause === CAUSE.creditReversal && { credit: true, ...reversalOf(state, reference) }),
     ...(cause === CAUSE.seasonStart && { season: "start" }),
     ...(cause === CAUSE.seasonOffset && { season: "offset" }),
   };
+}
+
+function reversalOf({ credits }: BookState, id: number): Pick<TransactionView, "creditId" | "reason"> {
+  const row = unlessDeleted(() => credits.get(id));
+  return row !== undefined && "reason" in row ? { creditId: row.creditId, reason: row.reason } : {};
 }

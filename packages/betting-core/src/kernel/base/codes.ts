@@ -18,6 +18,7 @@ export type LedgerCause =
   | "seasonStart"
   | "seasonOffset"
   | "credit"
+  | "creditReversal"
   | keyof typeof MULTIPLE_CAUSES;
 
 /** A row of a multiple has its id as the reference. `opens` says whether it adds the cost to the open stake, or takes it out. */
@@ -51,6 +52,7 @@ export const LEDGER_CAUSES = [
   "seasonStart",
   "seasonOffset",
   "credit",
+  "creditReversal",
 ] as const satisfies readonly LedgerCause[];
 
 export const CAUSE: Readonly<Record<LedgerCause, number>> = numbered(LEDGER_CAUSES);
@@ -75,7 +77,8 @@ export function shownCauseOf(cause: number): TransactionCause {
   if (cause === CAUSE.chargeback) return "deposit";
   if (cause === CAUSE.allowance || cause === CAUSE.seasonStart || cause === CAUSE.seasonOffset)
     return "welcome";
-  if (cause === CAUSE.saleUndone || cause === CAUSE.credit) return "adjustment";
+  if (cause === CAUSE.saleUndone || cause === CAUSE.credit || cause === CAUSE.creditReversal)
+    return "adjustment";
   return multipleCauseOf(cause)?.shown ?? (LEDGER_CAUSES[cause] as TransactionCause);
 }
 

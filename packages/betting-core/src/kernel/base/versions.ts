@@ -226,6 +226,12 @@ export const SINCE = {
   credits: 7,
   /** A live score can say that the match waits for a penalty or a video review. */
   stoppages: 7,
+  /** The book records each credit, so that an admin can reverse it. */
+  creditReversals: 8,
+  /** A match records the goals and red cards that were taken back, and a span can be voided in slices. */
+  reversedIncidents: 8,
+  /** A feed's new score does not end a person's stop for a review. */
+  reviewOutlastsGoal: 8,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -178,6 +178,8 @@ export class LedgerTable implements LedgerFields {
     const hasBet =
       reference !== 0 &&
       cause !== CAUSE.welcome &&
+      cause !== CAUSE.credit &&
+      cause !== CAUSE.creditReversal &&
       !refersToPayment(cause) &&
       multipleCauseOf(cause) === undefined;
     const game = !hasBet ? 0 : this.#bets.game.get(reference);

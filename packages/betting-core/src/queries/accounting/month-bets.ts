@@ -5,11 +5,10 @@
 
 import type { Posting } from "../../kernel/archive/segment-layout.ts";
 import { CAUSE, multipleCauseOf } from "../../kernel/base/codes.ts";
-import { ODDS_SCALE } from "../../kernel/base/units.ts";
 import type { BetStatus } from "../../kernel/views.ts";
-import type { ChangeContent, ChangedLeg } from "../changes/change.ts";
 import { ledgerChange } from "../changes/ledger-change.ts";
 import type { Counting } from "../in-steps.ts";
+import { picksOf } from "./bet-picks.ts";
 import { fillPage } from "./fill-page.ts";
 import type { MonthClose } from "./month-close.ts";
 import { movementOf } from "./movement.ts";
@@ -19,7 +18,7 @@ export interface MonthBet {
   readonly id: number;
   readonly userId: string;
   readonly placedAt: number;
-  /** Market, outcome and odds of each leg, such as `12/opt1 @ 2.5`. Names are left out, because staff can change them. */
+  /** Market, outcome and odds of each leg, such as `12/opt1 @ 2.5`. */
   readonly picks: string;
   /** The rows of a multiple do not tell a win from a cash-out, so it is `open` or `settled`. */
   readonly status: BetStatus | "settled";
@@ -29,11 +28,17 @@ export interface MonthBet {
   readonly paid: number;
   /** What the house has won on it in this month. */
   readonly result: number;
+  /** The current names of the picks, in their order. */
+  readonly markets: string;
+  /** When it was last settled, cashed out, voided or corrected. An open bet has none. */
+  readonly settledAt?: number;
 }
 
 /** The sums of the rows that the walk has passed. */
 interface Sums {
   readonly isOfMonth: boolean;
+  /** The time of the newest row. */
+  readonly at: number;
   status: BetStatus | undefined;
   openStake: number;
   paid: number;
@@ -82,16 +87,17 @@ export class MonthBets {
     const { state, rowBefore } = this.close;
     const { account, at, cause, game, reference: id } = posting;
     if (game === 0 && multipleCauseOf(cause) === undefined) return undefined;
-    // These two can throw for a missing file, so they come before any sum changes.
+    // These can throw for a missing file, so they come before any sum changes.
     const { amount, opened, result } = movementOf(state, this.row, posting);
     const change = ledgerChange(state, this.row, posting);
+    const picks = cause === CAUSE.stake || cause === CAUSE.multipleStake ? picksOf(state, change) : undefined;
 
     const [key, isOfMonth] = [game === 0 ? -id : id, this.row > rowBefore];
     const known = this.#unplaced.get(key);
-    const sums: Sums = known ?? { isOfMonth, status: undefined, openStake: 0, paid: 0, result: 0 };
+    const sums: Sums = known ?? { isOfMonth, at, status: undefined, openStake: 0, paid: 0, result: 0 };
     if (known === undefined && isOfMonth) this.#betsWanted++;
     sums.openStake += opened;
-    if (cause !== CAUSE.stake && cause !== CAUSE.multipleStake) {
+    if (picks === undefined) {
       sums.status ??= change.bet?.status;
       sums.paid += amount;
       if (isOfMonth) sums.result += result;
@@ -109,22 +115,13 @@ export class MonthBets {
       id,
       userId: state.accounts.nameOf(account),
       placedAt: at,
-      picks: picksOf(change),
+      ...picks,
       status: openStake === 0 ? status : "open",
       stake: opened,
       openStake,
       paid,
       result: sums.result,
+      ...(openStake === 0 && { settledAt: sums.at }),
     };
   }
-}
-
-function picksOf({ bet, multiple }: ChangeContent): string {
-  if (bet !== undefined)
-    return legText({ picks: [{ gameId: bet.gameId, outcome: bet.outcome! }], odds: bet.odds! });
-  return [...multiple!.legs!, ...(multiple!.places ?? [])].map(legText).join(" | ");
-}
-
-function legText({ picks, odds }: ChangedLeg): string {
-  return `${picks.map(({ gameId, outcome }) => `${gameId}/${outcome}`).join(" & ")} @ ${odds / ODDS_SCALE}`;
 }

@@ -28,6 +28,7 @@ const LINE_OF = {
   seasonStart: "gifts",
   seasonOffset: "gifts",
   credit: "credits",
+  creditReversal: "creditsReversed",
 } as const satisfies Record<LedgerCause, string>;
 
 export type LedgerLine = (typeof LINE_OF)[LedgerCause] | "writeOffs";

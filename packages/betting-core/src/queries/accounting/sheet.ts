@@ -14,6 +14,7 @@ export const CLOSE_LINES = [
   "corrections",
   "gifts",
   "credits",
+  "creditsReversed",
   "writeOffs",
 ] as const;
 

@@ -37,6 +37,7 @@ export const CHANGE_TYPES = [
   "seasonOffset",
   "bookRestored",
   "archiveDeleted",
+  "creditReversed",
 ] as const;
 export type ChangeType = (typeof CHANGE_TYPES)[number];
 

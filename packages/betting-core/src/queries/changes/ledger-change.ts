@@ -27,6 +27,7 @@ const TYPES: Readonly<Record<LedgerCause, ChangeType>> = {
   chargeback: "chargeback",
   allowance: "allowance",
   credit: "credit",
+  creditReversal: "creditReversed",
   seasonStart: "seasonBalance",
   seasonOffset: "seasonOffset",
   stake: "betPlaced",

@@ -88,7 +88,7 @@ function checkMovements({ opening, lines, closing, journal }: Close, rows: reado
 
 function naiveLine(row: TransactionView, rows: readonly TransactionView[]): string {
   const { cause, amount, betId, multipleId, credit, index, seq } = row;
-  if (credit) return "credits";
+  if (credit) return amount < 0 ? "creditsReversed" : "credits";
   if (cause === "welcome") return "gifts";
   if (cause === "deposit" && amount < 0) return "chargebacks";
   if (cause === "adjustment") return (betId ?? multipleId) === undefined ? "writeOffs" : "corrections";

@@ -66,6 +66,14 @@ const STAFFS_MOVES: Record<string, [weight: number, Move]> = {
       }),
   ],
   credit: [0.7, (stage) => stage.send("creditCustomer", { userId: stage.customer(), amount: 250, reason })],
+  reverseCredit: [
+    0.7,
+    (stage) => {
+      const userId = stage.customer();
+      const creditId = stage.book.transactions(userId).items.find((row) => row.credit)?.creditId ?? 1;
+      return stage.send("reverseCredit", { userId, creditId, amount: 125, reason });
+    },
+  ],
   resume: [3, (stage) => stage.send("resumeGame", { gameId: stage.game().id })],
   start: [9, recordStart],
   facts: [4, recordFacts],

@@ -24,6 +24,15 @@ export const CORRECTIONS: Moves = {
     }),
   ],
   creditCustomer: [1, (scene) => ({ userId: scene.customer(), amount: scene.dice.between(1, 900), reason })],
+  reverseCredit: [
+    2,
+    (scene) => ({
+      userId: scene.customer(),
+      creditId: scene.dice.between(1, 2),
+      amount: scene.dice.between(1, 300),
+      reason,
+    }),
+  ],
   writeOff: [1, (scene) => ({ userId: scene.customer(), reason, ...scene.since(4, 30, { debtMax: 500 }) })],
 };
 

@@ -81,7 +81,11 @@ export const TransactionsPage = pageOf(
     betId: Type.Optional(Id),
     paymentId: Type.Optional(Id),
     allowance: Type.Optional(Type.Literal(true)),
-    credit: Type.Optional(Type.Literal(true, { description: "The adjustment is a credit by an admin" })),
+    credit: Type.Optional(
+      Type.Literal(true, { description: "The adjustment is a credit by an admin, or its reversal" }),
+    ),
+    creditId: Type.Optional(Id),
+    reason: Type.Optional(Type.String({ description: "Why the credit was reversed" })),
     season: Type.Optional(Type.Enum(["start", "offset"])),
     multipleId: Type.Optional(Id),
   }),

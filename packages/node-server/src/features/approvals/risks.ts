@@ -84,6 +84,7 @@ export const RISKS: RisksByRoute = {
     return underEveryWord("Every review of profit takes two admins.");
   },
   "POST /api/admin/users/:id/credit": () => underEveryWord("A customer would get the house's money."),
+  "POST /api/admin/users/:id/reverse-credit": () => underEveryWord("A customer would lose credited money."),
   "POST /api/admin/users/:id/lift-break": () => underEveryWord("An exclusion would end early."),
   "POST /api/admin/freezes/:id/unfreeze"({ params }, { book }) {
     // The inbox shows this request in place of the freeze, so it must say which one it is.

@@ -136,6 +136,8 @@ export const MONTH_ROUTES = {
           openStake: Balance,
           paid: Type.With(Balance, { description: "All that its owner had got by the month's end" }),
           result: Type.With(Balance, { description: "What the house has won on it in this month" }),
+          markets: Type.Optional(Type.String({ description: "The current names of the picks" })),
+          settledAt: Type.Optional(Type.With(Time, { description: "When it was last settled or corrected" })),
         }),
       ).properties,
     }),

@@ -72,7 +72,11 @@ export function monthRoutes(app: App, services: Services): void {
         const { items, next } = (await count(walk.page(row, limit, status === "open"))).answer!;
         if (next === undefined) recent.drop(walk);
         return {
-          items: items.map((bet) => ({ ...bet, placedAt: timeToWire(bet.placedAt) })),
+          items: items.map(({ settledAt, ...bet }) => ({
+            ...bet,
+            placedAt: timeToWire(bet.placedAt),
+            ...(settledAt !== undefined && { settledAt: timeToWire(settledAt) }),
+          })),
           nextCursor: next?.toString() ?? null,
         };
       }),
@@ -99,7 +103,10 @@ function closeAnswer(month: string, { close, timeZone, isOver }: Counted) {
     index,
     isFinal: isOver && !close.isCutShort,
     opening: { ...opening, owedToCustomers: owedToCustomers(opening) },
-    movements: [...lines].map(([line, amounts]) => ({ line, ...amounts })),
+    // A month without reversals keeps the rows that existing spreadsheets expect.
+    movements: [...lines]
+      .filter(([line, { house }]) => line !== "creditsReversed" || house !== 0)
+      .map(([line, amounts]) => ({ line, ...amounts })),
     closing: { ...closing, owedToCustomers: owedToCustomers(closing) },
     result,
   };

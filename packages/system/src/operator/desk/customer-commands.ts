@@ -75,6 +75,13 @@ export function customerCommands(program: Command, onDesk: OnDesk): void {
       .requiredOption("--reason <text>", "kept in the audit log"),
     giveCredit,
   );
+  onDesk(
+    withApproval(withPreview(command("reverse-credit", "take back a mistaken credit, within 30 days")))
+      .argument("<credit>", 'its number in "customer statement"', readCount)
+      .argument("<amount>", "how much of it to take back, such as 25.00")
+      .requiredOption("--reason <text>", "shown to the customer"),
+    reverseCredit,
+  );
   personCommands(command, onDesk);
   onDesk(withPreview(command("erase", "disable the account and delete its personal data")), erase);
 
@@ -167,12 +174,14 @@ async function listTransactions(
     (commands, cursor) => commands.customerTransactions(id, { to, cursor }),
     limit,
   );
-  const rows = items.map(({ at, cause, credit, amount, balance, betId, multipleId }) => [
+  const rows = items.map(({ at, cause, credit, creditId, amount, balance, betId, multipleId }) => [
     at,
     credit ? "credit" : cause,
     desk.money(amount),
     desk.money(balance),
-    multipleId === undefined ? String(betId ?? "") : `accumulator ${multipleId}`,
+    multipleId === undefined
+      ? String(betId ?? (creditId ? `credit ${creditId}` : ""))
+      : `accumulator ${multipleId}`,
   ]);
   output.answer({ items }, table([["time", "cause", "amount", "balance", "bet"], ...rows]));
 }
@@ -236,12 +245,29 @@ async function giveCredit(
 ): Promise<void> {
   const body = { amount: readAmount(typed, desk.decimals), reason: options.reason };
   const params = { id: await userIdOf(desk, name) };
-  const words = `The house gives ${desk.money(body.amount)} to ${name}. This cannot be undone.`;
+  const words = `The house gives ${desk.money(body.amount)} to ${name}.`;
   if (!(await confirm(output, options, { json: { ...params, ...body }, words }))) return;
   const done = await desk.ask((commands, key) =>
     commands.call("POST /api/admin/users/:id/credit", { params, body }, key),
   );
   output.answer(done, `Credited: ${desk.money(body.amount)}. Balance: ${desk.money(done.balance)}.`);
+}
+
+async function reverseCredit(
+  { desk, output }: Context,
+  name: string,
+  creditId: number,
+  typed: string,
+  options: PreviewOptions & { readonly reason: string },
+): Promise<void> {
+  const body = { creditId, amount: readAmount(typed, desk.decimals), reason: options.reason };
+  const params = { id: await userIdOf(desk, name) };
+  const words = `The house takes back ${desk.money(body.amount)} of credit ${creditId} from ${name}, who sees the reason.`;
+  if (!(await confirm(output, options, { json: { ...params, ...body }, words }))) return;
+  const done = await desk.ask((commands, key) =>
+    commands.call("POST /api/admin/users/:id/reverse-credit", { params, body }, key),
+  );
+  output.answer(done, `Reversed: ${desk.money(body.amount)}. Balance: ${desk.money(done.balance)}.`);
 }
 
 async function erase({ desk, output }: Context, name: string, options: PreviewOptions): Promise<void> {

@@ -21,6 +21,7 @@ const PAGES_PER_NOTE = 50;
 const JOURNAL_LABELS = ["index", "at", "line", "userId", "betId", "multipleId", "paymentId"] as const;
 const BET_LABELS = ["kind", "id", "userId", "placedAt", "picks", "status"] as const;
 const BET_AMOUNTS = ["stake", "openStake", "paid", "result"] as const;
+const BET_APPENDED = ["markets", "settledAt"] as const;
 
 export function sheetOf({ opening, movements, closing }: Close) {
   return [{ line: "opening", ...opening }, ...movements, { line: "closing", ...closing }];
@@ -38,13 +39,15 @@ export async function writeMonthFiles(
     labels: readonly Label[],
     amounts: readonly Amount[],
     pages: NoInfer<Pages<Partial<Record<Label, Cell> & Record<Amount, number>>>>,
+    appended: readonly Label[] = [],
   ): Promise<void> => {
     async function* chunks(): AsyncGenerator<Uint8Array> {
-      yield Buffer.from(writeTable([[...labels, ...amounts]], locale));
+      yield Buffer.from(writeTable([[...labels, ...amounts, ...appended]], locale));
       for await (const rows of pages) {
         const cells = rows.map((row): Cell[] => [
           ...labels.map((name) => row[name] ?? ""),
           ...amounts.map((name) => (row[name] === undefined ? "" : { units: row[name], decimals })),
+          ...appended.map((name) => row[name] ?? ""),
         ]);
         yield Buffer.from(writeTable(cells, locale).replace(/^\uFEFF/, ""));
       }
@@ -78,8 +81,8 @@ export async function writeMonthFiles(
 
   await mkdir(folder, { recursive: true });
   await write("journal.csv", JOURNAL_LABELS, CLOSE_ACCOUNTS, journal);
-  await write("bets.csv", BET_LABELS, BET_AMOUNTS, bets());
-  await write("open-bets.csv", BET_LABELS, BET_AMOUNTS, bets({ status: "open" }));
+  await write("bets.csv", BET_LABELS, BET_AMOUNTS, bets(), BET_APPENDED);
+  await write("open-bets.csv", BET_LABELS, BET_AMOUNTS, bets({ status: "open" }), BET_APPENDED);
   await write(
     "close.csv",
     ["firstDay", "timeZone", "logIndex", "currency", "line"],

@@ -127,7 +127,8 @@ function addMovement(figures: Figures, { line, amount, result }: Movement): void
   if (line === "stakes") {
     figures.bets += 1;
     figures.turnover -= amount;
-  } else figures[line] += line === "withdrawals" || line === "chargebacks" ? -amount : amount;
+  } else if (line === "creditsReversed") figures.credits += amount;
+  else figures[line] += line === "withdrawals" || line === "chargebacks" ? -amount : amount;
 }
 
 /** One customer's debt does not lower what the house owes the others, so the two are kept apart. */

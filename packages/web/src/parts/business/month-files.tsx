@@ -22,6 +22,7 @@ const JOURNAL_COLUMNS = columnsOf(
 const BET_COLUMNS = columnsOf(
   ["kind", "id", "userId", "placedAt", "picks", "status"],
   ["stake", "openStake", "paid", "result"],
+  ["markets", "settledAt"],
 );
 
 export function sheetOf({ opening, movements, closing }: Close) {
@@ -75,10 +76,12 @@ function requestOf({ month, timeZone, index }: Close, cursor: string | null, mor
 function columnsOf<Label extends string, Amount extends string>(
   labels: readonly Label[],
   amounts: readonly Amount[],
+  appended: readonly Label[] = [],
 ) {
   const columns: Record<string, (row: Partial<Record<Label, Cell> & Record<Amount, number>>) => Cell> = {};
   for (const name of labels) columns[name] = (row) => row[name];
   for (const name of amounts)
     columns[name] = (row) => (row[name] === undefined ? null : { money: row[name] });
+  for (const name of appended) columns[name] = (row) => row[name];
   return columns;
 }

@@ -1,13 +1,15 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
+import type { Transaction } from "@quorumbook/client";
 import { commands, notices, rules } from "../../client.ts";
 import { formText } from "../../input/form-text.ts";
 import { may } from "../../may.ts";
 import { strings } from "../../strings/staff.ts";
-import { formatMoney, parseMoney } from "../../text/money.ts";
+import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { Field } from "../controls/field.tsx";
 import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 
 const ROUTE = "POST /api/admin/users/:id/credit";
+const REVERSE = "POST /api/admin/users/:id/reverse-credit";
 const { columns, customers: words } = strings;
 
 export function CreditButton({ userId, onChange }: { userId: string; onChange: () => void }) {
@@ -29,6 +31,37 @@ export function CreditButton({ userId, onChange }: { userId: string; onChange: (
       }}
     >
       <Field name="amount" label={columns.amount} inputMode="decimal" required />
+    </ActionButton>
+  );
+}
+
+export function ReverseCreditButton(props: { userId: string; row: Transaction; onChange: () => void }) {
+  const { creditId, amount: credited } = props.row;
+  if (creditId === undefined || credited < 0 || !may(REVERSE)) return null;
+  const send = ({ form, reason, key }: ActionInput) => {
+    const amount = parseMoney(formText(form, "amount"));
+    if (amount === null) return strings.notMoney(columns.amount);
+    return commands.call(REVERSE, { params: { id: props.userId }, body: { creditId, amount, reason } }, key);
+  };
+  return (
+    <ActionButton
+      text={words.reverse}
+      title={words.reverseCredit}
+      action={words.reverseCredit}
+      hint={words.reverseHint}
+      send={send}
+      onDone={({ balance }) => {
+        notices.show("good", words.reversed(formatMoney(balance)));
+        props.onChange();
+      }}
+    >
+      <Field
+        name="amount"
+        label={columns.amount}
+        inputMode="decimal"
+        defaultValue={editableMoney(credited)}
+        required
+      />
     </ActionButton>
   );
 }

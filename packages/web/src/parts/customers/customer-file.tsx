@@ -15,7 +15,7 @@ import { PagedTable } from "../staff/paged.tsx";
 import { Figures, Panel, Signed } from "../staff/panel.tsx";
 import { Pending, Trouble } from "../staff/trouble.tsx";
 import { useThrottled } from "../controls/use-throttled.ts";
-import { CreditButton } from "./credit-button.tsx";
+import { CreditButton, ReverseCreditButton } from "./credit-button.tsx";
 import { CustomerAccess } from "./customer-access.tsx";
 import { HouseTerms, OwnLimits } from "./customer-terms.tsx";
 import { Story } from "./story.tsx";
@@ -68,7 +68,7 @@ export function CustomerFile({ userId, wanted }: { userId: string; wanted: strin
             <TryPicks customer={customer} revision={bookIndex} />
             <PersonPanel userId={userId} revision={bookIndex} onChanged={reload} />
             <HouseTerms customer={customer} onChange={reload} />
-            <Statement customer={customer} to={to} />
+            <Statement onChange={reload} customer={customer} to={to} />
           </>
         )}
         <CustomerAccess key={userId} userId={userId} revision={bookIndex} />
@@ -138,7 +138,15 @@ function WhyLocked({ customer: { balance, withdrawable, heldGains, pending } }: 
   );
 }
 
-function Statement({ customer: { userId, seq }, to }: { customer: Customer; to: string | undefined }) {
+function Statement({
+  customer: { userId, seq },
+  to,
+  onChange,
+}: {
+  customer: Customer;
+  to: string | undefined;
+  onChange: () => void;
+}) {
   const pagesOf = (limit: number) => (cursor: string | null) =>
     commands.customerTransactions(userId, { cursor, to, limit });
   return (
@@ -171,7 +179,12 @@ function Statement({ customer: { userId, seq }, to }: { customer: Customer; to: 
           {
             name: columns.what,
             kind: "title",
-            cell: (row) => specialCauseOf(row) ?? words.movement(words.causes[row.cause], row),
+            cell: (row) => (
+              <>
+                {specialCauseOf(row) ?? words.movement(words.causes[row.cause], row)}{" "}
+                <ReverseCreditButton userId={userId} row={row} onChange={onChange} />
+              </>
+            ),
           },
           { name: columns.time, cell: ({ at }) => formatTime(at) },
           { name: columns.amount, kind: "number", cell: ({ amount }) => <Signed amount={amount} /> },

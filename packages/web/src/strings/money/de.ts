@@ -46,6 +46,7 @@ export const de: typeof en = {
   seasonRows: { start: "Neue Saison", offset: "Ausgleich für eine frühere Saison" },
   rows: {
     credit: "Gutschrift",
+    creditReversed: "Gutschrift storniert",
     chargeback: "Rückbuchung",
     returned: "Auszahlung zurück",
     allowance: "Spielgeld aufgefüllt",

@@ -42,6 +42,7 @@ export const en = {
   seasonRows: { start: "New season", offset: "Offset for an earlier season" },
   rows: {
     credit: "Credit",
+    creditReversed: "Credit reversed",
     chargeback: "Chargeback",
     returned: "Withdrawal returned",
     allowance: "Allowance",

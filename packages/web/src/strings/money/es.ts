@@ -43,7 +43,13 @@ export const es: typeof en = {
       "El importe sale de tu saldo de inmediato. Solo puedes cancelar si lo retenemos para revisarlo.",
   },
   seasonRows: { start: "Temporada nueva", offset: "Compensación de una temporada anterior" },
-  rows: { credit: "Abono", chargeback: "Contracargo", returned: "Retirada devuelta", allowance: "Recarga" },
+  rows: {
+    credit: "Abono",
+    creditReversed: "Abono anulado",
+    chargeback: "Contracargo",
+    returned: "Retirada devuelta",
+    allowance: "Recarga",
+  },
   allowance: {
     rule: (amount, days) =>
       `Una vez ${days === 1 ? "al día" : `cada ${days} días`} puedes recargar tu dinero ficticio hasta ${amount}. Las apuestas abiertas cuentan.`,

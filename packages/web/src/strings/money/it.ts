@@ -43,7 +43,13 @@ export const it: typeof en = {
       "L'importo lascia subito il tuo saldo. Puoi annullare solo se lo tratteniamo per una verifica.",
   },
   seasonRows: { start: "Nuova stagione", offset: "Compensazione di una stagione passata" },
-  rows: { credit: "Accredito", chargeback: "Storno", returned: "Prelievo restituito", allowance: "Ricarica" },
+  rows: {
+    credit: "Accredito",
+    creditReversed: "Accredito annullato",
+    chargeback: "Storno",
+    returned: "Prelievo restituito",
+    allowance: "Ricarica",
+  },
   allowance: {
     rule: (amount, days) =>
       `Una volta ${days === 1 ? "al giorno" : `ogni ${days} giorni`} puoi ricaricare il denaro virtuale fino a ${amount}. Le scommesse aperte contano.`,

@@ -77,6 +77,8 @@ export function paidAsDue(stage: Stage): Watcher {
         if (command.type === "startSeason") [seasonIndex, isNewSeason] = [entry.index, true];
         if (command.type === "creditCustomer")
           paidIn.set(command.userId, paidIn.get(command.userId)! + command.amount);
+        if (command.type === "reverseCredit")
+          paidIn.set(command.userId, paidIn.get(command.userId)! - command.amount);
         if (command.type === "voidMultiple" || command.type === "voidMultipleSale")
           posted.get(notes.multiples[command.multipleId - 1]!)!.changedAt = stage.now;
       }

@@ -1,5 +1,6 @@
 import type { Answerer } from "./driver/messages/questions.ts";
 import type { ResolvedTuning } from "./config.ts";
+import type { Fork } from "./core/fork.ts";
 import type { CoreStatus, MemberStatus } from "./core/raft-core.ts";
 import type { DataDirectory } from "./driver/disk/recover.ts";
 import type { MachineVersions } from "./driver/members/machine-versions.ts";
@@ -39,6 +40,7 @@ export interface NodeStatus extends CoreStatus {
   /** Messages that were skipped because a newer program sent them. */
   readonly unknownMessages: number;
   readonly clockOffsetMs: number;
+  readonly fork: Fork | undefined;
   readonly halt: Halt | undefined;
   readonly members: readonly (MemberStatus & { readonly reachable: boolean; readonly lagMs?: number })[];
 }

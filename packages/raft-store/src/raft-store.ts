@@ -459,6 +459,7 @@ export class RaftStore<Command, Result> {
       unknownMessages: rest.unknownMessages,
       clockOffsetMs: rest.clockOffsetMs,
       ...(rest.halt && { halt: rest.halt }),
+      ...(rest.fork && { fork: rest.fork }),
       members: members.map(({ nodeId: id, address, voter, reachable, matchIndex, lagMs }) => ({
         nodeId: id,
         address,

@@ -1,6 +1,6 @@
 import type { Role } from "./core/role.ts";
 import type { Halt } from "./set-aside.ts";
-import type { LogIndex, NodeId, Term } from "./units.ts";
+import type { LogIndex, NodeId, Term, UnixMillis } from "./units.ts";
 
 /** How a node sees itself and the cluster. */
 export interface StoreStatus {
@@ -29,6 +29,11 @@ export interface StoreStatus {
   readonly clockOffsetMs: number;
   /** With `setAside`: the entry at which this node is halted. */
   readonly halt?: Halt;
+  /**
+   * Set while this node is fenced, because `leader` lacks entries that the node has. Its log was committed at least up
+   * to `commitIndex`, and ends at the time `lastAt`. It keeps its files, knows no leader and is not ready.
+   */
+  readonly fork?: { readonly leader: NodeId; readonly commitIndex: LogIndex; readonly lastAt: UnixMillis };
   readonly members: readonly StoreMember[];
 }
 

@@ -16,7 +16,7 @@ const DISPOSABLE = [
   "node1/lookout.json",
 ];
 /** The log and SQLite have tests of their own, and only people read the logs. */
-const LEFT_OUT = /\.log$|sqlite|^node1\/(?:log\/|snapshots\/|applied-|lock$)/;
+const LEFT_OUT = /\.log$|sqlite|^node1\/(?:log\/|snapshots\/|applied-|committed|lock$)/;
 
 function filesOf(machine: Machine): string[] {
   return machine

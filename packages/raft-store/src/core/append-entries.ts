@@ -3,6 +3,7 @@ import { assertInvariant } from "../errors.ts";
 import type { LogIndex, NodeId } from "../units.ts";
 import { commitTo } from "./commitment.ts";
 import type { EntryList } from "./entry.ts";
+import { withLeadership } from "./leaderships.ts";
 import { promisedMs, promiseVote } from "./lease.ts";
 import { appendConfigurations, truncateConfigurations } from "./membership-log.ts";
 import type { AppendEntries } from "./messages.ts";
@@ -29,15 +30,15 @@ export function handleAppendEntries(state: RaftState, from: NodeId, message: App
   state.leader = from;
   state.electionElapsed = 0;
   state.campaignAt = undefined;
+  if (message.leaderships !== undefined) state.leadershipsOfLeader = message.leaderships;
   promiseVote(state);
   state.receivedRound = Math.max(state.receivedRound, message.round);
 
-  // Entries up to our commit index are known to match (§5.4), so skip them. This also handles appends that start in the
+  // Entries up to our commit index are known to match (§5.4, fork.ts), so skip them. This also handles appends that start in the
   // compacted part of our log.
   const startsBeforeCommit = message.prevLogIndex < state.commitIndex;
   const prevIndex = startsBeforeCommit ? state.commitIndex : message.prevLogIndex;
   const entries = message.entries.slice(prevIndex - message.prevLogIndex);
-  if (startsBeforeCommit) checkCommittedEntriesMatch(state, message);
 
   if (!startsBeforeCommit && state.log.termAt(message.prevLogIndex) !== message.prevLogTerm) {
     // §5.3: reject, with a hint at the last index that may match. The leader then needs one probe per term at most.
@@ -116,6 +117,8 @@ function appendNewEntries(state: RaftState, entries: EntryList): void {
   state.log.append(fresh);
   state.out.append(fresh);
   appendConfigurations(state, fresh);
+  for (const run of runsOf(fresh))
+    if (run.type === "noop") state.leaderships = withLeadership(state.leaderships, state.log, run);
 }
 
 /** The index of the first entry that is missing or has a different term. It may be in the middle of a run. */
@@ -133,6 +136,7 @@ function truncateLog(state: RaftState, index: LogIndex): void {
   });
   state.log.truncateFrom(index);
   state.out.truncate(index);
+  state.leaderships = state.leaderships.filter((each) => each.index < index);
   truncateConfigurations(state, index);
 }
 
@@ -140,21 +144,4 @@ function commitPosition(state: RaftState): { index: LogIndex; term: AppendEntrie
   const term = state.log.termAt(state.commitIndex);
   assertInvariant(term !== undefined, "the committed position is in the log", { commit: state.commitIndex });
   return { index: state.commitIndex, term };
-}
-
-/** Leader Completeness (§5.4.3): the leader's entries must match ours at every committed index. */
-function checkCommittedEntriesMatch(state: RaftState, message: AppendEntries): void {
-  for (const entry of message.entries) {
-    if (entry.index > state.commitIndex) return;
-    const localTerm = state.log.termAt(entry.index);
-    assertInvariant(
-      localTerm === undefined || localTerm === entry.term,
-      "a leader holds every committed entry",
-      {
-        index: entry.index,
-        committed: localTerm,
-        sent: entry.term,
-      },
-    );
-  }
 }

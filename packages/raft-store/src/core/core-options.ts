@@ -2,6 +2,7 @@
 import type { NodeId } from "../units.ts";
 import type { Configuration } from "./configuration.ts";
 import type { EntryList, HardState, LogPosition, SnapshotMeta } from "./entry.ts";
+import type { CommitRecord } from "./fork.ts";
 import type { Random } from "./random.ts";
 
 export interface CoreOptions {
@@ -60,4 +61,6 @@ export interface RecoveredState {
   readonly base: LogPosition;
   /** Contiguous after `base`; contains the snapshot's last entry unless `base` is that entry. */
   readonly entries: EntryList;
+  /** What an earlier process knew to be committed. */
+  readonly committed?: CommitRecord;
 }

@@ -191,6 +191,8 @@ export type CoreEvent =
       readonly index: LogIndex;
       readonly digests: ReadonlyMap<NodeId, Uint8Array>;
     }
+  /** The node has fenced itself (fork.ts). */
+  | { readonly type: "ForkFound"; readonly leader: NodeId; readonly commitIndex: LogIndex }
   /** A follower rejects entries that it had acknowledged to this leader: it lost part of its log. Reported once. */
   | { readonly type: "LogRegressed"; readonly nodeId: NodeId; readonly matchIndex: LogIndex }
   | {

@@ -24,7 +24,7 @@ export interface Entry {
   /** Stamped by the leader from its clock; never less than the entry before it. */
   readonly at: UnixMillis;
   readonly type: EntryType;
-  /** Which process proposed it: a random safe integer per process start; 0 for a leader's own `noop`. */
+  /** Which process proposed it: a random safe integer per process start; 0 for a leader's own entries, except its `noop`. */
   readonly session: number;
   /** The proposer's sequence number, unique within a session; 0 for `noop`. */
   readonly seq: number;

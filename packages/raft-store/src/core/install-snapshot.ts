@@ -4,6 +4,7 @@ import type { LogIndex } from "../units.ts";
 import { acknowledge } from "./append-entries.ts";
 import { commitTo } from "./commitment.ts";
 import type { Input } from "./effects.ts";
+import { checkSnapshot } from "./fork.ts";
 import { compactUnversionedStart } from "./machine-version.ts";
 import { dropConfigurationsBefore, resetConfiguration } from "./membership-log.ts";
 import type { RaftState } from "./raft-state.ts";
@@ -24,6 +25,8 @@ export function installSnapshot(
     state.out.event({ type: "SnapshotRefused", index: snapshot.index, reason: "stale-term" });
     return false;
   }
+  checkSnapshot(state, from, snapshot);
+  if (state.fork !== undefined) return false;
   if (term > state.currentTerm || state.role !== "follower") becomeFollower(state, term, from);
   state.leader = from;
   state.electionElapsed = 0;
@@ -42,6 +45,7 @@ export function installSnapshot(
   }
   state.out.snapshot(snapshot, state.commitIndex);
   state.log.reset(snapshot);
+  state.leaderships = state.leadershipsOfLeader.filter(({ index }) => index <= snapshot.index);
   state.readableAfter = snapshot.index;
   state.snapshot = snapshot;
   state.commitIndex = snapshot.index;

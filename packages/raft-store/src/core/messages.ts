@@ -2,6 +2,7 @@
 // `from` replaces the paper's `leaderId` and `candidateId`.
 import type { LogIndex, Term } from "../units.ts";
 import type { EntryList } from "./entry.ts";
+import type { Leadership } from "./leaderships.ts";
 
 /** Asks "would you vote for me in `term`?" without changing any state (thesis §9.6). */
 export interface PreVote {
@@ -45,6 +46,8 @@ export interface AppendEntries {
   /** The leader's latest heartbeat round, a counter that only increases. The reply echoes it (thesis §6.4). */
   readonly round: number;
   readonly entries: EntryList;
+  /** The latest leaderships in the sender's log. They are sent until the follower accepts an append (fork.ts). */
+  readonly leaderships?: readonly Leadership[];
 }
 
 export interface AppendEntriesReply {

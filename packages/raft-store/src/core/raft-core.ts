@@ -17,6 +17,7 @@ import {
   protectsLeader,
 } from "./election.ts";
 import type { Entry, EntryList, SnapshotMeta } from "./entry.ts";
+import { checkAppend, type CommitRecord, commitRecordOf, type Fork } from "./fork.ts";
 import { installSnapshot, handleSnapshotTaken } from "./install-snapshot.ts";
 import { checkState, checkStep, type CoreView } from "./invariants.ts";
 import { leaseEnd } from "./lease.ts";
@@ -115,6 +116,16 @@ export class RaftCore {
   /** Whether the cluster accepts commands, according to this node's log. */
   get hasBegun(): boolean {
     return this.#state.hasBegun;
+  }
+
+  /** Set while this node is fenced. */
+  get fork(): Fork | undefined {
+    return this.#state.fork;
+  }
+
+  /** What the driver should store now and then, and hand to the next process. */
+  get commitRecord(): CommitRecord | undefined {
+    return commitRecordOf(this.#state);
   }
 
   get keepsOldFormats(): boolean {
@@ -268,6 +279,8 @@ export class RaftCore {
   #receive({ from, sender, message, now }: Extract<Input, { type: "message" }>): void {
     const state = this.#state;
     if (isImpostor(state, from, sender, message)) return;
+    if (message.type === "AppendEntries") checkAppend(state, from, message);
+    if (state.fork !== undefined) return;
     const isVoteRequest = message.type === "PreVote" || message.type === "RequestVote";
     if (isVoteRequest && protectsLeader(state, message)) return;
     // §5.1: adopt a higher term. PreVote is the exception, because its term has not started yet.

@@ -12,6 +12,8 @@ import {
 } from "./configuration.ts";
 import type { CoreOptions, RecoveredState } from "./core-options.ts";
 import type { SnapshotMeta } from "./entry.ts";
+import type { CommitRecord, Fork } from "./fork.ts";
+import { type Leadership, withLeadership } from "./leaderships.ts";
 import type { SentRound } from "./lease.ts";
 import { FIRST_MACHINE_VERSION } from "./machine-version-codec.ts";
 import { Output } from "./output.ts";
@@ -51,6 +53,13 @@ export class RaftState {
   /** Entries after this index can be read from disk, even if they are compacted from memory. */
   readableAfter: LogIndex;
 
+  // Stored in the background, as a `CommitRecord` (fork.ts).
+  /** The commit index of an earlier process. It protects entries, but delivers none. */
+  readonly #earlierCommitIndex: number;
+  /** The latest ones in this node's log, oldest first. Compacted ones may be missing. */
+  leaderships: readonly Leadership[];
+  fork: Fork | undefined;
+
   // Volatile state.
   role: Role = "follower";
   leader: NodeId | null = null;
@@ -85,6 +94,8 @@ export class RaftState {
   /** The highest round received from the leader of `currentTerm`, and the highest answered. */
   receivedRound = 0;
   answeredRound = 0;
+  /** What the leader of `currentTerm` has sent. They become ours with its snapshot. */
+  leadershipsOfLeader: readonly Leadership[] = [];
   /** Reads forwarded to the leader: by request number, the driver's id and the tick at which they expire. */
   readonly forwardedReads = new Map<number, { readonly id: number; readonly expiresAt: number }>();
   nextReadRequest = 1;
@@ -134,6 +145,12 @@ export class RaftState {
         this.configurations.push({ index: entry.index, configuration: decodeConfiguration(entry.data) });
       }
     }
+    const committed = fittingRecord(recovered, this.log);
+    this.#earlierCommitIndex = committed?.index ?? 0;
+    this.fork = committed?.fork;
+    this.leaderships = committed?.leaderships.filter(({ index }) => index <= this.log.base.index) ?? [];
+    for (const noop of this.log.ofType("noop"))
+      this.leaderships = withLeadership(this.leaderships, this.log, noop);
     this.out.durableIndex = this.log.lastIndex;
     // Random, so that nodes that start together do not campaign together.
     this.electionTimeout = options.electionTicks + below(options.random, options.electionTicks);
@@ -147,6 +164,11 @@ export class RaftState {
 
   get machineVersionMax(): number {
     return this.options.machineVersionMax ?? FIRST_MACHINE_VERSION;
+  }
+
+  /** The highest index that this process, or an earlier one, has seen committed. */
+  get knownCommitIndex(): LogIndex {
+    return Math.max(this.commitIndex, this.#earlierCommitIndex) as LogIndex;
   }
 
   get nodeId(): NodeId {
@@ -216,4 +238,12 @@ export class RaftState {
       (indexed) => indexed.index >= index && isVoter(indexed.configuration, this.nodeId),
     );
   }
+}
+
+/** In a copy of a running node's directory, the record may be newer than the log. It then says nothing about it. */
+function fittingRecord({ committed, hardState }: RecoveredState, log: RaftLog): CommitRecord | undefined {
+  if (committed === undefined || committed.knownInTerm > hardState.currentTerm) return undefined;
+  return committed.index < log.base.index || log.termAt(committed.index) === committed.term
+    ? committed
+    : undefined;
 }

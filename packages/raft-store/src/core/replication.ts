@@ -198,5 +198,8 @@ function send(state: RaftState, follower: NodeId, progress: Progress, { after, e
   };
   progress.sentCommit = state.commitIndex;
   progress.sentRound = state.round;
-  state.out.message(follower, message);
+  state.out.message(
+    follower,
+    progress.state === "replicate" ? message : { ...message, leaderships: state.leaderships },
+  );
 }

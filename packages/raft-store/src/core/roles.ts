@@ -2,6 +2,7 @@
 import { assertInvariant } from "../errors.ts";
 import type { LogIndex, NodeId, Term } from "../units.ts";
 import type { Entry, EntryList } from "./entry.ts";
+import { withLeadership } from "./leaderships.ts";
 import { encodeMachineVersion, FIRST_MACHINE_VERSION } from "./machine-version-codec.ts";
 import { Progress } from "./progress.ts";
 import { below } from "./random.ts";
@@ -54,12 +55,13 @@ export function becomeLeader(state: RaftState): void {
     term: state.currentTerm,
     at: state.log.lastAt ?? state.snapshot?.at ?? (0 as Entry["at"]),
     type: "noop",
-    session: 0,
+    session: state.options.session,
     seq: 0,
     data: beginsLog ? encodeMachineVersion(machineVersionInitial) : new Uint8Array(0),
   };
   state.termStart = noop.index;
   appendAsLeader(state, [noop]);
+  state.leaderships = withLeadership(state.leaderships, state.log, noop);
   trackMembers(state);
 }
 
@@ -92,6 +94,7 @@ function enterTerm(state: RaftState, term: Term, votedFor: NodeId | null): void 
   state.votedFor = votedFor;
   state.verifiedIndex = 0 as LogIndex;
   state.acknowledgedIndex = 0 as LogIndex;
+  state.leadershipsOfLeader = [];
   state.receivedRound = 0;
   state.answeredRound = 0;
   issueHardState(state);

@@ -13,6 +13,7 @@ export function tick(state: RaftState): void {
   state.electionElapsed++;
   if (state.role === "leader") return tickLeader(state);
   expireForwardedReads(state);
+  if (state.fork !== undefined) return;
   // Campaigning means voting for itself, which the promise forbids.
   if (isPromised(state)) return;
   const isDueEarly = state.campaignAt !== undefined && state.ticks >= state.campaignAt;

@@ -1,5 +1,6 @@
 import type { Member } from "../core/configuration.ts";
 import type { CoreEvent } from "../core/effects.ts";
+import type { Fork } from "../core/fork.ts";
 import type { Role } from "../core/role.ts";
 import type { LogIndex, NodeId, Term } from "../units.ts";
 
@@ -42,6 +43,8 @@ export function raftEventOf(event: Exclude<CoreEvent, { type: "DigestsTied" }>):
       return { type: "leader", leader: event.leader, term: event.term };
     case "ConfigurationChanged":
       return { type: "membership", index: event.index, members: event.configuration.members };
+    case "ForkFound":
+      return { type: "warning", message: forkText(event) };
     case "LogRegressed":
       return { type: "warning", message: regressedText(event.nodeId, event.matchIndex) };
     case "SnapshotRefused":
@@ -57,6 +60,13 @@ export function raftEventOf(event: Exclude<CoreEvent, { type: "DigestsTied" }>):
     default:
       return event satisfies never;
   }
+}
+
+export function forkText({ leader, commitIndex }: Omit<Fork, "lastAt">): string {
+  return (
+    `${leader} has led without entries that this node has, whose log is committed up to ${commitIndex} at least: other members' disks were reverted. ` +
+    "This node keeps its files and serves nothing. Recover the cluster from it, or accept the loss and replace it"
+  );
 }
 
 function regressedText(node: NodeId, matchIndex: LogIndex): string {

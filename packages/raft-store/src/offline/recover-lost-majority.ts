@@ -35,6 +35,11 @@ export interface ForcedConfiguration {
   readonly term: Term;
   /** The new epoch. */
   readonly epoch: string;
+  /**
+   * The time of the first command that the survivor did not know to be committed. From there on, the lost members may
+   * have committed other entries. Absent if there is no such command, or if the directory has no record of commits.
+   */
+  readonly unconfirmedFrom?: number;
 }
 
 /**
@@ -93,13 +98,27 @@ export async function recoverLostMajority(
     const entry = forcedEntry(data.recovered, configuration.members, epoch);
     await data.log.append([{ hardState: { currentTerm: entry.term, votedFor: self }, entries: [entry] }]);
     await data.log.close();
-    return { index: entry.index, term: entry.term, epoch };
+    const unconfirmed = firstUnconfirmed(data.recovered);
+    return {
+      index: entry.index,
+      term: entry.term,
+      epoch,
+      ...(unconfirmed && { unconfirmedFrom: unconfirmed.at }),
+    };
   } finally {
     await lock.release();
   }
 }
 
 const SEGMENT_BYTES = 16 << 20;
+
+function firstUnconfirmed({ committed, snapshot, base, entries }: RecoveredState): Entry | undefined {
+  if (committed === undefined) return undefined;
+  const confirmed = Math.max(committed.index, snapshot?.index ?? 0) - base.index;
+  for (const entry of entries.slice(Math.min(confirmed, entries.length)))
+    if (entry.type === "command") return entry;
+  return undefined;
+}
 
 function forcedEntry(recovered: RecoveredState, members: readonly Member[], history: string): Entry {
   const last = recovered.entries.at(-1);

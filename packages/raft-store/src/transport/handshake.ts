@@ -50,8 +50,9 @@ export interface Party {
  * nodes ignore unknown messages.
  *
  * 4: runs of entries, cluster entries, promises for leases, reports of digests.
+ * 5: leaderships in probes.
  */
-export const PROTOCOL_VERSION = 4;
+export const PROTOCOL_VERSION = 5;
 /** The oldest version that this program still speaks. */
 export const PROTOCOL_VERSION_MIN = 3;
 

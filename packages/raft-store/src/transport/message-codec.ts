@@ -59,6 +59,10 @@ const TYPE = {
 const APPEND_RUNS = 17;
 /** An AppendEntriesReply with `promisedMs`. Protocol 3 has a flag in its place, which names no time and so promises nothing. */
 const REPLY_WITH_PROMISE = 18;
+/** An AppendEntries with runs, and then leaderships. */
+const APPEND_WITH_LEADERSHIPS = 23;
+const LEADERSHIPS_FROM_VERSION = 5;
+const LEADERSHIP_BYTES = 4 * 8;
 
 const REJECT_REASONS: readonly ForwardRejectedReason[] = ["overloaded", "transferring", "low-space"];
 
@@ -69,7 +73,7 @@ const REJECT_REASONS: readonly ForwardRejectedReason[] = ["overloaded", "transfe
  * @param version of the protocol that the receiver reads; by default the oldest supported
  */
 export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_MIN): Uint8Array[] {
-  if (message.type === "AppendEntries" && isUpgraded(version)) return [encodeRuns(message)];
+  if (message.type === "AppendEntries" && isUpgraded(version)) return [encodeRuns(message, version)];
   const w = new WireWriter(sizeOf(message));
   const promises = message.type === "AppendEntriesReply" && isUpgraded(version);
   w.u8(promises ? REPLY_WITH_PROMISE : TYPE[message.type]);
@@ -165,13 +169,19 @@ export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_M
   return [w.done()];
 }
 
-function encodeRuns(message: AppendEntries): Uint8Array {
+function encodeRuns(message: AppendEntries, version: number): Uint8Array {
+  const leaderships = version >= LEADERSHIPS_FROM_VERSION ? message.leaderships : undefined;
+  const otherBytes = FIXED_BYTES_MAX + (leaderships?.length ?? 0) * LEADERSHIP_BYTES;
   const runs = runsOf(message.entries);
-  const w = new WireWriter(runs.reduce((size, run) => size + encodedRunBytes(run), FIXED_BYTES_MAX));
-  w.u8(APPEND_RUNS);
+  const w = new WireWriter(runs.reduce((size, run) => size + encodedRunBytes(run), otherBytes));
+  w.u8(leaderships === undefined ? APPEND_RUNS : APPEND_WITH_LEADERSHIPS);
   writeAppendHead(w, message);
   w.u32(runs.length);
   for (const run of runs) w.run(run);
+  if (leaderships !== undefined) {
+    w.u32(leaderships.length);
+    for (const { index, term, previousTerm, id } of leaderships) w.u64s(index, term, previousTerm, id);
+  }
   return w.done();
 }
 
@@ -254,6 +264,17 @@ function readMessage(r: WireReader): WireMessage {
       return { ...readAppendHead(r), entries: r.list(ENTRY_FIXED_BYTES, () => r.entry()) };
     case APPEND_RUNS:
       return { ...readAppendHead(r), entries: new EntryRuns(r.list(RUN_FIXED_BYTES, () => r.run())) };
+    case APPEND_WITH_LEADERSHIPS:
+      return {
+        ...readAppendHead(r),
+        entries: new EntryRuns(r.list(RUN_FIXED_BYTES, () => r.run())),
+        leaderships: r.list(LEADERSHIP_BYTES, () => ({
+          index: r.index(),
+          term: r.term(),
+          previousTerm: r.term(),
+          id: r.u64(),
+        })),
+      };
     case TYPE.AppendEntriesReply:
     case REPLY_WITH_PROMISE:
       return {

@@ -11,6 +11,7 @@ import type {
   ReadOutcome,
 } from "../../src/core/effects.ts";
 import type { Entry, HardState, LogPosition, SnapshotMeta } from "../../src/core/entry.ts";
+import type { CommitRecord } from "../../src/core/fork.ts";
 import type { Message } from "../../src/core/messages.ts";
 import { type CoreOptions, RaftCore } from "../../src/core/raft-core.ts";
 import { seededRandom } from "../../src/core/random.ts";
@@ -28,6 +29,7 @@ export interface Disk {
   snapshot: SnapshotMeta | undefined;
   base: LogPosition;
   entries: Entry[];
+  committed?: CommitRecord | undefined;
 }
 
 export interface TestNode {
@@ -278,6 +280,7 @@ export class CoreGroup {
       {
         hardState: disk.hardState,
         ...(disk.snapshot === undefined ? {} : { snapshot: disk.snapshot }),
+        ...(disk.committed && { committed: disk.committed }),
         base: disk.base,
         entries: disk.entries,
       },

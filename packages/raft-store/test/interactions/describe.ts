@@ -99,6 +99,9 @@ function* told(id: string, event: CoreEvent): Generator<string> {
     case "DigestsTied":
       yield `${id}: no digest at ${event.index} has a majority`;
       break;
+    case "ForkFound":
+      yield `${id}: FENCED, because ${event.leader} lacks committed entries`;
+      break;
     case "LogRegressed":
       yield `${id}: ${event.nodeId} LOST what it had acknowledged up to ${event.matchIndex}`;
       break;

@@ -152,6 +152,16 @@ describe("the codec of messages", () => {
     expect(decodeMessage(older)).toEqual(plain);
   });
 
+  test("carries leaderships from protocol 5 on", () => {
+    const [plain] = MESSAGES.find(([{ type }]) => type === "AppendEntries")!;
+    const leaderships = [{ index: logIndex(7), term: term(3), previousTerm: term(2), id: 9 }];
+    const probe = { ...plain, leaderships } as WireMessage;
+    const bytes = Buffer.concat(encodeMessage(probe, 5));
+    expect(bytes.toString("hex")).toMatch(/^17.*01000000070{14}030{14}020{14}090{14}$/);
+    expect(decodeMessage(bytes)).toMatchObject({ leaderships });
+    expect(encodeMessage(probe, 4)).toEqual(encodeMessage(plain, 4));
+  });
+
   test("writes a DigestReport as these bytes, and reads it back", () => {
     const report = {
       type: "DigestReport",

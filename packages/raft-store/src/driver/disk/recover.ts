@@ -4,6 +4,7 @@ import type { LogPosition, SnapshotMeta } from "../../core/entry.ts";
 import { RaftError } from "../../errors.ts";
 import type { Random } from "../../runtime.ts";
 import { addressesOf, firstMembers, bootstrapIdentity } from "../members/first-members.ts";
+import { CommitFile } from "../../storage/commit-file.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { FileSnapshotStore } from "../../storage/file-snapshot-store.ts";
 import { type Identity, missingIdentity, readIdentity, writeIdentity } from "../../storage/identity.ts";
@@ -103,7 +104,12 @@ async function recover(
   const snapshot = await snapshots.open();
   const reconciled = await reconcile(directory, log, opened, snapshot);
   if (snapshot !== undefined) await log.restate?.(false);
-  const recovered = { ...reconciled, ...(snapshot !== undefined && { snapshot }) };
+  const committed = await new CommitFile(fileSystem, directory, identity.incarnation).read();
+  const recovered = {
+    ...reconciled,
+    ...(committed && { committed }),
+    ...(snapshot !== undefined && { snapshot }),
+  };
   const {
     configuration: bootstrap,
     areNew,

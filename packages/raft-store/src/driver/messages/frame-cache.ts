@@ -34,6 +34,7 @@ function isSameAppend(one: AppendEntries, other: AppendEntries): boolean {
     one.prevLogIndex === other.prevLogIndex &&
     one.prevLogTerm === other.prevLogTerm &&
     one.leaderCommit === other.leaderCommit &&
+    one.leaderships === other.leaderships &&
     one.round === other.round &&
     one.entries.length === other.entries.length
   );

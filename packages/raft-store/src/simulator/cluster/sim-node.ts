@@ -4,7 +4,7 @@ import { promiseMsOf } from "../../config.ts";
 import { type Configuration, NO_MEMBERS, voters } from "../../core/configuration.ts";
 import { seededRandom } from "../../core/random.ts";
 import { openDataDirectory } from "../../driver/disk/recover.ts";
-import { RaftError } from "../../errors.ts";
+import { assertInvariant, RaftError } from "../../errors.ts";
 import { RaftNode } from "../../raft-node.ts";
 import { PROTOCOL_VERSION, PROTOCOL_VERSION_MIN } from "../../transport/handshake.ts";
 import type { NodeId } from "../../units.ts";
@@ -251,6 +251,12 @@ export class SimNode {
     core.step = (input) => {
       const effects = step(input);
       observer.stepped(nodeId, core, input, effects);
+      // No simulated fault may lose a committed entry, so a fence means a bug in Raft, or a false alarm.
+      assertInvariant(
+        core.fork === undefined,
+        "a leader holds every committed entry",
+        core.fork && { ...core.fork },
+      );
       return effects;
     };
     raft.on((event) => {

@@ -4,6 +4,7 @@
 import { checkObject, wrong } from "./kernel/base/arguments.ts";
 import { CAUSE, multipleCauseOf } from "./kernel/base/codes.ts";
 import { invariant } from "./kernel/base/errors.ts";
+import { atOnce } from "./kernel/base/steps.ts";
 import type { GameId } from "./kernel/base/units.ts";
 import type { Book } from "./book.ts";
 import type { MarketRecord } from "./features/matches/markets-of.ts";
@@ -130,7 +131,7 @@ export function checkBook(book: Book): void {
   same(counters.openGames, openGames, "open games");
   same(state.games.unsettledGains, unsettledGains, "gains of sales without a result");
   const stored = partsHex(state);
-  rehash(state);
+  atOnce(rehash(state));
   const found = partsHex(state);
   for (const part of Object.keys(stored) as (keyof typeof stored)[]) {
     invariant(

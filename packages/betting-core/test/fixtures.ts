@@ -34,6 +34,7 @@ import {
 } from "../src/index.ts";
 import type { BookState } from "../src/all-features/book-state.ts";
 import { stateOf } from "../src/all-features/state-of.ts";
+import { atOnce } from "../src/kernel/base/steps.ts";
 
 export const START = 1_700_000_000_000;
 export const HOUR = 3_600_000;
@@ -133,7 +134,7 @@ export function paced(book: Book, entry: number, tick: number = entry): Book {
   if (large.from.sums !== 2) {
     for (const id of games.held) large.drop(id);
     large.from = { samples: 3, sums: 2 };
-    large.restore(games.held.map((id) => games.get(id)!));
+    atOnce(large.restore(games.held.map((id) => games.get(id)!)));
   }
   state.bettorSums.limits = { betsMin: 2, numbersPerBetMax: 3, betsPerStep: 2, sweptPerStep: 3 };
   return book;

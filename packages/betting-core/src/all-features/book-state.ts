@@ -84,6 +84,7 @@ const FEATURES: Features<BookState, Command> = {
     ...state.storedTables.map(tableList),
     waitingList(state),
   ],
+  indexesOf: (state) => [state.multiplesIndex, state.risk, ...state.archivedTables.map(({ ends }) => ends)],
 };
 
 export class BookState extends KernelState {
@@ -181,7 +182,7 @@ export class BookState extends KernelState {
   readonly descriptions = new RecordTable<readonly DescriptionPart[]>(this.hasher, DESCRIPTIONS);
   readonly credits = new ArchivedTable(this.hasher, this.files, CREDITS);
 
-  // These follow from the tables, so no snapshot or digest has them.
+  // These follow from the tables, so no digest has them. Only those of `indexesOf` are ever stored.
   readonly multiplesIndex: MultiplesIndex = new MultiplesIndex(this);
   readonly risk: RiskIndex = new RiskIndex(this);
   readonly sides: KnownSides = new KnownSides(this);

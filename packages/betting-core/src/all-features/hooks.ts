@@ -24,13 +24,7 @@ import {
   refuseOnBreak,
 } from "../features/limits/hooks.ts";
 import { betLimitReached, depositLimitReached } from "../features/limits/limits.ts";
-import {
-  fillMultiplesIndex,
-  hasLegs,
-  lackOfFund,
-  moveInFirstFund,
-  queueLegs,
-} from "../features/multiples/hooks.ts";
+import { hasLegs, lackOfFund, moveInFirstFund, queueLegs } from "../features/multiples/hooks.ts";
 import { type CashierHooks, limitToUnpromisedCash } from "../features/payments/hooks.ts";
 import { hashEffectOnLegs } from "../features/positions/effect-on-legs.ts";
 import {
@@ -102,7 +96,7 @@ export const HOOKS: Hooks<BookState, Command> = {
   refuseAgain: [limitRefusalAgain, riskRefusalAgain, fixtureRefusalAgain],
   bookOpened: [nameFirstBook, fillRisk, moveInFirstFund],
   rulesChanged: [startNamedReceipts, beginRaiseSweep, beginCountingProfit, followRules],
-  bookRestored: [fillMultiplesIndex, restoreArrivingGames, fillRisk],
+  bookRestored: [restoreArrivingGames],
 };
 
 export const CASHIER_HOOKS: CashierHooks = {

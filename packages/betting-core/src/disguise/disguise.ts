@@ -13,7 +13,7 @@ import { fromHex, toHex } from "../kernel/base/hash/hex.ts";
 import { sha256 } from "../kernel/base/hash/sha256.ts";
 import { type NumberedBet, plainBetOf } from "../kernel/bets/numbered-bet.ts";
 import { readSnapshot } from "../kernel/snapshot/decode-snapshot.ts";
-import { type BookSnapshot, takeSnapshot } from "../kernel/snapshot/encode-snapshot.ts";
+import { type BookSnapshot, freezeBook } from "../kernel/snapshot/encode-snapshot.ts";
 import { SECTION } from "../kernel/snapshot/snapshot-header.ts";
 import type { BookOptions } from "../kernel/state.ts";
 import { Aliases } from "./aliases.ts";
@@ -33,15 +33,13 @@ export async function disguise(
     aliases.set(commitmentOf(plain.seed), commitmentOf(aliases.of(plain.seed)));
   const recalled = plain.type === "recallGame" ? addRecall(aliases, original, plain) : undefined;
   const command = aliases.in(withoutPick(original, plain));
-  const copy = await readSnapshot(
-    book.snapshot().encode(),
-    new BookState(options),
-    rewriter(aliases, original),
-  );
+  const copy = await readSnapshot(freezeBook(original).encode(), new BookState(options), {
+    rewrite: rewriter(aliases, original),
+  });
   renewStamps(original, copy);
   hidePicks(copy);
   if (recalled !== undefined) renewPlace(copy, recalled.gameId, recalled.text, aliases.of(recalled.text));
-  return { snapshot: takeSnapshot(copy), command };
+  return { snapshot: freezeBook(copy), command };
 }
 
 function rewriter(aliases: Aliases, state: BookState): (section: number, text: string) => string {

@@ -7,6 +7,7 @@ import { fixtureOfCoupon } from "../features/points/what-counts.ts";
 import type { BookState } from "../all-features/book-state.ts";
 import { hasReallyBegun } from "../features/fixtures/pick-times.ts";
 import type { ChoicesTable } from "../features/points/picks-tables.ts";
+import { atOnce } from "../kernel/base/steps.ts";
 
 export function hidePicks(copy: BookState): void {
   const isShown = (coupon: number): boolean =>
@@ -42,7 +43,7 @@ export function withoutPick(state: BookState, command: Command): Command {
 function clearFingerprints({ requests }: BookState): void {
   for (const page of requests.hour.pages())
     for (let row = 0; row < PAGE_ROWS; row++) requests.hour.fingerprint.set(page * PAGE_ROWS + row, 0);
-  requests.rehash();
+  atOnce(requests.rehash());
 }
 
 function keepOnly(table: ChoicesTable, isKept: (choice: number, coupon: number) => boolean): void {

@@ -5,6 +5,7 @@ import type { AnyCommand } from "./apply/declaration.ts";
 import type { TickWork } from "./apply/expire.ts";
 import type { FollowUp } from "./apply/follow-ups.ts";
 import type { Hooks } from "./hooks.ts";
+import type { StoredIndex } from "./snapshot/book-image.ts";
 import type { StoredList } from "./snapshot/stored-list.ts";
 import type { KernelState } from "./state.ts";
 
@@ -23,6 +24,8 @@ export interface Features<State = KernelState, Command extends AnyCommand = AnyC
   readonly personalEvents: readonly string[];
   /** The lists that a snapshot has after the audit log, in their order. */
   listsOf(state: State): readonly StoredList[];
+  /** The indexes that take too long to rebuild at each restart. */
+  indexesOf(state: State): readonly StoredIndex[];
 }
 
 /** The kernel only gives a feature the state that it belongs to, and commands from its own list. So it can forget their types. */

@@ -150,6 +150,7 @@ const NO_FEATURES: Features = {
   followUps: [WRITE_SETTLED_ROWS],
   personalEvents: [],
   listsOf: (state) => [departuresList(state), tableList(state.betKeys)],
+  indexesOf: () => [],
 };
 
 /** An empty book, which its first `openBook` opens. Only a feature locks a welcome gift, so here it can be withdrawn. */

@@ -160,8 +160,12 @@ export class KernelState {
   latestApplied: unknown;
   /** Reads that only warm the CPU's cache end here, so that the engine does not drop them. The number means nothing. */
   ahead = 0;
+  /** Whether indexes and digests came from a snapshot, and were not compared with the rows yet. */
+  isUnverified = false;
   /** Only tests set this. */
   fault: Fault | undefined = undefined;
+  /** From this many ledger rows on, a snapshot has an image (book-image.ts). Only tests change it. */
+  imageFromRows = 100_000;
 
   #lists: readonly StoredList[] | undefined;
 

@@ -26,9 +26,8 @@ function notesIn(state: BookState): ArchivedTable<Note> {
     tables.get(state) ??
     new ArchivedTable<Note>(state.hasher, state.files, {
       tag: 250,
-      section: 250,
+      section: 251,
       digestPart: "audit",
-      createdAt: ({ at }) => at,
       endedAt: ({ endedAt }) => endedAt,
       finalAfterMs: 30 * DAY,
     });

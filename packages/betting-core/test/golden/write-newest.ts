@@ -7,7 +7,10 @@ import { gzipSync } from "node:zlib";
 import { releasesWith, storedText } from "../../../../scripts/released/releases.ts";
 import { BOOK_VERSION } from "../../src/index.ts";
 import { collect } from "../fixtures.ts";
+import { finish } from "../multiples/multiples-desk.ts";
 import { Life } from "../properties/replicas/life.ts";
+import { busyDay } from "../size/busy-day.ts";
+import { snapshotWithImages } from "../support/reload.ts";
 import { type Golden, goldenFileOf, lackingIn, replay } from "./golden-log.ts";
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
@@ -18,6 +21,14 @@ for (const release of releasesWith("commands.json")) {
   if (version >= BOOK_VERSION)
     throw new Error(`Release ${release} has version ${version}, so its golden file never changes.`);
 }
+
+const desk = busyDay(90);
+finish(desk, 2, 1, 0);
+desk.age(40);
+writeFileSync(
+  new URL(goldenFileOf(BOOK_VERSION).href.replace(/\.json$/, "-image.gz")),
+  gzipSync(Buffer.concat(await collect(snapshotWithImages(desk.book).encode())), { level: 9 }),
+);
 
 // These seeds begin at the newest version, have corrections, and forget nothing.
 for (let seed = 6; ; seed += 420) {

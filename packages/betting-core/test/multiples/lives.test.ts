@@ -2,11 +2,12 @@
 // Random lives of a book with multiples, next to the naive model.
 
 import { expect, test } from "vitest";
-import { checkBook, type GameView, restoreBook, userId } from "../../src/index.ts";
+import { checkBook, type GameView, userId } from "../../src/index.ts";
 import { answerOf, command, Desk, GIFT, KICK_OFF, market, race, reason } from "../contract/desk.ts";
-import { collect, DAY } from "../fixtures.ts";
+import { DAY } from "../fixtures.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 import { Random } from "../support/random.ts";
+import { reload } from "../support/reload.ts";
 import { legOf, MARKETS, multiple, numberedMatch, type Order, payAll, preview } from "./multiples-desk.ts";
 import {
   type Anchored,
@@ -417,7 +418,7 @@ test("caps, reserves, sales and payouts are those of the naive model, through re
     const life = new Life(seed, met);
     for (let step = 0; step < 90; step++) life.step();
     checkBook(life.desk.book);
-    const restored = await restoreBook(await collect(life.desk.book.snapshot().encode()));
+    const restored = await reload(life.desk.book);
     expect(restored.multiples.totals()).toEqual(life.desk.book.multiples.totals());
     expect(restored.multiples.exposure()).toEqual(life.desk.book.multiples.exposure());
   }

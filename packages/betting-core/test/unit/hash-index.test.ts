@@ -5,6 +5,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { HashIndex, type Match } from "../../src/kernel/base/columns/hash-index.ts";
 import { Scatter } from "../../src/kernel/base/columns/scatter.ts";
+import { atOnce, eachOf, eachRow } from "../../src/kernel/base/steps.ts";
 
 test("finds exactly the values it holds, through collisions, removals, growth and bulk building", () => {
   // Few different hashes: all in one shard, many with the same home, some of them at its end.
@@ -27,9 +28,8 @@ test("finds exactly the values it holds, through collisions, removals, growth an
           model.delete(oldest);
         }
       }
-      const made = HashIndex.of(model.size, (take) => {
-        for (const [value, itsHash] of model) take(itsHash, value);
-      });
+      const made = new HashIndex();
+      atOnce(made.fill(model.size, (take) => eachOf(model, ([value, itsHash]) => take(itsHash, value))));
       for (const [value, itsHash] of model) {
         expect(index.find(itsHash, only(value))).toBe(value);
         expect(made.find(itsHash, only(value))).toBe(value);
@@ -45,9 +45,8 @@ test("crafted hashes are found as fast as others, also in an index built in bulk
   const began = process.cpuUsage();
   const grown = new HashIndex();
   for (let value = 1; value <= count; value++) grown.insert(scatter.of(0, value), value);
-  const made = HashIndex.of(count, (take) => {
-    for (let value = 1; value <= count; value++) take(scatter.of(0, value), value);
-  });
+  const made = new HashIndex();
+  atOnce(made.fill(count, (take) => eachRow(1, count, (value) => take(scatter.of(0, value), value))));
   let missed = 0;
   for (let value = 1; value <= count; value++) {
     const hash = scatter.of(0, value);

@@ -9,16 +9,17 @@
 
 import type { BookState } from "../../all-features/book-state.ts";
 import type { SegmentReader } from "../../kernel/archive/segment-reader.ts";
+import type { Image } from "../../kernel/base/columns/image.ts";
 import { IntegerColumn } from "../../kernel/base/columns/integer-column.ts";
 import { PackedColumn } from "../../kernel/base/columns/packed-column.ts";
 import { invariant } from "../../kernel/base/errors.ts";
 import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
 import type { Hasher } from "../../kernel/base/hash/hasher.ts";
+import { eachOf, type Steps } from "../../kernel/base/steps.ts";
 import type { FrozenRows, StoredTable, TableDeclaration } from "../../kernel/snapshot/record-table.ts";
+import { EndTimes } from "./end-times.ts";
 
 export interface ArchivedTableDeclaration<Row> extends TableDeclaration {
-  /** The log time at which the row was added. */
-  createdAt(row: Row): number;
   /** The log time of its last change, or undefined while it is open. */
   endedAt(row: Row): number | undefined;
   /** Once this much time has passed since a row ended, no command may change it. */
@@ -30,9 +31,9 @@ export interface ArchivedTableDeclaration<Row> extends TableDeclaration {
 }
 
 /** The rows that left with one segment, as pairs of a first id and a length. */
-export interface LeftRows {
+export interface LeftRows<Runs = readonly number[]> {
   readonly segment: number;
-  readonly runs: readonly number[];
+  readonly runs: Runs;
 }
 
 export class ArchivedTable<Row extends object> implements StoredTable {
@@ -40,18 +41,19 @@ export class ArchivedTable<Row extends object> implements StoredTable {
   readonly digest = new DigestSum();
   /** The id of the newest row. */
   count = 0;
+  readonly ends: EndTimes = new EndTimes(() => this.#endsOfRows());
 
   readonly #hasher: Hasher;
   readonly #files: SegmentReader;
   readonly #rows = new PackedColumn<Row>();
-  /** This list is replicated. The three fields after it follow from it. */
-  readonly #left: LeftRows[] = [];
+  /** This list is replicated. The two fields after it follow from it. */
+  readonly #left: LeftRows<Uint32Array>[] = [];
   /** For a row that has left, this is its place in `#left`, counted from 1. */
   readonly #leftWith = new IntegerColumn();
   /** The highest id that has left. */
   #swept = 0;
-  /** The ids below `#swept` that are still in memory, in ascending order. */
-  readonly #behind = new Set<number>();
+  /** The rows that `restore` gets are in `#rows` already. */
+  #isReplaying = false;
 
   constructor(hasher: Hasher, files: SegmentReader, declaration: ArchivedTableDeclaration<Row>) {
     this.#hasher = hasher;
@@ -72,6 +74,7 @@ export class ArchivedTable<Row extends object> implements StoredTable {
     if (old === undefined) this.count = id;
     else this.digest.remove(this.#hash(id, old));
     this.#rows.set(id, row);
+    this.ends.set(id, this.declaration.endedAt(row));
     this.digest.add(this.#hash(id, row));
   }
 
@@ -81,38 +84,29 @@ export class ArchivedTable<Row extends object> implements StoredTable {
 
   /** Whether the row is in a file only. */
   isArchived(id: number): boolean {
-    return id >= 1 && id <= this.#swept && !this.#behind.has(id);
+    return id >= 1 && id <= this.#swept && !this.#rows.has(id);
   }
 
   /** The row from memory or from its file. @throws ArchiveError if that file is missing or forgotten */
   get(id: number): Row | undefined {
     if (!this.isArchived(id)) return this.inMemory(id);
-    const { segment, runs } = this.#left[this.#leftWith.get(id) - 1] as LeftRows;
+    const { segment, runs } = this.#left[this.#leftWith.get(id) - 1]!;
     return JSON.parse(this.#files.record(this.declaration.tag, segment, placeIn(runs, id))) as Row;
   }
 
   /** The number of the segment that has the row, or 0 if it is in memory. */
   segmentOf(id: number): number {
-    return this.isArchived(id) ? (this.#left[this.#leftWith.get(id) - 1] as LeftRows).segment : 0;
+    return this.isArchived(id) ? this.#left[this.#leftWith.get(id) - 1]!.segment : 0;
   }
 
   /** The rows in memory, in ascending order. */
   *entries(): Generator<readonly [number, Row]> {
-    for (const id of this.#behind) yield [id, this.#rows.get(id) as Row];
-    for (let id = this.#swept + 1; id <= this.count; id++) yield [id, this.#rows.get(id) as Row];
+    for (const id of this.#rows.rows()) yield [id, this.#rows.get(id) as Row];
   }
 
-  /** The oldest rows that ended before a segment's time and are final now. It visits only rows that are old enough for both. */
+  /** The oldest rows that ended before a segment's time and are final now. It reads no row. */
   idsToLeave(before: number, now: number, countMax: number): number[] {
-    const { declaration } = this;
-    const ids: number[] = [];
-    const tooYoung = Math.min(before, now - declaration.finalAfterMs + 1);
-    for (const [id, row] of this.entries()) {
-      if (ids.length === countMax || declaration.createdAt(row) >= tooYoung) break;
-      const endedAt = declaration.endedAt(row) ?? before;
-      if (endedAt < before && endedAt + declaration.finalAfterMs <= now) ids.push(id);
-    }
-    return ids;
+    return this.ends.before(Math.min(before, now - this.declaration.finalAfterMs + 1), countMax);
   }
 
   /** Drops the rows that a segment has taken. @param ids as `idsToLeave` gave them */
@@ -122,6 +116,7 @@ export class ArchivedTable<Row extends object> implements StoredTable {
       this.declaration.onLeave?.(state, id, row);
       this.digest.remove(this.#hash(id, row));
       this.#rows.set(id, undefined);
+      this.ends.set(id, undefined);
     }
     const left = { segment, runs: runsOf(ids) };
     this.#noteLeft(left);
@@ -130,44 +125,62 @@ export class ArchivedTable<Row extends object> implements StoredTable {
 
   /** A snapshot has first the lists of what has left, under the id 0, and then the rows in memory. */
   freeze(): FrozenRows {
-    const [left, behind, swept, rows] = [
-      [...this.#left],
-      [...this.#behind],
-      this.#swept,
-      this.#rows.freeze(),
-    ];
+    const [left, rows] = [[...this.#left], this.#rows.freeze()];
+    const [first = this.count + 1] = this.#rows.rows();
     return {
-      count: left.length + behind.length + this.count - swept,
+      count: left.length + this.count + 1 - first,
       row(place) {
-        if (place <= left.length) return JSON.stringify([0, left[place - 1]]);
-        const id = behind[place - left.length - 1] ?? swept + place - left.length - behind.length;
-        return JSON.stringify([id, rows(id)]);
+        if (place <= left.length) return JSON.stringify([0, plainOf(left[place - 1]!)]);
+        const id = first + place - left.length - 1;
+        const row = rows(id);
+        return row && JSON.stringify([id, row]);
       },
     };
   }
 
   restore(id: number, row: object): void {
     if (id === 0) this.#noteLeft(row as LeftRows);
-    else this.#rows.set(id, row as Row);
+    else if (!this.#isReplaying) this.#rows.set(id, row as Row);
     this.count = Math.max(this.count, id, this.#swept);
   }
 
-  rehash(): void {
+  *transfer(image: Image): Steps {
+    image.all(this.#rows, this.digest);
+    // A subclass keeps its own indexes in `restore`, as that of a `RecordTable` does.
+    if (image.isLoading && this.restore !== ArchivedTable.prototype.restore) {
+      this.#isReplaying = true;
+      yield* eachOf(this.entries(), ([id, row]) => this.restore(id, row));
+      this.#isReplaying = false;
+    }
+    this.count = image.value(this.count);
+    this.#swept = image.value(this.#swept);
+    this.#leftWith.transfer(image);
+    const segments = image.array(Float64Array.from(this.#left, ({ segment }) => segment));
+    image.pages(
+      this.#left,
+      ({ runs }) => runs,
+      (runs) => ({ segment: segments[this.#left.length]!, runs: runs as Uint32Array }),
+    );
+  }
+
+  *rehash(): Steps {
     this.digest.reset();
-    for (const left of this.#left) this.digest.add(this.#hash(0, left));
-    for (const [id, row] of this.entries())
-      this.digest.add(this.#hash(row === undefined ? 0 : id, row ?? {}));
+    for (const left of this.#left) {
+      this.digest.add(this.#hash(0, plainOf(left)));
+      yield;
+    }
+    yield* eachOf(this.entries(), ([id, row]) => this.digest.add(this.#hash(id, row)));
+  }
+
+  *#endsOfRows(): Generator<readonly [number, number | undefined]> {
+    for (const [id, row] of this.entries()) yield [id, this.declaration.endedAt(row)];
   }
 
   #noteLeft(left: LeftRows): void {
-    const place = this.#left.push(left);
+    const place = this.#left.push({ segment: left.segment, runs: Uint32Array.from(left.runs) });
     for (let at = 0; at < left.runs.length; at += 2) {
       const [first = 0, length = 0] = left.runs.slice(at, at + 2);
-      for (let id = this.#swept + 1; id < first; id++) this.#behind.add(id);
-      for (let id = first; id < first + length; id++) {
-        this.#leftWith.set(id, place);
-        if (id < this.#swept) this.#behind.delete(id);
-      }
+      for (let id = first; id < first + length; id++) this.#leftWith.set(id, place);
       this.#swept = Math.max(this.#swept, first + length - 1);
     }
   }
@@ -181,6 +194,10 @@ export class ArchivedTable<Row extends object> implements StoredTable {
   }
 }
 
+function plainOf({ segment, runs }: LeftRows<Uint32Array>): LeftRows {
+  return { segment, runs: [...runs] };
+}
+
 function runsOf(ids: readonly number[]): number[] {
   const runs: number[] = [];
   for (const [place, id] of ids.entries()) {
@@ -191,7 +208,7 @@ function runsOf(ids: readonly number[]): number[] {
 }
 
 /** How many ids of the runs come before this one. */
-function placeIn(runs: readonly number[], id: number): number {
+function placeIn(runs: Uint32Array, id: number): number {
   let place = 0;
   for (let at = 0; at < runs.length && (runs[at] as number) <= id; at += 2)
     place += Math.min(runs[at + 1] as number, id - (runs[at] as number));

@@ -5,6 +5,7 @@ import { KeyedRows } from "../../kernel/base/columns/keyed-rows.ts";
 import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
 import type { Hasher } from "../../kernel/base/hash/hasher.ts";
 import type { LimitKind } from "../../kernel/base/rejections.ts";
+import { eachRow, type Steps } from "../../kernel/base/steps.ts";
 import type { FrozenRows, StoredTable, TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 import { WINDOW_MS } from "./limit-windows.ts";
 
@@ -123,13 +124,14 @@ export class DaySums implements StoredTable {
     else this.start = row as Start;
   }
 
-  rehash(): void {
+  *rehash(): Steps {
     for (const [day, { lists, digest }] of this.#days) {
       digest.reset();
       for (const rows of lists) rows.index();
       for (const list of [ACCOUNTS, STAKES])
-        for (let place = 0; place < lists[list].size; place++)
-          digest.add(this.#hash(day, list, lists[list], place));
+        yield* eachRow(0, lists[list].size - 1, (place) =>
+          digest.add(this.#hash(day, list, lists[list], place)),
+        );
     }
   }
 

@@ -3,6 +3,7 @@
 import { multipleCauseOf } from "../../kernel/base/codes.ts";
 import { invariant } from "../../kernel/base/errors.ts";
 import type { BookState } from "../../all-features/book-state.ts";
+import { atOnce } from "../../kernel/base/steps.ts";
 import { factsOf } from "../due/facts.ts";
 import { type StakedLegs, standingOf } from "../due/lines.ts";
 import { priceOf } from "../due/read-multiple.ts";
@@ -54,7 +55,7 @@ function checkIndex(state: BookState): void {
     cost,
     queue,
   });
-  equal(sumsOf(state.multiplesIndex), sumsOf(new MultiplesIndex(state).fill()), "sums of multiples");
+  equal(sumsOf(state.multiplesIndex), sumsOf(atOnce(new MultiplesIndex(state).fill())), "sums of multiples");
 }
 
 /** The fund, the loads and the ledger agree with the multiples, as far as all their rows are in memory. */

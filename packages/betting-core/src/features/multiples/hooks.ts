@@ -22,8 +22,4 @@ export function moveInFirstFund({ multiplesFund }: BookState, { fund, actor }: O
   if (fund !== undefined && fund > 0) multiplesFund.moveIn(fund, actor, "The first fund");
 }
 
-export function fillMultiplesIndex({ multiplesIndex }: BookState): void {
-  multiplesIndex.fill();
-}
-
 export const VISIT_MULTIPLES: TickWork<BookState> = { isDue: areVisitsDue, run: visitMultiples };

@@ -1,12 +1,16 @@
-// Lists and sums that follow from the stored multiples. No snapshot holds them: a restore makes them again.
+// Lists and sums that follow from the stored multiples.
 
 import { BET } from "../../kernel/base/codes.ts";
 import { IdList, NO_IDS } from "../../kernel/base/columns/id-list.ts";
+import { IdSet } from "../../kernel/base/columns/id-set.ts";
+import type { Image } from "../../kernel/base/columns/image.ts";
 import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
 import { Hasher } from "../../kernel/base/hash/hasher.ts";
+import { eachOf, eachRow, type Steps } from "../../kernel/base/steps.ts";
 import { TAG } from "../../kernel/base/tags.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import type { BookState } from "../../all-features/book-state.ts";
+import type { StoredIndex } from "../../kernel/snapshot/book-image.ts";
 import { openCostOf, unsoldOf } from "../due/unsold.ts";
 import { loadsFreedBy, storeFreedLoads } from "./loads.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
@@ -33,20 +37,26 @@ export interface MultipleGameRecord {
 export class GameLegs {
   /** Some of these multiples may have left memory. */
   readonly ids = new IdList();
-  /** These have left. */
-  readonly gone = new IdList();
+  /** The places in `ids` of those that have left. */
+  readonly gone = new IdSet();
   /** These of them have a cash-out in their record. */
   readonly sold = new IdList();
   /** Those that have ended could win this much more, if their lost legs were void. */
   unpaid = 0;
   /** By position: the part of the stored load that belongs to those which are lost or void. */
-  readonly freedLoads: number[] = [];
+  freedLoads: number[] = [];
   /** This sum changes whenever one of them comes, goes, or gets other grades or another payout. */
   readonly mark = new DigestSum();
 
   /** This many of them are in memory. */
   get held(): number {
-    return this.ids.length - this.gone.length;
+    return this.ids.length - this.gone.size;
+  }
+
+  transfer(image: Image): void {
+    image.all(this.ids, this.gone, this.sold, this.mark);
+    const freed = Array.from(this.freedLoads, (load: number | undefined) => load ?? 0);
+    [this.unpaid, this.freedLoads] = image.value([this.unpaid, freed] as const);
   }
 }
 
@@ -54,7 +64,8 @@ const hasher = new Hasher();
 /** What one change adds to the mark of each of its games. */
 const markChange = new DigestSum();
 
-export class MultiplesIndex {
+export class MultiplesIndex implements StoredIndex {
+  readonly name = "the index of multiples";
   readonly reserves = new Reserves();
   /** This has the ids of each account's open multiples. `count` is their number in all, and `cost` what they cost. */
   readonly open = new OpenMultiples();
@@ -62,7 +73,7 @@ export class MultiplesIndex {
   cost = 0;
   readonly byGame = new Map<number, GameLegs>();
   /** The multiples of these games wait for a visit, in this order. */
-  readonly queue: number[] = [];
+  queue: number[] = [];
 
   readonly #state: BookState;
 
@@ -71,9 +82,9 @@ export class MultiplesIndex {
   }
 
   /** Fills an empty index from the book's tables. */
-  fill(): this {
+  *fill(): Steps<this> {
     const { multiples, multipleGames, waiting } = this.#state;
-    for (const [id, multiple] of multiples.allHeld()) this.add(id, multiple);
+    yield* eachOf(multiples.allHeld(), ([id, multiple]) => this.add(id, multiple));
     for (const record of waiting.all())
       if (record.type === "placeMultiple") this.reserves.count(record.claim, 1);
     const queued = [...multipleGames.entries()].filter(([, row]) => row.queued !== null);
@@ -83,6 +94,42 @@ export class MultiplesIndex {
       this.reserves.total += row.queued!.reserved ?? 0;
     }
     return this;
+  }
+
+  transfer(image: Image): void {
+    [this.count, this.cost, this.queue] = image.value([this.count, this.cost, this.queue] as const);
+    image.all(this.reserves, this.open);
+    image.map(this.byGame, () => new GameLegs());
+  }
+
+  *verify(): Steps<boolean> {
+    const fresh = yield* new MultiplesIndex(this.#state).fill();
+    return (yield* this.#checksum()) === (yield* fresh.#checksum());
+  }
+
+  /** A hash of all that the rows determine, whatever the order in which they changed. */
+  *#checksum(): Steps<string> {
+    const { open, reserves } = this;
+    const sum = new DigestSum();
+    const add = (kind: string, key: number, values: readonly number[]): void => {
+      for (const [place, value] of values.entries())
+        if (value) sum.add(hasher.start(key).text(kind).word(place).integer(value).finish());
+    };
+    add("totals", 0, [this.count, this.cost, reserves.total, ...this.queue]);
+    for (const [game, sums] of reserves.byGame)
+      add("anchor", game, [sums.greatest, sums.ifVoid, ...sums.outcomes]);
+    yield* eachRow(1, this.#state.accounts.count, (account) => {
+      const ids = open.of(account).filter((id) => open.revisionOf(id) !== 0);
+      add("account", account, [reserves.byAccount.get(account), ...ids]);
+    });
+    for (const [game, { ids, gone, sold, held, unpaid, mark, freedLoads }] of this.byGame) {
+      add("game", game, [held, unpaid, mark.low, mark.high, ...freedLoads]);
+      yield* eachOf(sold.all, (id) => add("sold", game, [id]));
+      yield* eachRow(0, ids.length - 1, (place) => {
+        if (!gone.has(place)) sum.add(hasher.start(game).word(ids.at(place)).finish());
+      });
+    }
+    return sum.hex();
   }
 
   /** Adds a multiple, which must be the newest one. */
@@ -122,8 +169,8 @@ export class MultiplesIndex {
     storeFreedLoads(this.#state, multiple);
     for (const { game } of picksOf(multiple)) {
       const { ids, gone } = this.byGame.get(game)!;
-      gone.add(id);
-      if (gone.length === ids.length) this.byGame.delete(game);
+      gone.add(ids.countUpTo(id) - 1);
+      if (gone.size === ids.length) this.byGame.delete(game);
     }
   }
 

@@ -37,7 +37,6 @@ export class MultiplesTable extends ArchivedTable<MultipleRow> {
       tag: 50,
       section: 30,
       digestPart: "bets",
-      createdAt: ({ numbers }) => numbers[HEAD.placedAt]!,
       endedAt: ({ numbers }) => (numbers[HEAD.status] === BET.open ? undefined : numbers[HEAD.changedAt]),
       finalAfterMs: FINAL_AFTER_MS,
       onLeave({ multiplesIndex, risk }, id, row) {

@@ -1,6 +1,7 @@
 // The open multiples of each account, as linked lists in columns. Every change takes constant time.
 
 import { FixedColumn } from "../../kernel/base/columns/fixed-column.ts";
+import type { Image } from "../../kernel/base/columns/image.ts";
 import { pageOf } from "../../kernel/base/columns/page.ts";
 import { SumColumn } from "../../kernel/base/columns/sum-column.ts";
 
@@ -13,7 +14,7 @@ export class OpenMultiples {
   readonly #next = new FixedColumn(Uint32Array);
   readonly #previous = new FixedColumn(Uint32Array);
   readonly #revisions = new FixedColumn(Uint32Array);
-  readonly #openInPage: number[] = [];
+  #openInPage: number[] = [];
   readonly #changesInPage = new SumColumn();
   #revision = 0;
 
@@ -41,6 +42,11 @@ export class OpenMultiples {
     if (isOpen) this.#revisions.set(id, (this.#revision = (this.#revision % REVISION_MAX) + 1));
     if (isOpen && !wasOpen) this.#link(account, id);
     if (wasOpen && !isOpen) this.#unlink(account, id);
+  }
+
+  transfer(image: Image): void {
+    image.all(this.#first, this.#next, this.#previous, this.#revisions, this.#changesInPage);
+    [this.#openInPage, this.#revision] = image.value([this.#openInPage, this.#revision] as const);
   }
 
   #link(account: number, id: number): void {

@@ -1,4 +1,4 @@
-// What the fund reserves for open and waiting multiples. It follows from their rows, so no snapshot holds it.
+// What the fund reserves for open and waiting multiples. It follows from their rows.
 //
 // The bound: whatever the results are, these multiples pay at most `total`.
 // 1. No factor exceeds the agreed odds. So a multiple pays at most its potential payout, and at most its `ifVoid` if its
@@ -12,6 +12,7 @@
 // A tighter bound is not worth its state. A tree of all legs needs a node for each leg. Moving anchors after each
 // result would add states and no safety. Holding reserves until multiples are final would tie up a month's money.
 
+import type { Image } from "../../kernel/base/columns/image.ts";
 import { SumColumn } from "../../kernel/base/columns/sum-column.ts";
 import type { GradedPick } from "../due/lines.ts";
 import { unsoldOf } from "../due/unsold.ts";
@@ -57,6 +58,12 @@ export class Reserves {
     sums.greatest = greatest;
     if (greatest === 0) this.byGame.delete(game);
     else this.byGame.set(game, sums);
+  }
+
+  transfer(image: Image): void {
+    this.total = image.value(this.total);
+    for (const [game, sums] of image.value([...this.byGame])) this.byGame.set(game, sums);
+    this.byAccount.transfer(image);
   }
 
   /** Returns how much an outcome's sum and the void sum can grow before the game reserves more. */

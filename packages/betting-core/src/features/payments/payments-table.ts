@@ -110,7 +110,6 @@ export class PaymentsTable extends ArchivedTable<PaymentRecord> {
       tag: 44,
       section: 24,
       digestPart: "ledger",
-      createdAt: ({ steps }) => (steps[0] as PaymentStep).at,
       endedAt: (payment) =>
         lastStepOf(payment).state === "requested" || isUnderReview(payment)
           ? undefined

@@ -186,7 +186,8 @@ export function legsAfter(
   if (rest.length === 0) return { count: 0, sold: [] };
   const legs = state.multiplesIndex.byGame.get(game)!;
   const [first, newest] = [rest[0]!, rest.at(-1)!];
-  const gone = legs.gone.countUpTo(newest) - legs.gone.countUpTo(first - 1);
+  const gone =
+    legs.gone.countBelow(legs.ids.countUpTo(newest)) - legs.gone.countBelow(legs.ids.countUpTo(first - 1));
   const sold = state.multiplesIndex.soldIn(game).filter((id) => id >= first && id <= newest);
   return {
     count: rest.length - gone - sold.length,

@@ -7,6 +7,7 @@ import { ObjectColumn } from "../../kernel/base/columns/object-column.ts";
 import { pageOf } from "../../kernel/base/columns/page.ts";
 import { SumColumn } from "../../kernel/base/columns/sum-column.ts";
 import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
+import { eachRow, type Steps } from "../../kernel/base/steps.ts";
 import type { FrozenRows, StoredTable, TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 
 /** These are the sums of decided bets, from the customers' side. A void bet counts nowhere. */
@@ -159,11 +160,11 @@ export class ResultsTable implements StoredTable {
     list.rows.restore(cells);
   }
 
-  rehash(): void {
+  *rehash(): Steps {
     this.digest.reset();
     for (const list of [...this.days()].flatMap((day) => this.#listsOf(day))) {
       list.rows.index();
-      this.#weighAll(list, 1);
+      yield* eachRow(0, list.rows.size - 1, (place) => this.#weigh(list, place, 1));
     }
   }
 

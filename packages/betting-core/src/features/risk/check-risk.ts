@@ -2,12 +2,13 @@
 
 import { invariant } from "../../kernel/base/errors.ts";
 import type { BookState } from "../../all-features/book-state.ts";
+import { atOnce } from "../../kernel/base/steps.ts";
 import { EVERYBODY, MatchWagers } from "./match-wagers.ts";
 import { Outlook } from "./outlook.ts";
 import { gameAtRisk, RiskIndex } from "./risk-index.ts";
 
 export function checkRisk(state: BookState): void {
-  const fresh = new RiskIndex(state).fill().matches;
+  const fresh = atOnce(new RiskIndex(state).fill()).matches;
   for (const match of new Set([...state.risk.matches.keys(), ...fresh.keys()])) {
     const kept = state.risk.matches.get(match) ?? new MatchWagers();
     const [stored, found] = [kept, fresh.get(match) ?? new MatchWagers()].map((wagers) =>

@@ -2,8 +2,10 @@
 // have been settled or sold since.
 
 import { FixedColumn } from "../../kernel/base/columns/fixed-column.ts";
+import type { Image } from "../../kernel/base/columns/image.ts";
 import { PAGE_MASK, pageOf } from "../../kernel/base/columns/page.ts";
 import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
+import { eachRow, type Steps } from "../../kernel/base/steps.ts";
 import type { FrozenRows, StoredTable, TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 import { DAY_MS } from "../limits/limit-windows.ts";
 
@@ -49,10 +51,16 @@ export class DayWinsTable implements StoredTable {
     if (account > this.#count) this.#count = account;
   }
 
-  rehash(): void {
+  transfer(image: Image): void {
+    this.#count = image.value(this.#count);
+    image.all(this.#rows, this.digest);
+  }
+
+  *rehash(): Steps {
     this.digest.reset();
-    for (let account = 1; account <= this.#count; account++)
-      this.#weigh(account, this.#rows.get(2 * account), this.#rows.get(2 * account + 1));
+    yield* eachRow(1, this.#count, (account) =>
+      this.#weigh(account, this.#rows.get(2 * account), this.#rows.get(2 * account + 1)),
+    );
   }
 
   #weigh(account: number, days: number, wins: number): void {

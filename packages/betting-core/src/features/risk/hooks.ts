@@ -3,6 +3,7 @@
 import type { BookState } from "../../all-features/book-state.ts";
 import type { Command } from "../../all-features/commands.ts";
 import type { Rejection, RejectionCode } from "../../kernel/base/rejections.ts";
+import { atOnce } from "../../kernel/base/steps.ts";
 import { outcomePosition } from "../../kernel/base/units.ts";
 import type { NumberedBet } from "../../kernel/bets/numbered-bet.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
@@ -44,7 +45,7 @@ export function followGradeInRisk({ risk, games }: BookState, gameId: number): v
 }
 
 export function fillRisk({ risk }: BookState): void {
-  risk.fill();
+  atOnce(risk.fill());
 }
 
 export function riskRefusalAgain(

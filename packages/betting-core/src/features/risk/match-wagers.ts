@@ -1,5 +1,6 @@
 // The wagers on one match, summed by outcome: for each account, and for all of them together.
 
+import type { Image } from "../../kernel/base/columns/image.ts";
 import { SumColumn } from "../../kernel/base/columns/sum-column.ts";
 import { OUTCOMES_MAX } from "../../kernel/base/units.ts";
 import { MatchOwners } from "./match-owners.ts";
@@ -74,6 +75,15 @@ export class MatchWagers {
       }
     }
     return { win, cost };
+  }
+
+  transfer(image: Image): void {
+    image.all(this.owners, this.#rows, this.#gains, this.#luck);
+    this.#count = image.value(this.#count);
+    const sums = image.value(this.#ofAll);
+    if (!image.isLoading) return;
+    for (const sum of sums) Object.assign(this.#ofAll[this.#placeOf(sum.game, sum.position)]!, sum);
+    this.worstAtMost = Number.POSITIVE_INFINITY;
   }
 
   #read(row: number, field: number): number {

@@ -1,13 +1,16 @@
-// The wagers on each match that is open. They follow from the bets, the multiples and the waiting requests, so no snapshot
-// or digest has them. They are kept only under the rule `risk`, and summed again after a restore.
+// The wagers on each match that is open. They follow from the bets, the multiples and the waiting requests, so no digest
+// has them. They are kept only under the rule `risk`.
 
 import type { BookState } from "../../all-features/book-state.ts";
+import type { Image } from "../../kernel/base/columns/image.ts";
+import { eachOf, eachRow, type Steps } from "../../kernel/base/steps.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { strategyOf } from "../../kernel/games/market-prices.ts";
+import type { StoredIndex } from "../../kernel/snapshot/book-image.ts";
 import type { WaitingRecord } from "../in-play/waiting-table.ts";
 import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { SWEEP, type SweepRow } from "../sweeps/sweeps-table.ts";
-import { MatchWagers } from "./match-wagers.ts";
+import { EVERYBODY, MatchWagers } from "./match-wagers.ts";
 import { differenceOf, type Wager, wagerOfBet, wagersOfMultiple, wagersOfWaiting } from "./wagers.ts";
 
 /** A match is known by the id of its fixture. A game without one is a match of its own, with the negative of its id. */
@@ -25,7 +28,8 @@ function isAtRisk(game: GameRecord): boolean {
   return game.result === null && !strategyOf(game).pool;
 }
 
-export class RiskIndex {
+export class RiskIndex implements StoredIndex {
+  readonly name = "the risk index";
   readonly matches = new Map<number, MatchWagers>();
   readonly #state: BookState;
 
@@ -42,18 +46,47 @@ export class RiskIndex {
   }
 
   /** Sums all matches again. O(open bets and multiples in memory). */
-  fill(): this {
+  *fill(): Steps<this> {
     this.matches.clear();
     if (!this.#isOn) return this;
     const state = this.#state;
     for (const id of state.games.withBets) {
-      const game = gameAtRisk(state, id);
-      if (game !== undefined) state.bets.eachOfGame(game.lastBet, (bet) => this.countBet(bet, 1));
+      if (gameAtRisk(state, id) !== undefined)
+        yield* eachRow(1, state.order.countOf(id), (place) => this.countBet(state.order.betAt(id, place), 1));
     }
-    for (const [id, multiple] of state.multiples.allHeld()) this.countMultiple(id, multiple, 1);
+    yield* eachOf(state.multiples.allHeld(), ([id, multiple]) => this.countMultiple(id, multiple, 1));
     for (const record of state.waiting.all()) this.countWaiting(record, 1);
     for (const wagers of this.matches.values()) wagers.worstAtMost = Number.POSITIVE_INFINITY;
     return this;
+  }
+
+  transfer(image: Image): void {
+    image.map(this.matches, () => new MatchWagers());
+  }
+
+  /** A second index would take too much memory. So this adds the rows to a weighted sum, and takes the index out of it. */
+  *verify(): Steps<boolean> {
+    const state = this.#state;
+    let sum = 0;
+    const weigh = (owner: number, wagers: readonly Wager[], sign: number): void => {
+      for (const { game, position, win, stake, cost, gain, luck = 0 } of wagers) {
+        if (gameAtRisk(state, game) === undefined) continue;
+        const hasher = state.hasher.start(owner).word(game).word(position);
+        for (const amount of [win, stake, cost, gain, luck])
+          sum = (sum + Math.imul(hasher.finish().low | 1, sign * amount)) | 0;
+      }
+    };
+    const rows = new RiskIndex(state);
+    rows.count = (account, wagers, sign) => {
+      weigh(account, wagers, sign);
+      weigh(EVERYBODY, wagers, sign);
+    };
+    yield* rows.fill();
+    for (const wagers of this.matches.values()) {
+      weigh(EVERYBODY, wagers.of(EVERYBODY), -1);
+      yield* eachOf(wagers.owners.accounts(), (account) => weigh(account, wagers.of(account), -1));
+    }
+    return sum === 0;
   }
 
   /** Adds a new single. */

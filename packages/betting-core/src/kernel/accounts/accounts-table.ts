@@ -7,6 +7,7 @@ import { PAGE_MASK, pageOf } from "../base/columns/page.ts";
 import type { Scatter } from "../base/columns/scatter.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
+import { eachRow, type Steps } from "../base/steps.ts";
 import { TAG } from "../base/tags.ts";
 import type { UserId } from "../base/units.ts";
 import type { Limits } from "../base/values.ts";
@@ -136,20 +137,20 @@ export class AccountsTable {
     this.texts.add(this.#hashLimits(row));
   }
 
-  rehash(): void {
+  *rehash(): Steps {
     this.texts.reset();
     this.debts = 0;
     this.openStakes = 0;
     this.weighed.reset();
     this.hashed?.reset();
-    for (let row = 1; row <= this.count; row++) {
+    yield* eachRow(1, this.count, (row) => {
       this.texts.add(this.#hashName(row));
       if (this.limits.get(row) !== undefined) this.texts.add(this.#hashLimits(row));
       this.debts -= Math.min(0, this.balance.get(row));
       this.openStakes += this.openStake.get(row);
       this.#weigh(row, this.balance.get(row), this.openStake.get(row));
       this.hashed?.add(this.#hash(row));
-    }
+    });
   }
 
   /** Adds the changes of an account's balance and open stake to the digest. */

@@ -3,6 +3,7 @@
 import { FixedColumn } from "../base/columns/fixed-column.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
+import { eachRow, type Steps } from "../base/steps.ts";
 import { TAG } from "../base/tags.ts";
 
 export const FLOOR_FIELDS = 6;
@@ -44,9 +45,9 @@ export class AccountFloors {
     this.digest.add(this.#hash(account));
   }
 
-  rehash(accounts: number): void {
+  *rehash(accounts: number): Steps {
     this.digest.reset();
-    for (let account = 1; account <= accounts; account++) this.hash(account);
+    yield* eachRow(1, accounts, (account) => this.hash(account));
   }
 
   #hash(account: number): Hasher {

@@ -2,6 +2,7 @@
 
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
+import type { Steps } from "../base/steps.ts";
 import { TAG } from "../base/tags.ts";
 import { gameIn } from "../bets/bets-table.ts";
 import { AccountFloors } from "./account-floors.ts";
@@ -107,8 +108,8 @@ export class ArchiveTable {
     return words !== undefined && bet > (this.recalled.get(gameIn(words, 0))?.lastBet ?? 0);
   }
 
-  rehash(games: number): void {
-    this.accounts.rehash(this.floor.accounts);
+  *rehash(games: number): Steps {
+    yield* this.accounts.rehash(this.floor.accounts);
     this.places.rehash(games);
     this.keys.rehash();
   }

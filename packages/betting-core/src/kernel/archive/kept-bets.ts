@@ -4,6 +4,7 @@ import { HashIndex, type Match } from "../base/columns/hash-index.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
 import { countWhile } from "../base/numbers/count-while.ts";
+import { eachRow, type Steps } from "../base/steps.ts";
 import { TAG } from "../base/tags.ts";
 import type { RowVisitor } from "../bets/bets-table.ts";
 
@@ -50,8 +51,8 @@ class GameBets {
     return this.count++ * KEPT_WORDS;
   }
 
-  chain(): void {
-    for (let place = this.earlier.length; place < this.count; place++) {
+  chain(count: number = this.count): void {
+    for (let place = this.earlier.length; place < count; place++) {
       const account = this.words[place * KEPT_WORDS + ACCOUNT_WORD] as number;
       this.earlier.push(this.newest.get(account) ?? -1);
       this.newest.set(account, place);
@@ -155,6 +156,14 @@ export class KeptBets implements Match {
     for (let at = 0; at < rows.length; at += KEPT_WORDS) visit(numberIn(rows, at), rows, at);
   }
 
+  /** Works like `each`, in steps. */
+  walk(game: number, visit: RowVisitor): Steps {
+    const rows = this.rowsOf(game);
+    return eachRow(0, rows.length / KEPT_WORDS - 1, (place) =>
+      visit(numberIn(rows, place * KEPT_WORDS), rows, place * KEPT_WORDS),
+    );
+  }
+
   /** The account's bets on a game, newest first. The first call reads all bets of the game. */
   ofAccount(game: number, account: number): number[] {
     const found: number[] = [];
@@ -170,6 +179,11 @@ export class KeptBets implements Match {
   /** Does the work of the first `ofAccount` now. */
   prepare(game: number): void {
     this.#games.get(game)?.chain();
+  }
+
+  *prepareInSteps(game: number): Steps {
+    const bets = this.#betsOf(game);
+    yield* eachRow(1, bets.count, (count) => bets.chain(count));
   }
 
   drop(game: number): void {

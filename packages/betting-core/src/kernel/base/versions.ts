@@ -232,6 +232,8 @@ export const SINCE = {
   reversedIncidents: 8,
   /** A feed's new score does not end a person's stop for a review. */
   reviewOutlastsGoal: 8,
+  /** No rule changes. The snapshot of a large book stores its memory as it is, with its indexes. */
+  images: 8,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

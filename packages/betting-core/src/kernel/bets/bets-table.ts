@@ -4,6 +4,7 @@
 import type { KeptBets } from "../archive/kept-bets.ts";
 import { BET_WORDS, BetRows, placeInPage } from "../base/columns/bet-rows.ts";
 import { dropPages } from "../base/columns/page.ts";
+import { eachRange, type Steps } from "../base/steps.ts";
 import { BetParts } from "./bet-parts.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
@@ -171,12 +172,17 @@ export class BetsTable {
   }
 
   /** Visits the bets that are not archived yet, oldest first, up to the bet `last`. */
-  eachYoung(last: number, visit: RowVisitor): void {
-    for (let bet = Math.max(1, this.first); bet <= last; ) {
+  eachYoung(last: number, visit: RowVisitor, from: number = Math.max(1, this.first)): void {
+    for (let bet = from; bet <= last; ) {
       const words = this.wordsOf(bet);
       for (let at = this.placeOf(bet); at < words.length && bet <= last; at += BET_WORDS)
         visit(bet++, words, at);
     }
+  }
+
+  /** Visits all bets that are not archived yet, in steps. */
+  walk(visit: RowVisitor): Steps {
+    return eachRange(Math.max(1, this.first), this.count, (from, to) => this.eachYoung(to, visit, from));
   }
 
   /** Returns an array that holds the bet's row. `placeOf` says where in it the row begins. */
@@ -215,22 +221,22 @@ export class BetsTable {
   }
 
   /** Marks the ledger rows of restored bets as stakes, and counts the bets that have a key. */
-  reindex({ stakes }: LedgerTable): void {
-    this.eachYoung(this.count, (_bet, words, at) => {
+  reindex({ stakes }: LedgerTable): Steps {
+    return this.walk((_bet, words, at) => {
       stakes.add(((words[at + 13] as number) & 0xff) * UPPER + ((words[at + 6] as number) >>> 0));
       if (((words[at + 15] as number) & KEYED) !== 0) this.keyed++;
     });
   }
 
-  rehash(kept: KeptBets): void {
+  *rehash(kept: KeptBets): Steps {
     this.digest.reset();
     this.parts?.reset();
     const add = (bet: number, words: Int32Array, at: number): void => {
       this.digest.add(this.hashOf(bet, words, at));
       this.parts?.add(this, bet);
     };
-    for (const game of kept.games()) kept.each(game, add);
-    this.eachYoung(this.count, add);
+    for (const game of kept.games()) yield* kept.walk(game, add);
+    yield* this.walk(add);
   }
 
   /** Hashes a bet's row. @param words holds the row from `at` on */

@@ -4,6 +4,7 @@
 import { canonicalJson } from "../base/canonical-json.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
+import { eachOf, type Steps } from "../base/steps.ts";
 import { TAG } from "../base/tags.ts";
 import type { ArchivedGame } from "../archive/archived-game.ts";
 import type { BetHistory } from "./bet-history.ts";
@@ -163,9 +164,9 @@ export class DeparturesTable {
     return this.ofGame(game).some(({ forced, late }) => forced || late === true);
   }
 
-  rehash(): void {
+  *rehash(): Steps {
     this.digest.reset();
-    for (const record of this.#all) this.digest.add(this.#hash(record));
+    yield* eachOf(this.#all, (record) => this.digest.add(this.#hash(record)));
   }
 
   /** For a caller who knows a bet's game. In the archive, this saves reading the bet. */

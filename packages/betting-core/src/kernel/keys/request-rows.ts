@@ -99,10 +99,6 @@ export class RequestRows {
     return (this.first + place) & ROW_MASK;
   }
 
-  rowAfter(row: number): number {
-    return (row + 1) & ROW_MASK;
-  }
-
   hashOf(row: number): Hasher {
     const { values } = this.#hasher;
     values[0] = this.hash0.get(row);

@@ -6,6 +6,7 @@ import type { Scatter } from "../base/columns/scatter.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
 import type { ArchiveTable } from "../archive/archive-table.ts";
+import { eachRow, type Steps } from "../base/steps.ts";
 import { type BetsTable, requestIn, type RowVisitor } from "../bets/bets-table.ts";
 import { DEAD, RequestRows } from "./request-rows.ts";
 
@@ -61,7 +62,7 @@ export class RequestsTable implements Match {
   readonly #bets: BetsTable;
   readonly #archive: ArchiveTable;
   readonly #byLifetime: readonly RequestRows[];
-  #index = new HashIndex();
+  readonly #index = new HashIndex();
   readonly #scatter: Scatter;
   /** The hash of the current request: see hash-request.ts. */
   low = 0;
@@ -202,25 +203,25 @@ export class RequestsTable implements Match {
   }
 
   /** Makes restored rows findable. */
-  reindex({ kept, recalled }: ArchiveTable): void {
-    const bets = this.#bets;
-    const count = bets.keyed + kept.count + this.permanent.size + this.day.size + this.hour.size;
-    this.#index = HashIndex.of(count, (take) => {
-      const takeBet = this.#keysTo(take);
-      for (const game of kept.games()) {
-        const lastRecalled = recalled.get(game)?.lastBet ?? 0;
-        kept.each(game, (bet, words, at) => (bet > lastRecalled ? takeBet(bet, words, at) : undefined));
-      }
-      bets.eachYoung(bets.count, takeBet);
-      this.#eachLive((rows, row, lifetime) => {
-        take(this.#scatteredOf(rows, row), row * 4 + lifetime);
-      });
-    });
+  reindex(): Steps {
+    const count = this.permanentCount + this.#archive.kept.count + this.day.size + this.hour.size;
+    return this.#index.fill(count, (take) => this.#eachKey(take));
   }
 
-  rehash(): void {
+  *#eachKey(take: (hash: number, slot: Slot) => void): Steps {
+    const { kept, recalled } = this.#archive;
+    const takeBet = this.#keysTo(take);
+    for (const game of kept.games()) {
+      const lastRecalled = recalled.get(game)?.lastBet ?? 0;
+      yield* kept.walk(game, (bet, words, at) => (bet > lastRecalled ? takeBet(bet, words, at) : undefined));
+    }
+    yield* this.#bets.walk(takeBet);
+    yield* this.#eachLive((rows, row, lifetime) => take(this.#scatteredOf(rows, row), row * 4 + lifetime));
+  }
+
+  *rehash(): Steps {
     this.digest.reset();
-    this.#eachLive((rows, row) => this.digest.add(rows.hashOf(row)));
+    yield* this.#eachLive((rows, row) => this.digest.add(rows.hashOf(row)));
   }
 
   /** Returns a visitor of bets that gives `take` the index hash and the slot of each bet with a key. */
@@ -251,12 +252,13 @@ export class RequestsTable implements Match {
     return this.#scatter.of(rows.hash0.get(row), rows.hash1.get(row));
   }
 
-  #eachLive(visit: (rows: RequestRows, row: number, lifetime: Lifetime) => void): void {
+  *#eachLive(visit: (rows: RequestRows, row: number, lifetime: Lifetime) => void): Steps {
     for (const lifetime of [PERMANENT, DAY, HOUR] as const) {
       const rows = this.#byLifetime[lifetime] as RequestRows;
-      for (let row = rows.first; row !== rows.next; row = rows.rowAfter(row)) {
+      yield* eachRow(0, rows.size - 1, (place) => {
+        const row = rows.rowAt(place);
         if (rows.kind.get(row) !== DEAD) visit(rows, row, lifetime);
-      }
+      });
     }
   }
 }

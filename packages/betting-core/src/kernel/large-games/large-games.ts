@@ -1,5 +1,6 @@
 // The sums and samples that only large games have.
 
+import type { Steps } from "../base/steps.ts";
 import { ODDS_SCALE } from "../base/units.ts";
 import { gameIn, oddsIn, positionIn, type RowVisitor, stakeIn } from "../bets/bets-table.ts";
 import type { GameRecord } from "../games/game-record.ts";
@@ -64,18 +65,18 @@ export class LargeGames {
   }
 
   /** Builds the sums and samples of restored games in one pass over their bets. `BetOrder` must be restored first. */
-  restore(games: readonly GameRecord[]): void {
+  *restore(games: readonly GameRecord[]): Steps {
     const { archive, bets } = this.#state;
     const readers = new Map<number, RowVisitor>();
     for (const game of games) {
       const { id } = game.text;
       const read = this.readerOf(game);
       if (read === undefined) continue;
-      archive.kept.each(id, read);
+      yield* archive.kept.walk(id, read);
       if (game.lastBet >= bets.first) readers.set(id, read);
     }
     if (readers.size > 0)
-      bets.eachYoung(bets.count, (bet, words, at) => readers.get(gameIn(words, at))?.(bet, words, at));
+      yield* bets.walk((bet, words, at) => readers.get(gameIn(words, at))?.(bet, words, at));
   }
 
   /**

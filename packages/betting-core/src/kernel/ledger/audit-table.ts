@@ -1,9 +1,11 @@
 // What admins and the system did: append only.
 
 import type { SegmentReader } from "../archive/segment-reader.ts";
+import type { Image } from "../base/columns/image.ts";
 import { PackedColumn } from "../base/columns/packed-column.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
+import { eachRow, type Steps } from "../base/steps.ts";
 import type { AuditFacts, AuditRow } from "../views.ts";
 import { TAG } from "../base/tags.ts";
 
@@ -45,9 +47,14 @@ export class AuditTable<Row extends AuditRow = AuditRow> {
     this.floor = last;
   }
 
-  rehash(): void {
+  transfer(image: Image): void {
+    this.count = image.value(this.count);
+    image.all(this.records, this.digest);
+  }
+
+  *rehash(): Steps {
     this.digest.reset();
-    for (let row = this.floor + 1; row <= this.count; row++) this.digest.add(this.#hash(row));
+    yield* eachRow(this.floor + 1, this.count, (row) => this.digest.add(this.#hash(row)));
   }
 
   #hash(row: number): Hasher {

@@ -7,6 +7,7 @@ import { Marks } from "../base/columns/marks.ts";
 import { dropPages } from "../base/columns/page.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
+import { eachRange, type Steps } from "../base/steps.ts";
 import { TAG } from "../base/tags.ts";
 import type { ArchiveTable } from "../archive/archive-table.ts";
 import type { Posting } from "../archive/segment-layout.ts";
@@ -213,20 +214,23 @@ export class LedgerTable implements LedgerFields {
   dropUpTo(last: number): void {
     const { ledger, bets } = this.#archive.floor;
     if (last === ledger) return;
-    this.#eachHash(last, (hash) => this.digest.remove(hash));
+    this.#eachHash(ledger + 1, last, (hash) => this.digest.remove(hash));
     dropPages(Object.values(this.columns), ledger - bets + 1, last - this.stakes.upTo(last) + 1);
     this.stakes.dropUpTo(last);
   }
 
-  rehash(): void {
+  *rehash(): Steps {
     this.digest.reset();
-    this.#eachHash(this.count, (hash) => this.digest.add(hash));
+    yield* eachRange(this.#archive.floor.ledger + 1, this.count, (from, to) =>
+      this.#eachHash(from, to, (hash) => this.digest.add(hash)),
+    );
   }
 
-  #eachHash(last: number, visit: (hash: Hasher) => void): void {
+  #eachHash(first: number, last: number, visit: (hash: Hasher) => void): void {
     const { stakes, columns } = this;
     const { floor } = this.#archive;
-    for (let row = floor.ledger + 1, place = floor.ledger - floor.bets; row <= last; row++) {
+    const stakesBefore = first === floor.ledger + 1 ? floor.bets : stakes.upTo(first - 1);
+    for (let row = first, place = first - 1 - stakesBefore; row <= last; row++) {
       if (stakes.has(row)) continue;
       const account = columns.account.get(++place);
       if (account === 0) continue;

@@ -1,5 +1,6 @@
 // Settlements whose ledger rows are not all written yet, oldest first.
 
+import { eachRow, type Steps } from "../base/steps.ts";
 import { LARGE, noObjectsYet } from "../base/will-change.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
 import { countWhile } from "../base/numbers/count-while.ts";
@@ -204,15 +205,15 @@ export class PendingSettlements {
    * @param state must have its games and ledger restored already
    * @param since 0 if the snapshot does not store it
    */
-  restore(state: KernelState, list: readonly StoredSettlement[], since: number): void {
+  *restore(state: KernelState, list: readonly StoredSettlement[], since: number): Steps {
     const { ledger } = state;
     this.#since = since;
     for (const stored of list) {
       const credited = new SummaryRows();
       // Rows beyond the cursor are summary rows of accounts that were credited early.
-      for (let row = firstRowOf(stored, stored.done + 1); row <= lastRowOf(stored); row++) {
+      yield* eachRow(firstRowOf(stored, stored.done + 1), lastRowOf(stored), (row) => {
         if (ledger.has(row)) credited.set(ledger.account.get(row), row);
-      }
+      });
       this.#append(state, { ...stored, effects: effectsOf(state, stored), credited, sums: undefined });
     }
   }

@@ -1,8 +1,10 @@
 // The digest of a whole book: the parts' sums, and one hash over them.
 
 import { DigestSum } from "../base/hash/digest-sum.ts";
+import type { Steps } from "../base/steps.ts";
 import { TAG } from "../base/tags.ts";
 import type { KernelState } from "../state.ts";
+import type { StoredList } from "./stored-list.ts";
 
 function partsOf(state: KernelState): Readonly<Record<keyof DigestParts, DigestSum>> {
   const { accounts, games, bets, ledger, requests, audit, history } = state;
@@ -23,17 +25,20 @@ function partsOf(state: KernelState): Readonly<Record<keyof DigestParts, DigestS
   return sums;
 }
 
-/** Recomputes all digests from the rows, for restores and checks. O(rows). */
-export function rehash(state: KernelState): void {
-  state.accounts.rehash();
+/**
+ * Recomputes the digests from the rows, for restores and checks. O(rows).
+ *
+ * @param trusted the lists that an image has brought with their digests. They and the kernel's large tables are skipped
+ */
+export function* rehash(state: KernelState, trusted?: ReadonlySet<StoredList>): Steps {
+  yield* state.accounts.rehash();
   state.games.rehash();
-  state.bets.rehash(state.archive.kept);
-  state.ledger.rehash();
-  state.requests.rehash();
-  state.audit.rehash();
-  state.history.rehash();
-  for (const list of state.lists) list.rehash();
-  state.archive.rehash(state.games.count);
+  if (trusted === undefined) {
+    yield* state.bets.rehash(state.archive.kept);
+    for (const table of [state.ledger, state.requests, state.audit, state.history]) yield* table.rehash();
+  }
+  for (const list of state.lists) if (trusted?.has(list) !== true) yield* list.rehash() ?? [];
+  yield* state.archive.rehash(state.games.count);
 }
 
 export function partsHex(state: KernelState): DigestParts {

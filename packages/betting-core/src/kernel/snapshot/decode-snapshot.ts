@@ -4,6 +4,7 @@ import type { LimitsRecord } from "../accounts/accounts-table.ts";
 import { ByteReader } from "../base/bytes/byte-reader.ts";
 import { joined } from "../base/bytes/byte-strings.ts";
 import { CodecError } from "../base/errors.ts";
+import { type Steps, withPauses } from "../base/steps.ts";
 import { type LogIndex, trusted, type UnixMillis, type UserId } from "../base/units.ts";
 import { SINCE, versionOfSnapshot } from "../base/versions.ts";
 import { gameIn } from "../bets/bets-table.ts";
@@ -12,6 +13,8 @@ import type { KernelState } from "../state.ts";
 import type { AuditRow } from "../views.ts";
 import { ArchiveRestore } from "./archive-rows.ts";
 import { type DigestParts, partsHex, rehash } from "./book-digest.ts";
+import { loadIndexes, loadTables } from "./book-image.ts";
+import { ImageDecoder, type Images } from "./image-codec.ts";
 import { decodeChunks } from "./snapshot-chunk.ts";
 import { SECTION, type SnapshotHeader } from "./snapshot-header.ts";
 import { decodeGameRow } from "./snapshot-rows.ts";
@@ -20,15 +23,31 @@ import { version9Tables } from "./version-9-tables.ts";
 
 const TEXT_MAX = 0x7fff_ffff;
 
-/**
- * @param state an empty book, which is filled and returned
- * @param rewrite changes the text of the header and of each row. The digest then differs, and is not compared
- */
+/** How a snapshot is loaded. */
+export interface LoadOptions {
+  /** Called every few milliseconds of work, and awaited. Use it to yield to the event loop. */
+  readonly pause?: () => Promise<void> | undefined;
+  /**
+   * Takes the indexes and digests that the snapshot of a large book has, instead of computing them from the rows. That is
+   * several times faster, and checksums still find damaged bytes. Run `verifyIndexes` afterwards.
+   */
+  readonly trustIndexes?: boolean;
+}
+
+interface ReadOptions extends LoadOptions {
+  /** Changes the text of the header and of each row. The digest then differs, and is not compared. */
+  readonly rewrite?: (section: number, text: string) => string;
+  /** The images of a live book. The state shares their pages, and lacks the index of keys, so it can only be read. */
+  readonly shared?: Images;
+}
+
+/** @param state an empty book, which is filled and returned */
 export async function readSnapshot<State extends KernelState>(
   source: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   state: State,
-  rewrite?: (section: number, text: string) => string,
+  { pause, trustIndexes = false, rewrite, shared }: ReadOptions = {},
 ): Promise<State> {
+  const decoder = new ImageDecoder();
   const archive = new ArchiveRestore(state);
   let tables: readonly Table[] = [];
   let finishTables = (): void => undefined;
@@ -42,6 +61,7 @@ export async function readSnapshot<State extends KernelState>(
     if ((header === undefined) !== (section === SECTION.header)) {
       throw new CodecError("CODEC_MALFORMED", "a snapshot must have exactly one header, at its start");
     }
+    await pause?.();
     switch (section) {
       case SECTION.header:
         header = JSON.parse(textOf(section, new ByteReader(payload).text(TEXT_MAX))) as SnapshotHeader;
@@ -58,6 +78,9 @@ export async function readSnapshot<State extends KernelState>(
         column.restorePage(page, from.rest());
         break;
       }
+      case SECTION.image:
+        decoder.add(payload);
+        break;
       case SECTION.oldKeys:
         archive.keys(payload);
         break;
@@ -88,7 +111,15 @@ export async function readSnapshot<State extends KernelState>(
     throw new CodecError("CODEC_TRUNCATED", "the snapshot is incomplete");
   }
   finishTables();
-  finish(state, header, archive.tail);
+  const images = shared ?? decoder.images;
+  const loaded = images.size === 0 ? undefined : await withPauses(loadTables(state, images), pause);
+  await withPauses(finish(state, header, archive.tail), pause);
+  if (shared === undefined) await withPauses(state.requests.reindex(), pause);
+  state.isUnverified = trustIndexes && loadIndexes(state, images);
+  if (!state.isUnverified)
+    for (const index of state.features.indexesOf(state)) await withPauses(index.fill(), pause);
+  for (const hook of state.hooks.bookRestored) hook(state);
+  await withPauses(rehash(state, state.isUnverified ? loaded : undefined), pause);
   check(state, header, rewrite === undefined ? parts : undefined, accounts);
   return state;
 }
@@ -134,32 +165,30 @@ function begin(state: KernelState, header: SnapshotHeader, version: number): voi
   }
 }
 
-function finish(state: KernelState, header: SnapshotHeader, tail: readonly Int32Array[]): void {
+function* finish(state: KernelState, header: SnapshotHeader, tail: readonly Int32Array[]): Steps {
   const { archive, bets, games, history, ledger, order } = state;
   const { floor, kept } = archive;
   if (state.version >= SINCE.archive) {
     bets.startAfter(floor.bets);
     ledger.stakes.startAfter(floor.ledger, floor.bets);
-    bets.reindex(ledger);
+    yield* bets.reindex(ledger);
   }
-  history.restore(header.rows.history, header.rows.runs);
+  yield* history.restore(header.rows.history, header.rows.runs);
   for (const leaf of tail) history.addHashed(leaf);
   const held = games.held.map((id) => games.get(id) as GameRecord);
   const place = (bet: number, words: Int32Array, at: number): void => void order.add(gameIn(words, at), bet);
   for (const game of kept.games()) {
-    kept.each(game, place);
-    if (games.get(game)?.result === null || kept.isLarge(game)) kept.prepare(game);
+    yield* kept.walk(game, place);
+    if (games.get(game)?.result === null || kept.isLarge(game)) yield* kept.prepareInSteps(game);
   }
-  bets.eachYoung(bets.count, place);
+  yield* bets.walk(place);
   if (
     held.reduce((sum, { text }) => sum + order.countOf(text.id), 0) !==
     kept.count + bets.count - floor.bets
   )
     throw new CodecError("CODEC_MALFORMED", "a bet belongs to an unknown game");
-  state.settlements.restore(state, header.settlements, header.settledUpTo ?? 0);
-  state.large.restore(held);
-  state.requests.reindex(archive);
-  for (const hook of state.hooks.bookRestored) hook(state);
+  yield* state.settlements.restore(state, header.settlements, header.settledUpTo ?? 0);
+  yield* state.large.restore(held);
 }
 
 /** The rows themselves must add up to the digest that the snapshot claims. */
@@ -170,7 +199,6 @@ function check(
   accounts: number,
 ): void {
   const { games, audit, voids } = header.rows;
-  rehash(state);
   const whole =
     state.games.held.length + state.archive.places.count === games &&
     state.audit.count === audit &&

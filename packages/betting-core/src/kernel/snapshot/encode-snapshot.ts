@@ -7,6 +7,8 @@ import { SINCE, SNAPSHOT_FORMATS } from "../base/versions.ts";
 import type { KernelState } from "../state.ts";
 import { freezeArchive, type FrozenArchive } from "./archive-rows.ts";
 import { type DigestParts, partsHex, wholeHex } from "./book-digest.ts";
+import { saveImages } from "./book-image.ts";
+import { encodeImages, type Images } from "./image-codec.ts";
 import { CHUNK_BYTES_MAX, encodeChunk, PAYLOAD_BYTES_MAX } from "./snapshot-chunk.ts";
 import { headerOf, SECTION, type SnapshotHeader } from "./snapshot-header.ts";
 import { encodeGameRow, encodeNumberedRow } from "./snapshot-rows.ts";
@@ -26,12 +28,19 @@ interface FrozenList {
 }
 
 export function takeSnapshot(state: KernelState): BookSnapshot {
+  const isLarge = state.version >= SINCE.images && state.ledger.count >= state.imageFromRows;
+  return isLarge ? freezeBook(state, saveImages(state)) : freezeBook(state);
+}
+
+/** @param images if given, they are written in place of all that an image can hold */
+export function freezeBook(state: KernelState, images?: Images): BookSnapshot {
+  const hasRows = images === undefined;
   invariant(isLittleEndian(), "snapshots are made on little-endian machines only");
   const header = headerOf(state);
   const parts = partsHex(state);
   const version = SNAPSHOT_FORMATS[state.version] as number;
   const current = state.version < SINCE.archive ? version9Tables(state).tables : tablesOf(state);
-  const tables: FrozenTable[] = current.map(({ columns, pages }) => ({
+  const tables: FrozenTable[] = (hasRows ? current : []).map(({ columns, pages }) => ({
     pages,
     columns: columns.map((column) => column.freeze()),
   }));
@@ -57,21 +66,23 @@ export function takeSnapshot(state: KernelState): BookSnapshot {
     },
     {
       section: SECTION.limits,
-      count: header.rows.accounts,
+      count: hasRows ? header.rows.accounts : 0,
       row: (row) => encodeNumberedRow(row, limits(row)),
     },
     {
       section: SECTION.audit,
-      count: header.rows.audit - auditFloor,
+      count: hasRows ? header.rows.audit - auditFloor : 0,
       row: (row) => JSON.stringify(audit(auditFloor + row)),
     },
-    ...state.lists.map((list): FrozenList => ({ section: list.section, ...list.freeze() })),
+    ...state.lists
+      .filter((list) => hasRows || list.transfer === undefined)
+      .map((list): FrozenList => ({ section: list.section, ...list.freeze() })),
   ];
   return {
     index: state.index,
     at: state.at,
     digest: wholeHex(state),
-    encode: () => encode(version, header, tables, lists, archive, parts),
+    encode: () => encode(version, header, tables, lists, archive, images, parts),
   };
 }
 
@@ -81,6 +92,7 @@ async function* encode(
   tables: readonly FrozenTable[],
   lists: readonly FrozenList[],
   archive: FrozenArchive,
+  images: Images | undefined,
   parts: DigestParts,
 ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
   let number = 0;
@@ -109,6 +121,8 @@ async function* encode(
       yield encodeChunk(version, number++, list.section, payload);
   }
   for (const [section, payload] of archive.chunks()) yield encodeChunk(version, number++, section, payload);
+  if (images !== undefined)
+    for (const payload of encodeImages(images)) yield encodeChunk(version, number++, SECTION.image, payload);
   yield encodeChunk(version, number++, SECTION.end, writer.text(JSON.stringify(parts)).take());
 }
 

@@ -11,6 +11,7 @@ import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
 import { HASH_WORDS, hashPair, type HashWords } from "../base/hash/sha256.ts";
 import { countWhile } from "../base/numbers/count-while.ts";
+import { eachRow, type Steps } from "../base/steps.ts";
 import { TAG } from "../base/tags.ts";
 
 /**
@@ -152,9 +153,9 @@ export class HistoryTable {
   }
 
   /** Rebuilds the upper levels after a snapshot has filled the columns. */
-  restore(count: number, runCount: number): void {
+  *restore(count: number, runCount: number): Steps {
     this.count = count;
-    for (let run = 1; run <= runCount; run++) this.#addRun(this.runs.get(run, right));
+    yield* eachRow(1, runCount, (run) => this.#addRun(this.runs.get(run, right)));
   }
 
   /** Returns the hash of a leaf in the incomplete last run, and undefined for all other leaves. */
@@ -172,10 +173,9 @@ export class HistoryTable {
     return this.#levels[level]?.get(start / leaves + 1);
   }
 
-  rehash(): void {
+  *rehash(): Steps {
     this.digest.reset();
-    for (let row = this.#archive.floor.leaves + 1; row <= this.count; row++)
-      this.digest.add(this.#hashRow(row));
+    yield* eachRow(this.#archive.floor.leaves + 1, this.count, (row) => this.digest.add(this.#hashRow(row)));
   }
 
   #addRun(root: HashWords): void {

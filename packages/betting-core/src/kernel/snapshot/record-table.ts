@@ -1,9 +1,11 @@
 // Rows that are hashed and stored as JSON. Their fields must be made in a fixed order.
 
+import type { Image } from "../base/columns/image.ts";
 import { ObjectColumn } from "../base/columns/object-column.ts";
 import { PackedColumn } from "../base/columns/packed-column.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
+import { eachOf, eachRow, type Steps } from "../base/steps.ts";
 import type { DigestParts } from "./book-digest.ts";
 
 /** Where a table is stored. Its numbers never change after a release. An empty table adds no byte to a snapshot or digest. */
@@ -32,7 +34,10 @@ export interface StoredTable {
   freeze(): FrozenRows;
   /** Puts a row of a snapshot back, without touching the digest. */
   restore(id: number, row: object): void;
-  rehash(): void;
+  /** A table that grows with the customers or the bets does this in steps. */
+  rehash(): Steps | void;
+  /** Saves or loads the rows and the digest. A table without it is stored as text, also in a large book. */
+  readonly transfer?: ((image: Image) => Steps | void) | undefined;
 }
 
 /** This table stays in memory for ever, so it suits a row for each account. `ArchivedTable` is for rows that grow with time. */
@@ -46,6 +51,8 @@ export class RecordTable<Row extends object> implements StoredTable {
   readonly #digest = new DigestSum();
   /** These rows of a busy table are missing from `#digest`. */
   readonly #unhashed: Set<number> | undefined;
+  /** The rows that `restore` gets are in `records` already. */
+  #isReplaying = false;
 
   constructor(hasher: Hasher, declaration: TableDeclaration) {
     this.#hasher = hasher;
@@ -99,16 +106,32 @@ export class RecordTable<Row extends object> implements StoredTable {
 
   /** Puts a row without touching the digest. */
   restore(row: number, record: Row): void {
-    this.records.set(row, record);
+    if (!this.#isReplaying) this.records.set(row, record);
     this.count = Math.max(this.count, row);
   }
 
-  rehash(): void {
+  get transfer(): StoredTable["transfer"] {
+    const { records } = this;
+    return records instanceof PackedColumn ? (image) => this.#transfer(image, records) : undefined;
+  }
+
+  *#transfer(image: Image, records: PackedColumn<Row>): Steps {
+    image.all(records, this.digest);
+    // A subclass keeps its own indexes in `restore`. It sees each row arrive, because `get` hides those above `count`.
+    if (image.isLoading && this.restore !== RecordTable.prototype.restore) {
+      this.#isReplaying = true;
+      yield* eachOf(records.rows(), (row) => this.restore(row, records.get(row)!));
+      this.#isReplaying = false;
+    }
+    this.count = image.value(this.count);
+  }
+
+  *rehash(): Steps {
     this.#digest.reset();
     this.#unhashed?.clear();
-    for (let row = 1; row <= this.count; row++) {
+    yield* eachRow(1, this.count, (row) => {
       if (this.get(row) !== undefined) this.#digest.add(this.#hash(row));
-    }
+    });
   }
 
   #hash(row: number): Hasher {

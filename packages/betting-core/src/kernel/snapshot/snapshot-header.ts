@@ -82,4 +82,6 @@ export const SECTION = {
   /** The next two sections are binary: see archive-rows.ts. */
   oldKeys: 14,
   keptBets: 15,
+  /** See image-codec.ts. */
+  image: 250,
 } as const;

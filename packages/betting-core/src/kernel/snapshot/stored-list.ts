@@ -7,7 +7,7 @@ import type { DigestParts } from "./book-digest.ts";
 import type { FrozenRows, StoredTable } from "./record-table.ts";
 import { SECTION } from "./snapshot-header.ts";
 
-export interface StoredList {
+export interface StoredList extends Pick<StoredTable, "rehash" | "transfer"> {
   /** The kind of its chunks in a snapshot. No other list has this number. */
   readonly section: number;
   readonly digestPart: keyof DigestParts;
@@ -15,7 +15,6 @@ export interface StoredList {
   freeze(): FrozenRows;
   /** Puts back a row that `freeze` gave. `rehash` follows the last one. */
   restore(text: string): void;
-  rehash(): void;
 }
 
 export function tableList(table: StoredTable): StoredList {
@@ -27,6 +26,7 @@ export function tableList(table: StoredTable): StoredList {
     freeze: () => table.freeze(),
     restore: (text) => table.restore(...(JSON.parse(text) as [number, object])),
     rehash: () => table.rehash(),
+    transfer: table.transfer?.bind(table),
   };
 }
 

@@ -3,6 +3,7 @@
 import { FLOOR_FIELDS } from "../archive/account-floors.ts";
 import { PLACE_WORDS } from "../archive/game-places.ts";
 import { BET_WORDS } from "../base/columns/bet-rows.ts";
+import type { Transferable } from "../base/columns/image.ts";
 import { bytesOf, type Column, pageOf } from "../base/columns/page.ts";
 import type { RequestRows } from "../keys/request-rows.ts";
 import type { KernelState } from "../state.ts";
@@ -16,13 +17,15 @@ export interface StoredColumn {
   restorePage(page: number, bytes: Uint8Array): void;
 }
 
-export interface Table {
-  readonly columns: readonly StoredColumn[];
+export interface Table<Kind = StoredColumn> {
+  readonly columns: readonly Kind[];
   /** Numbers of the pages that hold rows. */
   readonly pages: readonly number[];
 }
 
-export function tablesOf(state: KernelState): readonly Table[] {
+type OwnColumn = StoredColumn & Transferable;
+
+export function tablesOf(state: KernelState): readonly Table<OwnColumn>[] {
   const { accounts, archive, bets, games, ledger, requests, history } = state;
   const { floor } = archive;
   return [
@@ -32,6 +35,7 @@ export function tablesOf(state: KernelState): readonly Table[] {
         {
           freeze: () => bets.rows.freeze(bets.count),
           restorePage: (part, bytes) => bets.rows.restorePart(part, bytes),
+          transfer: (image) => bets.rows.transfer(image),
         },
       ],
       pages:
@@ -54,17 +58,18 @@ export function tablesOf(state: KernelState): readonly Table[] {
   ];
 }
 
-function requestTable(rows: RequestRows): Table {
+function requestTable(rows: RequestRows): Table<OwnColumn> {
   return { columns: rows.columns().map(stored), pages: rows.pages() };
 }
 
-function stored(column: Column): StoredColumn {
+function stored(column: Column): OwnColumn {
   return {
     freeze: () => {
       const pages = column.freeze();
       return (page) => bytesOf(pages[page]);
     },
     restorePage: (page, bytes) => column.restorePage(page, bytes),
+    transfer: (image) => column.transfer(image),
   };
 }
 

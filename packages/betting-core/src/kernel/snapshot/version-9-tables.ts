@@ -29,7 +29,7 @@ export interface Version9Tables {
 
 /** @param state for a restore, its row counts must be set already */
 export function version9Tables(state: KernelState): Version9Tables {
-  const [accounts, , , , ...others] = tablesOf(state) as [Table, ...Table[]];
+  const [accounts, , , , ...others] = tablesOf(state) as readonly Table[] as [Table, ...Table[]];
   const old = new RequestRows(state.hasher, false);
   return {
     tables: [accounts, betsTable(state), ledgerTable(state), permanentKeysTable(state, old), ...others],

@@ -16,7 +16,6 @@ import {
   type GameId,
   type GameView,
   type MultipleView,
-  restoreBook,
   type Subject,
   type UnixMillis,
   type UserId,
@@ -25,6 +24,7 @@ import { stateOf } from "../../../src/all-features/state-of.ts";
 import { MemoryFiles } from "../../archive/memory-files.ts";
 import { answerOf, command, type Fields } from "../../contract/desk.ts";
 import { HOUR, START } from "../../fixtures.ts";
+import { reload } from "../../support/reload.ts";
 import { Dice } from "../replicas/dice.ts";
 
 export const MINUTE = 60_000;
@@ -122,7 +122,7 @@ export class Stage {
 
   /** Goes on with the book that a snapshot gives. */
   async restart(): Promise<void> {
-    const restored = await restoreBook(this.book.snapshot().encode(), { archive: this.files });
+    const restored = await reload(this.book, { archive: this.files });
     equal(restored.digest(), this.book.digest(), "the digest after a restart");
     this.book = restored;
     if (this.book.archive.segments.length > 0) this.met.add("a restart with an archive");

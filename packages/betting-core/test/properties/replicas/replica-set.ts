@@ -10,13 +10,13 @@ import {
   decodeLogged,
   encodeCommand,
   type Entry,
-  restoreBook,
   type SegmentDraft,
   subjectsOf,
 } from "../../../src/index.ts";
 import { MemoryFiles } from "../../archive/memory-files.ts";
 import { answerOf } from "../../contract/desk.ts";
 import { DAY, paced, START, whole } from "../../fixtures.ts";
+import { reload } from "../../support/reload.ts";
 
 const ARCHIVE_COMMANDS = new Set(["storeSegment", "recallGame", "forgetArchive"]);
 
@@ -93,7 +93,7 @@ export class ReplicaSet {
   }
 
   async restore(): Promise<void> {
-    this.restored = this.#tune(await restoreBook(this.#blind.snapshot().encode(), { archive: this.files }));
+    this.restored = this.#tune(await reload(this.#blind, { archive: this.files }));
     equal(this.restored.digest(), this.leader.digest());
   }
 

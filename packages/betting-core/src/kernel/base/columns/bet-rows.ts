@@ -1,5 +1,6 @@
-// The memory of the bets' rows. Rows are only appended, so a snapshot shares the pages and no page is ever copied.
+// The memory of the bets' rows. Rows are only appended, so a snapshot shares the pages.
 
+import type { Image } from "./image.ts";
 import { PAGE_MASK, PAGE_ROWS, pageOf } from "./page.ts";
 
 export const BET_WORDS = 16;
@@ -33,6 +34,13 @@ export class BetRows {
       const words = Math.min(PAGE_ROWS, (last + 1) * BET_WORDS - part * PAGE_ROWS);
       return page && new Uint8Array(page.buffer, startOf(part), words * WORD_BYTES);
     };
+  }
+
+  transfer(image: Image): void {
+    const pages = this.#pages;
+    image.pages(pages);
+    // New rows go into the last page, so it cannot be shared.
+    if (pages.length > 0) pages.push(pages.pop()?.slice());
   }
 
   restorePart(part: number, bytes: Uint8Array): void {

@@ -1,6 +1,7 @@
 // Fixed-width values in copy-on-write pages. A table with random access keeps the fields of a row side by side in one
 // column, so that a row costs one cache miss.
 
+import type { Image } from "./image.ts";
 import { type Column, PAGE_MASK, PAGE_ROWS, pageOf } from "./page.ts";
 
 type Values = Uint8Array | Int32Array | Uint32Array | Float64Array;
@@ -59,6 +60,11 @@ export class FixedColumn<Page extends Values = Values> implements Column {
   freeze(): readonly (Page | undefined)[] {
     this.#shared.fill(true);
     return this.#pages.slice();
+  }
+
+  transfer(image: Image): void {
+    image.pages(this.#pages);
+    for (let page = 0; page < this.#pages.length; page++) this.#shared[page] = true;
   }
 
   restorePage(page: number, bytes: Uint8Array): void {

@@ -1,5 +1,7 @@
 // An index from 32-bit hashes to row numbers.
 
+import type { Steps } from "../steps.ts";
+
 /**
  * Each shard grows by itself, so that no insertion stops the book for long. More shards would be slower: a typed array
  * takes three cache lines before its first value, and those of 256 shards stay in the cache.
@@ -36,8 +38,8 @@ export interface Match {
   matches(value: number): boolean;
 }
 
-/** Gives each value with its hash to `take`. */
-export type Listing = (take: (hash: number, value: number) => void) => void;
+/** Receives a value with its hash. */
+type Take = (hash: number, value: number) => void;
 
 /**
  * Finds a value, such as a row number, by a 32-bit hash. It takes about ten bytes a value, and stores no keys. Hashes
@@ -57,17 +59,25 @@ export class HashIndex {
   /** Receives prefetched values, which have no meaning. */
   ahead = 0;
 
-  /** Builds an index in bulk. @param count about how many values the list has */
-  static of(count: number, list: Listing): HashIndex {
-    const index = new HashIndex();
-    for (let shard = 0; shard < SHARDS; shard++)
-      index.#shards[shard] = emptyShard(homesAbove(count / SHARDS / USED_MAX, shard));
-    index.inBulk("insert", list);
-    return index;
+  /** Fills an empty index in bulk. @param count about how many values the list has */
+  *fill(count: number, list: (take: Take) => Steps): Steps {
+    for (let shard = 0; shard < SHARDS; shard++) {
+      this.#shards[shard] = emptyShard(homesAbove(count / SHARDS / USED_MAX, shard));
+      yield;
+    }
+    const { take, flush } = this.#batch("insert");
+    yield* list(take);
+    flush();
   }
 
   /** Inserts or removes many values, with prefetching. The list must not search the index. */
-  inBulk(change: "insert" | "remove", list: Listing): void {
+  inBulk(change: "insert" | "remove", list: (take: Take) => void): void {
+    const { take, flush } = this.#batch(change);
+    list(take);
+    flush();
+  }
+
+  #batch(change: "insert" | "remove"): { readonly take: Take; readonly flush: () => void } {
     const [hashes, values] = [new Int32Array(BULK), new Float64Array(BULK)];
     let waiting = 0;
     const flush = (): void => {
@@ -78,12 +88,12 @@ export class HashIndex {
       }
       waiting = 0;
     };
-    list((hash, value) => {
+    const take: Take = (hash, value) => {
       hashes[waiting] = hash;
       values[waiting] = value;
       if (++waiting === BULK) flush();
-    });
-    flush();
+    };
+    return { take, flush };
   }
 
   /** @returns the value that matches, or 0 */

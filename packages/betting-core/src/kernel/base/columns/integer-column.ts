@@ -1,6 +1,7 @@
 // Rows of safe integers in copy-on-write pages, each page as narrow as what it holds.
 
 import { CodecError } from "../errors.ts";
+import type { Image } from "./image.ts";
 import { type Column, type FrozenPage, PAGE_MASK, PAGE_ROWS, pageOf } from "./page.ts";
 
 type Values = Uint16Array<ArrayBuffer> | Uint32Array<ArrayBuffer> | Float64Array<ArrayBuffer>;
@@ -53,6 +54,15 @@ export class IntegerColumn implements Column {
   freeze(): readonly (PackedPage | undefined)[] {
     this.#generation++;
     return this.#pages.slice();
+  }
+
+  transfer(image: Image): void {
+    const shared = this.#generation++;
+    image.pages(
+      this.#pages,
+      ({ buffer }) => new Uint8Array(buffer),
+      ({ buffer }) => pageOn(buffer as ArrayBuffer, shared),
+    );
   }
 
   restorePage(page: number, bytes: Uint8Array): void {

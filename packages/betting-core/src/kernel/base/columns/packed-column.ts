@@ -1,6 +1,7 @@
 // Rows of plain data, packed into slabs of bytes outside the heap. Millions of objects would reach the heap's limit, and
 // the garbage collector would stop the book to trace them.
 
+import type { Image } from "./image.ts";
 import { Packer } from "./packer.ts";
 
 /** A row that changes its length moves the later rows of its slab. So a slab is small, and never has gaps. */
@@ -31,6 +32,20 @@ export class PackedColumn<Value> {
       this.#latestRow = row;
     }
     return this.#latest;
+  }
+
+  /** Whether the row has a value. This does not unpack it. */
+  has(row: number): boolean {
+    const starts = this.#slabs[slabOf(row)]?.starts;
+    return starts !== undefined && starts[row & IN_SLAB] !== starts[(row & IN_SLAB) + 1];
+  }
+
+  /** The rows that have a value, in ascending order. */
+  *rows(): Generator<number> {
+    for (let slab = 0; slab < this.#slabs.length; slab++) {
+      if (this.#slabs[slab] === undefined) continue;
+      for (let row = slab * SLAB_ROWS; row < (slab + 1) * SLAB_ROWS; row++) if (this.has(row)) yield row;
+    }
   }
 
   /** @param value undefined frees the row's memory */
@@ -64,6 +79,17 @@ export class PackedColumn<Value> {
     return (row) => this.#read(slabs, row);
   }
 
+  transfer(image: Image): void {
+    const generation = this.#generation++;
+    this.#packer.transfer(image);
+    image.pages(
+      this.#slabs,
+      (slab) => new Uint8Array(slab.bytes.buffer, 0, STARTS_BYTES + usedIn(slab)),
+      ({ buffer, length }) => slabOn(buffer, length - STARTS_BYTES, generation),
+    );
+    this.#latestRow = -1;
+  }
+
   #read(slabs: readonly (Slab | undefined)[], row: number): Value | undefined {
     const slab = slabOf(row) < slabs.length ? slabs[slabOf(row)] : undefined;
     if (slab === undefined) return undefined;
@@ -86,15 +112,18 @@ export class PackedColumn<Value> {
 
   #copy(number: number, room: number): Slab {
     const old = this.#slabs[number];
-    const buffer = new ArrayBuffer(STARTS_BYTES + room);
-    const starts = new Uint32Array(buffer, 0, SLAB_ROWS + 1);
-    const bytes = new Uint8Array(buffer, STARTS_BYTES);
+    const slab = slabOn(new ArrayBuffer(STARTS_BYTES + room), room, this.#generation);
     if (old !== undefined) {
-      starts.set(old.starts);
-      bytes.set(old.bytes.subarray(0, usedIn(old)));
+      slab.starts.set(old.starts);
+      slab.bytes.set(old.bytes.subarray(0, usedIn(old)));
     }
-    return (this.#slabs[number] = { starts, bytes, generation: this.#generation });
+    return (this.#slabs[number] = slab);
   }
+}
+
+function slabOn(buffer: ArrayBufferLike, room: number, generation: number): Slab {
+  const starts = new Uint32Array(buffer, 0, SLAB_ROWS + 1);
+  return { starts, bytes: new Uint8Array(buffer, STARTS_BYTES, room), generation };
 }
 
 function slabOf(row: number): number {

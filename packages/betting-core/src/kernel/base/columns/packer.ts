@@ -1,7 +1,8 @@
-// Turns plain data into few bytes, and back. These bytes never leave the process, so they are no format: snapshots,
-// segments and digests have the rows themselves.
+// Turns plain data into few bytes, and back. The snapshot of a large book has these bytes, so they are part of its
+// format. They depend on what was packed before, so segments and digests have the rows themselves.
 
 import { invariant } from "../errors.ts";
+import type { Image } from "./image.ts";
 
 /** A value begins with a code. Most values are whole numbers from −1 on, and their code is all that they need. */
 const UNDEFINED = 0;
@@ -67,6 +68,17 @@ export class Packer {
     return this.#read(this.#words);
   }
 
+  transfer(image: Image): void {
+    // Each shape adds one field to an earlier one, so creating them in order gives them the same numbers.
+    const own = this.#shapes.map(
+      ({ fields }) => [fields.map(({ name }) => name), fields.at(-1)?.words ?? this.#words] as const,
+    );
+    const shapes = image.value(own);
+    if (!image.isLoading) return;
+    for (const [names, words] of shapes)
+      (this.#shapeOf(names)!.fields.at(-1)?.words ?? this.#words).push(...words);
+  }
+
   #write(value: unknown, words: string[]): void {
     if (typeof value === "number") this.#writeNumber(value);
     else if (typeof value === "string") this.#writeText(value, words);
@@ -114,16 +126,16 @@ export class Packer {
 
   #writeRecord(record: Record<string, unknown>, words: string[]): void {
     invariant(typeof record === "object" && !(Symbol.iterator in record), "only plain data can be packed");
-    const shape = this.#shapeOf(record);
+    const shape = this.#shapeOf(Object.keys(record));
     this.#put(RECORD).#put(shape?.number ?? NO_SHAPE);
     if (shape === undefined) this.#writeList(Object.entries(record), words);
     else for (const field of shape.fields) this.#write(record[field.name], field.words);
   }
 
-  #shapeOf(record: object): Shape | undefined {
+  #shapeOf(names: readonly string[]): Shape | undefined {
     const shapes = this.#shapes;
     let shape = shapes[0]!;
-    for (const name of Object.keys(record)) {
+    for (const name of names) {
       let longer = shape.longer.get(name);
       if (longer === undefined) {
         // An assignment to `__proto__` would make no field.

@@ -1,6 +1,8 @@
 // Shared geometry of all columns. Values lie in pages, so that growing copies nothing and a snapshot costs one
 // reference a page.
 
+import type { Transferable } from "./image.ts";
+
 /** A page has 4096 values, or 32 KiB of doubles. So it fits one snapshot chunk, and is cheap to copy. */
 const ROWS = 4096;
 export const PAGE_ROWS: number = ROWS;
@@ -27,7 +29,7 @@ export function bytesOf(page: FrozenPage | undefined): Uint8Array | undefined {
 }
 
 /** A column that can be frozen, written out page by page and read back. */
-export interface Column {
+export interface Column extends Transferable {
   /** The pages as they are now; later writes copy a page first. Undefined if a page was dropped. */
   freeze(): readonly (FrozenPage | undefined)[];
   page(page: number): FrozenPage | undefined;

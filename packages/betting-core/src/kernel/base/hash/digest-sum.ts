@@ -1,6 +1,7 @@
 // The digest of a table is the sum of its rows' hashes. Adding or removing a row is O(1), and their order does not
 // matter.
 
+import type { Image } from "../columns/image.ts";
 import { type Hasher, hex32 } from "./hasher.ts";
 
 /** Sum modulo 2^64, carried in two lanes of 32 bits that do not carry into each other. */
@@ -30,6 +31,10 @@ export class DigestSum {
   reset(): void {
     this.low = 0;
     this.high = 0;
+  }
+
+  transfer(image: Image): void {
+    [this.low, this.high] = image.value([this.low, this.high] as const);
   }
 
   hex(): string {

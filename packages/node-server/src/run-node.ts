@@ -9,6 +9,7 @@ import {
   waitForClock,
 } from "@quorumbook/server-kit";
 import pino from "pino";
+import { probedWhile } from "./app/load-progress.ts";
 import { startReloading } from "./assembly/start-reloading.ts";
 import { readConfig, readRaftTls } from "./config.ts";
 import { createGameNode } from "./game-node.ts";
@@ -57,7 +58,12 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
       certificates: () => (tls ? [tls.cert, tls.ca] : []),
     },
     openLog: (machine, answer) =>
-      openLog({ ...config, answer, wallClock: clock?.now, onWarning: warn }, machine),
+      probedWhile(
+        openLog({ ...config, answer, wallClock: clock?.now, onWarning: warn }, machine),
+        machine,
+        config.host,
+        config.httpPort,
+      ),
     onFatal,
   });
   const port = await node.listen(config.host, config.httpPort);

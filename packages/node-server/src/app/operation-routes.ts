@@ -6,6 +6,7 @@ import type { LogStatus } from "../replication/log/replicated-log.ts";
 import { requireBrakeKey } from "../security/machine-owner.ts";
 import type { Services } from "../services.ts";
 import type { App } from "./app.ts";
+import { progressHeaders } from "./load-progress.ts";
 import { memberRoutes } from "./member-routes.ts";
 
 export function operationRoutes(app: App, services: Services): void {
@@ -16,6 +17,10 @@ export function operationRoutes(app: App, services: Services): void {
   app.get("/readyz", { config }, (_request, reply) => {
     const status = services.readiness();
     if (isJoining(services.log.status())) reply.header("book-joining", "1");
+    const { log, machine } = services;
+    // A node that has caught up and waits for something else makes no progress, although it applies entries.
+    const isCatchingUp = !log.status().ready || machine.isRebuilding || machine.loadedBytes !== undefined;
+    if (isCatchingUp) reply.headers(progressHeaders(machine));
     reply.code(status === "ready" ? 200 : 503).send({ status });
   });
 

@@ -2,6 +2,7 @@
 import { type Job, Jobs } from "@quorumbook/server-kit";
 import { RefusalCounts } from "../features/reports/refusal-counts.ts";
 import { ArchiveAccess } from "../replication/book/archive-access.ts";
+import { mayTrustIndexes } from "../replication/book/indexes-job.ts";
 import { ArchiveFolder } from "../segments/archive-folder.ts";
 import { NodeArchive } from "../archive/node-archive.ts";
 import { NodeFiles } from "../archive/node-files.ts";
@@ -33,6 +34,7 @@ export async function openReplica<Log extends ReplicatedLog>(
   const onWarning = (message: string): void => logger.warn(message);
   const files = options.archive && new NodeFiles(new ArchiveFolder(options.archive.folder), onWarning);
   const machine = new BettingStateMachine(files);
+  machine.trustsIndexes = mayTrustIndexes(dataDir);
   const refusals = new RefusalCounts();
   machine.listen(refusals);
   let appliedAt = Number.NEGATIVE_INFINITY;

@@ -5,6 +5,7 @@ import { clockJob } from "../machine/settle-jumps.ts";
 import { hashingJob } from "../receipts/hash-history.ts";
 import { bookTimeJob } from "../replication/book/book-time.ts";
 import { dutiesJob } from "../features/duties/leader-duties.ts";
+import { indexesJob } from "../replication/book/indexes-job.ts";
 import { LogError } from "../replication/log/replicated-log.ts";
 import { snapshotsJob } from "../replication/log/timely-snapshots.ts";
 import type { Services } from "../services.ts";
@@ -54,6 +55,7 @@ export function startBackgroundWork(
     snapshotsJob(log, machine),
     bookTimeJob(services, (message) => logger.error(message)),
   ];
+  if (options.dataDir !== undefined) all.push(indexesJob(log, machine, options.dataDir, onFatal));
   const steadyClock = options.ownMachine?.clock;
   if (steadyClock !== undefined)
     all.push(

@@ -208,6 +208,12 @@ export const NODE_FAULTS: JobFaults<Parts> = {
     "book-time": ({ machine }) =>
       vi.spyOn(machine.book, "at", "get").mockReturnValue(Number.MAX_SAFE_INTEGER as never),
   },
+  "replication/book/indexes-job.ts": {
+    indexes({ machine, log }) {
+      vi.spyOn(log, "takeSnapshot").mockImplementation(broken);
+      machine.trustsIndexes = false;
+    },
+  },
   "replication/log/nats/store-watch.ts": {
     "nats-snapshot": ({ keeper }) => vi.spyOn(keeper, "mayCut").mockImplementation(broken),
   },

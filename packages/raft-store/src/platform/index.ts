@@ -32,4 +32,5 @@ export {
   signalProcess,
 } from "./signals.ts";
 export { startTimeOf } from "./start-time.mjs";
+export { storageActivity } from "./storage-activity.ts";
 export { hasSystemd } from "./system.mjs";

@@ -2,6 +2,7 @@ import { close, constants, fdatasync, fstat, ftruncate, open, read, write, write
 import * as fs from "node:fs/promises";
 import { makeFolder, SYNCED_WRITES, syncFolder } from "../platform/durability.ts";
 import { removeFile, renameFile } from "../platform/names.ts";
+import { storageActivity } from "../platform/storage-activity.ts";
 import { alignedBytes, BLOCK_BYTES, UNCACHED_READS } from "../platform/uncached-reads.ts";
 import type { File, FileSystem } from "./file-system.ts";
 import { lockDirectory } from "./lock-directory.ts";
@@ -78,6 +79,7 @@ class NodeFile implements File {
       const bytesRead = await this.readSome(into.subarray(filled), position + filled);
       if (bytesRead === 0) break;
       filled += bytesRead;
+      storageActivity.bytesRead += bytesRead;
     }
     return filled;
   }
@@ -87,6 +89,7 @@ class NodeFile implements File {
       const writeFrom = (rest: readonly Uint8Array[], at: number): void => {
         const done = (error: Error | null, written: number): void => {
           if (error !== null) return reject(error);
+          if (this.#path.includes("/snapshots/")) storageActivity.snapshotBytesWritten += written;
           const left = withoutPrefix(rest, written);
           if (left.length === 0) resolve();
           else writeFrom(left, at + written);

@@ -14,7 +14,8 @@ const ACTION_MS = 120_000;
 const REPORT_MS = 30_000;
 /** A node that runs may take this long to report its status. */
 const STATUS_MS = 10_000;
-const JOIN_MS = 300_000;
+/** The supervisor itself gives up on a change of members that makes no progress. */
+const JOIN_MS = 86_400_000;
 
 /** A client of the supervisor that runs on a data folder. */
 export class ControlClient {

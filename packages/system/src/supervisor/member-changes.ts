@@ -15,7 +15,7 @@ import { HOST } from "../config/ports.ts";
 import type { NodeSpec } from "./process-plan.ts";
 import { hasRoom, ROOM_BYTES_MIN } from "../processes/restart-limit.ts";
 import { NODES_MAX } from "../config/settings.ts";
-import { READY_MS } from "./wait-for-start.ts";
+import { ProgressDeadline } from "./progress-deadline.ts";
 
 const AGAIN_MS = 250;
 /** A sound node can miss a probe during an election, or on a busy machine. */
@@ -61,16 +61,18 @@ export class MemberChanges {
       const joined = (folder.marker.joined ?? 0) + 1;
       const node = nodes.create(plan(number, { ...folder.marker, joined }));
       const { name, logFile } = node.spec;
+      const deadline = new ProgressDeadline([node.server]);
       node.server.start();
       try {
-        await this.#converge(name, READY_MS, (members) => admit(node, votes, members));
+        await this.#converge(name, deadline, (members) => admit(node, votes, members));
       } catch (error) {
         await node.server.stop();
         throw error;
       }
       folder.remember({ joined });
       nodes.put(node);
-      const isReady = await until(() => this.#options.stop.aborted || node.server.isReady(), READY_MS);
+      deadline.renew();
+      const isReady = await deadline.until(() => this.#options.stop.aborted || node.server.isReady());
       if (isReady !== true)
         throw new CommandError(`${name} has joined, but is not ready yet; its log: ${logFile}`);
       nodes.announce();
@@ -95,7 +97,7 @@ export class MemberChanges {
         throw new CommandError(`the member ${stranger.nodeId} runs elsewhere, so no member was removed`);
       await this.#converge(
         undefined,
-        READY_MS,
+        new ProgressDeadline([]),
         (members) => {
           // Without the members that are down, the others keep their majority.
           const [next] = [...members.values()]
@@ -156,13 +158,13 @@ export class MemberChanges {
       node = await this.#replace(node, member, votes);
     }
     const fresh = node;
-    await this.#converge(name, Number.POSITIVE_INFINITY, (members) => {
+    await this.#converge(name, undefined, (members) => {
       if (fresh.server.state === "down")
         throw new CommandError(`it has stopped; its log: ${fresh.spec.logFile}`);
       return admit(fresh, votes === true, members);
     });
     folder.remember({ rebuilding: undefined });
-    await until(() => stop.aborted || fresh.server.isReady(), READY_MS);
+    await new ProgressDeadline([fresh.server]).until(() => stop.aborted || fresh.server.isReady());
     if (!stop.aborted) say(`${name} is rebuilt, and is the member ${fresh.id} now`);
   }
 
@@ -175,7 +177,7 @@ export class MemberChanges {
     folder.remember({ rebuilding: { name, oldId: id, votes } });
     await old.server.stop();
     // A leader takes a change of members only after the one before it is committed.
-    await this.#converge(name, Number.POSITIVE_INFINITY, (members) => {
+    await this.#converge(name, undefined, (members) => {
       if (members.has(id)) return { type: "remove", nodeId: id };
       if (members.has(newId)) return undefined;
       return { type: "add-learner", nodeId: newId, address: `${HOST}:${old.spec.raftPort}` };
@@ -216,7 +218,7 @@ export class MemberChanges {
   /** Changes the members until nothing is left to do. @param subject the node that must not be asked */
   async #converge(
     subject: string | undefined,
-    timeoutMs: number,
+    deadline: ProgressDeadline | undefined,
     next: NextChange,
     via?: LocalNode,
   ): Promise<void> {
@@ -237,7 +239,8 @@ export class MemberChanges {
         why = refusal.detail;
       }
       const waitedMs = performance.now() - began;
-      if (waitedMs > timeoutMs) throw new CommandError(`the members could not be changed: ${why}`);
+      if ((await deadline?.hasPassed()) === true)
+        throw new CommandError(`the members could not be changed: ${why}`);
       if (waitedMs > SAY_AFTER_MS && !hasSaid) say(`the change of members waits: ${why}`);
       hasSaid = waitedMs > SAY_AFTER_MS;
       await sleep(AGAIN_MS);

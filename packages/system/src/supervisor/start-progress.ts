@@ -2,6 +2,7 @@
 import type { Cluster } from "@quorumbook/client";
 import { httpJson } from "../lib/http-json.ts";
 import type { Managed } from "../processes/managed-process.ts";
+import { loadOf } from "./progress-deadline.ts";
 
 const LOOK_EVERY_MS = 10_000;
 const ANSWER_MS = 1_000;
@@ -30,10 +31,12 @@ export function startProgress(
 async function stateOf({ state, spec }: Managed, isNode: boolean): Promise<string> {
   if (state !== "up") return "does not run";
   if (!isNode) return spec.name === "gateway" ? "waits for the others" : "is starting";
+  const { activity } = await loadOf(spec.readyUrl);
+  if (activity !== undefined) return activity;
   const answer = await httpJson(new URL("/api/cluster", spec.readyUrl).href, { timeoutMs: ANSWER_MS }).catch(
     () => undefined,
   );
-  if (answer?.status !== 200) return "is starting, and does not answer until it has read its files";
+  if (answer?.status !== 200) return "is starting";
   const { nodeId, leader, nodes } = answer.json as Cluster;
   const applied = nodes.find((node) => node.nodeId === nodeId)?.appliedIndex ?? 0;
   const known = Math.max(applied, ...nodes.map(({ lastIndex }) => lastIndex ?? 0));

@@ -29,7 +29,8 @@ import {
   tokenFile,
   writeRunningSystem,
 } from "../data-folder/running-system.ts";
-import { describeFailed, describeLate, hasFailed, READY_MS, waitForStart } from "./wait-for-start.ts";
+import { ProgressDeadline, READY_MS } from "./progress-deadline.ts";
+import { describeFailed, describeLate, hasFailed, waitForStart } from "./wait-for-start.ts";
 
 /** One process, as the control interface reports it. */
 export interface ProcessReport {
@@ -196,7 +197,8 @@ export class Supervisor {
    */
   async startOnProbation(signal: AbortSignal): Promise<void> {
     const late = new AbortController();
-    const timer = setTimeout(() => late.abort(), READY_MS);
+    const deadline = new ProgressDeadline(this.#nodes.all.map(({ server }) => server));
+    void deadline.until(() => late.signal.aborted).then(() => late.abort());
     const over = AbortSignal.any([signal, late.signal]);
     try {
       await this.start(over);
@@ -208,7 +210,7 @@ export class Supervisor {
       }
       if (over.aborted) throw new CommandError(`the node is not ready within ${READY_MS / 1000} s`);
     } finally {
-      clearTimeout(timer);
+      late.abort();
     }
   }
 
@@ -236,7 +238,7 @@ export class Supervisor {
         if (await one.isReady()) return "ready";
         return (this.#stopping || (one.lastExit !== lastExit && hasFailed(one))) && "failed";
       };
-      this.#failed = (await until(outcome, READY_MS)) === "ready" ? undefined : one;
+      this.#failed = (await new ProgressDeadline([one]).until(outcome)) === "ready" ? undefined : one;
       if (this.#failed !== undefined)
         throw new CommandError(one.lastExit === lastExit ? describeLate(one) : describeFailed(one));
     }

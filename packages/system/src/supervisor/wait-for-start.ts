@@ -5,10 +5,9 @@ import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import type { Say } from "../processes/launcher-log.ts";
 import { adviceAfter, answersHalted, type Managed } from "../processes/managed-process.ts";
+import { ProgressDeadline, READY_MS } from "./progress-deadline.ts";
 import { startProgress } from "./start-progress.ts";
 
-/** How long all processes together may take until they are ready, in ms: a long log may have to be replayed. */
-export const READY_MS = 120_000;
 /** The start does not wait for a process after so many crashes. */
 const CRASHES_AT_START_MAX = 4;
 /** Once all else serves, the start waits so long for the remaining nodes. */
@@ -38,7 +37,7 @@ export interface Starting {
 export async function waitForStart(system: Starting, signal: AbortSignal): Promise<void> {
   const { all, nodes, awaitingOthers, say } = system;
   const waiting = new Set(all);
-  let timedFrom = performance.now();
+  const deadline = new ProgressDeadline(nodes);
   const restartsWhenReady = new Map<Managed, number>();
   let servesSince: number | undefined;
   const showProgress = startProgress(nodes, say);
@@ -80,8 +79,8 @@ export async function waitForStart(system: Starting, signal: AbortSignal): Promi
     }
     await showProgress(left);
     if (!system.hasTimeLimit && (!system.canFallBack || nodes.some((one) => waiting.has(one))))
-      timedFrom = performance.now();
-    else if (!serves && performance.now() - timedFrom > READY_MS) {
+      deadline.renew();
+    else if (!serves && (await deadline.hasPassed())) {
       const names = left.map((one) => `${one.spec.name} (log: ${one.spec.logFile})`);
       throw new CommandError(`not ready within ${READY_MS / 1000} s: ${names.join(", ")}`);
     }

@@ -26,7 +26,6 @@ export const CREDITS: ArchivedTableDeclaration<CreditRow> = {
   tag: 216,
   section: 216,
   digestPart: "accounts",
-  createdAt: ({ at }) => at,
   endedAt: ({ at }) => at,
   finalAfterMs: REVERSIBLE_MS,
 };

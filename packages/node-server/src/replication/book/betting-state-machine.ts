@@ -1,5 +1,6 @@
 // The book as the replicated log's state machine: each command is applied whole or refused whole.
 import { getRandomValues } from "node:crypto";
+import { setImmediate } from "node:timers/promises";
 import {
   type Applied,
   type ArchiveFiles,
@@ -20,6 +21,7 @@ import { encodeCommand, SINCE } from "@quorumbook/betting-core/internal";
 import { describeFailure, type SetAside } from "@quorumbook/raft-store";
 import { VERSION } from "../../version.ts";
 import { namingEntry } from "../naming-entry.ts";
+import { timeSlices } from "./time-slices.ts";
 
 /** A log holds commands and numbered bets. */
 export type LoggedCommand = Command | NumberedBet;
@@ -82,6 +84,12 @@ const SECRET = getRandomValues(new Uint32Array(4));
  * machine, replays the entries before that one, and has the entry set aside.
  */
 export class BettingStateMachine {
+  /** Whether a restore takes a snapshot's indexes as they are. `indexesJob` then verifies them. */
+  trustsIndexes = false;
+  /** Grows with each step of a restore. */
+  loadSteps = 0;
+  /** How much of its snapshot a restore has loaded; undefined while none runs. */
+  loadedBytes: number | undefined;
   readonly #options: BookOptions;
   #book: Book;
   #digest: DigestPoint;
@@ -281,7 +289,20 @@ export class BettingStateMachine {
 
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     const began = performance.now();
-    this.#book = await restoreBook(chunks, this.#options);
+    const yieldIfDue = timeSlices(() => setImmediate());
+    const pause = () => {
+      this.loadSteps++;
+      return yieldIfDue();
+    };
+    try {
+      this.#book = await restoreBook(this.#counted(chunks), {
+        ...this.#options,
+        trustIndexes: this.trustsIndexes,
+        pause,
+      });
+    } finally {
+      this.loadedBytes = undefined;
+    }
     this.#restoreMs = performance.now() - began;
     const index = this.#book.index;
     this.#replayMs = this.#replayEvents = 0;
@@ -290,6 +311,13 @@ export class BettingStateMachine {
     this.#passed = lastPointBefore(index);
     if (this.#isRebuilding) return;
     for (const listener of this.#listeners) listener.onRestored(index);
+  }
+
+  async *#counted(chunks: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+    for await (const chunk of chunks) {
+      this.loadedBytes = (this.loadedBytes ?? 0) + chunk.length;
+      yield chunk;
+    }
   }
 }
 

@@ -14,7 +14,7 @@ import { typedCommand } from "../../lib/typed-command.ts";
 import type { Shell } from "../shell.ts";
 import type { Connection } from "./connection.ts";
 import { dismissCommand } from "./dismiss-command.ts";
-import { OWN_NODE_SILENT, runsHere, whySilent } from "./why-silent.ts";
+import { loadingHere, OWN_NODE_SILENT, runsHere, whySilent } from "./why-silent.ts";
 
 interface Check {
   readonly isWell: boolean;
@@ -60,7 +60,16 @@ export function checkCommands(program: Command, shell: Shell): void {
   shell
     .repair(program.command("check").description("list what needs a person, and how to mend it"))
     .addHelpText("after", HELP)
-    .action(async (_, command) => report(command, await checkOf(shell.of(command).api, shell.env)));
+    .action(async (_, command) => {
+      const { api } = shell.of(command);
+      const check = await checkOf(api, shell.env);
+      // Only the user who runs the book may ask its launcher.
+      const loading = check.isWell ? [] : await loadingHere(api.url, shell.env).catch(() => []);
+      report(
+        command,
+        loading.length === 0 ? check : { ...check, ...sentItems([...loading, ...receivedItems(check)]) },
+      );
+    });
 
   dismissCommand(program, shell);
 

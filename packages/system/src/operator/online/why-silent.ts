@@ -3,10 +3,13 @@ import { type Item, minuteOf, noNode } from "@quorumbook/server-kit";
 import { readMachine } from "../../cluster-machine/join/machine.ts";
 import { ENV_FILE } from "../../config/env-file.ts";
 import { ADDRESS } from "../../config/placement.ts";
+import { HOST } from "../../config/ports.ts";
 import { DEFAULT_PORT, readDataDir } from "../../config/settings.ts";
+import { ControlClient } from "../../control/control-client.ts";
 import { readLastStart } from "../../data-folder/last-start.ts";
 import { isRunning } from "../../data-folder/running-system.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
+import { loadOf } from "../../supervisor/progress-deadline.ts";
 import type { Shell } from "../shell.ts";
 import { portHere } from "./entry-point.ts";
 
@@ -19,6 +22,19 @@ export const OWN_NODE_SILENT: Item = { ...noNode("on this machine"), remedy: LOO
 
 export function runsHere(url: URL, env: Shell["env"]): boolean {
   return isHere(url, env) && isRunning(readDataDir(env));
+}
+
+/** Lists the nodes of this machine that are still loading their book, with their progress. */
+export async function loadingHere(url: URL, env: Shell["env"]): Promise<Item[]> {
+  if (!runsHere(url, env)) return [];
+  const items: Item[] = [];
+  for (const { name, httpPort } of (await ControlClient.find(readDataDir(env))?.report())?.nodes ?? []) {
+    const { activity } = await loadOf(`http://${HOST}:${httpPort}/readyz`);
+    const remedy = "Wait, and check again. A restart would begin the load from the start.";
+    if (activity !== undefined)
+      items.push({ ...OWN_NODE_SILENT, id: `loading:${name}`, text: `${name} ${activity}.`, remedy });
+  }
+  return items;
 }
 
 export function whySilent(url: URL, env: Shell["env"]): Item {

@@ -24,7 +24,7 @@ export interface LiveScore {
   readonly lagMs?: number;
   /**
    * The match takes no bets while a penalty or a video review is undecided. Without this field, a stoppage lasts until the
-   * score changes, and `none` ends it earlier; from version 7 on.
+   * score changes, and `none` ends it earlier; from version 7 on. From version 8 on, a feed's score does not end a person's review.
    */
   readonly stoppage?: "penalty" | "review" | "none";
 }

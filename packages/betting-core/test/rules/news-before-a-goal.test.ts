@@ -98,6 +98,25 @@ describe("a stoppage", () => {
     expect(stoppage()).toBe(left);
   });
 
+  test.each([
+    ["review", {}, FEED, {}, 8, "review"],
+    ["review", {}, FEED, { stoppage: "none" }, 8, "review"],
+    ["review", {}, {}, { lagMs: 1 }, 8, "review"],
+    ["review", {}, {}, {}, 8, undefined],
+    ["review", FEED, FEED, {}, 8, undefined],
+    ["penalty", {}, FEED, {}, 8, undefined],
+    ["review", {}, FEED, {}, 7, undefined],
+  ])(
+    "a %s from %j, after a goal from %j with %j in version %i, is %s",
+    (kind, first, second, more, version, left) => {
+      const { report, stoppage } = playing({}, version);
+      report({ stoppage: kind }, first);
+      expect([report({ score: [1, 0], ...more }, second), stoppage()]).toEqual(["accepted", left]);
+      report({ score: [1, 0], stoppage: "none" }, {});
+      expect(stoppage()).toBeUndefined();
+    },
+  );
+
   test("a sender that falls silent leaves the match stopped", () => {
     const { desk, report, pass, price } = playing();
     report({ stoppage: "penalty", validMs: 30_000 });

@@ -7,10 +7,11 @@ import {
   marketsReachedBy,
   spanBeforeGoal,
   spansOfIncidents,
+  spansOfReversals,
   unseenSince,
 } from "../fixtures/deciding-matches.ts";
 import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
-import { positionsOf, type Span } from "../positions/positions.ts";
+import { countPositions, type Span } from "../positions/positions.ts";
 import { DAY_MS } from "./approvals-table.ts";
 import { decisionsOf, type DecisionView } from "./decisions.ts";
 import { type FavouredCustomer, favouredBy } from "./foreseen-goals.ts";
@@ -45,6 +46,11 @@ export interface LateBetsView {
   readonly count: number;
   /** The span lies just before the goal. It is listed for these customers, up to ten, and its other bets are likely honest. */
   readonly favoured?: FavouredCustomer[];
+  /**
+   * The span was priced at a false state: the goal or card was `takenBack` at its end, or was missing until it `returned`.
+   * A person should judge it, but nobody is suspected, so `favoured` is empty.
+   */
+  readonly reversal?: "takenBack" | "returned";
 }
 
 /** The work that waits for staff. */
@@ -55,8 +61,9 @@ export interface Inbox {
    * For up to `most` matches, the first goal or card of the last day whose late bets nobody has voided or passed.
    *
    * @param withFavoured also lists spans just before a goal, which a person should judge
+   * @param withReversals also lists spans at a false state, which a person should judge too; by default as `withFavoured`
    */
-  lateBets(at: UnixMillis, most: number, withFavoured?: boolean): LateBetsView[];
+  lateBets(at: UnixMillis, most: number, withFavoured?: boolean, withReversals?: boolean): LateBetsView[];
   /** Up to `most` customers who wait under the rule `verifiedOnly`, newest first. The book knows no roles, so name staff in `except`. */
   unverified(most: number, except?: ReadonlySet<string>): UnverifiedView[];
   /** The next 100 decisions after the one with that id, oldest first. It leaves out those before `since`. */
@@ -66,7 +73,8 @@ export interface Inbox {
 export function inboxOf(state: BookState): Inbox {
   return {
     approvals: (at) => approvalsOf(state, at),
-    lateBets: (at, most, withFavoured = false) => lateBetsOf(state, at, most, withFavoured),
+    lateBets: (at, most, favoured = false, reversals = favoured) =>
+      lateBetsOf(state, at, most, { favoured, reversals }),
     unverified: (most, except) => unverifiedOf(state, most, except),
     decisions: (since, afterId) => decisionsOf(state, since, afterId),
   };
@@ -82,14 +90,16 @@ function approvalsOf(state: BookState, at: number): ApprovalView[] {
   return views.sort((one, other) => one.id - other.id);
 }
 
+type Wanted = Readonly<Record<"favoured" | "reversals", boolean>>;
+
 /** A match may be reported before its start, so the search reaches a day ahead. */
-function lateBetsOf(state: BookState, at: number, most: number, withFavoured: boolean): LateBetsView[] {
+function lateBetsOf(state: BookState, at: number, most: number, wanted: Wanted): LateBetsView[] {
   const { fixtures } = state;
   const found: LateBetsView[] = [];
   let next = fixtures.firstFrom(at - 2 * DAY_MS, 0);
   for (; next !== undefined; next = fixtures.firstFrom(next.startsAt, next.id + 1)) {
     if (found.length === most || next.startsAt > at + DAY_MS) break;
-    const late = firstLateOf(state, next, at, withFavoured);
+    const late = firstLateOf(state, next, at, wanted);
     if (late !== undefined) found.push(late);
   }
   return found;
@@ -99,11 +109,15 @@ function firstLateOf(
   state: BookState,
   fixture: FixtureRecord,
   at: number,
-  withFavoured: boolean,
+  wanted: Wanted,
 ): LateBetsView | undefined {
   // Passing a span passes all that end before it.
   const spans = [
-    ...(withFavoured ? foreseenSpans(state, fixture, at) : []),
+    ...(wanted.reversals ? spansOfReversals(state, fixture, at) : []).map((span) => ({
+      ...span,
+      favoured: [],
+    })),
+    ...(wanted.favoured ? foreseenSpans(state, fixture, at) : []),
     ...spansOfIncidents(state, fixture, at),
   ];
   for (const span of spans.sort((one, other) => one.until - other.until)) {
@@ -129,8 +143,5 @@ function countOf(state: BookState, fixture: FixtureRecord, span: Span): number {
   const games = marketsReachedBy(state, fixture, span.until).flatMap((id) =>
     state.games.isArchived(id) ? [] : (state.games.get(id) ?? []),
   );
-  let count = 0;
-  for (const { kind } of positionsOf(state, games, span))
-    if (kind !== "waiting" && ++count === POSITIONS_COUNTED_MAX) break;
-  return count;
+  return countPositions(state, games, span, POSITIONS_COUNTED_MAX);
 }

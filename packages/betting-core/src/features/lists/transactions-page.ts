@@ -17,7 +17,6 @@ import {
 import { Statement } from "../../kernel/ledger/statement.ts";
 import type { ComingRow } from "../../kernel/settlement/coming-rows.ts";
 import type { TransactionView } from "../../kernel/views.ts";
-import { unlessDeleted } from "../../queries/changes/unless-deleted.ts";
 import { NO_ITEMS, type Page, pageOf } from "./paging.ts";
 import { rowToSearchFrom } from "./search-by-date.ts";
 
@@ -81,7 +80,11 @@ export function transactionView(state: BookState, row: number, posting: Shown): 
   };
 }
 
-function reversalOf({ credits }: BookState, id: number): Pick<TransactionView, "creditId" | "reason"> {
-  const row = unlessDeleted(() => credits.get(id));
+function reversalOf(
+  { archive, credits }: BookState,
+  id: number,
+): Pick<TransactionView, "creditId" | "reason"> {
+  if (credits.isArchived(id) && credits.segmentOf(id) <= archive.forgotten) return {};
+  const row = credits.get(id);
   return row !== undefined && "reason" in row ? { creditId: row.creditId, reason: row.reason } : {};
 }

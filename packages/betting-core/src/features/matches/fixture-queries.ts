@@ -46,6 +46,7 @@ export function fixtureView(state: BookState, fixture: FixtureRecord): FixtureVi
     noticedAt: undefined,
     endedAt: undefined,
     guess: undefined,
+    reversals: undefined,
   };
   const { facts, live, feed, ...fields } = amended(fixture, hidden);
   const shown: Omit<typeof fields, "goals"> = fields;

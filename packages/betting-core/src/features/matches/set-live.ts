@@ -41,6 +41,7 @@ import { scoreLayout } from "./fixture-layouts.ts";
 import { goalsAfter } from "./goals.ts";
 import { marketsOf } from "./markets-of.ts";
 import { moveGame } from "./reschedule-game.ts";
+import { reversalsAfter } from "./reversals.ts";
 import { stoppageAfter } from "./stoppage.ts";
 
 /** Reports where a match stands. */
@@ -184,7 +185,12 @@ function report(
     ...(redCards !== undefined && { redCards: [...redCards] }),
     ...present("lagMs", asked.lagMs),
     ...(needsCards && asked.redCards === undefined && { cardsUnknown: true }),
-    ...stoppageAfter(before, asked, byKey ? actor : undefined),
+    ...stoppageAfter(
+      before,
+      asked,
+      byKey ? actor : undefined,
+      isFeed && state.version >= SINCE.reviewOutlastsGoal,
+    ),
   };
   const lagMs = lagOf(rules, { ...fixture, live });
   const goals = goalsAfter(state, fixture, asked, lagMs);
@@ -203,7 +209,7 @@ function report(
     (state.version >= SINCE.keptPrices && before !== undefined && correctsClock(before, live, at));
   storeFixture(
     state,
-    amended(fixture, { live, goals, cards, facts }),
+    amended(fixture, { live, goals, cards, facts, ...reversalsOf(state, fixture, asked) }),
     ({ trading }) => isOutdated || (outdatesModel && trading?.byModel === true),
   );
 }
@@ -214,7 +220,15 @@ function takeBack(state: BookState, fixture: FixtureRecord): void {
     if (game.result === null && game.text.startsAt !== fixture.startsAt)
       moveGame(state, game, timesOf(fixture, state.version), STOP.none);
   }
-  storeFixture(state, amended(fixture, { live: undefined, goals: undefined, cards: undefined }), () => true);
+  storeFixture(
+    state,
+    amended(fixture, { live: undefined, goals: undefined, cards: undefined, ...reversalsOf(state, fixture) }),
+    () => true,
+  );
+}
+
+function reversalsOf({ version, at }: BookState, fixture: FixtureRecord, next?: LiveScore) {
+  return version < SINCE.reversedIncidents ? {} : { reversals: reversalsAfter(fixture, next, at) };
 }
 
 function isRenewal({ live, goals }: FixtureRecord, after: FixtureRecord, asked: LiveScore): boolean {

@@ -12,14 +12,17 @@ type Stoppage = Pick<LiveRecord, "stoppage" | "stoppedByKeyOf">;
  * A person can end any, because its sender may have fallen silent.
  *
  * @param keyOf the owner of the key that has sent the report, unless a person has
+ * @param keepsReview a new score does not end a person's review, because a feed's goal may be the one under review
  */
 export function stoppageAfter(
   before: LiveRecord | undefined,
   { phase, score, stoppage }: LiveScore,
   keyOf: UserId | undefined,
+  keepsReview: boolean,
 ): Stoppage {
   if (phase === "ended") return {};
-  const lasts = before?.stoppage !== undefined && before.score.join() === score.join();
+  const outlastsGoal = keepsReview && before?.stoppage === "review" && before.stoppedByKeyOf === undefined;
+  const lasts = before?.stoppage !== undefined && (outlastsGoal || before.score.join() === score.join());
   const mayChangeIt = keyOf === undefined || keyOf === before?.stoppedByKeyOf;
   if (lasts && (stoppage === undefined || !mayChangeIt))
     return { stoppage: before.stoppage, ...present("stoppedByKeyOf", before.stoppedByKeyOf) };

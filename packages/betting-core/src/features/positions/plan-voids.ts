@@ -39,7 +39,10 @@ export const LEGS_READ_MAX = 4_096;
 const SPANS_MAX = 500;
 const LARGE_SPANS_MAX = 100;
 
-const TOO_MANY = invalid(
+/** A long span that is voided in slices leaves one for each, so slices have their own bound. */
+const SLICES_MAX = 2_000;
+
+export const TOO_MANY = invalid(
   "from",
   `covers more than ${VOIDED_MAX} bets, of which a sale counts as four; name a shorter time`,
 );
@@ -64,6 +67,8 @@ export interface VoidsPlan {
   readonly multiples: readonly PlannedMultiple[];
   /** These are the first positions of the list, for people to read. */
   readonly listed: readonly Position[];
+  /** The plan is a slice of its span, whose rest begins at this time. */
+  readonly nextFrom?: number;
 }
 
 interface PlannedMultiple {
@@ -74,14 +79,25 @@ interface PlannedMultiple {
   readonly undoesSale?: true;
 }
 
-/** Plans an admin's void of a span. @param games all of them must take spans */
-export function planSpan(state: BookState, games: readonly GameRecord[], span: Span): VoidsPlan | Rejection {
+/**
+ * Plans an admin's void of a span.
+ *
+ * @param games all of them must take spans
+ * @param sliceMax the span is a slice, with at most this many singles and sales
+ */
+export function planSpan(
+  state: BookState,
+  games: readonly GameRecord[],
+  span: Span,
+  sliceMax?: number,
+): VoidsPlan | Rejection {
   const assumed: VoidedSpan = { ...plannedSpan(span), coversAll: true };
   const plan = planVoids(
     state,
     games,
     span,
     factsWithSpan(state, games, () => assumed),
+    sliceMax,
   );
   if ("code" in plan || state.version < SINCE.dueFromFacts) return plan;
   // A span that voids nothing now is still kept if a corrected start could bring back what it covers.
@@ -89,7 +105,7 @@ export function planSpan(state: BookState, games: readonly GameRecord[], span: S
     const voids = plan.games.find((each) => each.game.text.id === game.text.id);
     return voids ?? (isSpanNeeded(state, game, span) ? noVoids(game, span) : []);
   });
-  return tooManySpans(state, all) ?? { ...plan, games: all };
+  return tooManySpans(state, all, sliceMax !== undefined) ?? { ...plan, games: all };
 }
 
 /** @param facts as they are with the spans */
@@ -98,14 +114,15 @@ export function planVoids(
   games: readonly GameRecord[],
   spans: Spans,
   facts: Facts,
+  workMax = VOIDED_MAX,
 ): VoidsPlan | Rejection {
   const planner = new VoidsPlanner(state, games, spans, facts);
   for (const position of positionsOf(state, games, spans, LEGS_READ_MAX)) {
     planner.add(position);
-    if (planner.work > VOIDED_MAX) return TOO_MANY;
+    if (planner.work > workMax) return TOO_MANY;
   }
-  planner.addUnreadLegs();
-  if (planner.work > VOIDED_MAX) return TOO_MANY;
+  planner.addUnreadLegs(workMax);
+  if (planner.work > workMax) return TOO_MANY;
   const { plan } = planner;
   return (
     (state.version < SINCE.dueFromFacts
@@ -131,14 +148,20 @@ export function planFirstSingles(
   return { ...plan, hasAll: planner.work < VOIDED_MAX };
 }
 
-function tooManySpans({ voidedSpans }: BookState, games: readonly GameVoids[]): Rejection | undefined {
+function tooManySpans(
+  { voidedSpans }: BookState,
+  games: readonly GameVoids[],
+  isSlice = false,
+): Rejection | undefined {
   for (const voids of games) {
     const { id } = voids.game.text;
     const spans = voidedSpans.get(id) ?? [];
     const large = spans.filter(
       ({ legs, waiting, sales, byStart }) => byStart === true || legs + waiting + sales > 0,
     );
-    if (spans.length >= SPANS_MAX || (hasMoreThanSingles(voids) && large.length >= LARGE_SPANS_MAX))
+    const isFull =
+      spans.length >= SPANS_MAX || (hasMoreThanSingles(voids) && large.length >= LARGE_SPANS_MAX);
+    if (isSlice ? spans.length >= SLICES_MAX : isFull)
       return invalid("from", `game ${id} has ${spans.length} voided spans; void its bets one by one`);
   }
   return undefined;
@@ -204,12 +227,12 @@ class VoidsPlanner {
   }
 
   /** Adds the legs that the list has left out. The fund must then cover the most that all legs of their games can cost. */
-  addUnreadLegs(): void {
+  addUnreadLegs(workMax: number): void {
     if (this.#legsRead < LEGS_READ_MAX) return;
     const { byGame, reserves } = this.#state.multiplesIndex;
     for (const [game, voids] of this.#byGame) {
       const { count, sold } = legsAfter(this.#state, game, voids.span, this.#lastLegs.get(game) ?? 0);
-      for (const leg of sold) if (this.work <= VOIDED_MAX) this.add(leg);
+      for (const leg of sold) if (this.work <= workMax) this.add(leg);
       if (count === 0) continue;
       voids.legs += count;
       voids.later += count;

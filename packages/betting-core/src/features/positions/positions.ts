@@ -78,6 +78,20 @@ export function* positionsOf(
   yield* waitingOf(state, new Set(games.map(({ text }) => text.id)), spans);
 }
 
+/** Counts up to `most` positions, without waiting requests. */
+export function countPositions(
+  state: BookState,
+  games: readonly GameRecord[],
+  span: Span,
+  most: number,
+  legsMax?: number,
+): number {
+  let count = 0;
+  for (const { kind } of positionsOf(state, games, span, legsMax))
+    if (kind !== "waiting" && ++count === most) break;
+  return count;
+}
+
 function* singlesOf(state: BookState, game: GameRecord, span: Span): Generator<Position> {
   for (const { bet, at } of betsMadeIn(state, game, span))
     if (stands(state, game, bet) || postedCashOutsOf(state, bet).length > 0)

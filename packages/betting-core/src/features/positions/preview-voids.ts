@@ -58,6 +58,7 @@ export function previewVoidBets(state: BookState, query: VoidBetsQuery): VoidBet
   return {
     betIds: bets as BetId[],
     ...voidedCounts(state, bets, countsOf(plan)),
+    ...(plan.nextFrom !== undefined && { nextFrom: trusted<UnixMillis>(plan.nextFrom) }),
     excess: trusted(excessOfPlan(state, plan)),
     ...(state.version >= SINCE.positions && {
       positions: plan.listed.map((each) => positionView(state, each)).sort((one, other) => one.at - other.at),

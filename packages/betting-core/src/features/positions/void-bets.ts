@@ -22,6 +22,7 @@ import { SINCE } from "../../kernel/base/versions.ts";
 import { stalePreview } from "../../kernel/settlement/game-settlement.ts";
 import { beingDrawn, closedToVoids, stakesOf, takesSpans } from "../corrections/voiding.ts";
 import { marketsDecidedBy, marketsReachedBy } from "../fixtures/deciding-matches.ts";
+import { planSlice } from "./plan-slice.ts";
 import { planSpan, type VoidsPlan } from "./plan-voids.ts";
 import { voidPositions } from "./void-positions.ts";
 import { excessOfPlan, hashOfPlan } from "./weigh-voids.ts";
@@ -47,6 +48,8 @@ export interface VoidBets extends VoidSpan {
 export interface VoidFixtureBets extends VoidSpan {
   readonly type: "voidFixtureBets";
   readonly fixtureId: number;
+  /** Voids the first slice of a span that is too long for one entry. Continue from `nextFrom`; from version 8 on. */
+  readonly inSlices?: boolean;
 }
 
 /** What was voided, or would be. A count of 0 is left out, except that of singles. */
@@ -60,13 +63,15 @@ export interface VoidedCounts {
   readonly waiting?: number;
   /** This many sales are undone. */
   readonly sales?: number;
+  /** Under `inSlices`: the counts are those of one slice, and the rest of the span begins at this time. */
+  readonly nextFrom?: UnixMillis;
 }
 
 type BetsVoided = VoidedCounts & { readonly changed: boolean };
 
 /** The game or the fixture, and the span of time. */
 export type VoidBetsQuery = Pick<VoidSpan, "from" | "until"> &
-  (Pick<VoidBets, "gameId"> | Pick<VoidFixtureBets, "fixtureId">);
+  (Pick<VoidBets, "gameId"> | Pick<VoidFixtureBets, "fixtureId" | "inSlices">);
 
 const SPAN = { from: time, until: optional(time), reason, force: optional(flag), publicReason };
 const SHARED = {
@@ -92,11 +97,17 @@ export const voidBets: Declaration<VoidBets, BetsVoided & { readonly gameId: Gam
 export const voidFixtureBets: Declaration<VoidFixtureBets, BetsVoided & { readonly fixtureId: number }> = {
   type: "voidFixtureBets",
   since: SINCE.positions,
-  body: fieldsOf({ fixtureId: number, ...SPAN, previewHash: optional(word) }),
+  body: fieldsOf({
+    fixtureId: number,
+    ...SPAN,
+    previewHash: optional(word),
+    inSlices: added(SINCE.reversedIncidents, flag),
+  }),
   ifArchived: "own",
   subjects: ({ fixtureId }) => [{ fixtureId, withTie: true, tieSince: SINCE.decidingMatches }],
-  answer: (state, { fixtureId }, { index }) => ({
+  answer: (state, { fixtureId }, { index, reference }) => ({
     fixtureId,
+    ...(reference > 1 && { nextFrom: trusted<UnixMillis>(reference) }),
     ...voidedBy(state, marketsDecidedBy(state, state.fixtures.get(fixtureId)!), index),
   }),
   ...SHARED,
@@ -115,10 +126,10 @@ function decide(state: BookState, command: VoidBets | VoidFixtureBets): Rejectio
     actor,
     ...subject,
     reason,
-    before: { from, until, ...audit.before },
+    before: { from, until: plan.nextFrom ?? until, ...audit.before },
     after: audit.after,
   });
-  return 1;
+  return plan.nextFrom ?? 1;
 }
 
 function refusal(state: BookState, query: VoidBetsQuery, code: RejectionCode): Rejection | undefined {
@@ -142,7 +153,7 @@ export function planFor(state: BookState, query: VoidBetsQuery): VoidsPlan | Rej
   const games = marketsReachedBy(state, fixture, query.until)
     .map((id) => state.games.get(id)!)
     .filter((game) => takesSpans(state, game));
-  return planSpan(state, games, query);
+  return (query.inSlices === true ? planSlice : planSpan)(state, games, query);
 }
 
 /** Reads from the book what the entry with that log index has voided. */

@@ -3,7 +3,7 @@
 
 import { mulDiv, mulDivCeil } from "../../kernel/base/numbers/mul-div.ts";
 import type { BookState } from "../../all-features/book-state.ts";
-import { matchesDeciding, spansOfIncidents } from "../fixtures/deciding-matches.ts";
+import { matchesDeciding, spansOfIncidents, spansOfReversals } from "../fixtures/deciding-matches.ts";
 import { betViewUnder, fateOf } from "../../kernel/bets/bet-view.ts";
 import { isOpenBet, lacksResult } from "./is-open.ts";
 import { DAY_MS } from "../limits/limit-windows.ts";
@@ -170,12 +170,12 @@ function handedBack(ended: Hold, holds: readonly Hold[]): Hold[] {
   });
 }
 
-/** Whether the inbox lists the cash-out among the bets between a goal and its report. */
+/** Whether the inbox lists the cash-out among the bets between a goal and its report, or at a false score. */
 function isLate(state: BookState, hold: Hold, at: number): boolean {
   return hold.fixtures.some((id) =>
-    spansOfIncidents(state, state.fixtures.get(id)!, at).some(
-      ({ from, until }) => from <= hold.at && hold.from < until,
-    ),
+    [spansOfIncidents, spansOfReversals]
+      .flatMap((spansOf) => spansOf(state, state.fixtures.get(id)!, at))
+      .some(({ from, until }) => from <= hold.at && hold.from < until),
   );
 }
 

@@ -72,7 +72,13 @@ export const HOUSE_MOVES: Moves = {
     (scene) => {
       const from = scene.now - scene.dice.pick([5_000, DAY, 90 * DAY]);
       const until = from + scene.dice.pick([1, DAY, 30 * DAY]);
-      return { fixtureId: scene.fixture(3).id, from, ...scene.dice.sometimes(50, { until }), ...scene.why() };
+      return {
+        fixtureId: scene.fixture(3).id,
+        from,
+        ...(until % 2 === 0 && { inSlices: true }),
+        ...scene.dice.sometimes(50, { until }),
+        ...scene.why(),
+      };
     },
   ],
   voidMultiple: [0.8, (scene) => ({ multipleId: someMultiple(scene).id, ...scene.why() })],

@@ -48,7 +48,12 @@ export const EFFECTS: {
   "POST /api/games/:id/void-bets": ({ params, body }, services, call) =>
     asVoided(services, call, { gameId: gameId(params.id), ...spanOf(body.from, body.until) }, body),
   "POST /api/fixtures/:id/void-bets": ({ params, body }, services, call) =>
-    asVoided(services, call, { fixtureId: params.id, ...spanOf(body.from, body.until) }, body),
+    asVoided(
+      services,
+      call,
+      { fixtureId: params.id, ...spanOf(body.from, body.until), ...(body.inSlices && { inSlices: true }) },
+      body,
+    ),
   "POST /api/fixtures/:id/start": ({ params, body }, services, call) =>
     asPreviewed(body, previewStart(services, call, startOf(params.id, body))),
   "POST /api/games/:id/withdraw": ({ params, body }, services, { actor }) =>

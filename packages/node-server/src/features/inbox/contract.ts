@@ -48,6 +48,12 @@ const InboxAnswer = closed({
       from: Time,
       until: Time,
       count: Count,
+      reversal: Type.Optional(
+        Type.Enum(["takenBack", "returned"], {
+          description:
+            "The span was priced at a false state: the goal or card was taken back, or was missing until it returned",
+        }),
+      ),
       favoured: Type.Optional(
         Type.Array(closed({ userId: UserId, why: Type.Enum(["large", "recurring"]) }), {
           description:
@@ -105,6 +111,9 @@ export const INBOX_ROUTES = {
     query: closed({
       ...ReadQuery.properties,
       favoured: flag("`lateBets` also lists spans just before a goal, which a person should judge"),
+      reversals: flag(
+        "`lateBets` also lists spans at a false score or count of red cards, for a person to judge",
+      ),
     }),
     answer: InboxAnswer,
     access: "admin",

@@ -35,6 +35,7 @@ export function inboxFor(
   identity: Identity,
   notCustomers: ReadonlySet<string>,
   withFavoured = true,
+  withReversals = true,
 ): InboxAnswer {
   const { book } = services.machine;
   const now = logTime(services);
@@ -52,7 +53,7 @@ export function inboxFor(
     .map((userId) => ({ userId, debt: 0 - (book.account(userId)?.balance ?? 0) }))
     .filter(({ debt }) => debt > 0);
   const lateBets = may(POSITION_ROUTES["POST /api/fixtures/:id/void-bets"])
-    ? book.inbox.lateBets(now, LISTED_MAX, withFavoured)
+    ? book.inbox.lateBets(now, LISTED_MAX, withFavoured, withReversals)
     : [];
   const gains = may(GAINS_ROUTES["POST /api/admin/gains/approve"]) ? gainsToSee(book) : [];
   const unverified = may(CUSTOMER_ROUTES["PUT /api/admin/users/:id/terms"])

@@ -15,7 +15,13 @@ export function inboxRoutes(app: App, services: Services): void {
   const others = notCustomers(services);
   serve(app, services, INBOX_ROUTES, {
     "GET /api/admin/inbox": async ({ query }, { reply }) =>
-      inboxFor(services, reply.request.identity as Identity, await others(), query.favoured === "true"),
+      inboxFor(
+        services,
+        reply.request.identity as Identity,
+        await others(),
+        query.favoured === "true",
+        query.reversals === "true",
+      ),
     async "DELETE /api/admin/inbox/:id"({ params: { id } }, { actor, deadline, reply, submit }) {
       const { role } = reply.request.identity as Identity;
       if (role !== "admin") {

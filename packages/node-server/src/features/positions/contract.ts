@@ -5,7 +5,7 @@ import type { Routes } from "../../contract/route.ts";
 import { closed, flag } from "../../contract/scalars.ts";
 import { ManyFactsBody } from "../fixtures/schemas.ts";
 import { MultiplesEffect, MultiplesUncounted } from "../games/schemas.ts";
-import { PositionsQuery, VoidBetsBody, VoidedBetsAnswer } from "./schemas.ts";
+import { PositionsQuery, VoidBetsBody, VoidedBetsAnswer, VoidFixtureBetsBody } from "./schemas.ts";
 
 const VOIDING = {
   params: IdParams,
@@ -37,8 +37,10 @@ export const POSITION_ROUTES = {
     summary: "Voids the bets, legs, waiting requests and sales of a span of time, in all markets",
     description:
       "It works like `POST /api/games/{id}/void-bets`, and changes all markets or none. It passes over " +
-      "void markets.",
+      "void markets. With `inSlices`, it voids a long span oldest first, in several log entries. `previewHash` then " +
+      "covers the first slice, and each slice must keep within the margins. If it stops halfway, send it again.",
     ...VOIDING,
+    body: VoidFixtureBetsBody,
     bindsEffect: true,
   },
   "GET /api/admin/fixtures/:id/positions": {

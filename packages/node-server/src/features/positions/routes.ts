@@ -13,6 +13,7 @@ import { inSteps, unlessLate } from "../../http/in-steps.ts";
 import { previewVoids } from "./preview-voids.ts";
 import type { VoidedBetsAnswer } from "./schemas.ts";
 import { spanOf } from "./span.ts";
+import { voidSlices } from "./void-slices.ts";
 
 /** A list without `from` begins here. */
 const EARLIEST = new Date(0).toISOString();
@@ -24,10 +25,13 @@ export function positionRoutes(app: App, services: Services): void {
       if (query.dryRun === "true") return previewAnswer(await previewVoids(services, call, span));
       return countsOf(await call.submit("voidBets", { ...span, ...rest, ...(force === true && { force }) }));
     },
-    async "POST /api/fixtures/:id/void-bets"({ params, query, body: { from, until, ...rest } }, call) {
-      const span = { fixtureId: params.id, ...spanOf(from, until) };
+    async "POST /api/fixtures/:id/void-bets"(
+      { params, query, body: { from, until, inSlices, ...rest } },
+      call,
+    ) {
+      const span = { fixtureId: params.id, ...spanOf(from, until), ...(inSlices && { inSlices }) };
       if (query.dryRun === "true") return previewAnswer(await previewVoids(services, call, span));
-      return countsOf(await call.submit("voidFixtureBets", { ...span, ...rest }));
+      return countsOf(await voidSlices(services, call, { ...span, ...rest }));
     },
     "GET /api/admin/fixtures/:id/positions": async ({ params, query: { from = EARLIEST, until } }, call) =>
       previewAnswer(await previewVoids(services, call, { fixtureId: params.id, ...spanOf(from, until) })),
@@ -46,9 +50,10 @@ function countsOf({ voided, refunded, legs, waiting, sales }: VoidedCounts): Voi
   return { voided, refunded, ...(legs && { legs }), ...(waiting && { waiting }), ...(sales && { sales }) };
 }
 
-function previewAnswer({ betIds, positions, ...rest }: VoidBetsPreview): VoidedBetsAnswer {
+function previewAnswer({ betIds, positions, nextFrom, ...rest }: VoidBetsPreview): VoidedBetsAnswer {
   return {
     ...rest,
+    ...(nextFrom !== undefined && { hasMore: true as const }),
     voided: betIds.length,
     betIds: [...betIds],
     ...(positions && {

@@ -30,6 +30,13 @@ export const VoidBetsBody = closed({
   previewHash: Type.Optional(PreviewHash),
 });
 
+export const VoidFixtureBetsBody = closed({
+  ...VoidBetsBody.properties,
+  inSlices: Type.Optional(
+    Type.Literal(true, { description: "Void a span of any size; needs version 8 of the book" }),
+  ),
+});
+
 const Position = closed({
   kind: Type.Enum(["single", "leg", "waiting", "sale"]),
   at: Time,
@@ -51,6 +58,11 @@ export const VoidedBetsAnswer = closed({
   legs: countOf("Legs of multiples; absent for 0"),
   waiting: countOf("Waiting requests; absent for 0"),
   sales: countOf("Sales; absent for 0"),
+  hasMore: Type.Optional(
+    Type.Literal(true, {
+      description: "Only in a dry run with inSlices: this is the first slice, and more follow",
+    }),
+  ),
   betIds: Type.Optional(Type.Array(Id, { description: "Only in a dry run" })),
   excess: countOf("Only in a dry run: above 0, the request needs force"),
   positions: Type.Optional(

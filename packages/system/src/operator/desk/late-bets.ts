@@ -22,10 +22,12 @@ import { fellAtOf, readFell } from "./goal-times.ts";
 /** No book has taken anything in this span. */
 const NO_TIME = { from: new Date(0).toISOString(), until: new Date(1).toISOString() };
 const AFTER_GOAL = "Taken after a goal";
+const AT_FALSE_STATE = "Priced at a score or a red card that was later corrected";
 
 interface Options extends PreviewOptions {
   readonly goal?: number;
   readonly card?: number;
+  readonly reversal?: true;
   readonly fell?: string | number;
   readonly reason: string;
   readonly publicReason?: string;
@@ -41,6 +43,7 @@ export function lateBetsCommand(program: Command, onDesk: OnDesk): void {
     withApproval(withPreview(command))
       .option("--goal <number>", "1 is the first goal of the match (default: the latest)", readCount)
       .option("--card <number>", "a red card in place of a goal; 1 is the first", readCount)
+      .option("--reversal", "what was priced at a goal or card that was taken back, as the inbox lists it")
       .option(
         "--fell <when>",
         "a time, or 12s before its report (default: its own time, or the source's lag)",
@@ -56,9 +59,15 @@ export function lateBetsCommand(program: Command, onDesk: OnDesk): void {
 async function voidLateBets({ desk, output }: Context, ref: string, options: Options): Promise<void> {
   const fixture = await findFixture(desk, ref);
   const params = { id: fixture.id };
-  const span = spanOf(fixture, options);
+  const span = options.reversal ? await reversedSpanOf(desk, fixture, options) : spanOf(fixture, options);
   const preview = await desk.ask((commands) =>
-    commands.call("GET /api/admin/fixtures/:id/positions", { params, query: span }),
+    options.reversal
+      ? commands.call("POST /api/fixtures/:id/void-bets", {
+          params,
+          query: { dryRun: "true" },
+          body: { ...span, reason: AT_FALSE_STATE },
+        })
+      : commands.call("GET /api/admin/fixtures/:id/positions", { params, query: span }),
   );
   const { positions = [], previewHash } = preview;
   if (span === NO_TIME)
@@ -66,9 +75,13 @@ async function voidLateBets({ desk, output }: Context, ref: string, options: Opt
   if (positions.length === 0)
     return output.answer(preview, `Nothing was taken from ${span.from} until ${span.until}.`);
   if (!(await confirm(output, options, { json: preview, words: formatPositions(desk, preview) }))) return;
-  const { card, publicReason, force } = options;
-  const reason =
-    card !== undefined && options.reason === AFTER_GOAL ? "Taken after a red card" : options.reason;
+  const { card, publicReason = options.reversal && AT_FALSE_STATE, force } = options;
+  const usual = options.reversal
+    ? AT_FALSE_STATE
+    : card === undefined
+      ? AFTER_GOAL
+      : "Taken after a red card";
+  const reason = options.reason === AFTER_GOAL ? usual : options.reason;
   const body = {
     ...span,
     reason,
@@ -84,6 +97,21 @@ async function voidLateBets({ desk, output }: Context, ref: string, options: Opt
     done,
     `Voided: ${voided} bets, ${legs} legs, ${sales} cash-outs. Refunded: ${desk.money(refunded)}.`,
   );
+}
+
+async function reversedSpanOf(desk: Desk, { id }: Fixture, { goal, card, fell }: Options) {
+  if ((goal ?? card ?? fell) !== undefined)
+    throw new CommandError("--reversal takes no --goal, --card or --fell");
+  const { lateBets } = await desk.ask((commands) =>
+    commands.call("GET /api/admin/inbox", { query: { reversals: "true" } }),
+  );
+  const item = lateBets.find(({ fixtureId }) => fixtureId === id);
+  if (item === undefined) throw new CommandError("the inbox lists no bets at a false score for this match");
+  if (item.reversal === undefined)
+    throw new CommandError(
+      "the inbox lists earlier late bets of this match. Void them or let them stand first",
+    );
+  return { from: item.from, until: item.until, inSlices: true as const };
 }
 
 function spanOf({ allGoals = [], cards = [], waits = [] }: Fixture, { goal, card, fell }: Options) {
@@ -112,7 +140,7 @@ function spanOf({ allGoals = [], cards = [], waits = [] }: Fixture, { goal, card
   return { from: new Date(accepted).toISOString(), until: new Date(reportedAt + 1).toISOString() };
 }
 
-function formatPositions(desk: Desk, { positions = [], refunded, excess }: VoidedBets): string {
+function formatPositions(desk: Desk, { positions = [], refunded, excess, hasMore }: VoidedBets): string {
   const rows = positions.map(({ kind, betId, multipleId, at, userId, gameId, outcome, stake, price }) => [
     kind,
     String(betId ?? multipleId ?? ""),
@@ -126,5 +154,9 @@ function formatPositions(desk: Desk, { positions = [], refunded, excess }: Voide
     ? ` The house could then lose ${desk.money(excess)} beyond its limit, which needs --force.`
     : "";
   const listed = table([["kind", "number", "taken", "customer", "game", "stake", "cashed out for"], ...rows]);
-  return printable([...listed.split("\n"), `To refund: ${desk.money(refunded)}.${needsForce}`]);
+  return printable([
+    ...listed.split("\n"),
+    `To refund: ${desk.money(refunded)}.${needsForce}`,
+    ...(hasMore ? ["These are only the earliest. All later ones of that time are voided too."] : []),
+  ]);
 }

@@ -6,6 +6,7 @@ import { formatMoney } from "../../text/money.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { formatClock } from "../../text/time.ts";
 import { may } from "../../may.ts";
+import { inbox } from "../../strings/inbox.ts";
 import { strings } from "../../strings/staff.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { userName } from "../staff/links.tsx";
@@ -41,6 +42,7 @@ export function VoidPreview({ voiding }: { voiding: VoidedBets & { readonly dedu
       </b>
       {named}
       {more > 0 && <span>{words.andMore(more)}</span>}
+      {voiding.hasMore && <b>{inbox.moreSlices}</b>}
     </div>
   );
 }

@@ -1,4 +1,5 @@
-import { commands, fixtures } from "../../client.ts";
+import { SINCE } from "@quorumbook/betting-core/internal";
+import { commands, fixtures, rules } from "../../client.ts";
 import { inbox as words } from "../../strings/inbox.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { VoidPreview } from "../house/void-preview.tsx";
@@ -7,30 +8,38 @@ import { Pending } from "../staff/trouble.tsx";
 import { Press } from "./press.tsx";
 import type { Inbox } from "./use-inbox.ts";
 
-/** The bets that may have known of a goal or a red card. One press voids exactly those that are shown. */
+/** The bets that may have known of a goal or a red card, or were priced at a false one. One press voids the whole span. */
 export function LateBets({ late }: { late: Inbox["lateBets"][number] }) {
-  const { fixtureId: id, side, redCard, from, until, count, favoured } = late;
+  const { fixtureId: id, side, redCard, from, until, count, favoured, reversal } = late;
+  const kind = favoured ? "foreseen" : redCard ? "lateCard" : "late";
+  const reason = words[`${reversal ? "reversal" : kind}Reason`];
+  const canSlice = (rules.value?.version ?? 0) >= SINCE.reversedIncidents;
+  const span = { from, until, reason, ...(canSlice && { inSlices: true as const }) };
   const {
     value: voiding,
     problem,
     reload,
   } = useAnswer(
-    () => commands.call("GET /api/admin/fixtures/:id/positions", { params: { id }, query: { from, until } }),
-    [count],
+    () =>
+      commands.call("POST /api/fixtures/:id/void-bets", {
+        params: { id },
+        query: { dryRun: "true" },
+        body: span,
+      }),
+    [count, canSlice],
   );
-  const kind = favoured ? "foreseen" : redCard ? "lateCard" : "late";
-  const reason = words[`${kind}Reason`];
-  const body = { from, until, reason, publicReason: reason, previewHash: voiding?.previewHash ?? "" };
+  const body = { ...span, publicReason: reason, previewHash: voiding?.previewHash ?? "" };
+  const team = fixtures.find(id)?.participants[side - 1] ?? String(side);
   return (
     <>
-      <h2>{words[kind](fixtures.find(id)?.participants[side - 1] ?? String(side))}</h2>
+      <h2>{reversal ? words[reversal](words.incident(team, redCard)) : words[kind](team)}</h2>
       <MatchLink id={id} />
       {favoured?.map(({ userId, why }) => (
         <p key={userId}>
           <CustomerLink userId={userId} /> {words.favoured[why]}
         </p>
       ))}
-      {favoured && <p class="quiet">{words.foreseenHint}</p>}
+      {favoured && <p class="quiet">{reversal ? words.reversalHint : words.foreseenHint}</p>}
       {voiding ? <VoidPreview voiding={voiding} /> : <Pending problem={problem} />}
       <div class="button-row">
         <Press

@@ -16,7 +16,9 @@ let [turns, shown] = [0, 0];
 
 export async function readInbox(): Promise<void> {
   const turn = ++turns;
-  const answer = await commands.call("GET /api/admin/inbox", { query: { favoured: "true" } });
+  const answer = await commands.call("GET /api/admin/inbox", {
+    query: { favoured: "true", reversals: "true" },
+  });
   if (turn < shown) return;
   shown = turn;
   inboxProblem.value = answer.ok ? null : answer.problem;

@@ -30,7 +30,7 @@ export const de: typeof en = {
     ],
     inPlay: [
       "Livewetten",
-      "Eine Livewette muss unter Umständen warten; der Wettschein zeigt, wie lange. Sie wird abgelehnt, wenn der Markt inzwischen stoppt oder sich die Quote stärker ändert, als Sie akzeptiert haben. Fernsehen, Radio und Streams zeigen ein Spiel verspätet. Wir und andere Kunden können daher vor Ihnen von einem Tor wissen.",
+      "Eine Livewette muss unter Umständen warten; der Wettschein zeigt, wie lange. Sie wird abgelehnt, wenn der Markt inzwischen stoppt oder sich die Quote stärker ändert, als Sie akzeptiert haben. Fernsehen, Radio und Streams zeigen ein Spiel verspätet. Wir und andere Kunden können daher vor Ihnen von einem Tor wissen. Wird ein Tor oder eine Rote Karte zurückgenommen, können wir alle Wetten und Cash-outs zum falschen Spielstand stornieren, gleich wem sie nützen. Bis dahin bleiben sie gültig.",
     ],
     results: [
       "Ergebnisse",

@@ -28,7 +28,7 @@ export const en = {
     ],
     inPlay: [
       "Betting in play",
-      "A bet in play may have to wait, and the bet slip says for how long. It is refused if the market stops meanwhile, or if the odds move further than you accepted. Television, radio and streams show a match late, so we and other customers may know of a goal before you do.",
+      "A bet in play may have to wait, and the bet slip says for how long. It is refused if the market stops meanwhile, or if the odds move further than you accepted. Television, radio and streams show a match late, so we and other customers may know of a goal before you do. If a goal or a red card is taken back, we may void all bets and cash-outs that were priced with it, whichever side they favour. Until then they stand.",
     ],
     results: [
       "Results",

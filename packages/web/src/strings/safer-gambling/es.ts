@@ -30,7 +30,7 @@ export const es: typeof en = {
     ],
     inPlay: [
       "Apuestas en directo",
-      "Una apuesta en directo puede tener que esperar, y el cupón indica cuánto. Se rechaza si el mercado se detiene entretanto, o si la cuota cambia más de lo que aceptaste. La televisión, la radio y las emisiones por internet van con retraso, así que nosotros y otros clientes podemos conocer un gol antes que tú.",
+      "Una apuesta en directo puede tener que esperar, y el cupón indica cuánto. Se rechaza si el mercado se detiene entretanto, o si la cuota cambia más de lo que aceptaste. La televisión, la radio y las emisiones por internet van con retraso, así que nosotros y otros clientes podemos conocer un gol antes que tú. Si se anula un gol o una tarjeta roja, podemos anular todas las apuestas y los cierres hechos con esa situación falsa, favorezcan a quien favorezcan. Hasta entonces siguen siendo válidos.",
     ],
     results: [
       "Resultados",

@@ -29,7 +29,7 @@ export const it: typeof en = {
     ],
     inPlay: [
       "Scommesse live",
-      "Una scommessa live può dover attendere, e la schedina indica per quanto. Viene rifiutata se nel frattempo il mercato si ferma, o se la quota cambia più di quanto hai accettato. Televisione, radio e streaming mostrano la partita in ritardo, quindi noi e altri clienti possiamo sapere di un gol prima di te.",
+      "Una scommessa live può dover attendere, e la schedina indica per quanto. Viene rifiutata se nel frattempo il mercato si ferma, o se la quota cambia più di quanto hai accettato. Televisione, radio e streaming mostrano la partita in ritardo, quindi noi e altri clienti possiamo sapere di un gol prima di te. Se un gol o un'espulsione vengono revocati, possiamo annullare tutte le scommesse e i cash-out quotati su quella situazione, chiunque favoriscano. Fino ad allora restano validi.",
     ],
     results: [
       "Risultati",

@@ -6,7 +6,14 @@ import { closed, ConfirmBody, UserParams } from "../http/schemas.ts";
 const Time = Type.String({ format: "date-time" });
 const answer = Type.Object({
   destination: Type.Union([
-    Type.Object({ text: Type.String(), changedAt: Time, replacedAt: Type.Optional(Time) }),
+    Type.Object({
+      text: Type.String(),
+      changedAt: Time,
+      replacedAt: Type.Optional(Time),
+      doubtfulIban: Type.Optional(
+        Type.Literal(true, { description: "The text may contain a mistyped IBAN" }),
+      ),
+    }),
     Type.Null(),
   ]),
 });
@@ -36,7 +43,7 @@ export const DESTINATION_ROUTES = {
       "It needs `currentPassword`, except within ten minutes of a sign-in with a passkey. An account without a " +
       "password needs a sign-in that is as recent. The text stays out of the book and of every log, and erasing " +
       "the customer deletes it. A withdrawal does not need one. Invisible characters are dropped, and " +
-      "what looks like an IBAN must be a valid one. A customer can change it 20 times in 30 days.",
+      "an IBAN that stands alone or follows the word IBAN must be valid. A customer can change it 20 times in 30 days.",
     body: Type.Object(
       {
         text: Type.String({ minLength: 1, maxLength: 200 }),

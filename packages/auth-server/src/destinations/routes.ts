@@ -13,7 +13,7 @@ import { tellOwner } from "../recovery/tell-owner.ts";
 import type { Services } from "../services.ts";
 import { parseUserId, type UserId } from "../units.ts";
 import { DESTINATION_ROUTES } from "./contract.ts";
-import { destinationFault, visibleText } from "./destination-text.ts";
+import { destinationFault, visibleText, wrongIbanIn } from "./destination-text.ts";
 import { CHANGES } from "./destinations.ts";
 
 const FRESH_MS = 600_000;
@@ -30,7 +30,8 @@ export function destinationRoutes(app: App, services: Services): void {
     if (found === undefined) return { destination: null };
     const { text, changedAt, replacedAt } = found;
     const replaced = replacedAt !== undefined && { replacedAt: new Date(replacedAt).toISOString() };
-    return { destination: { text, changedAt: new Date(changedAt).toISOString(), ...replaced } };
+    const doubt = wrongIbanIn(text) !== undefined && { doubtfulIban: true as const };
+    return { destination: { text, changedAt: new Date(changedAt).toISOString(), ...replaced, ...doubt } };
   };
   serve(app, DESTINATION_ROUTES, {
     "GET /api/auth/destination": async (request) => ({

@@ -127,11 +127,13 @@ test("a feed that never settles leaves a bounded record", () => {
 });
 
 test("a cash-out at the false score stays pending after the result, until staff have decided", () => {
-  const { desk, sell, play, passAll } = playing({ rules: { pendingMoney: true } });
+  const { desk, sell, play, passAll } = playing({
+    rules: { pendingMoney: true, welcome: { amount: 10_000, stakeFirst: false } },
+  });
   play([1, 0]);
   sell();
   desk.now += MINUTE;
-  play([0, 0]);
+  desk.accept("setLive", firstHalf([0, 0]));
   desk.record({ state: "final", score: [0, 0] });
   desk.tick(desk.now + 600 * MINUTE);
   const pending = () => desk.book.account(userId("alice"), unixMillis(desk.now))!.pending?.amount;

@@ -59,7 +59,7 @@ export function ReverseCreditButton(props: { userId: string; row: Transaction; o
         name="amount"
         label={columns.amount}
         inputMode="decimal"
-        defaultValue={editableMoney(credited)}
+        initial={editableMoney(credited)}
         required
       />
     </ActionButton>

@@ -32,6 +32,7 @@ export function Destination() {
       <b class="secret" translate={false}>
         {value.destination.text}
       </b>
+      {value.destination.doubtfulIban && <p class="caution">{words.doubtfulIban}</p>}
       <button type="button" class="link" onClick={() => setChanging(true)}>
         {words.change}
       </button>
@@ -39,13 +40,21 @@ export function Destination() {
   );
 }
 
+/** A doubtful text stops the form once. */
+let warnedOf: string | undefined;
+
 export async function saveDestination(form: FormData): Promise<Answer<unknown> | string> {
   if (!form.has("destination")) return { ok: true, value: null, index: 0 };
   const proof = form.has("password") && { currentPassword: formText(form, "password") };
   const saved = await commands.call("PUT /api/auth/destination", {
     body: { text: formText(form, "destination"), ...proof },
   });
-  if (saved.ok) return saved;
+  if (saved.ok) {
+    const { text, doubtfulIban } = saved.value.destination ?? {};
+    if (!doubtfulIban || text === warnedOf) return saved;
+    warnedOf = text;
+    return `${words.doubtfulIban} ${words.pressAgain}`;
+  }
   if (saved.problem.code === "forbidden") return words.signInAgain;
   return saved.problem.detail.includes("IBAN") ? words.wrongIban : saved;
 }

@@ -34,6 +34,9 @@ export const de: typeof en = {
     unsentOnly: "Eine Änderung gilt nur für Auszahlungen, deren Überweisung wir noch nicht begonnen haben.",
     save: "Speichern",
     signInAgain: "Um das Konto zu ändern, melden Sie sich bitte ab und wieder an.",
+    doubtfulIban: "Das könnte eine IBAN mit Tippfehler sein. Bitte prüfen Sie sie.",
+    pressAgain:
+      "Die Angabe ist gespeichert. Korrigieren Sie sie, oder bestätigen Sie erneut, wenn sie stimmt.",
     wrongIban: "In dieser IBAN ist ein Zeichen falsch, zu viel oder zu wenig. Bitte prüfen Sie sie.",
     inTwo: (free, rest) =>
       `In zwei Auszahlungen aufteilen, damit ${free} nicht warten müssen, während wir die übrigen ${rest} prüfen.`,

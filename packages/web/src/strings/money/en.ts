@@ -31,6 +31,8 @@ export const en = {
     unsentOnly: "A change applies only to withdrawals that we have not begun to pay.",
     save: "Save",
     signInAgain: "To change the account, sign out and sign in again first.",
+    doubtfulIban: "This may be a mistyped IBAN. Please check it.",
+    pressAgain: "It is saved. Correct it, or press again if it is right.",
     wrongIban: "This IBAN has a wrong, missing or extra character. Please check it.",
     inTwo: (free: string, rest: string) =>
       `Make two withdrawals, so that ${free} need not wait while we check the other ${rest}.`,

@@ -34,6 +34,8 @@ export const es: typeof en = {
     unsentOnly: "El cambio solo se aplica a las retiradas que aún no hemos empezado a pagar.",
     save: "Guardar",
     signInAgain: "Para cambiar la cuenta, cierra la sesión y vuelve a entrar.",
+    doubtfulIban: "Puede ser un IBAN mal escrito. Compruébalo.",
+    pressAgain: "Se ha guardado. Corrígelo, o pulsa de nuevo si es correcto.",
     wrongIban: "En este IBAN hay un carácter erróneo, de más o de menos. Compruébalo.",
     inTwo: (free, rest) =>
       `Hacer dos retiradas, para que ${free} no esperen mientras revisamos los otros ${rest}.`,

@@ -34,6 +34,8 @@ export const it: typeof en = {
     unsentOnly: "La modifica vale solo per i prelievi che non abbiamo ancora iniziato a pagare.",
     save: "Salva",
     signInAgain: "Per cambiare il conto, esci e accedi di nuovo.",
+    doubtfulIban: "Potrebbe essere un IBAN digitato male. Controllalo.",
+    pressAgain: "È stato salvato. Correggilo, o premi di nuovo se è giusto.",
     wrongIban: "In questo IBAN un carattere è sbagliato, in più o in meno. Controllalo.",
     inTwo: (free, rest) =>
       `Fai due prelievi, così ${free} non aspettano mentre verifichiamo gli altri ${rest}.`,

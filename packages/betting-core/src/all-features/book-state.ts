@@ -39,6 +39,7 @@ import { LockedGifts } from "../features/purses/locked-gifts.ts";
 import { PENDING, PendingTable } from "../features/purses/pending-table.ts";
 import { PURSES, PursesTable } from "../features/purses/purses-table.ts";
 import { BookNamesTable } from "../features/restores/book-names-table.ts";
+import { LeadershipsTable } from "../features/restores/leaderships-table.ts";
 import { ResultsTable } from "../features/results/results-table.ts";
 import {
   type BetMark,
@@ -121,6 +122,7 @@ export class BookState extends KernelState {
   readonly references = new ReferencesTable(this.hasher, REFERENCES);
   readonly recovered = new ReferencesTable(this.hasher, RECOVERED);
   readonly bookNames = new BookNamesTable(this.hasher);
+  readonly leaderships = new LeadershipsTable(this.hasher);
   /** Both tables have a row for each account. `allowances` stores when the account got its last allowance. */
   readonly payers = new RecordTable<Payer>(this.hasher, {
     tag: 46,
@@ -249,6 +251,7 @@ export class BookState extends KernelState {
       this.daySums,
       this.betKeys,
       this.descriptions,
+      this.leaderships,
       this.credits,
     ];
   }

@@ -65,6 +65,7 @@ import { voidBets, voidFixtureBets } from "../features/positions/void-bets.ts";
 import { setPrices } from "../features/prices/set-prices.ts";
 import { approveGains } from "../features/purses/older-gain-rules/approve-gains.ts";
 import { rateTeams } from "../features/ratings/rate-teams.ts";
+import { beginLeadership } from "../features/restores/begin-leadership.ts";
 import { closeRestore } from "../features/restores/close-restore.ts";
 import { nameBook } from "../features/restores/name-book.ts";
 import { approveProfit } from "../features/reviews/approve-profit.ts";
@@ -180,4 +181,5 @@ export const COMMAND_LIST = [
   describeGame,
   creditCustomer,
   reverseCredit,
+  beginLeadership,
 ] as const;

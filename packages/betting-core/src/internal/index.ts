@@ -64,6 +64,15 @@ export { largestLiabilities } from "../queries/daybook/liabilities.ts";
 export type { Place } from "../queries/daybook/sorted-page.ts";
 export { recentCounts } from "../queries/recent-counts.ts";
 export { unwrittenBets } from "../queries/unwritten-bets.ts";
+export {
+  comparePosition,
+  type History,
+  type Leadership,
+  LEADERSHIPS_MAX,
+  type LogPosition,
+  positionIn,
+} from "../features/restores/log-position.ts";
+export { historyOf, type LoggedHistory } from "../queries/history-of.ts";
 export { setFault } from "../set-fault.ts";
 export {
   BEGINNING,

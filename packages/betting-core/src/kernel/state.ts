@@ -96,6 +96,8 @@ export class KernelState {
   /** The log index and time of the current entry, or of the last one. The index always grows, and the time never falls. */
   index: LogIndex = trusted<LogIndex>(0);
   at: UnixMillis = trusted<UnixMillis>(0);
+  /** The index of the command before the current one. It is valid only while an entry is applied. */
+  previousIndex = 0;
   /** The rules are null in a book that still runs those of version 1. */
   rules: KernelRules | null = null;
   readonly counters: Counters = {

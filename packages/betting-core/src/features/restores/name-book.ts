@@ -9,6 +9,7 @@ import { present } from "../../kernel/base/present.ts";
 import { invalid } from "../../kernel/base/rejected.ts";
 import { trusted, type UnixMillis } from "../../kernel/base/units.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { BOOK_ID, type Opening } from "../../kernel/house/open-book.ts";
 import { doubtWithdrawals } from "../payments/claim-payment.ts";
 import { beginSweep } from "../sweeps/sweep.ts";
@@ -76,6 +77,15 @@ export const nameBook: Declaration<NameBook, Changed> = {
       comparedAt: null,
     };
     bookNames.put(bookNames.count + 1, { bookId, index, payments: state.payments.count, restore });
+    if (state.version >= SINCE.leaderships) {
+      // The old book may have continued the current leadership. A lifted marker gives a book the same id again.
+      const id = state.hasher
+        .start(state.leaderships.declaration.tag)
+        .text(`${bookId} ${index} ${at}`)
+        .finish()
+        .hex();
+      state.leaderships.begin(state, id, 0);
+    }
     if (at - lacksFrom > HARMLESS_MS) beginSweep(state, AFTER_A_RESTORE, state.games.count);
     doubtWithdrawals(state);
     // While ticks go on suspending, only the restore itself can have the number.

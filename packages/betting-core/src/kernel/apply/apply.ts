@@ -63,6 +63,7 @@ export function apply(
 /** The book's time never goes back, although a new leader's clock may be behind. */
 export function beginEntry(state: KernelState, index: LogIndex, at: UnixMillis, version: number): void {
   if (!(index > state.index)) throw new InvariantError(`entry ${index} comes after entry ${state.index}`);
+  state.previousIndex = state.index;
   state.index = index;
   state.at = trusted<UnixMillis>(Math.max(at, state.at));
   if (version > state.version) state.raise(version);

@@ -234,6 +234,8 @@ export const SINCE = {
   reviewOutlastsGoal: 8,
   /** No rule changes. The snapshot of a large book stores its memory as it is, with its indexes. */
   images: 8,
+  /** Each leader logs a random id, so a log position identifies its history. */
+  leaderships: 8,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

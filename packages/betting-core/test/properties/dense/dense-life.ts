@@ -158,6 +158,7 @@ function reviewPayments(stage: Stage): void {
 function followCluster(stage: Stage, step: number): void {
   if (step % 30 !== 0) return;
   stage.send("setGuards", { saleGainMax: step, mayWeaken: stage.seed % 2 === 0, reason });
+  stage.send("beginLeadership", { actor: "system", id: String(step).padStart(16, "0"), term: step });
   const ifIndex = stage.book.clusterRecords()[0]?.index ?? 0;
   stage.send("putRecord", { actor: "system", cluster: "ours", name: "values", ifIndex, text: String(step) });
 }

@@ -179,6 +179,7 @@ export const HOUSE_MOVES: Moves = {
       text: dice.pick(["", "{}", "[]"]),
     }),
   ],
+  beginLeadership: [0.2, ({ dice }) => ({ id: String(dice.below(8)).repeat(16), term: dice.below(3) })],
   stopPayouts: [0.1, () => ({ reason })],
   releaseFreeze: [0.6, ({ book, dice }) => ({ index: dice.pick(book.freezes())?.index ?? 1, reason })],
   startSeason: [0.2, ({ book }) => ({ season: book.club.nextSeason().number })],

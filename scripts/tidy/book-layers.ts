@@ -5,7 +5,7 @@ const BOOK = "packages/betting-core/src/";
 
 /**
  * The folders of the book, from the bottom up. Each imports values only from itself and from those before it, and the kernel
- * imports nothing else at all. Among themselves the features form no circle: see folder-circles.ts.
+ * imports nothing else at all. folder-circles.ts and feature-tables.ts check the order among the features.
  */
 const LAYERS = [
   "kernel",

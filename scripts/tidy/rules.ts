@@ -2,6 +2,7 @@ import { bannedCalls } from "./banned-calls.ts";
 import { bookLayers } from "./book-layers.ts";
 import { deadFiles } from "./dead-files.ts";
 import { declaredJobs } from "./declared-jobs.ts";
+import { featureTables } from "./feature-tables.ts";
 import { fileNames } from "./file-names.ts";
 import { folderCircles } from "./folder-circles.ts";
 import { importBoundaries } from "./import-boundaries.ts";
@@ -16,6 +17,7 @@ export const rules: readonly Rule[] = [
   importBoundaries,
   bookLayers,
   folderCircles,
+  featureTables,
   bannedCalls,
   declaredJobs,
   twoKindsOfFile,

@@ -1,5 +1,5 @@
 // The units of the package as brands, so that a term cannot be passed where an index is meant. Each has one
-// constructor, which validates; the casts live here and nowhere else.
+// constructor, which validates. Other code casts directly, as after arithmetic on an index.
 
 declare const brand: unique symbol;
 type Brand<Base, Name extends string> = Base & { readonly [brand]: Name };

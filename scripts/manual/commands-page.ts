@@ -10,6 +10,11 @@ import { code, codeBlock, paragraphs } from "./markdown.ts";
 type Command = ReturnType<typeof createProgram>;
 
 const COLUMNS = 90;
+/** An option in a help text, with its continuation lines. */
+const OPTION = /^ {2}(-\S.*?) {2,}(.*(?:\n {5,}[^\s-].*)*)\n/gm;
+/** An option that this many commands describe in the same words is described once. */
+const SHARED_BY_MIN = 10;
+const SIGN_IN = /^To sign in as (an? \w+), .*\n.*QUORUMBOOK_URL\.$/gm;
 
 export async function commandsPage(): Promise<string> {
   const program = createProgram({}, process.stdout, process.stderr);
@@ -22,14 +27,45 @@ export async function commandsPage(): Promise<string> {
     Promise.resolve(`## ${group}`),
     ...commands.flatMap((command) => sectionsOf(command, [command.name()])),
   ]);
+  const texts = await Promise.all(sections);
+  const shared = sharedOptions(texts);
   return paragraphs([
     "# Commands",
-    "This is what each command prints for `--help`. In a checkout, `npm run quorumbook --` stands for `quorumbook`.",
+    "This is what each command prints for `--help`, except that [shared options](#shared-options) are described once. In a checkout, `npm run quorumbook --` stands for `quorumbook`.",
     index.join("\n"),
-    ...(await Promise.all(sections)),
+    "## Shared options",
+    [...shared].join("\n"),
+    "To sign in, run `quorumbook login`, or set `QUORUMBOOK_TOKEN`, or `QUORUMBOOK_USER` and `QUORUMBOOK_PASSWORD`. " +
+      "If `--url` names a node, a password signs in at `QUORUMBOOK_URL`.",
+    ...texts.map((text) => withoutShared(text, shared)),
     "## quorumbook",
     codeBlock(helpOf(program)),
   ]);
+}
+
+function sharedOptions(texts: readonly string[]): Set<string> {
+  const items = [...texts.join("\n").matchAll(OPTION)].map(([, flags = "", words = ""]) =>
+    itemOf(flags, words),
+  );
+  return new Set(items.filter((item) => items.filter((other) => other === item).length >= SHARED_BY_MIN));
+}
+
+function itemOf(flags: string, description: string): string {
+  return `- ${code(flags)}: ${description.replaceAll(/\s+/g, " ")}`;
+}
+
+/** Replaces the shared options of a section by a line with their names. */
+function withoutShared(section: string, shared: ReadonlySet<string>): string {
+  const names: string[] = [];
+  const rest = section
+    .replaceAll(OPTION, (option, flags: string, description: string) => {
+      if (!shared.has(itemOf(flags, description))) return option;
+      if (!flags.endsWith("--help")) names.push(code(flags.replace(/ .*/, "")));
+      return "";
+    })
+    .replace(/\nOptions:\n(?! )/, "")
+    .replaceAll(SIGN_IN, "Sign in as $1.");
+  return names.length === 0 ? rest : paragraphs([rest.trimEnd(), `Shared options: ${names.join(", ")}.`]);
 }
 
 function sectionsOf(command: Command, path: readonly string[]): Promise<string>[] {

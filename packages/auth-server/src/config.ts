@@ -125,7 +125,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_SECOND_PERSON",
     "",
-    "as on the game nodes; if set, [only commands on the server](docs/security/two-admins.md#what-only-the-server-does) make admins, traders, cashiers and reset links, or disable an admin",
+    "as on the game nodes; if set, [only commands on the server](docs/security/two-admins.md#commands-that-need-server-access) make admins, traders, cashiers and reset links, or disable an admin",
   ],
   [
     "QUORUMBOOK_ORIGIN",

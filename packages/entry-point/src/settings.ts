@@ -68,7 +68,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_GATEWAY_BALANCERS",
     "",
-    "[load balancers in front](docs/operate/install.md#behind-a-load-balancer), whose `X-Forwarded-For` is used: `10.0.0.20,10.1.0.0/16`",
+    "[load balancers in front](docs/operate/balancers.md), whose `X-Forwarded-For` is used: `10.0.0.20,10.1.0.0/16`",
   ],
   [
     "QUORUMBOOK_GATEWAY_IDLE_SECONDS",

@@ -42,7 +42,7 @@ export const PROBLEMS = {
     status: 403,
     title: "The role does not allow this",
     cause:
-      "The role may not do this, or only [a command on the server](docs/security/two-admins.md#what-only-the-server-does) may. Or it would leave no admin who can log in. Or this session lacks its second factor, or registration is closed. `detail` names the cause, which may be another one.",
+      "The role may not do this, or only [a command on the server](docs/security/two-admins.md#commands-that-need-server-access) may. Or it would leave no admin who can log in. Or this session lacks its second factor, or registration is closed. `detail` names the cause, which may be another one.",
     advice: "Ask an admin. Log in with a passkey, or add one. Create another admin first.",
   },
   wrong_password: {
@@ -92,7 +92,7 @@ export const PROBLEMS = {
     status: 429,
     title: "Too many requests",
     cause:
-      "There were too many [wrong logins](docs/security/accounts.md#wrong-logins), new accounts, renewals or requests.",
+      "There were too many [wrong logins](docs/security/accounts.md#failed-logins), new accounts, renewals or requests.",
     advice: "Wait.",
   },
   internal_error: {

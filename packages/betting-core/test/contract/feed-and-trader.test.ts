@@ -1,5 +1,5 @@
 // @module-tag feature
-// A feed follows its source, and undoes nothing that a person has set: docs/guides/feeds.md.
+// A feed follows its source, and undoes nothing that a person has set: docs/reference/feed-rules.md.
 import { describe, expect, test } from "vitest";
 import { DAY, HOUR, START } from "../fixtures.ts";
 import {

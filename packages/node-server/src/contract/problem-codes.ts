@@ -4,7 +4,7 @@ import * as kit from "@quorumbook/server-kit/problem";
 
 const LOOK_FOR_NODES = "Look for missing or slow nodes in `quorumbook status`.";
 const TELL_THE_HOUSE = "If there are many, tell the house that its money or a reserve is used up.";
-const SEE_THE_ARCHIVE = "If it lasts, see [the archive](docs/operate/archive.md#members-and-damage).";
+const SEE_THE_ARCHIVE = "If it lasts, see [the archive](docs/operate/archive.md#replication-and-repair).";
 const SEE_CLAIMS = "The withdrawal waits: see [claims](docs/guides/payments.md#claims).";
 const COMPARE_THE_PAYMENT =
   "If the cashier gets it, money may have moved without the book. Compare the payment with the provider's statement.";
@@ -60,9 +60,9 @@ export const PROBLEMS = {
   excluded: {
     status: 403,
     title: "The account is excluded from betting",
-    cause: "A [time-out or self-exclusion](docs/guides/safer-gambling.md#breaks) holds for the user.",
+    cause: "A [time-out or self-exclusion](docs/guides/safer-gambling.md#exclusions) holds for the user.",
     advice:
-      "Wait until `excludedUntil`, and [confirm the return](docs/guides/safer-gambling.md#what-waits-for-the-customer) if the book asks for it. Withdrawals still work.",
+      "Wait until `excludedUntil`, and [confirm the return](docs/guides/safer-gambling.md#changes-that-need-confirmation) if the book asks for it. Withdrawals still work.",
   },
   payments_off: {
     status: 403,
@@ -306,7 +306,7 @@ export const PROBLEMS = {
     title: "The book's version is too old for this",
     cause: "The request needs a newer version of the book.",
     advice: "Upgrade all nodes, then run `quorumbook raise-version`.",
-    operator: "[Raise the version](docs/operate/upgrading.md#raise-the-version).",
+    operator: "[Raise the version](docs/operate/upgrading.md#upgrade-the-books-version).",
   },
   margin_exceeded: {
     status: 409,

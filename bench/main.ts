@@ -32,6 +32,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   core: async () => (await import("./core.ts")).benchCore(),
   crowd: async ({ pages, against }) => (await import("./crowd.ts")).benchCrowd(pages, against),
   door: async ({ rounds }) => (await import("./door.ts")).benchDoor(rounds),
+  embedded: async ({ rounds }) => (await import("./embedded.ts")).benchEmbedded(rounds),
   failover: async (options) => (await import("./failover.ts")).benchFailover(options),
   footprint: async (options) => (await import("./footprint.ts")).benchFootprint(options),
   http: async (options) => (await import("./http.ts")).benchHttp(options),

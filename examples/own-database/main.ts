@@ -5,6 +5,7 @@
 //   curl localhost:3000/bets -d '{"customer":"ann","pick":"Yes","stakeCents":1000,"key":"first"}'
 //
 // It has no logins, so it listens on this machine only.
+// It needs a direct connection to PostgreSQL: its session lock does not work behind PgBouncer in transaction mode.
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 import { Client } from "pg";

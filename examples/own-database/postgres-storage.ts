@@ -6,10 +6,19 @@ export async function postgresStorage(database: pg.Client): Promise<BookStorage>
   await database.query("create table if not exists book (number bigint primary key, bytes bytea not null)");
   return {
     async read() {
-      const { rows } = await database.query<{ number: string; bytes: Buffer }>(
-        "select number, bytes from book order by number",
+      // pg reads bytes as one string of hex digits, and older releases wrote records that are too long for a string.
+      const { rows } = await database.query<{ number: string; slice: Buffer }>(
+        `select number, substring(bytes from start for $1::int) as slice
+         from book, generate_series(1, length(bytes), $1::int) as start order by number, start`,
+        [64 << 20],
       );
-      return rows.map(({ number, bytes }) => ({ number: Number(number), bytes }));
+      return Array.from(
+        Map.groupBy(rows, ({ number }) => Number(number)),
+        ([number, slices]) => ({
+          number,
+          bytes: Buffer.concat(slices.map(({ slice }) => slice)),
+        }),
+      );
     },
     async append(number, bytes) {
       const { rowCount } = await database.query(

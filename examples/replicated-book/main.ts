@@ -1,44 +1,107 @@
-// The book on raft-store: a command is on disk before it is answered. A second run on its folder finds the first bet.
-// Run it: node examples/replicated-book/main.ts [FOLDER] (see ../README.md)
+// Starts three processes of node.ts, kills the leader while customers bet, and checks every node's book.
+import { type ChildProcess, fork } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import * as core from "quorumbook/betting-core";
-import { RaftStore } from "quorumbook/raft-store";
+import { setTimeout as sleep } from "node:timers/promises";
+import { parseArgs } from "node:util";
+import type { Ticket } from "quorumbook/betting-core";
 
-let book = core.createBook({ openingBankroll: core.minorUnits(100_000_000), version: 4 });
-const dataDir = process.argv[2] ?? mkdtempSync(join(tmpdir(), "replicated-book-"));
+const USAGE = `node examples/replicated-book/main.ts [FOLDER] [--kills 1] [--port 7400] [--level]
+  FOLDER   keeps the book for a later run; the default is a new temporary folder
+  --kills  how often to kill the leader
+  --port   the first of six ports
+  --level  keeps the Raft log in level (npm install level)`;
 
-const store = await RaftStore.open<core.Command, core.Outcome>({
-  clusterId: "book",
-  nodeId: "a",
-  dataDir,
-  members: { a: "127.0.0.1:0" }, // in a cluster, the same three or five addresses on every node
-  codec: { encode: core.encodeCommand, decode: core.decodeCommand },
-  machine: {
-    // Position and time come from the log, so every node decides alike.
-    apply: ({ command, index, at }) =>
-      book.apply(command, { index: core.logIndex(index), at: core.unixMillis(at) }).outcome,
-    snapshot: () => book.snapshot(),
-    restore: async (chunks) => void (book = await core.restoreBook(chunks)),
-    digest: () => book.digest(),
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    kills: { type: "string", default: "1" },
+    port: { type: "string", default: "7400" },
+    level: { type: "boolean" },
+    help: { type: "boolean" },
   },
 });
+if (values.help || !/^\d+ \d+$/.test(`${values.kills} ${values.port}`)) {
+  console.log(USAGE);
+  process.exit(values.help ? 0 : 2);
+}
+const folder = positionals[0] ?? mkdtempSync(join(tmpdir(), "replicated-book-"));
+const ids = ["a", "b", "c"];
+const nodes = new Map<string, ChildProcess>();
 
-const [admin, ann] = [core.userId("admin"), core.userId("ann")];
-const game = { question: "Who wins?", category: "real", outcomes: ["Home", "Away"] } as const;
-// With a key, a repeat gets the first answer and makes no second game.
-await store.submit({
-  type: "createGame",
-  actor: admin,
-  key: "derby",
-  ...game,
-  pricing: { odds: [19_000, 19_000] },
+await Promise.all(ids.map(start));
+const acknowledged = await request<Ticket[]>(ids, "/bets");
+console.log(`Three nodes run in ${folder}, with ${acknowledged.length} earlier bets.`);
+
+const done = new AbortController();
+const customers = ["ann", "bob", "cy", "dee", "eve", "flo"].map(async (customer, at) => {
+  for (let count = at; !done.signal.aborted; count++) {
+    const order = {
+      customer,
+      pick: ["home", "draw", "away"][count % 3],
+      stakeCents: 10,
+      key: crypto.randomUUID(),
+    };
+    acknowledged.push(await request<Ticket>([...ids.slice(at % 3), ...ids], "/bets", order));
+    await sleep(20);
+  }
 });
-const bet = { gameId: core.gameId(1), outcome: "opt1", stake: core.amount(1_000), odds: core.odds(19_000) };
-const { result } = await store.submit({ type: "placeBet", actor: ann, ...bet, accept: "better" });
-// Call this once a second on the leader. Ticks close games, decide waiting bets and pay multiples.
-if (book.tickDue(core.unixMillis(store.now()))) await store.submit({ type: "expire", actor: core.SYSTEM });
+for (let kills = 0; kills < Number(values.kills); ) {
+  await sleep(300);
+  const { leader } = await request<{ leader: string | null }>(ids, "/status");
+  if (leader === null) continue;
+  await kill(leader);
+  console.log(`Kill ${++kills}: the leader ${leader}, after ${acknowledged.length} acknowledged bets.`);
+  await start(leader);
+}
+done.abort();
+await Promise.all(customers);
 
-console.log(`${result.status}: ann has ${book.account(ann)?.balance} in ${dataDir}`);
-await store.close();
+const nameOf = ({ id, customer, placedAt }: Ticket): string => JSON.stringify([id, customer, placedAt]);
+for (const id of ids) {
+  const stored = new Set((await request<Ticket[]>([id], "/bets")).map(nameOf));
+  const count = stored.size;
+  const lost = acknowledged.filter((bet) => !stored.delete(nameOf(bet))).length;
+  console.log(`Node ${id} has ${count} bets: ${lost} lost, ${stored.size} doubled.`);
+  if (lost + stored.size > 0) process.exitCode = 1;
+}
+await Promise.all(ids.map(kill));
+
+async function start(id: string): Promise<void> {
+  const node = fork(new URL("node.ts", import.meta.url), [
+    id,
+    folder,
+    values.port,
+    ...(values.level ? ["--level"] : []),
+  ]);
+  // A node that exits by itself has printed why.
+  nodes.set(
+    id,
+    node.on("exit", () => node.killed || process.exit(1)),
+  );
+  await once(node, "message");
+}
+
+async function kill(id: string): Promise<void> {
+  const node = nodes.get(id)!;
+  node.kill("SIGKILL");
+  await once(node, "exit");
+}
+
+/** Retries on the next node until one responds. A bet keeps its idempotency key, so it is placed once. */
+async function request<Body>(targets: readonly string[], path: string, order?: object): Promise<Body> {
+  for (let attempt = 0; ; attempt++) {
+    const port = Number(values.port) + ids.length + ids.indexOf(targets[attempt % targets.length]!);
+    const { status, body } = await fetch(
+      `http://127.0.0.1:${port}${path}`,
+      order && { method: "POST", body: JSON.stringify(order) },
+    )
+      .then(async (response) => ({ status: response.status, body: await response.json() }))
+      .catch(() => ({ status: 503, body: undefined }));
+    if (status === 200) return body as Body;
+    if (status !== 503) throw new Error(JSON.stringify(body));
+    await sleep(20);
+  }
+}

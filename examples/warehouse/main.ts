@@ -1,6 +1,7 @@
 // Keeps a PostgreSQL database in step with a book, and says on which customers the house has won most.
 //   QUORUMBOOK_KEY=qbk_… WAREHOUSE_URL=postgres://localhost/book node examples/warehouse/main.ts [--once]
 // It may be killed at any moment. Its place is the last row that it has stored, so no item is lost or stored twice.
+// It needs a direct connection to PostgreSQL: its session lock does not work behind PgBouncer in transaction mode.
 import { readFileSync } from "node:fs";
 import { Client } from "pg";
 import { ChangesRefused, followChanges, QuorumbookClient } from "quorumbook/client";

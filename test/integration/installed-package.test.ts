@@ -269,7 +269,7 @@ async function runExampleFolder(home: string, variables: NodeJS.ProcessEnv): Pro
     "place-a-bet": /^accepted/,
     "price-a-book": /the house may lose/,
     "replay-season": /the same with a snapshot in between/,
-    "replicated-book": /accepted: ann has/,
+    "replicated-book": /Node c has [1-9]\d* bets: 0 lost, 0 doubled/,
     "replicated-counter": /made the counter 155/,
     "replicated-kv": /members now: b c d/,
     "what-if": /tote +\d+/,

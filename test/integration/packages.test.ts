@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 import type * as TypeChecks from "@arethetypeswrong/core";
 import { QuorumbookClient } from "@quorumbook/client";
 import { projectRoot } from "@quorumbook/system/command";
-import { assertNo } from "@quorumbook/test-support";
+import { assertNo, freePorts } from "@quorumbook/test-support";
 import { publint } from "publint";
 import { formatMessage } from "publint/utils";
 import { startSystem } from "@quorumbook/test-support/system";
@@ -230,14 +230,28 @@ async function runExamples(name: Name, declarations: string[], origin?: string):
   return printed;
 }
 
-test("the example replicated-book finds its first bet in a second run", async () => {
-  const words = ["--conditions=@quorumbook/source", "examples/replicated-book/main.ts", join(folder, "book")];
-  for (const balance of [9000, 8000]) {
-    const { stdout } = await run(process.execPath, words, { cwd: projectRoot });
-    expect(stdout).toContain("accepted: ann has");
-    assertNo("lost or doubled write", () => expect(stdout).toContain(`accepted: ann has ${balance}`));
-  }
-});
+test.each([["files"], ["level", "--level"]])(
+  "the example replicated-book keeps its bets in %s through a kill and a second run",
+  async (name, ...flags) => {
+    const [port] = await freePorts(6);
+    const program = [
+      "--conditions=@quorumbook/source",
+      "examples/replicated-book/main.ts",
+      join(folder, `book-${name}`),
+    ];
+    const play = (kills: number) =>
+      run(process.execPath, [...program, `--port=${port}`, `--kills=${kills}`, ...flags], {
+        cwd: projectRoot,
+      }).catch((failure: { stdout: string; stderr: string }) => failure);
+    const [first, second] = [await play(1), await play(0)];
+    for (const { stdout, stderr } of [first, second]) expect(stdout + stderr).toMatch(/Node c has [1-9]/);
+    assertNo("lost or doubled write", () => {
+      expect((first.stdout + second.stdout).match(/: 0 lost, 0 doubled/g)).toHaveLength(6);
+      expect(second.stdout).toContain(`with ${/Node c has (\d+)/.exec(first.stdout)![1]} earlier bets`);
+    });
+  },
+  180_000,
+);
 
 test.each([
   ["replicated-counter", "made the counter 155"],

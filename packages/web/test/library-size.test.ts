@@ -20,7 +20,8 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true }));
 
 /** A module's own export hides the one of that name behind `export *`. */
-const BOOKMAKER = "openBookmaker = 0, loadBookmaker = 0, openStoredBookmaker = 0, Refusal = 0";
+const BOOKMAKER =
+  "openBookmaker = 0, loadBookmaker = 0, openStoredBookmaker = 0, openReplicatedBookmaker = 0, Refusal = 0";
 
 /** Bytes after gzip. A budget is raised knowingly, in a commit that says what for. */
 test.each([

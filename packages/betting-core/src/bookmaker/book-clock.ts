@@ -46,11 +46,15 @@ export class BookClock {
   }
 
   #read(): number {
-    const now = this.#options.clock();
-    if (typeof now !== "number" || !(now >= 0 && now < NO_START))
-      throw wrong("The result of clock", "a number of milliseconds since 1970, such as date.getTime()", now);
-    return Math.floor(now);
+    return readClock(this.#options.clock);
   }
+}
+
+export function readClock(clock: () => unknown): number {
+  const now = clock();
+  if (typeof now !== "number" || !(now >= 0 && now < NO_START))
+    throw wrong("The result of clock", "a number of milliseconds since 1970, such as date.getTime()", now);
+  return Math.floor(now);
 }
 
 /** Whether a later time can be the cause of this refusal. */

@@ -1,35 +1,19 @@
-// The book with plain values. Each method checks its plain values, and makes one of the book's commands from them.
+// The book with plain values, in one process. `plans/` builds the commands of each call, and this applies them at once.
 
-import type { Command, CommandOf, CommandType } from "../all-features/commands.ts";
+import type { CommandOf, CommandType } from "../all-features/commands.ts";
 import { decodeCommand, encodeCommand } from "../all-features/declared.ts";
-import type { BookEvent } from "../all-features/events.ts";
-import type { AcceptedOutcome, Applied, Outcome } from "../all-features/outcomes.ts";
+import type { Outcome } from "../all-features/outcomes.ts";
 import type { Book } from "../book.ts";
-import type { FixtureView } from "../features/matches/views.ts";
-import { checkCommand } from "../input/check-command.ts";
-import { wrong } from "../kernel/base/arguments.ts";
-import { present } from "../kernel/base/present.ts";
-import type { Facts } from "../kernel/base/refusal-details.ts";
-import { isRefusal, type RejectedOutcome } from "../kernel/base/rejected.ts";
-import type { Rejection } from "../kernel/base/rejections.ts";
-import {
-  type GameId,
-  type LogIndex,
-  type MinorUnits,
-  SYSTEM,
-  trusted,
-  type UnixMillis,
-} from "../kernel/base/units.ts";
-import { BOOK_VERSION } from "../kernel/base/versions.ts";
-import type { BetDetailView, GameView } from "../kernel/views.ts";
+import type { RejectedOutcome } from "../kernel/base/rejected.ts";
+import type { UnixMillis } from "../kernel/base/units.ts";
 import { allOf } from "./all-of.ts";
-import { BookClock, type ClockOptions, mayComeFromTime } from "./book-clock.ts";
+import { BookClock, type ClockOptions } from "./book-clock.ts";
 import { type BookmakerEvent, customerAccount, eventsOf } from "./events.ts";
+import { explainRefusal } from "./explain-refusal.ts";
 import type { Journal, JournalEntry } from "./journal.ts";
 import { Listeners } from "./listeners.ts";
-import { finalFacts, namedWinner } from "./match-facts.ts";
-import { fixtureNamed, matchOf, offerCommand, outcomeNamed, startCommand } from "./matches.ts";
-import { payoutsOf } from "./payouts.ts";
+import { fixtureNamed, matchOf } from "./matches.ts";
+import { singlesOn } from "./payouts.ts";
 import type {
   CombinedOrder,
   CustomerAccount,
@@ -54,26 +38,16 @@ import type {
   QuestionResult,
   SettledQuestion,
 } from "./question-values.ts";
-import {
-  answerBetCommand,
-  askCommand,
-  findGame,
-  gameNamed,
-  namesQuestion,
-  questionOf,
-  readAnswers,
-  verdictOf,
-} from "./questions.ts";
-import { movedByOwnStake, quoteOf } from "./quote.ts";
-import { Refusal, refusedAgain } from "./refusal.ts";
+import { type Context, type Plan, resultOf, transactionOf } from "./plan.ts";
+import type { BookChanges } from "./plans/changes.ts";
+import { findGame, gameIn, namesQuestion, questionOf } from "./questions.ts";
+import { quoteOf } from "./quote.ts";
 import { bytesOfSnapshot } from "./snapshot-bytes.ts";
-import { partNamed, ticketNamed, ticketOf } from "./tickets.ts";
-import { NO_START } from "./times.ts";
+import { ticketNamed, ticketOf } from "./tickets.ts";
+import { execute, type Executed, type Transaction } from "./transaction.ts";
 
+import * as plans from "./plans/index.ts";
 import * as read from "./readers.ts";
-
-const REASON_MAX = 500;
-const TICK = { type: "expire", actor: SYSTEM } as const;
 
 /**
  * A book that keeps its own time and counts its own entries. `openBookmaker` and `loadBookmaker` make one.
@@ -84,10 +58,11 @@ const TICK = { type: "expire", actor: SYSTEM } as const;
 export class Bookmaker {
   readonly #core: Book;
   readonly #clock: BookClock;
-  readonly #listeners = new Listeners();
+  readonly #listeners: Listeners;
   readonly #journal: Journal | undefined;
 
-  constructor(core: Book, clock: ClockOptions, journal?: Journal) {
+  constructor(core: Book, clock: ClockOptions, journal?: Journal, listeners: Listeners = new Listeners()) {
+    this.#listeners = listeners;
     this.#core = core;
     this.#clock = new BookClock(core, clock);
     this.#journal = journal;
@@ -111,10 +86,7 @@ export class Bookmaker {
    * console.log(match.markets[1]?.outcomes[0]?.pick); // Over 2.5
    */
   offerMatch(offer: MatchOffer): Match {
-    const now = this.#now();
-    const { ref, command } = offerCommand(this.core, offer, this.#clock);
-    if (command !== undefined) this.#accept(command, now);
-    return this.#match(ref, now);
+    return this.#run(plans.offerMatch, offer);
   }
 
   /**
@@ -128,8 +100,7 @@ export class Bookmaker {
    * console.log(book.settle({ question, answer: "Dan" }).payouts[0]?.payoutCents); // 700
    */
   ask(offer: QuestionOffer): Question {
-    const now = this.#now();
-    return this.#question(this.#accept<"createGame">(askCommand(this.core, offer), now).gameId, now);
+    return this.#run(plans.ask, offer);
   }
 
   /** Ends all betting on a question. */
@@ -137,26 +108,22 @@ export class Bookmaker {
   /** Ends all betting and selling on a match, because it begins now. */
   closeBetting(order: { readonly match: MatchName }): Match;
   closeBetting(order: object): Match | Question {
-    if (namesQuestion(order)) return this.#closeQuestion(this.#gameIn("closeBetting", order), this.#now());
-    const { match } = read.argumentOf("closeBetting", order, { match: read.id });
-    const now = this.#now();
-    this.#start(fixtureNamed(this.core, match), now);
-    return this.#match(match, now);
+    return this.#run(plans.closeBetting, order);
   }
 
   /** Pays money into a customer's account. */
   deposit(order: MoneyOrder): CustomerAccount {
-    return this.#moveMoney("deposit", order);
+    return this.#run(plans.deposit, order);
   }
 
   /** Pays money out of a customer's account. */
   withdraw(order: MoneyOrder): CustomerAccount {
-    return this.#moveMoney("withdraw", order);
+    return this.#run(plans.withdraw, order);
   }
 
   /**
-   * Says what a bet of this stake would get now. Moving odds are lower for a larger stake, so show these, and pass them to
-   * `bet` as `odds`. In a pool the odds are null, and the payout is an estimate.
+   * Says what a bet of this stake would get now. Moving odds are lower for a larger stake, so show these, and pass the result to
+   * `bet` as `quote`. In a pool the odds are null, and the payout is an estimate.
    *
    * @throws Refusal if no customer could place this bet
    * @example
@@ -170,7 +137,7 @@ export class Bookmaker {
       | Pick<SingleOrder, "match" | "pick" | "market" | "stakeCents">,
   ): { readonly odds: number | null; readonly potentialPayoutCents: number } {
     const quote = quoteOf(this.core, order, this.#now());
-    if ("code" in quote) throw this.#refusal(quote);
+    if ("code" in quote) throw explainRefusal(this.core, this.#clock, quote);
     return quote;
   }
 
@@ -179,22 +146,7 @@ export class Bookmaker {
   /** Takes a bet on one pick. The stake leaves the customer's balance. */
   bet(order: SingleOrder): Ticket;
   bet(order: SingleOrder | AnswerOrder): Ticket {
-    if (namesQuestion(order)) return this.#placeBet(answerBetCommand(this.core, order));
-    const { customer, key, stakeCents, odds, ...pick } = read.argumentOf("bet", order, {
-      customer: read.customer,
-      ...pickReaders(),
-      stakeCents: read.cents,
-      key: read.key,
-    });
-    return this.#placeBet({
-      type: "placeBet",
-      actor: customer,
-      ...present("key", key),
-      ...outcomeNamed(this.core, pick),
-      stake: stakeCents,
-      odds: odds ?? read.LOWEST_ODDS,
-      accept: "better",
-    });
+    return this.#run(plans.bet, order);
   }
 
   /**
@@ -210,65 +162,17 @@ export class Bookmaker {
    * console.log(book.combine({ customer: "ann", picks, stakeCents: 100 }).potentialPayoutCents); // 680
    */
   combine(order: CombinedOrder): Ticket {
-    const { customer, key, picks, stakeCents, folds } = read.argumentOf("combine", order, {
-      customer: read.customer,
-      picks: read.list(read.object(pickReaders()), "a list of { match, pick }"),
-      stakeCents: read.cents,
-      folds: read.optional(read.list(read.count, "a list, such as [2] for every two of the picks")),
-      key: read.key,
-    });
-    if (picks.length < 2)
-      throw new RangeError("combine: picks must have two picks at least. For one, call bet.");
-    const now = this.#now();
-    const { multipleId } = this.#accept<"placeMultiple">(
-      {
-        type: "placeMultiple",
-        actor: customer,
-        ...present("key", key),
-        legs: picks.map((pick) => ({
-          picks: [outcomeNamed(this.core, pick)],
-          odds: pick.odds ?? read.LOWEST_ODDS,
-        })),
-        stake: stakeCents,
-        ...present("folds", folds),
-        accept: "better",
-      },
-      now,
-    );
-    return ticketOf(this.core, this.core.multiples.get(multipleId)!, now);
+    return this.#run(plans.combine, order);
   }
 
   /** What `sell` would pay now, in cents. It throws the refusal that `sell` would. */
   salePrice(order: Pick<SaleOrder, "customer" | "bet" | "stakeCents">): number {
-    const { customer, bet, stakeCents } = read.argumentOf("salePrice", order, {
-      customer: read.customer,
-      bet: read.id,
-      stakeCents: read.optional(read.cents),
-    });
-    const { isSingle, number, stake } = partNamed(this.core, "salePrice", bet, stakeCents);
-    const seller = isSingle ? this.core : this.core.multiples;
-    const quote = seller.cashOutPrice(number, customer, this.#now(), undefined, stake);
-    if ("code" in quote) throw this.#refusal(quote);
-    return quote.price;
+    return this.#run(plans.salePrice, order);
   }
 
   /** Sells a customer's open bet back to the house for its `salePriceCents`, or a part of it for its `salePrice`. */
   sell(order: SaleOrder): Ticket {
-    const { customer, key, bet, stakeCents, priceCents } = read.argumentOf("sell", order, {
-      customer: read.customer,
-      bet: read.id,
-      stakeCents: read.optional(read.cents),
-      priceCents: read.optional(read.cents),
-      key: read.key,
-    });
-    const named = partNamed(this.core, "sell", bet, stakeCents);
-    const now = this.#now();
-    const price = priceCents ?? trusted<MinorUnits>(1);
-    const part = present("stake", named.stake);
-    const sale = { actor: customer, ...present("key", key), ...part, price, accept: "better" } as const;
-    if (named.isSingle) this.#accept({ type: "cashOut", betId: named.number, ...sale }, now);
-    else this.#accept({ type: "cashOutMultiple", multipleId: named.number, ...sale }, now);
-    return ticketNamed(this.core, bet, now)!;
+    return this.#run(plans.sell, order);
   }
 
   /** Pays the bets on a question, and says who won what. Another answer with a `reason` corrects the result. */
@@ -281,21 +185,7 @@ export class Bookmaker {
    */
   settle(result: MatchResult): SettledMatch;
   settle(result: DetailedResult | QuestionResult): SettledMatch | SettledQuestion {
-    if (namesQuestion(result)) return this.#settleQuestion(result);
-    const { match, reason, ...told } = read.argumentOf("settle", result, {
-      match: read.id,
-      score: (value, name) =>
-        (result.winner ?? result.sets) === undefined
-          ? read.score(value, name)
-          : read.optional(read.score)(value, name),
-      halfTime: read.optional(read.score),
-      scoreAfterOvertime: read.optional(read.score),
-      sets: read.optional(read.score),
-      winner: read.optional(read.text),
-      reason: readReason,
-    });
-    const settled = this.#record(match, finalFacts(fixtureNamed(this.core, match), told), reason);
-    return { ...settled, payouts: payoutsOf(this.#singlesOn(fixtureNamed(this.core, match).gameIds)) };
+    return this.#run(plans.settle, result);
   }
 
   /** Returns the stakes on a question that has no result yet. */
@@ -306,22 +196,7 @@ export class Bookmaker {
    */
   callOff(order: { readonly match: MatchName; readonly winner?: string; readonly reason?: string }): Match;
   callOff(order: object): Match | Question {
-    if (namesQuestion(order)) {
-      const gameId = this.#gameIn("callOff", order).id;
-      const now = this.#now();
-      this.#accept({ type: "voidGame", actor: SYSTEM, gameId }, now);
-      return this.#question(gameId, now);
-    }
-    const { match, winner, reason } = read.argumentOf("callOff", order, {
-      match: read.id,
-      winner: read.optional(read.text),
-      reason: readReason,
-    });
-    return this.#record(
-      match,
-      { state: "abandoned", ...namedWinner("callOff", fixtureNamed(this.core, match), winner) },
-      reason,
-    );
+    return this.#run(plans.callOff, order);
   }
 
   /**
@@ -338,6 +213,31 @@ export class Bookmaker {
    */
   subscribe(listener: (event: BookmakerEvent) => unknown): () => void {
     return this.#listeners.add(listener);
+  }
+
+  /**
+   * Reads the change feed: every movement of money and every result, oldest first. Unlike a listener, it misses nothing
+   * across a crash. Without a cursor it starts at the beginning, and with `"now"` at the end. `limit` is 100 by default, and at most 1000.
+   *
+   * @throws RangeError if the cursor is not from this book's history, as after restoring an older backup
+   * @example
+   * const book = openBookmaker();
+   * const { nextCursor } = book.changes({ cursor: "now" });
+   * book.deposit({ customer: "ann", amountCents: 5000 });
+   * console.log(book.changes({ cursor: nextCursor }).items.at(-1)?.amountCents); // 5000
+   */
+  changes(query?: { readonly cursor?: string | null | undefined; readonly limit?: number }): BookChanges {
+    return this.#run(plans.changes, query);
+  }
+
+  /**
+   * Switches the book to a newer version of the rules, by default the newest. Cash-out prices may change, and releases
+   * that lack this version can no longer open the book.
+   *
+   * @returns the book's version, which never goes down
+   */
+  upgrade(version?: number): number {
+    return this.#run(plans.upgrade, version);
   }
 
   /** Shows a customer's money. Somebody who has done nothing yet has none. */
@@ -396,10 +296,10 @@ export class Bookmaker {
   /** Lists the single bets on a question or a match, newest first. */
   betsOn(subject: { readonly question: QuestionName } | { readonly match: MatchName }): Ticket[] {
     const gameIds = namesQuestion(subject)
-      ? [this.#gameIn("betsOn", subject).id]
+      ? [gameIn(this.core, "betsOn", subject).id]
       : fixtureNamed(this.core, read.argumentOf("betsOn", subject, { match: read.id }).match).gameIds;
     const now = this.#now();
-    return this.#singlesOn(gameIds)
+    return singlesOn(this.core, gameIds)
       .sort((one, other) => other.id - one.id)
       .map((bet) => ticketOf(this.core, bet, now));
   }
@@ -436,147 +336,43 @@ export class Bookmaker {
    * @throws Refusal; CodecError for a value that no log could hold
    */
   apply<Type extends CommandType>(command: CommandOf<Type>): Exclude<Outcome<Type>, RejectedOutcome> {
-    checkCommand(command);
-    const logged = decodeCommand(encodeCommand(command)) as CommandOf<Type>;
-    return this.#apply<Type>(logged, this.#now()) as Exclude<Outcome<Type>, RejectedOutcome>;
+    return this.#run(plans.apply, command) as Exclude<Outcome<Type>, RejectedOutcome>;
   }
 
-  #moveMoney(type: "deposit" | "withdraw", order: MoneyOrder): CustomerAccount {
-    const readers = { customer: read.customer, amountCents: read.cents, key: read.key };
-    const { customer, amountCents, key } = read.argumentOf(type, order, readers);
-    this.#accept({ type, actor: customer, ...present("key", key), amount: amountCents }, this.#now());
-    return this.account(customer);
-  }
-
-  #placeBet(command: CommandOf<"placeBet">): Ticket {
-    const now = this.#now();
-    const { bet } = this.#accept<"placeBet">(command, now);
-    return ticketOf(this.core, this.core.bet(bet.id)!, now);
-  }
-
-  #singlesOn(gameIds: readonly GameId[]): BetDetailView[] {
-    return gameIds.flatMap((gameId) => allOf((page) => this.core.bets({ gameId, ...page })));
-  }
-
-  #gameIn(method: string, order: object): GameView {
-    return gameNamed(this.core, read.argumentOf(method, order, { question: read.id }).question);
-  }
-
-  #closeQuestion({ id: gameId, status }: GameView, now: UnixMillis): Question {
-    if (status === "open" || status === "suspended")
-      this.#accept({ type: "closeGame", actor: SYSTEM, gameId }, now);
-    return this.#question(gameId, now);
-  }
-
-  #settleQuestion(result: QuestionResult): SettledQuestion {
-    const { question, answer, reason } = read.argumentOf("settle", result, {
-      question: read.id,
-      answer: readAnswers,
-      reason: readReason,
-    });
-    const game = gameNamed(this.core, question);
-    const verdict = { actor: SYSTEM, gameId: game.id, ...verdictOf(game, answer) };
-    const now = this.#now();
-    const { status } = this.#closeQuestion(game, now);
-    if (reason === undefined || status === "closed") this.#accept({ type: "settleGame", ...verdict }, now);
-    else this.#accept({ type: "resettleGame", ...verdict, reason, voided: status === "calledOff" }, now);
-    return { ...this.#question(game.id, now), payouts: payoutsOf(this.#singlesOn([game.id])) };
-  }
-
-  #question(gameId: GameId, now: UnixMillis): Question {
-    return questionOf(this.core.game(gameId)!, now);
-  }
-
-  #record(match: string, facts: Facts, reason: string | undefined): Match {
-    const fixture = fixtureNamed(this.core, match);
-    const now = this.#now();
-    if (fixture.startsAt === NO_START) {
-      // A result that is refused must leave the match open.
-      const preview = this.core.previewFacts(fixture.id, facts, fixture.startsAt);
-      if (isRefusal(preview)) throw new Refusal(preview);
-      this.#start(fixture, now);
+  #run<Argument, Result>(
+    planOf: (before: Context, argument: Argument) => Plan<Result>,
+    argument: Argument,
+  ): Result {
+    const context = { book: this.core, now: this.#now(), clock: this.#clock };
+    const plan = planOf(context, argument);
+    const transaction = transactionOf(plan, context);
+    if (transaction === undefined) return resultOf(plan, context);
+    const executed = this.#execute(transaction, context.now);
+    if (!this.#listeners.isEmpty) {
+      const events = eventsOf(context.book, executed.events.flat(), context.now);
+      this.#listeners.tell(events, this.#journal?.stored?.() ?? Promise.resolve());
     }
-    this.#accept(
-      { type: "recordFacts", actor: SYSTEM, fixtureId: fixture.id, facts, ...present("reason", reason) },
-      now,
-    );
-    return this.#match(match, now);
+    return resultOf(plan, context, executed);
   }
 
-  #start(fixture: FixtureView, now: UnixMillis): void {
-    if (fixture.startsAt > now && fixture.state === "scheduled")
-      this.#accept(startCommand(fixture, now), now);
-  }
-
-  #match(id: string, now: UnixMillis): Match {
-    return matchOf(this.core, fixtureNamed(this.core, id), now);
-  }
-
-  /** For a command that cannot wait. */
-  #accept<Type extends CommandType>(command: CommandOf<Type>, now: UnixMillis): AcceptedOutcome<Type> {
-    return this.#apply<Type>(command, now) as AcceptedOutcome<Type>;
-  }
-
-  /** Sends the ticks that a leader would send, so that markets close and multiples are paid. */
-  #apply<Type extends CommandType>(command: CommandOf<Type>, at: UnixMillis): Outcome<Type> {
-    const { core } = this;
-    this.#clock.checkJump(at);
+  #execute(transaction: Transaction, at: UnixMillis): Executed {
+    if (this.#journal === undefined) return execute(this.#core, transaction, at);
     const entries: JournalEntry[] = [];
-    const events: (readonly BookEvent[])[] = [];
-    const enter = <Each extends CommandType>(each: CommandOf<Each>): Applied<Each> => {
-      const entry = { index: trusted<LogIndex>(core.index + 1), at, version: BOOK_VERSION };
-      // The book gets exactly what it will get when the journal is read again.
-      const bytes = this.#journal && encodeCommand(each);
-      const applied = core.apply<Each>(
-        bytes === undefined ? each : (decodeCommand(bytes) as CommandOf<Each>),
-        entry,
-      );
-      if (bytes !== undefined) entries.push({ ...entry, command: bytes });
-      events.push(applied.events);
-      return applied;
-    };
-    let applied: Applied<Type>;
     try {
-      if (core.tickDue(at)) enter(TICK);
-      applied = enter<Type>(command);
-      if (!("rejection" in applied.outcome)) while (core.multiples.totals().pending > 0) enter(TICK);
+      return execute(this.#core, transaction, at, (command, entry) => {
+        // The book gets exactly what it will get when the journal is read again.
+        const bytes = encodeCommand(command);
+        const applied = this.#core.apply(decodeCommand(bytes), entry);
+        entries.push({ ...entry, command: bytes });
+        return applied;
+      });
     } finally {
       // A refusal is kept too, because its key must get the same answer again.
-      this.#journal?.keep(entries);
+      this.#journal.keep(entries);
     }
-    if (!this.#listeners.isEmpty)
-      this.#listeners.tell(eventsOf(core, events.flat(), at), this.#journal?.stored?.() ?? Promise.resolve());
-    const { outcome, replayed } = applied;
-    if ("rejection" in outcome)
-      throw replayed ? refusedAgain(outcome.rejection) : this.#refusal(outcome.rejection, command);
-    return outcome;
-  }
-
-  #refusal(rejection: Rejection, command?: Command): Refusal {
-    const refusal =
-      (command?.type === "placeBet" ? movedByOwnStake(this.core, command, rejection) : undefined) ??
-      new Refusal(rejection);
-    return mayComeFromTime(rejection) ? this.#clock.explain(refusal) : refusal;
   }
 
   #now(): UnixMillis {
     return this.#clock.now();
   }
-}
-
-function pickReaders() {
-  return {
-    match: read.id,
-    pick: (value: unknown, name: string): string => {
-      if (typeof value !== "string")
-        throw wrong(name, '"home", "draw", "away", or the name of an outcome', value);
-      return value;
-    },
-    market: read.optional(read.text),
-    odds: read.optional(read.decimalOdds),
-  };
-}
-
-function readReason(value: unknown, name: string): string | undefined {
-  return value === undefined ? undefined : read.text(value, name, REASON_MAX);
 }

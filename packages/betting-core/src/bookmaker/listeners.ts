@@ -9,6 +9,9 @@ type Listener = (event: BookmakerEvent) => unknown;
 export class Listeners {
   /** Each subscription has an object of its own, so that one function can be subscribed twice. */
   readonly #subscribed = new Set<{ readonly listener: Listener }>();
+  #running = 0;
+  /** The most listener calls that have been in progress at once. */
+  runningPeak = 0;
 
   get isEmpty(): boolean {
     return this.#subscribed.size === 0;
@@ -27,16 +30,19 @@ export class Listeners {
     const subscriptions = [...this.#subscribed];
     const deliver = (): void => {
       for (const event of events)
-        for (const each of subscriptions) if (this.#subscribed.has(each)) void call(each.listener, event);
+        for (const each of subscriptions)
+          if (this.#subscribed.has(each)) void this.#call(each.listener, event);
     };
     void stored.then(deliver, () => undefined);
   }
-}
 
-async function call(listener: Listener, event: BookmakerEvent): Promise<void> {
-  try {
-    await listener(event);
-  } catch (error) {
-    warn("A listener of the book has thrown. The act stands.", error);
+  async #call(listener: Listener, event: BookmakerEvent): Promise<void> {
+    this.runningPeak = Math.max(this.runningPeak, ++this.#running);
+    try {
+      await listener(event);
+    } catch (error) {
+      warn("A listener of the book has thrown. The act stands.", error);
+    }
+    this.#running--;
   }
 }

@@ -136,11 +136,6 @@ function checkSides(home: string, away: string): void {
   }
 }
 
-/** The command with which a match begins now. */
-export function startCommand({ ref, competition, participants }: FixtureView, now: UnixMillis): PutFixture {
-  return { type: "putFixture", actor: SYSTEM, ref, competition, participants, startsAt: now, markets: [] };
-}
-
 function matchId(value: unknown, name: string): string {
   if (typeof value === "string" && MATCH_ID.test(value)) return value;
   throw wrong(name, 'a string of 1 to 64 of A–Z a–z 0–9 . _ ~ : / -, such as "derby-2030"', value);

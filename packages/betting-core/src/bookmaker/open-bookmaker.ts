@@ -1,5 +1,6 @@
 // The two ways to a book with plain values: a new one, or one that was saved.
 
+import type { OpenBook } from "../all-features/rules.ts";
 import { isRecord, wrong } from "../kernel/base/arguments.ts";
 import { CodecError } from "../kernel/base/errors.ts";
 import { present } from "../kernel/base/present.ts";
@@ -33,21 +34,30 @@ export function openBookmaker(options: BookmakerOptions = {}): Bookmaker {
     );
   const given = read.argumentOf("openBookmaker", options, optionReaders());
   const bookmaker = new Bookmaker(createBook(undefined, present("secret", given.secret)), given);
-  bookmaker.apply({
+  bookmaker.apply(openingCommand(given));
+  return bookmaker;
+}
+
+export function openingCommand(given: {
+  readonly version: number | undefined;
+  readonly bankrollCents: MinorUnits;
+  readonly welcomeCents: MinorUnits;
+  readonly marketRiskCents: MinorUnits | undefined;
+}): OpenBook {
+  return {
     type: "openBook",
     actor: SYSTEM,
-    version: BOOK_VERSION,
+    version: given.version ?? BOOK_VERSION,
     openingBankroll: given.bankrollCents,
     welcomeBalance: given.welcomeCents,
     fund: trusted<MinorUnits>(Math.min(Math.floor(given.bankrollCents / 10), AMOUNT_MAX)),
     refuseUnsafePricing: false,
     rules: { pricing: present("marginMax", given.marketRiskCents) },
-  });
-  return bookmaker;
+  };
 }
 
 /**
- * Opens the book that `save` wrote. Its next act raises an older book to the newest version.
+ * Opens the book that `save` wrote. It keeps its version until `upgrade`.
  *
  * @throws CodecError if the bytes are damaged, or from a later release
  * @example
@@ -84,6 +94,7 @@ export function optionReaders() {
       read.cents(value, name, 1, BANKROLL_MAX),
     welcomeCents: (value: unknown = 0, name: string) => read.cents(value, name, 0),
     marketRiskCents: read.optional(read.cents),
+    version: read.optional(read.version),
     clock,
     clockJumpMsMax: read.optional(read.count),
     secret,

@@ -1,5 +1,12 @@
-import type { BetView } from "../kernel/views.ts";
+import type { Book } from "../book.ts";
+import type { GameId } from "../kernel/base/units.ts";
+import type { BetDetailView, BetView } from "../kernel/views.ts";
+import { allOf } from "./all-of.ts";
 import type { Payout } from "./plain-values.ts";
+
+export function singlesOn(book: Book, gameIds: readonly GameId[]): BetDetailView[] {
+  return gameIds.flatMap((gameId) => allOf((page) => book.bets({ gameId, ...page })));
+}
 
 /** Sums the decided bets of each customer. The largest profit comes first, and equal ones go by name. */
 export function payoutsOf(bets: readonly BetView[]): Payout[] {

@@ -26,6 +26,8 @@ export interface BookmakerOptions extends LoadOptions {
   readonly welcomeCents?: number;
   /** The house loses at most this much on one market, so it limits the stakes. The default is 200 000. */
   readonly marketRiskCents?: number;
+  /** The version of the rules, which the book keeps until `upgrade`. The default is the newest. */
+  readonly version?: number;
 }
 
 /** A match to offer. */
@@ -90,6 +92,13 @@ export interface MoneyOrder extends CustomerOrder {
 /** A bet on one pick. */
 export interface SingleOrder extends CustomerOrder, PickOrder {
   readonly stakeCents: number;
+  /**
+   * What `quote` returned, instead of `odds`. The bet is refused if the odds have fallen since. A retry with the same key,
+   * pick and stake returns the first bet, even with a fresh quote.
+   */
+  readonly quote?: { readonly odds: number | null; readonly potentialPayoutCents?: number };
+  /** The share of the profit, from 0 to 1, that may be lost to moving odds. With 0.05, a quote of 3.00 accepts 2.90. The default is 0. */
+  readonly tolerance?: number;
 }
 
 /** A bet on picks of several matches. */

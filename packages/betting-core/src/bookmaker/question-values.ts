@@ -1,6 +1,6 @@
 // What `Bookmaker` takes and gives for questions and for the leaderboard.
 
-import type { CustomerOrder, Payout } from "./plain-values.ts";
+import type { CustomerOrder, Payout, SingleOrder } from "./plain-values.ts";
 
 /** A question to bet on. */
 export interface QuestionOffer {
@@ -28,7 +28,7 @@ export interface QuestionOffer {
 export type QuestionName = string | { readonly id: string };
 
 /** A bet on an answer. */
-export interface AnswerOrder extends CustomerOrder {
+export interface AnswerOrder extends CustomerOrder, Pick<SingleOrder, "quote" | "tolerance"> {
   readonly question: QuestionName;
   /** One of the answers, in upper or lower case. */
   readonly pick: string;

@@ -18,7 +18,7 @@ import type { Pricing } from "../kernel/base/values.ts";
 import type { GameView } from "../kernel/views.ts";
 import { DEPTHS, movingPricing, reserveOfDepth } from "../markets/moving-pricing.ts";
 import { checkOdds, isSame, quoted } from "./matches.ts";
-import type { AnswerOrder, Question, QuestionOffer } from "./question-values.ts";
+import type { Question, QuestionOffer } from "./question-values.ts";
 import { Refusal } from "./refusal.ts";
 import { dateOf, moment, NO_START } from "./times.ts";
 
@@ -83,31 +83,6 @@ function pricingOf(
     : { odds, marginMax };
 }
 
-export function answerBetCommand(book: Book, order: AnswerOrder): CommandOf<"placeBet"> {
-  const { customer, question, pick, stakeCents, odds, key } = read.argumentOf("bet", order, {
-    customer: read.customer,
-    question: read.id,
-    pick: readText,
-    stakeCents: read.cents,
-    odds: read.optional(read.decimalOdds),
-    key: read.key,
-  });
-  const game = gameNamed(book, question);
-  if (odds !== undefined && game.pricing.strategy === "tote")
-    throw new RangeError("bet: a pool cannot promise odds. Leave odds out.");
-  return {
-    type: "placeBet",
-    actor: customer,
-    ...present("key", key),
-    gameId: game.id,
-    outcome: answerNamed(game, pick),
-    stake: stakeCents,
-    // Odds of 2 are on every tick, and `any` ignores them.
-    odds: odds ?? trusted(2 * ODDS_SCALE),
-    accept: odds === undefined ? "any" : "better",
-  };
-}
-
 /** Reads one answer, or those of a dead heat. */
 export function readAnswers(value: unknown, name: string): string[] {
   if (!Array.isArray(value)) return [readText(value, name)];
@@ -143,6 +118,11 @@ export function gameNamed(book: Book, id: string): GameView {
   );
 }
 
+/** Reads an argument that names only a question. */
+export function gameIn(book: Book, method: string, order: object): GameView {
+  return gameNamed(book, read.argumentOf(method, order, { question: read.id }).question);
+}
+
 export function questionOf(game: GameView, now: number): Question {
   const { status, closesAt, winners = [game.winner] } = game;
   const takesBets = status === "open" && now < (closesAt ?? NO_START);
@@ -171,6 +151,6 @@ export function answerNamed({ question, outcomes }: GameView, pick: string): Out
   );
 }
 
-function readText(value: unknown, name: string): string {
+export function readText(value: unknown, name: string): string {
   return read.text(value, name, TEXT_MAX);
 }

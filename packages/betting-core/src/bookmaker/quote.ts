@@ -90,14 +90,15 @@ function pickedIn(book: Book, order: object): { gameId: GameId; outcome: Outcome
 /** Explains a refusal of odds that are still shown, because the stake itself would move them. */
 export function movedByOwnStake(
   book: Book,
-  { gameId, outcome, odds, stake }: PlaceBet,
+  { gameId, outcome, odds, stake, accept }: PlaceBet,
   rejection: Rejection,
 ): Refusal | undefined {
-  if (rejection.code !== "odds_changed" || rejection.currentOdds === null) return undefined;
+  if (accept === "any" || rejection.code !== "odds_changed" || rejection.currentOdds === null)
+    return undefined;
   const shown = book.game(gameId)?.outcomes[outcomePosition(outcome)]?.odds ?? 0;
   if (shown < odds || shown === rejection.currentOdds) return undefined;
   return new Refusal(
     rejection,
-    `A stake of ${stake} cents gets the odds ${rejection.currentOdds / ODDS_SCALE}, because it moves them itself. The question shows ${shown / ODDS_SCALE} for the smallest stake. Call quote for the odds of a stake, and bet with those.`,
+    `A stake of ${stake} cents gets the odds ${rejection.currentOdds / ODDS_SCALE}, because it moves them itself. The question shows ${shown / ODDS_SCALE} for the smallest stake. Call quote for the odds of a stake, and pass its result to bet as quote.`,
   );
 }

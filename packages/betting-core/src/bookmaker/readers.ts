@@ -13,6 +13,7 @@ import {
   trusted,
   type UserId,
 } from "../kernel/base/units.ts";
+import { BOOK_VERSION, SINCE } from "../kernel/base/versions.ts";
 import { QUARTERS } from "../markets/market-kind.ts";
 
 export type Reader<Value> = (value: unknown, name: string) => Value;
@@ -54,11 +55,9 @@ function read<Fields>(
     throw new TypeError(
       `${name} has no field "${unknown}".${didYouMean(unknown, names)} It takes ${names.join(", ")}.`,
     );
-  const fields = Object.entries<Reader<unknown>>(readers).map(([field, reader]) => [
-    field,
-    reader(given[field], prefix + field),
-  ]);
-  return Object.fromEntries(fields) as Fields;
+  const fields: Record<string, unknown> = {};
+  for (const field of names) fields[field] = readers[field as keyof Fields](given[field], prefix + field);
+  return fields as Fields;
 }
 
 export function optional<Value>(reader: Reader<Value>): Reader<Value | undefined> {
@@ -130,6 +129,16 @@ export function count(value: unknown, name: string): number {
   throw mistake(name, "a whole number from 1 on", value, "number");
 }
 
+export function version(value: unknown, name: string): number {
+  if (isWhole(value, SINCE.versionInFormat, BOOK_VERSION)) return value;
+  throw mistake(
+    name,
+    `a version of the book from ${SINCE.versionInFormat} to ${BOOK_VERSION}`,
+    value,
+    "number",
+  );
+}
+
 export function score(value: unknown, name: string): Score {
   if (Array.isArray(value) && value.length === 2) {
     const [home, away]: unknown[] = value;
@@ -142,6 +151,6 @@ function isWhole(value: unknown, least: number, most: number): value is number {
   return typeof value === "number" && Number.isInteger(value) && value >= least && value <= most;
 }
 
-function mistake(name: string, wanted: string, value: unknown, type: string): Error {
+export function mistake(name: string, wanted: string, value: unknown, type: string): Error {
   return new (typeof value === type ? RangeError : TypeError)(mustBe(name, wanted, value));
 }

@@ -39,17 +39,21 @@ export function refusedAgain(rejection: Rejection): Refusal {
   );
 }
 
+export const ADD_BANKROLL = 'apply({ type: "addBankroll", actor: "system", amount, reason })';
+
 type Sentences = { readonly [Code in RejectionCode]?: (rejection: RejectionOf<Code>) => string };
 
 /** The refusals that the named methods can meet. */
 const SENTENCES: Sentences = {
   idempotency_conflict: () =>
-    "The customer has used this key for something else. Give each order a key of its own.",
+    "The first call with this key had other values, and may stand. Retry it unchanged to learn its outcome.",
+  book_version: ({ version, needs }) =>
+    `This needs version ${needs} of the book, which is at version ${version}. Call upgrade() first.`,
   betting_closed: ({ gameStatus }) => `Betting on this market is over: it is ${gameStatus}.`,
   excluded: ({ excludedUntil }) => `The customer takes a break until ${dateOf(excludedUntil).toJSON()}.`,
   outcome_not_offered: () => "The pick has no odds at the moment.",
   odds_changed: ({ currentOdds }) =>
-    `The odds are now ${currentOdds === null ? "withdrawn" : currentOdds / ODDS_SCALE}. Bet again with those, or without odds.`,
+    `The odds are now ${currentOdds === null ? "withdrawn" : currentOdds / ODDS_SCALE}. No bet was placed. Bet again at the current odds, with a new key.`,
   not_combinable: ({ message }) =>
     // The book's own advice, which follows its first sentence, is for those who build legs.
     `The picks cannot be combined. ${message.replace(/\. .*/, ".")} Take one pick from each match, and give each match of a team its own startsAt.`,
@@ -58,7 +62,7 @@ const SENTENCES: Sentences = {
       ? `A stake of ${stake} cents would win nothing. Raise stakeCents (1000 is 10.00).`
       : `The least stake is ${stakeMin} cents.`,
   stake_above_cap: ({ cap }) =>
-    `The book takes at most ${cap} cents on this now. Lower stakeCents, or open the book with a higher bankrollCents and marketRiskCents.`,
+    `The book takes at most ${cap} cents on this now.${cap > 0 ? " Lower stakeCents." : ""}`,
   limit_reached: ({ limit, window, remaining }) =>
     `The customer's ${limit} limit for a ${window} leaves ${remaining} cents.`,
   insufficient_balance: ({ balance, withdrawable }) =>
@@ -75,7 +79,7 @@ const SENTENCES: Sentences = {
   },
   already_settled: () => "There is another result already. To correct it, give a reason.",
   house_underfunded: ({ house, margin }) =>
-    `The house must set ${margin} cents aside for this, and has ${house} free. Open the book with a higher bankrollCents.`,
+    `The house must set ${margin} cents aside for this, and has ${house} free. Add money with ${ADD_BANKROLL}.`,
   bet_not_found: () => "The customer has no such bet.",
   bet_closed: ({ betStatus }) => `The bet is not open: its status is "${betStatus}".`,
   no_cash_out: () => "The bet cannot be sold at the moment.",
@@ -84,7 +88,7 @@ const SENTENCES: Sentences = {
   price_changed: ({ currentPrice }) =>
     currentPrice === null
       ? "The bet has no price now."
-      : `The price is now ${currentPrice} cents. Sell again with that, or without priceCents.`,
+      : `The price is now ${currentPrice} cents. Nothing was sold. Sell again with that price and a new key.`,
   invalid_request: ({ path, message }) => `${path}: ${message}`,
 };
 

@@ -8,6 +8,11 @@ export async function bytesOfSnapshot(snapshot: BookSnapshot): Promise<Uint8Arra
   return concatenated(chunks);
 }
 
+export function slicesOf(bytes: Uint8Array, lengthMax: number): Uint8Array[] {
+  const length = Math.ceil(bytes.length / lengthMax);
+  return Array.from({ length }, (_, at) => bytes.subarray(at * lengthMax, (at + 1) * lengthMax));
+}
+
 export function concatenated(chunks: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
   let end = 0;

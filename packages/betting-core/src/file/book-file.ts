@@ -4,11 +4,15 @@
 import { writeFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import type { Contents, JournalEntry } from "../bookmaker/journal.ts";
+import { BYTES_MAX } from "../bookmaker/record-sizes.ts";
+import { concatenated, slicesOf } from "../bookmaker/snapshot-bytes.ts";
 import { BookFileError } from "./book-file-error.ts";
 import { lockBook } from "./lock-book.ts";
 
 /** These are the letters `QBK1`, whose digit is the version of the format. */
 const FORMAT = 0x51_42_4b_31;
+/** `QBK2` differs only in that its snapshot has several rows. */
+const SPLIT_FORMAT = 0x51_42_4b_32;
 /** A write waits this long for a tool that is reading the database. */
 const READER_WAIT_MS = 5000;
 
@@ -41,13 +45,15 @@ export class BookFile {
   /** @returns undefined if the file is empty */
   read(): Contents | undefined {
     if (this.#first("select count(*) from sqlite_schema") === 0) return undefined;
-    if (this.#first("pragma application_id") !== FORMAT)
+    const format = this.#first("pragma application_id");
+    if (format !== FORMAT && format !== SPLIT_FORMAT)
       throw new Error("it is another program's, or from a later release");
     const entries: unknown = this.#database
       .prepare('select "index", at, version, command from entries order by 1')
       .all();
+    const slices = this.#database.prepare("select bytes from snapshot order by rowid").all();
     return {
-      snapshot: this.#first("select bytes from snapshot"),
+      snapshot: concatenated(slices.map(({ bytes }) => bytes as Uint8Array)),
       entries,
       digest: this.#first("select digest from head"),
     } as Contents;
@@ -56,11 +62,10 @@ export class BookFile {
   begin(snapshot: Uint8Array, digest: string): Contents {
     this.#atomically(() => {
       this.#database.exec(`
-        pragma application_id = ${FORMAT};
         create table snapshot (bytes blob not null) strict;
         create table entries ("index" integer primary key, at integer, version integer, command blob) strict;
         create table head (digest text not null) strict`);
-      this.#database.prepare("insert into snapshot values (?)").run(snapshot);
+      this.#writeSnapshot(snapshot);
       this.#database.prepare("insert into head values (?)").run(digest);
     });
     return { snapshot, entries: [], digest };
@@ -78,7 +83,7 @@ export class BookFile {
   compact(snapshot: Uint8Array, index: number): void {
     this.#atomically(() => {
       this.#database.prepare('delete from entries where "index" <= ?').run(index);
-      this.#database.prepare("update snapshot set bytes = ?").run(snapshot);
+      this.#writeSnapshot(snapshot);
     });
   }
 
@@ -90,6 +95,15 @@ export class BookFile {
     if (!this.isOpen) return;
     this.#database.close();
     this.#unlock();
+  }
+
+  #writeSnapshot(snapshot: Uint8Array): void {
+    const slices = slicesOf(snapshot, BYTES_MAX.blob);
+    this.#database.exec(
+      `pragma application_id = ${slices.length > 1 ? SPLIT_FORMAT : FORMAT}; delete from snapshot`,
+    );
+    const insert = this.#database.prepare("insert into snapshot values (?)");
+    for (const slice of slices) insert.run(slice);
   }
 
   #first(query: string): unknown {

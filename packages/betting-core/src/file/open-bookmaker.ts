@@ -2,6 +2,7 @@
 
 import { resolve } from "node:path";
 import { Bookmaker } from "../bookmaker/bookmaker.ts";
+import { ignoredOptions } from "../bookmaker/ignored-options.ts";
 import { replayed } from "../bookmaker/journal.ts";
 import { firstBook, optionReaders, readBackup } from "../bookmaker/open-bookmaker.ts";
 import type { BookmakerOptions } from "../bookmaker/plain-values.ts";
@@ -53,6 +54,8 @@ export async function openBookmaker(options: FileBookmakerOptions): Promise<File
       );
     }
     const book = await replayed(contents, secret);
+    for (const warning of ignoredOptions(book, options))
+      process.emitWarning(warning, { code: "OPTION_IGNORED" });
     const journal = new FileJournal(file, book, contents);
     await journal.compactIfDue();
     return Object.assign(new Bookmaker(book, clock, journal), { close: () => file?.close() });

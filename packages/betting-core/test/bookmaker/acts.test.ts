@@ -290,11 +290,11 @@ describe("saving", () => {
     await expect(loadBookmaker(String(bytes) as never)).rejects.toThrow("without an encoding");
   });
 
-  test("of an older book is raised by the next act", async () => {
+  test("of an older book is upgraded as far as a call needs", async () => {
     const old = createBook({ openingBankroll: minorUnits(1_000_000) });
     const book = await loadBookmaker(Buffer.concat(await Array.fromAsync(old.snapshot().encode())));
     expect(book.offerMatch({ home: "Ajax", away: "PSV", odds: ODDS }).status).toBe("open");
-    expect(book.core.version).toBe(BOOK_VERSION);
+    expect(book.core.version).toBe(3);
   });
 });
 

@@ -3,22 +3,11 @@ import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { type BookStorage, checkBookStorage, openBookmaker, openStoredBookmaker } from "../../src/index.ts";
-
-type Records = { number: number; bytes: Uint8Array }[];
+import { type Records, storageIn } from "./logs.ts";
 
 const DEPOSIT = { customer: "ann", amountCents: 5000, key: "first" };
 const withCode = (code: string): unknown => expect.objectContaining({ code });
 const aMoment = () => new Promise((resolve) => setImmediate(resolve));
-
-function storageIn(records: Records, changes: Partial<BookStorage> = {}): BookStorage {
-  return {
-    read: () => records,
-    append: (number, bytes) =>
-      number === (records.at(-1)?.number ?? 0) + 1 && records.push({ number, bytes }) > 0,
-    replace: (number, bytes) => records.splice(0, number - records[0]!.number + 1, { number, bytes }),
-    ...changes,
-  };
-}
 
 /** Each write after the first waits until the test ends it. */
 async function slowBook() {

@@ -2,7 +2,7 @@
 
 /**
  * Keeps the records of one book, which are bytes with the numbers 1, 2, 3 and so on. Each method may return a promise, and the
- * book waits for one call before it makes the next. `checkBookStorage` tests an implementation.
+ * book waits for one call before it makes the next. No record is larger than 8 MiB. `checkBookStorage` tests an implementation.
  */
 export interface BookStorage {
   /** Returns all records, lowest number first. */
@@ -14,7 +14,7 @@ export interface BookStorage {
    * false: somebody else has written then. The test and the write must be one atomic step. If it throws, the book closes.
    */
   append(number: number, bytes: Uint8Array<ArrayBuffer>): boolean | Promise<boolean>;
-  /** Gives a record other bytes, which are a snapshot, in one atomic step. With that step or after it, it deletes all lower records. */
+  /** Gives a record other bytes, which are a snapshot or its first part, in one atomic step. With that step or after it, it deletes all lower records. */
   replace(number: number, bytes: Uint8Array<ArrayBuffer>): unknown;
 }
 
@@ -24,8 +24,9 @@ export class BookStorageError extends Error {
   /**
    * - `storage_in_use`: another writer has changed the storage. The act was not done, and this book is closed.
    * - `storage_unreadable`: it holds no book, or one that is damaged or from a later release, or `read` has thrown.
-   * - `storage_busy`: too many calls wait for the storage. Nothing was done, and a repeat is safe.
+   * - `storage_busy`: too many calls wait for the storage, or the cluster has no quorum. Nothing was done, and a repeat is safe.
    * - `write_failed`: the act may or may not be stored, and the book is closed. Open it again, and repeat the act with its key.
+   *   A replicated book stays open.
    * - `book_closed`: the book was closed, by `close` or after a failure. Nothing was done.
    */
   readonly code: "storage_in_use" | "storage_unreadable" | "storage_busy" | "write_failed" | "book_closed";

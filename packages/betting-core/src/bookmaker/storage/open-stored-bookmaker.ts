@@ -7,6 +7,7 @@ import { wrong } from "../../kernel/base/arguments.ts";
 import type { RejectedOutcome } from "../../kernel/base/rejected.ts";
 import { Bookmaker } from "../bookmaker.ts";
 import type { BookmakerEvent } from "../events.ts";
+import { ignoredOptions } from "../ignored-options.ts";
 import { replayed } from "../journal.ts";
 import { firstBook, optionReaders, readBackup } from "../open-bookmaker.ts";
 import type {
@@ -27,7 +28,7 @@ import type {
 } from "../question-values.ts";
 import { warn } from "../warn.ts";
 import { type BookStorage, BookStorageError } from "./book-storage.ts";
-import { contentsOf, snapshotRecord } from "./records.ts";
+import { contentsOf, partsOf, snapshotRecord } from "./records.ts";
 import { appendRecord, StorageJournal } from "./storage-journal.ts";
 
 import * as read from "../readers.ts";
@@ -58,6 +59,8 @@ const METHODS = [
   "settle",
   "callOff",
   "apply",
+  "changes",
+  "upgrade",
 ] as const satisfies readonly (keyof Bookmaker)[];
 
 /**
@@ -113,32 +116,47 @@ export async function openStoredBookmaker(
     ...optionReaders(),
   });
   const { storage, ...ofNewBook } = options;
-  let records = await readable(async () => [...(await storage.read())]);
-  if (records.length === 0) {
+  const records = await readable(async () => [...(await storage.read())]);
+  let contents = await readable(() => contentsOf(records));
+  let number = records.at(-1)?.number ?? 0;
+  if (contents === undefined) {
     const first = await firstBook(ofNewBook);
-    const bytes = snapshotRecord(await first.save(), first.core.digest());
-    await appendRecord(storage, 1, bytes);
-    records = [{ number: 1, bytes }];
+    contents = { snapshot: await first.save(), entries: [], digest: first.core.digest() };
+    for (const part of partsOf(snapshotRecord(contents.snapshot, contents.digest)))
+      await appendRecord(storage, ++number, part);
   } else if (options.from !== undefined) {
     warn(
       'The storage has a book already, so the backup in "from" was not used. To restore it, give an empty storage.',
     );
   }
-  const contents = await readable(() => contentsOf(records));
-  const book = await readable(() => replayed(contents, secret));
-  const journal = new StorageJournal(storage, book, contents, records.at(-1)!.number);
-  const bookmaker = new Bookmaker(book, clock, journal);
-  const later = METHODS.map((name) => [
-    name,
-    (...given: unknown[]) =>
-      journal.answer(() => (bookmaker[name] as (...all: unknown[]) => unknown)(...given)),
-  ]);
+  const book = await readable(replayed.bind(undefined, contents, secret));
+  for (const warning of ignoredOptions(book, options)) warn(warning);
+  const journal = new StorageJournal(storage, book, contents, number);
+  const bookmaker = new Bookmaker(book, clock, journal, journal.listeners);
   return {
-    ...(Object.fromEntries(later) as Pick<StoredBookmaker, (typeof METHODS)[number]>),
+    ...asyncMethods(
+      (_name, call) =>
+        (...given) =>
+          journal.answer(() => call(bookmaker, given)),
+    ),
     query: (reader) => journal.answer(() => reader(book)),
     subscribe: (listener) => bookmaker.subscribe(listener),
     close: () => journal.close(),
   };
+}
+
+/** Makes the asynchronous form of each method. @param methodOf gets the name, and a function that calls the synchronous form */
+export function asyncMethods(
+  methodOf: (
+    name: string,
+    call: (bookmaker: Bookmaker, given: unknown[]) => unknown,
+  ) => (...given: unknown[]) => Promise<unknown>,
+): Omit<StoredBookmaker, "query" | "subscribe" | "close"> {
+  const methods = METHODS.map((name) => [
+    name,
+    methodOf(name, (bookmaker, given) => (bookmaker[name] as (...all: unknown[]) => unknown)(...given)),
+  ]);
+  return Object.fromEntries(methods) as Pick<StoredBookmaker, (typeof METHODS)[number]>;
 }
 
 function readStorage(value: unknown, name: string): void {

@@ -1,15 +1,22 @@
 // The bytes of a record: the format, the kind, the book's digest afterwards, and then a snapshot or entries.
+// A record that would be too large is stored as consecutive parts, and counts only once all of them are there.
 
 import { ByteReader } from "../../kernel/base/bytes/byte-reader.ts";
 import { ByteWriter } from "../../kernel/base/bytes/byte-writer.ts";
 import { trusted } from "../../kernel/base/units.ts";
 import type { Contents, JournalEntry } from "../journal.ts";
-import { concatenated } from "../snapshot-bytes.ts";
+import { BYTES_MAX } from "../record-sizes.ts";
+import { concatenated, slicesOf } from "../snapshot-bytes.ts";
 import type { BookStorage } from "./book-storage.ts";
 
 const FORMAT = 1;
 const [SNAPSHOT, ENTRIES] = [0, 1];
 const DIGEST_LENGTH = 16;
+/** A part has this byte, its place from 0 on, the number of parts, and a slice of the record. */
+const PART_FORMAT = 2;
+const PART_HEAD_BYTES_MAX = 16;
+
+type Stored = Awaited<ReturnType<BookStorage["read"]>>;
 
 export function snapshotRecord(snapshot: Uint8Array, digest: string): Uint8Array<ArrayBuffer> {
   return concatenated([new ByteWriter().byte(FORMAT).byte(SNAPSHOT).text(digest).take(), snapshot]);
@@ -22,33 +29,76 @@ export function entriesRecord(entries: readonly JournalEntry[], digest: string):
   return concatenated([to.take(), ...entries.map(({ command }) => command)]);
 }
 
-/** Reads the newest snapshot and what follows it. A crash may have left older records behind. */
-export function contentsOf(records: Awaited<ReturnType<BookStorage["read"]>>): Contents {
-  for (const { number, bytes } of records) {
-    if (!Number.isSafeInteger(number) || !(bytes instanceof Uint8Array))
-      throw new Error("read must return a list of { number, bytes }, with a whole number and a Uint8Array");
-    if (bytes[0] !== FORMAT)
-      throw new Error(`record ${number} is another program's, or from a later release`);
+/** Yields what is stored for a record: the record itself, or its parts. */
+export function* partsOf(record: Uint8Array<ArrayBuffer>): Generator<Uint8Array<ArrayBuffer>, void> {
+  if (record.length <= BYTES_MAX.record) {
+    yield record;
+    return;
   }
+  const slices = slicesOf(record, BYTES_MAX.record - PART_HEAD_BYTES_MAX);
+  for (const [place, slice] of slices.entries())
+    yield concatenated([
+      new ByteWriter().byte(PART_FORMAT).integer(place).integer(slices.length).take(),
+      slice,
+    ]);
+}
+
+/**
+ * Reads the newest complete snapshot and what follows it. A crash may have left older records and incomplete sets of parts.
+ *
+ * @returns undefined if no book was ever stored completely
+ */
+export function contentsOf(stored: Stored): Contents | undefined {
+  const records = [...completeRecords(stored)];
   const [first, ...later] = records.slice(
     Math.max(
       0,
-      records.findLastIndex(({ bytes }) => bytes[1] === SNAPSHOT),
+      records.findLastIndex(({ kind }) => kind === SNAPSHOT),
     ),
   );
-  if (first?.bytes[1] !== SNAPSHOT)
+  if (first === undefined && stored.every(({ number }, at) => number === at + 1)) return undefined;
+  if (first?.kind !== SNAPSHOT)
     throw new Error("its snapshot is missing, which is the record with the lowest number");
-  const head = new ByteReader(first.bytes.subarray(2));
-  let digest = head.text(DIGEST_LENGTH);
-  const entries = later.flatMap(({ number, bytes }, place) => {
-    const expected = first.number + place + 1;
+  for (let at = first.start + 1; at < stored.length; at++) {
+    const [number, expected] = [stored[at]!.number, stored[at - 1]!.number + 1];
     if (number !== expected)
       throw new Error(`read has returned record ${number} where record ${expected} belongs`);
-    const from = new ByteReader(bytes.subarray(2));
+  }
+  let digest = "";
+  const bodyOf = ({ slices }: CompleteRecord): ByteReader => {
+    const from = new ByteReader((slices.length === 1 ? slices[0]! : concatenated(slices)).subarray(2));
     digest = from.text(DIGEST_LENGTH);
-    return readEntries(from);
-  });
-  return { snapshot: head.rest(), entries, digest };
+    return from;
+  };
+  const snapshot = bodyOf(first).rest();
+  const entries = later.flatMap((record) => readEntries(bodyOf(record)));
+  return { snapshot, entries, digest };
+}
+
+interface CompleteRecord {
+  /** Where it begins in the stored list. */
+  readonly start: number;
+  readonly kind: number | undefined;
+  readonly slices: readonly Uint8Array[];
+}
+
+function* completeRecords(stored: Stored): Generator<CompleteRecord, void> {
+  let slices: Uint8Array[] = [];
+  for (const [at, { number, bytes }] of stored.entries()) {
+    if (!Number.isSafeInteger(number) || !(bytes instanceof Uint8Array))
+      throw new Error("read must return a list of { number, bytes }, with a whole number and a Uint8Array");
+    const from = new ByteReader(bytes.subarray(1));
+    const [place, count, slice] =
+      bytes[0] === PART_FORMAT ? [from.integer(), from.integer(), from.rest()] : [0, 1, bytes];
+    // Only an interrupted deletion leaves a part without the one before it, and that leaves a gap in the numbers too.
+    const follows = stored[at - 1]?.number === number - 1;
+    const isSound = place === 0 ? slice[0] === FORMAT : !follows || stored[at - 1]!.bytes[0] === PART_FORMAT;
+    if (!isSound) throw new Error(`record ${number} is another program's, or from a later release`);
+    if (place === 0 || !follows) slices = [];
+    if (place !== slices.length) continue;
+    if (slices.push(slice) === count)
+      yield { start: at - place, kind: slices[0]![1], slices: slices.splice(0) };
+  }
 }
 
 function readEntries(from: ByteReader): JournalEntry[] {

@@ -5,13 +5,17 @@ import type { Book } from "../../book.ts";
 import { mustBe } from "../../kernel/base/arguments.ts";
 import type { BookSnapshot } from "../../kernel/snapshot/encode-snapshot.ts";
 import { Compaction, type Contents, type Journal, type JournalEntry } from "../journal.ts";
+import { Listeners } from "../listeners.ts";
+import { BYTES_MAX } from "../record-sizes.ts";
 import { bytesOfSnapshot } from "../snapshot-bytes.ts";
 import { warn } from "../warn.ts";
 import { type BookStorage, BookStorageError } from "./book-storage.ts";
-import { entriesRecord, snapshotRecord } from "./records.ts";
+import { entriesRecord, partsOf, snapshotRecord } from "./records.ts";
 
 /** A storage that hangs must not fill the memory with waiting calls. */
 const WAITING_MAX = 10_000;
+/** A settlement calls a listener for each bet at once. Each may make this many calls, on top of that limit. */
+const CALLS_PER_LISTENER = 8;
 
 /** The entries that will be one record. */
 class Batch {
@@ -26,6 +30,7 @@ class Batch {
 }
 
 export class StorageJournal implements Journal {
+  readonly listeners: Listeners = new Listeners();
   readonly #storage: BookStorage;
   readonly #book: Book;
   readonly #compaction: Compaction;
@@ -52,10 +57,10 @@ export class StorageJournal implements Journal {
   /** Makes a call now, and gives its answer or its refusal once all acts up to it are stored. */
   async answer<Result>(call: () => Result): Promise<Awaited<Result>> {
     this.check();
-    if (this.#waiting >= WAITING_MAX)
+    if (this.#waiting >= WAITING_MAX + CALLS_PER_LISTENER * this.listeners.runningPeak)
       throw new BookStorageError(
         "storage_busy",
-        `${WAITING_MAX} calls wait for the storage already. Try again later.`,
+        `${this.#waiting} calls wait for the storage already. Try again later.`,
       );
     this.#waiting++;
     const result = (async () => call())();
@@ -107,7 +112,7 @@ export class StorageJournal implements Journal {
         ? this.#book.snapshot()
         : undefined;
     try {
-      await appendRecord(this.#storage, ++this.#number, entriesRecord(batch.entries, batch.digest));
+      await this.#append(entriesRecord(batch.entries, batch.digest));
     } catch (error) {
       this.#isClosed = true;
       this.#failure = error as BookStorageError;
@@ -117,13 +122,33 @@ export class StorageJournal implements Journal {
     if (snapshot !== undefined) await this.#compact(snapshot);
   }
 
+  /** If a part is stored although its append throws, the next append has a taken number, and the book closes. */
+  async #append(record: Uint8Array<ArrayBuffer>): Promise<void> {
+    for (const part of partsOf(record)) {
+      await appendRecord(this.#storage, this.#number + 1, part);
+      this.#number++;
+    }
+  }
+
   async #compact(snapshot: BookSnapshot): Promise<void> {
     try {
       const bytes = await bytesOfSnapshot(snapshot);
-      await this.#storage.replace(this.#number, snapshotRecord(bytes, snapshot.digest));
       this.#compaction.snapshotBytes = bytes.length;
+      const record = snapshotRecord(bytes, snapshot.digest);
+      if (record.length <= BYTES_MAX.record) {
+        await this.#storage.replace(this.#number, record);
+        return;
+      }
+      const [firstPart] = partsOf(record);
+      const firstNumber = this.#number + 1;
+      await this.#append(record);
+      // `replace` is the only way to delete, so the first part is written again once the set is complete.
+      await this.#storage.replace(firstNumber, firstPart!);
     } catch (error) {
-      warn("The book's storage has every act, but could not be compacted.", error);
+      warn(
+        "The book's storage has every act, but could not be compacted.",
+        (error instanceof BookStorageError && error.cause) || error,
+      );
     }
   }
 }

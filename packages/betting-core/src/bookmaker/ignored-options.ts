@@ -1,0 +1,46 @@
+// The opening options apply only to a new book. This reports those that an existing book contradicts.
+
+import { stateOf } from "../all-features/state-of.ts";
+import type { Book } from "../book.ts";
+import type { BookmakerOptions } from "./plain-values.ts";
+import { ADD_BANKROLL } from "./refusal.ts";
+
+/** @returns one warning for each option, with the call that has the wanted effect */
+export function ignoredOptions(book: Book, options: BookmakerOptions): string[] {
+  const { counters, audit } = stateOf.get(book)!;
+  const { welcome, pricing } = book.rules();
+  const warnings: string[] = [];
+  const compare = (
+    name: keyof BookmakerOptions,
+    stored: number,
+    call: (wanted: number) => string | false,
+  ): void => {
+    const wanted = options[name];
+    if (typeof wanted !== "number" || wanted === stored) return;
+    const advice = call(wanted);
+    warnings.push(
+      `The option ${name}: ${wanted} was ignored, because it applies only to a new book. This book has ${stored}. ${advice === false ? "Leave the option out." : `To change that, call ${advice}.`}`,
+    );
+  };
+  const bankroll = counters.openingBankroll;
+  // A program that has added money since may still pass the amount with which it opened the book.
+  const opening = audit.floor === 0 && audit.count > 0 ? audit.get(1).after?.["openingBankroll"] : undefined;
+  if (options.bankrollCents !== opening)
+    compare(
+      "bankrollCents",
+      bankroll,
+      (wanted) => wanted > bankroll && ADD_BANKROLL.replace("amount", `amount: ${wanted - bankroll}`),
+    );
+  compare("welcomeCents", welcome.amount, (wanted) =>
+    setRules(`welcome: { amount: ${wanted}, stakeFirst: ${welcome.stakeFirst} }`),
+  );
+  compare("marketRiskCents", pricing.marginMax ?? pricing.margin, (wanted) =>
+    setRules(`pricing: { marginMax: ${wanted} }`),
+  );
+  compare("version", book.version, (wanted) => wanted > book.version && `upgrade(${wanted})`);
+  return warnings;
+}
+
+function setRules(change: string): string {
+  return `apply({ type: "setRules", actor: "system", ${change}, reason })`;
+}

@@ -1,0 +1,6 @@
+// Every method of `Bookmaker` that may write, under its name.
+
+export { bet, combine, deposit, salePrice, sell, withdraw } from "./bets.ts";
+export { changes } from "./changes.ts";
+export { apply, upgrade } from "./commands.ts";
+export { ask, callOff, closeBetting, offerMatch, settle } from "./markets.ts";

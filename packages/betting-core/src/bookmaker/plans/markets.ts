@@ -1,0 +1,145 @@
+// The calls that open, close and settle matches and questions.
+
+import type { Command } from "../../all-features/commands.ts";
+import type { Book } from "../../book.ts";
+import type { FixtureView } from "../../features/matches/views.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { Facts } from "../../kernel/base/refusal-details.ts";
+import { isRefusal } from "../../kernel/base/rejected.ts";
+import { type GameId, SYSTEM } from "../../kernel/base/units.ts";
+import type { GameView } from "../../kernel/views.ts";
+import { finalFacts, namedWinner } from "../match-facts.ts";
+import { fixtureNamed, matchOf, offerCommand } from "../matches.ts";
+import { payoutsOf, singlesOn } from "../payouts.ts";
+import type { DetailedResult, Match, MatchOffer, SettledMatch } from "../plain-values.ts";
+import type { Context, Plan } from "../plan.ts";
+import type { Question, QuestionOffer, QuestionResult, SettledQuestion } from "../question-values.ts";
+import {
+  askCommand,
+  gameIn,
+  gameNamed,
+  namesQuestion,
+  questionOf,
+  readAnswers,
+  verdictOf,
+} from "../questions.ts";
+import { Refusal } from "../refusal.ts";
+import { NO_START } from "../times.ts";
+
+import * as read from "../readers.ts";
+
+const REASON_MAX = 500;
+
+export function offerMatch({ book, clock }: Context, offer: MatchOffer): Plan<Match> {
+  const { ref, command } = offerCommand(book, offer, clock);
+  return onMatch(ref, command === undefined ? [] : [command]);
+}
+
+export function ask(before: Context, offer: QuestionOffer): Plan<Question, "createGame"> {
+  return {
+    commands: [askCommand(before.book, offer)],
+    result: ({ book, now }, { gameId }) => questionOf(book.game(gameId)!, now),
+  };
+}
+
+export function closeBetting({ book }: Context, order: object): Plan<Match | Question> {
+  if (namesQuestion(order)) {
+    const game = gameIn(book, "closeBetting", order);
+    return onQuestion(game.id, closeCommands(game));
+  }
+  const { match } = read.argumentOf("closeBetting", order, { match: read.id });
+  return { ...onMatch(match, []), starts: fixtureNamed(book, match).startsAt > book.at ? match : undefined };
+}
+
+export function settle(
+  { book }: Context,
+  result: DetailedResult | QuestionResult,
+): Plan<SettledMatch | SettledQuestion> {
+  if (namesQuestion(result)) return settleQuestion(book, result);
+  const { match, reason, ...told } = read.argumentOf("settle", result, {
+    match: read.id,
+    score: (value, name) =>
+      (result.winner ?? result.sets) === undefined
+        ? read.score(value, name)
+        : read.optional(read.score)(value, name),
+    halfTime: read.optional(read.score),
+    scoreAfterOvertime: read.optional(read.score),
+    sets: read.optional(read.score),
+    winner: read.optional(read.text),
+    reason: readReason,
+  });
+  const fixture = fixtureNamed(book, match);
+  return withPayouts(
+    record(book, fixture, finalFacts(fixture, told), reason),
+    (after) => fixtureNamed(after, match).gameIds,
+  );
+}
+
+export function callOff({ book }: Context, order: object): Plan<Match | Question> {
+  if (namesQuestion(order)) {
+    const gameId = gameIn(book, "callOff", order).id;
+    return onQuestion(gameId, [{ type: "voidGame", actor: SYSTEM, gameId }]);
+  }
+  const readers = { match: read.id, winner: read.optional(read.text), reason: readReason };
+  const { match, winner, reason } = read.argumentOf("callOff", order, readers);
+  const fixture = fixtureNamed(book, match);
+  return record(book, fixture, { state: "abandoned", ...namedWinner("callOff", fixture, winner) }, reason);
+}
+
+function settleQuestion(book: Book, result: QuestionResult): Plan<SettledQuestion> {
+  const readers = { question: read.id, answer: readAnswers, reason: readReason };
+  const { question, answer, reason } = read.argumentOf("settle", result, readers);
+  const game = gameNamed(book, question);
+  const verdict = { actor: SYSTEM, gameId: game.id, ...verdictOf(game, answer) };
+  const voided = game.status === "voided";
+  const commands: Command[] =
+    reason !== undefined && (voided || game.status === "settled")
+      ? [{ type: "resettleGame", ...verdict, reason, voided }]
+      : [...closeCommands(game), { type: "settleGame", ...verdict }];
+  return withPayouts(onQuestion(game.id, commands), () => [game.id]);
+}
+
+function record(
+  book: Book,
+  { id, ref, startsAt }: FixtureView,
+  facts: Facts,
+  reason: string | undefined,
+): Plan<Match> {
+  const plan = onMatch(ref, [
+    { type: "recordFacts", actor: SYSTEM, fixtureId: id, facts, ...present("reason", reason) },
+  ]);
+  if (startsAt !== NO_START) return plan;
+  // A result that is refused must leave the match open.
+  const preview = book.previewFacts(id, facts, startsAt);
+  if (isRefusal(preview)) throw new Refusal(preview);
+  return { ...plan, starts: ref };
+}
+
+function closeCommands({ id: gameId, status }: GameView): Command[] {
+  return status === "open" || status === "suspended" ? [{ type: "closeGame", actor: SYSTEM, gameId }] : [];
+}
+
+function onMatch(ref: string, commands: readonly Command[]): Plan<Match> {
+  return { commands, dependsOn: ref, result: ({ book, now }) => matchOf(book, fixtureNamed(book, ref), now) };
+}
+
+function onQuestion(gameId: GameId, commands: readonly Command[]): Plan<Question> {
+  return { commands, dependsOn: gameId, result: ({ book, now }) => questionOf(book.game(gameId)!, now) };
+}
+
+function withPayouts<Result>(
+  plan: Omit<Plan<Result>, "onKeyConflict">,
+  gamesIn: (book: Book) => readonly GameId[],
+): Plan<Result & Pick<SettledMatch, "payouts">> {
+  return {
+    ...plan,
+    result: (after, outcome) => ({
+      ...plan.result(after, outcome),
+      payouts: payoutsOf(singlesOn(after.book, gamesIn(after.book))),
+    }),
+  };
+}
+
+function readReason(value: unknown, name: string): string | undefined {
+  return value === undefined ? undefined : read.text(value, name, REASON_MAX);
+}

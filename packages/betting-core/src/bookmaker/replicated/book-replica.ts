@@ -1,0 +1,158 @@
+// Serves the calls on one node. A write is built here, ordered by the log, and answered when this node applies it.
+
+import type { Book } from "../../book.ts";
+import { BookClock, type ClockOptions } from "../book-clock.ts";
+import { type Context, type Plan, resultOf, transactionOf } from "../plan.ts";
+import { Refusal } from "../refusal.ts";
+import { BookStorageError } from "../storage/book-storage.ts";
+import type { Executed } from "../transaction.ts";
+import type { BookMachine } from "./book-machine.ts";
+import { type LogEntry, stateOfSubject } from "./log-entry.ts";
+import type { ReplicatedLog } from "./replicated-log.ts";
+
+/** An attempt is skipped only if another call on the same match has succeeded, so this many mean overload. */
+const ATTEMPTS_MAX = 100;
+const SKIPPED = Symbol("skipped");
+
+export type Planner = (before: Context) => Plan<unknown>;
+
+export class BookReplica {
+  readonly #log: ReplicatedLog;
+  readonly #machine: BookMachine;
+  readonly #clock: ClockOptions;
+  #nextBarrier: Promise<unknown> | undefined;
+  /** Skipped calls are rebuilt one at a time, or they would collide again. */
+  #rebuilding: Promise<unknown> = Promise.resolve();
+  readonly #writes = new Set<Promise<unknown>>();
+  #isClosed = false;
+  #failure: unknown;
+
+  constructor(log: ReplicatedLog, machine: BookMachine, clock: ClockOptions) {
+    this.#log = log;
+    this.#machine = machine;
+    this.#clock = clock;
+    log.once("fatal", (error) => {
+      this.#isClosed = true;
+      this.#failure = error;
+    });
+  }
+
+  /** A linearizable read. */
+  async read<Result>(reader: (book: Book) => Result): Promise<Awaited<Result>> {
+    this.#checkOpen();
+    await this.#barrier();
+    return await reader(this.#machine.book);
+  }
+
+  /** Builds the commands from a book that has every acknowledged write, and again if another write invalidates them. */
+  async write(planner: Planner): Promise<unknown> {
+    this.#checkOpen();
+    const writing = this.#write(planner);
+    this.#writes.add(writing);
+    return await writing.finally(() => this.#writes.delete(writing));
+  }
+
+  /** Saves the barrier's round trip, for commands that take only ids from the book. A lagging node may merely lack an id. */
+  writeAtOnce(planner: Planner): Promise<unknown> {
+    try {
+      this.#checkOpen();
+      return this.#attempt(planner);
+    } catch (error) {
+      return error instanceof Refusal ? this.write(planner) : Promise.reject(error as Error);
+    }
+  }
+
+  /** Appends an entry, and never resends it. @param read sees the book exactly as the entry has left it */
+  submit(entry: LogEntry, read: (executed: Executed | undefined) => unknown): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      this.#log.submitWith(entry, {
+        applied(_where, executed) {
+          try {
+            resolve(read(executed as Executed | undefined));
+          } catch (error) {
+            reject(error as Error);
+          }
+        },
+        failed: (error) => reject(this.#storageError(error)),
+      });
+    });
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.allSettled(this.#writes);
+    await this.#log.close({ transfer: true });
+  }
+
+  async #write(planner: Planner): Promise<unknown> {
+    await this.#barrier();
+    let result = await this.#attempt(planner);
+    for (let attempts = 1; result === SKIPPED; attempts++) {
+      if (attempts === ATTEMPTS_MAX)
+        throw new BookStorageError(
+          "storage_busy",
+          "Other nodes keep changing this match, so nothing was done. Retry later.",
+        );
+      const attempt = this.#rebuilding.then(() => this.#attempt(planner));
+      this.#rebuilding = attempt.catch(() => undefined);
+      result = await attempt;
+    }
+    return result;
+  }
+
+  #attempt(planner: Planner): Promise<unknown> {
+    const before = this.#context();
+    const plan = planner(before);
+    const transaction = transactionOf(plan, before);
+    if (transaction === undefined) return Promise.resolve(resultOf(plan, before));
+    const { dependsOn: subject } = plan;
+    const precondition =
+      subject === undefined ? undefined : { subject, state: stateOfSubject(before.book, subject) };
+    const submit = (): Promise<unknown> =>
+      this.submit({ transaction, precondition }, (executed) => {
+        const { book } = this.#machine;
+        return executed === undefined
+          ? SKIPPED
+          : resultOf(plan, { book, now: book.at, clock: before.clock }, executed);
+      });
+    const { version } = transaction;
+    if (version === before.book.version || version <= this.#log.status().machineVersion) return submit();
+    // The log refuses this until every member supports the version.
+    return this.#log
+      .raiseMachineVersion(version)
+      .then(submit, (error: Error) => Promise.reject(this.#storageError(error)));
+  }
+
+  #context(): Context {
+    const { book } = this.#machine;
+    const clock = new BookClock(book, this.#clock);
+    return { book, clock, now: clock.now() };
+  }
+
+  /** Calls share a barrier until it is sent. One that was sent before a call began would not cover it. */
+  #barrier(): Promise<unknown> {
+    return (this.#nextBarrier ??= Promise.resolve()
+      .then(() => {
+        this.#nextBarrier = undefined;
+        return this.#log.readBarrier();
+      })
+      .catch((error: Error) => Promise.reject(this.#storageError(error))));
+  }
+
+  #checkOpen(): void {
+    if (this.#isClosed)
+      throw new BookStorageError("book_closed", "The book is closed, so open it again", this.#failure);
+  }
+
+  #storageError(cause: Error & { readonly code?: string; readonly retry?: string }): BookStorageError {
+    if (cause.retry !== "safe")
+      return new BookStorageError(
+        "write_failed",
+        "The outcome is unknown, so retry only with the same key",
+        cause,
+      );
+    return cause.code === "RAFT_SHUTDOWN"
+      ? new BookStorageError("book_closed", "The book is closed, so open it again", cause)
+      : new BookStorageError("storage_busy", "Nothing was done, so retry later", cause);
+  }
+}

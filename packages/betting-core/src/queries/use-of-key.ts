@@ -1,0 +1,37 @@
+// Says what an idempotency key was first used for, so that a conflict can name the bet that stands.
+
+import type { CommandType } from "../all-features/commands.ts";
+import { COMMANDS } from "../all-features/declared.ts";
+import { stateOf } from "../all-features/state-of.ts";
+import type { Book } from "../book.ts";
+import { RESULT } from "../kernel/base/codes.ts";
+import { type BetId, trusted } from "../kernel/base/units.ts";
+import type { Envelope } from "../kernel/base/values.ts";
+import { hashRequest } from "../kernel/keys/hash-request.ts";
+
+export interface KeyUse {
+  readonly type: CommandType;
+  readonly status: "accepted" | "waiting" | "rejected";
+  /** The single or the multiple that the key has placed. */
+  readonly betId?: BetId;
+  readonly multipleId?: number;
+}
+
+/** @returns undefined if the key is unused, expired or archived */
+export function useOfKey(book: Book, { actor, key }: Envelope): KeyUse | undefined {
+  if (key === undefined) return undefined;
+  const { hasher, requests, accounts, bets, multiples, at } = stateOf.get(book)!;
+  const { low, high } = hashRequest(hasher, actor, key, 0);
+  const slot = requests.find(low, high, 0, at);
+  if (slot === 0) return undefined;
+  const { kind, result, reference } = requests.recordOf(slot);
+  const type = COMMANDS.typeAt(kind)!;
+  if (result !== RESULT.accepted) return { type, status: result === RESULT.waiting ? "waiting" : "rejected" };
+  // The hashes of two users' keys can collide, and nobody may learn of another's bet.
+  const account = accounts.find(actor);
+  if (type === "placeBet" && bets.account.get(reference) === account)
+    return { type, status: "accepted", betId: trusted(reference) };
+  if (type === "placeMultiple" && multiples.read(reference)?.account === account)
+    return { type, status: "accepted", multipleId: reference };
+  return { type, status: "accepted" };
+}

@@ -19,17 +19,28 @@ export async function benchEmbedded(rounds: number = sized(5, 1)): Promise<Row[]
     const rows: Row[] = [];
     for (const subject of ["question", "match"]) {
       const samples: [number[], number[]] = [[], []];
+      const perCpu: typeof samples = [[], []];
       // Round 0 warms up.
       for (let round = 0; round <= rounds; round++) {
         for (const [side, nodes] of clusters.entries()) {
           const loads = nodes.map((node, at) =>
-            node.ask<Answered>({ subject, clients: CALLERS[at], milliseconds: sized(2000, 100) }),
+            node.ask<Answered & NodeJS.CpuUsage>({
+              subject,
+              clients: CALLERS[at],
+              milliseconds: sized(2000, 100),
+            }),
           );
-          const { perSecond } = together(await Promise.all(loads));
-          if (round > 0) samples[side]!.push(perSecond);
+          const parts = await Promise.all(loads);
+          if (round === 0) continue;
+          const cpuSeconds = parts.reduce((sum, { user, system }) => sum + user + system, 0) / 1e6;
+          samples[side]!.push(together(parts).perSecond);
+          perCpu[side]!.push(parts.reduce((sum, { count }) => sum + count, 0) / cpuSeconds);
         }
       }
-      rows.push(rowOf(`embedded.${subject}.c256`, "bets/s", ...samples));
+      rows.push(
+        rowOf(`embedded.${subject}.c256`, "bets/s", ...samples),
+        rowOf(`embedded.${subject}.per_cpu`, "bets/CPU s", ...perCpu),
+      );
     }
     return rows;
   } finally {

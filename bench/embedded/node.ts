@@ -33,10 +33,11 @@ const from = await first.save();
 const bet = await (options.clusterId === "core" ? openCore() : openBookmaker());
 let count = 0;
 process.on("message", (load: Load & { readonly subject: Subject }) => {
+  const before = process.cpuUsage();
   void closedLoop(load, (client) => {
     const customer = `${options.nodeId}-${client}`;
     return (answered) => void bet(load.subject, customer, count % 3, `bet-${count++}`).then(answered);
-  }).then((answered) => process.send?.(answered));
+  }).then((answered) => process.send?.({ ...answered, ...process.cpuUsage(before) }));
 });
 process.send?.("ready");
 

@@ -232,7 +232,7 @@ export class Bookmaker {
 
   /**
    * Switches the book to a newer version of the rules, by default the newest. Cash-out prices may change, and releases
-   * that lack this version can no longer open the book.
+   * that lack this version cannot open the book afterwards.
    *
    * @returns the book's version, which never goes down
    */

@@ -1,6 +1,8 @@
 // Matches of `Bookmaker`: a fixture of two sides, whose markets have quoted odds.
 
+import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
+import { fixtureStateOf } from "../features/fixtures/fixtures-table.ts";
 import type { MarketRequest, PutFixture } from "../features/matches/put-fixture.ts";
 import type { FixtureView } from "../features/matches/views.ts";
 import { didYouMean, wrong } from "../kernel/base/arguments.ts";
@@ -10,6 +12,7 @@ import {
   type GameId,
   ODDS_SCALE,
   type OutcomeKey,
+  outcomeKey,
   SYSTEM,
   trusted,
   type UnixMillis,
@@ -201,8 +204,10 @@ function freeId(book: Book): string {
 
 /** @throws Refusal if there is no such match */
 export function fixtureNamed(book: Book, id: string): FixtureView {
-  const fixture = book.fixture(id);
-  if (fixture !== undefined) return fixture;
+  return book.fixture(id) ?? refuseUnknownMatch(book, id);
+}
+
+function refuseUnknownMatch(book: Book, id: string): never {
   const ids = book.fixtures({ latestFirst: true, limit: 200 }).items.map(({ ref }) => ref);
   const hint = didYouMean(id, ids) || " Give the id that offerMatch returned.";
   throw new Refusal({ code: "fixture_not_found", fixtureId: 0 }, `There is no match "${id}".${hint}`);
@@ -217,34 +222,34 @@ export function outcomeNamed(
     market,
   }: { readonly match: string; readonly pick: string; readonly market: string | undefined },
 ): { readonly gameId: GameId; readonly outcome: OutcomeKey } {
-  const fixture = fixtureNamed(book, match);
+  // This reads records, because a view would price every market for each bet.
+  const state = stateOf.get(book)!;
+  const fixture = state.fixtures.find(match) ?? refuseUnknownMatch(book, match);
   if (fixture.inPlay) {
     const message = `The match "${match}" is offered in play, where bets wait. Bet with apply({ type: "placeBet", … }).`;
-    throw new Refusal({ code: "wrong_status", state: fixture.state }, message);
+    throw new Refusal({ code: "wrong_status", state: fixtureStateOf(fixture) }, message);
   }
   const refusal = (message: string): Refusal =>
     new Refusal({ code: "unknown_outcome", outcome: pick }, message);
-  const all = gamesOf(book, fixture);
-  const namesOf = (games: readonly GameView[]): string =>
-    quoted(games.map((game) => marketName(fixture, game)));
+  const all = fixture.gameIds.map((id) => state.games.get(id)!.text);
+  const namesOf = (games: typeof all): string => quoted(games.map((game) => marketName(fixture, game)));
   const games = market === undefined ? all : all.filter((game) => isSame(marketName(fixture, game), market));
   if (games.length === 0) throw refusal(`${fixture.name} has no market "${market}". It has ${namesOf(all)}.`);
 
   const side = fixture.participants[["home", "away"].indexOf(pick.toLowerCase())];
-  const backing = (label: string): GameView[] =>
-    games.filter(({ outcomes }) => outcomes.some((each) => isSame(each.label, label)));
   const label = side ?? pick;
-  const found = backing(label);
+  const isPicked = (each: string): boolean => isSame(each, label);
+  const found = games.filter(({ labels }) => labels.some(isPicked));
   const [game] = found;
   if (game === undefined) {
-    const labels = [...new Set(games.flatMap(({ outcomes }) => outcomes.map((each) => each.label)))];
+    const labels = [...new Set(games.flatMap((each) => each.labels))];
     const sides = labels.includes(fixture.participants[0]!) ? ["home", "away"] : [];
     const subject = market === undefined ? fixture.name : `The market "${market}"`;
     throw refusal(`${subject} has no pick "${pick}". It has ${quoted([...sides, ...labels])}.`);
   }
   if (found.length > 1 && game.id !== all[0]?.id)
     throw refusal(`Several markets have the pick "${pick}". Name one as market: ${namesOf(found)}.`);
-  return { gameId: game.id, outcome: game.outcomes.find((each) => isSame(each.label, label))!.key };
+  return { gameId: trusted(game.id), outcome: outcomeKey(game.labels.findIndex(isPicked)) };
 }
 
 export function matchOf(book: Book, fixture: FixtureView, now: number): Match {
@@ -276,7 +281,10 @@ export function matchOf(book: Book, fixture: FixtureView, now: number): Match {
 }
 
 /** A market's question begins with the name of its fixture. */
-export function marketName(fixture: FixtureView | undefined, { question }: GameView): string {
+export function marketName(
+  fixture: Pick<FixtureView, "name"> | undefined,
+  { question }: Pick<GameView, "question">,
+): string {
   return fixture === undefined ? question : question.slice(`${fixture.name}: `.length);
 }
 

@@ -1,6 +1,7 @@
 // Questions of `Bookmaker`: games without a fixture. The client's `RemoteBookmaker` gives them the same terms.
 
 import type { CommandOf } from "../all-features/commands.ts";
+import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
 import { isRecord, wrong } from "../kernel/base/arguments.ts";
 import { present } from "../kernel/base/present.ts";
@@ -8,6 +9,7 @@ import {
   type GameId,
   ODDS_SCALE,
   type OutcomeKey,
+  outcomeKey,
   OUTCOMES_MAX,
   OUTCOMES_MIN,
   SYSTEM,
@@ -15,6 +17,7 @@ import {
   type UnixMillis,
 } from "../kernel/base/units.ts";
 import type { Pricing } from "../kernel/base/values.ts";
+import type { GameRecord } from "../kernel/games/game-record.ts";
 import type { GameView } from "../kernel/views.ts";
 import { DEPTHS, movingPricing, reserveOfDepth } from "../markets/moving-pricing.ts";
 import { checkOdds, isSame, quoted } from "./matches.ts";
@@ -91,7 +94,7 @@ export function readAnswers(value: unknown, name: string): string[] {
 }
 
 export function verdictOf(
-  game: GameView,
+  game: GameRecord,
   answers: readonly string[],
 ): { winner: OutcomeKey } | { winners: OutcomeKey[] } {
   const winners = [...new Set(answers.map((answer) => answerNamed(game, answer)))];
@@ -102,15 +105,25 @@ export function questionIdOf(gameId: GameId): string {
   return `question-${gameId}`;
 }
 
-export function findGame(book: Book, id: string): GameView | undefined {
+function findRecord(book: Book, id: string): GameRecord | undefined {
   const digits = /^question-([1-9]\d{0,8})$/.exec(id)?.[1];
-  const game = digits === undefined ? undefined : book.game(trusted(Number(digits)));
-  return game?.fixtureId === undefined ? game : undefined;
+  const game = digits === undefined ? undefined : stateOf.get(book)!.games.get(Number(digits));
+  return (game?.trading?.fixture ?? 0) === 0 ? game : undefined;
+}
+
+export function findGame(book: Book, id: string): GameView | undefined {
+  const game = findRecord(book, id);
+  return game && book.game(trusted(game.text.id));
 }
 
 /** @throws Refusal if there is no such question */
 export function gameNamed(book: Book, id: string): GameView {
-  const game = findGame(book, id);
+  return book.game(trusted(recordNamed(book, id).text.id))!;
+}
+
+/** Like `gameNamed`, without the cost of pricing the answers. */
+export function recordNamed(book: Book, id: string): GameRecord {
+  const game = findRecord(book, id);
   if (game !== undefined) return game;
   throw new Refusal(
     { code: "game_not_found", gameId: trusted(0) },
@@ -140,14 +153,15 @@ export function questionOf(game: GameView, now: number): Question {
   };
 }
 
-export function answerNamed({ question, outcomes }: GameView, pick: string): OutcomeKey {
+export function answerNamed({ text: { question, labels } }: GameRecord, pick: string): OutcomeKey {
   // A game that `ask` did not make may have answers that differ only in case.
-  const outcome =
-    outcomes.find(({ label }) => label === pick) ?? outcomes.find(({ label }) => isSame(label, pick));
-  if (outcome !== undefined) return outcome.key;
+  const position = labels.includes(pick)
+    ? labels.indexOf(pick)
+    : labels.findIndex((label) => isSame(label, pick));
+  if (position >= 0) return outcomeKey(position);
   throw new Refusal(
     { code: "unknown_outcome", outcome: pick },
-    `"${question}" has no answer "${pick}". It has ${quoted(outcomes.map(({ label }) => label))}.`,
+    `"${question}" has no answer "${pick}". It has ${quoted(labels)}.`,
   );
 }
 

@@ -19,7 +19,7 @@ import type { PlaceBet } from "../kernel/bets/numbered-bet.ts";
 import { dividendOf } from "../kernel/pricing/tote.ts";
 import type { GameView } from "../kernel/views.ts";
 import { outcomeNamed } from "./matches.ts";
-import { answerNamed, gameNamed, namesQuestion } from "./questions.ts";
+import { answerNamed, namesQuestion, recordNamed } from "./questions.ts";
 import { Refusal } from "./refusal.ts";
 
 import * as read from "./readers.ts";
@@ -76,8 +76,8 @@ function pickedIn(book: Book, order: object): { gameId: GameId; outcome: Outcome
   };
   if (namesQuestion(order)) {
     const { question, pick, stakeCents } = read.argumentOf("quote", order, { question: read.id, ...shared });
-    const game = gameNamed(book, question);
-    return { gameId: game.id, outcome: answerNamed(game, pick), stake: stakeCents };
+    const game = recordNamed(book, question);
+    return { gameId: trusted(game.text.id), outcome: answerNamed(game, pick), stake: stakeCents };
   }
   const { stakeCents, ...pick } = read.argumentOf("quote", order, {
     match: read.id,

@@ -1,5 +1,6 @@
 // Singles and multiples in one form. The book counts them separately, so a ticket's id says which it is.
 
+import { stateOf } from "../all-features/state-of.ts";
 import { wrong } from "../kernel/base/arguments.ts";
 import { present } from "../kernel/base/present.ts";
 import type { Rejection } from "../kernel/base/rejections.ts";
@@ -80,13 +81,11 @@ function pickOf(
   { gameId, label }: { gameId: GameId; label: string },
   odds: number,
 ): Ticket["picks"][number] {
-  const game = book.game(gameId)!;
-  const fixture = game.fixtureId === undefined ? undefined : book.fixture(game.fixtureId);
-  return {
-    match: fixture?.ref ?? "",
-    ...(fixture === undefined && { question: questionIdOf(gameId) }),
-    market: marketName(fixture, game),
-    pick: label,
-    odds: odds / ODDS_SCALE,
-  };
+  const { games, fixtures } = stateOf.get(book)!;
+  const game = games.get(gameId)!;
+  const fixture = fixtures.of(game);
+  const market = marketName(fixture, game.text);
+  return fixture === undefined
+    ? { match: "", question: questionIdOf(gameId), market, pick: label, odds: odds / ODDS_SCALE }
+    : { match: fixture.ref, market, pick: label, odds: odds / ODDS_SCALE };
 }

@@ -64,9 +64,9 @@ export function execute(
 
 /** Whether ticks must still pay multiples, or write the ledger rows of a large settlement. */
 export function hasUnfinishedPayouts(book: Book): boolean {
-  const { settlements, freezes } = stateOf.get(book)!;
+  const { settlements, multiplesIndex, freezes } = stateOf.get(book)!;
   if (freezes.hasTask("tick")) return false;
-  return (!settlements.isEmpty && !freezes.hasTask("settlements")) || book.multiples.totals().pending > 0;
+  return (!settlements.isEmpty && !freezes.hasTask("settlements")) || multiplesIndex.queue.length > 0;
 }
 
 function startCommands(book: Book, ref: string, at: UnixMillis): Command[] {

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { freePorts, newFolder } from "@quorumbook/test-support";
 import { onTestFinished, vi } from "vitest";
-import { RaftStore, type RaftStoreOptions } from "../../../raft-store/src/index.ts";
+import { RaftStore, type RaftStoreOptions } from "@quorumbook/raft-store";
 import { openBookmaker as openInFile } from "../../src/file/index.ts";
 import {
   type Bookmaker,

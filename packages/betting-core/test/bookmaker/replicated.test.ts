@@ -2,7 +2,7 @@
 // What only a replicated book has: other nodes, other clocks, other releases and unknown outcomes.
 import { readFileSync } from "node:fs";
 import { describe, expect, test, vi } from "vitest";
-import { RaftError } from "../../../raft-store/src/index.ts";
+import { RaftError } from "@quorumbook/raft-store";
 import { BookMachine } from "../../src/bookmaker/replicated/book-machine.ts";
 import { decodeEntry, encodeEntry } from "../../src/bookmaker/replicated/log-entry.ts";
 import { BOOK_VERSION, openBookmaker, userId } from "../../src/index.ts";

@@ -13,7 +13,7 @@ import { explainRefusal } from "../explain-refusal.ts";
 import { outcomeNamed } from "../matches.ts";
 import type { CustomerAccount, Ticket } from "../plain-values.ts";
 import type { Context, Plan } from "../plan.ts";
-import { answerNamed, gameNamed, namesQuestion, readText } from "../questions.ts";
+import { answerNamed, namesQuestion, readText, recordNamed } from "../questions.ts";
 import { partNamed, ticketNamed, ticketOf } from "../tickets.ts";
 import { TICK } from "../transaction.ts";
 
@@ -67,7 +67,7 @@ export function bet(before: Context, order: unknown): Plan<Ticket, "placeBet"> {
   };
   return {
     commands: [command],
-    result: ({ book, now }, accepted) => ticketOf(book, book.bet(accepted.bet.id)!, now),
+    result: ({ book, now }, taken) => ticketOf(book, book.bet(placed(taken).bet.id)!, now),
     // A handler that runs again gets a fresh quote, which its own first bet has moved.
     onKeyConflict({ book, now }) {
       const id = given.quote === undefined ? undefined : useOfKey(book, command)?.betId;
@@ -95,11 +95,11 @@ function pickedIn(
       isPool: given.quote === null && book.game(gameId)!.pricing.strategy === "tote",
     };
   }
-  const game = gameNamed(book, given.question);
-  const isPool = game.pricing.strategy === "tote";
+  const game = recordNamed(book, given.question);
+  const isPool = game.text.pricing.strategy === "tote";
   if (isPool && given.odds !== undefined)
     throw new RangeError("bet: a pool cannot promise odds. Leave odds out.");
-  return { gameId: game.id, outcome: answerNamed(game, given.pick), isPool };
+  return { gameId: trusted(game.text.id), outcome: answerNamed(game, given.pick), isPool };
 }
 
 /** Odds of 2 are on every tick, and `any` ignores them. */
@@ -141,7 +141,7 @@ export function combine(before: Context, order: unknown): Plan<Ticket, "placeMul
   const slip = { legs, stake: stakeCents, ...present("folds", folds), accept: "better" } as const;
   return {
     commands: [{ type: "placeMultiple", actor: customer, ...present("key", key), ...slip }],
-    result: ({ book, now }, { multipleId }) => ticketOf(book, book.multiples.get(multipleId)!, now),
+    result: ({ book, now }, taken) => ticketOf(book, book.multiples.get(placed(taken).multipleId)!, now),
   };
 }
 
@@ -182,6 +182,14 @@ export function sell(before: Context, order: unknown): Plan<Ticket> {
     ],
     result: ({ book, now }) => ticketNamed(book, id, now)!,
   };
+}
+
+/** Another node may have put the match in play after the command was built. A waiting bet has no ticket. */
+function placed<Outcome extends { readonly status: string }>(outcome: Outcome): Outcome {
+  if (outcome.status === "accepted") return outcome;
+  throw new Error(
+    "The match is in play, so the bet waits for a decision. Do not place it again: see bets(customer).",
+  );
 }
 
 function readPick(value: unknown, name: string): string {

@@ -21,6 +21,7 @@ import {
   namesQuestion,
   questionOf,
   readAnswers,
+  recordNamed,
   verdictOf,
 } from "../questions.ts";
 import { Refusal } from "../refusal.ts";
@@ -90,7 +91,7 @@ function settleQuestion(book: Book, result: QuestionResult): Plan<SettledQuestio
   const readers = { question: read.id, answer: readAnswers, reason: readReason };
   const { question, answer, reason } = read.argumentOf("settle", result, readers);
   const game = gameNamed(book, question);
-  const verdict = { actor: SYSTEM, gameId: game.id, ...verdictOf(game, answer) };
+  const verdict = { actor: SYSTEM, gameId: game.id, ...verdictOf(recordNamed(book, question), answer) };
   const voided = game.status === "voided";
   const commands: Command[] =
     reason !== undefined && (voided || game.status === "settled")

@@ -19,7 +19,7 @@ const BETTORS = sized(500, 20);
 const GAMES = 100;
 const BANKROLL = 100_000_000_000;
 /** The short way leaves this spelling of the content type to fastify. */
-const FASTIFY_TYPE = "application/json; charset=utf-8";
+const FASTIFY_TYPE = "application/json; profile=any";
 
 export async function benchCarriers(): Promise<Row[]> {
   return [

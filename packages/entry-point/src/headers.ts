@@ -66,9 +66,12 @@ export function headersIn(lines: string): [name: string, value: string][] {
   return Array.from(lines.matchAll(/([^:]+): ([^\r]*)\r\n/gy), ([, name = "", value = ""]) => [name, value]);
 }
 
+/** No server behind the gateway reads a header of these names. */
+const USUAL_CONNECTION = /^(?:(?:keep-alive|close|te|upgrade|http2-settings)(?:, ?|$))+$/i;
+
 /** Whether `Connection` names headers of the request that must not be passed on. */
 export function namesHopHeaders(incoming: Incoming): boolean {
-  return !/^(?:keep-alive|close)$/i.test(incoming.header("connection") ?? "close");
+  return !USUAL_CONNECTION.test(incoming.header("connection") ?? "close");
 }
 
 /** No character that could forge a line in a log. */

@@ -17,14 +17,14 @@ it("reads a plain head, and says where its body lies", () => {
 
 it.each([
   ["an unfinished head", START],
-  ["chunks", `${START}Transfer-Encoding: chunked\r\n\r\n`],
+  ["compressed chunks", `${START}Transfer-Encoding: gzip, chunked\r\n\r\n`],
   ["both lengths", `${START}Content-Length: 2\r\nTransfer-Encoding: chunked\r\n\r\n`],
   ["a long body", `${START}Content-Length: 65537\r\n\r\n`],
   ["a long head", `${START}A: ${"a".repeat(8_192)}\r\n\r\n`],
   ["many headers", `${START}${Array.from({ length: 40 }, (_, at) => `A${at}: b\r\n`).join("")}\r\n`],
   ["a repeated header", `${START}HOST: b\r\n\r\n`],
   ["an expectation", `${START}Expect: 100-continue\r\n\r\n`],
-  ["an upgrade", `${START}Upgrade: h2c\r\n\r\n`],
+  ["an upgrade", `${START}Upgrade: websocket\r\n\r\n`],
   ["a closing connection", `${START}Connection: close\r\n\r\n`],
   ["no host", "GET / HTTP/1.1\r\n\r\n"],
   ["HTTP/1.0", "GET / HTTP/1.0\r\nHost: a\r\nConnection: keep-alive\r\n\r\n"],

@@ -213,7 +213,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   };
   started = services;
   const broadcaster = createBroadcaster(services, logger);
-  const requestLog = new RequestLog(logger, metrics.onResponse);
+  const requestLog = new RequestLog(logger, metrics.onResponse, metrics.onSlowBet);
   const app = await createApp(services, logger, requestLog);
   log.subscribe((event) => {
     if (event.type === "fatal") onFatal(event.error);

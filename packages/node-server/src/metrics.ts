@@ -28,6 +28,8 @@ export interface Metrics {
   readonly text: () => Promise<string>;
   /** Call this when a REST request was answered. */
   readonly onResponse: (method: string, route: string, status: number, seconds: number) => void;
+  /** Call this when a bet over REST has missed the fast path. */
+  readonly onSlowBet: (reason: string) => void;
   /** Call this when the node closes a WebSocket. The code is 1013 for a slow reader, and 1008 for a broken client. */
   readonly onSocketClosing: (code: number) => void;
 }
@@ -53,6 +55,12 @@ export function createMetrics(measured: Measured): Metrics {
     buckets: SECONDS,
     registers,
   });
+  const slowBets = new Counter({
+    name: "quorumbook_slow_path_bets_total",
+    help: "Bets and cash-outs over REST that missed the fast path, by reason",
+    labelNames: ["reason"],
+    registers,
+  });
   const closings = new Counter({
     name: "quorumbook_socket_closings_total",
     help: "WebSockets that the node closed, by code",
@@ -73,6 +81,7 @@ export function createMetrics(measured: Measured): Metrics {
       const ofMethod = getOrMake(ofRoute, method, () => new Map());
       getOrMake(ofMethod, status, () => requests.tally({ method, route, status })).observe(seconds);
     },
+    onSlowBet: (reason) => slowBets.inc({ reason }),
     onSocketClosing: (code) => closings.inc({ code }),
   };
 }

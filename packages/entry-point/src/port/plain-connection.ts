@@ -5,6 +5,7 @@ import type { Socket } from "node:net";
 import type { Handler, Incoming } from "../exchange.ts";
 import { HEADERS_TIMEOUT_MS } from "./limits.ts";
 import { PlainReply } from "./plain-reply.ts";
+import { readBody } from "./read-body.ts";
 import type { PlainHead, ReadHead } from "./read-head.ts";
 
 /** A body may follow its head within this time and in so many parts. Node's server has the limits for slower ones. */
@@ -28,7 +29,6 @@ interface Unfinished {
   readonly head: PlainHead;
   readonly parts: Buffer[];
   readonly timer: NodeJS.Timeout;
-  missingBytes: number;
 }
 
 export class PlainConnection {
@@ -80,28 +80,29 @@ export class PlainConnection {
 
   #readRequest(bytes: Buffer): void {
     const head = this.#socket.writableLength === 0 ? this.#port.readHead(bytes) : undefined;
-    const missingBytes = head === undefined ? 0 : head.headBytes + head.bodyBytes - bytes.length;
-    if (head === undefined || missingBytes < 0) this.#handOver(bytes);
-    else if (missingBytes === 0) this.#handle(head, bytes);
+    if (head === undefined) return this.#handOver(bytes);
+    const body = readBody(head, bytes);
+    if (body === "not plain") this.#handOver(bytes);
+    else if (body !== "unfinished") this.#handle(head, body);
     else {
       const parts = [bytes];
       const timer = setTimeout(() => this.#handOver(Buffer.concat(parts)), BODY_WAIT_MS);
-      this.#unfinished = { head, parts, timer, missingBytes };
+      this.#unfinished = { head, parts, timer };
     }
   }
 
-  #readBody(unfinished: Unfinished, bytes: Buffer): void {
-    const { head, parts, timer } = unfinished;
+  #readBody({ head, parts, timer }: Unfinished, bytes: Buffer): void {
     parts.push(bytes);
-    unfinished.missingBytes -= bytes.length;
-    if (unfinished.missingBytes > 0 && parts.length < BODY_PARTS_MAX) return;
+    const request = Buffer.concat(parts);
+    const body = readBody(head, request);
+    if (body === "unfinished" && parts.length < BODY_PARTS_MAX) return;
     clearTimeout(timer);
     this.#unfinished = undefined;
-    if (unfinished.missingBytes === 0) this.#handle(head, Buffer.concat(parts));
-    else this.#handOver(Buffer.concat(parts));
+    if (typeof body === "string") this.#handOver(request);
+    else this.#handle(head, body);
   }
 
-  #handle({ method, url, rawHeaders, headers, headBytes }: PlainHead, request: Buffer): void {
+  #handle({ method, url, rawHeaders, headers }: PlainHead, body: Buffer): void {
     if (this.#isNew) this.#socket.setTimeout(this.#port.idleMs + IDLE_GRACE_MS);
     this.#isNew = false;
     const incoming: Incoming = {
@@ -112,7 +113,7 @@ export class PlainConnection {
       header: (name) => headers.get(name),
     };
     this.#reply = new PlainReply(this.#socket, method, this.#port, this.#onAnswered);
-    this.#port.handle(incoming, request.subarray(headBytes), this.#reply);
+    this.#port.handle(incoming, body, this.#reply);
   }
 
   readonly #onAnswered = (): void => {

@@ -11,7 +11,7 @@ export interface PlainHead {
   readonly headers: ReadonlyMap<string, string>;
   /** The bytes of the head, with its empty line. */
   readonly headBytes: number;
-  readonly bodyBytes: number;
+  readonly bodyBytes: number | "chunked";
 }
 
 /** @returns undefined unless the bytes begin with a whole head in the plain form */
@@ -19,10 +19,8 @@ export type ReadHead = (bytes: Buffer) => PlainHead | undefined;
 
 /** Both are below the limits of Node's server, which refuses what is too long. */
 const HEAD_BYTES_MAX = 8_192;
-const BODY_BYTES_MAX = 65_536;
+export const PLAIN_BODY_BYTES_MAX = 65_536;
 const METHODS: ReadonlySet<string> = new Set(["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"]);
-/** Each of these changes where a request ends, or what becomes of its connection. */
-const NOT_PLAIN = ["transfer-encoding", "upgrade", "expect"];
 
 /**
  * Node does not document the parser, and a wrong call to it ends the process instead of throwing. So it is used only in
@@ -88,11 +86,11 @@ function readerOn({ HTTPParser, methods }: HttpCommon): ReadHead {
     url,
     _status,
     _message,
-    isUpgrade,
+    _isUpgrade,
     keepsAlive,
   ) => {
     const method = methods[number] ?? "";
-    const isPlain = major === 1 && minor === 1 && keepsAlive && !isUpgrade && METHODS.has(method);
+    const isPlain = major === 1 && minor === 1 && keepsAlive && METHODS.has(method);
     if (isPlain && rawHeaders !== undefined && url?.startsWith("/") === true)
       parsed = { method, url, rawHeaders };
     return STOP_AFTER_HEAD;
@@ -118,10 +116,16 @@ function plainHead(
   for (let at = 0; at + 1 < rawHeaders.length; at += 2)
     headers.set((rawHeaders[at] ?? "").toLowerCase(), rawHeaders[at + 1] ?? "");
   if (2 * headers.size !== rawHeaders.length || !headers.has("host")) return undefined;
-  if (NOT_PLAIN.some((name) => headers.has(name))) return undefined;
+  // Java's HttpClient offers h2c with every request, and Node's server ignores that offer too.
+  if (headers.has("expect") || (headers.get("upgrade") ?? "h2c") !== "h2c") return undefined;
+  const encoding = headers.get("transfer-encoding");
+  if (encoding !== undefined) {
+    const isChunked = encoding === "chunked" && !headers.has("content-length");
+    return isChunked ? { method, url, rawHeaders, headers, headBytes, bodyBytes: "chunked" } : undefined;
+  }
   const length = headers.get("content-length") ?? "0";
   const bodyBytes = Number(length);
-  if (!/^\d{1,5}$/.test(length) || bodyBytes > BODY_BYTES_MAX) return undefined;
+  if (!/^\d{1,5}$/.test(length) || bodyBytes > PLAIN_BODY_BYTES_MAX) return undefined;
   return { method, url, rawHeaders, headers, headBytes, bodyBytes };
 }
 

@@ -11,6 +11,7 @@ const mostly = <Value>(usual: fc.Arbitrary<Value>, rare: fc.Arbitrary<Value>, we
 const oneOf = (usual: string[], rare: string[], weight?: number) =>
   mostly(fc.constantFrom(...usual), fc.constantFrom(...rare), weight);
 
+const REFUSAL = /HTTP\/1\.1 4\d\d .*\r\nConnection: close\r\n\r\n$/;
 const HIDDEN = "GET /hidden HTTP/1.1\r\nHost: a\r\n\r\n";
 const lineEnd = oneOf(["\r\n"], ["\n", "\r", "\r\r\n", "\r\n ", "\r\n\t", "\n\r"], 150);
 
@@ -98,17 +99,41 @@ const body = fc.constantFrom(
   `0\r\n\r\n${HIDDEN}`,
 );
 
+const chunkedBody = fc
+  .array(
+    fc.tuple(
+      oneOf(["#", "00#"], ["#;a=b", "# ", " #", "0x#", "0000#", "1", "ff", "", "-#"], 20),
+      lineEnd,
+      body.filter((text) => text !== ""),
+      lineEnd,
+    ),
+    { maxLength: 3 },
+  )
+  .map((chunks) =>
+    chunks.map(
+      ([size, first, text, last]) => size.replace("#", text.length.toString(16)) + first + text + last,
+    ),
+  )
+  .chain((chunks) =>
+    oneOf(["0\r\n\r\n"], ["0\r\nA: b\r\n\r\n", "0\n\n", "0\r\n", `0\r\n\r\n${HIDDEN}`]).map(
+      (end) => chunks.join("") + end,
+    ),
+  );
+const chunkedHeaders = oneOf(
+  ["Transfer-Encoding: chunked", "Transfer-Encoding: chunked\r\nConnection: Upgrade\r\nUpgrade: h2c"],
+  ["Transfer-Encoding: chunked\t", "Transfer-Encoding:\tchunked ", "Transfer-Encoding: chunked,"],
+).map((header) => [header]);
+
 const request = fc
   .tuple(
     requestLine,
     oneOf(["Host: a"], ["A: b"], 30),
     usualHeaders,
     mostly<string[]>(fc.constant([]), fc.array(rareHeader, { maxLength: 2 }), 6),
-    lengthHeaders,
     fc.array(lineEnd, { minLength: 14, maxLength: 14 }),
-    body,
+    mostly<[string[], string]>(fc.tuple(lengthHeaders, body), fc.tuple(chunkedHeaders, chunkedBody), 3),
   )
-  .map(([line, host, usual, rare, lengths, ends, text]) => {
+  .map(([line, host, usual, rare, ends, [lengths, text]]) => {
     const headers = [
       host,
       ...usual,
@@ -166,6 +191,9 @@ it("the plain reader and Node's server read all bytes alike", { timeout: 3_600_0
   await fc.assert(
     fc.asyncProperty(packets, async (sent) => {
       const [plain, node] = [await outcomeAt(ports[0], sent), await outcomeAt(ports[1], sent)];
+      // After an ignored upgrade, Node's server drops a malformed head without its refusal. A new parser refuses it.
+      if (node.requests.some((text) => text.includes('"h2c"')) && !REFUSAL.test(node.received))
+        plain.received = plain.received.replace(REFUSAL, "");
       expect(plain).toEqual(node);
       handled += node.requests.length;
       if (node.received.includes("HTTP/1.1 400")) refused += 1;

@@ -91,6 +91,7 @@ class RequestStream {
       url,
       headers,
       socket: this.#peer,
+      isStreamed: true,
       bodyBytes: body.length,
       readBody: () => Buffer.from(body, "latin1"),
       answer: (status, answerHeaders, text) => {

@@ -16,11 +16,16 @@ import { ShortReply } from "./short-reply.ts";
 /** A request and the way back, whether it has come on a stream or to one of the two HTTP servers. */
 export interface Exchange extends Pick<RouteRequest, "method" | "url" | "headers" | "socket"> {
   readonly bodyBytes: number;
+  /** Whether it has come on a stream from the gateway. */
+  readonly isStreamed?: true;
   /** It is called only for a caller who was admitted. */
   readBody(): Buffer | Promise<Buffer>;
   /** @param headers names and values in turn, without those of the connection and of the body's length */
   answer(status: number, headers: readonly string[], body: string | Buffer): void;
 }
+
+/** OkHttp and .NET add the charset by default. */
+const JSON_IN_UTF8 = /^application\/json(?:; ?charset=(?:utf-8|"utf-8"))?$/i;
 
 export class ShortWay {
   readonly #app: App;
@@ -85,6 +90,7 @@ export class ShortWay {
     }
     exchange.answer(reply.statusCode, reply.headers, body);
     this.#log.answered(reply, request.deadline.elapsedMs);
+    if (exchange.isStreamed !== true) this.#log.missedFastPath(request, "no_stream");
   }
 }
 
@@ -92,7 +98,7 @@ export class ShortWay {
 function hasPlainBody({ method, headers, bodyBytes }: Exchange): boolean {
   const type = headers["content-type"];
   if (method === "GET" || type === undefined) return bodyBytes === 0;
-  return type === "application/json" && bodyBytes <= BODY_BYTES_MAX;
+  return (type === "application/json" || JSON_IN_UTF8.test(type)) && bodyBytes <= BODY_BYTES_MAX;
 }
 
 /** The order is fastify's, and decides which of several faults is named. */

@@ -1,20 +1,35 @@
 // Records each answered request in the metrics and the log.
 import { AUTH_SERVER } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
-import type { RouteReply } from "./route-request.ts";
+import type { RouteReply, RouteRequest } from "./route-request.ts";
 
 /** A request that takes longer is worth a line in the log. */
 const SLOW_MS = 1_000;
 
 export type OnAnswered = (method: string, route: string, status: number, seconds: number) => void;
 
+/** `no_stream`: it came as an HTTP request of its own. `body`: only fastify can read its content type or encoding. */
+export type SlowPathReason = "no_stream" | "body";
+
+const BET_ROUTE = /^\/api\/(?:bets|multiples)(?:\/:id\/cash-out)?$/;
+
 export class RequestLog {
   readonly #logger: FastifyBaseLogger;
   readonly #onAnswered: OnAnswered;
+  readonly #onSlowBet: (reason: SlowPathReason) => void;
 
-  constructor(logger: FastifyBaseLogger, onAnswered: OnAnswered) {
+  constructor(
+    logger: FastifyBaseLogger,
+    onAnswered: OnAnswered,
+    onSlowBet: (reason: SlowPathReason) => void,
+  ) {
     this.#logger = logger;
     this.#onAnswered = onAnswered;
+    this.#onSlowBet = onSlowBet;
+  }
+
+  missedFastPath({ method, routeOptions }: RouteRequest, reason: SlowPathReason): void {
+    if (method === "POST" && BET_ROUTE.test(routeOptions.url ?? "")) this.#onSlowBet(reason);
   }
 
   answered(reply: RouteReply, ms: number): void {

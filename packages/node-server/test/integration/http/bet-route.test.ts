@@ -15,7 +15,7 @@ import {
 } from "../../support/memory-node.ts";
 
 /** A type that means the same, and that the short way leaves to fastify. */
-const TO_FASTIFY = { "content-type": "application/json; charset=utf-8" };
+const TO_FASTIFY = { "content-type": "application/json; profile=any" };
 /** Headers that depend on the connection, on the time, or on which of two requests came first. */
 const MAY_DIFFER = ["book-replay", "date", "content-length", "x-request-id", "book-index"];
 

@@ -84,6 +84,7 @@ export {
   spanOf,
   type Validity,
 } from "./findings.ts";
+export { routeHint } from "./route-hint.ts";
 export { limitLookups } from "./limit-lookups.ts";
 export { describeList } from "./list/describe-list.ts";
 export { Finding } from "./list/finding.ts";

@@ -32,6 +32,10 @@ export interface Caller {
   readonly isProved: boolean;
 }
 
+const NEEDS_LOGIN =
+  "This route needs a login, not an API key. Send the access token from POST /api/auth/login.";
+const EXPIRED = "The access token has expired. Get a new one with POST /api/auth/refresh, or log in again.";
+
 const BEARER = /^Bearer +(?<token>[A-Za-z0-9._~+/=-]+) *$/i;
 
 /** Enforces each route's `access`. Call it before adding the routes. */
@@ -43,7 +47,7 @@ export function authenticateCallers(app: Server, services: Services): void {
     const scope = declared.access === "admin" ? declared.scope : undefined;
     const token = BEARER.exec(request.headers.authorization ?? "")?.groups?.token ?? "";
     const caller =
-      (scope && (await holderOfKey(services, token, scope))) ?? (await authenticate(services, token));
+      (scope && (await holderOfKey(services, token, scope))) ?? (await authenticate(services, token, scope));
     const detail = whyForbidden(declared, caller.user.role, services.guards);
     if (detail !== undefined) {
       recordRefusal(services, request, caller.user.id);
@@ -77,17 +81,28 @@ async function holderOfKey(
 /**
  * Reads session and account from the store, so an ended session or a new role takes effect at once.
  *
- * @throws ProblemError `unauthenticated`, the same for every reason
+ * @throws ProblemError `unauthenticated`. It names only an API key, and the expiry of an otherwise valid token
  */
 async function authenticate(
   { accessTokens, accounts, sessions, secondFactors }: Services,
   token: string,
+  scope: Scope | undefined,
 ): Promise<Caller> {
-  const claim = await accessTokens.verify(token);
+  if (token.startsWith("qbk_"))
+    throw new ProblemError({
+      ...UNAUTHENTICATED,
+      detail:
+        scope === undefined
+          ? NEEDS_LOGIN
+          : `This route needs a login, or a valid API key of the scope ${scope}.`,
+    });
+  const valid = await accessTokens.verify(token);
+  const claim = valid ?? (await accessTokens.verify(token, true));
   if (claim === undefined) throw new ProblemError(UNAUTHENTICATED);
   const { userId, sessionId } = claim;
   const owner = await sessions.findOwner(sessionId, accounts.clock());
   if (owner?.user.id !== userId || owner.user.disabled) throw new ProblemError(UNAUTHENTICATED);
+  if (valid === undefined) throw new ProblemError({ ...UNAUTHENTICATED, detail: EXPIRED });
   const { user, isProved } = owner;
   return { user: { ...user, role: secondFactors.roleIn(user, isProved) }, sessionId, isProved };
 }

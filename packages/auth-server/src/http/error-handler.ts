@@ -1,4 +1,5 @@
 // Turns every error into problem+json. It names the client's mistakes and hides internal failures.
+import { routeHint } from "@quorumbook/server-kit";
 import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
 import { SiteEndedError } from "../storage/ended/site-ended-error.ts";
 import { StoreError } from "../errors.ts";
@@ -61,12 +62,17 @@ export function errorHandler(onFatal: (error: Error) => void) {
       reply.raw.shouldKeepAlive = true;
     }
     const hasNoRoute = request.is404 && BODY_FAULTS.has(refusal.code);
-    return sendProblem(reply, hasNoRoute ? NOT_FOUND : refusal);
+    return hasNoRoute ? notFound(reply) : sendProblem(reply, refusal);
   };
 }
 
 export function notFound(reply: FastifyReply): FastifyReply {
-  return sendProblem(reply, NOT_FOUND);
+  const detail = routeHint(reply.request, (method, url) => {
+    const found = reply.server.findRoute({ method, url });
+    // The page's files are served by a wildcard, which matches every path.
+    return found !== null && !("*" in found.params);
+  });
+  return sendProblem(reply, detail === undefined ? NOT_FOUND : { ...NOT_FOUND, detail });
 }
 
 function refusalOf(error: FastifyError | Error): Refusal {

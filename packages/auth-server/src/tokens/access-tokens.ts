@@ -8,7 +8,7 @@ import {
   jwtVerify,
   SignJWT,
 } from "jose";
-import { JOSEError } from "jose/errors";
+import { JOSEError, JWTExpired } from "jose/errors";
 import { type Clock, parseUserId, type UserId } from "../units.ts";
 import type { User } from "../contract/user.ts";
 import type { SessionToken } from "./refresh-tokens.ts";
@@ -48,8 +48,8 @@ export interface AccessTokens {
   ): Promise<IssuedToken>;
   /** Issues a token with which this server reads the book. It has no session, so this server itself refuses it. */
   issueOwn(role: User["role"]): Promise<string>;
-  /** Returns undefined for every invalid token. */
-  verify(token: string): Promise<TokenSession | undefined>;
+  /** Returns undefined for every invalid token. @param mayBeExpired only to explain a refusal, never to grant access */
+  verify(token: string, mayBeExpired?: boolean): Promise<TokenSession | undefined>;
   jwks(): { keys: PublicJwk[] };
   /** Takes over keys that were added or removed on disk. */
   replaceKeys(keys: readonly SigningKey[]): void;
@@ -107,7 +107,7 @@ export function createAccessTokens(
       return { accessToken: await sign(id, { ...claims, ...proof }, now, expiresIn), expiresIn };
     },
     issueOwn: (role) => sign(AUTH_SERVER, { role }, Math.floor(clock() / 1000), OWN_LIFETIME),
-    async verify(token) {
+    async verify(token, mayBeExpired = false) {
       try {
         const { payload } = await jwtVerify(token, currentVerifier(), {
           algorithms: ["EdDSA"],
@@ -115,6 +115,10 @@ export function createAccessTokens(
           audience,
           requiredClaims: ["sub", "exp", "sid"],
           currentDate: new Date(clock()),
+        }).catch((error: unknown) => {
+          // jose checks the expiry last.
+          if (mayBeExpired && error instanceof JWTExpired) return error;
+          throw error;
         });
         const userId = parseUserId(payload.sub ?? "");
         const { sid } = payload;

@@ -79,7 +79,8 @@ describe("me", () => {
       "signed with the public key": `Bearer ${hmac}`,
       "of another issuer": `Bearer ${await signed(server, { ...claims, iss: "else" })}`,
       "for another audience": `Bearer ${await signed(server, { ...claims, aud: "else" })}`,
-      expired: `Bearer ${await signed(server, { ...claims, exp: NOW })}`,
+      "expired, for another audience": `Bearer ${await signed(server, { ...claims, aud: "else", exp: NOW })}`,
+      "expired, of no session": `Bearer ${await signed(server, { ...claims, sid: "0", exp: NOW })}`,
       "without an end": `Bearer ${await signed(server, { ...claims, exp: undefined })}`,
       "of nobody": `Bearer ${await signed(server, { ...claims, sub: "99" })}`,
       "of no session": `Bearer ${await signed(server, CLAIMS)}`,
@@ -104,7 +105,19 @@ describe("me", () => {
     server.clock.advance(59_000);
     expect((await server.get(ME, { headers: bearer })).statusCode).toBe(200);
     server.clock.advance(1_000);
-    expect((await server.get(ME, { headers: bearer })).statusCode).toBe(401);
+    const response = await server.get(ME, { headers: bearer });
+    expect(refusalOf(response)).toEqual(refused(401, "unauthenticated"));
+    expect(response.body).toContain("has expired");
+  });
+
+  it.each([
+    [ME, 401, "needs a login, not an API key"],
+    [`${ME}/`, 404, "Remove the trailing slash"],
+    ["/api/auth/login", 404, "takes POST, not GET"],
+    ["/internal/audit", 404, "No route has this method and path"],
+  ])("explains GET %s with an API key", async (path, status, words) => {
+    const response = await (await testServer()).get(path, { headers: { authorization: "Bearer qbk_abc" } });
+    expect([response.statusCode, response.body]).toEqual([status, expect.stringContaining(words)]);
   });
 
   it("refuses a disabled user's token at once", async () => {

@@ -56,7 +56,7 @@ import { answerClientError } from "../http/client-error.ts";
 import { docsRoutes } from "./docs-routes.ts";
 import { parseJsonBody } from "../http/json-body.ts";
 import { operationRoutes } from "./operation-routes.ts";
-import { NOT_FOUND, refusalOf, refuse, refuseFor } from "../http/problem.ts";
+import { NOT_FOUND, notFound, refusalOf, refuse, refuseFor } from "../http/problem.ts";
 import { partReader } from "../http/read-part.ts";
 import { addRequestHooks } from "../http/request-hooks.ts";
 import { REQUEST_ID_HEADER, requestIdOf } from "../http/request-id.ts";
@@ -135,12 +135,16 @@ export async function createApp(
       reply.removeHeader("connection");
       reply.raw.shouldKeepAlive = true;
     }
-    const isUnknownRoute = request.is404 && BODY_FAULTS.has(refusal?.code ?? "");
-    return reply.send(isUnknownRoute ? refuse(reply, NOT_FOUND) : refuseFor(error, reply, services));
+    const isUnknownRoute = refusal === NOT_FOUND || (request.is404 && BODY_FAULTS.has(refusal?.code ?? ""));
+    return reply.send(
+      isUnknownRoute ? refuse(reply, notFound(request, app.routeTable)) : refuseFor(error, reply, services),
+    );
   });
   app.setNotFoundHandler((request, reply) => {
     const isPreflight = allowOrigin(request, reply, services.apiOrigins);
-    return isPreflight ? reply.code(204).send() : reply.send(refuse(reply, NOT_FOUND));
+    return isPreflight
+      ? reply.code(204).send()
+      : reply.send(refuse(reply, notFound(request, app.routeTable)));
   });
   addRequestHooks(app, services, log);
   app.decorate("routeTable", new RouteTable());

@@ -4,6 +4,7 @@ import { createNodeFront } from "../front/node-front.ts";
 import { createSocketGate } from "../front/socket-gate.ts";
 import { createUwsFront } from "../front/uws-front.ts";
 import type { App } from "../app/app.ts";
+import { userAgentOf } from "../http/authorize.ts";
 import type { RequestLog } from "../http/request-log.ts";
 import type { Metrics } from "../metrics.ts";
 import type { Services } from "../services.ts";
@@ -30,9 +31,10 @@ export function createFront(
       ? createNodeFront(app, services, requestLog, gate)
       : createUwsFront(uws, app, services, requestLog, gate);
   front.sockets.onConnection(
-    (connection, { peer, forwardedFor }) =>
+    (connection, { peer, forwardedFor, userAgent }) =>
       new Session(connection, {
         address: services.addressOf(peer, forwardedFor),
+        userAgent: userAgentOf(userAgent),
         services,
         broadcaster,
         now,

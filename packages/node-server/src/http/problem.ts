@@ -6,7 +6,8 @@ import { archiveRefusal } from "../contract/archive-refusals.ts";
 import { INTERNAL_ERROR, PROBLEMS, ProblemError, type Refusal } from "../contract/problem-codes.ts";
 import { withClockNote } from "../replication/book/book-time.ts";
 import type { Services } from "../services.ts";
-import { type RouteReply, setHeaders } from "./route-request.ts";
+import { type RouteReply, type RouteRequest, setHeaders } from "./route-request.ts";
+import type { RouteTable } from "./route-table.ts";
 import { withNextCall } from "./with-next-call.ts";
 import { withOutcomes } from "./with-outcomes.ts";
 
@@ -39,6 +40,12 @@ export function refuseFor(error: unknown, reply: RouteReply, services: Services)
 }
 
 export const NOT_FOUND: Refusal = { code: "not_found", detail: "There is nothing at this address." };
+
+/** Names a wrong method or a trailing slash, if the request has one. */
+export function notFound(request: RouteRequest, routes: RouteTable): Refusal {
+  const detail = kit.routeHint(request, (method, path) => routes.has(method, path));
+  return detail === undefined ? NOT_FOUND : { ...NOT_FOUND, detail };
+}
 
 /** A write that failed inside the node may already be committed. */
 export const FAILED_WRITE: Refusal = {

@@ -8,7 +8,15 @@ import { ProblemError } from "../contract/problem-codes.ts";
 import { type Identity, unauthenticated } from "../security/identity.ts";
 import { admitsRepair, MACHINE_OWNER } from "../security/machine-owner.ts";
 import type { Asker, Services } from "../services.ts";
-import { addressOf, authorize, identify, recordExport, refuseStranger } from "./authorize.ts";
+import {
+  addressOf,
+  authorize,
+  identify,
+  originOf,
+  recordExport,
+  refuseStranger,
+  routeOf,
+} from "./authorize.ts";
 import { compress } from "./compress.ts";
 import { rejectionProblem } from "../contract/rejection-problem.ts";
 import { indexOf, isKey } from "./request-headers.ts";
@@ -23,7 +31,7 @@ export function admit(reply: RouteReply, services: Services): Promise<void> | un
   setHeaders(reply, SECURITY_HEADERS);
   reply.header(REQUEST_ID_HEADER, request.id);
   if (bookId !== undefined) reply.header("book-id", bookId);
-  const { guard, internal = false } = request.routeOptions.config;
+  const { guard, secondPerson, internal = false } = request.routeOptions.config;
   if (!internal) allowOrigin(request, reply, services.apiOrigins);
   if (guard === undefined || guard.access === "anyone") {
     if (!internal) rates.takeOfAddress(addressOf(request, services));
@@ -35,7 +43,8 @@ export function admit(reply: RouteReply, services: Services): Promise<void> | un
     return undefined;
   }
   const admitAs = (identity: Identity): undefined => {
-    authorize(request, services, identity, guard);
+    const action = { route: routeOf(request), guard, secondPerson };
+    authorize(services, identity, action, () => originOf(request, services));
     rates.take(identity.userId);
     request.identity = identity;
     const keyEndsAt = programKeys.endsSoon(identity);

@@ -26,6 +26,8 @@ export interface FoundRoute {
   readonly query: object;
 }
 
+const TRAILING_SLASH = /^[^?]*\/(?:\?|$)/;
+
 export class RouteTable {
   /** This is fastify's own router, so both ways read an address alike. */
   readonly #router = createRouter();
@@ -35,9 +37,15 @@ export class RouteTable {
     this.#router.on(method as HTTPMethod, url, () => undefined, route);
   }
 
+  has(method: HTTPMethod, path: string): boolean {
+    return this.#router.find(method, path) !== null;
+  }
+
   /** @returns undefined if the request is left to fastify */
   find(method: string, url: string): FoundRoute | undefined {
     const found = this.#router.find(method as HTTPMethod, url);
+    // A trailing slash reads as an empty parameter. Fastify names that mistake.
+    if (TRAILING_SLASH.test(url)) return undefined;
     const route = found?.store as ServedRoute | null | undefined;
     return found && route ? { route, params: found.params, query: found.searchParams } : undefined;
   }

@@ -31,7 +31,15 @@ export function isStaff({ role, isStaffAsBettor }: Identity): boolean {
   return role !== "bettor" || isStaffAsBettor === true;
 }
 
-/** Missing, malformed, forged and expired tokens all get this refusal, so it reveals nothing. */
+/** Only for a token that is valid in every other way. */
+export function expiredToken(): ProblemError {
+  return new ProblemError({
+    code: "unauthenticated",
+    detail: "The access token has expired. Get a new one with POST /api/auth/refresh, or log in again.",
+  });
+}
+
+/** Missing, malformed, forged and revoked tokens all get this refusal, so it reveals nothing. */
 export function unauthenticated(cause?: unknown): ProblemError {
   return new ProblemError(
     { code: "unauthenticated", detail: "Send a valid access token: Authorization: Bearer …" },

@@ -5,17 +5,18 @@ import {
   createRemoteJWKSet,
   type CryptoKey,
   customFetch,
+  decodeProtectedHeader,
   errors,
   type FetchImplementation,
   type JWK,
   jwksCache,
   type JWSHeaderParameters,
   jwtVerify,
-  type JWTVerifyResult,
+  type JWTPayload,
   type RemoteJWKSet,
 } from "jose";
 import { ProblemError } from "../contract/problem-codes.ts";
-import { type Identity, unauthenticated } from "./identity.ts";
+import { expiredToken, type Identity, unauthenticated } from "./identity.ts";
 import { PROGRAM_KEY, type ProgramKeys } from "./program-keys.ts";
 import { ROLES } from "./roles.ts";
 
@@ -216,6 +217,7 @@ export class TokenVerifier {
     this.#refuseRevoked(identity);
     // The key may have been withdrawn during the check.
     if (!this.#isKnown(identity.keyId)) throw unauthenticated();
+    if (identity.expiresAt <= now) throw expiredToken();
     this.#signers.add(identity.keyId);
     this.#cache.set(token.slice(-NAME_LENGTH), { token, identity });
     if (++this.#added % TRIM_EVERY === 0) this.#trim(now);
@@ -243,8 +245,12 @@ export class TokenVerifier {
         audience,
         requiredClaims: ["sub", "exp", "iat"],
         currentDate: new Date(now),
+      }).catch((error: unknown) => {
+        // jose checks the expiry last. The caller refuses it, after the checks that remain.
+        if (!(error instanceof errors.JWTExpired)) throw error;
+        return { payload: error.payload, protectedHeader: decodeProtectedHeader(token) };
       });
-      return identityOf(verified);
+      return identityOf(verified.payload, verified.protectedHeader.kid);
     } catch (error) {
       throw error instanceof ProblemError ? error : unauthenticated(error);
     }
@@ -271,7 +277,7 @@ export class TokenVerifier {
   }
 }
 
-function identityOf({ payload, protectedHeader: { kid: keyId = "" } }: JWTVerifyResult): Identity {
+function identityOf(payload: JWTPayload, keyId = ""): Identity {
   const { sub, role: claimed, staff, unproved, iat = 0, exp = 0, sid } = payload;
   const role = ROLES.find((known) => known === claimed);
   if (role === undefined || typeof sub !== "string") throw unauthenticated();

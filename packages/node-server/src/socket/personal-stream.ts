@@ -20,6 +20,8 @@ export class PersonalStream {
   readonly #outbox: Outbox;
   readonly #context: SessionContext;
   #identity: Identity | undefined;
+  /** The token of `identity`. It proves the user to the access log. */
+  token = "";
   #expiry: NodeJS.Timeout | undefined;
 
   constructor(session: Session, outbox: Outbox, context: SessionContext) {
@@ -38,7 +40,7 @@ export class PersonalStream {
    *
    * @param from the last personal index that the client has seen, if it wants a replay
    */
-  begin(identity: Identity, from: number | undefined): void {
+  begin(identity: Identity, token: string, from: number | undefined): void {
     const { services, broadcaster, now } = this.#context;
     const { userId, role, scope, expiresAt } = identity;
     if (this.#identity !== undefined) broadcaster.catchUp(this.#identity.userId);
@@ -46,6 +48,7 @@ export class PersonalStream {
     // Flush pending messages to the user's other connections. This one gets them in its replay or snapshot.
     broadcaster.catchUp(userId);
     this.#identity = identity;
+    this.token = token;
     const index = services.gateway.index;
     this.#outbox.send(messageText({ type: "authenticated", userId, role, index }));
     if (from !== undefined && hasOwnStream(identity)) this.#resume(userId, from, index);

@@ -31,6 +31,7 @@ const INTERNAL_FAILURE = 1011;
 export interface SessionContext {
   /** The client's address. Rate limits are counted for each address. */
   readonly address: string;
+  readonly userAgent?: string;
   readonly services: Services;
   readonly broadcaster: Broadcaster;
   /** Milliseconds since 1970. */
@@ -226,15 +227,19 @@ export class Session implements ConnectionListener {
       this.#refuseToken(error);
       return;
     }
-    if (verified instanceof Promise) void this.#authenticateLater(verified, from);
-    else this.#personal.begin(verified, from);
+    if (verified instanceof Promise) void this.#authenticateLater(verified, token, from);
+    else this.#personal.begin(verified, token, from);
   }
 
-  async #authenticateLater(verified: Promise<Identity>, from: number | undefined): Promise<void> {
+  async #authenticateLater(
+    verified: Promise<Identity>,
+    token: string,
+    from: number | undefined,
+  ): Promise<void> {
     this.#queue = [];
     try {
       const identity = await verified.catch((error: unknown) => this.#refuseToken(error));
-      if (identity !== undefined && this.#outbox.isOpen) this.#personal.begin(identity, from);
+      if (identity !== undefined && this.#outbox.isOpen) this.#personal.begin(identity, token, from);
       const waiting = this.#queue;
       this.#queue = undefined;
       for (const message of waiting) this.#onMessage(message);

@@ -5,9 +5,8 @@ import type { PlaceBetMessage } from "./socket-messages.ts";
 import { betCommand, placedBy } from "../features/bets/bet-command.ts";
 import { BET_ROUTES } from "../features/bets/contract.ts";
 import { rejectionProblem } from "../contract/rejection-problem.ts";
-import { unauthenticated } from "../security/identity.ts";
-import { requireRole } from "../security/roles.ts";
-import { requireScope } from "../security/scopes.ts";
+import { authorize } from "../http/authorize.ts";
+import { expiredToken, unauthenticated } from "../security/identity.ts";
 import { asReplay, betConfirmedText, betGame, betRejectedText, betWaitingText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
 import type { PersonalStream } from "./personal-stream.ts";
@@ -16,6 +15,9 @@ import { withOutcomes } from "../http/with-outcomes.ts";
 
 /** At most this many bets of one connection may wait for their commit. */
 const WAITING_MAX = 1_024;
+
+const ROUTE = "POST /api/bets";
+const PLACE_BET = { route: ROUTE, guard: BET_ROUTES[ROUTE], secondPerson: BET_ROUTES[ROUTE].secondPerson };
 
 const TOO_MANY: Refusal = {
   code: "overloaded",
@@ -43,16 +45,15 @@ export class SocketBets {
   /** Places a bet. It never throws, so the client always gets an answer. */
   async place(message: PlaceBetMessage): Promise<void> {
     const { requestId } = message;
-    const { services, now, onError } = this.#context;
-    const { identity } = this.#personal;
+    const { services, now, onError, address, userAgent = "" } = this.#context;
+    const { identity, token } = this.#personal;
     this.#waiting += 1;
     try {
-      if (identity === undefined || identity.expiresAt <= now()) throw unauthenticated();
-      const guard = BET_ROUTES["POST /api/bets"];
-      if (identity.scope !== undefined)
-        requireScope(services.programKeys.use(identity.keyId), guard.scopes, "POST /api/bets");
-      requireRole(identity.role, guard, true);
-      services.secondPerson.refuseStaff(identity);
+      if (identity === undefined || services.isRevoked(identity)) throw unauthenticated();
+      if (identity.expiresAt <= now())
+        throw identity.scope === undefined ? expiredToken() : unauthenticated();
+      const current = identity.scope === undefined ? identity : services.programKeys.use(identity.keyId);
+      authorize(services, current, PLACE_BET, () => ({ address, userAgent, token }));
       if (this.#waiting > WAITING_MAX) throw new ProblemError(TOO_MANY);
       services.rates.take(identity.userId);
       const command = betCommand(message, {

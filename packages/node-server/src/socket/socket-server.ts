@@ -37,6 +37,7 @@ export interface Handshake {
   readonly forwardedFor: string | undefined;
   readonly origin: string | undefined;
   readonly host: string | undefined;
+  readonly userAgent?: string | undefined;
 }
 
 /** The HTTP answer to a refused upgrade. */

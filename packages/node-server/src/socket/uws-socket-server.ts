@@ -56,6 +56,7 @@ export class UwsSocketServer implements SocketServer {
           forwardedFor: header("x-forwarded-for"),
           origin: header("origin"),
           host: header("host"),
+          userAgent: header("user-agent"),
         };
         const release = gate.admit(handshake);
         if (typeof release !== "function") {

@@ -56,16 +56,16 @@ export class WsSocketServer implements SocketServer {
       refuse(socket, this.#gate.refuse("elsewhere"));
       return;
     }
-    const { origin, host, "x-forwarded-for": forwardedFor } = request.headers;
+    const { origin, host, "x-forwarded-for": forwardedFor, "user-agent": userAgent } = request.headers;
     const peer = request.socket.remoteAddress;
-    const handshake = { peer, forwardedFor: forwardedFor?.toString(), origin, host };
+    const handshake = { peer, forwardedFor: forwardedFor?.toString(), origin, host, userAgent };
     const refusal = this.#open(request, socket, head, handshake);
     if (refusal !== undefined) refuse(socket, refusal);
   }
 
   #takeOver({ incoming, client, head, forwardedFor }: LocalUpgrade, peer: string): boolean {
-    const { origin, host } = incoming.headers;
-    const refusal = this.#open(incoming, client, head, { peer, forwardedFor, origin, host });
+    const { origin, host, "user-agent": userAgent } = incoming.headers;
+    const refusal = this.#open(incoming, client, head, { peer, forwardedFor, origin, host, userAgent });
     if (refusal?.status === 503) return false;
     if (refusal !== undefined) refuse(client, refusal);
     return true;

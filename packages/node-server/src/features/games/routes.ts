@@ -69,7 +69,9 @@ export function gameRoutes(app: App, services: Services): void {
         if (outcome.status !== "rejected" || outcome.rejection.code !== "idempotency_conflict") break;
         applied = await gateway.submit(spelling, deadline);
       }
-      return gameNow(services, accepted(reply, applied).gameId);
+      const id = accepted(reply, applied).gameId;
+      const warnings = body.pricing?.odds === undefined ? [] : [...machine.book.pricingWarnings(id)];
+      return { ...gameNow(services, id), ...(warnings.length > 0 && { warnings }) };
     },
     "POST /api/games/:id/suspend": changeBy("suspendGame"),
     async "POST /api/games/:id/resume"({ params, body: { keepPrices, ...body } }, { submit, fromFeed }) {

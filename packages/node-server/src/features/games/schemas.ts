@@ -201,7 +201,9 @@ export const GameAnswer = closed({
   line: Type.Optional(Line),
   period: Type.Optional(Period),
   places: Type.Optional(Count),
-  warnings: Type.Optional(Type.Array(Type.String(), { description: "Only in the answer to new prices" })),
+  warnings: Type.Optional(
+    Type.Array(Type.String(), { description: "Only in the response to a new game or new prices" }),
+  ),
   priceVersion: Type.Optional(Count),
   pricesValidUntil: Type.Optional(Time),
   pricedBy: Type.Optional(PricedBy),

@@ -1,10 +1,11 @@
 // The books that a release's unit tests made. Each must replay for ever as it did with that release.
 
-import { createHash } from "node:crypto";
+import { createHash, hash as hashOf } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type * as Core from "@quorumbook/betting-core";
 import type { Noted } from "./recorder.ts";
+import { releasesWith, storedText } from "./releases.ts";
 
 type Library = Pick<typeof Core, "createBook" | "decodeLogged">;
 
@@ -21,6 +22,23 @@ export interface RecordedBook {
 }
 
 type Unplayed = Omit<RecordedBook, "digest">;
+
+const newBooks = new Map<string, RecordedBook[]>();
+
+/**
+ * The books of a release, without those that an earlier release has with the same input and responses. An equal digest is
+ * not enough: most such books open at another version, and so run other rules.
+ */
+export function booksNewIn(release: string): RecordedBook[] {
+  if (newBooks.size === 0) {
+    const seen = new Set<string>();
+    const isNew = ({ config, log, digest }: RecordedBook): boolean =>
+      seen.size < seen.add(hashOf("sha256", JSON.stringify([config, log, digest]))).size;
+    for (const each of releasesWith("books.json.br"))
+      newBooks.set(each, (JSON.parse(storedText(each, "books.json.br")) as RecordedBook[]).filter(isNew));
+  }
+  return newBooks.get(release) ?? [];
+}
 
 /** Reads what the recorder has noted, and replays it with the release's library. */
 export function booksNotedIn(folder: string, released: Library): RecordedBook[] {

@@ -23,7 +23,17 @@ const ENTRIES_MAX = 12;
 export function samplesOf(released: Library, books: readonly RecordedBook[]): Sample[] {
   const version = released.BOOK_VERSION;
   const samples = new Map<string, Sample>();
+  const sampled = new Set<string>();
+  const hasNewField = (hex: string): boolean => {
+    const command = sampled.has(hex) ? undefined : commandOf(released, hex);
+    if (command !== undefined && fieldsOf(command).some(({ name }) => !samples.has(name))) return true;
+    sampled.add(hex);
+    return false;
+  };
   for (const recorded of books.toSorted((one, other) => one.log.length - other.log.length)) {
+    // Only a field without a sample is worth a replay, and most books have none.
+    const length = 1 + recorded.log.slice(0, ENTRIES_MAX).findLastIndex(([, , , hex]) => hasNewField(hex));
+    if (length === 0) continue;
     const config = recorded.config && { ...recorded.config, version };
     const log: [Core.Command, Core.Entry][] = [];
     const replay = (library: Library, length: number): Core.Book => {
@@ -32,16 +42,15 @@ export function samplesOf(released: Library, books: readonly RecordedBook[]): Sa
       return book;
     };
     const book = replay(released, 0);
-    for (const [index, at, , hex] of recorded.log.slice(0, ENTRIES_MAX)) {
+    for (const [index, at, , hex] of recorded.log.slice(0, length)) {
       const command = commandOf(released, hex);
       if (command === undefined) continue;
       const [entry, before] = [{ index, at, version } as Core.Entry, log.length];
       log.push([command, entry]);
       const { outcome, replayed } = book.apply(command, entry);
       if (outcome.status === "rejected" || replayed) continue;
-      for (const path of pathsOf(command)) {
-        const name = [command.type, ...path].join(".").replaceAll(/\.\d+/g, "[]");
-        if (samples.has(name) || name === `${command.type}.type`) continue;
+      for (const { name, path } of fieldsOf(command)) {
+        if (samples.has(name)) continue;
         samples.set(name, { name, path, command, entry, bookOf: (library) => replay(library, before) });
       }
     }
@@ -56,6 +65,12 @@ function commandOf(released: Library, hex: string): Core.Command | undefined {
   } catch {
     return undefined;
   }
+}
+
+function fieldsOf(command: Core.Command): Pick<Sample, "name" | "path">[] {
+  return pathsOf(command)
+    .map((path) => ({ path, name: [command.type, ...path].join(".").replaceAll(/\.\d+/g, "[]") }))
+    .filter(({ name }) => name !== `${command.type}.type`);
 }
 
 function pathsOf(value: unknown): string[][] {

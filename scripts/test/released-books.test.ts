@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import * as present from "@quorumbook/betting-core";
 import { budget, stride } from "@quorumbook/test-support/budget";
-import { digestOf, firstDifference, type RecordedBook } from "../released/books.ts";
+import { booksNewIn, digestOf, firstDifference, type RecordedBook } from "../released/books.ts";
 import { commandFields } from "../../packages/betting-core/test/support/command-fields.ts";
 import { goldenFiles } from "../released/golden-files.ts";
 import { releasedLibrary, releasesWith, storedText } from "../released/releases.ts";
@@ -27,7 +27,7 @@ describe.each(releasesWith("books.json.br"))("release %s", (release) => {
   const { version, fields } = stored("commands.json") as { version: number; fields: string[] };
 
   test("each recorded book gets the same answers, and has the same digest after each entry", async () => {
-    const all = (stored("books.json.br") as RecordedBook[]).filter((book) => !opensAbove(version, book));
+    const all = booksNewIn(release).filter((book) => !opensAbove(version, book));
     const books = all.filter(({ log }, at) => log.length <= ENTRIES_MAX && at % stride(7) === 0);
     const changed = books.filter((book) => digestOf(book, present) !== book.digest);
     if (changed.length > 0) {

@@ -4,17 +4,15 @@
 import { expect, test } from "vitest";
 import { budget } from "@quorumbook/test-support/budget";
 import { replayFollowed } from "../../packages/betting-core/test/changes/replay-followed.ts";
-import type { RecordedBook } from "../released/books.ts";
-import { releasesWith, storedText } from "../released/releases.ts";
+import { booksNewIn } from "../released/books.ts";
+import { releasesWith } from "../released/releases.ts";
 
 /** So many books of a release are followed. The nightly run takes all. */
 const BOOKS = budget(300, 100_000, 50);
 const ENTRIES_MAX = budget(400, Infinity, 40);
 
 test.each(releasesWith("books.json.br"))("a follower agrees with the recorded books of %s", (release) => {
-  const all = (JSON.parse(storedText(release, "books.json.br")) as RecordedBook[]).filter(
-    ({ log }) => log.length <= ENTRIES_MAX,
-  );
+  const all = booksNewIn(release).filter(({ log }) => log.length <= ENTRIES_MAX);
   const books = all.filter((_book, at) => at % Math.ceil(all.length / BOOKS) === 0);
   const faults: string[] = [];
   const compared = books.filter(({ name, config, log }) => {

@@ -37,6 +37,8 @@ function endWithParent() {
     raise("SIGTERM");
   }, PARENT_CHECK_MS);
   watch.unref();
+  // Under nohup, a hang-up ends npm and its shell, but must not end this command.
+  if (!process.stdout.isTTY && !process.stderr.isTTY) process.on("SIGHUP", () => clearInterval(watch));
 }
 
 /** node:sqlite and type stripping came with these versions. */

@@ -236,10 +236,12 @@ test.skipIf(postgres === undefined)(
 
     for (let heard = -1; receiver.taken.at(-1)?.id !== items.at(-1)!.id; heard = receiver.taken.length)
       await followers[1]!.waitFor("posts more", () => receiver.taken.length > heard);
-    // Only a kill between a delivery and the note of it repeats an item.
-    const distinct = receiver.taken.filter(({ id }, at) => id !== receiver.taken[at - 1]?.id);
+    // Only a kill makes the sender go back, to the position that it saved last.
+    const places = receiver.taken.map(({ id }) => items.findIndex((item) => item.id === id));
+    const distinct = [...new Map(receiver.taken.map((item) => [item.id, item])).values()];
     assertNo("lost or doubled write", () => expect(distinct).toEqual(items));
-    expect(receiver.taken.length - distinct.length).toBeLessThanOrEqual(kills);
+    const jumps = places.filter((place, at) => at > 0 && place !== places[at - 1]! + 1);
+    expect(jumps.length).toBeLessThanOrEqual(kills);
   },
 );
 

@@ -1,10 +1,6 @@
 // Builds the routes' dependencies from a store, keys and a clock.
-import {
-  type Accounts,
-  HASHES_AT_ONCE,
-  HASHES_WAITING_MAX,
-  REGISTRATIONS_WAITING_MAX,
-} from "./accounts/accounts.ts";
+import { HASH_THREADS } from "@quorumbook/server-kit";
+import { type Accounts, HASHES_WAITING_MAX, REGISTRATIONS_WAITING_MAX } from "./accounts/accounts.ts";
 import { type AttemptLimiter, attemptLimiter } from "./accounts/attempt-limiter.ts";
 import { type FamiliarAddresses, familiarAddresses } from "./accounts/familiar-addresses.ts";
 import { knownDevices } from "./accounts/known-devices.ts";
@@ -128,7 +124,7 @@ export interface ServiceParts {
 export function createServices(parts: ServiceParts): Services {
   const { config, database, keys, deviceSecret, hasher, clock, challenge = NO_CHALLENGE } = parts;
   const cookieSecrets: CookieSecrets = parts.cookieSecrets ?? (() => [deviceSecret]);
-  const hashing = workQueue({ concurrent: HASHES_AT_ONCE, waiting: HASHES_WAITING_MAX });
+  const hashing = workQueue({ concurrent: HASH_THREADS, waiting: HASHES_WAITING_MAX });
   const guards = new AccountGuards(config, database);
   const programKeys = sqlKeyRepository(database);
   const metrics = createMetrics(hashing, programKeys);

@@ -4,6 +4,7 @@ import {
   ConfigError,
   judgeSettings,
   limitLookups,
+  reserveLogThreads,
   type PartHost,
   type RunningPart,
   waitForClock,
@@ -27,6 +28,7 @@ export { readConfig };
 /** @throws ConfigError for a wrong setting, and RaftError for data that cannot be used */
 export async function runNode({ env, output, onFatal }: PartHost): Promise<RunningPart> {
   keepTicksFast();
+  reserveLogThreads();
   limitLookups();
   const rotated = rotatedSecrets(env);
   const config = readConfig({ ...env, ...rotated });

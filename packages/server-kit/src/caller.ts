@@ -1,4 +1,5 @@
 // How one server calls another. Every call has a time limit, and fails with one kind of error.
+import { bypassProxy } from "./proxy.ts";
 import { reasonOf } from "./reason-of.ts";
 
 export class CallError extends Error {
@@ -66,8 +67,9 @@ export class Caller {
     const count = Math.max(1, this.#servers.length);
     for (let at = this.#preferred, left = count - 1; ; left -= 1) {
       const server = this.#servers[at];
-      const { href, origin } = server === undefined ? own : new URL(own.pathname + own.search, server);
+      const { href, origin, host } = server === undefined ? own : new URL(own.pathname + own.search, server);
       at = (at + 1) % count;
+      bypassProxy(host);
       try {
         const answer = await fetch(href, init);
         if (answer.status !== 503 || left === 0) return answer;

@@ -1,7 +1,8 @@
-// Node looks names up on the four threads that it also needs for files, and no time-out ends such a lookup. While a name server
-// hangs, each try to connect would add one. So a server looks up one name at a time, and meanwhile uses the last answer.
+// Node looks names up on the threads that it also needs for files, and no time-out ends such a lookup. While a name server hangs,
+// each attempt to connect would add one. So a name gets one thread at most, and meanwhile its last address is used.
 import dns from "node:dns";
 import { isIP } from "node:net";
+import { lookupThreads } from "./thread-budget.ts";
 
 /** A name whose lookup takes longer gets its last answer. */
 const PATIENCE_MS = 1_000;
@@ -18,7 +19,7 @@ type Lookup = (name: string, options: unknown, done: Done) => void;
 /** Every library connects through `dns.lookup`, so this replaces that for the whole process. A second call does nothing. */
 export function limitLookups(): void {
   if (LIMITED in dns.lookup) return;
-  const limited = oneAtATime(dns.lookup as unknown as Lookup);
+  const limited = limitedLookup(dns.lookup as unknown as Lookup, lookupThreads);
   const lookup = (name: string, ...rest: unknown[]): void => {
     const done = rest.pop() as Done;
     limited(name, rest[0] ?? {}, done);
@@ -26,18 +27,23 @@ export function limitLookups(): void {
   Reflect.set(dns, "lookup", Object.assign(lookup, { [LIMITED]: true }));
 }
 
-export function oneAtATime(lookup: Lookup): Lookup {
-  const questions = new Map<string, { readonly ask: (done: Done) => void; readonly waiting: Set<Done> }>();
+export function limitedLookup(lookup: Lookup, threads: () => number): Lookup {
+  const questions = new Map<
+    string,
+    { readonly name: string; readonly ask: (done: Done) => void; readonly waiting: Set<Done> }
+  >();
   const answers = new Map<string, Answer>();
-  let asked: string | undefined;
+  /** The running question of each name. */
+  const asked = new Map<string, string>();
 
   function askNext(): void {
-    const [next] = questions;
-    if (asked !== undefined || next === undefined) return;
-    const [key, { ask, waiting }] = next;
-    asked = key;
+    if (asked.size >= threads()) return;
+    const next = [...questions].find(([, { name }]) => !asked.has(name));
+    if (next === undefined) return;
+    const [key, { name, ask, waiting }] = next;
+    asked.set(name, key);
     ask((...answer) => {
-      asked = undefined;
+      asked.delete(name);
       questions.delete(key);
       if (answer[0] === null) answers.set(key, answer);
       else if (answer[0].code === "ENOTFOUND") answers.delete(key);
@@ -51,12 +57,16 @@ export function oneAtATime(lookup: Lookup): Lookup {
     // These need no name server.
     if (!name || name === "localhost" || isIP(name) !== 0) return lookup(name, options, done);
     const key = JSON.stringify([name, options]);
-    const question = questions.get(key) ?? { ask: (then) => lookup(name, options, then), waiting: new Set() };
+    const question = questions.get(key) ?? {
+      name,
+      ask: (then) => lookup(name, options, then),
+      waiting: new Set(),
+    };
     const last = answers.get(key);
     const tell: Done = (...answer) => {
       clearTimeout(timer);
       question.waiting.delete(tell);
-      if (question.waiting.size === 0 && key !== asked && questions.get(key) === question)
+      if (question.waiting.size === 0 && key !== asked.get(name) && questions.get(key) === question)
         questions.delete(key);
       done(...answer);
     };

@@ -1,4 +1,6 @@
 import { pathToFileURL } from "node:url";
+import { replaceProcess } from "@quorumbook/raft-store/platform";
+import { THREAD_POOL } from "@quorumbook/server-kit";
 import { readPlacement } from "./config/placement.ts";
 import { type Programs, programs } from "./processes/programs.ts";
 
@@ -129,6 +131,9 @@ function part(name: string, program: Exclude<keyof Programs, "parts">, descripti
     description,
     run: async (words) => {
       const file = programs[program];
+      if (process.env["UV_THREADPOOL_SIZE"] === undefined) {
+        replaceProcess([...process.execArgv, ...process.argv.slice(1)], { ...process.env, ...THREAD_POOL });
+      }
       process.argv = [process.execPath, file, ...words];
       await import(pathToFileURL(file).href);
       return Number(process.exitCode ?? 0);

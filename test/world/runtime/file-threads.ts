@@ -1,8 +1,6 @@
 // libuv's pool. A call for a file or a name keeps one of its threads until it returns, whether or not anybody still waits.
 import { count } from "../counters.ts";
 
-const THREADS = 4;
-
 /** @param done gives the thread back */
 type Work = (done: () => void) => void;
 
@@ -12,6 +10,11 @@ export class FileThreads {
   readonly #waiting: { readonly work: Work; readonly isLookup: boolean }[] = [];
   #busy = 0;
   #lookups = 0;
+  readonly #size: number;
+
+  constructor(env: NodeJS.ProcessEnv) {
+    this.#size = Number(env["UV_THREADPOOL_SIZE"] ?? 4);
+  }
 
   get waiting(): number {
     return this.#waiting.length;
@@ -25,8 +28,8 @@ export class FileThreads {
   }
 
   #begin(): void {
-    const place = this.#waiting.findIndex(({ isLookup }) => !isLookup || this.#lookups < THREADS / 2);
-    if (place < 0 || this.#busy === THREADS) return;
+    const place = this.#waiting.findIndex(({ isLookup }) => !isLookup || this.#lookups < this.#size / 2);
+    if (place < 0 || this.#busy === this.#size) return;
     const { work, isLookup } = this.#waiting.splice(place, 1)[0]!;
     this.#busy++;
     this.#lookups += Number(isLookup);

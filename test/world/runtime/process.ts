@@ -59,7 +59,7 @@ export class Process {
   readonly events = new EventEmitter();
   /** Each open file, socket and server, with the function by which the kernel closes it. */
   readonly resources = new Map<unknown, () => void>();
-  readonly threads = new FileThreads();
+  readonly threads: FileThreads;
   /** What a module keeps once for each process, by name. */
   readonly own = new Map<string, unknown>();
   readonly env: NodeJS.ProcessEnv;
@@ -81,6 +81,7 @@ export class Process {
     this.child = child;
     this.pid = child.pid;
     this.env = { ...env };
+    this.threads = new FileThreads(env);
     this.argv = [...argv];
     this.stdin = Readable.from([Buffer.from(input)], { objectMode: false });
     this.stdout = this.#outputTo(child.stdout, log);

@@ -24,8 +24,6 @@ export interface VerifiedUser {
   readonly device: string;
 }
 
-/** Each hash takes a thread of libuv's four; two stay free for files, names and signatures. */
-export const HASHES_AT_ONCE = 2;
 /** At some 17 ms a hash with two at once, the last in line waits about ten seconds. */
 export const HASHES_WAITING_MAX = 500;
 /** The most registrations that may wait. */

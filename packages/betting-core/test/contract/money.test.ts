@@ -21,7 +21,7 @@ import {
 it("a new book has the documented rules, and prices a game at about 103 percent", () => {
   const desk = deskWith(undefined, { rules: {} });
   expect(desk.book.rules()).toEqual({
-    version: 7,
+    version: 8,
     multiples: { payoutMax: 1_000_000, loadFactor: 1, builderCutBp: 500 },
     currency: { code: "XXX", exponent: 2 },
     welcome: { amount: 10_000, stakeFirst: true },

@@ -20,7 +20,7 @@ const reason = "A test";
 describe("a new book", () => {
   it("has the default rules, and holds the welcome gift back until it is staked", async () => {
     expect((await node.get("/api/rules")).body).toEqual({
-      version: 7,
+      version: 8,
       currency: { code: "XXX", exponent: 2 },
       welcome: { amount: 10_000, stakeFirst: true },
       shareBp: 10_000,

@@ -1,4 +1,5 @@
 // Requests to a live service: its errors, and what is left of its quota.
+import { retryAfterMs } from "@quorumbook/server-kit";
 import { FILE_BYTES_MAX } from "../files/limits.ts";
 import { textAt } from "../formats/json.ts";
 import type { Get } from "./service.ts";
@@ -98,7 +99,7 @@ function errorOf({ status, headers }: RawAnswer, json: unknown): SourceError {
     .join(": ");
   const asked =
     headers["retry-after"] ?? (status === 429 ? headers["x-requestcounter-reset"] : undefined) ?? "";
-  const askedMs = /^\d+$/.test(asked) ? Number(asked) * 1000 : Date.parse(asked) - Date.now();
+  const askedMs = retryAfterMs(asked);
   if (askedMs > 0) return new SourceError(words, Math.min(askedMs, WAIT_MS_MAX));
   return new SourceError(words, status === 401 || status === 403 ? REFUSED_MS : 0);
 }

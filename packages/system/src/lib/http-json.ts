@@ -1,4 +1,8 @@
-import { type Agent, request } from "node:http";
+import { Agent, type AgentOptions, globalAgent, request } from "node:http";
+
+const { proxyEnv, ...withoutProxy } = Reflect.get(globalAgent, "options") as AgentOptions;
+/** These calls go to our own servers, and Node's global agent would send them through the proxy. */
+const DIRECT = proxyEnv && new Agent(withoutProxy);
 
 /** A complete HTTP response. */
 export interface HttpAnswer {
@@ -26,7 +30,7 @@ export interface HttpCall {
  * the other side did with the request is then unknown.
  */
 export function httpJson(url: string, call: HttpCall = {}): Promise<HttpAnswer> {
-  const { method = "GET", headers = {}, body, timeoutMs = 10_000, agent } = call;
+  const { method = "GET", headers = {}, body, timeoutMs = 10_000, agent = DIRECT } = call;
   const payload = body === undefined ? undefined : Buffer.from(JSON.stringify(body));
   return new Promise((resolve, reject) => {
     const sent = request(url, {

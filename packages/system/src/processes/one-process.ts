@@ -6,6 +6,7 @@ import { exitCodes } from "../lib/exit-codes.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
 import { keepContainerOpen } from "./open-container.ts";
 import { adviceAfter, restartPauseMs, type ProcessExit, type ProcessSpec } from "./managed-process.ts";
+import { THREAD_POOL } from "@quorumbook/server-kit";
 import { THRIFTY_ALLOCATOR } from "./memory.ts";
 import { FAILURES_FORGOTTEN_MS, FAILURES_MAX, waitForRoom } from "./restart-limit.ts";
 
@@ -103,7 +104,7 @@ export class OneProcess {
       ...words,
       `--${CRASHES_OPTION}=${crashes}`,
     ];
-    replaceProcess(args, { ...THRIFTY_ALLOCATOR, ...env, ...this.#call.env });
+    replaceProcess(args, { ...THRIFTY_ALLOCATOR, ...THREAD_POOL, ...env, ...this.#call.env });
   }
 }
 

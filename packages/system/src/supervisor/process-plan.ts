@@ -8,6 +8,7 @@ import type { AuthCommand } from "./create-admin.ts";
 import { type Marker, RECEIPT_KEY_FILE, SECRETS_FILE } from "../data-folder/data-folder.ts";
 import type { ProcessSpec } from "../processes/managed-process.ts";
 import { memberOf, membersEver, membersOf } from "../data-folder/members.ts";
+import { THREAD_POOL } from "@quorumbook/server-kit";
 import { THRIFTY_ALLOCATOR } from "../processes/memory.ts";
 import { isPlainStart } from "../config/plain-start.ts";
 import { HOST, type Ports } from "../config/ports.ts";
@@ -71,6 +72,7 @@ export function planProcesses(
   mkdirSync(logs, { recursive: true, mode: 0o700 });
   const shared = {
     ...THRIFTY_ALLOCATOR,
+    ...THREAD_POOL,
     ...withoutNpm(inherited),
     ...settings.passedOn,
     QUORUMBOOK_HOST: HOST,

@@ -1,10 +1,9 @@
-// Node has four threads for all files, and the log needs them. A call to a folder that hangs keeps its thread, however long
+// Node has few threads for all files, and the log needs them. A call to a folder that hangs keeps its thread, however long
 // ago its caller has given up. So all calls of a process to outside folders take turns here, whichever part has made them.
 import { exitAtOnce } from "@quorumbook/raft-store/platform";
+import { FOLDER_THREADS } from "@quorumbook/server-kit";
 import { PlaceError } from "./port.ts";
 
-/** The book's own store and one other folder. Lookups of names get a third thread, so one is always left for the log. */
-const THREADS_MAX = 2;
 /** Behind a call that has taken so long, others are refused instead of piling up. */
 const HANGS_MS = 20_000;
 /** The caller of that call is then let go too, and with it the memory of a node that has stopped since. */
@@ -77,7 +76,7 @@ export class FolderTurns {
     if (busy.includes(folder)) return [folder];
     const others = busy.filter((one) => one !== this.#own);
     if (this.#own !== undefined && folder !== this.#own && others.length > 0) return others;
-    return busy.length < THREADS_MAX ? [] : busy;
+    return busy.length < FOLDER_THREADS ? [] : busy;
   }
 
   #begin<Result>(folder: string, call: () => Promise<Result>, caller: Caller<Result>): void {

@@ -1,6 +1,7 @@
 // Amazon's client, set up for backups. It is large, so only a place on S3 loads this file, at its first request.
 import { createHash } from "node:crypto";
 import { S3 } from "@aws-sdk/client-s3";
+import { usesProxy } from "@quorumbook/server-kit";
 import type { S3Credentials } from "./s3-credentials.ts";
 
 export { Upload } from "@aws-sdk/lib-storage";
@@ -17,6 +18,8 @@ const SILENCE_MS = 10_000;
 const ATTEMPTS_MAX = 4;
 
 export function s3Client({ endpoint, region, credentials }: S3Access): S3 {
+  // The SDK makes its own agents, which ignore Node's proxy setting.
+  const viaProxy = { proxyEnv: process.env };
   const client = new S3({
     endpoint,
     region,
@@ -24,7 +27,11 @@ export function s3Client({ endpoint, region, credentials }: S3Access): S3 {
     // The mode `auto`, which a file of the machine could set, asks the instance's metadata service.
     defaultsMode: "standard",
     maxAttempts: ATTEMPTS_MAX,
-    requestHandler: { connectionTimeout: SILENCE_MS, socketTimeout: SILENCE_MS },
+    requestHandler: {
+      connectionTimeout: SILENCE_MS,
+      socketTimeout: SILENCE_MS,
+      ...(usesProxy() && { httpAgent: viaProxy, httpsAgent: viaProxy }),
+    },
     // Not every store knows Amazon's newer checksums, and each object has a check of its own in its encryption.
     requestChecksumCalculation: "WHEN_REQUIRED",
     responseChecksumValidation: "WHEN_REQUIRED",

@@ -2,13 +2,19 @@ import { RaftError, RaftInvariantError } from "../../errors.ts";
 import type { UnknownEntryError } from "../../encoding/entry-codec.ts";
 import type { NodeId } from "../../units.ts";
 
+const NOT_THE_DISK: Readonly<Record<string, string>> = {
+  EACCES: "this user lacks a permission",
+  EPERM: "this user lacks a permission",
+  ENOENT: "a file or folder was moved or deleted",
+};
+
 /** Wraps an error of the file system. Errors of this package stay as they are. */
 export function asStorageError(error: unknown, directory: string): unknown {
   if (error instanceof RaftError || error instanceof RaftInvariantError) return error;
-  const { message } = error as Error;
+  const { message, code = "" } = error as NodeJS.ErrnoException;
   const text = isNoSpace(error)
     ? `the disk of ${directory} is full (${message}). No data are lost: make room, then start the node again`
-    : `the disk failed in ${directory}: ${message}`;
+    : `${NOT_THE_DISK[code] ?? "the disk failed"} in ${directory}: ${message}`;
   return new RaftError("RAFT_STORAGE_FAILED", text, { cause: error });
 }
 

@@ -1,29 +1,38 @@
 // `quorumbook changes`: follows the list of changes, and prints it or posts it as webhooks. It is an ordinary client, so no
 // node ever calls out.
-import { ChangesRefused, followChanges, type ChangesPage, type Problem } from "@quorumbook/client";
+import { ChangesRefused, followChanges, type Change, type Problem } from "@quorumbook/client";
+import { CHANGE_TYPES } from "@quorumbook/betting-core/internal";
+import { raise } from "@quorumbook/raft-store/platform";
 import { type Command, InvalidArgumentError } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
+import { stopSignals } from "../../lib/stop-signals.ts";
 import { readUrl } from "../lib/readers.ts";
 import { failureOf } from "../online/refused.ts";
 import type { Shell } from "../shell.ts";
 import { CursorFile, isCursor } from "./cursor-file.ts";
-import { deliver, webhookSecret } from "./webhook.ts";
+import { postItems } from "./post-items.ts";
+import { webhookSecrets } from "./webhook.ts";
 
 interface Flags {
   readonly from?: string;
   readonly cursorFile?: string;
   readonly post?: URL;
+  readonly types?: ReadonlySet<string>;
+  readonly batch?: number;
   readonly once?: true;
 }
 
 /** A script that asks once outlasts an election, but does not hang on a book that is down. */
 const TRIES_ONCE = 6;
 
+/** The size of a page of the feed. */
+const BATCH_MAX = 1_000;
+
 const HELP = `
 It prints one line of JSON for each item, and then waits for more. Sign in with an admin's key of the scope read.
-With --post, each item is a request of its own, signed as in Standard Webhooks with QUORUMBOOK_WEBHOOK_SECRET.
-An item is repeated until the receiver answers with a 2xx status, and only then does the next one follow.
+With --post, each item or batch is a request, signed as in Standard Webhooks with each secret in QUORUMBOOK_WEBHOOK_SECRET.
+A request is retried until the receiver responds with a 2xx status, and only then does the next one follow.
   quorumbook changes --once | jq .type
   quorumbook changes --post https://crm.example/hooks --cursor-file crm.cursor --from now`;
 
@@ -34,16 +43,24 @@ export function changesCommand(program: Command, shell: Shell, out: NodeJS.Writa
     .option("--cursor-file <file>", "keep the place in this file, and go on from there", shell.readPath)
     .option("--from <cursor>", "where to begin if there is no such file yet: a cursor, or now", readCursor)
     .option("--post <address>", "post each item there; needs --cursor-file", readUrl)
+    .option("--types <list>", "only items of these types, such as deposit,withdrawal", readTypes)
+    .option(
+      "--batch <size>",
+      `with --post: send up to this many items in one request, at most ${BATCH_MAX}`,
+      readBatch,
+    )
     .option("--once", "stop at the newest item, instead of waiting for more")
     .addHelpText("after", HELP);
-  shell.online(command, "an admin").action(async ({ from, cursorFile, post, once }: Flags) => {
+  shell.online(command, "an admin").action(async ({ from, cursorFile, post, types, batch, once }: Flags) => {
     const { api, output } = shell.of(command);
     if (post !== undefined && cursorFile === undefined)
       throw new CommandError(
         "--post needs --cursor-file, or a restart would post everything again",
         exitCodes.usage,
       );
-    const receiver = post && { url: post, secret: webhookSecret(shell.env, post), warn: output.progress };
+    if (post === undefined && batch !== undefined)
+      throw new CommandError("--batch needs --post", exitCodes.usage);
+    const receiver = post && { url: post, secrets: webhookSecrets(shell.env, post), warn: output.progress };
     const file = cursorFile === undefined ? undefined : new CursorFile(cursorFile);
     await api.signIn();
 
@@ -53,6 +70,12 @@ export function changesCommand(program: Command, shell: Shell, out: NodeJS.Writa
       if (problem.detail !== troubles.at(-1)) output.progress(`${problem.detail} (trying again)`);
       troubles = [...troubles, problem.detail].slice(-TRIES_ONCE);
     };
+    const signals = receiver === undefined ? [] : stopSignals();
+    const saveAndStop = (signal: NodeJS.Signals): void => {
+      file?.flush();
+      raise(signal);
+    };
+    for (const signal of signals) process.once(signal, saveAndStop);
     try {
       for await (const page of followChanges(api.client(), {
         cursor: file?.cursor ?? from,
@@ -60,19 +83,37 @@ export function changesCommand(program: Command, shell: Shell, out: NodeJS.Writa
         onTrouble,
       })) {
         troubles = [];
-        if (receiver === undefined) await print(out, page);
-        else {
-          for (const change of page.items) {
-            await deliver(receiver, change);
-            file?.keep(change.cursor);
-          }
+        const items = page.items.filter(({ type }) => types?.has(type) ?? true);
+        if (receiver === undefined) {
+          await print(out, items);
+          file?.keep(page.nextCursor);
+        } else {
+          await postItems(receiver, items, batch, (cursor) => file?.keepSoon(cursor));
+          file?.keepSoon(page.nextCursor);
         }
-        file?.keep(page.nextCursor);
       }
     } catch (error) {
       throw error instanceof ChangesRefused ? explained(error.problem, cursorFile) : error;
+    } finally {
+      for (const signal of signals) process.off(signal, saveAndStop);
+      file?.flush();
     }
   });
+}
+
+function readTypes(text: string, earlier: ReadonlySet<string> | undefined): ReadonlySet<string> {
+  const types = (text.match(/[^\s,;]+/g) ?? [""]).map((name) => {
+    const type = CHANGE_TYPES.find((known) => known.toLowerCase() === name.toLowerCase());
+    if (type !== undefined) return type;
+    throw new InvalidArgumentError(`There is no type "${name}". The types are ${CHANGE_TYPES.join(", ")}.`);
+  });
+  return new Set([...(earlier ?? []), ...types]);
+}
+
+function readBatch(text: string): number {
+  const size = Number(text);
+  if (Number.isInteger(size) && size >= 1 && size <= BATCH_MAX) return size;
+  throw new InvalidArgumentError(`Must be a whole number from 1 to ${BATCH_MAX}.`);
 }
 
 function readCursor(text: string): string {
@@ -81,7 +122,7 @@ function readCursor(text: string): string {
 }
 
 /** Resolves when the reader has the lines, so that the file never gets ahead of them. */
-function print(out: NodeJS.WritableStream, { items }: ChangesPage): Promise<void> {
+function print(out: NodeJS.WritableStream, items: readonly Change[]): Promise<void> {
   const lines = items.map((change) => `${JSON.stringify(change)}\n`).join("");
   return new Promise((resolve, reject) => out.write(lines, (error) => (error ? reject(error) : resolve())));
 }

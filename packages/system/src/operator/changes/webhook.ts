@@ -2,14 +2,23 @@
 import { createHmac } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Change, retryPause } from "@quorumbook/client";
+import { retryAfterMs } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import type { Shell } from "../shell.ts";
 
 export interface Receiver {
   readonly url: URL;
-  readonly secret: Buffer;
+  /** Each one signs, so that during a rotation the receiver may know either. */
+  readonly secrets: readonly Buffer[];
   readonly warn: (line: string) => void;
+}
+
+export interface Message {
+  readonly id: string;
+  readonly type: string;
+  readonly timestamp: string;
+  readonly data: Change | readonly Change[];
 }
 
 const ANSWER_MS = 15_000;
@@ -20,48 +29,53 @@ const PAUSE_MS_MAX = 300_000;
 const SECRET_BYTES_MIN = 24;
 
 /** @throws CommandError if the secret is missing or too short, or the address has a password */
-export function webhookSecret(env: Shell["env"], url: URL): Buffer {
+export function webhookSecrets(env: Shell["env"], url: URL): Buffer[] {
   if (url.username !== "" || url.password !== "")
     throw new CommandError(
       "--post takes no name or password. The receiver checks the signature instead",
       exitCodes.usage,
     );
-  const base64 = /^(?:whsec_)?([A-Za-z\d+/]+={0,2})$/.exec(
-    env["QUORUMBOOK_WEBHOOK_SECRET"]?.trim() ?? "",
-  )?.[1];
-  const secret = Buffer.from(base64 ?? "", "base64");
-  if (secret.length >= SECRET_BYTES_MIN) return secret;
+  const secrets = (env["QUORUMBOOK_WEBHOOK_SECRET"]?.match(/[^\s,]+/g) ?? [""]).map((text) =>
+    Buffer.from(/^(?:whsec_)?([A-Za-z\d+/]+={0,2})$/.exec(text)?.[1] ?? "", "base64"),
+  );
+  if (secrets.every(({ length }) => length >= SECRET_BYTES_MIN)) return secrets;
   throw new CommandError(
     `QUORUMBOOK_WEBHOOK_SECRET must be whsec_ and at least ${SECRET_BYTES_MIN} bytes in base64. This makes one: echo whsec_$(openssl rand -base64 32)`,
     exitCodes.config,
   );
 }
 
-/** Returns once the receiver has taken the item. @throws CommandError if it answers 410, which asks for no more */
-export async function deliver(receiver: Receiver, change: Change): Promise<void> {
-  const body = JSON.stringify({ type: change.type, timestamp: change.at, data: change });
+/** Returns once the receiver has accepted the message. @throws CommandError if it responds 410, which asks for no more */
+export async function deliver(receiver: Receiver, { id, ...payload }: Message): Promise<void> {
+  const body = JSON.stringify(payload);
   for (let pause = PAUSE_MS; ; pause = Math.min(pause * 2, PAUSE_MS_MAX)) {
-    const failure = await post(receiver, change.id, body);
+    const failure = await post(receiver, id, body);
     if (failure === undefined) return;
-    const pauseMs = Math.min(retryPause(pause, Math.random(), failure.retryAfter), PAUSE_MS_MAX);
+    const pauseMs = (failure.waitMs ?? 0) + retryPause(pause, Math.random(), undefined);
     receiver.warn(
-      `${receiver.url.origin} ${failure.why}. Item ${change.id} is repeated in ${(pauseMs / 1_000).toFixed(1)} s`,
+      `${receiver.url.origin} ${failure.why}. Retrying ${id} in ${(pauseMs / 1_000).toFixed(1)} s`,
     );
-    await sleep(pauseMs);
+    // A timer of more than 24 days would fire at once.
+    for (let left = pauseMs; left > 0; left -= PAUSE_MS_MAX) await sleep(Math.min(left, PAUSE_MS_MAX));
   }
 }
 
 async function post(
-  { url, secret }: Receiver,
+  { url, secrets }: Receiver,
   id: string,
   body: string,
-): Promise<{ readonly why: string; readonly retryAfter?: number } | undefined> {
+): Promise<{ readonly why: string; readonly waitMs?: number } | undefined> {
   const timestamp = String(Math.floor(Date.now() / 1_000));
   const headers = {
     "content-type": "application/json",
     "webhook-id": id,
     "webhook-timestamp": timestamp,
-    "webhook-signature": `v1,${createHmac("sha256", secret).update(`${id}.${timestamp}.${body}`).digest("base64")}`,
+    "webhook-signature": secrets
+      .map(
+        (secret) =>
+          `v1,${createHmac("sha256", secret).update(`${id}.${timestamp}.${body}`).digest("base64")}`,
+      )
+      .join(" "),
   };
   let response: Response;
   try {
@@ -81,6 +95,8 @@ async function post(
   if (response.ok) return undefined;
   if (response.status === 410)
     throw new CommandError(`${url.origin} has answered 410, so it wants no more items`);
-  const retryAfter = Number(response.headers.get("retry-after"));
-  return { why: `has answered ${response.status}`, ...(retryAfter > 0 && { retryAfter }) };
+  return {
+    why: `responded with ${response.status}`,
+    waitMs: retryAfterMs(response.headers.get("retry-after")),
+  };
 }

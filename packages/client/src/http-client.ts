@@ -205,8 +205,8 @@ export class HttpClient {
   }
 }
 
-/** Milliseconds to wait: at least what the server asks for, or half to all of the pause. */
+/** Milliseconds to wait: what the server asks for, or half to all of the pause. */
 export function retryPause(pause: number, random: number, retryAfter: number | undefined): number {
   const jittered = pause * (0.5 + random / 2);
-  return retryAfter === undefined ? jittered : Math.max(retryAfter * 1000 * (1 + random * 0.2), jittered);
+  return retryAfter === undefined ? jittered : Math.max(retryAfter * 1000 * (0.8 + random * 0.4), jittered);
 }

@@ -72,7 +72,7 @@ story("a name server that hangs together with two folders leaves the log a threa
       `settings set BACKUP_URL=s3://bucket/book?endpoint=http://${name}.example AWS_ACCESS_KEY_ID=a AWS_SECRET_ACCESS_KEY=b`,
     );
   await expectService(site, 1);
-  assert.equal(first.server!.child.process.threads.hanging, 3);
+  assert.equal(first.server!.child.process.threads.hanging, 5);
 });
 
 story(

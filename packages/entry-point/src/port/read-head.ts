@@ -20,6 +20,8 @@ export type ReadHead = (bytes: Buffer) => PlainHead | undefined;
 /** Both are below the limits of Node's server, which refuses what is too long. */
 const HEAD_BYTES_MAX = 8_192;
 export const PLAIN_BODY_BYTES_MAX = 65_536;
+/** The parser trims a value, but does not take every value that it trims to "chunked" as chunked. */
+const CHUNKED = /\r\ntransfer-encoding: chunked\r\n/i;
 const METHODS: ReadonlySet<string> = new Set(["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"]);
 
 /**
@@ -102,7 +104,9 @@ function readerOn({ HTTPParser, methods }: HttpCommon): ReadHead {
     const head = parsed;
     parsed = undefined;
     if (head === undefined || typeof headBytes !== "number") return undefined;
-    return plainHead(head.method, head.url, head.rawHeaders, headBytes);
+    const plain = plainHead(head.method, head.url, head.rawHeaders, headBytes);
+    const isOdd = plain?.bodyBytes === "chunked" && !CHUNKED.test(bytes.toString("latin1", 0, headBytes));
+    return isOdd ? undefined : plain;
   };
 }
 

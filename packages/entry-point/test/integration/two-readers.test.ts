@@ -182,7 +182,10 @@ it("the plain reader and Node's server read all bytes alike", { timeout: 3_600_0
       if (connection.socket.writable) connection.write(packet);
     }
     for (let turn = 0; turn < 5; turn += 1) await nextTurn();
-    const received = connection.received.replaceAll(/Date: .*/g, "Date");
+    // An upgrade in the packet of a refused request races with the close of the connection.
+    const received = connection.received
+      .replaceAll(/Date: .*/g, "Date")
+      .replace(/(?<=HTTP\/1\.1 400 .*)upgraded$/s, "");
     connection.socket.resetAndDestroy();
     await connection.closed;
     // The requests of one packet run side by side. Only their answers have an order.

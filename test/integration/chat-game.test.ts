@@ -82,6 +82,11 @@ async function play(book: Acts): Promise<unknown> {
     await fails(() => book.bet({ ...order, pick: "Fred" }), "unknown_outcome");
     await fails(() => book.bet({ ...order, stakeCents: 20_000 }), "insufficient_balance");
     await fails(() => book.bet({ ...order, odds: 50 }), odds === "pool" ? "RangeError" : "odds_changed");
+    await fails(() => book.bet({ ...order, tolerance: 0.05 }), "TypeError");
+    if (typeof odds !== "string") {
+      await fails(() => book.bet({ ...order, odds: 3.2, tolerance: 0.05 }), "odds_changed");
+      answers.push(await book.bet({ ...order, odds: 3.1, tolerance: 0.05 }));
+    }
     await fails(() => book.bet(Object.assign({ odd: 50 }, order)), "TypeError");
     await fails(() => book.settle({ question, answer: "Fred" }), "unknown_outcome");
     answers.push(await book.findQuestion(question.id), await book.settle({ question, answer: "Eve" }));

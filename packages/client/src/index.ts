@@ -20,6 +20,7 @@ export { type ChangesOptions, ChangesRefused, followChanges } from "./follow-cha
 export { type Answer, HttpClient, type HttpPorts, type RequestOptions, retryPause } from "./http-client.ts";
 export type { MarketCommands } from "./market-commands.ts";
 export type * from "./messages.ts";
+export { leastOdds } from "./least-odds.ts";
 export { newKey } from "./new-key.ts";
 export { PasswordSession, type PasswordSessionPorts } from "./password-session.ts";
 export {

@@ -1,4 +1,4 @@
-// The tolerance for moving odds, shared by the page, `Bookmaker` and the client. Keep it free of imports: the client bundles it.
+// The tolerance for moving odds, shared by the page, `Bookmaker` and the client. It must import nothing, because the client has no dependencies.
 
 /**
  * The lowest decimal odds that a customer accepts, rounded down to two decimals.

@@ -23,7 +23,10 @@ export function chanceBehind(own: number, all: readonly number[], places: number
       excess += chance;
       slope -= chance * log;
     }
-    power = Math.max(1, power + excess / slope);
+    const next = Math.max(1, power + excess / slope);
+    // Further rounds would give exactly the same bits.
+    if (next === power) break;
+    power = next;
   }
   return Math.round(exp(power * ln(ODDS_SCALE / own)) * CERTAIN);
 }

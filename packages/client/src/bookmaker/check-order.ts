@@ -18,6 +18,10 @@ export const cents: Check = [
   (value) => Number.isSafeInteger(value) && (value as number) > 0,
 ];
 export const odds: Check = ["decimal odds, such as 2.5", (value) => Number.isFinite(value)];
+export const tolerance: Check = [
+  "a share of the profit from 0 to 1, such as 0.05",
+  (value) => typeof value === "number" && value >= 0 && value <= 1,
+];
 export const pricing: Check = [
   '"pool", "moving", or a list of decimal odds',
   (value) => value === "pool" || value === "moving" || isList(value, Number.isFinite),

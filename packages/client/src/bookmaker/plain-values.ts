@@ -58,6 +58,8 @@ export interface AnswerOrder extends CustomerOrder {
   readonly stakeCents: number;
   /** The lowest odds that the customer takes. By default any odds will do. A pool takes none. */
   readonly odds?: number;
+  /** The share of the profit, from 0 to 1, that may be lost to moving odds. With 0.05, `odds` of 3.00 accept 2.90. The default is 0. */
+  readonly tolerance?: number;
 }
 
 /** How a question ended. */

@@ -1,6 +1,7 @@
 import { wrong } from "../check-arguments.ts";
 import type { Commands } from "../commands.ts";
 import type { Answer } from "../http-client.ts";
+import { leastOdds } from "../least-odds.ts";
 import type { QuorumbookClient } from "../quorumbook-client.ts";
 import type { Balance, Game, Page, User } from "../types.ts";
 import * as check from "./check-order.ts";
@@ -68,8 +69,10 @@ export class RemoteBookmaker {
   /** Places a bet with the customer's own login. */
   async bet(order: AnswerOrder): Promise<Ticket> {
     const needed = { customer: check.text, question: check.id, pick: check.text, stakeCents: check.cents };
-    check.order("bet", order, needed, { odds: check.odds, key: check.key });
-    const { customer, odds } = order;
+    check.order("bet", order, needed, { odds: check.odds, tolerance: check.tolerance, key: check.key });
+    const { customer, odds, tolerance } = order;
+    if (tolerance !== undefined && odds === undefined)
+      throw new TypeError("bet: tolerance needs the odds that the customer saw.");
     const own = this.#loginOf(customer);
     const game = await gameNamed(own, order.question);
     if (odds !== undefined && game.strategy === "tote")
@@ -80,7 +83,8 @@ export class RemoteBookmaker {
       stake: order.stakeCents,
       // Odds of 2 are on every tick, and `any` ignores them.
       odds: odds ?? 2,
-      accept: odds === undefined ? "any" : "better",
+      accept: odds === undefined || tolerance ? "any" : "better",
+      ...(odds !== undefined && tolerance ? { minOdds: leastOdds(odds, tolerance) } : {}),
     } as const;
     const { bet } = await written((key) => own.placeBet(request, key), order.key);
     return ticketOf(bet, game, customer);

@@ -396,7 +396,7 @@ export const PROBLEMS = {
     status: 409,
     title: "The key was used for another request",
     cause: "The key was used with another body or route.",
-    advice: "Use a new key for a new request.",
+    advice: "The first request may have succeeded. Retry it unchanged to learn its outcome.",
   },
   archive_forgotten: {
     status: 410,

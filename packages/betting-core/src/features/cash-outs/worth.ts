@@ -71,8 +71,8 @@ function modelChancesOf({ fixtures }: BookState, game: GameRecord): MarketChance
  */
 function chanceByOdds(game: GameRecord, own: number): number | undefined {
   const { odds } = pricesOf(game);
-  const all = positionsLeft(game).flatMap((position) =>
-    isDecided(game, position) ? [] : [odds[position] as number],
-  );
+  const all = positionsLeft(game)
+    .filter((position) => !isDecided(game, position))
+    .map((position) => odds[position] as number);
   return all.includes(0) || own === ODDS_MAX ? undefined : chanceBehind(own, all, placesIn(game));
 }

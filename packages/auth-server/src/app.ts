@@ -27,6 +27,7 @@ import { personRoutes } from "./persons/routes.ts";
 import { emailRoutes } from "./recovery/email-routes.ts";
 import { resetRoutes } from "./recovery/reset-routes.ts";
 import { rightsRoutes } from "./rights/routes.ts";
+import { guestsRoute, roomRoutes } from "./room/routes.ts";
 import { auditRoute } from "./routes/audit.ts";
 import { jwksRoute } from "./routes/jwks.ts";
 import { keysRoutes } from "./routes/keys.ts";
@@ -116,6 +117,7 @@ export async function buildApp(options: AppOptions): Promise<Server> {
   guard?.addTo(app);
   operationsRoutes(app, services, options.jobs);
   nodeReportRoutes(app, services);
+  guestsRoute(app, services);
   findingsRoute(app, services, config, options.jobs);
   if (database !== undefined) backupRoutes(app, config, database, guard);
   membersRoute(app, keyRing);
@@ -156,6 +158,7 @@ async function addApi(
   keysRoutes(api, services);
   auditRoute(api, services);
   invitationRoutes(api, services);
+  roomRoutes(api, services);
   resetRoutes(api, services);
   emailRoutes(api, services);
   siteRoutes(api, services);

@@ -10,6 +10,7 @@ import { OIDC_ROUTES } from "./oidc/contract.ts";
 import { PERSON_ROUTES } from "./persons/contract.ts";
 import { EMAIL_ROUTES, RESET_ROUTES } from "./recovery/contract.ts";
 import { RIGHTS_ROUTES } from "./rights/contract.ts";
+import { ROOM_ROUTES } from "./room/contract.ts";
 import {
   JWKS_ROUTES,
   LOGIN_ROUTES,
@@ -46,6 +47,7 @@ export const ROUTE_LIST = [
   REGISTER_ROUTES,
   RESET_ROUTES,
   RIGHTS_ROUTES,
+  ROOM_ROUTES,
   SECOND_FACTOR_ROUTES,
   SESSION_ROUTES,
   SITE_ROUTES,

@@ -44,6 +44,7 @@ import type { SigningKey } from "./tokens/signing-keys.ts";
 import type { Clock } from "./units.ts";
 import { type Challenge, NO_CHALLENGE } from "./http/challenge.ts";
 import { createMetrics, type Metrics } from "./http/metrics.ts";
+import { Room } from "./room/room.ts";
 
 /** Renewals of one session a minute. Each reload of the page needs one. */
 const RENEWALS_MAX = 60;
@@ -60,6 +61,8 @@ export interface Services {
   readonly guards: AccountGuards;
   readonly registration: AuthConfig["registration"];
   readonly invitations: Invitations;
+  /** Undefined unless the book is a room. */
+  readonly room: Room | undefined;
   readonly tickets: Tickets;
   readonly recovery: Recovery;
   readonly site: SiteStore;
@@ -100,6 +103,7 @@ export interface ServiceParts {
     | "adminsMayPromote"
     | "paymentsNeedTwo"
     | "registration"
+    | "room"
     | "mail"
     | "news"
     | "provider"
@@ -163,6 +167,7 @@ export function createServices(parts: ServiceParts): Services {
     guards,
     registration: config.registration,
     invitations: sqlInvitations(database),
+    room: config.room && new Room(sqlInvitations(database), deviceSecret, config.room.hostKey),
     tickets: sqlTickets(database, clock),
     recovery: sqlRecovery(database, config.pageOrigin),
     site: sqlSiteStore(database, config.site),

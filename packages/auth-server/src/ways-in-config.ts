@@ -4,7 +4,9 @@ import {
   cleanText,
   type Environment,
   optionalFrom,
+  readRoom,
   readSwitch,
+  ROOM,
   type Variables,
 } from "@quorumbook/server-kit";
 import type { MailSettings } from "./mail/outbox.ts";
@@ -20,6 +22,8 @@ export interface WaysInConfig {
   readonly mail: MailSettings | undefined;
   readonly provider: ProviderSettings | undefined;
   readonly site: SiteDefaults;
+  /** Set only in a room. An empty key signs nobody in. */
+  readonly room?: { readonly hostKey: string };
 }
 
 export const WAYS_IN_VARIABLES: Variables = [
@@ -48,6 +52,12 @@ export const WAYS_IN_VARIABLES: Variables = [
     "0",
     "`1`: users see each other's names in the table, until an admin sets the site's `showNames`",
   ],
+  ROOM,
+  [
+    "QUORUMBOOK_ROOM_KEY",
+    "",
+    "the secret in the host's sign-in link; `start --room` generates it at each start",
+  ],
 ];
 
 const optional = optionalFrom(WAYS_IN_VARIABLES);
@@ -66,6 +76,7 @@ export function readWaysInConfig(env: Environment): WaysInConfig {
     registration,
     mail: readMail(env),
     provider: readProvider(env),
+    ...(readRoom(env) && { room: { hostKey: optional(env, "QUORUMBOOK_ROOM_KEY") } }),
     site: {
       name: readLabel("QUORUMBOOK_SITE_NAME", optional(env, "QUORUMBOOK_SITE_NAME")),
       showNames: readSwitch("QUORUMBOOK_SHOW_NAMES", optional(env, "QUORUMBOOK_SHOW_NAMES")),

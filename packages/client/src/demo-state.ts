@@ -51,6 +51,8 @@ export interface DemoState {
   readonly rounds?: number;
   /** After a plain start: the game that the simulated customers bet on now. */
   readonly crowdAt?: number | null;
+  /** In a room: where phones can reach it, the likeliest first. */
+  readonly origins?: readonly string[];
 }
 
 export interface DemoKill {

@@ -20,6 +20,8 @@ import {
   SHARED_VARIABLES,
   type Variables,
   readOrigins,
+  readRoom,
+  ROOM,
 } from "@quorumbook/server-kit";
 import { ARCHIVE_FOLDER } from "./segments/archive-folder.ts";
 import type { ArchiveSettings } from "./archive/node-archive.ts";
@@ -85,6 +87,7 @@ export interface NodeConfig {
   /** This part of the bankroll starts in the fund of multiples. */
   readonly fund: number;
   readonly payUrl: string | undefined;
+  readonly isRoom?: boolean;
   /** A new book has these rules instead of the default ones. */
   readonly rules: RulesChange;
   /** This factor multiplies all rate limits; 0 switches them off. */
@@ -234,6 +237,7 @@ export const VARIABLES: Variables = [
   ["QUORUMBOOK_AUDIENCE", "quorumbook", "required `aud` of a token"],
   SHARED_VARIABLES.bankroll,
   SHARED_VARIABLES.fund,
+  ROOM,
   [
     "QUORUMBOOK_PAY_URL",
     "",
@@ -293,6 +297,7 @@ export function readConfig(env: Environment): NodeConfig {
     issuer: optional(env, "QUORUMBOOK_ISSUER"),
     audience: optional(env, "QUORUMBOOK_AUDIENCE"),
     bankroll: readBankroll(optional(env, "QUORUMBOOK_BANKROLL")),
+    ...(readRoom(env) && { isRoom: true }),
     payUrl: readPayUrl(optional(env, "QUORUMBOOK_PAY_URL")),
     fund: readFund(optional(env, "QUORUMBOOK_FUND"), readBankroll(optional(env, "QUORUMBOOK_BANKROLL"))),
     rules: readRules("QUORUMBOOK_RULES", optional(env, "QUORUMBOOK_RULES")),

@@ -180,6 +180,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     reportToAccounts: async () => await accountsWatch?.report().catch(() => false),
     apiOrigins: options.apiOrigins,
     payUrl: options.payUrl,
+    isRoom: options.isRoom,
     get memberKey() {
       return keys.memberKey;
     },

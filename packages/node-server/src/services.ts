@@ -66,6 +66,8 @@ export interface Services {
   /** Tells auth-server of the book now, instead of with the next regular report. */
   readonly reportToAccounts: () => Promise<unknown>;
   readonly payUrl?: string | undefined;
+  /** Whether the book was started with `--room`. */
+  readonly isRoom?: boolean | undefined;
   readonly memberKey?: string | undefined;
   readonly clusterId: string;
   readonly accessLog: AccessLog;

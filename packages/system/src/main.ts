@@ -11,7 +11,10 @@ const command = [...systemCommands, ...partCommands].find((one) => one.name === 
 await runCommand("quorumbook", async () => {
   if (name === "start" && words[0] === AWAIT_PERSON) return await awaitPerson().then(() => Number(words[1]));
   // These tell the machine's own settings from the cluster's.
-  if (name === "start" || name === "service" || name === "settings") loadEnvFile(process.env);
+  if (name === "start" || name === "service" || name === "settings") {
+    // The file belongs to another book than a room.
+    if (!words.includes("--room")) loadEnvFile(process.env);
+  }
   // A part has the settings of its unit or image, a demonstration has its own, and `init` may replace the file.
   else if (name !== "init" && name !== "demo" && !partCommands.some((part) => part === command))
     loadSettings(process.env);

@@ -63,6 +63,8 @@ export const neverHadCashier = computed(
 /** The book of a plain start, in which customers give themselves play money. */
 export const isPlainBook = computed(() => neverHadCashier.value && rules.value?.payments !== "none");
 
+export const isRoom = computed(() => site.value.room === true);
+
 /** Reads the site, and dresses the page in its colour from here on. */
 export async function followSite(): Promise<void> {
   effect(() => wear(site.value.brandColour));

@@ -61,8 +61,10 @@ export function followUser(stream: EventStream): void {
   };
   multiples.onSettled = (multiple, paidBefore) =>
     void announcing().then((results) => results.announceMultiple(multiple, paidBefore), console.warn);
-  bets.onSettled = (bet, paidBefore) =>
+  bets.onSettled = (bet, paidBefore) => {
+    slip.removePlaced(bet.id);
     void announcing().then((results) => results.announceBet(bet, paidBefore), console.warn);
+  };
 }
 
 /** A guest has no results, so their notices are no part of the first load. */

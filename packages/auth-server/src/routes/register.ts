@@ -36,6 +36,7 @@ export function registerRoute(app: App, services: Services, perMinute: number): 
         return await openSession(services, verified, request, reply);
       },
     },
-    { perMinute },
+    // A whole room may share one address, so there the invitation's places are the limit.
+    services.room === undefined ? { perMinute } : {},
   );
 }

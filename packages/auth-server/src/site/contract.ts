@@ -47,6 +47,7 @@ const SiteAnswer = Type.Object({
   registration: Type.Enum(REGISTRATION_MODES),
   mail: Type.Boolean({ description: "a forgotten password can be reset by mail" }),
   oidc: OrNull(Type.Object({ label: Type.String() })),
+  room: Type.Optional(Type.Boolean({ description: "the book was started with `--room`" })),
 });
 
 export const SiteBody = Type.Object(
@@ -85,6 +86,7 @@ export const SiteBody = Type.Object(
       Type.Unknown({ description: "ignored, like `mail` and `oidc`: the server's settings say it" }),
     ),
     mail: Type.Optional(Type.Unknown()),
+    room: Type.Optional(Type.Unknown()),
     oidc: Type.Optional(Type.Unknown()),
   },
   closed,

@@ -12,12 +12,16 @@ import { pictureTypeOf, readLogo } from "./logo.ts";
 import { longColour, readableColour } from "./readable-colour.ts";
 import type { PageChange, Site, SiteChange } from "./site.ts";
 
-export function siteRoutes(app: App, { site, accounts, registration, outbox, provider }: Services): void {
+export function siteRoutes(
+  app: App,
+  { site, accounts, registration, outbox, provider, room }: Services,
+): void {
   const answer = async () => ({
     ...withColours(await site.read()),
     registration,
     mail: outbox !== undefined,
     oidc: provider === undefined ? null : { label: provider.label },
+    ...(room !== undefined && { room: true }),
   });
 
   serve(app, SITE_ROUTES, {

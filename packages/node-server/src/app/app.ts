@@ -9,6 +9,7 @@ import { betRoutes } from "../features/bets/routes.ts";
 import { changeRoutes } from "../features/changes/routes.ts";
 import { checkRoutes } from "../features/check/routes.ts";
 import { clubRoutes } from "../features/club/routes.ts";
+import { roomRoutes } from "../features/room/routes.ts";
 import { seasonRoutes } from "../features/club/season-routes.ts";
 import { clusterRoutes } from "../features/cluster/routes.ts";
 import { customerRoutes } from "../features/customers/routes.ts";
@@ -166,6 +167,7 @@ export async function createApp(
     reportRoutes,
     searchRoutes,
     clubRoutes,
+    roomRoutes,
     seasonRoutes,
     pointsRoutes,
     descriptionRoutes,

@@ -26,6 +26,8 @@ export interface GameNodeOptions<Log extends ReplicatedLog = ReplicatedLog>
   readonly fund?: number;
   /** The page sends a customer here after a deposit request. */
   readonly payUrl?: string | undefined;
+  /** Whether the book was started with `--room`. */
+  readonly isRoom?: boolean | undefined;
   /** A new book has these rules instead of the default ones. */
   readonly rules?: RulesChange | undefined;
   readonly clusterId: string;

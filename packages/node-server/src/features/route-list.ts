@@ -38,6 +38,7 @@ import { SEARCH_ROUTES } from "./search/contract.ts";
 import { RESULT_ROUTES } from "./profit-by-day/contract.ts";
 import { RIGHTS_ROUTES } from "./rights/contract.ts";
 import { RISK_ROUTES } from "./risk/contract.ts";
+import { ROOM_ROUTES } from "./room/contract.ts";
 import { TEAM_ROUTES } from "./teams/contract.ts";
 import { FREEZE_ROUTES } from "./freezes/contract.ts";
 import { WINNER_ROUTES } from "./winners/contract.ts";
@@ -81,6 +82,7 @@ export const ROUTE_LIST = [
   RESULT_ROUTES,
   RIGHTS_ROUTES,
   RISK_ROUTES,
+  ROOM_ROUTES,
   SEARCH_ROUTES,
   SEASON_ROUTES,
   POINTS_ROUTES,

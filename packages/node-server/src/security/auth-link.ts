@@ -5,7 +5,7 @@ const ANSWER_MS_MAX = 4_000;
 
 /** Posts JSON and returns the answer. Rejects if auth-server does not answer with success. */
 export type PostToAuth = (
-  path: "keys/check" | "audit" | "check" | "book" | "members" | "disabled" | "staff" | "bettors",
+  path: "keys/check" | "audit" | "check" | "book" | "members" | "disabled" | "staff" | "bettors" | "guests",
   body: object,
   timeoutMs?: number,
 ) => Promise<unknown>;

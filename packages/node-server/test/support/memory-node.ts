@@ -81,6 +81,7 @@ export interface MemoryNodeOptions {
   readonly saleGainMax?: number;
   readonly bankroll?: number;
   readonly payUrl?: string;
+  readonly isRoom?: boolean;
   /** Takes the place of auth-server's internal routes. */
   readonly postToAuth?: PostToAuth;
   /** The keys of programs, as auth-server reports them. */
@@ -168,6 +169,7 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     rules: options.rules ?? ROUND_RULES,
     rateLimit: options.rateLimit ?? 0,
     payUrl: options.payUrl,
+    isRoom: options.isRoom,
     uws: carrier() === "uws" ? loadUws() : undefined,
     clusterId: "memory",
     receiptKey: receiptKeyFor("memory", "hush"),

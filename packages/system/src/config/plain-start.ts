@@ -1,12 +1,16 @@
 // A plain start is somebody's first look at the product. Only there may an admin kill nodes from the page.
 import type { Marker } from "../data-folder/data-folder.ts";
 import type { Settings } from "./settings.ts";
+import { isRoom } from "../room/room-settings.ts";
 
 const OTHER_PAYMENTS = /"payments"\s*:\s*"(?!self")/;
 
 /** `init` always names the book, and chooses other payments than `self`. Either is enough, because people edit its file. */
 export function isSetUp(env: NodeJS.ProcessEnv): boolean {
-  return Boolean(env["QUORUMBOOK_SITE_NAME"]) || OTHER_PAYMENTS.test(env["QUORUMBOOK_RULES"] ?? "");
+  return (
+    Boolean(env["QUORUMBOOK_SITE_NAME"]) ||
+    (!isRoom(env) && OTHER_PAYMENTS.test(env["QUORUMBOOK_RULES"] ?? ""))
+  );
 }
 
 export function isPlainStart(

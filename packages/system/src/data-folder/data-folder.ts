@@ -44,6 +44,8 @@ export interface Marker {
   readonly isTrial?: boolean;
   /** Whether the book began in this folder, and has never run with the settings of `init`. */
   readonly isPlain?: boolean;
+  /** Whether `start --room` began the book. */
+  readonly isRoom?: boolean;
   /** Set until the folder is emptied for new data, so that an interrupted emptying is finished by the next start. */
   readonly emptying?: boolean;
 }
@@ -79,7 +81,13 @@ export class DataFolder {
    */
   static open(
     path: string,
-    options: { nodes: number | undefined; nodesDefault: number; log: LogEngine; fresh: boolean },
+    options: {
+      nodes: number | undefined;
+      nodesDefault: number;
+      log: LogEngine;
+      fresh: boolean;
+      isRoom?: boolean;
+    },
   ): DataFolder {
     makeFolder(path);
     takeLock(path);
@@ -99,6 +107,7 @@ export class DataFolder {
         clusterSecret: randomBytes(32).toString("base64url"),
         nodes: options.nodes ?? options.nodesDefault,
         ...(options.log !== "raft-store" && { log: options.log }),
+        ...(options.isRoom === true && { isRoom: true }),
         adminMade: false,
         emptying: true,
       });

@@ -13,6 +13,7 @@ import {
   QuorumbookClient,
   untilDecided,
 } from "@quorumbook/client";
+import { SIMULATED_PREFIX } from "@quorumbook/server-kit";
 
 /** A check reads so many bets at a time. */
 const PAGE = 32;
@@ -66,10 +67,17 @@ export class Bettors {
   }
 
   /** Opens an account whose password nobody knows. Rejects if it cannot be created. */
-  async register(): Promise<Bettor> {
+  async register(invitation?: string): Promise<Bettor> {
     const client = new QuorumbookClient({ url: this.#entry });
-    const username = `demo.${randomBytes(3).toString("hex")}`;
-    const problem = await client.register(username, randomBytes(16).toString("base64url"));
+    const username = SIMULATED_PREFIX + randomBytes(3).toString("hex");
+    const password = randomBytes(16).toString("base64url");
+    if (invitation !== undefined) {
+      const created = await client.http.post("/api/auth/register", {
+        body: { username, password, invitation },
+      });
+      if (!created.ok) throw new Error(created.problem.detail);
+    }
+    const problem = await client[invitation === undefined ? "register" : "login"](username, password);
     if (problem !== null) throw new Error(problem.detail);
     return {
       client,

@@ -1,6 +1,7 @@
 // What the simulated bettors bet on. They share one view of the offer, which is a few seconds old at most.
 import type { BetOrder, Commands, Game, MultipleRequest } from "@quorumbook/client";
-import { DEMO_REF } from "./league.ts";
+import { crowdBet } from "./crowd-bet.ts";
+import { DEMO_REF, SNAIL_RACE } from "./league.ts";
 import { drawOne } from "./play-match.ts";
 
 const FRESH_MS = 2_000;
@@ -10,6 +11,9 @@ const STAKES = [50, 100, 100, 200, 200, 500];
 /** The other bets go to each fixture's first market. */
 const SIDE_MARKET_SHARE = 0.3;
 const LEGS_MAX = 4;
+const MULTIPLE_SHARE = 0.05;
+/** Each open snail race gets this share of the bets. */
+const SNAIL_SHARE = 0.06;
 
 export class CrowdChoices {
   readonly #commands: Commands;
@@ -18,6 +22,7 @@ export class CrowdChoices {
   #mains: readonly Game[] = [];
   /** All open markets of one fixture. It is another one each time. */
   #others: readonly Game[] = [];
+  #snailRaces: readonly Game[] = [];
 
   constructor(commands: Commands) {
     this.#commands = commands;
@@ -36,6 +41,18 @@ export class CrowdChoices {
     const fixtureId = this.#mains.length > 0 ? anyOf(this.#mains).fixtureId : undefined;
     const detail = fixtureId === undefined ? undefined : await this.#commands.fixture(fixtureId);
     this.#others = detail?.ok ? detail.value.games.filter(isOpen) : [];
+    const virtual = await this.#commands.games({ category: "virtual", status: "open" });
+    if (virtual.ok)
+      this.#snailRaces = virtual.value.items.filter(
+        (game) => isOpen(game) && game.question.startsWith(SNAIL_RACE.name),
+      );
+  }
+
+  next(): BetOrder | MultipleRequest | undefined {
+    void this.refresh();
+    if (Math.random() < SNAIL_SHARE * this.#snailRaces.length)
+      return crowdBet(anyOf(this.#snailRaces), SNAIL_RACE.pricing, performance.now(), Math.random);
+    return (Math.random() < MULTIPLE_SHARE ? this.multiple() : undefined) ?? this.single();
   }
 
   /** @param atOnce chooses a match that has not begun, where a bet does not wait */

@@ -58,6 +58,7 @@ export async function demoCommand(
     QUORUMBOOK_ADMIN: env["QUORUMBOOK_ADMIN"] || `admin:${randomBytes(9).toString("base64url")}`,
     QUORUMBOOK_BANKROLL: String(BANKROLL),
     QUORUMBOOK_FUND: String(BANKROLL / 5),
+    QUORUMBOOK_RULES: JSON.stringify({ oddsLadder: true }),
     // The crowd and all guests come from one address.
     QUORUMBOOK_RATE_LIMIT: "0",
   };

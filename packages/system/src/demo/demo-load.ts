@@ -2,27 +2,20 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type DemoFigures, QuorumbookClient } from "@quorumbook/client";
 import { type Bettor, Bettors } from "./bettors.ts";
 import { CrowdChoices } from "./crowd-choices.ts";
+import { Crowd } from "./crowd.ts";
 
 /** Enough for visible load, without saturating one machine. */
-const BETTORS = 5;
-/** A bettor's mean pause between two bets, in ms. The bettor does not wait for the answer. */
-const PAUSE_MS = 200;
-/** After so many bets, a bettor waits for all answers and compares the book with them. */
-const CHECK_EVERY = 16;
+const PACE = { size: 5, pauseMs: 200, checkEvery: 16 };
 const DEPOSIT = 10_000_000;
-const MULTIPLE_SHARE = 0.05;
 
-/**
- * Simulated bettors who bet continuously through the entry point, and check the book against their answers. It is a
- * small, endless version of `npm run season`.
- */
+/** The demonstration's crowd, and the bet that times a failover. */
 export class DemoLoad {
   readonly #bettors: Bettors;
   readonly #onError: (error: unknown) => void;
   readonly #choices: CrowdChoices;
   /** Set when the system stops. Pending requests are then abandoned. */
   readonly #closed = new AbortController();
-  #run: AbortController | undefined;
+  readonly #crowd: Crowd;
   /** This bettor bets only right after a kill. */
   #witness: Bettor | undefined;
 
@@ -30,11 +23,12 @@ export class DemoLoad {
   constructor(entry: string, onError: (error: unknown) => void) {
     this.#bettors = new Bettors(entry, this.#closed.signal);
     this.#onError = onError;
+    this.#crowd = new Crowd(this.#bettors, { ...PACE, closed: this.#closed.signal, wait: sleep, onError });
     this.#choices = new CrowdChoices(new QuorumbookClient({ url: entry }).commands);
   }
 
   get figures(): DemoFigures {
-    return { running: this.#run !== undefined, ...this.#bettors.figures };
+    return { running: this.#crowd.isRunning, ...this.#bettors.figures };
   }
 
   /** Opens the account that times a kill. Rejects if it cannot be created. */
@@ -44,25 +38,18 @@ export class DemoLoad {
 
   /** Starts the load unless it is running. Rejects if the accounts cannot be created. */
   async start(): Promise<void> {
-    if (this.#run !== undefined) return;
-    const run = new AbortController();
-    this.#run = run;
-    try {
-      void this.#choices.refresh();
-      await this.prepare();
-      for (let count = 0; count < BETTORS; count++) {
-        this.#betAndCheck(await this.#enter(), run.signal).catch((error: unknown) => this.#report(error));
-      }
-    } catch (error) {
-      this.stop();
-      throw error;
-    }
+    if (this.#crowd.isRunning) return;
+    void this.#choices.refresh();
+    await this.#crowd.start({
+      register: () => this.prepare().then(() => this.#bettors.register()),
+      fund: (customer) => this.#bettors.deposit(customer, DEPOSIT),
+      nextBet: async () => this.#choices.next(),
+    });
   }
 
   /** Stops the load after the pending bets are decided. */
   stop(): void {
-    this.#run?.abort();
-    this.#run = undefined;
+    this.#crowd.stop();
   }
 
   /** Stops the load at once, because the nodes are shutting down. */
@@ -90,21 +77,5 @@ export class DemoLoad {
     const bettor = await this.#bettors.register();
     await this.#bettors.deposit(bettor, DEPOSIT);
     return bettor;
-  }
-
-  async #betAndCheck(bettor: Bettor, signal: AbortSignal): Promise<void> {
-    while (!signal.aborted) {
-      const pending: Promise<void>[] = [];
-      for (let count = 0; count < CHECK_EVERY && !signal.aborted; count++) {
-        void this.#choices.refresh();
-        const multiple = Math.random() < MULTIPLE_SHARE ? this.#choices.multiple() : undefined;
-        const bet = multiple ?? this.#choices.single();
-        if (bet !== undefined)
-          pending.push(this.#bettors.place(bettor, multiple === undefined ? "bets" : "multiples", bet));
-        await sleep(PAUSE_MS * (0.5 + Math.random()));
-      }
-      await Promise.all(pending);
-      if (!this.#closed.signal.aborted) await this.#bettors.check(bettor);
-    }
   }
 }

@@ -11,6 +11,13 @@ import { expectedGoalsOf, MATCHES_A_ROUND, type Pairing, ROUND_MS } from "./seas
 /** The page marks fixtures with such a ref as simulated, and the crowd bets on no others. */
 export const DEMO_REF = "demo:";
 
+/** Each round's virtual game. Its odds follow the stakes. */
+export const SNAIL_RACE = {
+  name: "Snail race",
+  outcomes: ["Turbo", "Comet", "Slowcoach"],
+  pricing: { strategy: "lmsr", virtualStake: 50_000, margin: 50_000, prior: [4_500, 3_500, 2_000] },
+} as const;
+
 export interface LeagueOptions {
   /** It has a key with the scope `feed`, so the desk can take a match away from it. */
   readonly feed: QuorumbookClient;
@@ -156,11 +163,11 @@ export class League {
     const { commands } = this.#options.admin;
     const seeds = [randomBytes(32), randomBytes(32)];
     const game = {
-      question: `Wheel ${round}: which colour comes up?`,
+      question: `${SNAIL_RACE.name} ${round}: who wins?`,
       category: "virtual",
-      outcomes: ["Red", "Black", "Green"],
+      outcomes: SNAIL_RACE.outcomes,
       startsAt: this.#timeOf(startMs),
-      pricing: { prior: [4_500, 4_500, 1_000] },
+      pricing: SNAIL_RACE.pricing,
       draw: {
         commitments: seeds.map((seed) => createHash("sha256").update(seed).digest("hex")),
         revealBy: new Date(Date.parse(this.#timeOf(startMs)) + ROUND_MS).toISOString(),

@@ -31,9 +31,7 @@ export function drawRace(random: () => number): Race {
     return order;
   };
   const marketOf = (places: number) => {
-    const odds = runners.map((runner) =>
-      Math.max(1.01, Math.floor(100 / (chanceOf(runner, strengths, places) * OVERROUND)) / 100),
-    );
+    const odds = runners.map((runner) => roundedDown(1 / (chanceOf(runner, strengths, places) * OVERROUND)));
     return { type: "outright" as const, line: places, pricing: { odds } };
   };
   return {
@@ -41,6 +39,11 @@ export function drawRace(random: () => number): Race {
     markets: [marketOf(1), marketOf(PLACES)],
     order: shuffled((runner) => strengths[runner] ?? 0).map((runner) => [runner + 1]),
   };
+}
+
+/** Long odds are whole numbers, which fit their buttons. */
+function roundedDown(odds: number): number {
+  return odds >= 10 ? Math.floor(odds) : Math.max(1.01, Math.floor(100 * odds) / 100);
 }
 
 /** The chance that the runner is among the first `places`. Runners that have a place already have no strength. */

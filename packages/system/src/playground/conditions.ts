@@ -13,10 +13,10 @@ export function isFromThisMachine(headers: IncomingHttpHeaders): boolean {
   return LOOPBACK.test(String(headers["x-forwarded-for"])) && OWN_NAME.test(headers.host ?? "");
 }
 
-/** Whether the money is play money that customers give themselves. */
-export function creditsItself({
-  payments = "self",
-  hadCashier,
-}: Pick<Rules, "payments" | "hadCashier">): boolean {
-  return payments === "self" && hadCashier !== true;
+/** Whether the book has only ever had play money: customers credit themselves, or in a room nobody pays at all. */
+export function hasPlayMoney(
+  { payments = "self", hadCashier }: Pick<Rules, "payments" | "hadCashier">,
+  isRoom = false,
+): boolean {
+  return payments === (isRoom ? "none" : "self") && hadCashier !== true;
 }

@@ -5,8 +5,8 @@ import { DEMO_PREFIX } from "../control/control-server.ts";
 import { carryOut, nodeActionIn, refuse, roleOf, send, stream } from "../demo/page-requests.ts";
 import { httpJson } from "../lib/http-json.ts";
 import type { Supervisor } from "../supervisor/supervisor.ts";
-import { creditsItself, isFromThisMachine } from "./conditions.ts";
-import type { Playground } from "./playground.ts";
+import { hasPlayMoney, isFromThisMachine } from "./conditions.ts";
+import type { Playground, RoomOptions } from "./playground.ts";
 
 const PREFIX = `${DEMO_PREFIX}/playground`;
 /** A paused node takes a request, and never answers it. */
@@ -15,6 +15,7 @@ const LOOK_MS = 2_000;
 interface Options {
   /** Is asked for each request, because settings can change while the system runs. */
   readonly isPlain: () => boolean;
+  readonly room?: RoomOptions;
   readonly closed: AbortSignal;
   readonly say: (line: string) => void;
 }
@@ -28,11 +29,16 @@ interface Options {
  * - `POST /nodes/{nodeId}/{kill|pause|resume|restart}` → `{message}`
  * - `POST /crowd/{gameId}` and `POST /crowd/stop` → `{message}`
  */
-export function playgroundRoutes(supervisor: Supervisor, ports: Ports, { isPlain, closed, say }: Options) {
+export function playgroundRoutes(
+  supervisor: Supervisor,
+  ports: Ports,
+  { isPlain, closed, say, room }: Options,
+) {
   const entry = `http://${HOST}:${ports.entry}`;
   // Most books never use it, so its code is loaded with the first request.
   let loading: Promise<Playground> | undefined;
-  const load = async () => new (await import("./playground.ts")).Playground(supervisor, entry, closed, say);
+  const load = async () =>
+    new (await import("./playground.ts")).Playground(supervisor, entry, closed, say, room);
   /** According to the last rules that could be read. */
   let isPlayMoney = true;
   const isDown = (node: string) =>
@@ -62,7 +68,7 @@ export function playgroundRoutes(supervisor: Supervisor, ports: Ports, { isPlain
     const isHarmless =
       method === "GET" || asked?.action === "resume" || (asked?.action === "restart" && isDown(asked.node));
     const rules = await readRules(isHarmless ? LOOK_MS : undefined);
-    if (rules !== undefined) isPlayMoney = creditsItself(rules);
+    if (rules !== undefined) isPlayMoney = hasPlayMoney(rules, room !== undefined);
     if (!isPlayMoney) return refuse(response, 404, "not_found");
     if (rules === undefined && !isHarmless)
       return refuse(response, 503, "no_leader", "The book has no leader. Restart or resume its nodes first.");
@@ -72,7 +78,7 @@ export function playgroundRoutes(supervisor: Supervisor, ports: Ports, { isPlain
     if (route === "GET /") return send(response, 200, await playground.state());
     if (route === "GET /stream") return await stream(response, () => playground.state());
     if (route === "POST /kill-leader") return await carryOut(response, () => playground.nodes.killLeader());
-    if (route === "POST /crowd/stop") return await carryOut(response, async () => playground.crowd.stop());
+    if (route === "POST /crowd/stop") return await carryOut(response, async () => playground.stopCrowd());
     const [, gameId] = /^POST \/crowd\/([1-9]\d{0,8})$/.exec(route) ?? [];
     if (gameId === undefined) return refuse(response, 404, "not_found");
     await carryOut(response, () => playground.callCrowd(Number(gameId), headers.authorization ?? ""));

@@ -14,12 +14,23 @@ import { HOST } from "../config/ports.ts";
 import { entryHostOf, type Settings } from "../config/settings.ts";
 
 const EVERY_ADDRESS = ["0.0.0.0", "::"];
+const VIRTUAL_INTERFACE =
+  /^(?:docker|podman|br-|bridge|veth|virbr|lx[cd]|cni|vm|vbox|virtualbox|u?tun|tap|ppp|wg|zt|tailscale)|vpn/i;
+const WIRELESS_INTERFACE = /^(?:wl|wi-?fi|en0$)/i;
 
 /** The address that people open. */
-export function addressOf({ domain, host = HOST, port }: Settings): string {
-  if (domain !== undefined) return `${domain.origin}/`;
-  const name = EVERY_ADDRESS.includes(host) ? ownAddress() : host;
-  return `http://${name.includes(":") ? `[${name}]` : name}:${port}/`;
+export function addressOf(settings: Settings): string {
+  return `${settings.domain?.origin ?? networkOrigins(settings)[0] ?? `http://${HOST}:${settings.port}`}/`;
+}
+
+/** Where other machines can reach the entry point, the likeliest first. */
+export function networkOrigins(
+  { host, port }: Pick<Settings, "host" | "port">,
+  readInterfaces = networkInterfaces,
+): string[] {
+  if (host === undefined) return [];
+  const names = EVERY_ADDRESS.includes(host) ? ownAddresses(readInterfaces()) : [host];
+  return names.map((name) => `http://${name.includes(":") ? `[${name}]` : name}:${port}`);
 }
 
 /** Lines for the banner. */
@@ -78,11 +89,18 @@ export async function relayLoopback(settings: Settings): Promise<Server | undefi
   return relay;
 }
 
-/** A phone is more likely on a home network's range than on that of a VPN or of containers. */
-function ownAddress(): string {
-  const all = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
-  const own = all
-    .filter(({ family, internal }) => family === "IPv4" && !internal)
+/** A phone is most likely on the Wi-Fi, and is never on the network of a VPN, a virtual machine or containers. */
+function ownAddresses(interfaces: ReturnType<typeof networkInterfaces>): string[] {
+  const scoreOf = (name: string, address: string): number =>
+    VIRTUAL_INTERFACE.test(name) || /^(?:169\.254|192\.168\.56)\./.test(address)
+      ? -1
+      : 2 * Number(WIRELESS_INTERFACE.test(name)) + Number(address.startsWith("192.168."));
+  return Object.entries(interfaces)
+    .flatMap(([name, addresses = []]) =>
+      addresses
+        .filter(({ family, internal }) => family === "IPv4" && !internal)
+        .map(({ address }) => ({ address, score: scoreOf(name, address) })),
+    )
+    .toSorted((a, b) => b.score - a.score)
     .map(({ address }) => address);
-  return own.find((address) => address.startsWith("192.168.")) ?? own[0] ?? HOST;
 }

@@ -36,7 +36,7 @@ import { membersEver, membersOf } from "../data-folder/members.ts";
 import { giveMemoryBack } from "../processes/memory.ts";
 import { CRASHES_OPTION, OneProcess } from "../processes/one-process.ts";
 import { waitForRoom } from "../processes/restart-limit.ts";
-import { addressOf, outsideNotes, relayLoopback } from "./outside.ts";
+import { addressOf, networkOrigins, outsideNotes, relayLoopback } from "./outside.ts";
 import { isPlainStart, isSetUp } from "../config/plain-start.ts";
 import { playgroundRoutes } from "../playground/playground-routes.ts";
 import { readPlacement } from "../config/placement.ts";
@@ -57,6 +57,8 @@ import { noteFailure } from "./note-failure.ts";
 import { OwnServers } from "./own-servers.ts";
 import { reportJobs } from "./report-jobs.ts";
 import { START_VARIABLES } from "./start-variables.ts";
+import { openRoom } from "../room/open-room.ts";
+import { isRoom, refuseRoomAsBook, ROOM_DATA, withRoomSettings } from "../room/room-settings.ts";
 
 const command = () =>
   ownCommand("start")
@@ -64,6 +66,10 @@ const command = () =>
       `Runs the whole system on ${HOST}: game nodes, auth-server and the entry point. A book of one node is one process. With more nodes, each server has its own.`,
     )
     .option("--fresh", "begin with empty data; without it, the data of the last run are used")
+    .option(
+      "--room",
+      `host a game for a room full of phones: play money on the local network, with its own data in ${ROOM_DATA}`,
+    )
     .option(
       "--demo",
       "play a simulated league in this book, and let operators break and repair nodes from the page",
@@ -121,10 +127,11 @@ export async function startCommand(
   given: NodeJS.ProcessEnv,
   run: Programs,
 ): Promise<number> {
+  const env = withRoomSettings(argv, given);
   try {
-    return await runUntilStopped(argv, given, run);
+    return await runUntilStopped(argv, env, run);
   } catch (error) {
-    noteFailure(error, given);
+    noteFailure(error, env);
     throw error;
   }
 }
@@ -168,7 +175,7 @@ async function runUntilStopped(
       demo: options.has("demo"),
       nats: options.has("nats"),
       domain: options.get("domain"),
-      host: options.get("host"),
+      host: options.get("host") ?? (isRoom(given) ? "0.0.0.0" : undefined),
     });
     if (read.domain !== undefined) requireCaddy(env["PATH"] ?? "");
     return read;
@@ -209,9 +216,11 @@ async function runUntilStopped(
     nodesDefault: DEFAULT_NODES,
     log: settings.log,
     fresh: options.has("fresh"),
+    isRoom: isRoom(given),
   });
   stop.signal.addEventListener("abort", () => announceStop(folder.path));
   try {
+    refuseRoomAsBook(given);
     refuseSecondBook(env, folder);
     const hasOwnProcesses =
       options.has("separate") || options.has("nginx") || options.has("nats") || options.has("demo");
@@ -318,7 +327,14 @@ async function runSystem(
     const now = envWith(readHeld(folder.path).values);
     return machine === undefined && isPlainStart(settingsOf(now), now, folder.marker);
   };
-  const pageRoutes = demo?.server ?? playgroundRoutes(supervisor, ports, { isPlain, closed: stop, say });
+  const pageRoutes =
+    demo?.server ??
+    playgroundRoutes(supervisor, ports, {
+      isPlain,
+      closed: stop,
+      say,
+      ...(isRoom(env) && { room: { origins: () => networkOrigins(settings) } }),
+    });
   const relay = (await relayLoopback(settings))?.unref();
   const ownSettings = Object.fromEntries(Object.entries(given).filter(([name]) => isSetting(name)));
   const control = await serveControl(supervisor, ports.control, pageRoutes, {
@@ -353,7 +369,7 @@ async function runSystem(
       if (isWrongSetting) await until(() => stop.aborted || keeper.hasCaughtUp || !mayLearn(), CATCH_UP_MS);
       if (!again.signal.aborted) throw error;
     });
-    if (!stop.aborted) await ensureAdmin(settings, folder, supervisor, stop);
+    if (!stop.aborted && !isRoom(env)) await ensureAdmin(settings, folder, supervisor, stop);
     if (!stop.aborted) await servers.startFeeds();
     servers.haveStarted = !stop.aborted;
     if (!stop.aborted) {
@@ -361,7 +377,10 @@ async function runSystem(
         say(
           `a restore has replaced this book, so it takes no bets and pays nothing. See: ${typedCommand("check")}`,
         );
-      printBanner(settings, folder, await outsideNotes(settings, env), isPlain());
+      if (isRoom(env)) {
+        print(await openRoom(settings, env, !folder.marker.adminMade));
+        folder.rememberAdminMade();
+      } else printBanner(settings, folder, await outsideNotes(settings, env), isPlain());
       demo?.playOneSeason();
     }
     if (!stop.aborted) await once(stop, "abort");
@@ -469,7 +488,12 @@ function printBanner(
       `  Quorumbook is ready:  ${addressOf(settings)}`,
       "",
       ...notes.map((note) => `  ${note}`.trimEnd()),
-      ...(isPlain ? ["  games   sign in there as the admin, and open a game on the first page"] : []),
+      ...(isPlain
+        ? [
+            "  games   sign in there as the admin, and open a game on the first page",
+            `  room    ${typedCommand("start --room")} lets a room full of phones play`,
+          ]
+        : []),
       `  matches ${typedCommand("import FILE")} or ${typedCommand("feed NAME")}; ${typedCommand("demo")} shows a live Saturday`,
       `  data    ${folder.path}`,
       `  logs    ${typedCommand("logs")}, or ${join(folder.path, "logs", "*.log")}`,

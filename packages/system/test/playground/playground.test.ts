@@ -4,8 +4,9 @@ import { isPlainStart } from "../../src/config/plain-start.ts";
 import { readSettings } from "../../src/config/settings.ts";
 import type { Bettor } from "../../src/demo/bettors.ts";
 import { isFromThisMachine } from "../../src/playground/conditions.ts";
-import { Crowd } from "../../src/playground/crowd.ts";
-import { crowdBet } from "../../src/playground/crowd-bet.ts";
+import { Crowd } from "../../src/demo/crowd.ts";
+import { crowdBet } from "../../src/demo/crowd-bet.ts";
+import { gameVisit } from "../../src/playground/game-visit.ts";
 
 const TERMS: GameTerms = {
   strategy: "lmsr",
@@ -41,21 +42,31 @@ it.each([
 });
 
 it.each([[[5_000, 5_000]], [[7_000, 2_000, 1_000]]])(
-  "a crowd brings the chances back to %j, and keeps them there",
+  "a crowd swings the chances around %j by ten points in every minute",
   (prior) => {
     let seed = 1;
     const random = (): number => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;
     const depth = TERMS.virtualStake / Math.log(10_000 / Math.min(...prior));
-    // Somebody has backed the first answer.
-    const weights = prior.map((chance, at) => (at === 0 ? 2 * chance : chance));
-    for (let count = 0; count < 240; count++) {
+    const weights = [...prior];
+    const chances: number[] = [];
+    for (let second = 0; second < 600; second += 2 / 3) {
       const sum = weights.reduce((a, b) => a + b);
-      if (count > 90) expect(Math.abs(weights[0]! / sum - prior[0]! / 10_000)).toBeLessThan(0.05);
+      chances.push(weights[0]! / sum);
       const outcomes = weights.map((weight, at) => ({ key: String(at), odds: sum / weight }));
-      const { outcome, stake, odds } = crowdBet({ id: 1, outcomes }, { ...TERMS, prior }, random)!;
+      const { outcome, stake, odds } = crowdBet(
+        { id: 1, outcomes },
+        { ...TERMS, prior },
+        second * 1_000,
+        random,
+      )!;
       expect(stake).toBeLessThanOrEqual(300);
       weights[Number(outcome)]! *= Math.exp((stake * odds) / depth);
     }
+    for (let from = 0; from < 900; from += 90) {
+      const minute = chances.slice(from, from + 90);
+      expect(Math.max(...minute) - Math.min(...minute)).toBeGreaterThan(0.1);
+    }
+    expect(Math.max(...chances.map((chance) => Math.abs(chance - prior[0]! / 10_000)))).toBeLessThan(0.2);
   },
 );
 
@@ -83,21 +94,23 @@ it.each([
   const register = vi.fn<() => Promise<Bettor>>(async () => ({ client: { commands } }) as unknown as Bettor);
   const crowd = new Crowd(
     {
-      register,
-      deposit: async () => undefined,
       check: async () => undefined,
       place: async () => void times.push(now),
     },
     {
       closed: new AbortController().signal,
-      say: (line) => expect.unreachable(line),
-      now: () => now,
+      size: 3,
+      pauseMs: 500,
+      checkEvery: 1,
+      onError: (error) => expect.unreachable(String(error)),
       wait: async (ms) => void (now += ms),
     },
   );
-  await Promise.all([crowd.call(1, TERMS), crowd.call(1, TERMS)]);
-  await expect.poll(() => crowd.gameId).toBeNull();
+  const nextBet = gameVisit(commands as never, { gameId: 1, terms: TERMS, isRoom: false }, () => now);
+  const call = () => crowd.start({ register, fund: async () => undefined, nextBet });
+  await Promise.all([call(), call()]);
+  await expect.poll(() => crowd.isRunning).toBe(false);
   expect(register).toHaveBeenCalledTimes(3);
   expect(times.at(-1)).toBeGreaterThan(end - 4_000);
-  expect(times.at(-1)).toBeLessThan(end);
+  expect(times.at(-1)).toBeLessThan(end + 1_500);
 });

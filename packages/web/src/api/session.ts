@@ -127,6 +127,11 @@ export class Session {
     return this.#signIn("/api/auth/register", { username, password, ...conditions });
   }
 
+  /** Joins a room under a nickname, or signs its host in by their link. */
+  enterRoom(way: "join" | "host", body: object): Promise<Problem | null> {
+    return this.#signIn(`/api/auth/room/${way}`, body);
+  }
+
   /** Finishes a sign-in at the OpenID provider, with what an earlier refusal asked for. */
   finishElsewhere(answers: object): Promise<Problem | null> {
     return this.#signIn("/api/auth/oidc/finish", answers);

@@ -10,7 +10,12 @@ export interface House {
   readonly freeMoney: number | undefined;
   /** The most customers who have bet on one of the last days. */
   readonly activeCustomers: number;
+  /** Only in a room: how many guests have joined. */
+  readonly guests?: number;
 }
+
+/** The depth "room" takes the simultaneous bets of so many guests. With more, it grows in proportion. */
+const ROOM_GUESTS = 30;
 
 const CUSTOMERS_FROM: readonly (readonly [Depth, number])[] = [
   ["crowd", 300],
@@ -23,6 +28,7 @@ function boundOf({ defaultLimit, freeMoney = Number.POSITIVE_INFINITY }: House):
 }
 
 export function proposedDepth(house: House, answers: number): Depth {
+  if (house.guests !== undefined) return "room";
   const fits = ([depth, customers]: readonly [Depth, number]): boolean =>
     house.freeMoney !== undefined &&
     house.activeCustomers >= customers &&
@@ -33,5 +39,7 @@ export function proposedDepth(house: House, answers: number): Depth {
 /** The least depth is proposed whatever it costs, so its reserve keeps within the bound. */
 export function reserveFor(house: House, depth: Depth, answers: number): number {
   const reserve = reserveOfDepth(depth, answers, house.unit);
-  return depth === "few" ? Math.min(reserve, boundOf(house)) : reserve;
+  return depth === "few"
+    ? Math.min(reserve, boundOf(house))
+    : reserve * Math.max(1, Math.ceil((house.guests ?? 0) / ROOM_GUESTS));
 }

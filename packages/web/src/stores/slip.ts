@@ -88,6 +88,13 @@ export class SlipStore {
     this.#entries.value = this.#entries.value.filter((entry) => entryId(entry) !== id || isInFlight(entry));
   }
 
+  /** The confirmation of a single promises a return, so it goes once the bet is decided. */
+  removePlaced(betId: number): void {
+    this.#entries.value = this.#entries.value.filter(
+      ({ state }) => state.type !== "placed" || "legs" in state.bet || state.bet.id !== betId,
+    );
+  }
+
   /** Takes everything off that is not under way. */
   removeAll(): void {
     this.#entries.value = this.#entries.value.filter(isInFlight);

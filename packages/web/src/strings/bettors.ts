@@ -74,6 +74,7 @@ export const bettors = {
     acceptAndPlace: (odds: string) => `Accept ${odds} and place`,
     acceptAllAndPlace: "Accept the new odds and place",
     allowSmallMoves: "Allow small moves of the odds",
+    allowMoves: "Bet even if others move the odds",
     downTo: (odds: string) => `If the odds move, you accept down to ${odds}.`,
     eachMayFall: "If the odds move, you accept 5% less profit on each pick.",
     lowersOdds: (name: string, from: string, to: string) =>
@@ -277,7 +278,7 @@ export const bettors = {
     title: "The draw",
     waiting: "The result is drawn after betting has closed.",
     running: "And they are off …",
-    result: (label: string) => `${label} wins.`,
+    result: (label: string) => `Winner: ${label}`,
     deadHeat: (labels: string) => `Dead heat of ${labels}.`,
     voided: "This market is void: there is no result.",
     again: "Show again",
@@ -340,7 +341,8 @@ export const bettors = {
       starts: "starts",
       waits: "waits",
     },
-    counts: { bets: "bets", lost: "lost", doubled: "doubled", paused: "paused" },
+    bets: "bets",
+    counts: { bets: "simulated bets", lost: "of them lost", doubled: "doubled", paused: "paused" },
   },
   corrections: {
     underReview: "We are looking into this bet. It stays as it is until we are done.",

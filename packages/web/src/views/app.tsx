@@ -24,12 +24,14 @@ import { showSlip } from "../parts/slip/slip-view.ts";
 import { useShortcuts } from "../parts/controls/use-shortcuts.ts";
 import { CONTENT_ID, hasSlip, type Route } from "../router.ts";
 import { router } from "../routing.ts";
+import { isRoom } from "../site.ts";
 import { strings } from "../strings/first-load.ts";
 import { MatchDayPage } from "./match-day.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 import { isAddingPasskey } from "../parts/account/adding-passkey.ts";
 
 const RoundPage = lazyPage(async () => (await import("./round.tsx")).RoundPage);
+const RoomPage = lazyPage(async () => (await import("./room.tsx")).RoomPage);
 const MatchPage = lazyPage(async () => (await import("./match.tsx")).MatchPage);
 const GamePage = lazyPage(async () => (await import("./game.tsx")).GamePage);
 const MyBetsPage = lazyPage(async () => (await import("./my-bets.tsx")).MyBetsPage);
@@ -98,6 +100,8 @@ export function App() {
         <NoticeList />
       </>
     );
+  if (isRoom.value && (["games", "game", "table"].includes(route.page) || router.path.value === "/join"))
+    return <RoomPage />;
   const withSlip = hasSlip(route) && !isPointsOnly.value;
   return (
     <div class={withSlip && mayBet() && slip.entries.value.length > 0 ? "app with-sheet" : "app"}>

@@ -1,5 +1,4 @@
 import "../styles/draw.css";
-import "../styles/virtual.css";
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { commands, games, readGame } from "../client.ts";

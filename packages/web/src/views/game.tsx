@@ -1,5 +1,4 @@
 import "../styles/match.css";
-import "../styles/virtual.css";
 import { games, offer } from "../client.ts";
 import { pathOf } from "../matches/market-names.ts";
 import { formatMoney } from "../text/money.ts";
@@ -69,18 +68,18 @@ function Game({ latest }: { latest: LiveGame }) {
       <BreakBanner />
       <MatchLagNotice fixtureId={game.fixtureId} />
       <OwnWin gameId={game.id} />
-      {game.category === "virtual" && <VirtualShow game={latest} show={show} />}
       <div class={followsStakes ? "card panel question" : "card panel market"}>
         {followsStakes && game.status === "settled" && game.winner !== undefined && (
           <p class="banner">
             <b>{resultText(game)}</b> {game.drawnByHouse && gameWords.drawnByHouse}
           </p>
         )}
-        {followsStakes ? (
-          <Answers game={game} drawChances={details?.drawChances} />
+        {followsStakes || show.race ? (
+          <Answers game={game} race={show.race} drawChances={details?.drawChances} />
         ) : (
           <OutcomeGroup game={game} layout={layoutOf(game)} />
         )}
+        {game.category === "virtual" && <VirtualShow game={latest} show={show} />}
         <MarketNotes game={game} />
         {followsStakes && game.category === "virtual" && game.status === "open" && (
           <p class="hint">{gameWords.drawIgnoresStakes}</p>

@@ -1,15 +1,19 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { suspense } from "../client.ts";
+import { after, suspense } from "../client.ts";
 import type { LiveGame } from "../stores/games.ts";
+import { planRace } from "./race-plan.ts";
+
+export const RACE_MS = 6_000;
 
 /** The stage of the animation: no result yet, running, or finished. */
-export type Reveal = "waiting" | "running" | "done";
+type Reveal = "waiting" | "running" | "done";
 
 export interface Show {
   readonly reveal: Reveal;
   /** The game as the rest of the page may show it: without its result, until the race has ended. */
   readonly told: LiveGame;
-  readonly finished: () => void;
+  /** Each outcome's way along its row, while the race runs. */
+  readonly race: readonly (readonly number[])[] | undefined;
   readonly again: () => void;
 }
 
@@ -33,14 +37,19 @@ export function useReveal(game: LiveGame): Show {
   useLayoutEffect(() => suspense.setStage(stage), [stage]);
   useEffect(() => setReplaying(false), [game.winner]);
   useEffect(() => () => suspense.setStage("none"), []);
-  return {
-    reveal,
-    told: before === null ? game : { ...before, status: "closed" },
-    finished: () => {
+  useEffect(() => {
+    if (reveal !== "running") return undefined;
+    return after(RACE_MS, () => {
       untold.current = null;
       setReplaying(false);
       setFinishes((count) => count + 1);
-    },
+    });
+  }, [reveal, game.winner]);
+  const winner = game.outcomes.findIndex(({ key }) => key === game.winner);
+  return {
+    reveal,
+    told: before === null ? game : { ...before, status: "closed" },
+    race: reveal === "running" ? planRace(game.id, game.outcomes.length, winner) : undefined,
     again: () => setReplaying(isAnimated),
   };
 }

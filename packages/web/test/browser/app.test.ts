@@ -170,10 +170,10 @@ test("a virtual game's result is animated for viewers, static for latecomers, an
     show.and(watcher.locator("[data-reveal=running]")).textContent(),
     suite.admin.getByRole("button", { name: "Settle now" }).click(),
   ]);
-  expect(whileRunning).not.toContain("Bravo wins.");
-  await show.getByText("Bravo wins.").waitFor();
+  expect(whileRunning).not.toContain("Winner: Bravo");
+  await show.getByText("Winner: Bravo").waitFor();
   const later = await open(`/games/${gameId}`);
-  await later.getByTestId("virtual-show").getByText("Bravo wins.").waitFor();
+  await later.getByTestId("virtual-show").getByText("Winner: Bravo").waitFor();
   expect(await later.getByTestId("virtual-show").getAttribute("data-reveal")).toBe("done");
 
   // Nobody wins a dead heat or a push alone, and there is no race to show.

@@ -85,7 +85,7 @@ test("a guest repeats a draw that two parties made, and sees every step of it", 
   const winner = await guest.getByTestId("draw-shares").locator("tr.won th").textContent();
   expect(await verdict(guest).textContent()).toContain(`The draw is right: ${winner}`);
   await guest.goto(`/games/${gameId}`);
-  await guest.getByTestId("virtual-show").getByText(`${winner} wins.`).waitFor();
+  await guest.getByTestId("virtual-show").getByText(`Winner: ${winner}`).waitFor();
   await guest.getByRole("link", { name: "Verify the draw" }).click();
   await expect.poll(() => tone(guest)).toBe("good");
 });

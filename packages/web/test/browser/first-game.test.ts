@@ -145,7 +145,7 @@ test(
       await act(button(admin, "Settle now"));
       await ann.getByTestId("balance").getByText("108.80").waitFor();
       await ann.reload();
-      await ann.getByTestId("game-results").getByText("Yes wins.").waitFor();
+      await ann.getByTestId("game-results").getByText("Winner: Yes").waitFor();
       await look("phone-paid", ann);
     });
     expect(acts).toBeLessThanOrEqual(16);

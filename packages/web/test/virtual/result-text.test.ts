@@ -12,7 +12,7 @@ const outcomes = ["Alpha", "Bravo", "Charlie"].map((label, at) => ({
 }));
 
 test.each([
-  ["the one that won", { winner: "opt2" }, "Bravo wins."],
+  ["the one that won", { winner: "opt2" }, "Winner: Bravo"],
   ["all of a dead heat", { winners: ["opt1", "opt3"] }, "Dead heat of Alpha and Charlie."],
   ["that nothing was decided", {}, "Nothing was decided: all stakes went back."],
 ])("a result names %s", (_, result, text) => {

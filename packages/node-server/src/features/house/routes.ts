@@ -1,6 +1,7 @@
 // The handlers of the routes in `contract.ts`.
 
 import { amount } from "@quorumbook/betting-core";
+import { invalidField } from "../../contract/invalid-field.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { App } from "../../app/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
@@ -17,6 +18,9 @@ export function houseRoutes(app: App, services: Services): void {
   serve(app, services, HOUSE_ROUTES, {
     "GET /api/rules": () => rulesAnswer(services, machine.book.rules()),
     async "PUT /api/admin/rules"({ body: { reason, ...change } }, { submit }) {
+      // A room's accounts have no passwords, and its house gives money away.
+      if (services.isRoom === true && (change.payments ?? "none") !== "none")
+        throw invalidField("/payments", 'must stay "none" in a room, which has only play money');
       return rulesAnswer(services, (await submit("setRules", { ...rulesChange(change), reason })).rules);
     },
     "GET /api/admin/book": () => bookNow(services),

@@ -16,14 +16,8 @@ interface Shown {
   readonly log: LogPicture;
 }
 
-/** @param betsName says which bets are counted */
-export function DemoStrip({
-  demo,
-  betsName = strings.strip.counts.bets,
-}: {
-  demo: DemoStore;
-  betsName?: string;
-}) {
+/** @param hasPicture false on a page that draws the nodes itself */
+export function DemoStrip({ demo, hasPicture = true }: { demo: DemoStore; hasPicture?: boolean }) {
   const words = strings.strip;
   const [isStill, setStill] = useState(false);
   const [isKilling, setKilling] = useState(false);
@@ -82,8 +76,8 @@ export function DemoStrip({
             <Icon name={isStill ? "play" : "pause"} />
           </button>
         </div>
-        <NodePicture state={shown.state} log={shown.log} />
-        <Counts {...shown} betsName={betsName} />
+        {hasPicture && <NodePicture state={shown.state} log={shown.log} />}
+        <Counts {...shown} />
       </div>
     </section>
   );
@@ -107,13 +101,13 @@ function useDemoState(demo: DemoStore): Shown | null {
   return shown;
 }
 
-function Counts({ state: { load }, log, betsName }: Shown & { betsName: string }) {
+function Counts({ state: { load }, log }: Shown) {
   const words = strings.strip;
   // While bets still wait, the pause counts on.
   const pause = log.pause && (log.pause.ms ?? Math.max(0, serverClock.exact() - log.pause.since));
   const count = (id: keyof typeof words.counts, text: string, kind?: string) => (
     <div class={kind}>
-      <dt>{id === "bets" ? betsName : words.counts[id]}</dt>
+      <dt>{words.counts[id]}</dt>
       <dd class="number" data-testid={`strip-${id}`}>
         {text}
       </dd>

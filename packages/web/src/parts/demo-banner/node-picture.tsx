@@ -107,7 +107,7 @@ export function NodePicture({ state, log }: { state: DemoState; log: LogPicture 
         <Icon name="people" place={{ x: 0, y: 0 }} />
       </g>
       <text x={isSmall ? 0 : 34} y={middle + (isSmall ? 26 : 32)} text-anchor={isSmall ? "start" : "middle"}>
-        {words.counts.bets}
+        {words.bets}
       </text>
       {hasCaption && (
         <text x={Math.max(start + CAPTION_WIDTH, start + columns.length * step - 4)} y="11" text-anchor="end">
@@ -150,7 +150,7 @@ function useWidth() {
   const box = useRef<SVGSVGElement>(null);
   const [width, setWidth] = useState(0);
   useLayoutEffect(() => {
-    const measure = (): void => setWidth(box.current?.getBoundingClientRect().width ?? 0);
+    const measure = (): void => setWidth(box.current?.clientWidth ?? 0);
     measure();
     addEventListener("resize", measure);
     return () => removeEventListener("resize", measure);

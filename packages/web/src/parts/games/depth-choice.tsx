@@ -4,10 +4,11 @@ import { useState } from "preact/hooks";
 import { commands, rules } from "../../client.ts";
 import { type House, proposedDepth, reserveFor } from "../../input/game-depth.ts";
 import { may } from "../../may.ts";
-import { neverHadCashier } from "../../site.ts";
+import { isRoom, neverHadCashier } from "../../site.ts";
 import { runGame as words } from "../../strings/run-game.ts";
 import { formatMoney } from "../../text/money.ts";
 import { useReading } from "../controls/use-reading.ts";
+import { roomBoard } from "../room/room-board.ts";
 
 export interface ChosenDepth {
   readonly depth: Depth;
@@ -36,7 +37,12 @@ export function useDepth(answers: number): ChosenDepth | undefined {
   }, [book === null]);
   if (book === null) return undefined;
   const { marginMax, margin } = book.pricing;
-  const house = { ...figures, unit: 10 ** book.currency.exponent, defaultLimit: marginMax ?? margin };
+  const house = {
+    ...figures,
+    unit: 10 ** book.currency.exponent,
+    defaultLimit: marginMax ?? margin,
+    ...(isRoom.value && { guests: roomBoard.value?.guests.length ?? 0 }),
+  };
   return {
     depth: chosen ?? proposedDepth(house, answers),
     reserveOf: (depth) => reserveFor(house, depth, answers),

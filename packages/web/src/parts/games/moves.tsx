@@ -1,4 +1,5 @@
 // How the stakes have moved a game's odds: a chart with one step for each move, and the latest moves in figures.
+import "../../styles/games.css";
 import type { OddsPoint } from "@quorumbook/client";
 import { chancesOf, scaleOf } from "../../betting/chances.ts";
 import { serverClock } from "../../client.ts";

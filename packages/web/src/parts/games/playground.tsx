@@ -1,7 +1,6 @@
 // After a plain start, the admin can kill the leader and call simulated customers. The launcher decides who may.
 import { useState } from "preact/hooks";
 import { notices, playground } from "../../client.ts";
-import { gameWords } from "../../strings/games.ts";
 import { runGame as words } from "../../strings/run-game.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { Icon } from "../graphics/icon.tsx";
@@ -14,7 +13,7 @@ const NODES_MIN = 3;
 export function PlaygroundStrip() {
   return (
     <div class="playground" hidden={(playground.state.value?.nodes.length ?? 0) < NODES_MIN}>
-      <DemoStrip demo={playground} betsName={gameWords.simulatedBets} />
+      <DemoStrip demo={playground} />
     </div>
   );
 }

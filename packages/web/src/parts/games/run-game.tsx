@@ -98,7 +98,7 @@ function VirtualResult({ game, isMain }: ResultProps) {
     (_form, key) => commands.call("POST /api/games/:id/draw", { params: { id: game.id }, body: {} }, key),
     (settled) => {
       games.put(settled);
-      document.querySelector(".virtual")?.scrollIntoView({ block: "center" });
+      document.querySelector(".answers")?.scrollIntoView({ block: "center" });
     },
   );
   if (parties)

@@ -10,6 +10,7 @@ import { readTerms, sureWinUnder, type Terms, type TermsFault } from "../../inpu
 import { formatMoney } from "../../text/money.ts";
 import { editablePercent } from "../../input/typed-figures.ts";
 import { router } from "../../routing.ts";
+import { isRoom } from "../../site.ts";
 import { runGame } from "../../strings/run-game.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
@@ -96,6 +97,7 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
     if (question.value === example.question && outcomes.value === example.answers) fillExample();
   };
 
+  const depthChoice = depth && preset && !ownReserve.value && <DepthChoice {...depth} />;
   return (
     <form
       ref={form}
@@ -180,9 +182,10 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
           </label>
         ))}
       </fieldset>
-      {depth && preset && !ownReserve.value && <DepthChoice {...depth} />}
+      {!isRoom.value && depthChoice}
       <details>
         <summary>{runGame.options}</summary>
+        {isRoom.value && depthChoice}
         {takesDescriptions() && <DescriptionField label={runGame.description} />}
         <div class="form-pair">
           <TimeInput name="startsAt" label={strings.admin.startsAt} />

@@ -1,13 +1,12 @@
 // Each pick of the slip with its market as it is now.
 import { computed } from "@preact/signals";
 import { games, preferences, slip } from "../../client.ts";
-import { leastOdds } from "../../betting/least-odds.ts";
 import { isPool, stakeMovesOdds } from "../../betting/strategy.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId, oddsOnOffer, oddsToAgree, type SlipEntry } from "../../stores/slip.ts";
 import { strings } from "../../strings/first-load.ts";
 import { statusText } from "../betting/outcome-group.tsx";
-import { allowsSmallMoves } from "./small-moves.ts";
+import { allowsSmallMoves, lowestAllowed } from "./small-moves.ts";
 import { oddsOfStake } from "./stake-odds.ts";
 
 export interface CheckedPick {
@@ -40,8 +39,10 @@ export const checkedPicks = computed(() =>
     const now = [entry, ofStake ?? outcome.odds, accept, moves && !ofStake] as const;
     const movedTo = closed === null ? oddsToAgree(...now) : null;
     const odds = movedTo ?? oddsOnOffer(...now);
-    const hasMoved = movedTo !== null && !(follows && movedTo >= leastOdds(entry.odds));
-    return [{ ...pick, odds, hasMoved, ...(follows && (!moves || ofStake) && { minOdds: leastOdds(odds) }) }];
+    const hasMoved = movedTo !== null && !(follows && movedTo >= lowestAllowed(entry.odds));
+    return [
+      { ...pick, odds, hasMoved, ...(follows && (!moves || ofStake) && { minOdds: lowestAllowed(odds) }) },
+    ];
   }),
 );
 

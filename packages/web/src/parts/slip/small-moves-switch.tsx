@@ -1,4 +1,5 @@
 import { preferences } from "../../client.ts";
+import { isRoom } from "../../site.ts";
 import { strings } from "../../strings.ts";
 import { allowSmallMoves, allowsSmallMoves } from "./small-moves.ts";
 
@@ -12,7 +13,7 @@ export function SmallMovesSwitch() {
         checked={allowsSmallMoves.value}
         onChange={(event) => allowSmallMoves(event.currentTarget.checked)}
       />
-      <span>{strings.slip.allowSmallMoves}</span>
+      <span>{isRoom.value ? strings.slip.allowMoves : strings.slip.allowSmallMoves}</span>
     </label>
   );
 }

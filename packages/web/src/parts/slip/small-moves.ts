@@ -2,7 +2,7 @@
 import { computed } from "@preact/signals";
 import { leastOdds } from "../../betting/least-odds.ts";
 import { preferences } from "../../client.ts";
-import { neverHadCashier } from "../../site.ts";
+import { isRoom, neverHadCashier } from "../../site.ts";
 
 export const allowsSmallMoves = computed(() => {
   const chosen = preferences.smallMoves.value;
@@ -18,5 +18,5 @@ export function allowSmallMoves(isAllowed: boolean): void {
 
 /** The lowest odds that the customer has agreed to by seeing these. */
 export function lowestAllowed(odds: number): number {
-  return allowsSmallMoves.value ? leastOdds(odds) : odds;
+  return allowsSmallMoves.value ? leastOdds(odds, isRoom.value && neverHadCashier.value) : odds;
 }

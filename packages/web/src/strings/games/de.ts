@@ -30,5 +30,4 @@ export const de: typeof en = {
   stakeAt: (stake: string, odds: string) => `${stake} zu ${odds}`,
   youWon: "Sie haben gewonnen",
   paidToYou: (paid: string) => `${paid} sind auf Ihrem Konto.`,
-  simulatedBets: "simulierte Wetten",
 };

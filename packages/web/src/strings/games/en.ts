@@ -27,5 +27,4 @@ export const en = {
   stakeAt: (stake: string, odds: string) => `${stake} at ${odds}`,
   youWon: "You won",
   paidToYou: (paid: string) => `${paid} is in your account.`,
-  simulatedBets: "simulated bets",
 };

@@ -33,5 +33,4 @@ export const es: typeof en = {
   stakeAt: (stake: string, odds: string) => `${stake} a ${odds}`,
   youWon: "Has ganado",
   paidToYou: (paid: string) => `Tienes ${paid} más en tu cuenta.`,
-  simulatedBets: "apuestas simuladas",
 };

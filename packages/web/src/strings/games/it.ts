@@ -33,5 +33,4 @@ export const it: typeof en = {
   stakeAt: (stake: string, odds: string) => `${stake} a ${odds}`,
   youWon: "Hai vinto",
   paidToYou: (paid: string) => `Hai ${paid} in più sul conto.`,
-  simulatedBets: "scommesse simulate",
 };

@@ -29,7 +29,7 @@ let users = 0;
 const usersOfPages = new WeakMap<Page, System["admin"]>();
 
 /** @throws Error that says what to install if there is no Chromium */
-export async function launchChromium(): Promise<Browser> {
+export async function launchChromium(...flags: string[]): Promise<Browser> {
   const executablePath =
     process.env["QUORUMBOOK_CHROMIUM"] ?? PROGRAMS.find((program) => existsSync(program));
   if (executablePath === undefined) {
@@ -49,6 +49,7 @@ export async function launchChromium(): Promise<Browser> {
       "--disable-component-update",
       "--disable-sync",
       "--no-first-run",
+      ...flags,
     ],
   });
 }

@@ -1,0 +1,57 @@
+// The ways into a room. Any other book responds with `not_found`.
+import { Type } from "typebox";
+import type { Routes } from "../contract/route.ts";
+import { closed, OrNull, SessionAnswer, ShownName } from "../http/schemas.ts";
+
+const RoomCode = Type.Object({
+  code: OrNull(Type.String({ description: "an invitation; null while the room is closed" })),
+  placesLeft: Type.Integer(),
+});
+
+export const ROOM_ROUTES = {
+  "POST /api/auth/room/join": {
+    summary: "Join a room under a nickname",
+    description:
+      "It always creates a new account, which has no password, and responds like a login. The invitation's places " +
+      "limit the sign-ups. As for `register`, a site with terms needs `accepted: true`.",
+    body: Type.Object(
+      {
+        invitation: Type.String({ maxLength: 256 }),
+        shownName: ShownName,
+        accepted: Type.Optional(Type.Boolean()),
+      },
+      closed,
+    ),
+    answer: SessionAnswer,
+    status: 201,
+    refusals: ["not_found", "forbidden", "invitation_required", "name_taken"],
+    access: "anyone",
+    secondPerson: "own",
+  },
+  "POST /api/auth/room/host": {
+    summary: "Sign in as a room's host",
+    description:
+      "It takes the key from the link that `start --room` prints, and works only on the host's machine.",
+    body: Type.Object({ key: Type.String({ maxLength: 256 }) }, closed),
+    answer: SessionAnswer,
+    refusals: ["not_found", "link_invalid"],
+    access: "anyone",
+    secondPerson: "own",
+  },
+  "GET /api/auth/room/code": {
+    summary: "The room's code",
+    answer: RoomCode,
+    refusals: ["not_found"],
+    access: "admin",
+  },
+  "PUT /api/auth/room/code": {
+    summary: "Replace the room's code, or close the room",
+    description:
+      "It revokes the current code. With `open: true`, it creates a new one. Guests who have joined stay.",
+    body: Type.Object({ open: Type.Boolean() }, closed),
+    answer: RoomCode,
+    refusals: ["not_found"],
+    access: "admin",
+    secondPerson: "bounded",
+  },
+} as const satisfies Routes;

@@ -1,0 +1,88 @@
+// The handlers of the routes in `contract.ts`, and the guest list that game nodes read.
+import { randomBytes } from "node:crypto";
+import { SIMULATED_PREFIX } from "@quorumbook/server-kit";
+import type { VerifiedUser } from "../accounts/accounts.ts";
+import { notAdmitted, requireAdmission } from "../admission/admission.ts";
+import { openSession } from "../admission/open-session.ts";
+import { type Credentials, NO_PASSWORD, usernameKey } from "../contract/user.ts";
+import { logAudit } from "../http/audit-events.ts";
+import { byCaller } from "../http/authenticate.ts";
+import type { App, Server } from "../http/fastify-types.ts";
+import { invalidField, ProblemError } from "../http/problem.ts";
+import { originOf } from "../http/request-origin.ts";
+import { serve } from "../http/serve.ts";
+import { readShownName } from "../names/read-shown-name.ts";
+import type { Services } from "../services.ts";
+import { ROOM_ROUTES } from "./contract.ts";
+import type { Room } from "./room.ts";
+
+const LOOPBACK = /^(?:(?:::ffff:)?127\.|::1$)/;
+/** The screens show the newest accounts of a room, up to ten codes' worth. */
+const ACCOUNTS_MAX = 5_000;
+
+export function roomRoutes(app: App, services: Services): void {
+  const { users, devices, clock } = services.accounts;
+  const verified = (user: Credentials): VerifiedUser => ({
+    user,
+    device: devices.issue({ name: usernameKey(user.username), passwordHash: user.passwordHash }),
+  });
+
+  serve(app, ROOM_ROUTES, {
+    "POST /api/auth/room/join": async (request, reply) => {
+      requireRoom(services);
+      const admission = await requireAdmission(services, request.body);
+      const shownName = readShownName(request.body.shownName);
+      if (shownName === null) throw invalidField("/shownName", "must not be empty");
+      const account = { username: `guest.${randomBytes(8).toString("hex")}`, passwordHash: NO_PASSWORD };
+      const user = await users.admit(
+        { ...account, createdAt: clock(), origin: originOf(request) },
+        { ...admission, shownName },
+      );
+      if (typeof user === "string") throw notAdmitted(user === "invitation_required" ? user : "name_taken");
+      services.metrics.registrations.inc();
+      logAudit(request, { action: "user_created", userId: user.id });
+      return await openSession(services, verified({ ...user, ...account }), request, reply);
+    },
+
+    "POST /api/auth/room/host": async (request, reply) => {
+      // The audience may have seen the terminal on the projector, so the key alone is not enough.
+      const isHost = requireRoom(services).isHostKey(request.body.key) && LOOPBACK.test(request.ip);
+      const staff = isHost ? await users.list({ onlyStaff: true, limit: ACCOUNTS_MAX }) : [];
+      const firstAdmin = staff.findLast(({ role, disabled }) => role === "admin" && !disabled);
+      const host = firstAdmin && (await users.findCredentialsById(firstAdmin.id));
+      if (host === undefined)
+        throw new ProblemError({
+          code: "link_invalid",
+          detail: "Use the link of the latest start, on the machine that runs the room.",
+        });
+      logAudit(request, { action: "logged_in", userId: host.id, by: "the host's link" });
+      return await openSession(services, verified(host), request, reply);
+    },
+
+    "GET /api/auth/room/code": () => requireRoom(services).code(),
+
+    "PUT /api/auth/room/code": async (request) => {
+      const [room, by] = [requireRoom(services), byCaller(request, clock)];
+      await (request.body.open ? room.replaceCode(by) : room.close(by));
+      return await room.code();
+    },
+  });
+}
+
+/** Lists the guests, newest first. The entry point hides this path. */
+export function guestsRoute(app: Server, services: Services): void {
+  app.post("/internal/guests", { schema: { hide: true } }, async () => {
+    requireRoom(services);
+    const guests = (await services.accounts.users.list({ limit: ACCOUNTS_MAX })).filter(
+      ({ role, disabled, username }) =>
+        role === "bettor" && !disabled && !username.startsWith(SIMULATED_PREFIX),
+    );
+    const names = await services.shownNames.of(guests.map(({ id }) => id));
+    return guests.map(({ id, username }) => ({ userId: id, name: names.get(id)?.shownName ?? username }));
+  });
+}
+
+function requireRoom({ room }: Services): Room {
+  if (room === undefined) throw new ProblemError({ code: "not_found", detail: "This book is not a room." });
+  return room;
+}

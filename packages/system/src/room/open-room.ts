@@ -1,0 +1,39 @@
+// The last step of `start --room`: it gives a new room its code, and tells the host what to open.
+import { HOST } from "../config/ports.ts";
+import type { Settings } from "../config/settings.ts";
+import { CommandError } from "../lib/command-error.ts";
+import { type HttpCall, httpJson } from "../lib/http-json.ts";
+import { typedCommand } from "../lib/typed-command.ts";
+import { networkOrigins } from "../start/outside.ts";
+
+/** @param isNew a room that the host has closed stays closed after a restart. @returns the banner */
+export async function openRoom(settings: Settings, env: NodeJS.ProcessEnv, isNew: boolean): Promise<string> {
+  const [local, key] = [`http://${HOST}:${settings.port}`, env["QUORUMBOOK_ROOM_KEY"]];
+  const call = async (path: string, request: HttpCall): Promise<Record<string, string | null>> => {
+    const { status, json, text } = await httpJson(`${local}/api/auth/room/${path}`, {
+      timeoutMs: 60_000,
+      ...request,
+    });
+    if (status !== 200) throw new CommandError(`the room could not be opened: ${text}`);
+    return json as Record<string, string | null>;
+  };
+  const { accessToken } = await call("host", { method: "POST", body: { key } });
+  const headers = { authorization: `Bearer ${accessToken}` };
+  const { code } = await call("code", { headers, ...(isNew && { method: "PUT", body: { open: true } }) });
+  const [origin, ...others] = networkOrigins(settings);
+  return [
+    "",
+    `  Quorumbook is ready:  ${local}/#host=${key}`,
+    "",
+    "  Open that link on this machine. It signs you in as the host, and shows the big screen with the QR code.",
+    origin === undefined
+      ? "  Phones cannot reach this room, because it has no address on a local network."
+      : "  The room listens on the local network over plain HTTP. Phones must be on the same network.",
+    "",
+    `  phones  ${code ? `${origin ?? local}/join#invitation=${code}` : "the room is closed; open it on the big screen"}`,
+    ...others.map((other) => `          this machine is also at ${other}; the big screen lets you choose`),
+    `  data    ${settings.dataDir}`,
+    `  stop    Ctrl-C; guests and scores stay (an empty room: ${typedCommand("start --room --fresh")})`,
+    "",
+  ].join("\n");
+}

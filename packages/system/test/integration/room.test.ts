@@ -1,0 +1,109 @@
+// `start --room` through its routes, with the rate limits on.
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { leastOdds, movingPricing, reserveOfDepth } from "@quorumbook/betting-core/internal";
+import { testFetch } from "@quorumbook/test-support";
+import { newSystem } from "@quorumbook/test-support/system";
+import { expect, it } from "vitest";
+
+const ROOM = ["start", "--room", "--host", "127.0.0.1"];
+
+it("admits 200 guests of one address, and takes thirty bets at one signal", async () => {
+  const system = await newSystem({ settings: { QUORUMBOOK_NODES: "1", QUORUMBOOK_RATE_LIMIT: "1" } });
+  // These settings are another book's.
+  writeFileSync(join(system.folder, "quorumbook.env"), "DATABASE_URL=wrong\nQUORUMBOOK_SOCKETS=wrong\n");
+  const call = async (token: string | null, route: string, body?: object) => {
+    const [method = "", path = ""] = route.split(" ");
+    const headers = {
+      "idempotency-key": crypto.randomUUID(),
+      ...(body && { "content-type": "application/json" }),
+      ...(token && { authorization: `Bearer ${token}` }),
+    };
+    const response = await testFetch(system.origin + path, {
+      method,
+      headers,
+      ...(body && { body: JSON.stringify(body) }),
+    });
+    return { ...JSON.parse(await response.text()), status: response.status };
+  };
+  const printed = (name: string) => new RegExp(`#${name}=(\\S+)`).exec(system.program.output)?.[1];
+  await system.launch(ROOM).ready();
+  const [key, invitation] = [printed("host"), printed("invitation")];
+  const host = (await call(null, "POST /api/auth/room/host", { key })).accessToken;
+  const enter = (shownName: string, code = invitation) =>
+    call(null, "POST /api/auth/room/join", { invitation: code, shownName });
+
+  const guests = await Promise.all(Array.from({ length: 200 }, (_, at) => enter(`Zoë ${at}`)));
+  expect(guests.filter(({ status }) => status !== 201)).toEqual([]);
+  expect(await enter("zoe 7")).toMatchObject({ code: "name_taken" });
+  expect(await enter("  ")).toMatchObject({ code: "invalid_request" });
+  expect(await call(host, "GET /api/auth/room/code")).toMatchObject({ code: invitation, placesLeft: 300 });
+
+  const last = guests[199].accessToken;
+  expect((await call(last, "POST /api/deposits", { amount: 100 })).code).toBe("payments_off");
+  expect((await call(last, "POST /api/demo/playground/kill-leader", {})).status).toBe(403);
+  for (const payments of ["cashier", "self"])
+    expect((await call(host, "PUT /api/admin/rules", { payments, reason: "a test" })).code).toBe(
+      "invalid_request",
+    );
+
+  for (const answers of [2, 12, 32]) {
+    const outcomes = Array.from({ length: answers }, (_, at) => `Answer ${at}`);
+    const pricing = movingPricing(reserveOfDepth("room", answers));
+    const { id: gameId } = await call(host, "POST /api/games", {
+      question: "Who?",
+      category: "real",
+      outcomes,
+      pricing,
+    });
+    const [odds] = (await call(null, `GET /api/games/${gameId}/odds?stake=1000`)).odds;
+    const order = { gameId, stake: 1_000, odds, accept: "any", minOdds: leastOdds(odds, 0.5) };
+    // The worst order: all of the majority come first.
+    const bets = await Promise.all(
+      guests
+        .slice(0, 30)
+        .map(({ accessToken }, at) =>
+          call(accessToken, "POST /api/bets", { ...order, outcome: at < 20 ? "opt1" : "opt2" }),
+        ),
+    );
+    expect(bets.filter(({ status }) => status !== 201)).toEqual([]);
+  }
+
+  const refill = async () => (await call(last, "POST /api/room/refill", {})).balance;
+  const allIn = { gameId: 1, stake: 10_000, odds: 2, accept: "any" };
+  expect(await refill()).toBe(10_000);
+  await call(last, "POST /api/bets", { ...allIn, outcome: "opt1" });
+  await call(host, "POST /api/bets", { ...allIn, outcome: "opt2" });
+  expect(await refill()).toBe(0);
+  await call(host, "POST /api/games/1/close", {});
+  await call(host, "POST /api/games/1/settle", { winner: "opt2" });
+  expect(await Promise.all([refill(), refill(), refill()])).toEqual([1_000, 1_000, 1_000]);
+  const board = await call(last, "GET /api/room?gameId=1");
+  expect(board).toMatchObject({
+    newestGameId: 3,
+    guests: [],
+    ranked: 31,
+    own: { rank: 31, result: -10_000 },
+  });
+  expect(board.winners).toHaveLength(10);
+  expect(board.winners).toEqual(expect.arrayContaining(board.leaderboard));
+  await call(host, "POST /api/games/1/resettle", { winner: "opt1", reason: "a wrong press" });
+  expect((await call(last, "GET /api/room?gameId=1")).winners[0]).toMatchObject({ name: "Zoë 199" });
+
+  const guesses = [];
+  for (let count = 0; count < 12; count++)
+    guesses.push(
+      (await call(null, "POST /api/auth/login", { username: "host", password: "a wrong password" })).status,
+    );
+  expect(guesses).toContain(429);
+
+  const { code } = await call(host, "PUT /api/auth/room/code", { open: true });
+  expect(await enter("Late")).toMatchObject({ code: "invitation_required" });
+  expect(await enter("Late", code.toLowerCase())).toMatchObject({ status: 201 });
+  await call(host, "PUT /api/auth/room/code", { open: false });
+  await system.stop();
+  await system.launch(ROOM).ready();
+  expect(printed("invitation")).toBeUndefined();
+  expect(await enter("Later", code)).toMatchObject({ code: "invitation_required" });
+  expect(await call(null, "POST /api/auth/room/host", { key })).toMatchObject({ code: "link_invalid" });
+});

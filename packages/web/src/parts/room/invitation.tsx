@@ -1,0 +1,67 @@
+// The QR code, and the address and code for those who cannot scan it.
+import type { RouteAnswer } from "@quorumbook/client";
+import { computed } from "@preact/signals";
+import { useState } from "preact/hooks";
+import { browserStorage, commands, playground } from "../../client.ts";
+import { roomWords as words } from "../../strings/room.ts";
+import { useAnswer } from "../controls/use-answer.ts";
+import { QrCode } from "../staff/qr-code.tsx";
+import { roomBoard } from "./room-board.ts";
+
+export interface RoomInvitation {
+  readonly current: RouteAnswer<"GET /api/auth/room/code"> | undefined;
+  readonly reload: () => void;
+  /** The addresses that phones may be able to reach; undefined until they are known. */
+  readonly origins: readonly string[] | undefined;
+  readonly origin: string | undefined;
+  readonly chooseOrigin: (origin: string) => void;
+}
+
+const ORIGIN_KEY = "quorumbook.room-origin";
+
+/** As text, so that the screen is not drawn again with each report of the launcher. */
+const machineOrigins = computed(() => playground.state.value?.origins?.join(" "));
+
+export function isAtHostMachine(): boolean {
+  return /^(?:localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
+}
+
+export function useInvitation(): RoomInvitation {
+  const { value: current, reload } = useAnswer(
+    () => commands.call("GET /api/auth/room/code", {}),
+    [roomBoard.value],
+  );
+  const [chosen, setChosen] = useState(browserStorage.getItem(ORIGIN_KEY));
+  const origins = isAtHostMachine() ? machineOrigins.value?.split(" ").filter(Boolean) : [location.origin];
+  const chooseOrigin = (origin: string): void => {
+    browserStorage.setItem(ORIGIN_KEY, origin);
+    setChosen(origin);
+  };
+  return {
+    current,
+    reload,
+    origins,
+    origin: origins?.find((each) => each === chosen) ?? origins?.[0],
+    chooseOrigin,
+  };
+}
+
+export function Invitation({ current, origins, origin = location.origin }: RoomInvitation) {
+  if (current === undefined || origins === undefined) return null;
+  if (current.placesLeft === 0)
+    return <p class="room-invitation">{current.code === null ? words.closed : words.full}</p>;
+  const link = `${origin}/join#invitation=${current.code}`;
+  return (
+    <div class="room-invitation" data-testid="invitation" data-link={link}>
+      {origins.length === 0 ? (
+        <p lang="en">Phones cannot reach this machine. Connect it to their network.</p>
+      ) : (
+        <QrCode text={link} label={words.joinTitle} />
+      )}
+      <span translate={false}>{origin.replace("http://", "")}</span>
+      <span>
+        {words.code} <b translate={false}>{current.code}</b>
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,89 @@
+import type { Problem } from "@quorumbook/client";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { rules, session } from "../../client.ts";
+import { formText } from "../../input/form-text.ts";
+import { site } from "../../site.ts";
+import { roomWords as words } from "../../strings/room.ts";
+import { formatMoney } from "../../text/money.ts";
+import { BusyButton } from "../controls/busy-button.tsx";
+import { Brand } from "../frame/brand.tsx";
+import { Conditions } from "../sign-in/newcomer.tsx";
+import { doorProblemText } from "../sign-in/problem-text.ts";
+
+/** @param scanned the code from the QR code's address. Without a valid one, the form asks for it */
+export function JoinRoom({ scanned }: { scanned: string | null }) {
+  const [problem, setProblem] = useState<Problem | null>(null);
+  const [needsCode, setNeedsCode] = useState(!scanned);
+  const [isBusy, setBusy] = useState(false);
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => form.current?.querySelector("input")?.focus(), [needsCode]);
+
+  const join = async (event: SubmitEvent): Promise<void> => {
+    event.preventDefault();
+    if (isBusy || !form.current) return;
+    const typed = new FormData(form.current);
+    setBusy(true);
+    const refusal = await session.enterRoom("join", {
+      invitation: needsCode ? formText(typed, "code") : scanned,
+      shownName: formText(typed, "nickname"),
+      accepted: typed.has("accepted"),
+    });
+    setBusy(false);
+    setProblem(refusal);
+    if (refusal?.code === "invitation_required") setNeedsCode(true);
+  };
+  return (
+    <div class="room-phone">
+      <header class="top">
+        <div class="top-row">
+          <Brand />
+        </div>
+      </header>
+      <main>
+        <form ref={form} class="card panel form room-join" onSubmit={(event) => void join(event)}>
+          <h1>{words.joinTitle}</h1>
+          {rules.value && <p>{words.startWith(formatMoney(rules.value.welcome.amount))}</p>}
+          {needsCode && (
+            <label>
+              <span>{words.code}</span>
+              <input
+                name="code"
+                required
+                maxLength={64}
+                autocomplete="off"
+                autocapitalize="characters"
+                spellcheck={false}
+              />
+            </label>
+          )}
+          <label>
+            <span>{words.nickname}</span>
+            <input
+              name="nickname"
+              required
+              maxLength={32}
+              autocomplete="off"
+              enterKeyHint="go"
+              aria-describedby="seen-by-all"
+            />
+          </label>
+          <p id="seen-by-all" class="quiet">
+            {words.seenByAll}
+          </p>
+          <Conditions site={site.value} asksCode={false} />
+          <p class="trouble" role="alert">
+            {problem?.code === "invitation_required" ? words.badCode : doorProblemText(problem)}
+          </p>
+          <BusyButton type="submit" class="button primary wide" isBusy={isBusy}>
+            {words.join}
+          </BusyButton>
+        </form>
+        {!scanned && (
+          <p class="quiet" lang="en">
+            Are you the host? Open the link that the terminal printed, or <a href="/login">sign in</a>.
+          </p>
+        )}
+      </main>
+    </div>
+  );
+}

@@ -1,0 +1,156 @@
+// What a guest sees: the host's game, then what it has won or lost them, and the leaderboard.
+import { effect } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { account, bets, commands, games, slip } from "../../client.ts";
+import { CONTENT_ID } from "../../router.ts";
+import type { LiveGame } from "../../stores/games.ts";
+import { entryId } from "../../stores/slip.ts";
+import { problemText, strings } from "../../strings.ts";
+import { roomWords as words } from "../../strings/room.ts";
+import { formatMoney } from "../../text/money.ts";
+import { useReveal } from "../../virtual/use-reveal.ts";
+import { OwnBets } from "../bets/own-bets.tsx";
+import { BusyButton } from "../controls/busy-button.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
+import { useSubmit } from "../controls/use-submit.ts";
+import { ConnectionNotice } from "../frame/connection-notice.tsx";
+import { Answers } from "../games/answers.tsx";
+import { Description } from "../games/description.tsx";
+import { useDetails } from "../games/use-details.ts";
+import { SlipPanel } from "../slip/slip-panel.tsx";
+import { hasEnded, OtherGames, useFollowHost } from "./follow-host.tsx";
+import { GameHeading } from "./game-heading.tsx";
+import { Ranking } from "./ranking.tsx";
+import { roomBoard, useRoomBoard } from "./room-board.ts";
+
+const READ_EVERY_MS = 10_000;
+/** The server gives a refill below this balance. */
+const BROKE_BELOW = 500;
+
+export function Phone({ game }: { game: LiveGame | undefined }) {
+  const { value: me } = useAnswer(() => commands.call("GET /api/auth/me/name", {}), []);
+  useEffect(() => effect(keepOnePick), []);
+  const money = account.money.value;
+  return (
+    <div class={slip.entries.value.length > 0 ? "room-phone with-picks" : "room-phone"}>
+      <header class="top">
+        <div class="top-row">
+          <bdi class="cut" translate={false}>
+            {me?.shownName}
+          </bdi>
+          <span class="play-money">{strings.nav.playMoney}</span>
+          <output data-testid="balance">{money ? formatMoney(money.balance) : "…"}</output>
+        </div>
+      </header>
+      <main id={CONTENT_ID} tabIndex={-1}>
+        <ConnectionNotice />
+        {money && money.balance < BROKE_BELOW && money.openStake === 0 && <Refill />}
+        {game ? <Game key={game.id} latest={game} /> : <Lobby />}
+      </main>
+    </div>
+  );
+}
+
+/** In a room, a press on another answer changes the pick. A pick on a game that has ended can never be placed. */
+function keepOnePick(): void {
+  const picks = slip.picks.value;
+  for (const pick of picks) {
+    const game = games.find(pick.gameId)?.value;
+    if (pick !== picks.at(-1) || (game && hasEnded(game))) slip.remove(entryId(pick));
+  }
+}
+
+function Lobby() {
+  useRoomBoard(undefined, READ_EVERY_MS);
+  useFollowHost(undefined);
+  return (
+    <section class="room-verdict">
+      <h1>{words.youAreIn}</h1>
+      <p>{words.waitForGame}</p>
+    </section>
+  );
+}
+
+function Game({ latest }: { latest: LiveGame }) {
+  const { told: game, race } = useReveal(latest);
+  const board = useRoomBoard(game, READ_EVERY_MS, race !== undefined);
+  // Hundreds of phones need not read the details again at each bet.
+  const details = useDetails({ ...game, version: 0 });
+  useFollowHost(game.id, race !== undefined);
+  const isOver = hasEnded(game);
+  const isOwnBelow = board?.own && !board.leaderboard.some(({ userId }) => userId === board.own?.userId);
+  return (
+    <>
+      <OtherGames shownId={game.id} />
+      {!isOver && <LastResult before={game.id} />}
+      <section class="card panel question">
+        <GameHeading game={game} isRacing={race !== undefined} />
+        {!isOver && <Answers game={game} race={race} />}
+        {!isOver && details && <Description parts={details.description} />}
+      </section>
+      {isOver && (
+        <section
+          class={(profitOn(game.id) ?? 0) > 0 ? "room-verdict won" : "room-verdict"}
+          role="status"
+          data-testid="verdict"
+        >
+          <h2>{verdictOn(game.id)}</h2>
+          {board?.own && <b>{words.rank(board.own.rank, board.ranked)}</b>}
+          <p>{words.waitForGame}</p>
+        </section>
+      )}
+      <SlipPanel />
+      {isOver && board && (
+        <Ranking
+          title={words.leaderboard}
+          rows={isOwnBelow && board.own ? [...board.leaderboard, board.own] : board.leaderboard}
+          empty={words.noRanks}
+        />
+      )}
+      {!race && <OwnBets gameIds={[game.id]} />}
+    </>
+  );
+}
+
+/** For a guest whose phone was in their pocket, or whose host was quick. */
+function LastResult({ before }: { before: number }) {
+  const { own, ranked = 0 } = roomBoard.value ?? {};
+  if (!own) return null;
+  return (
+    <p class="spread quiet">
+      <b>{words.rank(own.rank, ranked)}</b>{" "}
+      {profitOn(before - 1) !== undefined && `${words.earlierGame} ${verdictOn(before - 1)}`}
+    </p>
+  );
+}
+
+/** Undefined without a bet, and until all are decided. */
+function profitOn(gameId: number): number | undefined {
+  const own = bets.all.value.filter((bet) => bet.gameId === gameId);
+  if (own.length === 0 || own.some(({ payout }) => payout === null)) return undefined;
+  return own.reduce((sum, { payout, stake }) => sum + (payout ?? 0) - stake, 0);
+}
+
+function verdictOn(gameId: number): string {
+  const profit = profitOn(gameId);
+  if (profit === undefined) return bets.all.value.some((bet) => bet.gameId === gameId) ? "…" : words.noBet;
+  return profit === 0 ? words.even : words[profit > 0 ? "won" : "lost"](formatMoney(Math.abs(profit)));
+}
+
+function Refill() {
+  const { isBusy, trouble, onSubmit } = useSubmit(
+    (_form, key) => commands.call("POST /api/room/refill", { body: {} }, key),
+    (money) => account.apply(money),
+  );
+  return (
+    <form class="card panel" onSubmit={onSubmit}>
+      <BusyButton type="submit" class="button primary wide" isBusy={isBusy}>
+        {words.refill}
+      </BusyButton>
+      <p class="quiet">{words.refillHint}</p>
+      <p class="trouble" role="alert">
+        {typeof trouble === "string" ? trouble : trouble && problemText(trouble)}
+      </p>
+    </form>
+  );
+}

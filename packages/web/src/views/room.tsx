@@ -1,0 +1,57 @@
+// In a room, this takes the place of the customers' pages: the host gets the big screen, and a guest a phone's page.
+import "../styles/games.css";
+import "../styles/room.css";
+import { useEffect, useState } from "preact/hooks";
+import { games, notices, offer, session } from "../client.ts";
+import { may, rights } from "../may.ts";
+import { useReading } from "../parts/controls/use-reading.ts";
+import { lazyPage } from "../parts/frame/lazy-page.tsx";
+import { NoticeList } from "../parts/frame/notice-list.tsx";
+import { JoinRoom } from "../parts/room/join-room.tsx";
+import { Phone } from "../parts/room/phone.tsx";
+import { router } from "../routing.ts";
+import { strings } from "../strings.ts";
+
+const BigScreen = lazyPage(async () => (await import("../parts/room/big-screen.tsx")).BigScreen);
+
+export function RoomPage() {
+  const link = useLink();
+  const { type } = session.state.value;
+  const route = router.route.value;
+  const gameId = route.page === "game" ? route.gameId : undefined;
+  useReading(async () => {
+    const response = gameId === undefined ? undefined : await offer.readGame(gameId);
+    return response?.ok !== false || response.problem.code === "game_not_found";
+  }, [gameId]);
+  const game = gameId === undefined ? undefined : games.find(gameId)?.value;
+  const Screen = may("PUT /api/auth/room/code") ? BigScreen : Phone;
+  const scanned = link.get("invitation");
+  if (type === "unknown" || link.has("host")) return <p class="empty">{strings.loading}</p>;
+  return (
+    <>
+      {type === "guest" ? <JoinRoom key={scanned} scanned={scanned} /> : <Screen game={game} />}
+      <NoticeList />
+    </>
+  );
+}
+
+/** What the address has after its `#`. The host's key signs them in, and then leaves the address bar. */
+function useLink(): URLSearchParams {
+  const [hash, setHash] = useState(location.hash);
+  useEffect(() => {
+    const follow = (): void => setHash(location.hash);
+    addEventListener("hashchange", follow);
+    return () => removeEventListener("hashchange", follow);
+  }, []);
+  const link = new URLSearchParams(hash.slice(1));
+  const key = session.state.value.type === "unknown" ? null : link.get("host");
+  useEffect(() => {
+    if (key === null) return;
+    void session.enterRoom("host", { key }).then((problem) => {
+      if (problem && rights.peek() === null) notices.show("bad", problem.detail);
+      router.go("/", { replace: true });
+      return setHash("");
+    });
+  }, [key]);
+  return link;
+}

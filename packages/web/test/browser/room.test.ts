@@ -1,0 +1,177 @@
+// A host and five phones play three games in a room. QUORUMBOOK_PICTURES names a folder for pictures of each screen.
+import { buildPage } from "@quorumbook/test-support/programs";
+import { newSystem } from "@quorumbook/test-support/system";
+import type { Page } from "playwright-core";
+import { expect, onTestFinished, test } from "vitest";
+import { violations } from "./support/axe.ts";
+import { bet, launchChromium, openPage, PHONE, placeButton, stakeField } from "./support/browser.ts";
+
+const NAMES = ["Zoë K", "Bartholomew the Extraordinary", "小明", "<b>Ada</b>", "Omar"];
+const SNAILS = "Turbo Comet Slowcoach Rocket Shelly Gary Dash Pebble Sprout Mercury Noodle Flash".split(" ");
+
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+
+/** Checks that a screen is accessible, and fits its width. The big screen must fit its height too. */
+async function look(page: Page, name: string): Promise<void> {
+  const folder = process.env["QUORUMBOOK_PICTURES"];
+  for (const colorScheme of folder ? (["dark", "light"] as const) : []) {
+    await page.emulateMedia({ colorScheme });
+    await page.screenshot({ path: `${folder}/room-${name}-${colorScheme}.png` });
+  }
+  const overflow = await page.evaluate(() => {
+    const main = document.querySelector(".big-screen > main");
+    return Math.max(
+      0,
+      document.documentElement.scrollWidth - innerWidth,
+      main ? main.scrollHeight - main.clientHeight : 0,
+    );
+  });
+  expect.soft(overflow, name).toBe(0);
+  if (name.endsWith("race")) return;
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  expect.soft(await violations(page), name).toEqual([]);
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+}
+
+async function openGame(
+  host: Page,
+  question: string,
+  answers: readonly string[],
+  kind = "real",
+): Promise<void> {
+  await press(host, "New game");
+  await host.getByLabel("Question").fill(question);
+  await host.locator(`[name=category][value=${kind}]`).check();
+  for (const [at, answer] of answers.entries()) {
+    if (at >= 2) await press(host, "Add an answer");
+    await host.getByLabel(`Answer ${at + 1}`, { exact: true }).fill(answer);
+  }
+  await press(host, "Open for betting");
+  await host.getByRole("heading", { name: question }).waitFor();
+}
+
+async function settle(host: Page, winner: string): Promise<void> {
+  await press(host, winner);
+  await host.getByRole("dialog").locator("[type=submit]").click();
+  await host.getByRole("region", { name: "Leaderboard" }).waitFor();
+}
+
+test("five phones play three games through a killed leader, and their balances match the leaderboard", async () => {
+  // Like a laptop's address on the Wi-Fi, this name is not a secure origin.
+  const browser = await launchChromium("--host-resolver-rules=MAP room.test 127.0.0.2");
+  onTestFinished(() => browser.close());
+  await buildPage();
+  const system = await newSystem({ settings: { QUORUMBOOK_NODES: "3" } });
+  await system.launch(["start", "--room", "--host", "127.0.0.2"]).ready();
+  const hostLink = /is ready: +(\S+)/.exec(system.program.output)![1]!;
+  const screen = await openPage(browser, system, hostLink, { viewport: { width: 1920, height: 1080 } });
+  const host = screen.page;
+  const link = (await host.getByTestId("invitation").getAttribute("data-link"))!.replace(
+    "127.0.0.2",
+    "room.test",
+  );
+  expect(host.url()).not.toContain("host=");
+
+  const guests = [];
+  for (const name of NAMES) {
+    const guest = await openPage(browser, new URL(link), link, PHONE);
+    await guest.page.getByLabel("Nickname").fill(name);
+    if (guests.push(guest) === 1) await look(guest.page, "phone-join");
+    await press(guest.page, "Join");
+    await host.getByTestId("guests").getByText(name).waitFor();
+  }
+  const phones = guests.map(({ page }) => page);
+  const [zoe, , , , omar] = phones as [Page, Page, Page, Page, Page];
+  const allPlaced = () => Promise.all(phones.map((phone) => phone.locator("[data-state=placed]").waitFor()));
+  expect(await zoe.evaluate(() => isSecureContext)).toBe(false);
+  await look(host, "lobby");
+  await look(zoe, "phone-lobby");
+
+  await openGame(host, "Will this talk end on time?", ["Yes", "No"]);
+  // With "Join", the first bet takes four presses.
+  await zoe.getByTestId("outcome-1-opt2").click();
+  await press(zoe, "10");
+  await zoe.getByText(/you accept down to 1\.4\d/).waitFor();
+  await look(zoe, "phone-slip");
+  await placeButton(zoe).click();
+  for (const [at, phone] of phones.slice(1).entries())
+    await bet(phone, 1, at % 2 ? "opt1" : "opt2", phone === omar ? "100" : "25");
+  await allPlaced();
+  await host.getByText("5 bets").waitFor();
+  await look(host, "odds");
+  await settle(host, "No");
+  await host.getByRole("region", { name: "Biggest winners" }).getByText("Zoë K").waitFor();
+  await zoe
+    .getByTestId("verdict")
+    .getByText(/You won 9\./)
+    .waitFor();
+  await omar.getByTestId("verdict").getByText("You lost 100.00").waitFor();
+  await look(host, "result");
+  await look(zoe, "phone-won");
+  await look(omar, "phone-lost");
+  await press(omar, "Get more play money");
+  await omar.getByTestId("balance").getByText("10.00").waitFor();
+  await omar.reload();
+  await omar.getByText("Rank 5 of 5").waitFor();
+
+  await openGame(
+    host,
+    "Which of these twelve snails will be the first to reach the lettuce?",
+    SNAILS,
+    "virtual",
+  );
+  await zoe.getByTestId("outcome-2-opt1").waitFor();
+  await look(zoe, "phone-twelve");
+  await press(host, "Call simulated customers");
+  await host.getByTestId("strip-bets").getByText(/[1-9]/).waitFor();
+  await press(host, "Kill the leader");
+  await Promise.all(phones.map((phone, at) => bet(phone, 2, `opt${at + 1}`, "5")));
+  await allPlaced();
+  await host.getByTestId("strip-paused").getByText("ms").waitFor();
+  await look(host, "twelve");
+  await Promise.all([
+    press(host, "Draw the winner"),
+    ...[host, zoe].map((page) => page.locator(".race-lane").nth(11).waitFor()),
+  ]);
+  await Promise.all([look(host, "race"), look(zoe, "phone-race")]);
+
+  await openGame(host, "Heads or tails?", ["Heads", "Tails"]);
+  for (const phone of phones.slice(1)) await bet(phone, 3, "opt1", "5");
+  await zoe.getByTestId("outcome-3-opt1").click();
+  await zoe.getByTestId("outcome-3-opt2").click();
+  await stakeField(zoe).fill("7");
+  await host.getByText("4 bets").waitFor();
+  // The host opens a further game early. Only the phone with an unfinished slip stays behind.
+  await host.goto("/admin/games");
+  await host.getByText("New game").click();
+  await press(host, "Fill in an example");
+  await press(host, "Open for betting");
+  await omar.getByTestId("outcome-4-opt1").waitFor();
+  await zoe.getByRole("link", { name: /^Next game/ }).waitFor();
+  expect(zoe.url()).toMatch(/games\/3$/);
+  await placeButton(zoe).click();
+  await zoe.getByTestId("outcome-4-opt1").waitFor();
+  await host.goto("/");
+  await host.getByRole("link", { name: /Heads or tails/ }).click();
+  await settle(host, "Tails");
+
+  const rows = host.getByRole("region", { name: "Leaderboard" }).getByRole("listitem");
+  const cents = (text: string): number => Number(text.replace("−", "-").replaceAll(/[^\d-]/g, ""));
+  expect(await rows.count()).toBe(5);
+  for (const [at, phone] of phones.entries()) {
+    const score = rows.filter({ hasText: NAMES[at]! }).locator(".figure");
+    const given = async () =>
+      cents(await phone.getByTestId("balance").innerText()) - cents(await score.innerText());
+    await expect.poll(given).toBe(phone === omar ? 11_000 : 10_000);
+  }
+
+  await press(host, "Manage the room");
+  await look(host, "manage");
+  await press(host, "Remove Omar");
+  await press(host, "Close the room");
+  await press(host, "Done");
+  await host.getByText("The room is closed.").waitFor();
+  await expect.poll(() => rows.count()).toBe(4);
+  await omar.getByLabel("Nickname").waitFor();
+  expect([screen, ...guests].flatMap(({ faults }) => faults)).toEqual([]);
+});

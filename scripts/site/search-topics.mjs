@@ -142,6 +142,8 @@ export const TOPICS = {
   "start/glossary": "terminology, jargon, vocabulary, definition, meaning of a word",
   "start/laboratory":
     "Raft visualisation, animation, simulation in the browser, learn or teach consensus, watch an election, RaftScope",
+  "start/room":
+    "lecture hall, classroom, audience, party, talk, quiz, phones, QR code, nickname, projector, Kahoot",
   "start/members":
     "player help, join, make or change picks, deadline, how scoring works, joker, mobile phone app, offline, language",
   "start/operator":

@@ -6,6 +6,7 @@ import { matchName, pickName } from "./matches/market-names.ts";
 import { multipleName } from "./betting/multiple-name.ts";
 import { type ScoreCorrection, scoreCorrectionOf } from "./betting/score-correction.ts";
 import { shorten } from "./text/shorten.ts";
+import { isRoom } from "./site.ts";
 import type { BetRecord } from "./stores/bets.ts";
 import type { Tone } from "./stores/notices.ts";
 import { settledNotice, strings } from "./strings.ts";
@@ -15,6 +16,8 @@ const NAMES_LENGTH_MAX = 48;
 
 /** @param paidBefore what the bet had paid, if this is a correction */
 export async function announceBet(bet: BetRecord, paidBefore: number | null): Promise<void> {
+  // In a room, the result fills the phone's screen.
+  if (isRoom.peek() && paidBefore === null && bet.status !== "cashedOut") return;
   const user = session.user.peek();
   if (!games.peek(bet.gameId)) await readGame(bet.gameId);
   const scores = await readScores(bet);

@@ -1,4 +1,5 @@
 // In a room, this takes the place of the customers' pages: the host gets the big screen, and a guest a phone's page.
+import "../styles/match.css";
 import "../styles/games.css";
 import "../styles/room.css";
 import { useEffect, useState } from "preact/hooks";

@@ -9,6 +9,8 @@ import { bet, launchChromium, openPage, PHONE, placeButton, stakeField } from ".
 const NAMES = ["Zoë K", "Bartholomew the Extraordinary", "小明", "<b>Ada</b>", "Omar"];
 const SNAILS = "Turbo Comet Slowcoach Rocket Shelly Gary Dash Pebble Sprout Mercury Noodle Flash".split(" ");
 
+const STILL = { reducedMotion: "reduce" } as const;
+
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 
 /** Checks that a screen is accessible, and fits its width. The big screen must fit its height too. */
@@ -27,10 +29,7 @@ async function look(page: Page, name: string): Promise<void> {
     );
   });
   expect.soft(overflow, name).toBe(0);
-  if (name.endsWith("race")) return;
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  expect.soft(await violations(page), name).toEqual([]);
-  await page.emulateMedia({ reducedMotion: "no-preference" });
+  if (!name.endsWith("race")) expect.soft(await violations(page), name).toEqual([]);
 }
 
 async function openGame(
@@ -64,7 +63,10 @@ test("five phones play three games through a killed leader, and their balances m
   const system = await newSystem({ settings: { QUORUMBOOK_NODES: "3" } });
   await system.launch(["start", "--room", "--host", "127.0.0.2"]).ready();
   const hostLink = /is ready: +(\S+)/.exec(system.program.output)![1]!;
-  const screen = await openPage(browser, system, hostLink, { viewport: { width: 1920, height: 1080 } });
+  const screen = await openPage(browser, system, hostLink, {
+    viewport: { width: 1920, height: 1080 },
+    ...STILL,
+  });
   const host = screen.page;
   const link = (await host.getByTestId("invitation").getAttribute("data-link"))!.replace(
     "127.0.0.2",
@@ -74,7 +76,7 @@ test("five phones play three games through a killed leader, and their balances m
 
   const guests = [];
   for (const name of NAMES) {
-    const guest = await openPage(browser, new URL(link), link, PHONE);
+    const guest = await openPage(browser, new URL(link), link, { ...PHONE, ...STILL });
     await guest.page.getByLabel("Nickname").fill(name);
     if (guests.push(guest) === 1) await look(guest.page, "phone-join");
     await press(guest.page, "Join");
@@ -128,12 +130,15 @@ test("five phones play three games through a killed leader, and their balances m
   await Promise.all(phones.map((phone, at) => bet(phone, 2, `opt${at + 1}`, "5")));
   await allPlaced();
   await host.getByTestId("strip-paused").getByText("ms").waitFor();
+  await press(host, "Stop the simulated customers");
   await look(host, "twelve");
+  for (const page of [host, zoe]) await page.emulateMedia({ reducedMotion: "no-preference" });
   await Promise.all([
     press(host, "Draw the winner"),
     ...[host, zoe].map((page) => page.locator(".race-lane").nth(11).waitFor()),
   ]);
   await Promise.all([look(host, "race"), look(zoe, "phone-race")]);
+  for (const page of [host, zoe]) await page.emulateMedia(STILL);
 
   await openGame(host, "Heads or tails?", ["Heads", "Tails"]);
   for (const phone of phones.slice(1)) await bet(phone, 3, "opt1", "5");

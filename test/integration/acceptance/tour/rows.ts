@@ -45,6 +45,8 @@ export const NODE_ROUTES = [
   "GET /api/admin/bulletin",
   "GET /api/allowance",
   "POST /api/allowance",
+  "GET /api/room",
+  "POST /api/room/refill",
   "GET /api/overdue-results",
   "PUT /api/fixtures/{id}/proposal",
   "GET /api/games",
@@ -247,6 +249,10 @@ export const AUTH_ROUTES = [
   "POST /api/auth/invitations",
   "POST /api/auth/invitations/check",
   "DELETE /api/auth/invitations/{id}",
+  "POST /api/auth/room/join",
+  "POST /api/auth/room/host",
+  "GET /api/auth/room/code",
+  "PUT /api/auth/room/code",
   "POST /api/auth/users/{id}/reset-link",
   "POST /api/auth/forgot",
   "POST /api/auth/reset",
@@ -279,6 +285,12 @@ export const AUTH_ROUTES = [
 
 /** Routes of which the tour meets a refusal alone. */
 export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
+  "GET /api/room": "system's integration/room.test.ts",
+  "POST /api/room/refill": "system's integration/room.test.ts",
+  "POST /api/auth/room/join": "system's integration/room.test.ts",
+  "POST /api/auth/room/host": "system's integration/room.test.ts",
+  "GET /api/auth/room/code": "system's integration/room.test.ts",
+  "PUT /api/auth/room/code": "system's integration/room.test.ts",
   "POST /api/cluster/members/{id}/promote":
     "node-server's integration/membership.test.ts, with a node that joins",
   "GET /api/cluster/halt": "node-server's http/setting-aside.test.ts, with a bug in the book",

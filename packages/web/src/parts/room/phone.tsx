@@ -77,6 +77,10 @@ function Game({ latest }: { latest: LiveGame }) {
   // Hundreds of phones need not read the details again at each bet.
   const details = useDetails({ ...game, version: 0 });
   useFollowHost(game.id, race !== undefined);
+  // The confirmation of a bet would cover the race, or the next game.
+  useEffect(() => {
+    for (const { state } of slip.entries.peek()) if (state.type === "placed") slip.removePlaced(state.bet.id);
+  }, [game.status]);
   const isOver = hasEnded(game);
   const isOwnBelow = board?.own && !board.leaderboard.some(({ userId }) => userId === board.own?.userId);
   return (

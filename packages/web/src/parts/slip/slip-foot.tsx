@@ -4,6 +4,7 @@ import { useId } from "preact/hooks";
 import type { StakeLimit } from "../../betting/stake-limit.ts";
 import { breakUntil, rules, session, slip } from "../../client.ts";
 import { isOpenDemo } from "../../demonstration.ts";
+import { isRoom } from "../../site.ts";
 import { currency, editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { journeys } from "../../strings/journeys.ts";
 import { strings } from "../../strings.ts";
@@ -104,7 +105,7 @@ export function SlipFoot({ plan, readiness: { text, isReady, accepts }, children
             </button>
           )}
         </div>
-        <ShareSlip />
+        {!isRoom.value && <ShareSlip />}
       </div>
     </div>
   );

@@ -37,6 +37,7 @@ const BOOK_SUBJECTS = {
   "A club":
     /\/(?:table|seasons|rounds|standings|visit|picks|bulletin|allowance|overdue-results|proposal)|^\/api\/(?:members|results)/,
   "A game for points": /^\/api\/(?:round$|(?:admin\/)?points\/.*)|\/(?:pick|joker)$/,
+  "A room": /\/room/,
   Customers: /\/users|\/search|\/winners|\/customers/,
   "The house":
     /\/(?:book|bankroll|audit|statement|rules|inbox|gains|guards|freezes|today|months|reports|admin\/results)/,
@@ -48,6 +49,7 @@ const ACCOUNT_SUBJECTS = {
   "Your account": /\/(?:me|password|email|destination|forgot|reset$|names)/,
   "Second factors": /\/(?:second-factors|passkeys|recovery-codes)/,
   "Sign-in at an OpenID provider": /\/oidc/,
+  "A room": /\/room/,
   Invitations: /\/invitations/,
   "Keys for programs": /\/keys/,
   Users: /\/users|\/audit/,

@@ -64,6 +64,7 @@ it("with two admins required, one of them gets into no other account, and cannot
     "DELETE /keys/:id": [[204]],
     "POST /invitations": [[201, "", { uses: 1 }]],
     "DELETE /invitations/:id": [[204]],
+    "PUT /room/code": [[404, "", { open: true }]],
     "PUT /site": [[200, "", { notice: "Hello" }]],
     "PUT /news/chat": [[200, "", { url: null }]],
     "POST /news/chat/test": [[404]],

@@ -76,6 +76,7 @@ it("no other route of a customer gives them more than they have paid in", async 
   // The default settings offer none of these. A new route must take the request, or be listed here.
   expect(refused).toEqual({
     "POST /api/allowance": "not_found",
+    "POST /api/room/refill": "not_found",
     "POST /api/games/:id/reveal": "unknown_seed",
     "POST /api/fixtures/:id/joker": "fixture_not_found",
     "POST /api/fixtures/:id/pick": "fixture_not_found",

@@ -81,5 +81,7 @@ export {
   type ChangedLeg,
   type Position,
 } from "../queries/changes/change.ts";
-export { afterRestore, isPosition, listChanges, newestPosition } from "../queries/changes/list-changes.ts";
+export { listChanges, newestPosition } from "../queries/changes/list-changes.ts";
+export { changeIdOf, checkCursor, cursorOf } from "../queries/changes/cursor.ts";
+export { lastChangeUntil } from "../queries/changes/resumption.ts";
 export { ADDITIONS_MAX, DESCRIPTION_MAX } from "../features/descriptions/describe-game.ts";

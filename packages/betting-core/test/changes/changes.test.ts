@@ -3,15 +3,10 @@
 import { describe, expect, test } from "vitest";
 import { stateOf } from "../../src/all-features/state-of.ts";
 import { type Book, type BookConfig, createBook, type Facts, unixMillis } from "../../src/index.ts";
-import {
-  afterRestore,
-  BEGINNING,
-  listChanges,
-  newestPosition,
-  type Position,
-} from "../../src/internal/index.ts";
+import { BEGINNING, listChanges, newestPosition, type Position } from "../../src/internal/index.ts";
 import { factsText } from "../../src/markets/facts.ts";
 import { factsIn } from "../../src/queries/changes/audit-change.ts";
+import { afterRestore } from "../../src/queries/changes/resumption.ts";
 import { MemoryFiles } from "../archive/memory-files.ts";
 import { Desk, prices, reason } from "../contract/desk.ts";
 import { DAY, START } from "../fixtures.ts";

@@ -10,7 +10,7 @@ export interface LoggedLeadership extends Leadership {
   readonly term: number;
 }
 
-/** It has one row, with the whole list. */
+/** Row 1 has the whole list. Row 2 keeps the very first leadership once the list has dropped it. */
 export class LeadershipsTable extends RecordTable<readonly LoggedLeadership[]> {
   constructor(hasher: Hasher) {
     super(hasher, { tag: 230, section: 230, digestPart: "audit" });
@@ -25,10 +25,17 @@ export class LeadershipsTable extends RecordTable<readonly LoggedLeadership[]> {
     return this.get(1) ?? [];
   }
 
+  /** The first entry that belongs to a leadership, or infinity. It never changes once it is set. */
+  get firstIndex(): number {
+    return ((this.get(2) ?? this.all)[0]?.after ?? Number.POSITIVE_INFINITY) + 1;
+  }
+
   /** Begins a leadership with the current entry. */
   begin({ index, previousIndex }: KernelState, id: string, term: number): void {
     // Positions without a leadership also count Raft's own entries.
     const after = this.all.length === 0 ? index - 1 : previousIndex;
+    if (this.all.length === LEADERSHIPS_MAX && this.get(2) === undefined)
+      this.restore(2, this.all.slice(0, 1));
     this.restore(1, [...this.all, { id, after, term }].slice(-LEADERSHIPS_MAX));
   }
 }

@@ -93,28 +93,6 @@ export function isPosition(book: Book, { ledger, audit }: Position): boolean {
   return ledger <= state.ledger.count && audit <= state.audit.count;
 }
 
-export interface Resumption {
-  /** What a reader has read of this entry and later ones is not in this book. */
-  readonly fromIndex: number;
-  readonly position: Position;
-}
-
-/** Where a reader goes on who has followed the book under an earlier id. An id that the book never had shares nothing. */
-export function afterRestore(book: Book, bookId: string, reached: Position): Resumption {
-  const state = stateOf.get(book)!;
-  const names = [...state.bookNames.entries()].map(([, name]) => name);
-  const last = names.findLastIndex((name) => name.bookId === bookId);
-  const restoredAt = last < 0 ? undefined : names[last + 1]?.index;
-  if (restoredAt === undefined) return { fromIndex: 0, position: BEGINNING };
-  // The log's own entries come between the last restored entry and the note of the restore. The old book used their
-  // indexes too, so what is lost begins right after the last row that has survived.
-  const shared = positionBefore(state, restoredAt);
-  const fromIndex = shared.index + 1;
-  if (reached.index >= fromIndex) return { fromIndex, position: shared };
-  // The search for its next row may have gone into what is lost.
-  return { fromIndex, position: { index: reached.index, ledger: reached.ledger, audit: reached.audit } };
-}
-
 /** The ledger is final up to a row, and the audit log before an entry. */
 function finalPart({ ledger, settlements }: BookState): { readonly ledger: number; readonly index: number } {
   const [pending] = settlements.list;
@@ -127,7 +105,7 @@ function bookIdsOf({ bookNames }: BookState): (index: number) => string | undefi
 }
 
 /** The position after all entries before this one, even if their rows are not written yet. */
-function positionBefore(state: BookState, index: number): Position {
+export function positionBefore(state: BookState, index: number): Position {
   const { archive, audit, ledger, settlements } = state;
   const deleted = archive.segment(archive.forgotten);
   if (archive.forgotten > 0 && index <= deleted.index) return BEGINNING;

@@ -1,19 +1,19 @@
 // An item of the list of changes, as clients see it.
-import type { Change, ChangedLeg } from "@quorumbook/betting-core/internal";
+import type { Book } from "@quorumbook/betting-core";
+import { type Change, type ChangedLeg, changeIdOf, cursorOf } from "@quorumbook/betting-core/internal";
 import { oddsToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { unchanged } from "../../contract/unchanged.ts";
-import { cursorOf } from "./cursor.ts";
 import type { ChangeAnswer } from "./schemas.ts";
 
 /** @param presentId the book's id now */
-export function changeAnswer(change: Change, presentId: string): ChangeAnswer {
-  const { name, bookId = presentId, position, index, at } = change;
+export function changeAnswer(book: Book, change: Change, presentId: string): ChangeAnswer {
+  const { position, index, at } = change;
   const content = unchanged(change.content);
   const { bet, multiple } = content;
   return {
-    id: `${bookId}-${name}`,
-    cursor: cursorOf(presentId, position),
+    id: changeIdOf(book, presentId, change),
+    cursor: cursorOf(book, presentId, position, content.type === "archiveDeleted" ? 0 : at),
     index,
     at: timeToWire(at),
     ...content,

@@ -1,9 +1,9 @@
 // The handler of the route in `contract.ts`.
 import { setTimeout as sleep } from "node:timers/promises";
 import {
-  afterRestore,
   BEGINNING,
-  isPosition,
+  checkCursor,
+  cursorOf,
   listChanges,
   newestPosition,
   type Position,
@@ -18,7 +18,6 @@ import { LOG_REFUSALS } from "../../replication/log/log-refusals.ts";
 import type { Services } from "../../services.ts";
 import { changeAnswer } from "./change-answer.ts";
 import { CHANGE_ROUTES } from "./contract.ts";
-import { cursorOf, readCursor } from "./cursor.ts";
 import { LIMIT_DEFAULT } from "./schemas.ts";
 
 /** A waiting request looks for news this often. So an entry has nobody to wake, and a bet costs no more. */
@@ -58,13 +57,13 @@ export function changeRoutes(app: App, services: Services): void {
       };
       let page = read(await positionOf(services, bookId, cursor, deadline));
       while (page.items.length === 0 && !page.hasMore && (await nextEntry(leftMs))) page = read(page.next);
-      const items = page.items.map((change) => changeAnswer(change, bookId));
-      return { items, nextCursor: cursorOf(bookId, page.next), hasMore: page.hasMore };
+      const items = page.items.map((change) => changeAnswer(machine.book, change, bookId));
+      return { items, nextCursor: cursorOf(machine.book, bookId, page.next), hasMore: page.hasMore };
     },
   });
 }
 
-/** @throws ProblemError `cursor_outdated`, `replica_behind` or `invalid_request` */
+/** @throws ProblemError `cursor_outdated`, `no_leader` or `invalid_request` */
 async function positionOf(
   { gateway, machine }: Services,
   presentId: string,
@@ -73,21 +72,21 @@ async function positionOf(
 ): Promise<Position> {
   if (cursor === undefined) return BEGINNING;
   if (cursor === "now") return newestPosition(machine.book);
-  const { bookId, position } = readCursor(cursor);
-  if (bookId !== presentId) {
-    // A node that still replays its log may know the book under none of its ids yet.
+  let verdict = checkCursor(machine.book, presentId, cursor);
+  if (verdict.is !== "valid") {
+    // A node that merely lags must not make a consumer drop anything.
     await gateway.barrier(deadline);
-    const { fromIndex, position: resumed } = afterRestore(machine.book, bookId, position);
-    const next = cursorOf(presentId, resumed);
-    const dropped = fromIndex === 0 ? "all that you have read" : `the items from index ${fromIndex} on`;
-    throw new ProblemError({
-      code: "cursor_outdated",
-      detail: `The book was restored or replaced after this cursor was made. Drop ${dropped}, and go on with the cursor ${next}.`,
-      facts: { fromIndex, cursor: next },
-    });
+    gateway.requireWholeBook();
+    verdict = checkCursor(machine.book, presentId, cursor);
   }
-  await gateway.reach(position.index, deadline);
-  if (!isPosition(machine.book, position))
-    throw invalidField("/cursor", "must be a cursor that this book has given");
-  return position;
+  if (verdict.is === "valid") return verdict.position;
+  if (verdict.is === "invalid") throw invalidField("/cursor", "must be a cursor that this book has given");
+  const { fromIndex, position } = verdict;
+  const next = cursorOf(machine.book, presentId, position);
+  const dropped = fromIndex === 0 ? "all that you have read" : `the items from index ${fromIndex} on`;
+  throw new ProblemError({
+    code: "cursor_outdated",
+    detail: `The book was restored or replaced after this cursor was made. Drop ${dropped}, and go on with the cursor ${next}.`,
+    facts: { fromIndex, cursor: next },
+  });
 }

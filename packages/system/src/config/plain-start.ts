@@ -1,9 +1,12 @@
 // A plain start is somebody's first look at the product. Only there may an admin kill nodes from the page.
 import type { Marker } from "../data-folder/data-folder.ts";
 import type { Settings } from "./settings.ts";
-import { isRoom } from "../room/room-settings.ts";
 
 const OTHER_PAYMENTS = /"payments"\s*:\s*"(?!self")/;
+
+export function isRoom(env: NodeJS.ProcessEnv): boolean {
+  return env["QUORUMBOOK_ROOM"] === "1";
+}
 
 /** `init` always names the book, and chooses other payments than `self`. Either is enough, because people edit its file. */
 export function isSetUp(env: NodeJS.ProcessEnv): boolean {

@@ -37,7 +37,7 @@ import { giveMemoryBack } from "../processes/memory.ts";
 import { CRASHES_OPTION, OneProcess } from "../processes/one-process.ts";
 import { waitForRoom } from "../processes/restart-limit.ts";
 import { addressOf, networkOrigins, outsideNotes, relayLoopback } from "./outside.ts";
-import { isPlainStart, isSetUp } from "../config/plain-start.ts";
+import { isPlainStart, isRoom, isSetUp } from "../config/plain-start.ts";
 import { playgroundRoutes } from "../playground/playground-routes.ts";
 import { readPlacement } from "../config/placement.ts";
 import { HOST, portsFrom, requireFreePorts } from "../config/ports.ts";
@@ -57,8 +57,8 @@ import { noteFailure } from "./note-failure.ts";
 import { OwnServers } from "./own-servers.ts";
 import { reportJobs } from "./report-jobs.ts";
 import { START_VARIABLES } from "./start-variables.ts";
-import { openRoom } from "../room/open-room.ts";
-import { isRoom, refuseRoomAsBook, ROOM_DATA, withRoomSettings } from "../room/room-settings.ts";
+import { openRoom } from "./open-room.ts";
+import { refuseRoomAsBook, ROOM_DATA, withRoomSettings } from "./room-settings.ts";
 
 const command = () =>
   ownCommand("start")

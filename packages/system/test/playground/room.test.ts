@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { DataFolder } from "../../src/data-folder/data-folder.ts";
-import { refuseRoomAsBook, withRoomSettings } from "../../src/room/room-settings.ts";
+import { refuseRoomAsBook, withRoomSettings } from "../../src/start/room-settings.ts";
 import { networkOrigins } from "../../src/start/outside.ts";
 
 function bookIn(isRoom: boolean) {

@@ -1,6 +1,7 @@
 // `start --room` is a preset of settings, for a data folder of its own.
 import { randomBytes } from "node:crypto";
 import { isSetting } from "../config/env-file.ts";
+import { isRoom } from "../config/plain-start.ts";
 import { readDataDir } from "../config/settings.ts";
 import { readMarker } from "../data-folder/data-folder.ts";
 import { CommandError } from "../lib/command-error.ts";
@@ -21,10 +22,6 @@ const RULES = {
   oddsLadder: true,
   refuseImplausibleOdds: true,
 };
-
-export function isRoom(env: NodeJS.ProcessEnv): boolean {
-  return env["QUORUMBOOK_ROOM"] === "1";
-}
 
 /**
  * The environment for `start` with these arguments.

@@ -4,7 +4,7 @@ import type { Settings } from "../config/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { type HttpCall, httpJson } from "../lib/http-json.ts";
 import { typedCommand } from "../lib/typed-command.ts";
-import { networkOrigins } from "../start/outside.ts";
+import { networkOrigins } from "./outside.ts";
 
 /** @param isNew a room that the host has closed stays closed after a restart. @returns the banner */
 export async function openRoom(settings: Settings, env: NodeJS.ProcessEnv, isNew: boolean): Promise<string> {

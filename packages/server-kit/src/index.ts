@@ -86,7 +86,6 @@ export {
 } from "./findings.ts";
 export { routeHint } from "./route-hint.ts";
 export { bypassProxy, usesProxy } from "./proxy.ts";
-export { retryAfterMs } from "./retry-after.ts";
 export { FOLDER_THREADS, HASH_THREADS, reserveLogThreads, THREAD_POOL } from "./thread-budget.ts";
 export { limitLookups } from "./limit-lookups.ts";
 export { describeList } from "./list/describe-list.ts";

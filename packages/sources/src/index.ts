@@ -36,3 +36,4 @@ export { previewResults } from "./sync/preview-results.ts";
 export { readOrder, readScore, readState, resultOf } from "./text/results.ts";
 export { cardNumbersOf } from "./sync/card-numbers.ts";
 export { type GivenRating, ratingsFromResults, readRatingsTable } from "./guess/ratings-file.ts";
+export { retryAfterMs } from "./feed/retry-after.ts";

@@ -81,7 +81,7 @@ export class Process {
     this.child = child;
     this.pid = child.pid;
     this.env = { ...env };
-    this.threads = new FileThreads(env);
+    this.threads = new FileThreads(this.env);
     this.argv = [...argv];
     this.stdin = Readable.from([Buffer.from(input)], { objectMode: false });
     this.stdout = this.#outputTo(child.stdout, log);

@@ -98,7 +98,7 @@ export class ShortWay {
 function hasPlainBody({ method, headers, bodyBytes }: Exchange): boolean {
   const type = headers["content-type"];
   if (method === "GET" || type === undefined) return bodyBytes === 0;
-  return (type === "application/json" || JSON_IN_UTF8.test(type)) && bodyBytes <= BODY_BYTES_MAX;
+  return (type === "application/json" || JSON_IN_UTF8.test(String(type))) && bodyBytes <= BODY_BYTES_MAX;
 }
 
 /** The order is fastify's, and decides which of several faults is named. */

@@ -1,4 +1,4 @@
-// After one start with sudo, a data folder has files that its owner can no longer open.
+// After one start with sudo, a data folder has files that its owner cannot open.
 import { lstatSync, readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 
@@ -31,8 +31,9 @@ function foreignFile(
       const found = stats.isDirectory() ? foreignFile(path, own) : undefined;
       if (found !== undefined) return found;
     }
+    return undefined;
   } catch {
     // The caller reports its own error, and only the advice is missing.
+    return undefined;
   }
-  return undefined;
 }

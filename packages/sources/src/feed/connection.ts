@@ -1,5 +1,5 @@
 // Requests to a live service: its errors, and what is left of its quota.
-import { retryAfterMs } from "@quorumbook/server-kit";
+import { retryAfterMs } from "./retry-after.ts";
 import { FILE_BYTES_MAX } from "../files/limits.ts";
 import { textAt } from "../formats/json.ts";
 import type { Get } from "./service.ts";

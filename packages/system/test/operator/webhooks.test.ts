@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createServer, type ServerResponse } from "node:http";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { retryAfterMs } from "@quorumbook/server-kit";
+import { retryAfterMs } from "@quorumbook/sources";
 import { freePort, newFolder } from "@quorumbook/test-support";
 import { Webhook } from "standardwebhooks";
 import { expect, onTestFinished, test } from "vitest";

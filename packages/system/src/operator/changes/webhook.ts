@@ -2,7 +2,7 @@
 import { createHmac } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Change, retryPause } from "@quorumbook/client";
-import { retryAfterMs } from "@quorumbook/server-kit";
+import { retryAfterMs } from "@quorumbook/sources";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import type { Shell } from "../shell.ts";

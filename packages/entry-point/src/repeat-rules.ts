@@ -8,7 +8,7 @@ const READ_METHODS = new Set(["GET", "HEAD", "OPTIONS"]);
 /** Routes that take an Idempotency-Key and ignore it. A path with an escape could be one of them. */
 const KEY_IGNORED = /^\/api\/(?:auth\/|cluster\/|fixtures\/?(?:\?|$))|^[^?]*%/;
 const LONG_RUNNING =
-  /^(?:POST \/api\/(?:fixtures|cluster\/snapshot)|GET \/api\/cluster\/(?:backup|archive\/\d+))(?:\?|$)/;
+  /^(?:POST \/api\/(?:fixtures|admin\/payments\/reconcile|cluster\/snapshot)|GET \/api\/cluster\/(?:backup|archive\/\d+))(?:\?|$)/;
 
 /** A game node ends its wait for a commit after 5 s. */
 const ANSWER_MS = 7_000;

@@ -37,3 +37,5 @@ export { readOrder, readScore, readState, resultOf } from "./text/results.ts";
 export { cardNumbersOf } from "./sync/card-numbers.ts";
 export { type GivenRating, ratingsFromResults, readRatingsTable } from "./guess/ratings-file.ts";
 export { retryAfterMs } from "./feed/retry-after.ts";
+export { incomingOf, type KnownLayout, layoutKey, withLayout } from "./statements/known-layouts.ts";
+export { enterStatement, statementBody } from "./statements/send-statement.ts";

@@ -11,3 +11,4 @@ export { InputError } from "./input-error.ts";
 export { knownLanguage, type Language, LANGUAGE_NAMES, LANGUAGES } from "./languages.ts";
 export { readDecimal, readWhole } from "./read-decimal.ts";
 export { someOf } from "./some-of.ts";
+export { refuseOtherStatement } from "./other-statements.ts";

@@ -30,7 +30,11 @@ async function sheetAsText(file: Uint8Array): Promise<string> {
   for (const { number, cells } of [{ number: headerRow, cells: header }, ...rows]) {
     // No sheet has more rows, so a larger number is damage.
     while (lines.length < Math.min(number, 2 ** 20) - 1) lines.push("");
-    lines.push(cells.map((cell) => (/[",]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell)).join());
+    lines.push(csvLine(cells));
   }
   return `${lines.join("\n")}\n`;
+}
+
+export function csvLine(cells: readonly string[]): string {
+  return cells.map((cell) => (/[",]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell)).join();
 }

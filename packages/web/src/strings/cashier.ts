@@ -67,6 +67,21 @@ export const cashier = {
     "Release it only if the provider has told you that it lacks this withdrawal. It can then be paid.",
   despiteClaim: "The provider has said that it will not pay this",
   lost: "A restore has lost it: no rule refuses it, and it may leave a debt",
+  bank: {
+    question: "Which of these rows are money that came in and is booked, and no refund or return?",
+    kind: (row: number, rows: number, example: string) => `Like row ${row} (${rows} in all). ${example}`,
+    hint: "This browser remembers your answers for this layout.",
+    forget: "Forget the answers",
+    credit: (amount: string) => `Credit ${amount} as new money`,
+    credited: (id: number) => `Credited as payment ${id}.`,
+    pressAgain: "There was no response. It is safe to press again.",
+    mayBe: (id: number, amount: string, at: string, reference: string) =>
+      `It may be payment ${id}: ${amount}, credited ${at} under ${reference}`,
+    assumed: (rows: readonly number[]) =>
+      `Counted as credited already: row ${rows.slice(0, 20).join(", ")}${rows.length > 20 ? " and more" : ""}. An equal transfer would look the same, so export whole days, with an overlap.`,
+    progress: (entered: number, all: number) => `Entered ${entered} of ${all} rows …`,
+    notListed: (rows: number) => `${rows} more rows need no person, and are not listed.`,
+  },
   restore: {
     title: "After the restore",
     notice: "This book was restored. See what it lacks, and what is left to do.",
@@ -82,7 +97,7 @@ export const cashier = {
     compareHint: (from: string) =>
       `Export the provider's statement as CSV or as a workbook, from before ${from} until now. You see what it would enter before any money moves.`,
     dailyHint:
-      "Export your bank's or provider's statement as CSV or as a workbook. You see what it would enter before any money moves.",
+      "Export your bank's or provider's statement as CSV, as CAMT.053 or as a workbook. You see what it would enter before any money moves.",
     file: "Statement",
     units: "Amounts are in",
     unitChoices: {

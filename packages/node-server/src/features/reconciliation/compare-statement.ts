@@ -1,5 +1,7 @@
 // Carries out the plan for a statement, or only shows it.
+import { timeToWire } from "../../contract/times.ts";
 import type { Call } from "../../http/serve.ts";
+import { Deadline } from "../../replication/log/deadline.ts";
 import type { Services } from "../../services.ts";
 import { type Followed, followMovement } from "./follow-movement.ts";
 import type { Unsigned } from "./movement.ts";
@@ -22,15 +24,18 @@ const DID: Readonly<Record<Unsigned["type"], Difference["verdict"]>> = {
 export interface Comparison {
   readonly agreeing: number;
   readonly differences: Difference[];
+  readonly assumed?: { row: number; paymentId: number }[];
+  readonly remaining?: number;
   /** Why the file is not understood, or may not cover the time that the book lacks. */
   readonly warning: string | null;
 }
 
 export async function compareStatement(
   services: Services,
-  call: Pick<Call, "actor" | "deadline">,
+  { actor }: Pick<Call, "actor">,
   file: StatementFile,
   isDryRun: boolean,
+  limit = Infinity,
 ): Promise<Comparison> {
   const { archiveAccess, machine } = services;
   const { steps, doubtful, statement, gap } = await planStatement(
@@ -42,35 +47,47 @@ export async function compareStatement(
     ({ row, reference, doubt }): Difference => ({ row, reference, verdict: "conflict", detail: doubt }),
   );
   const note = (row: MovementRow, followed: Followed): void => {
-    const difference = differenceOf(row, followed);
+    const difference = differenceOf(row, followed, file);
     if (difference !== undefined) differences.push(difference);
   };
   const toEnter = isDryRun ? [] : steps.filter(({ command }) => command !== undefined);
   for (const step of steps)
     if (isDryRun || step.command === undefined) note(step.row, { ...step, did: step.command?.type });
+  let [entered, remaining] = [0, toEnter.length];
   const enter = async (group: readonly Planned[]): Promise<void> => {
     let isRefused = false;
     for (const { row } of group) {
       const followed: Followed =
         isRefused && row.kind === "chargeback"
           ? { conflict: "The book has refused an earlier row, which may be its deposit." }
-          : await followMovement(services, call, row, statement);
+          : await followMovement(services, { actor, deadline: new Deadline() }, row, statement);
       isRefused ||= followed.conflict !== undefined;
       note(row, followed);
+      remaining--;
+      if (followed.conflict === undefined) entered++;
     }
   };
   // Rows that can be about one payment go one after the other.
   const groups = [...Map.groupBy(toEnter, ({ row }) => row.lastingId ?? `of ${row.userId}`).values()];
-  for (let from = 0; from < groups.length; from += AT_ONCE)
+  for (let from = 0; from < groups.length && entered < limit; from += AT_ONCE)
     await Promise.all(groups.slice(from, from + AT_ONCE).map(enter));
+  const assumed = steps.flatMap(({ row: { row, isAssumed }, payment }) =>
+    isAssumed && payment ? { row, paymentId: payment.id } : [],
+  );
   return {
-    agreeing: steps.length + doubtful.length - differences.length,
+    agreeing: steps.length + doubtful.length - differences.length - remaining,
+    ...(assumed.length > 0 && { assumed }),
+    ...(remaining > 0 && { remaining }),
     differences: differences.toSorted((one, other) => one.row - other.row),
     warning: file.doubt ?? gap ?? null,
   };
 }
 
-function differenceOf(movement: MovementRow, { payment, conflict, did }: Followed): Difference | undefined {
+function differenceOf(
+  movement: MovementRow,
+  { payment, conflict, did }: Followed,
+  file: StatementFile,
+): Difference | undefined {
   // The first step of a failure may only note its reference.
   const done = did && (movement.status === "failed" ? "failed" : DID[did]);
   const verdict = conflict === undefined ? done : "conflict";
@@ -85,9 +102,18 @@ function differenceOf(movement: MovementRow, { payment, conflict, did }: Followe
     ...(userId !== undefined && { userId }),
     ...(payment !== undefined && { paymentId: payment.id }),
   };
-  return conflict === undefined
-    ? { ...found, change: signOf(found) * amount }
-    : { ...found, detail: conflict };
+  if (conflict === undefined) {
+    // The strict reading names a row as the file does. Only a person who decides it needs the derived reference.
+    const shown = (file.kinds === undefined && movement.transfer?.text) || reference;
+    return { ...found, reference: shown, change: signOf(found) * amount };
+  }
+  const earlier = movement.earlier?.map(({ id, amount, decidedAt, reference }) => ({
+    paymentId: id,
+    amount,
+    at: timeToWire(decidedAt!),
+    reference: reference!,
+  }));
+  return { ...found, detail: conflict, ...(earlier && file.doubt === undefined && { earlier }) };
 }
 
 /** A withdrawal left the balance when it was requested. So only a lost one takes money now, and a failed one gives it back. */

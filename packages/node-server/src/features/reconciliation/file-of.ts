@@ -1,20 +1,34 @@
 // Reads the statement of a request, or refuses it.
+import { promisify } from "node:util";
+import { gunzip } from "node:zlib";
 import { InputError } from "@quorumbook/server-kit";
+import { refuseOtherStatement } from "@quorumbook/server-kit/text";
 import { refused } from "../../http/route-steps.ts";
 import type { Services } from "../../services.ts";
+import { identifyTransfers } from "./bank/identify-transfers.ts";
+import { CAMT_TITLE, readBank } from "./bank/read-bank.ts";
 import type { Answers } from "./statement/header.ts";
-import { HeaderNotFound, readStatement, type StatementFile } from "./statement/read-statement.ts";
+import { HeaderNotFound, type Read, readStatement, type StatementFile } from "./statement/read-statement.ts";
+
+const UNPACKED_BYTES_MAX = 8 * 1024 * 1024;
 
 export const NO_FILE: StatementFile = { format: null, columns: [], rows: [], skipped: 0, doubt: undefined };
 
 export async function fileOf(
   { archiveAccess, machine }: Services,
   file: string,
-  answers: Answers,
+  answers: Answers & { readonly encoding?: "gzip" | undefined },
   isDryRun: boolean,
 ): Promise<StatementFile> {
   try {
-    return await readStatement(file, answers, (query) => archiveAccess.read(() => query(machine.book)));
+    const read: Read = (query) => archiveAccess.read(() => query(machine.book));
+    const text = answers.encoding === undefined ? file : await unpacked(file);
+    refuseOtherStatement(text);
+    const isAfterRestore = machine.book.restores().at(-1)?.comparedAt === null;
+    return await identifyTransfers(
+      await (isAfterRestore ? readStatement : readAnyLayout)(text, answers, read),
+      read,
+    );
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     // Whoever is naming the columns needs to see them.
@@ -34,5 +48,36 @@ export async function fileOf(
       path: "statement",
       message: `cannot be read: ${error.message}.`,
     });
+  }
+}
+
+/** The strict reading comes first, unless the caller has said that this is a bank's statement. */
+async function readAnyLayout(text: string, answers: Answers, read: Read): Promise<StatementFile> {
+  if (answers.incoming !== undefined || text.startsWith(CAMT_TITLE))
+    return (await readBank(text, answers, read)) ?? (await readStatement(text, answers, read));
+  const strict = await readStatement(text, answers, read).catch((error: unknown) => {
+    if (error instanceof HeaderNotFound) return error;
+    throw error;
+  });
+  if (!(strict instanceof HeaderNotFound) && isUnderstood(strict)) return strict;
+  const file = (await readBank(text, answers, read)) ?? strict;
+  if (file instanceof HeaderNotFound) throw file;
+  return file;
+}
+
+/** A file from which the strict reading can enter anything keeps that reading. */
+function isUnderstood({ columns, rows }: StatementFile): boolean {
+  const isUsable = (row: StatementFile["rows"][number]): boolean =>
+    !("doubt" in row) && (row.lastingId ?? row.userId) !== undefined;
+  return columns.every(({ meaning }) => meaning !== null) && rows.some(isUsable);
+}
+
+async function unpacked(base64: string): Promise<string> {
+  try {
+    return String(
+      await promisify(gunzip)(Buffer.from(base64, "base64"), { maxOutputLength: UNPACKED_BYTES_MAX }),
+    );
+  } catch {
+    throw new InputError("it is not gzip in base64, or unpacks to more than 8 MB. Export fewer days");
   }
 }

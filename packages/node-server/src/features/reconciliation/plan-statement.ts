@@ -57,7 +57,10 @@ export async function planStatement(file: StatementFile, bookNow: () => Book, re
       rows.filter(({ original }) => original !== ""),
       ({ original }) => original,
     ),
-    byLastingId: Map.groupBy(rows, ({ lastingId }) => lastingId),
+    byLastingId: Map.groupBy(
+      rows.filter((row) => !waitsAlone(row)),
+      ({ lastingId }) => lastingId,
+    ),
   };
   const steps: Planned[] = [];
   for await (const row of inSlices(rows))
@@ -65,7 +68,7 @@ export async function planStatement(file: StatementFile, bookNow: () => Book, re
   const inDoubt = new Map<string, number>();
   for (const row of [
     ...doubtful,
-    ...steps.flatMap(({ row, conflict }) => (conflict === undefined ? [] : [row])),
+    ...steps.flatMap(({ row, conflict }) => (conflict === undefined || waitsAlone(row) ? [] : [row])),
   ])
     for (const name of namesOf(row)) inDoubt.set(name, row.row);
   const heldBack = (step: Planned): Planned => {
@@ -80,6 +83,10 @@ export async function planStatement(file: StatementFile, bookNow: () => Book, re
       : { ...rest, conflict: `Row ${other} is about the same payment, and needs a person first.` };
   };
   return { steps: steps.map(heldBack), doubtful, statement, gap: context.gap };
+}
+
+function waitsAlone({ held, kind }: MovementRow): boolean {
+  return held !== undefined && kind !== "withdrawal";
 }
 
 /** Only a row that corrects another shares its original. PayPal has a billing agreement there in all other rows. */
@@ -165,9 +172,13 @@ function hasOtherReferences(book: Book, rows: readonly MovementRow[]): boolean {
 
 function stepOf(book: Book, row: MovementRow, context: Context): Step {
   const { command, ...step } = nextStep(book, row, context.statement);
+  const isCredited = step.payment?.kind === "deposit" && step.payment.state === "confirmed";
+  if (row.status === "failed" && row.hasTextAsReference && isCredited)
+    return { ...step, conflict: "It has failed, but the book has credited it." };
   const slip = slipDoubt(row, step.payment, context);
   // The payment is left out, so that nobody takes its customer for the payer.
   if (slip !== undefined) return { conflict: slip };
+  if (row.held !== undefined) return { ...step, conflict: row.held };
   if (row.takenBack > 0 && step.conflict === undefined && !context.settled.has(row))
     return { ...step, conflict: TAKEN_BACK };
   if (command === undefined) {

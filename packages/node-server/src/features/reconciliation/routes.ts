@@ -5,6 +5,7 @@ import { ProblemError } from "../../contract/problem-codes.ts";
 import type { App } from "../../app/app.ts";
 import { openSignedUp } from "../../http/account-of.ts";
 import { IMPORT_BYTES_MAX } from "../../http/request-limits.ts";
+import { accepted } from "../../http/request-steps.ts";
 import { refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
@@ -57,17 +58,27 @@ export function reconciliationRoutes(app: App, services: Services): void {
         const restore = machine.book.restores().at(-1);
         if (!isDryRun) refuseCashierAfterRestore(machine.book, call.reply.request.identity, body);
         const file = statement === undefined ? NO_FILE : await fileOf(services, statement, body, isDryRun);
-        const compared = await compareStatement(services, call, file, isDryRun);
+        // One approval covers one request, so that enters all rows.
+        const limit = call.reply.request.approved === null ? body.limit : undefined;
+        const compared = await compareStatement(services, call, file, isDryRun, limit);
+        const isLast = !isDryRun && !keepHeld && compared.remaining === undefined;
         const isClean =
           compared.warning === null && compared.differences.every(({ verdict }) => verdict !== "conflict");
-        if (restore?.comparedAt === null && !isDryRun && !keepHeld && (isClean || accept !== undefined)) {
+        if (restore?.comparedAt === null && isLast && (isClean || accept !== undefined)) {
           const reason = accept ?? `The book agrees with ${file.rows.length} rows of the statement`;
-          await call.submit("closeRestore", { restore: restore.index, reason });
+          // A long statement outlasts the request's deadline.
+          const command = { type: "closeRestore", ...call.asker, restore: restore.index, reason } as const;
+          accepted(call.reply, await gateway.submit<"closeRestore">(command));
         }
         return await archiveAccess.read(() => ({
           ...compared,
           ...(statement !== undefined && {
-            file: { format: file.format, columns: [...file.columns], skipped: file.skipped },
+            file: {
+              format: file.format,
+              columns: [...file.columns],
+              skipped: file.skipped,
+              ...(file.kinds && { kinds: [...file.kinds] }),
+            },
           }),
           warning: statement === undefined ? null : compared.warning,
           debtors: debtorsOf(machine.book, compared.differences, isDryRun),

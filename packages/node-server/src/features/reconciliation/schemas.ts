@@ -65,6 +65,29 @@ export type Meaning = (typeof MEANINGS)[number];
 const Title = Type.Optional(Type.String({ minLength: 1, maxLength: 100 }));
 export const ReconcileBody = closed({
   statement: Type.Optional(Type.String({ description: "The text of a CSV file" })),
+  encoding: Type.Optional(
+    Type.Enum(["gzip"], { description: "`statement` is gzip in base64, of at most 8 MB of text" }),
+  ),
+  incoming: Type.Optional(
+    Type.Array(
+      Type.String({
+        pattern: "^[0-9a-f]{12}(-[0-9]{1,3})*$",
+        maxLength: 400,
+        description: "the id of a kind of row",
+      }),
+      {
+        maxItems: 200,
+        description:
+          "Reads the file as a bank's statement, in which these of `file.kinds` are booked money that came in",
+      },
+    ),
+  ),
+  limit: Type.Optional(
+    Type.Integer({
+      minimum: 1,
+      description: "Stops after about so many entries. Send the request again while `remaining` is set",
+    }),
+  ),
   meanings: Type.Optional(
     Type.Record(Type.String(), Type.Enum(MEANINGS), {
       maxProperties: 200,
@@ -98,6 +121,13 @@ const Difference = closed({
   paymentId: Type.Optional(Id),
   change: Type.Optional(Balance),
   detail: Type.Optional(Type.String()),
+  earlier: Type.Optional(
+    Type.Array(closed({ paymentId: Id, amount: Amount, at: Time, reference: Type.String() }), {
+      description:
+        "Set if a person can credit this transfer: pass its `userId`, `amount` and `reference` to `POST /api/admin/payments`. " +
+        "It lists up to ten credits that may be the same transfer",
+    }),
+  ),
 });
 export type Difference = Type.Static<typeof Difference>;
 
@@ -110,6 +140,15 @@ const StatementColumn = closed({
 });
 export type StatementColumn = Type.Static<typeof StatementColumn>;
 
+const RowKind = closed({
+  id: Type.String(),
+  row: Type.With(Count, { description: "The first row of this kind" }),
+  rows: Count,
+  example: Type.String(),
+  isIncoming: Type.Boolean({ description: "Whether `incoming` covers it" }),
+});
+export type RowKind = Type.Static<typeof RowKind>;
+
 export const ReconcileAnswer = closed({
   file: Type.Optional(
     closed({
@@ -118,9 +157,18 @@ export const ReconcileAnswer = closed({
       }),
       columns: Type.Array(StatementColumn),
       skipped: Count,
+      kinds: Type.Optional(
+        Type.Array(RowKind, { description: "In a bank's statement: the kinds of row that name a deposit" }),
+      ),
     }),
   ),
   agreeing: Count,
+  assumed: Type.Optional(
+    Type.Array(closed({ row: Count, paymentId: Id }), {
+      description: "Agreeing rows that the file cannot tell from an equal transfer in an earlier statement",
+    }),
+  ),
+  remaining: Type.Optional(Type.With(Count, { description: "The rows that `limit` has left to enter" })),
   differences: Type.Array(Difference),
   warning: orNull(Type.String()),
   debtors: Type.Array(closed({ userId: UserId, debt: Count })),

@@ -1,5 +1,6 @@
 // The comparison of the book with a statement, for a terminal.
 import type { RouteAnswer } from "@quorumbook/client";
+import { someOf } from "@quorumbook/server-kit";
 import { table } from "../../lib/table.ts";
 import type { Desk } from "./desk.ts";
 import { printable } from "./format-report.ts";
@@ -14,7 +15,7 @@ export function isInDoubt({ differences, warning }: Compared): boolean {
 }
 
 export function comparisonLines(desk: Desk, compared: Compared, isPreview: boolean): string[] {
-  const { file, agreeing, differences, debtors, warning } = compared;
+  const { file, agreeing, differences, debtors, warning, assumed = [] } = compared;
   const rows = differences.map(
     ({ row, reference, kind = "", amount, userId, paymentId, change, verdict, detail }) =>
       [
@@ -35,6 +36,22 @@ export function comparisonLines(desk: Desk, compared: Compared, isPreview: boole
   return [
     ...(file === undefined ? [] : [readingOf(file)]),
     ...(rows.length > 0 ? [table([HEADER, ...rows])] : []),
+    ...differences.flatMap((each) =>
+      each.earlier
+        ? printable([
+            `If row ${each.row} is new money, credit it with --credit ${each.row}.`,
+            ...earlierLines(desk, each),
+          ])
+        : [],
+    ),
+    ...(assumed.length > 0
+      ? [
+          `Counted as credited already: ${someOf(
+            assumed.map(({ row, paymentId }) => `row ${row} as payment ${paymentId}`),
+            20,
+          )}. An equal transfer would look the same, so export whole days, with an overlap.`,
+        ]
+      : []),
     `Movements that agreed: ${agreeing}. That the book lacked: ${differences.length - conflicts}. That need a person: ${conflicts}.`,
     ...(rise + fall > 0
       ? [
@@ -49,12 +66,24 @@ export function comparisonLines(desk: Desk, compared: Compared, isPreview: boole
   ];
 }
 
-function readingOf({ format, columns, skipped }: NonNullable<Compared["file"]>): string {
+export function earlierLines(desk: Desk, { earlier = [] }: Compared["differences"][number]): string[] {
+  return earlier.map(
+    ({ paymentId, amount, at, reference }) =>
+      `  It may be payment ${paymentId}: ${desk.money(amount)}, credited at ${at} under ${reference}`,
+  );
+}
+
+function readingOf({ format, columns, skipped, kinds = [] }: NonNullable<Compared["file"]>): string {
   const read = columns.flatMap(({ name, meaning }) =>
     meaning === null || meaning === "ignore" ? [] : `${name}=${meaning}`,
   );
   return printable([
     `Read${format === null ? "" : ` as ${format},`} with these columns: ${read.join(", ") || "none"}.`,
+    ...kinds.map(({ id, row, example, isIncoming }) =>
+      isIncoming
+        ? `As you have answered, rows like row ${row} are booked money that came in (${example}).`
+        : `If rows like row ${row} are booked money that came in (${example}), add --incoming ${id}`,
+    ),
     ...(skipped > 0 ? [`Rows that move no customer's money, such as fees: ${skipped}.`] : []),
   ]);
 }

@@ -13,6 +13,8 @@ const REFERENCE = [
   "--reference <text>",
   "the bank's or provider's id of the transfer; it moves money once",
 ] as const;
+/** A payment that is older than this was not booked by the running command. */
+const RETRIES_MS = 60_000;
 
 interface Filter {
   readonly state: Payment["state"] | "all";
@@ -164,6 +166,11 @@ async function enter(
     return output.answer(reported, paymentsWords(desk, reported.payment === null ? [] : [reported.payment]));
   }
   const done = await desk.ask((commands, key) => commands.call("POST /api/admin/payments", { body }, key));
+  const { decidedAt } = done.payment;
+  if (Date.parse(decidedAt ?? "") < Date.now() - RETRIES_MS)
+    output.progress(
+      `This reference was booked at ${decidedAt}, and moves money once. A further transfer needs its own.`,
+    );
   await show({ desk, output }, done);
 }
 

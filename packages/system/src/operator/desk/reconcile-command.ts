@@ -3,20 +3,16 @@ import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import { AFTER_RESTORE } from "@quorumbook/betting-core/internal";
 import type { RouteAnswer, RouteRequest } from "@quorumbook/client";
-import { FILE_BYTES_MAX, InputError, tableAsText } from "@quorumbook/sources";
+import { enterStatement, FILE_BYTES_MAX, InputError, statementBody } from "@quorumbook/sources";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { table } from "../../lib/table.ts";
+import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
-import {
-  confirm,
-  type Context,
-  type OnDesk,
-  type PreviewOptions,
-  withApproval,
-  withPreview,
-} from "./desk-command.ts";
+import { type BankOptions, withBankAnswers } from "./bank-answers.ts";
+import { creditRow } from "./credit-row.ts";
+import { confirm, type Context, type OnDesk, withApproval, withPreview } from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
 import { comparisonLines, isInDoubt } from "./format-comparison.ts";
 import { printable } from "./format-report.ts";
@@ -25,7 +21,8 @@ type Body = RouteRequest<"POST /api/admin/payments/reconcile">["body"];
 type Restore = RouteAnswer<"GET /api/admin/restore">;
 type Meaning = NonNullable<Body["meanings"]>[string];
 
-interface Options extends Pick<Body, "units" | "accept" | "keepHeld">, PreviewOptions {
+interface Options extends Pick<Body, "units" | "accept" | "keepHeld">, BankOptions {
+  readonly credit?: number;
   readonly column?: Pick<Body, "columns" | "meanings">;
 }
 
@@ -47,8 +44,6 @@ const MEANINGS: Readonly<Record<Meaning, string>> = {
 };
 /** These may also stand first: `--column "reference=Transaction code"`. */
 const PARTS = ["reference", "amount", "credit", "debit", "type", "status", "customer", "currency"];
-/** A request has at most one megabyte. */
-const STATEMENT_BYTES_MAX = 1_000_000;
 
 const HELP = `
 It confirms the payments that a statement shows beyond doubt. At a terminal it shows a preview first, and asks. If a row needs
@@ -57,13 +52,16 @@ a person, it ends with 3: decide that row, and run it again. docs/guides/stateme
 After a restore it needs an admin, and also enters what the book has lost. Withdrawals then go on if nothing needs a person, or
 with --accept. Without a statement, it shows which time the book lacks, and changes nothing.
 
+In a bank's CSV or CAMT.053 file it looks for pay references. A terminal asks once which kinds of row are booked money that
+came in, and remembers that for the layout. A script passes --incoming or --remembered.
+
 It knows the exports of Stripe, PayPal, Wise, Revolut Business and Adyen. In other files it finds columns by their usual titles.
 While a column is not understood and could change an amount, nothing is entered. Say what it holds, by its title or its place,
 such as --column "Af Bij=direction" --column "#4=ignore":
 
 ${table(Object.entries(MEANINGS).map((cells) => ["", ...cells]))}
 
-The statement has at most a megabyte. Give a longer one in parts with --keep-held, and end with the part that has the
+The statement has at most 8 MB, and 1 MB when compressed. Give a longer one in parts with --keep-held, and end with the part that has the
 book's last payment.`;
 
 export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell): void {
@@ -72,8 +70,24 @@ export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell)
       .description(
         "enter the payments in a bank's or provider's statement; after a restore, let withdrawals go on",
       )
-      .argument("[statement]", "a CSV file or an .xlsx workbook, as the provider exports it", shell.readPath)
+      .argument(
+        "[statement]",
+        "a CSV, CAMT.053 or .xlsx file, as the bank or provider exports it",
+        shell.readPath,
+      )
       .option("--column <title=meaning>", "what a column holds", readColumn)
+      .option(
+        "--incoming <kind>",
+        "this kind of row is booked money that came in; may be repeated",
+        (id, earlier: string[] = []) => [...earlier, id],
+      )
+      .option("--remembered", "use and update the remembered answers, as a terminal does")
+      .option("--forget", "drop the remembered answers for this file's layout")
+      .addOption(
+        new Option("--credit <row>", "only credit this row, which was left to a person")
+          .argParser(readCount)
+          .conflicts("accept"),
+      )
       .addOption(
         new Option("--units <units>", "whether amounts are euros or cents").choices(["major", "minor"]),
       )
@@ -103,24 +117,24 @@ function readColumn(text: string, earlier: Options["column"] = {}): Options["col
   return { ...earlier, meanings: { ...earlier.meanings, [name.trim()]: meaning as Meaning } };
 }
 
-async function reconcile(
-  { desk, output }: Context,
-  file: string | undefined,
-  options: Options,
-): Promise<void> {
+async function reconcile(context: Context, file: string | undefined, options: Options): Promise<void> {
+  const { desk, output } = context;
+  if (file === undefined && (options.credit ?? options.forget) !== undefined)
+    throw new CommandError("--credit and --forget need the statement's file");
   const { column, units, accept, keepHeld, dryRun, yes } = options;
   if (file === undefined && accept === undefined) {
     const shown = await desk.ask((commands) => commands.call("GET /api/admin/restore", { query: {} }));
     return output.answer(shown, restoreLines(desk, shown).join("\n"));
   }
-  const body = {
-    ...(file !== undefined && { statement: await statementIn(file) }),
+  const given = {
+    ...(file !== undefined && (await statementIn(file))),
     ...column,
     ...(units && { units }),
     ...(accept !== undefined && { accept }),
     ...(keepHeld && { keepHeld }),
   };
-  const compare = (isPreview: boolean) =>
+  if (given.limit !== undefined) output.progress("Reading a long statement …");
+  const send = (body: Body, isPreview = true) =>
     desk.ask((commands, key) =>
       commands.call(
         "POST /api/admin/payments/reconcile",
@@ -128,8 +142,11 @@ async function reconcile(
         key,
       ),
     );
+  const body = file === undefined ? given : await withBankAnswers(context, given, options, send);
+  if (options.credit !== undefined)
+    return await creditRow(context, await send(body), options.credit, options);
   if (file !== undefined && process.stdin.isTTY && !dryRun && !yes) {
-    const preview = await compare(true);
+    const preview = await send(body);
     const staysHeld = keepHeld === true || (isInDoubt(preview) && accept === undefined);
     const hold = staysHeld ? "Withdrawals will go on waiting." : "Withdrawals will go on.";
     const lines = [
@@ -142,7 +159,10 @@ async function reconcile(
   }
   const { restore } = await desk.ask((commands) => commands.call("GET /api/admin/restore", { query: {} }));
   const isAfterRestore = restore !== null && (restore.comparedAt === null || restore.inDoubtCount > 0);
-  const done = await compare(dryRun === true);
+  const done = await enterStatement(
+    () => send(body, dryRun === true),
+    (entered, all) => output.progress(`Entered ${entered} of ${all} rows …`),
+  );
   const lines = [
     ...(file === undefined ? [] : comparisonLines(desk, done, dryRun === true)),
     ...(file === undefined || isAfterRestore
@@ -165,16 +185,12 @@ async function reconcile(
   );
 }
 
-async function statementIn(file: string): Promise<string> {
+async function statementIn(file: string): Promise<Body> {
   // One byte more than a file may have is enough to refuse it.
   const bytes = await buffer(createReadStream(file, { end: FILE_BYTES_MAX }));
-  const text = await tableAsText(bytes).catch((error: unknown) => {
+  return await statementBody(bytes).catch((error: unknown) => {
     throw error instanceof InputError ? new CommandError(`${file}: ${error.message}`) : error;
   });
-  if (Buffer.byteLength(JSON.stringify(text)) <= STATEMENT_BYTES_MAX) return text;
-  throw new CommandError(
-    `${file} has more than a megabyte. Export fewer days or columns, or give it in parts with --keep-held`,
-  );
 }
 
 function restoreLines(desk: Desk, { restore, hold }: Restore): string[] {

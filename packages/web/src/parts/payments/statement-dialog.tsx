@@ -1,20 +1,18 @@
-import type { Answer, RouteRequest } from "@quorumbook/client";
 import { useMemo, useState } from "preact/hooks";
-import { commands } from "../../client.ts";
 import { formText } from "../../input/form-text.ts";
 import { formatTimeExact } from "../../text/time.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { strings } from "../../strings/staff.ts";
 import { ColumnChoices } from "../controls/column-choices.tsx";
 import { Checkbox, Choice } from "../controls/field.tsx";
-import { answerOf } from "../desk/use-file-preview.ts";
 import { ActionDialog } from "../staff/action-dialog.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
 import { type Compared, Comparison } from "./comparison.tsx";
+import { previewStatement, sendStatement, type StatementInput } from "./statement-preview.ts";
 
-type Body = RouteRequest<"POST /api/admin/payments/reconcile">["body"];
-type Meanings = NonNullable<Body["meanings"]>;
+type Meanings = StatementInput["meanings"];
+type Answers = NonNullable<StatementInput["kinds"]>;
 type Reading = NonNullable<Compared["file"]>;
 
 const words = cashier.restore;
@@ -32,13 +30,14 @@ export function StatementDialog(props: {
   onDone: (compared: Compared) => void;
   onClose: () => void;
 }) {
-  const [file, setFile] = useState<{ bytes: Uint8Array; meanings: Meanings }>();
+  const [file, setFile] = useState<StatementInput>();
+  const [progress, setProgress] = useState<string>();
   const [units, setUnits] = useState<keyof typeof words.unitChoices>("found");
   const [keepHeld, setKeepHeld] = useState(false);
   // It outlives the preview, so that the questions stay in place while an answer is tried.
   const [reading, setReading] = useState<Reading>();
   const input = useMemo(() => file && { ...file, ...(units !== "found" && { units }) }, [file, units]);
-  const { value: preview, problem } = usePreview(input, input ? () => previewOf(input) : null);
+  const { value: preview, problem } = usePreview(input, input ? () => previewStatement(input) : null);
   if (preview?.compared.file && preview.compared.file !== reading) setReading(preview.compared.file);
 
   const pick = async (picked: File | undefined): Promise<void> => {
@@ -57,11 +56,9 @@ export function StatementDialog(props: {
       reason="none"
       isWide
       disabled={preview === null || (staysHeld && entered === 0)}
-      send={({ key }) =>
-        commands.call(
-          "POST /api/admin/payments/reconcile",
-          { query: {}, body: { ...preview?.body, ...(keepHeld && { keepHeld }) } },
-          key,
+      send={() =>
+        sendStatement({ ...preview?.body, ...(keepHeld && { keepHeld }) }, (...counts) =>
+          setProgress(cashier.bank.progress(...counts)),
         )
       }
       onInput={(form) => {
@@ -75,7 +72,7 @@ export function StatementDialog(props: {
         <span>{words.file}</span>
         <input
           type="file"
-          accept=".csv,.tsv,.txt,.xlsx"
+          accept=".csv,.tsv,.txt,.xlsx,.xml"
           onChange={(event) => void pick(event.currentTarget.files?.[0])}
         />
       </label>
@@ -84,10 +81,18 @@ export function StatementDialog(props: {
       {file && reading && (
         <Columns
           reading={reading}
-          answers={file.meanings}
+          answers={preview?.body.meanings ?? file.meanings}
           onAnswer={(meanings) => setFile({ ...file, meanings })}
         />
       )}
+      {file && reading?.kinds && (
+        <Kinds
+          found={reading.kinds}
+          answers={file.kinds ?? preview?.kinds ?? {}}
+          onAnswer={(kinds) => setFile({ ...file, kinds })}
+        />
+      )}
+      {progress && <p role="status">{progress}</p>}
       {preview ? <Comparison of={preview.compared} isPreview /> : file && <Pending problem={problem} />}
       {restore?.comparedAt === null && <p>{staysHeld ? words.planned.held : words.planned.goOn}</p>}
     </ActionDialog>
@@ -95,10 +100,11 @@ export function StatementDialog(props: {
 }
 
 function Columns(props: { reading: Reading; answers: Meanings; onAnswer: (answers: Meanings) => void }) {
-  const { format, columns, skipped } = props.reading;
-  const lacksReference = columns.every(({ meaning }) => meaning !== "reference");
+  const { format, columns, skipped, kinds } = props.reading;
+  const needed: readonly unknown[] = kinds ? ["amount", "credit"] : ["reference"];
+  const lacksColumn = columns.every(({ meaning }) => !needed.includes(meaning));
   const unclear = columns.flatMap(({ name, meaning }) => (meaning === null ? name : []));
-  const [isOpen, setOpen] = useState(lacksReference || unclear.length > 0);
+  const [isOpen, setOpen] = useState(lacksColumn || unclear.length > 0);
   return (
     <>
       {format !== null && <p class="quiet">{words.readAs(format)}</p>}
@@ -121,18 +127,34 @@ function Columns(props: { reading: Reading; answers: Meanings; onAnswer: (answer
   );
 }
 
-async function previewOf({
-  bytes,
-  ...answers
-}: Pick<Body, "meanings" | "units"> & { bytes: Uint8Array }): Promise<
-  Answer<{ body: Body; compared: Compared }>
-> {
-  const text = await answerOf(async () => (await import("@quorumbook/sources")).tableAsText(bytes));
-  if (!text.ok) return text;
-  const body = { statement: text.value, ...answers };
-  const answer = await commands.call("POST /api/admin/payments/reconcile", {
-    query: { dryRun: "true" },
-    body,
-  });
-  return answer.ok ? { ...answer, value: { body, compared: answer.value } } : answer;
+function Kinds(props: {
+  found: NonNullable<Reading["kinds"]>;
+  answers: Answers;
+  onAnswer: (answers: Answers) => void;
+}) {
+  const { found, answers, onAnswer } = props;
+  const { bank } = cashier;
+  return (
+    <div class="stack" data-testid="row-kinds">
+      {found.length > 0 && <b>{bank.question}</b>}
+      {found.map(({ id, row, rows, example }) => (
+        <label key={id} class="choice">
+          <input
+            type="checkbox"
+            checked={answers[id] === true}
+            onInput={(event) => onAnswer({ ...answers, [id]: event.currentTarget.checked })}
+          />
+          <span>{bank.kind(row, rows, example)}</span>
+        </label>
+      ))}
+      {Object.keys(answers).length > 0 && (
+        <p class="quiet">
+          {bank.hint}{" "}
+          <button type="button" class="link" onClick={() => onAnswer({})}>
+            {bank.forget}
+          </button>
+        </p>
+      )}
+    </div>
+  );
 }

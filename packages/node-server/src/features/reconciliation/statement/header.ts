@@ -10,6 +10,8 @@ export interface Answers {
   readonly meanings?: Readonly<Record<string, Meaning>> | undefined;
   /** The same, the other way round. */
   readonly columns?: Partial<Record<Part, string>> | undefined;
+  /** The kinds of row in a bank's statement that are booked money coming in. */
+  readonly incoming?: readonly string[] | undefined;
   readonly units?: "major" | "minor" | undefined;
 }
 

@@ -1,5 +1,5 @@
 // Reads a provider's statement: the movements of customers' money, and all that it cannot be sure of.
-import type { Book } from "@quorumbook/betting-core";
+import type { Book, PaymentView } from "@quorumbook/betting-core";
 import {
   checkCells,
   columnNames,
@@ -12,7 +12,7 @@ import {
   someOf,
 } from "@quorumbook/server-kit";
 import type { Movement } from "../movement.ts";
-import type { StatementColumn } from "../schemas.ts";
+import type { RowKind, StatementColumn } from "../schemas.ts";
 import { conventionsOf } from "./conventions.ts";
 import { type Answers, type Header, headerOf, isHeader, PARTS } from "./header.ts";
 import { cellOf, type Chosen, chooseColumns, lineOf } from "./lines.ts";
@@ -20,6 +20,7 @@ import { moneyOf } from "./money.ts";
 import { placesOfTexts } from "./naming.ts";
 import { amountOf, amountText, type Line, type Reading, readRow } from "./read-row.ts";
 import { areRowNumbers, isRunningBalance } from "./running-columns.ts";
+import { daysOf, type Transfer, transferReader } from "./transfer.ts";
 import { type Evidence, isUnclear } from "./unclear-columns.ts";
 
 /** So many rows are compared with the book to choose the columns. */
@@ -35,8 +36,18 @@ interface Named
   readonly row: number;
   /** The reference of the payment that this row corrects. */
   readonly original: string;
+  /** Set for a row whose text a payer has typed. */
+  readonly transfer?: Transfer;
 }
-export type MovementRow = Named & Reading;
+export type MovementRow = Named &
+  Reading & {
+    /** Why a person must decide it. Money that came in holds back no other row. */
+    readonly held?: string | undefined;
+    /** The customer's credits that may be this transfer. */
+    readonly earlier?: readonly PaymentView[];
+    /** It counts as booked, although the file cannot tell it from an equal transfer. */
+    readonly isAssumed?: boolean;
+  };
 export type DoubtfulRow = Named & { readonly doubt: string };
 
 export interface StatementFile {
@@ -48,6 +59,8 @@ export interface StatementFile {
   readonly skipped: number;
   /** Why no row of this file may be entered. */
   readonly doubt: string | undefined;
+  /** Set if it was read as an ordinary bank's statement. */
+  readonly kinds?: readonly RowKind[];
 }
 
 /** A table in which no header was found. It can be read once a person has named the reference and the amount. */
@@ -87,6 +100,8 @@ export async function readStatement(file: string, answers: Answers, read: Read):
   const rows: (MovementRow | DoubtfulRow)[] = [];
   const evidence = new Map<GridRow, Evidence>();
   const changes = new Map<GridRow, number | undefined>();
+  const texts = await read((book) => placesOfTexts(book, sample));
+  const transferOf = transferReader(header, chosen, texts, daysOf(body, await read((book) => book.at)));
   let [known, contradicting] = [0, 0];
   for await (const line of inSlices(lines)) {
     const { source, cells, lastingId, userId, typed, isConverted, hasTextAsReference, payment } = line;
@@ -99,12 +114,15 @@ export async function readStatement(file: string, answers: Answers, read: Read):
     // Its amount may stand in a column that is not read.
     if (changes.get(source) === 0) evidence.set(source, { kind: undefined, isConfirmed: false });
     if (reading === undefined) continue;
+    const transfer = transferOf(line, source);
+    const { id, text } = transfer;
     const named = {
       row: source.number,
       reference: cells.reference,
       original: cells.original,
       lastingId,
       userId,
+      ...((text !== "" || typed === "checked") && { transfer }),
       ...(typed && { typed }),
       ...(isConverted && { isConverted }),
       ...(hasTextAsReference && { hasTextAsReference }),
@@ -113,11 +131,14 @@ export async function readStatement(file: string, answers: Answers, read: Read):
     if (typeof reading === "string") continue;
     const { kind, amount, status } = reading;
     if (kind !== undefined) changes.set(source, kind === "deposit" ? amount : -amount);
-    const isKnown = payment?.reference === cells.reference && kind !== "chargeback";
+    const isBooked = text === "" ? payment?.reference === id : payment?.state === "confirmed";
+    const isKnown = payment !== undefined && isBooked && kind !== "chargeback";
     const agrees = isKnown && amount === payment.amount && (kind ?? payment.kind) === payment.kind;
     evidence.set(source, { kind, isConfirmed: agrees && status === "done" && payment.state === "confirmed" });
     if (isKnown) known++;
-    if (isKnown && !agrees) contradicting++;
+    // A payer can use a text again, for any amount.
+    if (isKnown && (text === "" ? !agrees : hasOtherUnits(amount, payment.amount, currency.exponent)))
+      contradicting++;
   }
   const isRunning = (at: number): boolean =>
     areRowNumbers(body.map((row) => cellOf(row.cells, at))) ||
@@ -127,13 +148,16 @@ export async function readStatement(file: string, answers: Answers, read: Read):
         change: changes.get(row),
       })),
     );
-  const texts = await read((book) => placesOfTexts(book, sample));
   const columns = await columnsOf(header, chosen, body, evidence, (at) => texts.has(at) || isRunning(at));
   const doubt = unclearInWords(columns) ?? (2 * contradicting > known ? MISREAD : undefined);
   return { format: header.known?.name ?? null, columns, rows, skipped: body.length - rows.length, doubt };
 }
 
-const MISREAD =
+export function hasOtherUnits(one: number, other: number, exponent: number): boolean {
+  return Math.max(one, other) === Math.min(one, other) * 10 ** (exponent || 2);
+}
+
+export const MISREAD =
   "Most payments that the book knows have another amount or direction in this statement, so nothing is entered. Check its units, and which columns hold the amount and the direction.";
 
 async function withoutHeader(top: readonly GridRow[], answers: Answers): Promise<HeaderNotFound> {
@@ -144,7 +168,12 @@ async function withoutHeader(top: readonly GridRow[], answers: Answers): Promise
 }
 
 /** A download that broke off ends without a line break, and lacks the last cells or the last digits of an amount. */
-function endsAmidRow(text: string, separator: string, { titles }: Header, lines: readonly Line[]): boolean {
+export function endsAmidRow(
+  text: string,
+  separator: string,
+  { titles }: Header,
+  lines: readonly Line[],
+): boolean {
   const cells = text.slice(text.lastIndexOf("\n") + 1).split(separator);
   if (!/\w/.test(cells.join(""))) return false;
   if (cells.length < titles.findLastIndex(Boolean) + 1) return true;
@@ -159,7 +188,7 @@ function decimalsOf(amount: string): number {
 }
 
 /** A repeated header and a row of totals are no movements. */
-function isMovement(cells: readonly string[], { titles }: Header): boolean {
+export function isMovement(cells: readonly string[], { titles }: Header): boolean {
   const words = cells.filter((cell) => /\p{L}/u.test(cell));
   const isTotal = words.length === 1 && TOTAL.test(words[0] ?? "");
   return !isTotal && titles.some((title, at) => title !== (cells[at] ?? ""));

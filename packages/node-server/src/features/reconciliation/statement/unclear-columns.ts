@@ -9,7 +9,7 @@ const TAKES_BACK =
   /refund|disput|chargeback|revers|return|cancel|void|fail|storn|erstatt|rückb|rückl|rückz|retour/;
 const ALARMING = /status|type|currency|währung|amount|betrag|direction/;
 /** Texts for people, the parties, how they paid, and sums that follow from the amount. */
-const HARMLESS =
+export const HARMLESS =
   /^(net|netto|netamount|note|notes|memo|text|subject|betreff|hinweis|payer|payee|counterparty|(running)?balance|saldo|kontostand|auftraggeber|empfänger|guthaben|postcode|country|countrycode|telefon|paymentmethod|cardbrand)$|description|beschreibung|verwendungszweck|reference$|referenz$|name$|email|address|adresse|phone|iban$|bic$|account(number)?$|konto(nummer)?$|invoice|rechnungsnummer|metadata/;
 /** Ids, times, places and the means of payment. These are whole words of a title, because "paid" ends in "id" too. */
 const LABEL =

@@ -1,0 +1,224 @@
+// Decides which transfers of a statement the book already has. A payer's text is no identity, because banking apps save
+// it. So a transfer without the bank's id is booked under a reference that is derived from its row:
+//
+//   2027-08-14/5000/p1f3a9c0e22b7/b77c01d9e/1
+//   the day / the amount / a hash of its payment (p) or text (t) / a hash of the id (i) or balance (b) / its occurrence
+//
+// Safety does not rest on that reference: only the first transfer of a deposit is ever credited without a person, and only
+// if no other credit could be the same money. The reference spares the person the rows of overlapping statements.
+import { hash } from "node:crypto";
+import type { Book, PaymentView, UserId } from "@quorumbook/betting-core";
+import { inSlices } from "@quorumbook/server-kit";
+import { dayReader } from "../../club/weeks.ts";
+import { DAY_MS } from "../../profit-by-day/days.ts";
+import type { MovementRow, Read, StatementFile } from "../statement/read-statement.ts";
+import { type Transfer, warningIn } from "../statement/transfer.ts";
+
+const DERIVED = /^([\w-]+\/-?\d+\/([pt][\da-f]{12}))\/([ib])[\da-f]{8}\/\d+$/;
+/** A deposit can be confirmed at most this long after its request. */
+const OPEN_MS_MAX = 90 * DAY_MS;
+const EARLIER_MAX = 10;
+
+interface Item {
+  readonly row: MovementRow;
+  readonly transfer: Transfer;
+  readonly derived: string;
+  /** The payment that its text names. */
+  readonly named: PaymentView | undefined;
+  booked?: PaymentView;
+}
+
+interface Context {
+  readonly isBank: boolean;
+  readonly isAfterRestore: boolean;
+  readonly dayOf: (at: number) => number;
+  /** The references in the file, and the ids of the payments that its transfers account for. */
+  readonly taken: Set<string | number | null>;
+  /** The payments and texts under which the file has a transfer that is credited, or will be. */
+  readonly used: Set<string>;
+}
+
+export async function identifyTransfers(file: StatementFile, read: Read): Promise<StatementFile> {
+  const context: Context = await read((book) => ({
+    isBank: file.kinds !== undefined,
+    isAfterRestore: book.restores().at(-1)?.comparedAt === null,
+    dayOf: dayReader(book.rules().timeZone),
+    taken: new Set(file.rows.flatMap(({ transfer, reference }) => (transfer ? [] : reference))),
+    used: new Set(),
+  }));
+  const items = await itemsOf(file, context, read);
+  const decided = new Map<StatementFile["rows"][number], MovementRow>();
+  for await (const item of inSlices(items))
+    await read((book) => take(item, byReference(book, item, context), context));
+  for await (const [userId, own] of inSlices(Map.groupBy(items, ({ named }) => named?.userId))) {
+    const open = own.filter(({ booked }) => booked === undefined);
+    const since = open.reduce((first, { named }) => Math.min(first, named?.requestedAt ?? first), Infinity);
+    const all = userId === undefined || open.length === 0 ? [] : await depositsOf(userId, since, read);
+    const credits = all.filter(
+      ({ reference, id }) => !context.taken.has(reference) && !context.taken.has(id),
+    );
+    for await (const item of inSlices(open)) take(item, byCount(item, credits, context), context);
+    for await (const item of inSlices(own))
+      decided.set(item.row, await read((book) => decide(book, item, credits, context)));
+  }
+  return { ...file, rows: file.rows.map((row) => decided.get(row) ?? row) };
+}
+
+/** Oldest first. The strict reading keeps its own rules for money that goes out. */
+async function itemsOf({ rows }: StatementFile, { isBank }: Context, read: Read): Promise<Item[]> {
+  const counts = new Map<string, number>();
+  const items: Item[] = [];
+  for await (const row of inSlices(rows)) {
+    const { lastingId, reference } = row;
+    // The extract that a second admin approves has derived references, and is checked again.
+    const isDerived = DERIVED.test(reference);
+    const transfer = isDerived
+      ? { day: undefined, isDayWhole: false, id: reference, balance: "", text: "" }
+      : row.transfer;
+    if ("doubt" in row || transfer === undefined || row.status !== "done") continue;
+    const named = lastingId === undefined ? undefined : await read((book) => book.findPayment({ lastingId }));
+    const isIncoming = (row.kind ?? named?.kind ?? "deposit") === "deposit";
+    if (!isBank && (!isIncoming || (named?.kind ?? "deposit") !== "deposit")) continue;
+    const { day, id, balance, text } = transfer;
+    const stem = [
+      day === undefined ? "undated" : new Date(day * DAY_MS).toISOString().slice(0, 10),
+      isIncoming ? row.amount : -row.amount,
+      lastingId === undefined ? `t${digest(text, 12)}` : `p${digest(lastingId, 12)}`,
+      id === "" ? `b${digest(balance, 8)}` : `i${digest(id, 8)}`,
+    ].join("/");
+    counts.set(stem, (counts.get(stem) ?? 0) + 1);
+    items.push({ row, transfer, named, derived: isDerived ? reference : `${stem}/${counts.get(stem)}` });
+  }
+  return items.sort((one, other) => (one.transfer.day ?? 0) - (other.transfer.day ?? 0));
+}
+
+function digest(text: string, length: number): string {
+  return hash("sha256", text).slice(0, length);
+}
+
+function partsOf(reference: string | null) {
+  const [, group, subject, mark] = DERIVED.exec(reference ?? "") ?? [];
+  return { group, subject, hasId: mark === "i" };
+}
+
+/** One payment accounts for one row. */
+function take(item: Item, payment: PaymentView | undefined, { taken, used }: Context): void {
+  if (payment === undefined || taken.has(payment.id)) return;
+  item.booked = payment;
+  taken.add(payment.id);
+  used.add(partsOf(item.derived).subject!);
+}
+
+function byReference(
+  book: Book,
+  { row, transfer, derived, named }: Item,
+  { isBank, dayOf }: Context,
+): PaymentView | undefined {
+  const find = (reference: string) => (reference === "" ? undefined : book.findPayment({ reference }));
+  const fits = (payment: PaymentView | undefined): boolean =>
+    payment?.state === "confirmed" &&
+    payment.amount === row.amount &&
+    (payment.kind === "deposit") === (row.kind !== "withdrawal");
+  // Earlier releases booked a transfer under its text. That cannot have been a transfer of a later day.
+  const underText = find(transfer.text);
+  const isInTime = (transfer.day ?? 0) <= dayOf(underText?.decidedAt ?? 0);
+  const paidOut = isBank && named?.kind === "withdrawal" ? named : undefined;
+  return find(derived) ?? [find(transfer.id), isInTime ? underText : undefined, paidOut].find(fits);
+}
+
+/** Another export of the same account has other ids and balances. But on a whole day, equal transfers can be counted. */
+function byCount(
+  { transfer, derived }: Item,
+  credits: readonly PaymentView[],
+  { taken }: Context,
+): PaymentView | undefined {
+  if (!transfer.isDayWhole) return undefined;
+  const own = partsOf(derived);
+  return credits.find(({ id, reference }) => {
+    const { group, hasId } = partsOf(reference);
+    return group === own.group && !(hasId && own.hasId) && !taken.has(id);
+  });
+}
+
+function decide(book: Book, item: Item, credits: readonly PaymentView[], context: Context): MovementRow {
+  const { row, transfer, derived, named, booked } = item;
+  const { isBank, isAfterRestore, taken, used } = context;
+  if (booked !== undefined) {
+    const isCertain =
+      booked.reference === derived
+        ? transfer.id !== "" || transfer.isDayWhole
+        : booked.reference === transfer.id;
+    const { kind } = booked;
+    return {
+      ...row,
+      kind,
+      reference: booked.reference!,
+      held: undefined,
+      isAssumed: kind === "deposit" && !isCertain,
+    };
+  }
+  if (isBank && (row.kind === "withdrawal" || row.userId === undefined))
+    return { ...row, reference: derived };
+
+  const subject = partsOf(derived).subject!;
+  const isSameSubject = ({ id, reference }: PaymentView): boolean =>
+    id === named?.id || partsOf(reference).subject === subject;
+  const earlier = credits.filter(
+    (credit) =>
+      !taken.has(credit.id) &&
+      (credit.id === named?.id || (mayBe(credit, item) && !isOfAnother(book, credit, subject, row))),
+  );
+  // In a file with the bank's ids, a deposit that was confirmed on its own request had an id of its own.
+  const hasOwnId = !isBank && transfer.id !== "";
+  const twin = earlier.find(({ steps }) => isBank || steps.length === 1);
+  const isChecked = row.typed === "checked";
+  const isUsed =
+    !hasOwnId &&
+    (book.findPayment({ reference: transfer.text }) !== undefined ||
+      (isChecked && (named?.state === "confirmed" || used.has(subject) || credits.some(isSameSubject))));
+  const held =
+    (isUsed &&
+      "Its reference was used before, so it is a further transfer, unless an earlier credit is the same one.") ||
+    (twin !== undefined && `Payment ${twin.id} has the same amount, and may be this transfer.`) ||
+    row.held ||
+    (isChecked ? warningIn([transfer.text]) : undefined);
+  if (held === undefined) used.add(subject);
+  const keepsText = held === undefined && (isAfterRestore || !isChecked || transfer.day === undefined);
+  const likeliest = earlier.toSorted(
+    (one, other) => Number(isSameSubject(other)) - Number(isSameSubject(one)),
+  );
+  return {
+    ...row,
+    held,
+    ...(!hasOwnId && !keepsText && { reference: derived }),
+    ...(isChecked && { earlier: likeliest.slice(0, EARLIER_MAX) }),
+  };
+}
+
+/** Nobody can have used a pay reference before its deposit was requested. */
+function mayBe({ amount, decidedAt }: PaymentView, { row, named }: Item): boolean {
+  return amount === row.amount && decidedAt! >= named!.requestedAt;
+}
+
+/** The credit's reference shows that it came under another pay reference. */
+function isOfAnother(
+  book: Book,
+  { reference }: PaymentView,
+  subject: string,
+  { lastingId }: MovementRow,
+): boolean {
+  const other = partsOf(reference).subject;
+  if (other !== undefined) return other.startsWith("p") && other !== subject;
+  return book.readPayReferences(reference!).some((each) => each.lastingId !== lastingId);
+}
+
+/** The customer's credited deposits, newest first, back to those that were closed before that time. */
+async function depositsOf(userId: UserId, since: number, read: Read): Promise<PaymentView[]> {
+  const all: PaymentView[] = [];
+  for (let place: { cursor?: number } = {}; ; ) {
+    const { items, nextCursor } = await read((book) => book.payments({ userId, limit: 50, ...place }));
+    all.push(...items.filter(({ kind, state }) => kind === "deposit" && state === "confirmed"));
+    if (nextCursor === null || items.some(({ requestedAt }) => requestedAt < since - OPEN_MS_MAX)) return all;
+    place = { cursor: nextCursor };
+  }
+}

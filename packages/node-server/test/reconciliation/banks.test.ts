@@ -1,0 +1,369 @@
+// @module-tag long
+// Ordinary banks' statements, and transfers that come twice.
+import { describe, expect, test } from "vitest";
+import { enterStatement, statementBody } from "../../../sources/src/statements/send-statement.ts";
+import { statementExtract } from "../../src/features/reconciliation/statement-extract.ts";
+import { daysOf } from "../../src/features/reconciliation/statement/transfer.ts";
+import { BankDesk, camt, DAY, entry } from "./bank-desk.ts";
+import { OLD } from "./restored-desk.ts";
+
+const under =
+  (header: string) =>
+  (...rows: string[]) =>
+    [header, ...rows, ""].join("\n");
+const plain = under("Date,Reference,Amount,Balance");
+const withIds = under("Date,Transaction ID,Description,Money in,Money out");
+const coded = under("Day,Code,Narrative,Sum");
+const says = (words: string) => expect.stringContaining(words);
+const [USED, ASKS] = [says("used before"), says("Nobody has confirmed")];
+
+describe("a reference that is used again", () => {
+  test("goes to a person, who sees the earlier credit and credits it once", async () => {
+    const desk = new BankDesk();
+    const [first, second] = ["D0,@4,20.00,20.00", "D7,@4,20.00,40.00"];
+    expect((await desk.run(plain(first))).differences).toMatchObject([
+      { reference: desk.fill("@4"), change: 2_000 },
+    ]);
+    const { differences } = await desk.run(plain(second));
+    expect(differences).toMatchObject([{ detail: USED, userId: "bob", earlier: [{ paymentId: 4 }] }]);
+    expect([desk.credit(differences[0]!), desk.credit(differences[0]!)]).toEqual([5, 5]);
+    expect([await desk.run(plain(second, first)), desk.balance()]).toMatchObject([
+      { agreeing: 2, results: [] },
+      9_000,
+    ]);
+  });
+
+  test("holds back no other row, unless its amount suggests other units", async () => {
+    const desk = new BankDesk();
+    const held = await desk.run(plain("D0,@1,1.00,", "D0,@4,0.20,"));
+    expect([held.warning, held.differences[0]?.earlier, desk.balance()]).toEqual([
+      says("units"),
+      undefined,
+      5_000,
+    ]);
+    expect((await desk.run(plain("D0,@1,30.00,", "D1,@4,20.00,", "D0,@4,20.00,"))).results).toEqual([
+      USED,
+      USED,
+      "confirmed",
+    ]);
+  });
+
+  test.each(["Bob @4", `${OLD}-4`, `${OLD}-4 id:bob`, "my bets", "bob77"])(
+    "what was booked under the text %s covers one row",
+    async (text) => {
+      const desk = new BankDesk();
+      desk.accept("confirmPayment", { paymentId: 4, reference: desk.fill(text) });
+      expect((await desk.run(plain(`D0,${text},20.00,`))).results).toEqual([]);
+      const later = plain(`D${text === "bob77" ? 5 : 1},${text},20.00,`);
+      const { differences } = await desk.run(later);
+      expect(differences).toMatchObject([{ verdict: "conflict" }]);
+      desk.credit({ ...differences[0]!, userId: "bob" });
+      expect([(await desk.run(later)).results, desk.balance()]).toEqual([[], 9_000]);
+    },
+  );
+
+  test.each([plain("D0,@4,20.00,"), withIds("D0,t-1,@4,20.00,"), camt(entry(0, 20, "@4"))])(
+    "an entry by hand is not doubled by file %#",
+    async (file) => {
+      const desk = new BankDesk();
+      desk.credit({ userId: "bob", amount: 2_000, reference: "by phone" });
+      expect((await desk.run(file)).differences).toMatchObject([
+        { verdict: "conflict", earlier: [{ paymentId: 5 }] },
+      ]);
+    },
+  );
+
+  test("credits from before the request, of other amounts or under other references do not delay a deposit", async () => {
+    const desk = new BankDesk();
+    desk.credit({ userId: "ann", amount: 700, reference: "cash" });
+    desk.now++;
+    for (const _ of [6, 7, 8]) desk.request("deposit", "ann", 700);
+    desk.credit({ userId: "ann", amount: 701, reference: "more cash" });
+    desk.accept("confirmPayment", { paymentId: 6, reference: desk.fill("@6") });
+    for (const text of ["@7", "@8"])
+      expect((await desk.run(camt(entry(0, 7, text)))).results).toEqual(["confirmed"]);
+  });
+
+  test("with the bank's ids, equal deposits and a second transfer in one file need no person", async () => {
+    const desk = new BankDesk();
+    desk.request("deposit", "bob", 2_000, "t-0");
+    expect((await desk.run(withIds("D0,t-1,@4,20.00,", "D0,t-2,@4,20.00,"))).results).toEqual([
+      "confirmed",
+      "entered",
+    ]);
+    const again = await desk.run(camt(entry(0, 20, "@4", { id: "t-2" })));
+    expect([again.results, again.assumed]).toEqual([[], undefined]);
+  });
+
+  test("another export agrees on whole days, and asks about its first and last", async () => {
+    const desk = new BankDesk();
+    const [before, transfer, after] = [
+      entry(0, -1, "Fee"),
+      entry(1, 20, "@4", { id: "a1" }),
+      entry(2, -1, "Fee"),
+    ];
+    await desk.run(coded("D1,FPI,@4,20.00"), await desk.yesTo(coded("D1,FPI,@4,20.00")));
+    expect(await desk.run(camt(before, transfer, after))).toMatchObject({
+      results: [],
+      assumed: [{ row: 3, paymentId: 4 }],
+    });
+    for (const other of [before, after])
+      expect((await desk.run(camt(other, transfer))).results).toEqual([USED]);
+    expect((await desk.run(camt(before, transfer, entry(1, 20, "@4", { id: "a2" }), after))).results).toEqual(
+      [USED],
+    );
+  });
+
+  test("two ids are two transfers, also on a whole day", async () => {
+    const desk = new BankDesk();
+    const file = (id: string) => camt(entry(0, -1, "Fee"), entry(1, 20, "@4", { id }), entry(2, -1, "Fee"));
+    await desk.run(file("a1"));
+    expect([(await desk.run(file("a1"))).assumed, (await desk.run(file("b1"))).results]).toEqual([
+      undefined,
+      [USED],
+    ]);
+  });
+
+  test.each([10, 60])("a deposit that was cancelled %i days ago is credited once", async (days) => {
+    const desk = new BankDesk();
+    desk.accept("cancelPayment", { actor: "bob", paymentId: 4 });
+    desk.tick(desk.now + days * DAY);
+    await desk.run(camt(entry(days, 20, "@4", { id: "a1" })));
+    expect([(await desk.run(plain(`D${days},@4,20.00,`))).results, desk.balance()]).toEqual([[USED], 7_000]);
+  });
+
+  test("a refund does not confirm, and a failure after the credit is shown", async () => {
+    const desk = new BankDesk();
+    const file = under("Date,Reference,Amount,Status");
+    expect((await desk.run(file("D0,Refund @4,20.00,completed"))).results).toEqual([says("refund")]);
+    await desk.run(file("D0,@4,20.00,completed"));
+    expect((await desk.run(file("D0,@4,20.00,reverted"))).results).toEqual([says("has credited it")]);
+  });
+
+  test.each([false, true])(
+    "a second admin's extract credits once; entered by hand meanwhile: %s",
+    async (byHand) => {
+      const desk = new BankDesk();
+      const file = coded("D0,FPI,Jones @4,20.00", "D0,FPI,Jones,9.00");
+      const { body } = await statementExtract(desk.services, {
+        statement: desk.fill(file),
+        ...(await desk.yesTo(file)),
+      });
+      expect(body.statement).not.toContain("Jones");
+      if (byHand) desk.credit({ userId: "bob", amount: 2_000, reference: "by phone" });
+      await desk.run(body.statement!, body);
+      expect(desk.balance()).toBe(7_000);
+      expect((await desk.run(file, await desk.yesTo(file))).agreeing).toBe(byHand ? 0 : 1);
+    },
+  );
+});
+
+describe("an unknown layout", () => {
+  test.each([
+    ["Date,Transaction Type,Description,Debit Amount,Credit Amount,Balance", "D0,FPI,WHO REF,,SUM,520.00"],
+    ["Date,Type,Reference,Amount", "D0,Credit Transfer,REF,SUM"],
+    [
+      "Konto;123\nStand;D0;9,00\n\nTag;Auftraggeber;Vorgang;VWZ1;Betrag;Währung",
+      "D0;WHO;Gutschrift;REF;SUM;EUR",
+    ],
+    ["Monn.;Date;Libellé;N° de transaction;Débit;Crédit;Solde", "EUR;D0;REF;ZT2000SUM;;SUM;SUM"],
+    ["Date,Status,Description,Withdrawal,Deposit", "D0,Posted,REF,,SUM"],
+    ["Data;Tytuł;Saldo;Opłata;Kwota", "D0;REF;SUM;0,10;SUM"],
+    ["", "D0,SUM,*,,WHO REF"],
+  ])("%j needs one answer, which holds for the next file", async (header, form) => {
+    const desk = new BankDesk();
+    desk.request("deposit", "ann", 750);
+    const file = (who: string, ref: string, sum: string) =>
+      under(header)(form.replace("WHO", who).replace("REF", ref).replaceAll("SUM", sum));
+    const first = await desk.run(file("Bob", "@4", "20.00"));
+    expect([first.results, first.file.kinds]).toMatchObject([
+      [ASKS],
+      [{ rows: 1, example: says("20.00"), isIncoming: false }],
+    ]);
+    const incoming = [first.file.kinds![0]!.id];
+    expect((await desk.run(file("Ann", "@5", "7.50"), { incoming })).differences).toMatchObject([
+      { userId: "ann", change: 750 },
+    ]);
+  });
+
+  test.each([
+    ["D0,ZWROT,@4,20.00", "Nobody has confirmed"],
+    ["D0,,@4,20.00", "Nobody has confirmed"],
+    ["D0,FPI,Rückbuchung @4,20.00", "a return"],
+    ["D0,Debit,@4,20.00", "marked"],
+    ["D0,vorgemerkt,@4,20.00", "marked"],
+    [",FPI,@4,20.00", "not booked"],
+    ["D0,FPI,@4,-20.00", "went out"],
+    ["D0,FPI,@4,20.01", "another amount"],
+    ["D0,FPI,@4,20.00 USD", "in USD"],
+    ["D0,FPI,@4,20,00", "more or fewer cells"],
+    ["D0,FPI,@4 @1,20.00", "several"],
+    ["D0,FPI,@3,30.00", "withdrawal 3"],
+    ["D0,FPI,Bob Roe,20.00", "Bob Roe"],
+    ["D0,FPO,Ann Lee,-30.00", "went out"],
+    ["D0,FPO,Returned,-1.23", "went out"],
+  ])("the row %s goes to a person, and its neighbour is confirmed", async (row, why) => {
+    const desk = new BankDesk();
+    desk.request("deposit", "ann", 750);
+    const good = "D0,FPI,@5,7.50";
+    const { results, file } = await desk.run(
+      coded(good, row, "D0,SO,Rent,-900.00"),
+      await desk.yesTo(coded(good)),
+    );
+    expect([results, file.skipped, desk.balance()]).toEqual([["confirmed", says(why)], 1, 5_000]);
+  });
+
+  test("an answer covers neither the other column of amounts, nor a row without its balance", async () => {
+    const desk = new BankDesk();
+    const file = under("Data,Opis,Wn,Ma,Saldo");
+    const yes = await desk.yesTo(file("D0,@4,,20.00,90.00"));
+    expect(
+      (await desk.run(file("D0,@4,20.00,,70.00", "D0,@4,,20.00,", "D0,Bob,,5.00,9.00"), yes)).results,
+    ).toEqual([ASKS, ASKS, says("names no deposit")]);
+    expect((await desk.run(file("D0,Bob,1.00,,8.00", "D0,Bob,,5.00,9.00"), yes)).warning).toContain(
+      "which column",
+    );
+  });
+
+  test("a column that differs for every payer is free text, also in later files", async () => {
+    const desk = new BankDesk();
+    const rows = [..."abcdefgh"].map(
+      (name, at) => (desk.request("deposit", name, 100), `D0,Pan ${name},@${at + 5},1.00`),
+    );
+    expect((await desk.yesTo(coded(...rows.slice(1)))).incoming).toHaveLength(7);
+    const yes = await desk.yesTo(coded(...rows));
+    expect([yes.incoming.length, (await desk.run(coded("D0,Bob,@4,20.00"), yes)).results]).toEqual([
+      1,
+      ["confirmed"],
+    ]);
+  });
+
+  test("what a person has booked agrees, and a return holds back its deposit", async () => {
+    const desk = new BankDesk();
+    const file = camt(
+      entry(0, -30, "@3"),
+      entry(0, 9, "Ann"),
+      entry(0, -9, "Ann"),
+      entry(0, 20, "@4"),
+      entry(1, -20, "@4"),
+    );
+    const { differences } = await desk.run(file);
+    expect(differences.map(({ earlier }) => earlier)).toEqual([
+      undefined,
+      undefined,
+      undefined,
+      [],
+      undefined,
+    ]);
+    desk.accept("confirmPayment", { paymentId: 3, reference: "sent" });
+    desk.credit({ ...differences[1]!, userId: "ann" });
+    desk.accept("enterPayment", {
+      userId: "ann",
+      kind: "chargeback",
+      amount: 900,
+      reference: differences[2]!.reference,
+    });
+    expect((await desk.run(file)).results).toEqual([says("Row 6"), says("went out")]);
+  });
+
+  test("suspect units hold the file", async () => {
+    const desk = new BankDesk();
+    const { warning } = await desk.run(camt(entry(0, 20, "@4"), entry(0, 1, "@1"), entry(0, 5_000, "@2")));
+    expect([warning, desk.balance()]).toEqual([says("units"), 5_000]);
+  });
+
+  test("after a restore the reading is strict, and recognises what a statement has booked", async () => {
+    const desk = new BankDesk();
+    const [file, xml] = [coded("D0,FPI,@4,20.00"), camt(entry(0, 20, "@4", { id: "a1" }))];
+    const yes = await desk.yesTo(file);
+    await desk.run(xml);
+    desk.name("f".repeat(16));
+    await expect(desk.run(file, yes)).rejects.toThrow("no header");
+    expect(await desk.run(xml)).toMatchObject({ agreeing: 1, results: [], warning: null });
+  });
+
+  test.each([
+    [["03/04/2027"], "2027-04-03"],
+    [["04/03/2027"], "2027-04-03"],
+    [["03/04/2027", "03/13/2027"], "2027-03-04"],
+    [["04.03.27"], "2027-03-04"],
+  ])("in April 2027, the first of %j is %s", (dates, day) => {
+    const rows = dates.map((date) => ({ number: 2, cells: ["12345678", date] }));
+    expect(daysOf(rows, Date.parse("2027-04-05"))(rows[0]!).day).toBe(Date.parse(day) / DAY);
+  });
+});
+
+describe("CAMT.053", () => {
+  const code = (family: string, sub: string) =>
+    `<BkTxCd><Domn><Fmly><Cd>${family}</Cd><SubFmlyCd>${sub}</SubFmlyCd></Fmly></Domn></BkTxCd>`;
+  test.each([
+    [{ status: "<Cd>BOOK</Cd>", more: `<RvslInd>false</RvslInd>${code("RCDT", "ESCT")}` }, "confirmed"],
+    [{ status: "PDNG" }, "not booked"],
+    [{ more: "<RvslInd>true</RvslInd>" }, "a return"],
+    [{ more: code("RCDT", "RRTN") }, "a return"],
+    [{ more: code("ICDT", "ESCT") }, "a return"],
+  ])("an entry with %j: %s", async (fields, result) => {
+    expect((await new BankDesk().run(camt(entry(0, 20, "@4", fields)))).results).toEqual([says(result)]);
+  });
+
+  test("a batch is split only if it adds up, whatever prefix its elements have", async () => {
+    const part = (amount: string, text: string) =>
+      `<TxDtls><Amt Ccy="EUR">${amount}</Amt><RmtInf><Strd><CdtrRefInf><Ref>${text}</Ref></CdtrRefInf></Strd></RmtInf></TxDtls>`;
+    const results = async (sum: number) =>
+      (
+        await new BankDesk().run(
+          camt(entry(0, sum, part("20.000", "@4") + part(".5", 'A &amp; "B", C'))).replaceAll(
+            /<(\/?)(?=\w)/g,
+            "<$1c:",
+          ),
+        )
+      ).results;
+    expect([await results(20.5), await results(21)]).toEqual([
+      ["confirmed", says('A & "B", C')],
+      [says("another amount")],
+    ]);
+  });
+
+  test("a day without entries agrees", async () => {
+    expect(await new BankDesk().run(camt())).toMatchObject({ results: [], warning: null });
+  });
+
+  test.each([
+    ["OFXHEADER:100\nDATA:OFXSGML", "OFX file.*CAMT.053 or CSV"],
+    ['<?xml version="1.0"?>\n<?OFX OFXHEADER="200"?><OFX/>', "OFX file"],
+    ["{1:F01}{4:\r\n:20:STARTUMS\r\n:25:1/2\r\n", "MT940 file.*CAMT.053 or CSV"],
+    ["<Document><BkToCstmrAcctRpt/></Document>", "CAMT.052"],
+    [camt(entry(0, 1, "a")).slice(0, -11), "cut off after 1"],
+    [camt("<Ntry/>"), "entry 1"],
+  ])("file %# is refused by name", async (text, message) => {
+    await expect(statementBody(Buffer.from(text))).rejects.toThrow(new RegExp(message));
+  });
+});
+
+test("a long statement is compressed, and entered in several requests", async () => {
+  const desk = new BankDesk();
+  const rows = Array.from(
+    { length: 150 },
+    (_, at) => (desk.request("deposit", `fan${at}`, 100), `D0,FPI,@${at + 5},1.00`),
+  );
+  const file = coded(
+    ...rows,
+    "D0,FPI,Who,9.00",
+    ...Array(20).fill(`D0,SO,Rent${" ".repeat(60_000)},-900.00`),
+  );
+  expect((await statementBody(Buffer.from(file))).encoding).toBe("gzip");
+  const yes = await desk.yesTo(coded(rows[0]!));
+  const progress: number[][] = [];
+  const send = async () => {
+    const { file: _, ...compared } = await desk.run(file, yes, 100);
+    return { ...compared, debtors: [], hold: null, restore: null };
+  };
+  const { agreeing, differences, assumed } = await enterStatement(send, (...counts) => progress.push(counts));
+  expect([progress, agreeing, differences.length, assumed, desk.balance("fan149")]).toEqual([
+    [[100, 150]],
+    0,
+    151,
+    undefined,
+    100,
+  ]);
+});

@@ -1,0 +1,51 @@
+import { useState } from "preact/hooks";
+import type { RouteAnswer } from "@quorumbook/client";
+import { commands, paymentChanges } from "../../client.ts";
+import { may } from "../../may.ts";
+import { cashier } from "../../strings/cashier.ts";
+import { inbox } from "../../strings/inbox.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatTimeExact } from "../../text/time.ts";
+import { BusyButton } from "../controls/busy-button.tsx";
+
+type Row = RouteAnswer<"POST /api/admin/payments/reconcile">["differences"][number];
+
+const ROUTE = "POST /api/admin/payments";
+const words = cashier.bank;
+
+/** Credits a transfer that a statement has left to a person. The row's reference makes a second press harmless. */
+export function CreditTransfer({ row: { userId, amount, reference, earlier } }: { row: Row }) {
+  const [state, setState] = useState<{ isBusy?: true; done?: string; trouble?: string }>({});
+  if (earlier === undefined || userId === undefined || amount === undefined || !may(ROUTE)) return null;
+  const credit = async (): Promise<void> => {
+    setState({ isBusy: true });
+    const answer = await commands.call(ROUTE, { body: { userId, kind: "deposit", amount, reference } });
+    paymentChanges.value++;
+    if (answer.ok) setState({ done: words.credited(answer.value.payment.id) });
+    else if (answer.problem.facts["inboxId"] !== undefined) setState({ done: inbox.asked });
+    else setState({ trouble: answer.problem.detail || words.pressAgain });
+  };
+  if (state.done) return <p role="status">{state.done}</p>;
+  return (
+    <div class="stack">
+      {earlier.map((each) => (
+        <small key={each.paymentId}>
+          {words.mayBe(each.paymentId, formatMoney(each.amount), formatTimeExact(each.at), each.reference)}
+        </small>
+      ))}
+      <BusyButton
+        type="button"
+        class="button small"
+        isBusy={state.isBusy ?? false}
+        onClick={() => void credit()}
+      >
+        {words.credit(formatMoney(amount))}
+      </BusyButton>
+      {state.trouble && (
+        <p class="trouble" role="alert">
+          {state.trouble}
+        </p>
+      )}
+    </div>
+  );
+}

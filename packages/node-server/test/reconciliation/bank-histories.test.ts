@@ -2,7 +2,7 @@
 // An account's history, cut anywhere into overlapping statements of four formats, and mixed with entries by hand.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { budget } from "@quorumbook/test-support";
+import { budget } from "@quorumbook/test-support/budget";
 import { BankDesk, camt, entry } from "./bank-desk.ts";
 
 /** The owners of the deposits 4, 5 and 6, each of 20.00. */
@@ -150,6 +150,6 @@ test("every incoming transfer is credited once or shown to a person, and nothing
       [...credited.keys()].reduce((sum, { userId, euros }) => sum + (userId === user ? 100 * euros : 0), 0);
     expect([desk.balance("ann"), desk.balance("bob")]).toEqual([7_000 + sumOf("ann"), 5_000 + sumOf("bob")]);
   });
-  await fc.assert(property, { seed: 53, numRuns: budget(150, 1_500) });
+  await fc.assert(property, { seed: 53, numRuns: budget(200, 3_000, 200) });
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(20);
-}, 300_000);
+});

@@ -136,6 +136,7 @@ describe("a reference that is used again", () => {
     const desk = new BankDesk();
     const file = under("Date,Reference,Amount,Status");
     expect((await desk.run(file("D0,Refund @4,20.00,completed"))).results).toEqual([says("refund")]);
+    expect((await desk.run(withIds("D0,t-1,Returned @4,20.00,"))).results).toEqual([says("refund")]);
     await desk.run(file("D0,@4,20.00,completed"));
     expect((await desk.run(file("D0,@4,20.00,reverted"))).results).toEqual([says("has credited it")]);
   });

@@ -60,7 +60,11 @@ async function readAnyLayout(text: string, answers: Answers, read: Read): Promis
     throw error;
   });
   if (!(strict instanceof HeaderNotFound) && isUnderstood(strict)) return strict;
-  const file = (await readBank(text, answers, read)) ?? strict;
+  const ofBank = await readBank(text, answers, read).catch((error: unknown) => {
+    if (!(error instanceof InputError) || strict instanceof HeaderNotFound) throw error;
+    return undefined;
+  });
+  const file = ofBank ?? strict;
   if (file instanceof HeaderNotFound) throw file;
   return file;
 }

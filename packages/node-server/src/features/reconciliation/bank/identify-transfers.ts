@@ -12,12 +12,14 @@ import { inSlices } from "@quorumbook/server-kit";
 import { dayReader } from "../../club/weeks.ts";
 import { DAY_MS } from "../../profit-by-day/days.ts";
 import type { MovementRow, Read, StatementFile } from "../statement/read-statement.ts";
-import { type Transfer, warningIn } from "../statement/transfer.ts";
+import type { Transfer } from "../statement/transfer.ts";
 
 const DERIVED = /^([\w-]+\/-?\d+\/([pt][\da-f]{12}))\/([ib])[\da-f]{8}\/\d+$/;
 /** A deposit can be confirmed at most this long after its request. */
 const OPEN_MS_MAX = 90 * DAY_MS;
 const EARLIER_MAX = 10;
+const USED_BEFORE =
+  "Its reference was used before. It is a further transfer, unless an earlier credit is the same one.";
 
 interface Item {
   readonly row: MovementRow;
@@ -177,11 +179,8 @@ function decide(book: Book, item: Item, credits: readonly PaymentView[], context
     (book.findPayment({ reference: transfer.text }) !== undefined ||
       (isChecked && (named?.state === "confirmed" || used.has(subject) || credits.some(isSameSubject))));
   const held =
-    (isUsed &&
-      "Its reference was used before, so it is a further transfer, unless an earlier credit is the same one.") ||
-    (twin !== undefined && `Payment ${twin.id} has the same amount, and may be this transfer.`) ||
-    row.held ||
-    (isChecked ? warningIn([transfer.text]) : undefined);
+    row.held ??
+    (isUsed ? USED_BEFORE : twin && `Payment ${twin.id} has the same amount, and may be this transfer.`);
   if (held === undefined) used.add(subject);
   const keepsText = held === undefined && (isAfterRestore || !isChecked || transfer.day === undefined);
   const likeliest = earlier.toSorted(

@@ -26,6 +26,8 @@ export class RowKinds {
   /** The columns of free text in this file. An id lists them too, so that an answer holds for files of any size. */
   readonly #free: readonly number[];
   readonly #freeInAnswers: readonly (readonly number[])[];
+  /** Samples of the columns that are free only because they differ for each payer. The question shows them. */
+  readonly #varying = new Map<number, string>();
   readonly #found = new Map<string, RowKind>();
 
   /** @param payers one row of each customer whom the file names */
@@ -43,20 +45,21 @@ export class RowKinds {
     const lists = new Set(incoming.map((id) => id.replace(/^\w*/, "")));
     this.#freeInAnswers = Array.from(lists, (list) => list.split("-").slice(1).map(Number));
     const telling = [...this.#amounts, ...chosen.type, ...chosen.status, ...chosen.direction];
-    const varies = (at: number, key: string): boolean => {
-      const { size } = new Set(payers.map((cells) => this.#labelOf(cells, at)));
-      return (
-        2 * size > payers.length && size >= (HARMLESS.test(key) ? 2 : PAYERS_MIN) && !BALANCE_TITLE.test(key)
-      );
-    };
     this.#free = header.keys.flatMap((key, at) => {
-      const isFree =
-        texts.has(at) ||
-        header.ignored.has(at) ||
-        at === chosen.reference[0] ||
-        OF_THE_PAYER.test(key) ||
-        varies(at, key);
-      return isFree && !telling.includes(at) ? at : [];
+      if (telling.includes(at) || BALANCE_TITLE.test(key)) return [];
+      if (texts.has(at) || header.ignored.has(at) || at === chosen.reference[0] || OF_THE_PAYER.test(key))
+        return at;
+      const labels = [...new Set(payers.map((cells) => this.#labelOf(cells, at)))];
+      if (2 * labels.length <= payers.length || labels.length < (HARMLESS.test(key) ? 2 : PAYERS_MIN))
+        return [];
+      this.#varying.set(
+        at,
+        labels
+          .slice(0, PAYERS_MIN)
+          .map((label) => `"${label.slice(0, 30)}"`)
+          .join(" "),
+      );
+      return at;
     });
   }
 
@@ -97,6 +100,8 @@ export class RowKinds {
 
   #exampleOf(cells: readonly string[], free: readonly number[]): string {
     const shown = this.#names.flatMap((name, at) => {
+      if (this.#varying.has(at) && free.includes(at))
+        return `${name.slice(0, 40)}: anything, such as ${this.#varying.get(at)}`;
       const label = free.includes(at) ? "#" : this.#labelOf(cells, at);
       const isShown = this.#amounts.includes(at) ? label !== "" : label !== "#";
       return isShown ? `${name.slice(0, 40)}: ${cellOf(cells, at).slice(0, 40) || "(empty)"}` : [];

@@ -20,7 +20,7 @@ import { moneyOf } from "./money.ts";
 import { placesOfTexts } from "./naming.ts";
 import { amountOf, amountText, type Line, type Reading, readRow } from "./read-row.ts";
 import { areRowNumbers, isRunningBalance } from "./running-columns.ts";
-import { daysOf, type Transfer, transferReader } from "./transfer.ts";
+import { daysOf, type Transfer, transferReader, warningIn } from "./transfer.ts";
 import { type Evidence, isUnclear } from "./unclear-columns.ts";
 
 /** So many rows are compared with the book to choose the columns. */
@@ -127,9 +127,14 @@ export async function readStatement(file: string, answers: Answers, read: Read):
       ...(isConverted && { isConverted }),
       ...(hasTextAsReference && { hasTextAsReference }),
     };
-    rows.push(typeof reading === "string" ? { ...named, doubt: reading } : { ...named, ...reading });
-    if (typeof reading === "string") continue;
+    if (typeof reading === "string") {
+      rows.push({ ...named, doubt: reading });
+      continue;
+    }
     const { kind, amount, status } = reading;
+    const isArrival = typed === "checked" && status === "done" && (kind ?? payment?.kind) === "deposit";
+    const held = isArrival && warningIn(Array.from(texts, (at) => cellOf(source.cells, at)));
+    rows.push({ ...named, ...reading, ...(held && { held }) });
     if (kind !== undefined) changes.set(source, kind === "deposit" ? amount : -amount);
     const isBooked = text === "" ? payment?.reference === id : payment?.state === "confirmed";
     const isKnown = payment !== undefined && isBooked && kind !== "chargeback";

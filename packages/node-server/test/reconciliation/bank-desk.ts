@@ -1,6 +1,6 @@
 // A book on an ordinary day, and a bank. Ann's withdrawal 3 of 30.00 and Bob's deposit 4 of 20.00 wait.
 import { userId } from "@quorumbook/betting-core";
-import { statementBody } from "../../../sources/src/statements/send-statement.ts";
+import { statementBody } from "../../../sources/test/statement-files.ts";
 import { compareStatement } from "../../src/features/reconciliation/compare-statement.ts";
 import { fileOf } from "../../src/features/reconciliation/file-of.ts";
 import type { Difference } from "../../src/features/reconciliation/schemas.ts";
@@ -50,19 +50,4 @@ export class BankDesk extends RestoredDesk {
   balance(user = "bob"): number {
     return this.book.account(userId(user))!.balance;
   }
-}
-
-export function camt(...entries: string[]): string {
-  return `<?xml version="1.0"?>\n<Document><BkToCstmrStmt><Stmt>${entries.join("\n")}</Stmt></BkToCstmrStmt></Document>`;
-}
-
-export function entry(
-  day: number,
-  amount: number,
-  text: string,
-  { id = "", status = "BOOK", more = "" } = {},
-) {
-  const details = text.startsWith("<") ? text : `<TxDtls><RmtInf><Ustrd>${text}</Ustrd></RmtInf></TxDtls>`;
-  return `<Ntry><Amt Ccy="EUR">${Math.abs(amount)}</Amt><CdtDbtInd>${amount < 0 ? "DBIT" : "CRDT"}</CdtDbtInd>
-    <Sts>${status}</Sts><BookgDt><Dt>D${day}</Dt></BookgDt><AcctSvcrRef>${id}</AcctSvcrRef>${more}<NtryDtls>${details}</NtryDtls></Ntry>`;
 }

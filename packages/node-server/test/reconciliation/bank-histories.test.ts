@@ -3,7 +3,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { budget } from "@quorumbook/test-support/budget";
-import { BankDesk, camt, entry } from "./bank-desk.ts";
+import { camt, entry } from "../../../sources/test/statement-files.ts";
+import { BankDesk } from "./bank-desk.ts";
 
 /** The owners of the deposits 4, 5 and 6, each of 20.00. */
 const OWNERS: Record<number, string> = { 4: "bob", 5: "bob", 6: "ann" };

@@ -24,7 +24,6 @@ import { brakeAccess, newBrakeKey } from "./outage/brake.ts";
 import { PeerReporter } from "./peer-reports.ts";
 import { peerUrls } from "./peer-urls.ts";
 import { Notary, originOf } from "./receipts/notary.ts";
-import { watchBookId } from "./replication/book/book-id.ts";
 import { gapCommand } from "./replication/book/restore-note.ts";
 import { ReadinessWatch } from "./replication/log/readiness.ts";
 import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
@@ -77,7 +76,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     },
   });
   const { tokens, programKeys, post } = credentials;
-  const bookId = watchBookId(options.clusterId, log);
+  const bookId = (): string | undefined => replica.historyState.bookId;
   const isNamed = (): boolean => {
     const { name } = machine.book;
     if (name === undefined) return true;
@@ -100,23 +99,25 @@ export async function createGameNode<Log extends ReplicatedLog>(
   });
   const readiness = new ReadinessWatch({
     log,
-    opened: () => machine.opened && isNamed() && succession.hasLooked && !tokens.awaitsKeys,
+    opened: () =>
+      machine.opened &&
+      isNamed() &&
+      succession.hasLooked &&
+      (history.mayRead || hasEnded()) &&
+      !tokens.awaitsKeys,
+    isBehindBackup: () => history.isBehind,
     isRebuilding: () => machine.isRebuilding,
     onChange: (now) => logger.info({ readiness: now }, "readiness changed"),
   });
   const origin = options.receiptOrigin ?? originOf(options.clusterId);
   let keys: NodeKeys = options;
-  const { secrets, succession, lookout, backup, store, storeKeeper, hasEnded } = createBackupParts(
-    options,
-    replica,
-    {
-      bookId,
+  const { secrets, succession, history, claims, lookout, backup, store, storeKeeper, hasEnded } =
+    createBackupParts(options, replica, {
       origin,
       peers,
       credentials,
       keys: () => keys,
-    },
-  );
+    });
   const accountsWatch =
     post &&
     new AccountsWatch({
@@ -151,7 +152,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     log,
     book: () => machine.book,
     isRebuilding: () => machine.isRebuilding,
-    hasEnded,
+    hasEnded: () => hasEnded() || !history.mayWrite,
     onFault: (text) => logger.error(text),
   });
   const services: Services = {
@@ -196,8 +197,10 @@ export async function createGameNode<Log extends ReplicatedLog>(
     secrets,
     succession,
     lookout,
+    history,
+    claims,
     storeKeeper,
-    storeHold: () => succession.hold,
+    storeHold: () => history.hold ?? succession.hold,
     moneyFault: () => moneyWatch.fault,
     rates: new RateLimiter(
       options.rateLimit,
@@ -208,7 +211,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     addressOf: clientAddressBy(options.trustedProxies ?? []),
     daybook: new DaybookKeeper({ book: () => machine.book, bookId, dataDir }),
     refusals: replica.refusals,
-    ...createReports(replica, { peers, backup, store, succession, accountsWatch, connections }),
+    ...createReports(replica, { peers, backup, store, history, succession, accountsWatch, connections }),
     readiness: () => readiness.readiness,
     metrics: async () => (await metrics.text()) + jobs.metrics(),
   };

@@ -5,11 +5,13 @@ export {
   archiveName,
   BookCopy,
   type BookKeys,
+  isPartOf,
   NO_SNAPSHOT,
   type Position,
   type StoredAccounts,
 } from "./backup/book-copy.ts";
 export { decodeEntries } from "./backup/entries-codec.ts";
+export { missingEntries, survey } from "./backup/history/survey.ts";
 export { placeOf } from "./backup/places/place.ts";
 export { type Place, PlaceError } from "./backup/places/port.ts";
 export { committedEntryOf } from "./replication/log/committed-entry.ts";
@@ -38,6 +40,8 @@ export {
   type BrakeAccess,
   type Braked,
   GUARDS_PATH,
+  LOSS_PATH,
+  type LossAnswer,
   readBrakeFile,
   REPAIR_PATH,
   STORE_PATH,

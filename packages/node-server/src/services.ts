@@ -7,6 +7,8 @@ import type { RefusalCounts } from "./features/reports/refusal-counts.ts";
 import type { ArchiveAccess } from "./replication/book/archive-access.ts";
 import type { NodeArchive } from "./archive/node-archive.ts";
 import type { Secrets } from "./backup/secrets.ts";
+import type { ClaimGuard } from "./backup/history/claim-guard.ts";
+import type { HistoryWatch } from "./backup/history/history-watch.ts";
 import type { StoreKeeper } from "./backup/store/store-keeper.ts";
 import type { Lookout } from "./backup/succession/lookout.ts";
 import type { SuccessionWatch } from "./backup/succession/succession-watch.ts";
@@ -74,6 +76,8 @@ export interface Services {
   readonly notary: Notary;
   readonly secrets: Secrets;
   readonly succession: SuccessionWatch;
+  readonly history: HistoryWatch;
+  readonly claims: ClaimGuard;
   readonly lookout: Lookout;
   /** A trial restore has none. */
   readonly storeKeeper: StoreKeeper | undefined;

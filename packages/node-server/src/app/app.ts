@@ -49,6 +49,7 @@ import { receiptRoutes } from "../features/receipts/routes.ts";
 import { resultRoutes } from "../features/profit-by-day/routes.ts";
 import { brakeRoute } from "../outage/brake.ts";
 import { pageRoute } from "../outage/page-route.ts";
+import { lossRoute } from "../outage/loss-route.ts";
 import { storeRoute } from "../outage/store-route.ts";
 import { reportRoutes } from "../features/reports/routes.ts";
 import { searchRoutes } from "../features/search/routes.ts";
@@ -199,6 +200,7 @@ export async function createApp(
     operationRoutes,
     brakeRoute,
     storeRoute,
+    lossRoute,
     pageRoute,
   ];
   await app.register(async (scope) => {

@@ -21,7 +21,7 @@ export function operationRoutes(app: App, services: Services): void {
     // A node that has caught up and waits for something else makes no progress, although it applies entries.
     const isCatchingUp = !log.status().ready || machine.isRebuilding || machine.loadedBytes !== undefined;
     if (isCatchingUp) reply.headers(progressHeaders(machine));
-    reply.code(status === "ready" ? 200 : 503).send({ status });
+    reply.code(status === "ready" ? 200 : 503).send({ status, reason: services.gateway.whyStale() });
   });
 
   // A command on this machine learns here whether the node takes its key.

@@ -44,6 +44,8 @@ export interface ArchivistOptions {
   readonly book: () => Book;
   readonly files: NodeFiles;
   readonly peers: PeerFiles;
+  /** Whether this node may log commands yet. */
+  readonly mayWrite?: () => boolean;
   /** Without a policy, this node writes no segments. */
   readonly policy?: ArchivePolicy | undefined;
   readonly pace?: Partial<ArchivistPace> | undefined;
@@ -126,7 +128,8 @@ export class Archivist {
     if (draft?.number !== this.#due?.number)
       this.#due = draft && { number: draft.number, since: performance.now() };
     const { nodeId, ready, role } = log.status();
-    if (draft === undefined || !ready || role === "learner") return false;
+    if (draft === undefined || !ready || role === "learner" || this.#options.mayWrite?.() === false)
+      return false;
     if (draft.plan === this.#reported?.plan && !this.#isLongAgo(this.#reported.at)) return false;
     await this.#requireRoom();
     const hash = await files.folder.write(draft.number, this.#paced(draft));

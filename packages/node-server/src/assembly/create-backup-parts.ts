@@ -1,6 +1,8 @@
 // The parts that use the backup's store: the continuous backup, its secrets, and the watch for a book that replaces this one.
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { ContinuousBackup } from "../backup/continuous-backup.ts";
+import { ClaimGuard } from "../backup/history/claim-guard.ts";
+import { HistoryWatch } from "../backup/history/history-watch.ts";
 import { folderTurns } from "../backup/places/folder-turns.ts";
 import { sparingDisk } from "../backup/places/sparing-disk.ts";
 import { isSafetyCommand } from "../backup/safety-commands.ts";
@@ -17,7 +19,6 @@ import type { Replica } from "./open-replica.ts";
 import type { GameNodeOptions, NodeKeys } from "./options.ts";
 
 interface Sources {
-  readonly bookId: () => string | undefined;
   /** Checkpoints carry this name. */
   readonly origin: string;
   readonly keys: () => NodeKeys;
@@ -29,6 +30,8 @@ interface BackupParts {
   readonly secrets: Secrets;
   readonly succession: SuccessionWatch;
   readonly lookout: Lookout;
+  readonly history: HistoryWatch;
+  readonly claims: ClaimGuard;
   /** A trial restore has none, and neither has a node without a store. */
   readonly backup: ContinuousBackup | undefined;
   readonly store: KnownStore;
@@ -38,10 +41,12 @@ interface BackupParts {
 
 export function createBackupParts(
   options: GameNodeOptions,
-  { machine, log, gateway, files, jobs }: Replica,
-  { bookId, origin, keys, peers, credentials }: Sources,
+  { machine, log, gateway, files, jobs, historyState: state }: Replica,
+  { origin, keys, peers, credentials }: Sources,
 ): BackupParts {
   const onWarning = (message: string): void => options.logger.warn(message);
+  const bookId = (): string | undefined => state.bookId;
+  const retiredKeys = () => (keys().retiredReceiptKeys ?? []).map(({ key }) => publicKeyIn(key));
   const secrets = new Secrets(
     options.backup?.publicKeys ?? [],
     () => ({
@@ -52,13 +57,15 @@ export function createBackupParts(
     options.fetchAccounts ?? credentials.fetchFromAuth,
   );
   const livingBookId = (): string | undefined =>
-    log.status().ready && succession.hasLooked && !hasEnded() ? bookId() : undefined;
+    log.status().ready && succession.hasLooked && history.mayWrite && !hasEnded() ? bookId() : undefined;
   const record = loggedStore({ machine, gateway, clusterId: options.clusterId, livingBookId });
   const store: KnownStore = new KnownStore({
     place: options.backup?.place,
     record: () => record.read(),
     onChanged() {
       succession.startOver();
+      history.startOver();
+      claims.startOver();
       backup?.startOver();
     },
   });
@@ -67,7 +74,10 @@ export function createBackupParts(
     get receiptKey() {
       return keys().receiptKey;
     },
-    retiredKeys: () => (keys().retiredReceiptKeys ?? []).map(({ key }) => publicKeyIn(key)),
+    retiredKeys,
+    mayWrite: () => history.mayLead(),
+    acceptedFrom: () => state.accepted?.from,
+    forkedWriter: () => history.alarm && history.writer,
     log,
     bookId,
     place: store.place,
@@ -87,6 +97,19 @@ export function createBackupParts(
   const place = succession.isTrial ? undefined : store.place;
   const placeAt = succession.isTrial ? undefined : options.backup?.placeAt;
   folderTurns.keepThreadFor(place?.address);
+  const history: HistoryWatch = new HistoryWatch({
+    state,
+    machine,
+    log,
+    place,
+    receiptKey: () => keys().receiptKey,
+    retiredKeys,
+    peers: () => peers.reports,
+    onAlarm: (message) => options.logger.error(message),
+  });
+  const claims = new ClaimGuard(history, log, () => succession.liftedUntil !== undefined);
+  gateway.mayWrite = () => history.mayWrite;
+  gateway.whyStale = () => (history.isBehind ? history.hold : undefined);
   const lookout = new Lookout({
     log,
     bookId,
@@ -117,15 +140,18 @@ export function createBackupParts(
       files,
       secrets,
       bookId,
+      history,
       hasEnded,
       jobs,
     });
   if (backup !== undefined)
     machine.listen({
       onApplied({ index, command, applied }) {
-        if (applied.outcome.status !== "rejected" && isSafetyCommand(command)) backup.hurry(index);
+        if (applied.outcome.status === "rejected") return;
+        if (isSafetyCommand(command)) backup.hurry(index);
+        else if (command.type === "claimPayment" && command.providerReference === undefined) backup.sendNow();
       },
       onRestored: () => undefined,
     });
-  return { secrets, succession, lookout, backup, store, storeKeeper, hasEnded };
+  return { secrets, succession, lookout, history, claims, backup, store, storeKeeper, hasEnded };
 }

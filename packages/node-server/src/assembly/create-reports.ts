@@ -1,5 +1,6 @@
 // What a node reports about itself and about the cluster.
 import type { ContinuousBackup } from "../backup/continuous-backup.ts";
+import type { HistoryWatch } from "../backup/history/history-watch.ts";
 import type { KnownStore } from "../backup/store/known-store.ts";
 import type { SuccessionWatch } from "../backup/succession/succession-watch.ts";
 import { CommitTimes } from "../commit-times.ts";
@@ -16,6 +17,7 @@ interface Sources {
   readonly peers: PeerReporter;
   readonly backup: ContinuousBackup | undefined;
   readonly store: KnownStore;
+  readonly history: HistoryWatch;
   readonly succession: SuccessionWatch;
   readonly accountsWatch: AccountsWatch | undefined;
   readonly connections: () => number;
@@ -23,7 +25,7 @@ interface Sources {
 
 export function createReports(
   { log, machine, gateway, archive, appliedAgoMs }: Replica,
-  { peers, backup, store, succession, accountsWatch, connections }: Sources,
+  { peers, backup, store, history, succession, accountsWatch, connections }: Sources,
 ): Pick<Services, "ownReport" | "peerReports" | "ownFigures" | "clusterFigures"> {
   const commits = new CommitTimes(() => performance.now());
   gateway.onCommitted = (ms) => commits.add(ms);
@@ -40,7 +42,9 @@ export function createReports(
       bookVersionMax: BOOK_VERSIONS.max,
       // A book that is behind does not name all files yet.
       ...(log.status().ready && { filesMissing: archive?.archivist.missing.length ?? 0 }),
-      ...(backup?.report && { backup: backup.report }),
+      // The followers of an older book wait for this field before they serve.
+      ...(backup?.report && history.mayLead() && { backup: backup.report }),
+      ...(history.state.alarm && { historyAlarm: history.state.alarm }),
       ...(store.report && { store: store.report }),
       ...successionReport(succession, machine.book, accountsWatch?.withoutUser ?? 0),
     }),

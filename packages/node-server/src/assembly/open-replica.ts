@@ -7,6 +7,7 @@ import { ArchiveFolder } from "../segments/archive-folder.ts";
 import { NodeArchive } from "../archive/node-archive.ts";
 import { NodeFiles } from "../archive/node-files.ts";
 import { answerPeer } from "../archive/peer-files.ts";
+import { HistoryState } from "../backup/history/history-state.ts";
 import { FailureKeeper } from "../failures/kept-failures.ts";
 import { asksForReports, encodeReports } from "../peer-reports.ts";
 import { BettingStateMachine } from "../replication/book/betting-state-machine.ts";
@@ -21,6 +22,7 @@ export interface Replica<Log extends ReplicatedLog = ReplicatedLog>
   readonly files: NodeFiles | undefined;
   readonly failures: FailureKeeper | undefined;
   readonly jobs: Jobs;
+  readonly historyState: HistoryState;
   readonly archiveJobs: readonly Job[];
   readonly appliedAgoMs: () => number;
 }
@@ -69,9 +71,18 @@ export async function openReplica<Log extends ReplicatedLog>(
     if (files === undefined) throw new RangeError("this node has no archive");
     return await answerPeer(files, machine.book, asked);
   });
+  const historyState = new HistoryState({ machine, log, clusterId: options.clusterId, dataDir, onWarning });
+  const mayWrite = (): boolean => services()?.history.mayWrite === true;
   const archive =
     files &&
-    (await NodeArchive.open({ ...options.archive, log, book: () => machine.book, files, onWarning }));
+    (await NodeArchive.open({
+      ...options.archive,
+      log,
+      book: () => machine.book,
+      files,
+      mayWrite,
+      onWarning,
+    }));
   const jobs = new Jobs("The node", onWarning);
   const archiveJobs = archive?.archivist.jobs ?? [];
   jobs.start(...archiveJobs, ...(log.jobs ?? []));
@@ -91,6 +102,7 @@ export async function openReplica<Log extends ReplicatedLog>(
     failures,
     jobs,
     archiveJobs,
+    historyState,
     appliedAgoMs,
   };
 }

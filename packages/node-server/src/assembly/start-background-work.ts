@@ -27,14 +27,17 @@ export function startBackgroundWork(
   { broadcaster, moneyWatch, hasEnded }: Parts,
 ): () => void {
   const { logger, onFatal } = options;
-  const { log, machine, gateway, succession, machines, jobs } = services;
+  const { log, machine, gateway, succession, history, machines, jobs } = services;
   const duties = vital(
     dutiesJob({
       log,
       book: () => machine.book,
       logVersion: () => machine.logVersion,
       bookId: () => services.bookId,
-      restoreNote: options.restoreNote,
+      history,
+      get restoreNote() {
+        return history.state.accepted ?? options.restoreNote;
+      },
       gapFrom: () => succession.gapFrom,
       bankroll: options.bankroll,
       fund: options.fund ?? 0,

@@ -8,6 +8,16 @@
 //   archive/NAME.age                               the archive's files, which all books share
 //
 // ID is the `Book-Id`, so no book can replace the objects of another. succession/notes.ts adds a few plain objects a book.
+//
+// From version 8, the names below ID/ end with -LEADERSHIP-INDEX-SEAL before `.age`: the log position that the object
+// belongs to, and a MAC of the name by the receipt key. So two histories of one book can be told apart without decrypting.
+import { createHmac, type KeyObject } from "node:crypto";
+import {
+  comparePosition,
+  type History,
+  type LogPosition,
+  positionIn,
+} from "@quorumbook/betting-core/internal";
 import { fileNameOf, type SegmentName } from "../segments/segment-file.ts";
 import type { Place } from "./places/port.ts";
 
@@ -18,16 +28,20 @@ export interface BookKeys {
   readonly receiptKey: string;
 }
 
-export interface StoredSnapshot {
+interface StoredObject {
   readonly name: string;
+  /** Objects from before version 8 have none. */
+  readonly position?: LogPosition | undefined;
+}
+
+export interface StoredSnapshot extends StoredObject {
   readonly index: number;
   readonly at: number;
   /** This many segments of the archive had been deleted for good. */
   readonly forgotten: number;
 }
 
-export interface StoredEntries {
-  readonly name: string;
+export interface StoredEntries extends StoredObject {
   readonly first: number;
   readonly last: number;
   /** This is the time of the last entry. */
@@ -46,8 +60,7 @@ export interface Chain extends Position {
   readonly firstAt: number | undefined;
 }
 
-export interface StoredAccounts {
-  readonly name: string;
+export interface StoredAccounts extends StoredObject {
   readonly at: number;
 }
 
@@ -58,12 +71,24 @@ export const NO_SNAPSHOT = { index: 0, at: 0 } as const;
 const NEAR_ENTRIES = [500, 50_000];
 const NEAR_MS = 60_000;
 
+const SUFFIX = /^(.*?)(?:-([0-9a-f]{16})-(\d{1,15})-[0-9a-f]{16})?\.age$/;
+
+/** Limits a copy to one history of its book. */
+export interface HistoryView {
+  readonly history: () => History;
+  /** Seals the names of new objects. */
+  readonly key?: () => KeyObject;
+}
+
 /** One book's objects in a place. Names that do not fit the layout are other programs' files, and are ignored. */
 export class BookCopy {
   readonly place: Place;
   readonly id: string;
+  readonly view: HistoryView | undefined;
 
-  constructor(place: Place, id: string) {
+  /** @param view without it, the lists have the objects of all histories */
+  constructor(place: Place, id: string, view?: HistoryView) {
+    this.view = view;
     this.place = place;
     this.id = id;
   }
@@ -80,48 +105,48 @@ export class BookCopy {
   }
 
   snapshotName({ index, at, forgotten }: Omit<StoredSnapshot, "name">): string {
-    return `${this.id}/snapshots/${digits(index)}-${at}-${forgotten}.age`;
+    return this.#name(`snapshots/${digits(index)}-${at}-${forgotten}`, index);
   }
 
   entriesName(first: number, last: Position): string {
-    return `${this.id}/log/${hourOf(last.at)}/${digits(last.index)}-${first}-${last.at}.age`;
+    return this.#name(`log/${hourOf(last.at)}/${digits(last.index)}-${first}-${last.at}`, last.index);
   }
 
   accountsName(at: number): string {
-    return `${this.id}/accounts/${digits(at)}.age`;
+    return this.#name(`accounts/${digits(at)}`);
   }
 
   accountChangesName(at: number, upTo: number): string {
-    return `${this.id}/account-changes/${digits(at)}-${upTo}.age`;
+    return this.#name(`account-changes/${digits(at)}-${upTo}`);
   }
 
   /** Like all lists here, this one has the oldest object first. */
   async snapshots(): Promise<StoredSnapshot[]> {
-    const found = await Array.fromAsync(this.#numbers("snapshots", /^(\d{16})-(\d+)-(\d+)\.age$/));
-    return found.map(([name, index = 0, at = 0, forgotten = 0]) => ({ name, index, at, forgotten }));
+    const found = await Array.fromAsync(this.#numbers("snapshots", /^(\d{16})-(\d+)-(\d+)$/));
+    return found.map(([object, index = 0, at = 0, forgotten = 0]) => ({ ...object, index, at, forgotten }));
   }
 
   async accounts(): Promise<StoredAccounts[]> {
-    return (await Array.fromAsync(this.#numbers("accounts", /^(\d{16})\.age$/))).map(([name, at = 0]) => ({
-      name,
+    return (await Array.fromAsync(this.#numbers("accounts", /^(\d{16})$/))).map(([object, at = 0]) => ({
+      ...object,
       at,
     }));
   }
 
   /** Lists the changes of the accounts that were stored from this time on. */
   async *accountChanges(from = 0): AsyncGenerator<StoredAccounts> {
-    for await (const [name, at = 0] of this.#numbers("account-changes", /^(\d{16})-\d+\.age$/, digits(from)))
-      yield { name, at };
+    for await (const [object, at = 0] of this.#numbers("account-changes", /^(\d{16})-\d+$/, digits(from)))
+      yield { ...object, at };
   }
 
   /** Lists the objects that have entries after this one. Two leaders may have written overlapping ones. */
   async *entriesAfter({ index, at }: Position): AsyncGenerator<StoredEntries> {
-    for await (const [name, last = 0, first = 0, lastAt = 0] of this.#numbers(
+    for await (const [object, last = 0, first = 0, lastAt = 0] of this.#numbers(
       "log",
-      /^[\dT-]{13}\/(\d{16})-(\d+)-(\d+)\.age$/,
+      /^[\dT-]{13}\/(\d{16})-(\d+)-(\d+)$/,
       `${hourOf(at)}/${digits(index)}`,
     ))
-      if (last > index) yield { name, first, last, at: lastAt };
+      if (last > index) yield { ...object, first, last, at: lastAt };
   }
 
   /** The earliest state that a restore can reach. */
@@ -150,13 +175,46 @@ export class BookCopy {
     return undefined;
   }
 
-  async *#numbers(kind: string, form: RegExp, after?: string): AsyncGenerator<[string, ...number[]]> {
+  /** @param index of the object's last entry; by default the history's end */
+  #name(stem: string, index?: number): string {
+    const position = this.view && positionIn(this.view.history(), index);
+    const key = this.view?.key?.();
+    if (key === undefined || !position?.leadership) return `${this.id}/${stem}.age`;
+    return sealed(`${this.id}/${stem}-${position.leadership}-${position.index}`, key);
+  }
+
+  async *#numbers(kind: string, form: RegExp, after?: string): AsyncGenerator<[StoredObject, ...number[]]> {
     const folder = `${this.id}/${kind}/`;
     for await (const name of this.place.list(folder, after)) {
-      const numbers = form.exec(name)?.slice(1).map(Number);
-      if (numbers !== undefined) yield [folder + name, ...numbers];
+      const [, stem = "", leadership, index] = SUFFIX.exec(name) ?? [];
+      const numbers = form.exec(stem)?.slice(1).map(Number);
+      if (numbers === undefined) continue;
+      const position = leadership === undefined ? undefined : { leadership, index: Number(index) };
+      // The names of the log's objects begin with an index, which tells whether they precede the first leadership.
+      const unnamed = {
+        leadership: "",
+        index: kind === "log" || kind === "snapshots" ? (numbers[0] ?? 0) : 0,
+      };
+      if (this.view === undefined || isPartOf(this.view.history(), position ?? unnamed))
+        yield [{ name: folder + name, ...(position && { position }) }, ...numbers];
     }
   }
+}
+
+/** Whether an object at this position belongs to the history, or nothing shows that it does not. */
+export function isPartOf(history: History, position: LogPosition): boolean {
+  if (history.leaderships.length === 0) return position.leadership === "";
+  const { is } = comparePosition(history, position);
+  return is === "contained" || is === "expired";
+}
+
+export function isSealedBy(name: string, key: KeyObject): boolean {
+  return name === sealed(name.slice(0, name.lastIndexOf("-")), key);
+}
+
+function sealed(stem: string, key: KeyObject): string {
+  const mac = createHmac("sha256", key.export({ format: "jwk" }).d ?? "").update(`quorumbook object ${stem}`);
+  return `${stem}-${mac.digest("hex").slice(0, 16)}.age`;
 }
 
 export const ARCHIVE_PREFIX = "archive/";

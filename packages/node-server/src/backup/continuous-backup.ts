@@ -5,6 +5,7 @@ import type { Job, Jobs } from "@quorumbook/server-kit";
 import type { BackupAnswer } from "../features/cluster/schemas.ts";
 import { AccountsShipment } from "./accounts-shipment.ts";
 import { BookCopy } from "./book-copy.ts";
+import { leads } from "./history/history-watch.ts";
 import type { Place } from "./places/port.ts";
 import { prune } from "./prune.ts";
 import { Shipment, type Shipped } from "./shipment.ts";
@@ -44,6 +45,7 @@ type Part = "book" | "accounts" | "archive";
 export class ContinuousBackup {
   readonly #options: ContinuousBackupOptions;
   #shipment: { readonly term: number; readonly since: number; readonly begun: Promise<Shipment> } | undefined;
+  #bookId: string | undefined;
   /** Until then, another node had to keep the copy up to date, or this one was not running. */
   #followedAt = performance.now();
   /** Each part was last complete at this time, in monotonic milliseconds. */
@@ -127,6 +129,12 @@ export class ContinuousBackup {
     this.#urgent = { index, since: this.#urgent?.since ?? performance.now() };
   }
 
+  /** A cashier waits for the entry that has just been applied. */
+  sendNow(): void {
+    this.#entriesTriedAt = Number.NEGATIVE_INFINITY;
+    queueMicrotask(() => void this.#options.jobs.runNow(this.#entries));
+  }
+
   /** The store is back, or is another one. The leader finds out what it lacks, as a new leader would. */
   startOver(): void {
     this.#shipment = undefined;
@@ -143,8 +151,14 @@ export class ContinuousBackup {
     // A place that hangs must not hold up the stop.
     void this.#options.jobs.stop(this.#all);
     const begun = this.#shipment?.begun;
+    const { history } = this.#options;
     const last = Promise.allSettled([
-      begun?.then((shipment) => shipment.sendEntries()),
+      begun?.then(async (shipment) => {
+        await shipment.sendEntries();
+        // At the next start, a test copy that this cluster has not noticed yet would look like its own future.
+        history?.startOver();
+        await history?.mayUpload(shipment.copy.id);
+      }),
       begun?.then(({ copy }) => this.#accounts?.shipment.sendChanges(() => Promise.resolve(copy), true)),
     ]);
     await Promise.race([last, sleep(LAST_ROUND_MS, undefined, { ref: false })]);
@@ -190,30 +204,30 @@ export class ContinuousBackup {
     if (shipment !== undefined) await work(shipment);
   }
 
-  /**
-   * Whether this node leads and has caught up. An entry that fails can halt the leader until an operator decides. What
-   * was acknowledged before it, and the changes of the accounts, must not wait that long.
-   */
   get #sends(): boolean {
-    const { role, ready, halt, leader, nodeId } = this.#options.log.status();
-    return halt === undefined ? role === "leader" && ready : leader === nodeId && halt.stands !== true;
+    return leads(this.#options.log.status());
   }
 
-  #currentShipment(): Promise<Shipment> | undefined {
-    const { log, place, bookId } = this.#options;
+  async #currentShipment(): Promise<Shipment | undefined> {
+    const { log, place, bookId, history } = this.#options;
     const { role, term, leader } = log.status();
     const id = bookId();
     // Another leader sends what this node applies.
     if (role !== "leader") this.#urgent = undefined;
     if (role !== "leader" && leader !== undefined) this.#followedAt = performance.now();
     if (!this.#sends || id === undefined) return (this.#shipment = undefined);
-    if (this.#shipment?.term === term) return this.#shipment.begun;
-    const begun = Shipment.beginQuickly(new BookCopy(place, id), this.#options);
+    if ((await history?.mayUpload(id)) === false) return undefined;
+    // An accepted loss changes the id.
+    const hasNewId = id !== (this.#bookId ?? id);
+    this.#bookId = id;
+    if (hasNewId) this.startOver();
+    if (this.#shipment?.term === term) return await this.#shipment.begun;
+    const begun = Shipment.beginQuickly(history?.copyIn(place, id) ?? new BookCopy(place, id), this.#options);
     this.#shipment = { term, since: performance.now(), begun };
     begun.catch(() => {
       if (this.#shipment?.begun === begun) this.#shipment = undefined;
     });
-    return begun;
+    return await begun;
   }
 
   /** Unlike a shipment, this needs nothing from the place. So it learns of changes also while that is out of reach. */
@@ -236,7 +250,7 @@ export class ContinuousBackup {
   async #sendChanges(): Promise<void> {
     await this.#currentAccounts()?.sendChanges(async () => {
       const shipment = await this.#currentShipment();
-      if (shipment === undefined) throw new Error("this node leads no longer");
+      if (shipment === undefined) throw new Error("this node may not write to the backup now");
       return shipment.copy;
     });
   }
@@ -274,7 +288,9 @@ export class ContinuousBackup {
 
   async #prune({ copy }: Shipment): Promise<void> {
     if (performance.now() < this.#restsUntil.pruning || this.#options.hasEnded?.() === true) return;
-    const { log, book, keepMs } = this.#options;
+    const { log, book, keepMs, history } = this.#options;
+    // The other history of a fork needs the objects that both share.
+    if (history?.alarm !== undefined) return;
     await prune(copy, book().archive.segments, log.now() - keepMs, log.now());
     await copy.place.sweep(Date.now() - ABANDONED_MS);
     this.#restsUntil.pruning = performance.now() + PRUNE_MS;

@@ -1,5 +1,6 @@
 import type { Segment } from "@quorumbook/betting-core";
-import { archiveName, type BookCopy, NO_SNAPSHOT } from "./book-copy.ts";
+import { archiveName, type BookCopy, isPartOf, NO_SNAPSHOT } from "./book-copy.ts";
+import { BookNotes } from "./succession/notes.ts";
 
 const HOUR_MS = 3_600_000;
 const NAMES_AT_ONCE = 1_000;
@@ -38,6 +39,13 @@ export async function prune(
   }
   const forgotten = segments.slice(older[0]?.forgotten ?? 0, base.forgotten);
   await place.remove([...names, ...forgotten.map(archiveName), ...older.map(({ name }) => name)]);
+
+  // An announcement lists all earlier leaderships, so the newest one suffices.
+  const history = copy.view?.history();
+  if (history === undefined || older.length === 0) return;
+  const notes = new BookNotes(place, copy.id);
+  const own = (await notes.announcements()).filter((position) => isPartOf(history, position));
+  await notes.removeAnnouncements(own.slice(0, -1).filter(({ index }) => index < base.index));
 }
 
 async function pruneChanges(copy: BookCopy, before: number): Promise<void> {

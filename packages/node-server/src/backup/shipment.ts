@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { ArchiveError, type Book, type Segment } from "@quorumbook/betting-core";
 import { encrypt } from "@quorumbook/server-kit";
 import type { NodeFiles } from "../archive/node-files.ts";
+import type { CommittedEntry } from "../replication/log/log-administration.ts";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
 import {
   ARCHIVE_PREFIX,
@@ -13,6 +14,7 @@ import {
   type Position,
 } from "./book-copy.ts";
 import { encodeEntries } from "./entries-codec.ts";
+import type { HistoryWatch } from "./history/history-watch.ts";
 import type { Secrets } from "./secrets.ts";
 
 export interface Shipped {
@@ -22,6 +24,8 @@ export interface Shipped {
   readonly files: NodeFiles | undefined;
   readonly secrets: Secrets;
   readonly publicKeys: readonly string[];
+  /** Without it, objects get no position, and nothing is compared. */
+  readonly history?: Pick<HistoryWatch, "alarm" | "copyIn" | "mayUpload" | "startOver">;
 }
 
 /** Encrypting this many bytes holds up requests for a few milliseconds. */
@@ -50,8 +54,6 @@ export class Shipment {
   /** Whether it has read all that the place has. If not, it is fit only for entries and accounts. */
   readonly isChecked: boolean;
   readonly #from: Shipped;
-  /** The log in the place ended here when this shipment began. */
-  readonly #found: Position;
   /** This is the index of the last entry in the place. */
   #end: number;
   /** The entries in the place continue from this index without a hole. A restore needs a snapshot from there on. */
@@ -71,17 +73,11 @@ export class Shipment {
   #bytesMax = ENTRIES_BYTES;
 
   private constructor(copy: BookCopy, from: Shipped, { snapshotIndex, end, archived }: Found) {
-    // A leader has everything that was ever committed. So this is a node's folder or a stream that was put back by hand.
-    if (end.index > from.log.status().lastIndex)
-      throw new Error(
-        `it has entries up to ${end.index}, which this book lacks. Restore from it, or choose another place`,
-      );
     this.copy = copy;
     this.isChecked = archived !== undefined;
     this.#from = from;
     this.#start = snapshotIndex;
     this.#snapshotIndex = snapshotIndex;
-    this.#found = end;
     this.#end = end.index;
     this.#objects = end.objects ?? 0;
     this.#firstAt = end.firstAt;
@@ -131,9 +127,8 @@ export class Shipment {
     if (secrets.areKeysUnsent) await sendKeys(this.copy, secrets);
     while (this.#end < commitIndex) {
       const after = this.#end;
-      const entries = (await this.#hasForked())
-        ? undefined
-        : await log.committedAfter?.(after, this.#bytesMax);
+      const entries = await this.#entriesAfter(after);
+      if ((await this.#from.history?.mayUpload(this.copy.id)) === false) return false;
       if (entries === undefined) {
         if (await this.#skipToSnapshot()) continue;
         return false;
@@ -184,14 +179,17 @@ export class Shipment {
   }
 
   /**
-   * Whether the place ends with another entry than this book has there. A book that was put back by hand writes those
-   * indexes again, at a later time. Its entries must not continue the place's, or a restore would mix two histories.
+   * An entry has a position only once it is applied. The entries before the first leadership get an object without one, so
+   * that an older release reads up to the upgrade and fails there, instead of silently restoring an older state.
    */
-  async #hasForked(): Promise<boolean> {
-    const { index, at } = this.#found;
-    if (index === 0 || index !== this.#end) return false;
-    const [own] = (await this.#from.log.committedAfter?.(index - 1, 1)) ?? [];
-    return own !== undefined && own.at > at;
+  async #entriesAfter(after: number): Promise<readonly CommittedEntry[] | undefined> {
+    const { log } = this.#from;
+    const entries = await log.committedAfter?.(after, this.#bytesMax);
+    const history = this.copy.view?.history();
+    if (history === undefined) return entries;
+    const lastUnnamed = history.leaderships[0]?.after ?? 0;
+    const last = after < lastUnnamed ? lastUnnamed : Math.max(history.index, log.status().appliedIndex);
+    return entries?.filter(({ index }) => index <= last);
   }
 
   /**

@@ -26,7 +26,8 @@ export function createSocketGate({ rates, addressOf, gateway, log, apiOrigins = 
     admit({ peer, forwardedFor, origin, host }) {
       if (!originAllowed(origin, host) && !apiOrigins.includes(origin ?? "")) return dress(FOREIGN_ORIGIN);
       try {
-        if (log.status().halt?.stands === true) gateway.requireWholeBook();
+        if (log.status().halt?.stands === true || gateway.whyStale() !== undefined)
+          gateway.requireWholeBook();
         return rates.openSocket(addressOf(peer, forwardedFor));
       } catch (error) {
         if (error instanceof ProblemError) return dress(error.refusal);

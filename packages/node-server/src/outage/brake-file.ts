@@ -10,6 +10,13 @@ export const BRAKE_PATH = "/brakez";
 export const GUARDS_PATH = "/guardz";
 export const REPAIR_PATH = "/repairz";
 export const STORE_PATH = "/storez";
+export const LOSS_PATH = "/lossz";
+
+export interface LossAnswer {
+  readonly bookId: string;
+  /** The node watches for another site. Ask again after this time, with `bookId` as `from`. Absent once the loss is accepted. */
+  readonly waitMs?: number;
+}
 
 export interface AcceptedStore {
   readonly address: string;

@@ -120,26 +120,6 @@ test("after an outage that outlasts the log, the copy is complete only with a ne
   expect(await copy.endAfter((await copy.snapshots())[0]!)).toMatchObject({ index: 52 });
 });
 
-test("a book that is behind its own copy writes no entries over it", async () => {
-  const { copy } = await newCopy();
-  await copy.place.put(copy.entriesName(1, { index: 101, at: 0 }), bytes());
-  await expect(Shipment.begin(copy, source().from)).rejects.toThrow("which this book lacks");
-});
-
-test("a book that was put back and has overtaken its copy does not continue the other history", async () => {
-  const { copy } = await newCopy();
-  const { status, from } = source();
-  await copy.place.put(copy.entriesName(1, { index: 5, at: 4 * HOUR }), bytes());
-  status.commitIndex = 7;
-  const shipment = await Shipment.begin(copy, from);
-  expect(await shipment.sendEntries()).toBe(false);
-  await shipment.sendSnapshot();
-  status.commitIndex = 8;
-  expect(await shipment.sendEntries()).toBe(true);
-  expect(await copy.snapshots()).toMatchObject([{ index: 7 }]);
-  expect(await Array.fromAsync(copy.entriesAfter(NO_SNAPSHOT), ({ first }) => first)).toEqual([1, 8]);
-});
-
 test("a dead place makes the node take no snapshot", async () => {
   const { copy } = await newCopy();
   const { status, log, from } = source();

@@ -45,6 +45,18 @@ export const KINDS = {
     effect: "Customers can neither bet nor withdraw at this site.",
     manual: "operate/disaster-recovery.md#an-ended-site",
   },
+  "behind-backup": {
+    level: "fault",
+    id: "backup: cluster is behind",
+    effect: "Customers can neither bet nor withdraw at this site.",
+    manual: "operate/disaster-recovery.md#the-cluster-is-behind-its-backup",
+  },
+  "history-forked": {
+    level: "fault",
+    id: "backup: fork",
+    effect: PAYOUTS_WAIT,
+    manual: "operate/disaster-recovery.md#the-book-has-forked",
+  },
   "digests-differ": {
     level: "fault",
     id: "members: digests",

@@ -15,6 +15,7 @@ import type { Shell } from "./shell.ts";
 import { commandReader } from "./offline/command-reader.ts";
 import { replayFolder } from "./offline/load-book.ts";
 import { isContinuous, type SourceOptions, useSource, withSource } from "./backup/open-source.ts";
+import { refuseLagging } from "./backup/refuse-lagging.ts";
 import { refuseLiving } from "./backup/refuse-living.ts";
 import { restoreCommand } from "./backup/restore-command.ts";
 import { carryOverCommand } from "./carry-over/carry-over-command.ts";
@@ -84,12 +85,17 @@ export function dataCommands(program: Command, shell: Shell): void {
           readMembers,
         )
         .option("--accept-data-loss", "accept that bets stored only on the lost members are gone")
+        .option(
+          "--discard-missing-entries",
+          "continue even if the backup has entries that the survivor lacks",
+        )
         .option("--ignore-signs-of-life", "go on even if the book still writes to its backup")
         .addHelpText(
           "after",
           "\nUse it only if a majority has lost its data permanently. Run it on one survivor: the one with the highest last" +
             "\nterm, then the highest last index (verify shows both). docs/operate/disaster-recovery.md has the procedure.\n" +
-            "\nIt first watches the backup, for up to two minutes, and refuses if the book shows a new sign of life there.\n" +
+            "\nIt first watches the backup, for up to two minutes, and refuses if the book writes a new heartbeat there." +
+            "\nIt also refuses if the backup has entries that the survivor lacks, because quorumbook restore keeps those.\n" +
             "\nOn a machine that runs quorumbook start, stop it, keep a copy of data, and run this in the book's folder:" +
             "\n  quorumbook recover --data data/node1 --node ID --members ID=ADDRESS:8101 --accept-data-loss" +
             "\nID and ADDRESS:8101 stand for this machine's id and its address as a member. The folder is node1 on every machine." +
@@ -103,6 +109,7 @@ export function dataCommands(program: Command, shell: Shell): void {
           readonly node: string;
           readonly members: Record<string, string>;
           readonly acceptDataLoss?: true;
+          readonly discardMissingEntries?: true;
           readonly ignoreSignsOfLife?: true;
         },
         command,
@@ -118,6 +125,7 @@ export function dataCommands(program: Command, shell: Shell): void {
         const silentAfter = options.ignoreSignsOfLife
           ? undefined
           : await refuseLiving(dataDir, shell.env, output.progress);
+        if (options.discardMissingEntries !== true) await refuseLagging(dataDir, shell.env, output.progress);
         const forced = await recoverLostMajority({ dataDir, nodeId, members, acceptDataLoss: true });
         await writeOrigin(dataDir, { silentAfter });
         output.answer(

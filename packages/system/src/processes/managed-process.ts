@@ -4,6 +4,7 @@ import { signalChild } from "@quorumbook/raft-store/platform";
 import { backoffMs } from "@quorumbook/server-kit";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { httpJson } from "../lib/http-json.ts";
+import { typedCommand } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
 import type { OnLogged } from "../logs/warnings.ts";
 import { followLog, lastLine, openLog } from "./log-file.ts";
@@ -262,10 +263,14 @@ export function restartPauseMs(crashesInARow: number): number {
   return backoffMs(crashesInARow, BACKOFF_MS_MIN, BACKOFF_MS_MAX);
 }
 
-/** Whether it is a node that cannot apply an entry, and waits for a decision. */
-export async function answersHalted({ readyUrl }: ProcessSpec): Promise<boolean> {
+/** If it is a node that waits for an operator's decision, says why. */
+export async function whyHalted({ name, readyUrl }: ProcessSpec): Promise<string | undefined> {
   const answer = await httpJson(readyUrl, { timeoutMs: READY_PROBE_MS }).catch(() => undefined);
-  return (answer?.json as { status?: unknown } | undefined)?.status === "halted";
+  const { status, reason } = (answer?.json ?? {}) as { status?: unknown; reason?: string };
+  if (status !== "halted") return undefined;
+  return reason === undefined
+    ? `${name} cannot apply an entry, and takes no bets: ${typedCommand("check")} says what to do`
+    : `${name}: ${reason}`;
 }
 
 export async function answersReady({ readyUrl }: ProcessSpec): Promise<boolean> {

@@ -2,9 +2,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
-import { typedCommand } from "../lib/typed-command.ts";
 import type { Say } from "../processes/launcher-log.ts";
-import { adviceAfter, answersHalted, type Managed } from "../processes/managed-process.ts";
+import { adviceAfter, type Managed, whyHalted } from "../processes/managed-process.ts";
 import { ProgressDeadline, READY_MS } from "./progress-deadline.ts";
 import { startProgress } from "./start-progress.ts";
 
@@ -47,17 +46,13 @@ export async function waitForStart(system: Starting, signal: AbortSignal): Promi
       const needed = new Set([...waiting].filter((other) => !awaitingOthers.includes(other)));
       if (system.isHeldBack(one, needed)) continue;
       const isReady = await one.isReady();
-      // The operator needs the running system to decide about the entry.
-      if (!isReady && !(nodes.includes(one) && one.state === "up" && (await answersHalted(one.spec))))
-        continue;
+      // The operator needs the running system to decide about a halted node.
+      const halt =
+        !isReady && nodes.includes(one) && one.state === "up" ? await whyHalted(one.spec) : undefined;
+      if (!isReady && halt === undefined) continue;
       waiting.delete(one);
       restartsWhenReady.set(one, one.restarts);
-      say(
-        isReady
-          ? `${one.spec.name} is ready (process ${one.identity?.pid})`
-          : `${one.spec.name} cannot apply an entry, and takes no bets: ${typedCommand("check")} says what to do`,
-        isReady ? "info" : "warn",
-      );
+      say(halt ?? `${one.spec.name} is ready (process ${one.identity?.pid})`, isReady ? "info" : "warn");
     }
     // A process that was ready may have crashed while the others started.
     for (const [one, restarts] of restartsWhenReady)

@@ -8,8 +8,15 @@
 //   books/ID.began   the book has taken the address
 //   books/ID.ended   the mark that ends the book
 //   books/ID.store   this is the book's store, or the book has moved its backup away
+//   ID/leaderships/INDEX-LEADERSHIP  the announcement of a leadership, written before its first object
 import { type KeyObject, sign, verify } from "node:crypto";
 import { Readable } from "node:stream";
+import {
+  type History,
+  type Leadership,
+  type LogPosition,
+  positionIn,
+} from "@quorumbook/betting-core/internal";
 import type { Place } from "../places/port.ts";
 import { isSignedOffSite, type OffSiteKey, signOffSite } from "./off-site-key.ts";
 
@@ -27,6 +34,15 @@ export interface Notes {
     readonly hasStopped?: true;
     /** This is the time of that mark. Release 0.3.0 does not state it. */
     readonly stoppedBy?: number;
+    /** Only while the book has forked: tells this cluster's heartbeats from the other's. */
+    readonly writer?: string;
+  };
+  readonly leadership: {
+    readonly at: number;
+    /** The announced leadership is the last of these. */
+    readonly leaderships: readonly Leadership[];
+    /** Its first index. */
+    readonly index: number;
   };
   readonly began: {
     readonly at: number;
@@ -120,6 +136,36 @@ export class BookNotes {
     return this.place.remove(numbers.map((number) => this.#signName(number)));
   }
 
+  /** Lists a position of each announced leadership, the lowest index first. */
+  async announcements(): Promise<readonly LogPosition[]> {
+    const names = await Array.fromAsync(this.place.list(`${this.id}/leaderships/`));
+    return names
+      .filter((name) => /^\d{16}-[0-9a-f]{16}$/.test(name))
+      .map((name) => ({ leadership: name.slice(17), index: Number(name.slice(0, 16)) }));
+  }
+
+  /** It states only the leadership's first index, so that it promises no entry which the backup may never get. */
+  announce(history: History, at: number, key: KeyObject): Promise<void> {
+    const leaderships = history.leaderships.map(({ id, after }) => ({ id, after }));
+    const says = { at, leaderships, index: (leaderships.at(-1)?.after ?? 0) + 1 };
+    return this.#put(this.#announcementName(positionIn(says)), noteText(this.id, "leadership", says, key));
+  }
+
+  /** Returns undefined unless the note is well formed, and is about this position. */
+  async readAnnouncement(position: LogPosition): Promise<Note<"leadership"> | undefined> {
+    const name = this.#announcementName(position);
+    const note = await this.#get(name, "leadership");
+    const listed: unknown = note?.says.leaderships;
+    const isLeadership = (one: Partial<Leadership> | null): boolean =>
+      typeof one?.id === "string" && Number.isSafeInteger(one.after);
+    if (note === undefined || !Array.isArray(listed) || !listed.every(isLeadership)) return undefined;
+    return this.#announcementName(positionIn(note.says)) === name ? note : undefined;
+  }
+
+  removeAnnouncements(positions: readonly LogPosition[]): Promise<void> {
+    return this.place.remove(positions.map((position) => this.#announcementName(position)));
+  }
+
   parse<Kind extends keyof Notes>(kind: Kind, text: string): Note<Kind> | undefined {
     const [json = "", signature = ""] = text.split(/\r?\n/);
     const says = datedIn(json) as Notes[Kind] | undefined;
@@ -151,6 +197,10 @@ export class BookNotes {
       key === undefined || note?.isSignedBy(key) || note?.hasWarrantOf(publicKeys) ? note?.says : undefined;
     const ended = genuine(await this.read("ended"));
     return ended && genuine(await this.read("began"))?.lifts !== ended.at ? ended : undefined;
+  }
+
+  #announcementName({ index, leadership }: LogPosition): string {
+    return `${this.id}/leaderships/${String(index).padStart(16, "0")}-${leadership}`;
   }
 
   #signName(number: number): string {

@@ -25,6 +25,8 @@ export interface SignsOptions {
   readonly keepsOldRhythm: () => boolean;
   /** Says how long ago the backup last had all of a part, if it ever had since this node started. */
   readonly completeAgoMs: (part: "book" | "accounts") => number | undefined;
+  /** Names this cluster while another copy of it may write heartbeats too. */
+  readonly forkedWriter?: () => string | undefined;
 }
 
 /** What the node has learned from its log and its reads. Times are monotonic. */
@@ -93,7 +95,9 @@ export class SignsOfLife {
     if (isOnTime && !hasWoken && stoppedBy === this.#last?.stoppedBy) return false;
     const sign = this.#sign(everyMs, stoppedBy);
     if (isNumbered) {
-      const number = (numbers.at(-1) ?? 0) + 1;
+      // The heartbeats of the other copy must stay visible.
+      const taken = sign.writer === undefined ? numbers : await notes.signNumbers();
+      const number = (taken.at(-1) ?? 0) + 1;
       await notes.writeSign(number, sign, receiptKey);
       numbers.push(number);
       // A store that forbids deleting must not delay the next sign. Pruning reports such a store.
@@ -114,7 +118,8 @@ export class SignsOfLife {
   }
 
   #sign(everyMs: number | undefined, stoppedBy: number | undefined): Notes["alive"] {
-    const { log, completeAgoMs } = this.#options;
+    const { log, completeAgoMs, forkedWriter } = this.#options;
+    const writer = forkedWriter?.();
     const at = Math.floor(log.now());
     // A new leader continues from the last one's times.
     const completeAt = (part: "book" | "accounts"): number =>
@@ -124,6 +129,7 @@ export class SignsOfLife {
       index: log.status().commitIndex,
       completeAt: { book: completeAt("book"), accounts: completeAt("accounts") },
       ...(everyMs !== undefined && { everyMs }),
+      ...(writer !== undefined && { writer }),
       ...(stoppedBy !== undefined && { hasStopped: true as const, stoppedBy }),
     };
   }

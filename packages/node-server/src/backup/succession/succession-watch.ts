@@ -27,6 +27,10 @@ export interface SuccessionWatchOptions extends SignsOptions, MarkOptions {
   readonly peers: () => readonly PeerReport[];
   readonly onWarning: (message: string) => void;
   readonly watchMs?: number;
+  /** A cluster that may be behind its backup writes nothing there. */
+  readonly mayWrite?: () => boolean;
+  /** Returns the id that the book had before an operator accepted a loss. */
+  readonly acceptedFrom?: () => string | undefined;
 }
 
 const LEASE_MS = 60_000;
@@ -58,8 +62,8 @@ const STOPPED =
 export class SuccessionWatch {
   readonly isTrial: boolean;
   readonly #options: SuccessionWatchOptions;
-  readonly #origin: ReturnType<typeof readOrigin>;
-  readonly #own: OwnMark;
+  #origin: ReturnType<typeof readOrigin>;
+  #own: OwnMark;
   #notes: BookNotes | undefined;
   #mark: Note<"ended"> | undefined;
   #signs: SignsOfLife | undefined;
@@ -236,7 +240,7 @@ export class SuccessionWatch {
       retryMs: RETRY_MS,
       run: async (signal) => {
         const id = this.#options.bookId();
-        if (id !== undefined) await work((this.#notes ??= new BookNotes(place, id)), signal);
+        if (id !== undefined) await work(this.#notesOf(place, id), signal);
       },
     });
     const takeOver = job("takeover", "take over the address of the backup", RETRY_MS, (notes, signal) =>
@@ -247,7 +251,7 @@ export class SuccessionWatch {
         this.#lookIfDue(notes),
       ),
       job("signs-of-life", "write signs of life to the backup", IDLE_MS, (notes) => this.signLife(notes)),
-      ...(this.#origin === undefined ? [] : [takeOver]),
+      takeOver,
     ];
   }
 
@@ -265,9 +269,11 @@ export class SuccessionWatch {
         withAnchor ? this.#anchorOf(notes) : undefined,
         notes.read("ended"),
       ]);
-      if (withAnchor) this.#lacksAnchor = anchor === undefined;
       const readsBeginning = this.#own.awaitsLift(found) || this.#leased === undefined || this.#isTakingOver;
-      const kept = this.#own.take(notes.id, found, readsBeginning ? await notes.read("began") : undefined);
+      const began = readsBeginning ? await notes.read("began") : undefined;
+      if (notes.id !== (this.#notes ?? notes).id) return;
+      if (withAnchor) this.#lacksAnchor = anchor === undefined;
+      const kept = this.#own.take(notes.id, found, began);
       this.#noteBeginning(this.#own.began);
       this.#noteMark();
       await kept;
@@ -288,7 +294,7 @@ export class SuccessionWatch {
   /** Writes a sign of life, if this node leads and one is due. */
   async signLife(notes: BookNotes): Promise<void> {
     if (!this.#leads) this.#signs = undefined;
-    if (!this.#leads || !this.#hasAnswer) return;
+    if (!this.#leads || !this.#hasAnswer || this.#options.mayWrite?.() === false) return;
     if (this.#signs?.term !== this.#options.log.status().term) this.#signs = new SignsOfLife(this.#options);
     this.#noteGrowth();
     const present = { grewAt: this.#grewAt, lacksAnchor: this.#lacksAnchor, end: this.#end() };
@@ -300,7 +306,8 @@ export class SuccessionWatch {
   async takeOver(notes: BookNotes, signal?: AbortSignal): Promise<void> {
     // The book's own sign comes first, so that of two restored books at least one sees the other.
     if (!this.#leads || !this.#isTakingOver || this.#mark !== undefined || !this.#hasLease) return;
-    const { log, receiptKey, publicKeys, watchMs } = this.#options;
+    const { log, receiptKey, publicKeys, watchMs, mayWrite, acceptedFrom } = this.#options;
+    if (mayWrite?.() === false) return;
     const { from, key = receiptKey, replaced = [], marks = {}, silentAfter } = this.#origin ?? {};
     const line = new Map(Object.keys(marks).map((id) => [id, key]));
     const rivals = await rivalsIn(notes.place, [key, receiptKey], {
@@ -309,7 +316,9 @@ export class SuccessionWatch {
       publicKeys,
       except: notes.id,
     });
-    const unwatched = rivals.filter(({ life }) => life?.at !== silentAfter);
+    const unwatched = rivals.filter(
+      (rival) => rival.life?.at !== silentAfter && rival.notes.id !== acceptedFrom?.(),
+    );
     const living = await livingAmong(unwatched, watchMs);
     if (signal?.aborted === true) return;
     const markBy = (successor: string) => ({ at: Math.floor(log.now()), successor });
@@ -323,6 +332,19 @@ export class SuccessionWatch {
       await notes.write("began", { at: Math.floor(log.now()), from, replaced: [...all] }, receiptKey);
     } else await endBook({ notes, key: receiptKey }, markBy(living.notes.id));
     await this.look(notes);
+  }
+
+  /** An accepted loss gives the running book a new id. It then takes the address from its old id, as a recovered book does. */
+  #notesOf(place: Place, id: string): BookNotes {
+    if (this.#notes?.id === id) return this.#notes;
+    const from = this.#options.acceptedFrom?.();
+    if (from !== undefined) {
+      this.#origin = { from, key: undefined };
+      this.#own = new OwnMark(this.#options, false);
+      this.#began = this.#firstAskedAt = this.#asked = this.#leased = undefined;
+      this.startOver();
+    }
+    return (this.#notes = new BookNotes(place, id));
   }
 
   get #place(): Place | undefined {

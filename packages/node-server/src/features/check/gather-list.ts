@@ -1,5 +1,6 @@
 // Gathers the one list of what needs a person, from the members, auth-server and the book.
 import { byUrgency, type Item, itemOf, type Kind } from "@quorumbook/server-kit";
+import { withAlarm } from "../../backup/history/alarm-text.ts";
 import type { Identity } from "../../security/identity.ts";
 import type { Services } from "../../services.ts";
 import { clusterNow } from "../cluster/cluster-answer.ts";
@@ -67,7 +68,10 @@ export async function gatherList(
     ...members.filter(({ nodeId }) => !trials.has(nodeId)).map(({ nodeId }) => unchecked(nodeId)),
   ];
   const dismissed = new Set(services.machines.setup?.dismissed);
-  const listed = withoutConsequences(withoutRepeats(found), { cluster, sighting });
+  const listed = withoutConsequences(withAlarm(withoutRepeats(found), services.history.alarm), {
+    cluster,
+    sighting,
+  });
   return byUrgency(withAddresses(listed, members)).map((item) =>
     item.isDismissed === undefined ? item : { ...item, isDismissed: dismissed.has(item.id) },
   );

@@ -45,6 +45,7 @@ export function clusterRoutes(app: App, services: Services): void {
     },
     async "POST /api/cluster/version"({ body }, { deadline, reply }) {
       services.gateway.requireLivingBook();
+      if (services.history.isBehind) services.gateway.requireWholeBook();
       await withRefusals(log.raiseVersion(body.version, deadline.within(REQUEST_WAIT_MS))).catch(
         (error: unknown) => {
           throw namingOlderNodes(error, services, body.version);
@@ -69,6 +70,8 @@ export function clusterRoutes(app: App, services: Services): void {
     "POST /api/admin/payout-hold/lift"({ body: { minutes = LIFT_MINUTES } }, { actor, reply }) {
       const { succession } = services;
       if (succession.isSilent) throw new ProblemError({ code: "forbidden", detail: `${succession.hold}` });
+      const { hold } = services.history;
+      if (hold !== undefined) throw new ProblemError({ code: "forbidden", detail: hold });
       const until = new Date(succession.lift(minutes * 60_000)).toISOString();
       reply.log.warn({ actor, until }, "an admin has lifted the hold on payouts");
       return { until };

@@ -48,6 +48,23 @@ const BackupAnswer = closed(
   { description: "On a leader with a continuous backup: how long ago each part was last complete there" },
 );
 export type BackupAnswer = Type.Static<typeof BackupAnswer>;
+const HistoryAlarm = closed(
+  {
+    kind: Type.Enum(["behind", "forked"]),
+    bookId: Type.String(),
+    index: Type.Integer({ description: "The book's index when the alarm was raised" }),
+    missing: Type.String({ description: "The count and times of those entries" }),
+    completeUntil: Type.Number({ description: "The book lacks nothing up to this time, in ms since 1970" }),
+    last: Type.Optional(
+      closed(
+        { leadership: Type.String(), index: Index },
+        { description: "The last missing entry, if its position tells the two histories apart" },
+      ),
+    ),
+  },
+  { description: "The backup has entries that this cluster lacks" },
+);
+export type HistoryAlarm = Type.Static<typeof HistoryAlarm>;
 /** A member as the answering node sees it. Unknown values are null. */
 export const NodeAnswer = closed({
   nodeId: Type.String(),
@@ -79,6 +96,7 @@ export const NodeAnswer = closed({
     ),
   ),
   backup: Type.Optional(BackupAnswer),
+  historyAlarm: Type.Optional(HistoryAlarm),
   ended: Type.Optional(Type.String({ description: "Why the book takes no writes: another has replaced it" })),
   store: Type.Optional(
     closed(

@@ -12,6 +12,7 @@ import {
 } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Job } from "@quorumbook/server-kit";
+import type { HistoryWatch } from "../../backup/history/history-watch.ts";
 import { roundsToOpen } from "../points/open-rounds.ts";
 import { BOOK_VERSIONS } from "../../replication/book-versions.ts";
 import { gapCommand, nameBookCommand, type RestoreNote } from "../../replication/book/restore-note.ts";
@@ -33,6 +34,7 @@ export interface Duties {
   readonly logVersion: () => number;
   /** The `Book-Id`, once the log knows it. Without this function, the book gets no name. */
   readonly bookId?: () => string | undefined;
+  readonly history?: Pick<HistoryWatch, "mayLead" | "needsLeadership" | "beginLeadership">;
   /** What a restore has left in this node's folder. */
   readonly restoreNote?: RestoreNote | undefined;
   /** Returns the time of a mark that an operator has lifted. */
@@ -54,9 +56,12 @@ export interface Duties {
  * @throws LogError if the log takes none now
  */
 export async function performDuties(duties: Duties): Promise<boolean> {
+  const { history } = duties;
+  if (history?.mayLead() === false) return false;
   // Nothing may come before the entry that notes a restore.
   if (needsName(duties)) return await giveName(duties);
   if (duties.hasEnded?.() === true) return false;
+  if (history?.needsLeadership === true) await history.beginLeadership();
   const hasTicked = await tick(duties);
   return (await sendPrices(duties)) || hasTicked;
 }

@@ -138,6 +138,11 @@ export function paymentRoutes(app: App, services: Services): void {
         by: claimantOf(call),
         ...body,
       });
+      if (body.providerReference === undefined) {
+        await services.claims.confirm(call.deadline);
+        // The lease may have ended during that wait.
+        await requireNoHold(services);
+      }
       return { payment: cashierPaymentAnswer(payment) };
     },
     async "POST /api/admin/payments/:id/release"({ params, body }, { submit }) {

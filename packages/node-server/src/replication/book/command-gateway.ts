@@ -63,6 +63,10 @@ export class CommandGateway {
   onCommitted: (ms: number) => void = () => undefined;
   /** A restored book takes no command before it has noted the restore. */
   isNamed: () => boolean = () => true;
+  /** A node that has just started takes none before its leader has compared the log with the backup. */
+  mayWrite: () => boolean = () => true;
+  /** Says why nobody may be answered from the book, if it is behind its backup. */
+  whyStale: () => string | undefined = () => undefined;
   isTimeInDoubt: () => boolean = () => false;
   /** Says why the book takes no more commands, if it has ended. */
   whyEnded: () => string | undefined = () => undefined;
@@ -147,7 +151,8 @@ export class CommandGateway {
   #requireWritableBook(): void {
     this.requireLivingBook();
     this.requireWholeBook();
-    if (!this.#machine.opened || !this.isNamed()) throw new ProblemError(LOG_REFUSALS.no_leader);
+    if (!this.#machine.opened || !this.isNamed() || !this.mayWrite())
+      throw new ProblemError(LOG_REFUSALS.no_leader);
   }
 
   /** A later entry has failed in the same turn, and the caller will read the book to make its answer. */
@@ -165,9 +170,11 @@ export class CommandGateway {
     if (ended !== undefined) throw new ProblemError({ code: "book_ended", detail: ended, retryAfter: 10 });
   }
 
-  /** @throws ProblemError `overloaded` while the book is rebuilt after a failed entry */
+  /** @throws ProblemError `overloaded` while the book is rebuilt after a failed entry, or is behind its backup */
   requireWholeBook(): void {
     if (this.#machine.isRebuilding) throw new ProblemError(HALTED);
+    const detail = this.whyStale();
+    if (detail !== undefined) throw new ProblemError({ code: "overloaded", detail, retryAfter: 10 });
   }
 
   /**

@@ -10,7 +10,7 @@ export type Readiness =
   | "stopping"
   /** The node knows no leader that a majority follows. */
   | "cut-off"
-  /** The node cannot apply an entry. It waits for a decision, or only stores and votes. */
+  /** The node cannot apply an entry, or is behind its backup. It waits for a decision, or only stores and votes. */
   | "halted"
   /** The node has a leader, and does not keep up with it, or it rebuilds its book. */
   | "behind";
@@ -24,6 +24,7 @@ export interface ReadinessOptions {
   /** Whether the book has been opened, and the node has what it needs to serve it. */
   readonly opened: () => boolean;
   readonly isRebuilding?: () => boolean;
+  readonly isBehindBackup?: () => boolean;
   readonly onChange: (readiness: Readiness) => void;
 }
 
@@ -44,7 +45,7 @@ export class ReadinessWatch {
     const { log, opened } = this.#options;
     if (this.#stopped) return "stopping";
     const { ready, leader, halt } = log.status();
-    if (halt !== undefined) return "halted";
+    if (halt !== undefined || this.#options.isBehindBackup?.() === true) return "halted";
     if (this.#options.isRebuilding?.() === true) return "behind";
     if (!opened() || !ready) return "starting";
     // Before the first check, only the log's own status is known.

@@ -96,7 +96,11 @@ export class ContinuousCopy {
       archive: this.#archive,
       keys,
       accounts,
-      completeUntil: sign !== undefined && sign.index <= index ? Math.max(at, sign.at) : undefined,
+      // After a fork, the heartbeat may be the other history's.
+      completeUntil:
+        this.#copy.view === undefined && sign !== undefined && sign.index <= index
+          ? Math.max(at, sign.at)
+          : undefined,
       ...((target.index ?? target.time) !== undefined && {
         dropped: await droppedFrom(book, this.#later(replay)),
       }),
@@ -120,12 +124,13 @@ export class ContinuousCopy {
   async #accounts(target: Target, firstCustomer: string | undefined) {
     const time = target.accountsTime;
     let emptied: Restorable["accounts"];
-    for (const { name, at } of (await this.#copy.accounts()).toReversed()) {
+    for (const whole of (await this.#copy.accounts()).toReversed()) {
+      const { name, at } = whole;
       const copied = at > (time ?? at) ? undefined : await this.#check(name);
       if (copied === undefined) continue;
       if (time !== undefined || !haveLost(copied, firstCustomer))
         return {
-          accounts: await this.#withChanges({ name, at }, copied, target),
+          accounts: await this.#withChanges(whole, copied, target),
           isEmptied: emptied !== undefined,
         };
       if (emptied === undefined)
@@ -160,6 +165,8 @@ export class ContinuousCopy {
     const loading: Promise<StoredAccounts & { readonly changes: ReadChanges | string }>[] = [];
     for await (const stored of this.#copy.accountChanges(whole.at)) {
       if (stored.at > accountsTime) break;
+      // The other cluster of a fork wrote this while its log still ended before the fork.
+      if (this.#copy.view && (stored.position?.index ?? 0) < (whole.position?.index ?? 0)) continue;
       const loaded = readChanges(this.#read(stored.name))
         .catch((error: unknown) => {
           if (isDamage(error)) return error.message;

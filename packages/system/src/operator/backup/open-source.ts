@@ -11,6 +11,7 @@ import type { Shell } from "../shell.ts";
 import { keysBeside, openBackupFile, secretBeside } from "./backup-file.ts";
 import { openerOf } from "./backup-key.ts";
 import { chooseBook } from "./choose-book.ts";
+import { chooseHistory } from "./choose-history.ts";
 import { ContinuousCopy } from "./continuous-copy.ts";
 import type { Restorable } from "./restorable.ts";
 import { readInstant, type Target } from "./target.ts";
@@ -19,6 +20,7 @@ import { undoIfInterrupted } from "./undo-if-interrupted.ts";
 export interface SourceOptions extends Target {
   readonly key?: string;
   readonly book?: string | boolean;
+  readonly history?: string;
 }
 
 /** Adds the argument and the options that choose a state. */
@@ -34,6 +36,7 @@ export function withSource(command: Command, shell: Shell, argument: string): Co
     )
     .option("--accounts-time <time>", "take the accounts of this time (default: the newest)", readInstant)
     .option("--book <id>", "the Book-Id, if the address has several books")
+    .option("--history <id>", "the history to take, if the book has forked")
     .option("--accept-gaps", "go on although parts of the backup are missing or damaged");
 }
 
@@ -97,16 +100,23 @@ export async function useSource<Result>(
   const id = typeof options.book === "string" ? options.book.toLowerCase() : undefined;
   const book = await namingAddress(source, chooseBook(place, id, options));
   progress(`reading book ${book.id} …`);
+  const choose = () => namingAddress(source, chooseHistory(book, options.history?.toLowerCase()));
+  const chosen = await choose();
   await mkdir(workIn, { recursive: true });
   const work = await mkdtemp(join(workIn, ".quorumbook-restore-"));
   const remove = (): void => rmSync(work, { recursive: true, force: true, maxRetries: 3 });
-  const copy = new ContinuousCopy(book, open, new ArchiveFolder(join(work, "archive")), progress);
+  const archive = new ArchiveFolder(join(work, "archive"));
+  const copy = new ContinuousCopy(chosen, open, archive, progress);
   return await undoIfInterrupted(remove, () =>
     use({
       place,
       bookId: book.id,
       keys: () => copy.keys(options),
-      state: () => copy.stateAt(options),
+      // A history that was still running has grown while it was being fenced.
+      state: async () =>
+        await (chosen === book ? copy : new ContinuousCopy(await choose(), open, archive, progress)).stateAt(
+          options,
+        ),
       accounts: () => copy.accountsAt(options),
     }),
   ).finally(remove);

@@ -211,9 +211,10 @@ async function restoreAndStart(job: Job): Promise<void> {
       source: isContinuous(source) ? source : undefined,
       onOlder(words) {
         const book = origin.from === undefined ? "" : ` --book ${origin.from}`;
+        const history = options.history === undefined ? "" : ` --history ${options.history}`;
         offer.push(
           "to take the backup's newer accounts, stop the book before anybody registers, and run:",
-          `  quorumbook restore "${source}" --key "${options.key}"${book} --accounts --overwrite-accounts`,
+          `  quorumbook restore "${source}" --key "${options.key}"${book}${history} --accounts --overwrite-accounts`,
         );
         return mayOverwrite(job, words);
       },

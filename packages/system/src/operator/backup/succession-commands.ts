@@ -19,6 +19,7 @@ import { CommandError } from "../../lib/command-error.ts";
 import { askHere } from "../desk/ask-here.ts";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
+import { acceptLoss } from "./accept-loss.ts";
 import { offSiteKeysIn, type Opener, openerOf } from "./backup-key.ts";
 import { booksIn, booksTable } from "./choose-book.ts";
 import { lineOf, receiptKeyFileOf } from "./line-of-books.ts";
@@ -28,19 +29,23 @@ import { watch } from "./take-address.ts";
 const ADDRESS = "the QUORUMBOOK_BACKUP_URL of a continuous backup";
 
 const LIFT_MARK_HELP = `
-Use it if a restore was a mistake. The book takes writes again within seconds, and the book that replaced it ends.
-The book knows nothing of what the other has done meanwhile, so it goes on like a restored book: its withdrawals
-wait until quorumbook reconcile has compared it with the provider. Before version 4, enter the other's payments by hand first.`;
+Use it if a restore was a mistake. The book takes writes again within seconds, and the book that replaced it is fenced.
+The book lacks what the other has done meanwhile, so it continues like a restored book: its withdrawals are held
+until quorumbook reconcile has compared it with the provider. Before version 4, enter the other's payments by hand first.`;
 
 const LIFT_HOLD_HELP = `
-A book with a backup offers its cashier no payout while it cannot tell whether another book has replaced it. Lift that
-hold only if you know that no other site runs this book. Otherwise both can pay the same balance.`;
+A book with a backup holds payouts while it cannot reach backup storage. Lift that hold only if you know that no other
+site runs this book, and that no disk was reverted. Otherwise a withdrawal can be paid twice.
+It never lifts the hold of a known fork or rollback.`;
 
 const ACCEPT_STORE_HELP = `
 Run it in the book's folder on a server, after you have replaced the backup's disk or bucket. It needs no login.
-The new store gets a whole copy, and payouts go on. A restore leaves its mark in the old store, so first make sure that
-no other site runs this book. If a disk is only not mounted, mount it instead.
-If the store is in order, the command gives up the former stores that could not get the note of a move.`;
+The new storage gets a full copy, and payouts resume. The old storage may have had a fencing marker, so first make sure
+that no other site runs this book. If a disk is only not mounted, mount it instead.
+If the storage is in order, the command gives up the former addresses that could not get the note of a move.
+
+--discard-missing-entries has the consequences of a restore: the book gets a new id, and holds withdrawals until
+quorumbook reconcile. It first watches the backup for up to two minutes, and refuses while another site is running.`;
 
 export function successionCommands(program: Command, shell: Shell): void {
   shell
@@ -64,11 +69,11 @@ export function successionCommands(program: Command, shell: Shell): void {
 
   shell
     .local(program.command("lift-mark"))
-    .description("let a book that a restore has ended go on")
+    .description("remove the fencing marker that a restore has left for a book")
     .argument("<address>", ADDRESS, sourceReader(shell))
     .requiredOption("--book <id>", "the ended book, as quorumbook books lists it")
     .requiredOption("--key <file>", "the private key of backup-key", shell.readPath)
-    .option("--replace", "end the other book although it lives")
+    .option("--replace", "fence the other book although it is running")
     .addHelpText("after", LIFT_MARK_HELP)
     .action(async (address: string, options: Lift & { readonly key: string }, command: Command) => {
       const { output } = shell.of(command);
@@ -95,7 +100,7 @@ export function successionCommands(program: Command, shell: Shell): void {
 
   shell
     .online(program.command("lift-hold"), "an admin")
-    .description("offer payouts for a while, although the store of the backup is out of reach")
+    .description("offer payouts for a while, although backup storage is unreachable")
     .option("--minutes <count>", "for how long, a day at most", readCount, 60)
     .addHelpText("after", LIFT_HOLD_HELP)
     .action(async (body: { readonly minutes: number }, command: Command) => {
@@ -108,9 +113,14 @@ export function successionCommands(program: Command, shell: Shell): void {
 
   shell
     .local(program.command("accept-store"))
-    .description("let an empty store take the place of a backup that is lost")
+    .description("accept new, empty backup storage, or the loss of entries after a rollback or a fork")
+    .option(
+      "--discard-missing-entries",
+      "after a rollback or a fork: give up the entries that this cluster lacks",
+    )
     .addHelpText("after", ACCEPT_STORE_HELP)
-    .action(async (_, command: Command) => {
+    .action(async (options: { readonly discardMissingEntries?: true }, command: Command) => {
+      if (options.discardMissingEntries) return await acceptLoss(shell.env, shell.of(command).output);
       const accepted = await askHere<AcceptedStore>(
         shell.env,
         STORE_PATH,

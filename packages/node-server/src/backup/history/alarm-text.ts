@@ -1,0 +1,41 @@
+import { type Item, itemOf, type Kind } from "@quorumbook/server-kit";
+import type { HistoryAlarm } from "../../features/cluster/schemas.ts";
+
+const ACCEPT = "quorumbook accept-store --discard-missing-entries";
+
+export function alarmText({ kind, missing }: HistoryAlarm): string {
+  return kind === "behind"
+    ? `This cluster is behind its backup, so it serves no customers. It lacks ${missing}.`
+    : `The book has forked, so payouts are held. Another copy of this cluster has backed up ${missing}.`;
+}
+
+/** These only follow from a paused backup or refused writes, and their remedies would mislead. */
+const CONSEQUENCES: ReadonlySet<string> = new Set<Kind>([
+  "write-refused",
+  "backup-fails",
+  "backup-unchecked",
+  "not-yet-safe",
+]);
+
+/** Adds the alarm to the health report. A fenced cluster has nothing left to decide. */
+export function withAlarm(items: readonly Item[], alarm: HistoryAlarm | undefined): readonly Item[] {
+  if (alarm === undefined || items.some(({ kind }) => kind === "ended")) return items;
+  const isPaused = alarm.kind === "behind" || alarm.last === undefined;
+  return [alarmItem(alarm), ...items.filter(({ kind }) => !isPaused || !CONSEQUENCES.has(kind))];
+}
+
+function alarmItem(alarm: HistoryAlarm): Item {
+  const restore = "quorumbook restore BACKUP_URL --key FILE";
+  if (alarm.kind === "behind")
+    return itemOf(
+      "behind-backup",
+      alarmText(alarm),
+      `Its disks were reverted, or it is a copy. To keep those entries, stop it, and run ${restore} in a new folder. To give them up, run ${ACCEPT} on a server.`,
+    );
+  const paused = alarm.last === undefined ? " This cluster is not backed up until you decide." : "";
+  return itemOf(
+    "history-forked",
+    alarmText(alarm) + paused,
+    `Decide which history is the real one. To keep this one, stop the other copy, and run ${ACCEPT} on a server here. To keep the other one, stop this cluster, and run that command there, or ${restore} in a new folder.`,
+  );
+}

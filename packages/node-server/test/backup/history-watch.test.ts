@@ -1,0 +1,246 @@
+// @module-tag long
+// The cases that the system simulator cannot play: older books, other keys, cloned processes, and a day of storage requests.
+import { createPublicKey } from "node:crypto";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Command, SYSTEM } from "@quorumbook/betting-core";
+import { LEADERSHIPS_MAX } from "@quorumbook/betting-core/internal";
+import { createBackupKey } from "@quorumbook/server-kit";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { BookCopy, NO_SNAPSHOT } from "../../src/backup/book-copy.ts";
+import { ClaimGuard } from "../../src/backup/history/claim-guard.ts";
+import { HistoryState } from "../../src/backup/history/history-state.ts";
+import { HistoryWatch } from "../../src/backup/history/history-watch.ts";
+import { prune } from "../../src/backup/prune.ts";
+import { Secrets } from "../../src/backup/secrets.ts";
+import { Shipment } from "../../src/backup/shipment.ts";
+import { BookNotes } from "../../src/backup/succession/notes.ts";
+import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
+import { BettingStateMachine } from "../../src/replication/book/betting-state-machine.ts";
+import { Deadline } from "../../src/replication/log/deadline.ts";
+import { MemoryPlace } from "../support/memory-place.ts";
+
+const [KEY, OTHER_KEY] = [receiptKeyFor("ours", "hush"), receiptKeyFor("ours", "other")];
+const publicKeys = [(await createBackupKey()).publicKey];
+const TICK: Command = { type: "expire", actor: SYSTEM };
+const OPEN = {
+  type: "openBook",
+  actor: SYSTEM,
+  openingBankroll: 1_000,
+  welcomeBalance: 0,
+  refuseUnsafePricing: false,
+} as Command;
+let clock = Date.now() + 3_600_000;
+
+type Entry = { index: number; at: number; version: number; command: Command };
+
+/** A cluster of one node that starts on a copy of this log. */
+async function start(
+  place: MemoryPlace,
+  image: readonly Entry[] = [],
+  { version = 8, key = KEY, retired = [] as (typeof KEY)[], dataDir = undefined as string | undefined } = {},
+) {
+  const [machine, entries] = [new BettingStateMachine(), [] as Entry[]];
+  const append = (entry: Entry) => ({ index: entries.push(entry), applied: machine.apply(entry) });
+  const log = {
+    status: () => ({
+      role: "leader",
+      leader: "a",
+      ready: true,
+      term: 1,
+      commitIndex: entries.length,
+      appliedIndex: entries.length,
+    }),
+    now: () => clock,
+    barrier: async () => entries.length,
+    submit: async (command: Command) => append({ index: entries.length + 1, at: ++clock, version, command }),
+    committedAfter: async (index: number) => entries.slice(index).map(({ index, at }) => ({ index, at })),
+  };
+  image.forEach(append);
+  if (image.length === 0) await log.submit(OPEN);
+  const shared = { machine, log: log as never };
+  const state = new HistoryState({ ...shared, clusterId: "ours", dataDir, onWarning: expect.unreachable });
+  const retiredKeys = () => retired.map((one) => createPublicKey(one));
+  const watch = new HistoryWatch({
+    ...shared,
+    state,
+    place,
+    receiptKey: () => key,
+    retiredKeys,
+    peers: () => new Map(),
+    onAlarm() {},
+  });
+  const [copy, notes] = [watch.copyIn(place, state.bookId!), new BookNotes(place, state.bookId!)];
+  const secrets = new Secrets(
+    publicKeys,
+    () => ({ clusterId: "ours", receiptKey: "k" }),
+    new URL("http://auth.example"),
+  );
+  const look = () => (watch.startOver(), watch.mayUpload(copy.id).catch(() => false));
+  await look();
+  await expect.poll(() => watch.mayLead() || watch.isBehind, { interval: 1 }).toBe(true);
+  if (watch.mayLead()) await watch.beginLeadership();
+  const hasServed = watch.mayWrite;
+  async function write(count = 1) {
+    for (let left = count; left > 0; left--) await log.submit(TICK);
+    const from = {
+      ...shared,
+      book: () => machine.book,
+      files: undefined,
+      secrets,
+      publicKeys,
+      history: watch,
+    };
+    // Logging a fork begins a leadership, which takes a second look.
+    if ((await look()) || (await look())) await (await Shipment.begin(copy, from)).sendEntries();
+  }
+  const beat = () =>
+    notes.writeSign(1, { at: clock, index: entries.length, completeAt: { book: 0, accounts: 0 } }, key);
+  return { watch, log, copy, notes, hasServed, append, look, write, beat, image: () => [...entries] };
+}
+
+/** A book that has written five entries since its image was taken. */
+async function imaged(options = {}) {
+  const place = new MemoryPlace();
+  const original = await start(place, [], options);
+  await original.write();
+  const image = original.image();
+  await original.write(5);
+  return { place, original, image };
+}
+
+test.each([4, 7, 8])(
+  "a reverted book of version %i is behind, writes nothing, and stays so without its storage",
+  async (version) => {
+    const dataDir = mkdtempSync(join(tmpdir(), "quorumbook-history-"));
+    onTestFinished(() => rmSync(dataDir, { recursive: true }));
+    const { place, original, image } = await imaged({ version });
+    await original.beat();
+    const names = [...place.objects.keys()];
+    const { watch, hasServed } = await start(place, image, { version, dataDir });
+    expect([hasServed, watch.hold]).toEqual([false, expect.stringMatching(/behind.* 5 log entries/)]);
+    expect([...place.objects.keys()]).toEqual(names);
+    expect((await start(new MemoryPlace(), image, { version, dataDir })).hasServed).toBe(false);
+  },
+);
+
+test("an older book that has overtaken its backup holds payouts permanently, and leaves the backup alone", async () => {
+  const { place, image } = await imaged({ version: 7 });
+  const names = [...place.objects.keys()];
+  const offline = await start(new MemoryPlace(), image, { version: 7 });
+  await offline.write(20);
+  const reverted = await start(place, offline.image(), { version: 7 });
+  await reverted.write(20);
+  expect([...place.objects.keys()]).toEqual(names);
+  const { hasServed, watch } = await start(new MemoryPlace(), reverted.image(), { version: 7 });
+  expect([hasServed, watch.alarm?.kind]).toEqual([true, "forked"]);
+});
+
+test("an upgrade raises no alarm, keeps the old names up to the first leadership, and an image from before it is behind", async () => {
+  const { place, original } = await imaged({ version: 7 });
+  const upgraded = await start(place, original.image());
+  await upgraded.log.submit(TICK);
+  await upgraded.watch.beginLeadership();
+  await upgraded.write();
+  expect(upgraded.watch.alarm).toBeUndefined();
+  const objects = await Array.fromAsync(
+    upgraded.copy.entriesAfter(NO_SNAPSHOT),
+    ({ last, position }) => `${last} ${position?.index ?? "none"}`,
+  );
+  expect(objects).toEqual(["2 none", "7 none", "8 none", "10 10"]);
+  expect((await start(place, original.image(), { version: 7 })).watch.isBehind).toBe(true);
+});
+
+test("a fork that an older release has left in the storage raises no alarm", async () => {
+  const { place, original } = await imaged({ version: 7 });
+  const now = vi.spyOn(Date, "now").mockReturnValue(clock + 1);
+  onTestFinished(() => now.mockRestore());
+  place.objects.set(original.copy.entriesName(3, { index: 4, at: clock }), Buffer.of());
+  expect((await start(place, original.image(), { version: 7 })).watch.alarm).toBeUndefined();
+});
+
+test("a deposed leader that finds its successor's entries raises no alarm", async () => {
+  const { place, original } = await imaged();
+  const successor = await start(place, original.image());
+  await successor.write();
+  original.log.barrier = () => Promise.reject(new Error("no leader"));
+  expect([await original.look(), original.watch.alarm]).toEqual([false, undefined]);
+  original.log.barrier = async () =>
+    successor.image().slice(original.image().length).map(original.append).at(-1)!.index;
+  await original.look();
+  expect([original.image(), original.watch.alarm]).toEqual([successor.image(), undefined]);
+});
+
+test.each([
+  ["a retired key stops nothing", [OTHER_KEY], undefined],
+  ["an unknown key holds only payouts", [], "forked"],
+])("a copy with %s", async (_, retired, kind) => {
+  const { place, original } = await imaged();
+  await (await start(place, original.image(), { key: OTHER_KEY })).write();
+  const { hasServed, watch } = await start(place, original.image(), { retired });
+  expect([hasServed, watch.alarm?.kind]).toEqual([true, kind]);
+});
+
+test("a claim notices the clone of a running process, which has the same leadership", async () => {
+  const { place, original } = await imaged();
+  const guard = new ClaimGuard(original.watch, original.log, () => true);
+  await guard.confirm(new Deadline());
+  await original.write(2);
+  const index = original.image().length - 1;
+  place.objects.set(original.copy.entriesName(index, { index, at: clock + 5 }), Buffer.of());
+  await expect(guard.confirm(new Deadline())).rejects.toMatchObject({ refusal: { code: "payouts_held" } });
+});
+
+test.each([7, 8])(
+  "an idle book of version %i adds at most 150 requests a day to a bucket",
+  async (version) => {
+    const { place, original } = await imaged({ version });
+    const list = vi.spyOn(Object.assign(place, { failsIfGone: true }), "list");
+    const [began, now] = [performance.now(), vi.spyOn(performance, "now")];
+    onTestFinished(() => now.mockRestore());
+    for (let ms = 0; ms < 86_400_000; ms += 20_000) {
+      now.mockReturnValue(began + ms);
+      await original.watch.mayUpload(original.copy.id);
+    }
+    expect(list.mock.calls.length).toSatisfy((count: number) => count > 100 && count <= 150);
+  },
+);
+
+test("pruning keeps the newest announcement", async () => {
+  const { place, original } = await imaged();
+  const { copy, notes, write } = await start(place, original.image());
+  await write();
+  for (const index of [5, 10])
+    place.objects.set(copy.snapshotName({ index, at: 1, forgotten: 0 }), Buffer.of());
+  const [, newest] = await notes.announcements();
+  await prune(copy, [], 2, 2);
+  expect(await notes.announcements()).toEqual([newest]);
+});
+
+test("the longest announcement can be read back", async () => {
+  const notes = new BookNotes(new MemoryPlace(), "a".repeat(16));
+  const leaderships = Array.from({ length: LEADERSHIPS_MAX }, (_, at) => ({
+    id: `${at}`.padStart(16, "0"),
+    after: 1e14 + at,
+  }));
+  await notes.announce({ index: 2e14, leaderships }, 1, KEY);
+  expect((await notes.readAnnouncement((await notes.announcements())[0]!))?.says.leaderships).toEqual(
+    leaderships,
+  );
+});
+
+test("names and announcements have the format of their golden file", async () => {
+  const [place, id] = [new MemoryPlace(), "a".repeat(16)];
+  const history = { index: 9, leaderships: [{ id: "b".repeat(16), after: 2 }] };
+  const copy = new BookCopy(place, id, { history: () => history, key: () => KEY });
+  await new BookNotes(place, id).announce(history, 1, KEY);
+  const lines = [
+    copy.entriesName(3, { index: 10, at: 1 }),
+    copy.snapshotName({ index: 5, at: 1, forgotten: 0 }),
+    copy.accountsName(1),
+    copy.accountChangesName(1, 2),
+    ...[...place.objects].flat(),
+  ];
+  expect(lines.join("\n")).toBe(readFileSync(new URL("../golden/positions-1.txt", import.meta.url), "utf8"));
+});

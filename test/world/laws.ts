@@ -17,7 +17,9 @@ export const LAWS = {
   "equal digests": "Nodes that have applied the same entries have the same book.",
   "no gap": "A customer's stream reports each of their bets.",
   "fire loses little": `A fire loses only what had not reached the store, which takes at most ${STORED_WITHIN_SECONDS} s while all is well.`,
-  "recover loses little": "`recover` loses only what the survivor lacked.",
+  "recover loses little":
+    "`recover` loses only what both the survivor and the backup lacked, unless it is told otherwise.",
+  "no silent rollback": "`check` reports a cluster that is behind its backup, or has forked.",
   "whole backup": "A backup file has every acknowledged bet, unless the command warns.",
   "whole store": "Once all is well, the store gives the book that the nodes have.",
   "nothing outside stops a bet":

@@ -29,13 +29,31 @@ export const PAST: Readonly<Record<string, Plant>> = {
     "$& && !PLANTED",
     "whole backup",
   ),
+  "rollback-unnoticed": plant(
+    "node-server/src/backup/history/decisions",
+    /if \(missing\.length === 0/,
+    "$& || (isStarting && PLANTED)",
+    "no silent rollback",
+  ),
+  "fork-unnoticed": plant(
+    "node-server/src/backup/history/decisions",
+    /(?=const isBehind)/,
+    'if (!isStarting && PLANTED) return "consistent"; ',
+    "no silent rollback",
+  ),
+  "recover-ignores-backup": plant(
+    "system/src/operator/backup/refuse-lagging",
+    /if \(missing === undefined/,
+    "$& || PLANTED",
+    "recover loses little",
+  ),
   "no-last-look": plant(
     "system/src/lib/until",
     /if \(isLast/,
     "$& || (performance.now() >= deadline && PLANTED)",
   ),
   "halted-backup": plant(
-    "node-server/src/backup/continuous-backup",
+    "node-server/src/backup/history/history-watch",
     /halt === undefined(?= \? role)/,
     "$& || PLANTED",
     "fire loses little",

@@ -9,6 +9,8 @@ const fresh = {
   passed: 0,
   failed: 0,
   seconds: 0,
+  /** The CPU time that went into finding which planted fault had failed a run. */
+  blameSeconds: 0,
   /** How often each rare state was reached. */
   counts: {} as Record<string, number>,
   /** Each kind of command that a node has applied, and whether the book has accepted one. */

@@ -47,6 +47,8 @@ type Player = (script: Script, plants: readonly string[], untilSeconds?: number)
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 /** It goes on when the process sheds its memory. */
 const cpuSeconds = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1e6;
+/** Only the search counts against a budget. */
+const searchSeconds = (): number => cpuSeconds() - progress.blameSeconds;
 
 export async function worldCommand(argv: readonly string[]): Promise<number> {
   const options = readOptions(
@@ -107,8 +109,9 @@ async function hunt(
 ): Promise<boolean> {
   const outcome = await playOnce(script, plants);
   if (outcome.failure === undefined) return true;
-  const minutes = (cpuSeconds() / 60).toFixed(1);
+  const [minutes, began] = [(searchSeconds() / 60).toFixed(1), cpuSeconds()];
   const blamed = await blame(outcome, plants, (names, until) => playOnce(script, names, until));
+  progress.blameSeconds += cpuSeconds() - began;
   if (blamed === undefined) {
     say(`No single planted fault explains that. Repeat it with: ${commandFor(script, options, plants)}\n`);
     return false;
@@ -122,7 +125,8 @@ async function hunt(
   say(`found   ${name}. Repeat it with: ${commandFor(script, options, [name])}\n`);
   // That fault has cut the life short, and may hide others that need the same episode.
   const left = plants.filter((other) => other !== name);
-  if (left.length > 0 && cpuSeconds() < minutesOf(options) * 60) await hunt(script, left, playOnce, options);
+  if (left.length > 0 && searchSeconds() < minutesOf(options) * 60)
+    await hunt(script, left, playOnce, options);
   return false;
 }
 
@@ -143,9 +147,10 @@ function sumUpScore(plants: readonly string[]): boolean {
   const found = Object.keys(progress.found).length;
   const rows = plants.map((name) => `${name.padEnd(24)}${progress.found[name] ?? "NOT FOUND"}`);
   say(
-    [`Score: ${found} of ${plants.length}, in ${(cpuSeconds() / 60).toFixed(1)} CPU minutes.`, ...rows].join(
-      "\n  ",
-    ),
+    [
+      `Score: ${found} of ${plants.length}, in ${(searchSeconds() / 60).toFixed(1)} CPU minutes of search.`,
+      ...rows,
+    ].join("\n  "),
   );
   return found === plants.length;
 }
@@ -205,7 +210,7 @@ function* drawnLives(options: Options): Generator<Script> {
   const minutes = minutesOf(options);
   const first = numberOf(options, "seed", progress.freshSeed);
   const last = first + numberOf(options, "lives", minutes === Infinity ? 1 : Infinity) - 1;
-  for (let seed = first; seed <= last && cpuSeconds() < minutes * 60; seed++)
+  for (let seed = first; seed <= last && searchSeconds() < minutes * 60; seed++)
     yield { title: `life ${seed}`, seed, run: () => live({ rounds, machines }) };
 }
 

@@ -4,6 +4,7 @@ import { STORED_WITHIN_SECONDS } from "../laws.ts";
 import { spoil } from "../lives/faults.ts";
 import { HOME } from "../runtime/host.ts";
 import { burn, newHeir, restore } from "../site/disasters.ts";
+import { ACCEPT_LOSS, copyOf, imageAll } from "../site/rollbacks.ts";
 import type { Site } from "../site/site.ts";
 import { Store } from "../stand-ins/store.ts";
 import { pass } from "../wait.ts";
@@ -48,6 +49,25 @@ async function restoreAfterFire(site: Site): Promise<void> {
 }
 
 export const BACKUP_CASES = {
+  "behind-backup": {
+    says: new RegExp(ACCEPT_LOSS),
+    async cause({ first, ann }) {
+      const revert = imageAll([first]);
+      await ann.bet();
+      await pass(STORED_WITHIN_SECONDS);
+      revert();
+      return (command) => first.must(command);
+    },
+  },
+  "history-forked": {
+    site: { hasDatabase: false },
+    says: new RegExp(ACCEPT_LOSS),
+    async cause(site) {
+      const copy = copyOf(site, site.first);
+      await copy.start();
+      return (command) => copy.stop().then(() => site.first.must(command));
+    },
+  },
   "store-gone": lostStore,
   "payouts-held": lostStore,
   "backup-fails": fullStore,

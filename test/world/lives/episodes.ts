@@ -8,7 +8,9 @@ import { Store } from "../stand-ins/store.ts";
 import { pass } from "../wait.ts";
 import { insist } from "./acts.ts";
 import { spoil } from "./faults.ts";
+import { revertMajority, revertOne, runCopy } from "./rollback-episodes.ts";
 import type { Scene } from "./scene.ts";
+import { storm } from "./storm.ts";
 
 /** The others elect a leader, and the entry points find it, within so long. */
 const OUTAGE_SECONDS_MAX = 8;
@@ -17,6 +19,7 @@ const WATCH_SECONDS = 18;
 
 interface Plot {
   readonly needsCluster: boolean;
+  readonly needsOneMachine?: true;
   readonly play: (scene: Scene) => Promise<void>;
 }
 
@@ -27,6 +30,10 @@ export const EPISODES = {
   "the backup is to move to a folder that hangs": { needsCluster: false, play: tryHangingFolders },
   "the store hangs for ever": { needsCluster: false, play: leaveHangingStore },
   "the store is lost": { needsCluster: false, play: loseStore },
+  "one machine is reverted": { needsCluster: true, play: revertOne },
+  "a majority is reverted": { needsCluster: false, play: revertMajority },
+  "a copy runs with the same backup": { needsCluster: false, needsOneMachine: true, play: runCopy },
+  "a storm": { needsCluster: false, play: storm },
 } satisfies Record<string, Plot>;
 
 export type Episode = keyof typeof EPISODES;
@@ -34,7 +41,7 @@ export type Episode = keyof typeof EPISODES;
 /** The survivor has been cut off for a while, so it lacks acknowledged bets. */
 async function loseMajority({ site, machine, dice }: Scene): Promise<void> {
   cut([machine], site.others(machine));
-  await pass(dice.between(10, 5_000) / 1_000);
+  await pass(dice.between(10, 10_000) / 1_000);
   await recover(site, machine);
   count("a survivor is recovered");
   if (dice.chance(0.5)) await settle(site);

@@ -58,6 +58,19 @@ export const FAULTS: Faults = {
   "an entry throws": ({ site }) => throwOn(site, site.machines),
   "the store is away": ({ site, dice }) =>
     spoil("store", site.store.volume, dice.pick(["fails", "hangs", "is full"])),
+  "single calls to the store fail"({
+    site: {
+      store: { volume },
+    },
+    dice,
+  }) {
+    volume.failsNow = nowAndThen(dice, "a single call to the store fails");
+    return () => (volume.failsNow = undefined);
+  },
+  "single connections break"({ machine, dice }) {
+    machine.resetsNow = nowAndThen(dice, "a single connection breaks");
+    return () => (machine.resetsNow = undefined);
+  },
   "the store is empty"({ site: { store } }) {
     store.empty();
     return () => store.putBack();
@@ -97,6 +110,17 @@ export const FAULTS_OF_DATABASES: Faults = {
 };
 
 export const ALL_FAULTS = { ...FAULTS, ...FAULTS_OF_CLUSTERS, ...FAULTS_OF_DATABASES };
+
+/** Returns a function that is true for a few of its calls, ever more rarely. */
+function nowAndThen(dice: Scene["dice"], counter: Parameters<typeof count>[0]): () => boolean {
+  let rate = 0.1;
+  return () => {
+    if (!dice.chance(rate)) return false;
+    rate /= 2;
+    count(counter);
+    return true;
+  };
+}
 
 /** The power fails in that call which changes a file, counted from now. */
 function layFuse(site: Site, machine: Machine, calls: number): Mend {

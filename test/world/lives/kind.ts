@@ -24,7 +24,13 @@ const TURNS: readonly (readonly [machines: number, episode?: Episode])[] = [
   [1, "the store hangs for ever"],
   [3],
   [5],
-  [3],
+  [3, "one machine is reverted"],
+  [3, "a storm"],
+  [1, "a majority is reverted"],
+  [1, "a copy runs with the same backup"],
+  [1, "a storm"],
+  [3, "a majority is reverted"],
+  [3, "a storm"],
 ];
 const ROUNDS_DEALT = 3;
 
@@ -54,8 +60,8 @@ export function drawKind(seed: number, wanted: number | undefined): Kind {
     ...(hasDatabase && FAULTS_OF_DATABASES),
   });
   const acts = Object.keys({ ...ACTS, ...(isCluster && CHANGES_OF_MEMBERS) });
-  const episodes = (Object.keys(EPISODES) as Episode[]).filter(
-    (name) => isCluster || !EPISODES[name].needsCluster,
+  const episodes = (Object.keys(EPISODES) as Episode[]).filter((name) =>
+    isCluster ? !("needsOneMachine" in EPISODES[name]) : !EPISODES[name].needsCluster,
   );
   const ratesOf = (names: readonly string[], kinds: number): Rates =>
     dice.some(names, kinds).map((name) => [dice.between(1, 5), name]);
@@ -99,6 +105,7 @@ function drawLimits(dice: Dice): Limits {
     ...(dice.chance(0.5) && { backupSnapshotMs: dice.between(5_000, 60_000) }),
     trialMs: dice.between(4_000, 10_000),
     ...(dice.chance(0.5) && { archiveRows: dice.between(4, 64) }),
+    ...(dice.chance(0.5) && { fileThreads: 4 }),
   };
 }
 

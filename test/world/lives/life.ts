@@ -74,6 +74,8 @@ class Life {
 
   async play(rounds: number): Promise<void> {
     const { episode, dealt } = this.#kind;
+    if (episode === "a storm")
+      return await this.#round("The storm", () => this.#act(episode, EPISODES[episode].play));
     // The last round meets what the episode has left behind.
     const episodeRound = 1 + Math.floor(this.#dice.next() * (rounds - 1));
     let overlaps = 0;

@@ -54,6 +54,12 @@ export class Witness {
       const evidence = `${machine.name} says, while the book takes bets: ${said}`;
       this.#noteNews(`${machine.name}: ${text}`);
       if (/is cut off/.test(text)) count("a machine says that it is cut off");
+      // The episodes with a rollback resolve it before anybody asks here.
+      demand(
+        "no false alarm",
+        !/^(?:behind-backup|history-forked)$/.test(kind),
+        `${machine.name} says: ${said}`,
+      );
       if (!lives) continue;
       // Without the store, a machine has no way to see that the others go on.
       if (!this.knows(OF_THE_STORE)) {

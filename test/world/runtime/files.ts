@@ -62,6 +62,8 @@ function call(name: string, real: AnyFunction, args: unknown[]): unknown {
   if (state === "fails" && name === "exists") return false;
   const subject = typeof file === "string" ? file : "";
   if (state === "fails" && name !== "close") throw systemError("EIO", name, subject);
+  if (name !== "close" && name !== "exists" && place.volume.failsNow?.())
+    throw systemError("EIO", name, subject);
   if (state === "is full" && WRITING.has(name)) throw systemError("ENOSPC", name, subject);
   if (typeof file !== "number") args.splice(0, places.length, ...places.map((one) => one.real));
   const fuse = CHANGING.has(name) && place.volume === host.disk ? host.fuse : undefined;
@@ -148,7 +150,9 @@ function fromKernel(path: unknown): string | undefined {
   if (typeof path !== "string" || !path.startsWith("/proc/")) return undefined;
   if (path.endsWith("/boot_id")) return running().host.name;
   const child = path === "/proc/self/stat" ? running().child : world.children.get(Number(path.split("/")[2]));
-  return child?.process.isDead === false ? `${child.pid} (node) S${" 1".repeat(30)}` : undefined;
+  return child?.process.isDead === false && child.process.host === running().host
+    ? `${child.pid} (node) S${" 1".repeat(30)}`
+    : undefined;
 }
 
 const { globSync } = fs;

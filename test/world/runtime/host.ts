@@ -37,6 +37,8 @@ export class Host {
   isNameServerHanging = false;
   /** Counts the calls that change a file down. The power fails in the last one. */
   fuse: { left: number; readonly blow: () => void } | undefined;
+  /** Decides for each message to another host whether its connection is reset instead. */
+  resetsNow: (() => boolean) | undefined;
   lastPort = 32_767;
 
   constructor(name: string) {

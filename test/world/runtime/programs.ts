@@ -101,7 +101,8 @@ replace(process, {
     throw ENDED;
   },
   kill(pid: number, signal?: NodeJS.Signals) {
-    if (running().isDead || world.children.get(pid)?.kill(signal) !== true)
+    const child = world.children.get(pid);
+    if (running().isDead || child?.process.host !== running().host || child.kill(signal) !== true)
       throw systemError("ESRCH", "kill");
   },
 });

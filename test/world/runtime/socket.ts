@@ -71,6 +71,8 @@ export class Socket extends Duplex {
     if (this.owner.isDead) return;
     if (this.opensWith !== undefined) this.once(this.opensWith, () => this._writev(chunks, done));
     else if (this.#isPeerGone) done(systemError("EPIPE", "write"));
+    else if (this.#remote !== this.owner.host && this.owner.host.resetsNow?.())
+      done(systemError("ECONNRESET", "write"));
     else {
       const bytes = Buffer.concat(chunks.map(({ chunk }) => chunk));
       world.record(

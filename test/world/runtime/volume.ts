@@ -11,6 +11,8 @@ export class Volume {
   readonly device: number;
   /** One that fails answers each call with EIO. One that hangs answers when it works again. */
   state: "works" | "is full" | "fails" | "hangs" = "works";
+  /** Decides for each call whether it fails with EIO. */
+  failsNow: (() => boolean) | undefined;
   /** Each call takes so many times as long. */
   slowness = 1;
   /** Only a machine's own disk has one. A mounted folder is on a server that keeps its power. */

@@ -18,6 +18,8 @@ export let current: Process | undefined;
 
 /** These take the place of the product's constants. build/plugin.ts says where. */
 export interface Limits {
+  /** The size of each process's thread pool. On Windows, the launcher cannot raise it above four. */
+  readonly fileThreads?: number;
   readonly log?: Pick<RaftTuning, "segmentBytes" | "snapshotAfterBytes" | "trailingLogBytes">;
   /** The lease on payouts, which a restored book waits out. */
   readonly leaseMs?: number;

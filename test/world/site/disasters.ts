@@ -49,11 +49,19 @@ export async function recover(site: Site, survivor: Machine): Promise<void> {
   const { nodeId } = survivor;
   const applied = (await survivor.view())?.nodes.find((node) => node.nodeId === nodeId)?.appliedIndex ?? 0;
   for (const machine of site.others(survivor)) machine.cutPower();
+  const storedUntil = world.now - STORED_WITHIN_SECONDS * 1_000;
   await pass(1);
   await survivor.stop();
+  const { code, output } = await survivor.run(recoverCommand(survivor));
+  if (code !== 0) {
+    assert.match(output, /which this node lacks/);
+    await survivor.must(`${recoverCommand(survivor)} --ignore-signs-of-life --discard-missing-entries`);
+  }
   for (const customer of site.customers)
-    customer.allowLoss("recover loses little", ({ index }) => index > applied);
-  await survivor.must(recoverCommand(survivor));
+    customer.allowLoss(
+      "recover loses little",
+      ({ index, at }) => index > applied && (code !== 0 || at > storedUntil),
+    );
   await survivor.start();
   await goOnAt(site, survivor);
 }
@@ -92,6 +100,11 @@ export async function verifyStore(site: Site): Promise<void> {
 
 async function goOnAt(site: Site, machine: Machine): Promise<void> {
   site.machines = [machine];
+  await resumeAt(site, machine);
+}
+
+/** What follows once the book has a new id. */
+export async function resumeAt(site: Site, machine: Machine): Promise<void> {
   // The lease began a little before the machine said that it is ready.
   after(
     (world.limits.leaseMs ?? 60_000) - 5_000,

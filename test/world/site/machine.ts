@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { dirname } from "node:path";
 import { text as textOf } from "node:stream/consumers";
@@ -10,7 +10,7 @@ import { BrokenLaw } from "../laws.ts";
 import { HOME, Host } from "../runtime/host.ts";
 import { Child } from "../runtime/process.ts";
 import { nodeProgram } from "../runtime/programs.ts";
-import { after, note, world } from "../runtime/world.ts";
+import { after, note, really, world } from "../runtime/world.ts";
 import { caddy } from "../stand-ins/caddy.ts";
 import { within } from "../wait.ts";
 import { ADMIN, ask, PASSWORD } from "./visits.ts";
@@ -53,6 +53,7 @@ export class Machine extends Host {
   release = world.options.release;
   /** The last `start`. */
   server: Run | undefined;
+  #images = 0;
 
   constructor(name: string) {
     super(name);
@@ -105,7 +106,13 @@ export class Machine extends Host {
     say(`$ quorumbook ${words}`);
     const child = new Child(this, {
       ...nodeProgram([`${this.release}/dist/main.js`, ...words.split(" ")]),
-      env: { PATH: "/usr/bin", QUORUMBOOK_USER: ADMIN, QUORUMBOOK_PASSWORD: PASSWORD, ...env },
+      env: {
+        PATH: "/usr/bin",
+        QUORUMBOOK_USER: ADMIN,
+        QUORUMBOOK_PASSWORD: PASSWORD,
+        ...(world.limits.fileThreads && { UV_THREADPOOL_SIZE: `${world.limits.fileThreads}` }),
+        ...env,
+      },
       input,
     });
     const run: Run = { child, out: "", output: "", ended: once(child, "close") };
@@ -199,6 +206,22 @@ export class Machine extends Host {
     note(this.name, "(loses its power)");
     this.server = undefined;
     this.losePower();
+  }
+
+  /** Copies its disk, as a hoster's snapshot does, and returns the real folder of the copy. */
+  image(): string {
+    note(this.name, "(an image of its disk is taken)");
+    const image = `${this.disk.root}.image-${++this.#images}`;
+    really(() => cpSync(this.disk.root, image, { recursive: true, preserveTimestamps: true }));
+    return image;
+  }
+
+  /** Cuts its power, and replaces its disk with an image of any machine. */
+  revert(image: string): void {
+    this.cutPower();
+    note(this.name, "(its disk is replaced with an image)");
+    really(() => rmSync(this.disk.root, { recursive: true }));
+    really(() => cpSync(image, this.disk.root, { recursive: true, preserveTimestamps: true }));
   }
 
   /** Asks one of its servers on loopback, as curl would. */

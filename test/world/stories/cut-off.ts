@@ -91,7 +91,7 @@ for (const state of ["hangs", "fails"] as const)
       /cannot see whether.*recover --data/s.test((await first.run("check")).output),
     );
     await first.stop();
-    const { code, output } = await within(7, "recover ends", () => first.run(recoverCommand(first)));
+    const { code, output } = await within(12, "recover ends", () => first.run(recoverCommand(first)));
     assert.match(`${code} ${output}`, /^0 Warning: nothing shows whether the book still runs/);
     site.machines = [first];
     first.boot();

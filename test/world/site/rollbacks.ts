@@ -1,0 +1,48 @@
+// Disks that are reverted or copied, and what the runbook then tells the operator.
+import assert from "node:assert/strict";
+import type { Item } from "@quorumbook/server-kit";
+import { listAt } from "../list/case.ts";
+import { world } from "../runtime/world.ts";
+import { within } from "../wait.ts";
+import { resumeAt } from "./disasters.ts";
+import type { Machine } from "./machine.ts";
+import type { Site } from "./site.ts";
+
+export const ACCEPT_LOSS = "accept-store --discard-missing-entries";
+
+/** Takes an image of each machine at one moment. The returned function reverts them, and boots them. */
+export function imageAll(machines: readonly Machine[]): () => void {
+  const images = machines.map((machine) => [machine, machine.image()] as const);
+  return () => {
+    for (const [machine, image] of images) machine.revert(image);
+    for (const [machine] of images) machine.boot();
+  };
+}
+
+/** A new machine with the same disk, as somebody would make for a test. It is not started. */
+export function copyOf(site: Site, original: Machine): Machine {
+  const copy = site.newMachine();
+  copy.revert(original.image());
+  return copy;
+}
+
+export function expectAlarm(
+  machine: Machine,
+  kind: "behind-backup" | "history-forked",
+  seconds = 20,
+): Promise<Item> {
+  const find = async (): Promise<Item> => {
+    const items = await listAt(machine);
+    return items.find((item) => item.kind === kind) ?? assert.fail(items.map(({ text }) => text).join("\n"));
+  };
+  return within(seconds, `check on ${machine.name} reports ${kind}`, find, "no silent rollback");
+}
+
+/** @param lostFrom the bets that were acknowledged after this time may be gone */
+export async function acceptLoss(site: Site, machine: Machine, lostFrom = Infinity): Promise<void> {
+  await machine.must(ACCEPT_LOSS);
+  const acceptedAt = world.now;
+  for (const customer of site.customers)
+    customer.allowLoss("no lost bet", ({ at }) => at > lostFrom && at < acceptedAt);
+  await resumeAt(site, machine);
+}

@@ -61,7 +61,7 @@ export function bookRoutes(): Subjects {
     callersOf(route, !name.startsWith("GET ")),
     ...("key" in route ? conditionsOfWrite(route) : []),
     ...("preview" in route ? ["It changes nothing."] : []),
-    ...("shared" in route ? ["Its answer has an `ETag`."] : []),
+    ...("shared" in route ? ["Its response has an `ETag`."] : []),
     ...(route.expensive ? ["It has a rate limit of its own."] : []),
   ]);
 }

@@ -39,7 +39,7 @@ export function headerSection({ paths, components }: OpenApi): string {
     "## Headers",
     "A request may have these:",
     [...read].map(([name, description]) => line(name, description)).join("\n"),
-    "An answer may have these:",
+    "A response may have these:",
     Object.entries(components.headers ?? {})
       .map(([name, { description }]) => line(name, description))
       .join("\n"),
@@ -103,7 +103,7 @@ function outcomesOf(responses: Operation["responses"], shapes: Shapes): string[]
     Number(status) >= 400 && description ? description.split(", ").map(code) : [],
   );
   return [
-    `**Answer:** ${kinds.join(", or ")}.`,
+    `**Response:** ${kinds.join(", or ")}.`,
     fields.join("\n"),
     refusals.length === 0 ? "" : `**[Errors](errors.md):** ${refusals.join(", ")}.`,
   ];

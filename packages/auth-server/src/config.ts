@@ -130,7 +130,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_ORIGIN",
     "",
-    "address of the web page, `https://bets.example`; if unset, what the entry point reports",
+    "address of the web page, `https://bets.example`; if unset, what the gateway reports",
   ],
   [
     "QUORUMBOOK_PASSWORD_LENGTH",

@@ -50,7 +50,7 @@ export const WAYS_IN_VARIABLES: Variables = [
   [
     "QUORUMBOOK_SHOW_NAMES",
     "0",
-    "`1`: users see each other's names in the table, until an admin sets the site's `showNames`",
+    "`1`: users see each other's names on the leaderboard, until an admin sets the site's `showNames`",
   ],
   ROOM,
   [

@@ -145,7 +145,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_IN_CLUSTER",
     "0",
-    "`1`: the list gives advice while the book runs on one machine; `join` sets it",
+    "`1`: `check` gives advice while the book runs on one machine; `join` sets it",
   ],
   ["QUORUMBOOK_NODE_DATA", undefined, "folder of this node's log, snapshots and archive"],
   [
@@ -209,7 +209,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_REVOCATIONS_URL",
     "",
-    "auth-server's `/internal/revocations`; without it and `QUORUMBOOK_AUTH_URLS`, tokens stay valid until they expire, and keys of programs are refused",
+    "auth-server's `/internal/revocations`; without it and `QUORUMBOOK_AUTH_URLS`, tokens stay valid until they expire, and API keys are refused",
   ],
   ["QUORUMBOOK_OWN_PAGE", "", "the address at which `check` opens this machine's page; `start` sets it"],
   [

@@ -18,7 +18,7 @@ export const SHARED_VARIABLES = {
   fund: [
     "QUORUMBOOK_FUND",
     "0",
-    "the part of that money that starts in the [fund of multiples](docs/reference/accumulators.md#the-fund); without a fund, the book takes no multiples",
+    "the part of that money that starts in the [fund of accumulators](docs/reference/accumulators.md#the-fund); without a fund, the book takes no accumulators",
   ],
   rules: [
     "QUORUMBOOK_RULES",
@@ -28,7 +28,7 @@ export const SHARED_VARIABLES = {
   accessTtl: [
     "QUORUMBOOK_ACCESS_TTL",
     "900",
-    `life of an access token in seconds, 1 to ${ACCESS_LIFETIME_MAX}`,
+    `lifetime of an access token in seconds, 1 to ${ACCESS_LIFETIME_MAX}`,
   ],
   connectionsPerAddress: [
     "QUORUMBOOK_CONNECTIONS_PER_ADDRESS",
@@ -49,7 +49,7 @@ export const SHARED_VARIABLES = {
   sockets: [
     "QUORUMBOOK_SOCKETS",
     "auto",
-    "server for REST and WebSocket: `uws` ([uWebSockets.js](packages/node-server/README.md#what-carries-it)), `ws` (Node's own), or `auto` (`uws` if it is installed, except behind the entry point of `start`)",
+    "server for REST and WebSocket: `uws` ([uWebSockets.js](packages/node-server/README.md#what-carries-it)), `ws` (Node's own), or `auto` (`uws` if it is installed, except behind the gateway of `start`)",
   ],
   databaseUrl: [
     "DATABASE_URL",

@@ -3,7 +3,7 @@ import { type Environment, readSwitch } from "./config-readers.ts";
 export const TRIAL = [
   "QUORUMBOOK_TRIAL",
   "0",
-  "`1`: this is a [trial restore](docs/operate/disaster-recovery.md#rehearse), which ends no other book, and pays and sends nothing",
+  "`1`: this is a [trial restore](docs/operate/disaster-recovery.md#rehearse), which fences no other cluster, and pays and sends nothing",
 ] as const;
 
 /** @throws ConfigError */

@@ -71,7 +71,7 @@ export const systemCommands: readonly SystemCommand[] = [
   {
     name: "start",
     usage: "[--domain NAME] [--host ADDRESS] [--fresh] [--demo] [--nginx] [--nats] [--separate]",
-    description: "run game nodes, accounts, web page and entry point; Ctrl-C stops them",
+    description: "run game nodes, accounts, web page and gateway; Ctrl-C stops them",
     run: async (words) => {
       const { startCommand } = await import("./start/start-command.ts");
       return startCommand(words, process.env, programs);
@@ -121,7 +121,7 @@ export const systemCommands: readonly SystemCommand[] = [
 export const partCommands: readonly SystemCommand[] = [
   part("game-node", "node", "run a game node: the replicated book behind REST and WebSocket"),
   part("auth-server", "auth", "run the server of accounts and tokens, which also serves the web page"),
-  part("entry-point", "gateway", "run the built-in entry point, which passes requests to the others"),
+  part("entry-point", "gateway", "run the built-in gateway, which passes requests to the others"),
 ];
 
 function part(name: string, program: Exclude<keyof Programs, "parts">, description: string): SystemCommand {

@@ -89,7 +89,7 @@ export const FIRST_GAME: readonly Step[] = [
     status: 201,
     answer: { bet: { id: 1, potentialPayout: 1_500 }, balance: 9_000 },
     note:
-      "Give each bet a new `Idempotency-Key`, such as a UUID. If no answer comes, repeat the request with the same key, and the bet is placed once. " +
+      "Give each bet a new `Idempotency-Key`, such as a UUID. If no response arrives, retry with the same key, and the bet is placed once. " +
       "If the odds have moved, you get `odds_changed` with the `currentOdds`.",
   },
   {
@@ -108,7 +108,7 @@ export const FIRST_GAME: readonly Step[] = [
     body: { winner: "opt1" },
     status: 200,
     answer: { winners: 1, paid: 1_500 },
-    note: "A book that needs two admins answers `second_person_required`. The request then waits in the desk's inbox for an admin's approval.",
+    note: "A book that needs two admins returns `second_person_required`. The request then waits in the desk's inbox for an admin's approval.",
   },
   {
     title: "Correct the result",

@@ -74,7 +74,7 @@ mainStory(
     await second.refuses(
       "settings set BACKUP_URL=/usr/bin/caddy",
       1,
-      /(?:the backup's store does not work[^]*){3}/,
+      /(?:the backup storage does not work[^]*){3}/,
     );
 
     await third.stop();

@@ -18,7 +18,7 @@ export function systemAlarm(
       readBook<Parameters<typeof receivedItems>[0]>("/api/cluster/check", "operator").then(
         receivedItems,
         (error: unknown) => {
-          if (error instanceof CallError) return [noNode("through the entry point"), NOTHING_CHECKED];
+          if (error instanceof CallError) return [noNode("through the gateway"), NOTHING_CHECKED];
           throw error;
         },
       ),

@@ -83,7 +83,7 @@ function completeOperation(operation: OpenApiOperation): OpenApiOperation {
 }
 
 function refusal(codes: readonly string[]): Readonly<Record<string, unknown>> {
-  const retryAfter = { description: "Seconds after which a repeat may help", schema: { type: "integer" } };
+  const retryAfter = { description: "Seconds after which a retry may help", schema: { type: "integer" } };
   return {
     description: codes.join(", "),
     headers: { "Retry-After": retryAfter },

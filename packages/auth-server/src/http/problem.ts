@@ -36,7 +36,7 @@ export const PROBLEMS = {
     title: "Name or password is wrong",
     cause: "No account has this name and password, or it is disabled.",
     advice: "Check both, or register.",
-    operator: "If there are many, somebody guesses passwords. Block the addresses at the entry point.",
+    operator: "If there are many, somebody guesses passwords. Block the addresses at the gateway.",
   },
   forbidden: {
     status: 403,

@@ -52,7 +52,7 @@ export const KEY_ROUTES = {
     description:
       "The key acts for the caller: nobody can make one for another account. A customer has up to ten, " +
       "with the scope `bets` or `read`. A key lasts 90 days, or until `expiresAt`, two years at most. " +
-      "During a key's last two weeks, the nodes' answers have its end in the header `Book-Key-Ends`. " +
+      "During a key's last two weeks, the nodes' responses have its end in the header `Book-Key-Ends`. " +
       "Afterwards their 401 says when it ended. Where payments need two admins, only `quorumbook " +
       "create-key` makes a cashier's key. docs/security/accounts.md explains the scopes.",
     body: KeyBody,
@@ -63,7 +63,7 @@ export const KEY_ROUTES = {
   },
   "DELETE /api/auth/keys/:id": {
     ...owners,
-    summary: "End a key",
+    summary: "Revoke an API key",
     params: Type.Object({ id: Type.String() }),
     answer: null,
     refusals: ["not_found"],

@@ -13,7 +13,7 @@ export const NEWS_VARIABLES: Variables = [
   [
     "QUORUMBOOK_BOOK_URL",
     "",
-    "the entry point, `http://10.0.0.10:8080`; `quorumbook start` sets it. Without it, no [news](docs/guides/news.md) and no mail about the [check](docs/operate/monitoring.md#check) go out, and no accounts are [linked](docs/guides/safer-gambling.md#what-is-stored)",
+    "the gateway, `http://10.0.0.10:8080`; `quorumbook start` sets it. Without it, no [news](docs/guides/news.md) and no mail about the [check](docs/operate/monitoring.md#check) go out, and no accounts are [linked](docs/guides/safer-gambling.md#what-is-stored)",
   ],
   [
     "QUORUMBOOK_NEWS_HOSTS",

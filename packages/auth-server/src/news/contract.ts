@@ -48,7 +48,7 @@ const ClubNews = Type.Object({
 const ChatBody = Type.Object(
   {
     url: OrNull(
-      Type.String({ maxLength: 500, description: "the webhook; null removes it. No answer repeats it" }),
+      Type.String({ maxLength: 500, description: "the webhook; null removes it. No response repeats it" }),
     ),
     language: Type.Optional(Type.Enum(LANGUAGES, { description: "Default: en" })),
   },

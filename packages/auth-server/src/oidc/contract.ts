@@ -49,7 +49,7 @@ export const OIDC_ROUTES = {
   "POST /api/auth/oidc/finish": {
     summary: "Finish the sign-in, with what an earlier refusal asked for",
     description:
-      "It answers like a login. A user is the pair of issuer and subject. A newcomer becomes a bettor " +
+      "It responds like a login. A user is the pair of issuer and subject. A newcomer becomes a bettor " +
       "under the rules of registration, and sends another `username` if that name is taken.",
     body: FinishBody,
     answer: SessionAnswer,
@@ -71,5 +71,5 @@ export const OIDC_ROUTES = {
     summary: "Start a sign-in at the provider that links my account",
     answer: UrlAnswer,
   },
-  "POST /api/auth/oidc/unlink": { ...ofOwner, summary: "End the link to the provider", answer: null },
+  "POST /api/auth/oidc/unlink": { ...ofOwner, summary: "Remove the link to the provider", answer: null },
 } as const satisfies Routes;

@@ -15,7 +15,7 @@ const MarksAnswer = Type.Object({
     }),
   ),
   keptUntil: Type.Optional(
-    Type.String({ description: "the user is erased, and their marks are kept until their break ends" }),
+    Type.String({ description: "the user is erased, and their marks are kept until their exclusion ends" }),
   ),
 });
 
@@ -42,7 +42,7 @@ export const PERSON_ROUTES = {
   "PUT /api/auth/users/:id/reference": {
     summary: "Set or remove the reference of a user whose papers were checked",
     description:
-      "Accounts with the same reference are linked before the answer comes. Only a keyed hash is stored. Links that an earlier reference made stay. During a break, earlier references stay too, and null gets `403 forbidden`.",
+      "Accounts with the same reference are linked before the response comes. Only a keyed hash is stored. Links that an earlier reference made stay. During an exclusion, earlier references stay too, and null gets `403 forbidden`.",
     params,
     body: Type.Object({ reference: OrNull(Type.String({ maxLength: 256 })) }, closed),
     answer: MarksAnswer,

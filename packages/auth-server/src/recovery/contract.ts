@@ -81,7 +81,7 @@ export const RESET_ROUTES = {
   "POST /api/auth/forgot": {
     summary: "Mail a reset link to a confirmed address",
     description:
-      "The answer and its time are the same for every address. It comes after 250 ms. An address gets " +
+      "The response and its time are the same for every address. It comes after 250 ms. An address gets " +
       "three such mails an hour at most. If several accounts have the address, the mail has a link for " +
       "each, up to ten. Where actions need two admins, staff get none.",
     body: ForgotBody,

@@ -28,7 +28,7 @@ export const REGISTER_ROUTES = {
   "POST /api/auth/register": {
     summary: "Open an account",
     description:
-      "Opens a bettor's account, and answers like a login. Where registration is `invited`, it needs a " +
+      "Opens a bettor's account, and responds like a login. Where registration is `invited`, it needs a " +
       "good `invitation`, or gets `invitation_required`. Where it is `closed`, it gets `forbidden`. If the " +
       "site has `termsUrl` or `ageMin`, it needs `accepted: true`. The audit log keeps that as " +
       "`terms_accepted`, with the age and the first 64 characters of the link.",
@@ -52,11 +52,11 @@ export const LOGIN_ROUTES = {
   "POST /api/auth/login": {
     summary: "Log in",
     description:
-      "Answers the access token, and sets the refresh cookie. The token is a JWT signed with EdDSA, with " +
+      "Returns the access token, and sets the refresh cookie. The token is a JWT signed with EdDSA, with " +
       "the claims `iss`, `aud`, `sub`, `username`, `role`, `sid`, `iat` and `exp`. Staff who lack a " +
       "required second factor get a bettor's rights and the claim `staff: true`. Staff who have their role by a password " +
       "alone get `unproved: true`, and nodes refuse that token once the book asks for passkeys. A wrong name and a wrong " +
-      "password get the same answer, after the same work. An account with a passkey gets " +
+      "password get the same response, after the same work. An account with a passkey gets " +
       "`second_factor_required`. In a browser, pass that refusal's `passkey` through " +
       "`PublicKeyCredential.parseRequestOptionsFromJSON` to `navigator.credentials.get`. Then repeat the " +
       "login with the result's `toJSON()` as `secondFactor.passkey`, or with `secondFactor.recoveryCode`.",
@@ -74,9 +74,9 @@ export const REFRESH_ROUTES = {
     summary: "Exchange the refresh cookie for a new access token",
     description:
       "It also renews the cookie, up to 60 times a minute. The server stores only its SHA-256. A cookie " +
-      "that is used twice ends its session. A repeat within 30 seconds is no second use: it gets the first " +
-      "answer's cookie again, unless that one was used. To repeat a renewal later than that, send a random " +
-      "`Renewal-Id` header of 16 to 64 letters, digits, `-` or `_`, and keep it until an answer comes. A copy of the " +
+      "that is used twice ends its session. A retry within 30 seconds does not count as reuse: it gets the first " +
+      "response's cookie again, unless that one was used. To retry a renewal later than that, send a random " +
+      "`Renewal-Id` header of 16 to 64 letters, digits, `-` or `_`, and keep it until a response comes. A copy of the " +
       "cookie is named after the port, which keeps two installations on one host apart.",
     body: NoBody,
     answer: TokenAnswer,
@@ -135,7 +135,7 @@ export const SESSION_ROUTES = {
     access: "user",
   },
   "DELETE /api/auth/sessions/:id": {
-    summary: "End one of my sessions",
+    summary: "Revoke one of my sessions",
     params: SessionParams,
     answer: null,
     refusals: ["not_found"],

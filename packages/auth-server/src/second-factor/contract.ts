@@ -32,7 +32,7 @@ export const SECOND_FACTOR_ROUTES = {
     ...own,
     summary: "Add the passkey that a device has made",
     description:
-      "Logins then need a second factor. The first passkey comes with recovery codes, and ends the other logins.",
+      "Logins then need a second factor. The first passkey comes with recovery codes, and revokes the other sessions.",
     body: PasskeyBody,
     answer: RecoveryCodesAnswer,
     status: 201,
@@ -57,7 +57,7 @@ export const SECOND_FACTOR_ROUTES = {
   },
   "DELETE /api/auth/users/:id/second-factors": {
     summary: "Remove a user's lost passkeys and recovery codes",
-    description: "Ends the user's sessions. The next login needs the password alone.",
+    description: "Revokes the user's sessions. The next login needs the password alone.",
     params: UserParams,
     answer: null,
     refusals: ["not_found"],

@@ -103,7 +103,7 @@ export const SITE_ROUTES = {
     description:
       "Fields that are left out stay as they are. Null removes a value. `name` appears in the title, " +
       "header, manifest, mails and passkeys' prompts. The site has one colour, which `brandColour` or `colour` sets. " +
-      "The answer has it unchanged in `brandColour`, and in `colour` darkened until white text has a contrast " +
+      "The response has it unchanged in `brandColour`, and in `colour` darkened until white text has a contrast " +
       "of 4.5 on it. `language` and `oddsFormat` hold for visitors who have not chosen their own. `featured` " +
       "has the ids of the fixtures that stand above the list. `pages` replaces the list of pages, and a page " +
       "without `text` keeps its text. " +

@@ -24,7 +24,7 @@ export const USER_ROUTES = {
     ...ofUser,
     summary: "Erase the personal data of a disabled user; cannot be undone",
     description:
-      "During a break, keyed hashes that recognise the user are kept. The header Break-Kept-Until then says how long.",
+      "During an exclusion, keyed hashes that recognise the user are kept. The header Break-Kept-Until then says how long.",
     answer: null,
     refusals: ["not_found", "overloaded"],
     secondPerson: "bounded",

@@ -37,7 +37,7 @@ export const openApi = {
 const TAGS = { anyone: "anyone", user: "bettors", admin: "admins", operator: "operators" } as const;
 
 const RequestKey = Type.With(IdempotencyKey, {
-  description: "A repeat with the same key gets the first outcome. It has 8 to 64 URL-safe characters",
+  description: "A retry with the same key gets the first outcome. It has 8 to 64 URL-safe characters",
 });
 
 const optional = (description: string) => Type.Optional(Type.String({ description }));
@@ -48,7 +48,7 @@ export const withHeaders: SwaggerTransform = ({ schema, url, route }) => {
   const access = guard?.access ?? "anyone";
   const headers = {
     "Book-Min-Index": Type.Optional(
-      Type.With(Index, { description: "Answer from a book that has applied this log index" }),
+      Type.With(Index, { description: "Read from a book that has applied this log index" }),
     ),
     "Book-Id": optional("The history that the request's ids belong to"),
     "X-Request-Id": optional("Names the request in the logs"),
@@ -58,7 +58,7 @@ export const withHeaders: SwaggerTransform = ({ schema, url, route }) => {
     ...(url.startsWith("/api/cluster") && {
       "Book-Details": optional("With any value, a cluster shows more"),
     }),
-    ...(shared && { "If-None-Match": optional("The ETag of the answer that you have") }),
+    ...(shared && { "If-None-Match": optional("The ETag of the response that you have") }),
   };
   return {
     url,

@@ -260,14 +260,14 @@ export const PROBLEMS = {
     status: 409,
     title: "A bug kept the book from carrying out the request",
     cause: "A rule failed on this request. Nothing of it happened, and what it was about is frozen.",
-    advice: "Do not repeat it until an admin has released the freeze. The admins have been told.",
+    advice: "Do not retry until an admin has released the freeze. The admins have been told.",
     operator: "See [freezes](docs/operate/halts.md).",
   },
   frozen: {
     status: 409,
     title: "This is being looked at",
     cause: "The match, bet, payment or account is frozen, because a rule failed while it worked on it.",
-    advice: "Repeat the request after an admin has released the freeze. The same key will do.",
+    advice: "Retry after an admin has released the freeze. The same key will do.",
     operator: "See [freezes](docs/operate/halts.md).",
   },
   allowance_not_due: {
@@ -313,7 +313,7 @@ export const PROBLEMS = {
     title: "The game could cost more than its reserve",
     cause:
       "The returned stakes cover other bets: the game could cost `excess` more than its reserve (under `cpmm` and `lmsr`, than its virtual stake, if that is less). Or the fund of accumulators would have `excess` less than it reserves.",
-    advice: "Void the game, add to the fund, or repeat with `force` if the house agrees.",
+    advice: "Void the game, add to the fund, or retry with `force` if the house agrees.",
   },
   drawn_game: {
     status: 409,
@@ -383,14 +383,14 @@ export const PROBLEMS = {
     title: "The book was restored or replaced",
     cause: "The request's `Book-Id` names another book: this one was restored or replaced.",
     advice: "Forget all ids and indexes, and read again.",
-    operator: "If it comes long after a restore, check whether the entry point lists nodes of two clusters.",
+    operator: "If it comes long after a restore, check whether the gateway lists nodes of two clusters.",
   },
   cursor_outdated: {
     status: 409,
     title: "The cursor is from before a restore",
     cause:
-      "The book was restored or replaced after this cursor of the [list of changes](docs/guides/changes.md#after-a-restore) was made.",
-    advice: "Drop the items whose `index` is `fromIndex` or more, and go on from `cursor`.",
+      "The book was restored or replaced after this cursor of the [change feed](docs/guides/changes.md#after-a-restore) was made.",
+    advice: "Drop the items whose `index` is `fromIndex` or more, and resume from `cursor`.",
   },
   idempotency_conflict: {
     status: 409,
@@ -508,7 +508,7 @@ export const PROBLEMS = {
     title: "Too many requests",
     cause: "A [rate limit](docs/guides/clients.md#rate-limits) is reached.",
     advice: "Wait.",
-    operator: "If everybody gets it, name the entry point in `QUORUMBOOK_TRUSTED_PROXIES`.",
+    operator: "If everybody gets it, name the gateway in `QUORUMBOOK_TRUSTED_PROXIES`.",
   },
   headers_too_large: {
     status: 431,
@@ -565,7 +565,7 @@ export const PROBLEMS = {
     status: 503,
     title: "The outcome is not known",
     cause: "The request may be in the log, and the node did not see its outcome in time.",
-    advice: "Repeat with the same key.",
+    advice: "Retry with the same idempotency key.",
   },
 } satisfies kit.ProblemTable<string>;
 

@@ -50,8 +50,7 @@ export function notFound(request: RouteRequest, routes: RouteTable): Refusal {
 /** A write that failed inside the node may already be committed. */
 export const FAILED_WRITE: Refusal = {
   code: "outcome_unknown",
-  detail:
-    "The node failed while it dealt with the request. Repeat it with the same Idempotency-Key to find out.",
+  detail: "The node failed while it dealt with the request. Retry with the same Idempotency-Key to find out.",
   retryAfter: 1,
 };
 

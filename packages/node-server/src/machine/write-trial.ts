@@ -40,7 +40,7 @@ export class WriteTrial {
         itemOf(
           "write-refused",
           text,
-          "If that node has just started, look again in a minute. Mend any other problems first. Then check that node's connection to the leader, and see quorumbook logs on its machine.",
+          "If that node has just started, look again in a minute. Fix any other problems first. Then check that node's connection to the leader, and see quorumbook logs on its machine.",
           code,
         ),
       ];

@@ -16,7 +16,7 @@ export function storeRoute(app: App, { brakeKey, gateway, storeKeeper }: Service
       throw new ProblemError({ code: "overloaded", detail: `It has failed: ${message}.` });
     })) ?? { refusal: "This book has no continuous backup." };
     if ("refusal" in answer) throw new ProblemError({ code: "invalid_request", detail: answer.refusal });
-    request.log.warn(answer, "audit: an operator has accepted the store of the backup");
+    request.log.warn(answer, "audit: an operator has accepted the backup storage");
     return answer;
   });
 }

@@ -148,16 +148,17 @@ export const SERVER_MESSAGES = [
       betId: soldBet,
       code: Type.String(),
       detail: Type.String(),
-      retryAfter: Type.Optional(Type.Number({ description: "Seconds after which a repeat may help" })),
+      retryAfter: Type.Optional(Type.Number({ description: "Seconds after which a retry may help" })),
     },
     {
-      description: "Your bet, multiple or cash-out is refused. It also has the fields of that code's problem",
+      description:
+        "Your bet, accumulator or cash-out is refused. It also has the fields of that code's problem",
       additionalProperties: true,
     },
   ),
   message(
     "betWaiting",
-    "Your bet, multiple or cash-out in play waits for its decision. For a bet or multiple, " +
+    "Your bet, accumulator or cash-out in play waits for its decision. For a bet or accumulator, " +
       "`betConfirmed`, `multipleConfirmed` or `betRejected` follows with the same `requestId`, also in " +
       "a resumed stream",
     {
@@ -176,12 +177,12 @@ export const SERVER_MESSAGES = [
       bet: BetAnswer,
     },
   ),
-  message("multipleConfirmed", "Your multiple is accepted", {
+  message("multipleConfirmed", "Your accumulator is accepted", {
     ...logged,
     requestId: Type.Optional(requestId),
     multiple: MultipleAnswer,
   }),
-  message("multipleSettled", "Your multiple has another status or payout", {
+  message("multipleSettled", "Your accumulator has another status or payout", {
     ...logged,
     requestId: Type.Optional(requestId),
     multiple: MultipleAnswer,
@@ -218,7 +219,7 @@ export const SERVER_MESSAGES = [
       bets: Type.Array(closed({ ...BetAnswer.properties, userId: UserId })),
       left: Type.Integer({ description: "How many bets had no room in this message" }),
       ended: Type.Array(closed({ id: Id, status: BetStatus }), {
-        description: "Voided or sold one by one, or back from a sale",
+        description: "Voided or cashed out one by one, or back from a cash-out",
       }),
     },
   ),

@@ -27,7 +27,7 @@ const TOO_MANY: Refusal = {
 /** After an internal error the bet may already be committed. */
 const FAILED: Refusal = {
   code: "outcome_unknown",
-  detail: "The node failed while it dealt with the bet. Repeat it with the same requestId to find out.",
+  detail: "The node failed while it dealt with the bet. Retry with the same requestId to find out.",
 };
 
 export class SocketBets {

@@ -25,7 +25,7 @@ const Authenticate = closed(
   },
   {
     description:
-      "Starts the personal stream. The node answers `authenticated`, and sends `authExpired` when the " +
+      "Starts the personal stream. The node responds with `authenticated`, and sends `authExpired` when the " +
       "token ends. With `from`, it replays what came after that index, or sends `personalSnapshot`",
   },
 );
@@ -38,7 +38,7 @@ const Subscribe = closed(
   },
   {
     description:
-      "Starts the public stream. The node answers `subscribed`, and then sends `snapshot`, or replays what " +
+      "Starts the public stream. The node responds with `subscribed`, and then sends `snapshot`, or replays what " +
       "came after `from`. The snapshot of `open` has the open, suspended and closed games, and that of " +
       "`all` every game of the book. `open` and `all` both bring the later messages of all games. With " +
       "`snapshot: false`, every snapshot is empty",
@@ -60,7 +60,7 @@ const Show = closed(
       "their fixtures come at once, and so do new markets of those fixtures. Changes of other fixtures, of " +
       "games without a fixture (but not their odds) and withdrawn outcomes come within a second. `held` " +
       "has the id and version of markets that the page has read. A held market that is still at that " +
-      "version is left out of the answer, unless it is `inFull`. `from` is the `Book-Index` at which the " +
+      "version is left out of the response, unless it is `inFull`. `from` is the `Book-Index` at which the " +
       "page has read its lists, and counts only in a `show` that replaces no other. The node then replays " +
       "the new markets of the page's fixtures and what comes within a second, or sends an empty `snapshot`",
   },
@@ -68,7 +68,7 @@ const Show = closed(
 const Unsubscribe = closed(
   { type: Type.Literal("unsubscribe") },
   {
-    description: "Ends the public stream. The node answers `unsubscribed`",
+    description: "Ends the public stream. The node responds with `unsubscribed`",
   },
 );
 const Ping = closed(
@@ -81,7 +81,7 @@ const PlaceBet = closed(
   { type: Type.Literal("placeBet"), requestId: IdempotencyKey, ...betFields },
   {
     description:
-      "Places a bet as `POST /api/bets` does. The node answers `betConfirmed`, `betRejected` or " +
+      "Places a bet as `POST /api/bets` does. The node responds with `betConfirmed`, `betRejected` or " +
       "`betWaiting`. `requestId` is the idempotency key, which is shared with REST",
   },
 );
@@ -95,7 +95,7 @@ const Watch = closed(
   {
     description:
       "Asks for `betsTaken` (traders and admins) and `clusterFigures` (operators and admins), in " +
-      "place of an earlier `watch`. The node answers `watching`. A watch pauses while the connection " +
+      "place of an earlier `watch`. The node responds with `watching`. A watch pauses while the connection " +
       "has no valid token",
   },
 );

@@ -11,7 +11,7 @@ export const Item = Type.Object({
   effect: Type.String({ description: "What customers notice" }),
   manual: Type.String({ description: "Its place in the manual, as a path in the installed package" }),
   details: Type.Optional(Type.Immutable(Type.Array(Type.String()))),
-  screen: Type.Optional(Type.String({ description: "The screen of the console on which it is mended" })),
+  screen: Type.Optional(Type.String({ description: "The screen of the console on which it is fixed" })),
   isDismissed: Type.Optional(Type.Boolean({ description: "Absent if it cannot be dismissed" })),
   risksMoney: Type.Optional(
     Type.Boolean({ description: "One failure would lose real money, so all is not well" }),

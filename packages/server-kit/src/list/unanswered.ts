@@ -16,7 +16,7 @@ export const ACCOUNTS_UNCHECKED: Item = itemOf(
 export const NOTHING_CHECKED: Item = itemOf(
   "nothing-checked",
   "Nothing else could be checked, such as the other members, the disks and the backup.",
-  "Mend the problem above, or run quorumbook check in the book's folder on a server that still runs.",
+  "Fix the problem above, or run quorumbook check in the book's folder on a server that still runs.",
 );
 
 /** @param where such as "at https://bets.example" */

@@ -40,7 +40,7 @@ export function portsFrom(entry: number): Ports {
 /** All ports of a system of `nodes` nodes, and of NATS servers or none, each with the process that wants it. */
 export function allPorts(ports: Ports, nodes: number, natsServers = 0): ReadonlyMap<number, string> {
   const wanted = new Map([
-    [ports.entry, "the entry point"],
+    [ports.entry, "the gateway"],
     [ports.auth, "auth-server"],
     [ports.control, "the supervisor"],
   ]);

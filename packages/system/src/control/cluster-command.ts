@@ -28,7 +28,7 @@ Commands:
   join              starts one more node: a learner, which serves readers, or a voter
   shrink            removes all nodes but node1, so that the book is one process from its next start on
 
-restart does not check for a majority. If one of three nodes is down and you restart a second, writes stop until one
+restart does not check for a quorum. If one of three nodes is down and you restart a second, writes stop until one
 of them is back.
 
 NODE is a node id (node1, node2, …), a NATS server (nats1, …), "leader", or "all" for all game nodes.

@@ -277,7 +277,7 @@ function refuseOtherLog(path: string, { log = "raft-store" }: Marker, wanted: Lo
 
 export function readMarker(path: string): Marker | undefined {
   const file = join(path, MARKER);
-  const advice = "Nothing was changed. Mend it, or restore a backup: see docs/operate/disaster-recovery.md";
+  const advice = "Nothing was changed. Fix it, or restore a backup: see docs/operate/disaster-recovery.md";
   const marker = readDurable<Partial<Marker>>(file, advice);
   if (marker === undefined || marker.format === 1 || marker.format === 2) return marker as Marker | undefined;
   throw new CommandError(`${file} has an unknown format; use the release that created it`, exitCodes.config);

@@ -26,7 +26,7 @@ export function openHistoryFile(file: string, warn: (line: string) => void): (li
   let hasEnded = false;
   const end = (cause: string): void => {
     hasEnded = true;
-    warn(`Warning: the recording has ended, because ${file} ${cause}. The feeds go on.`);
+    warn(`Warning: the recording has ended, because ${file} ${cause}. The feeds continue.`);
   };
   return (line) => {
     if (hasEnded) return;

@@ -33,7 +33,7 @@ const command = () =>
     .option("--name <name>", "the book's name (Quorumbook)")
     .option(
       "--kind <kind>",
-      "club: play money, a table, an allowance and invitations (the default); operator: money through a cashier, no gift, a second factor for staff",
+      "club: play money, a leaderboard, an allowance and invitations (the default); operator: money through a cashier, no gift, a second factor for staff",
     )
     .option(
       "--game <game>",
@@ -236,7 +236,7 @@ export async function initCommand(
     answers.feeds !== "" &&
     !(await tryFeeds(answers.feeds, { ...env, ...keys }, write))
   )
-    throw new CommandError(`a source does not work. Mend ${file}, or run init again with --force`);
+    throw new CommandError(`a source does not work. Fix ${file}, or run init again with --force`);
   return exitCodes.ok;
 }
 

@@ -34,7 +34,7 @@ export function createShell(
     local,
     online: (command, role = "an operator") =>
       local(command)
-        .option("--url <address>", `the entry point, or a node (default: ${DEFAULT_URL})`, readUrl)
+        .option("--url <address>", `the gateway, or a node (default: ${DEFAULT_URL})`, readUrl)
         .addHelpText(
           "after",
           `\nTo sign in as ${role}, run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.\nWith the --url of a node, a password signs in at QUORUMBOOK_URL.`,

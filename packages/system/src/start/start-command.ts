@@ -63,7 +63,7 @@ import { refuseRoomAsBook, ROOM_DATA, withRoomSettings } from "./room-settings.t
 const command = () =>
   ownCommand("start")
     .description(
-      `Runs the whole system on ${HOST}: game nodes, auth-server and the entry point. A book of one node is one process. With more nodes, each server has its own.`,
+      `Runs the whole system on ${HOST}: game nodes, auth-server and the gateway. A book of one node is one process. With more nodes, each server has its own.`,
     )
     .option("--fresh", "begin with empty data; without it, the data of the last run are used")
     .option(
@@ -74,14 +74,14 @@ const command = () =>
       "--demo",
       "play a simulated league in this book, and let operators break and repair nodes from the page",
     )
-    .option("--nginx", "use nginx, which must be installed, instead of the built-in entry point")
+    .option("--nginx", "use nginx, which must be installed, instead of the built-in gateway")
     .option(
       "--nats",
       "keep the book on three NATS servers, which must be installed, instead of the nodes' own log",
     )
     .option(
       "--separate",
-      "give each server of a book of one node its own process, which takes more bets and more memory",
+      "give each server of a book of one node its own process, for more throughput, at the cost of memory",
     )
     .option(
       "--domain <name>",
@@ -355,8 +355,8 @@ async function runSystem(
     }
     say(
       together !== undefined
-        ? "starting the game node, auth-server and the entry point in one process …"
-        : `starting ${nodes} game nodes, auth-server and the entry point${settings.entryPoint === "nginx" ? " (nginx)" : ""}${nats === undefined ? "" : `, on ${NATS_SERVERS} NATS servers (${nats.version})`} …`,
+        ? "starting the game node, auth-server and the gateway in one process …"
+        : `starting ${nodes} game nodes, auth-server and the gateway${settings.entryPoint === "nginx" ? " (nginx)" : ""}${nats === undefined ? "" : `, on ${NATS_SERVERS} NATS servers (${nats.version})`} …`,
     );
     if (machine !== undefined || readMemberKey(folder.path) !== undefined) keeper.start(jobs);
     await (isProposal

@@ -6,7 +6,7 @@ export const START_VARIABLES: Variables = [
   [
     "PORT",
     String(DEFAULT_PORT),
-    "port of the entry point. auth-server has `PORT+1`, `quorumbook cluster` uses `PORT+2`, and Caddy's probe `PORT+3`. Node i has HTTP on `PORT+10+i` and Raft on `PORT+20+i`",
+    "port of the gateway. auth-server has `PORT+1`, `quorumbook cluster` uses `PORT+2`, and Caddy's probe `PORT+3`. Node i has HTTP on `PORT+10+i` and Raft on `PORT+20+i`",
   ],
   ["QUORUMBOOK_DATA", DEFAULT_DATA, "folder of all data"],
   [
@@ -37,7 +37,7 @@ export const START_VARIABLES: Variables = [
   [
     "QUORUMBOOK_IN_CLUSTER",
     "",
-    "`1`: no new book is begun with these settings; `init --cluster` and `join` write it",
+    "`1`: never create a new book with these settings; `init --cluster` and `join` write it",
   ],
   [
     "QUORUMBOOK_ADDRESS",
@@ -52,12 +52,12 @@ export const START_VARIABLES: Variables = [
   [
     "QUORUMBOOK_JOIN_SECRET",
     "",
-    "32 or more random characters, with which those machines join. It ends when you remove a machine",
+    "32 or more random characters, with which those machines join. It is revoked when you remove a machine",
   ],
   [
     "QUORUMBOOK_KEEP_CONTAINER",
     "",
-    "`1`: with damaged files or a wrong setting, `start` waits instead of exiting, so that you can [enter its container](docs/operate/containers.md#a-container-that-does-not-start)",
+    "`1`: with corrupt files or a wrong setting, `start` waits instead of exiting, so that you can [enter its container](docs/operate/containers.md#a-container-that-does-not-start)",
   ],
   SHARED_VARIABLES.bankroll,
   SHARED_VARIABLES.fund,

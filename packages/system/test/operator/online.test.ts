@@ -88,9 +88,7 @@ describe("a command on a running cluster", () => {
       [remove]: () => ({ body: THREE_NODES }),
     });
     const words = ["members", "remove", "node3", "--url", node.url];
-    expect(String((await runProgram(words, OPERATOR)).error)).toContain(
-      "set QUORUMBOOK_URL to the entry point",
-    );
+    expect(String((await runProgram(words, OPERATOR)).error)).toContain("set QUORUMBOOK_URL to the gateway");
     expect((await runProgram(words, { ...OPERATOR, QUORUMBOOK_URL: entry.url })).error).toBeUndefined();
     expect(entry.asked.map(({ route }) => route)).toEqual([LOGIN]);
     expect(node.asked.at(-1)).toMatchObject({ route: remove, token: "a.b.c" });
@@ -346,7 +344,7 @@ describe("quorumbook archive", () => {
   it("forgets only with --yes, and says what went and what stayed", async () => {
     const { run, sent } = await archive();
     const line = "forget --before 2024-01-01 --reason Old";
-    expect((await run(`${line} --dry-run`)).out).toContain("for good: segments 2–3 with 20 bets");
+    expect((await run(`${line} --dry-run`)).out).toContain("permanently: segments 2–3 with 20 bets");
     expect(String((await run(line)).error)).toContain("add --yes");
     expect((await run("forget --before 2020-01-01 --reason Old --yes")).out).toContain("Nothing was changed");
     expect(sent()).toEqual([]);

@@ -12,7 +12,7 @@ const BUCKET_READ_MS = 300_000;
 const RETRY_MS = 1_000;
 
 const FAULTS = {
-  gone: "The store of the backup lacks what this book has written there",
+  gone: "The backup storage lacks what this book has written there",
   elsewhere: "This node has another QUORUMBOOK_BACKUP_URL than the one that the book uses",
 };
 

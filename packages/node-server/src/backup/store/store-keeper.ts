@@ -45,7 +45,7 @@ export class StoreKeeper {
   #tries = new Map<string, { count: number; nextAt: number }>();
   readonly job: Job = {
     name: "backup-store",
-    purpose: "keep track of the backup's store",
+    purpose: "keep track of the backup storage",
     subject: "backup",
     everyMs: 250,
     retryMs: 1_000,

@@ -102,7 +102,7 @@ export const LimitsAnswer = closed({
   ...limitFields,
   waitsForReturn: Type.Optional(
     Type.Literal(true, {
-      description: "The break holds beyond `excludedUntil`, until the customer confirms",
+      description: "The exclusion holds beyond `excludedUntil`, until the customer confirms",
     }),
   ),
   pending: Type.Optional(

@@ -22,7 +22,7 @@ export const ARCHIVE_ROUTES = {
     exported: "book_exported",
   },
   "POST /api/admin/archive/forget": {
-    summary: "Deletes the segments that end before a time, on all nodes and for good",
+    summary: "Deletes the segments that end before a time, permanently and on all nodes",
     body: ForgetBody,
     answer: ArchiveAnswer,
     access: "admin",

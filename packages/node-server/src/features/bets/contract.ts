@@ -68,12 +68,12 @@ export const BET_ROUTES = {
     expensive: "cashOut",
   },
   "POST /api/bets/:id/cash-out": {
-    summary: "Sells your bet or a part of it; with wait it may wait in play (202)",
+    summary: "Cashes out your bet or a part of it; with wait it may wait in play (202)",
     description:
       "`price` is the one that the bettor saw, and `accept` says which current price will do: `exact` (the " +
       "default), `better`, or `any`, however low. The book reports the first refusal that applies: " +
       "`bet_not_found`, `bet_closed`, `part_not_offered`, `betting_closed`, `no_cash_out`, " +
-      "`price_changed`, `too_many_waiting`. Where bets wait, a sale without `wait` gets `no_cash_out`.",
+      "`price_changed`, `too_many_waiting`. Where bets wait, a cash-out without `wait` gets `no_cash_out`.",
     params: IdParams,
     body: CashOutBody,
     waiting: WaitingSaleAnswer,
@@ -85,7 +85,7 @@ export const BET_ROUTES = {
     expensive: "cashOut",
   },
   "POST /api/admin/bets/:id/void": {
-    summary: "Voids one bet, also a sold one; with odds, takes its stake again at these",
+    summary: "Voids one bet, also a cashed-out one; with odds, takes its stake again at these",
     params: IdParams,
     body: VoidBetBody,
     answer: BetDetailAnswer,
@@ -96,10 +96,10 @@ export const BET_ROUTES = {
     secondPerson: "void",
   },
   "POST /api/admin/bets/:id/void-sale": {
-    summary: "Takes the price of a sold bet back, so that the bet stands again",
+    summary: "Takes the price of a cashed-out bet back, so that the bet stands again",
     description:
       "The statement shows an `adjustment`, and the bet lists it in `corrections`. Refusals come in this " +
-      "order: `bet_not_found`, `no_cash_out` if it is not sold, `drawn_game`, `margin_exceeded`. With " +
+      "order: `bet_not_found`, `no_cash_out` if it is not cashed out, `drawn_game`, `margin_exceeded`. With " +
       "`force`, the game may then lose more than its limit.",
     params: IdParams,
     body: VoidSaleBody,

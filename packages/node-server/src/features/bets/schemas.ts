@@ -57,7 +57,7 @@ export const VoidSaleBody = closed({
 export const PartToSell = Type.Optional(
   Type.With(Amount, {
     description:
-      "Only this much of the stake, which for a multiple is that of each line. By default, all that is left",
+      "Only this much of the stake, which for an accumulator is that of each line. By default, all that is left",
   }),
 );
 export const CashOutQuery = closed({ stake: PartToSell, consistency: Consistency });
@@ -82,7 +82,7 @@ export const CashOutBody = closed({
   accept: Type.Optional(AcceptPolicy),
   stake: PartToSell,
   wait: Type.Optional(
-    Type.Boolean({ description: "Where bets wait, the sale waits too, instead of being refused" }),
+    Type.Boolean({ description: "Where bets wait, the cash-out waits too, instead of being refused" }),
   ),
 });
 export const PlacedByKey = Type.Optional(

@@ -23,7 +23,7 @@ export const CHECK_ROUTES = {
   "POST /api/cluster/clock": {
     summary: "Says what time it is. Each node whose clock has jumped to that time takes it",
     description:
-      "A node takes its new time if that is within a minute of `now`. The answer is that of the check.",
+      "A node takes its new time if that is within a minute of `now`. The response is that of the check.",
     body: closed({ now: Time }),
     answer: CheckAnswer,
     access: "operator",

@@ -226,7 +226,7 @@ function ofBackup({ cluster: { leader, nodes }, machines, hasRealMoney }: Observ
     gone !== "" &&
       itemOf(
         "store-gone",
-        `On ${gone}, the store of the backup lacks what the book has written there. It gets no copy, and payouts wait.`,
+        `On ${gone}, the backup storage lacks what the book has written there. It gets no copy, and payouts wait.`,
         "Mount the disk that QUORUMBOOK_BACKUP_URL names, or bring the files back there. If they are lost, and no other site runs this book, run quorumbook accept-store on a server.",
       ),
     elsewhere !== "" &&
@@ -247,7 +247,7 @@ function ofBackup({ cluster: { leader, nodes }, machines, hasRealMoney }: Observ
       itemOf(
         "backup-fails",
         `The continuous backup ${failing ? "fails" : "is behind"}.${old.join("")}`,
-        `If the database or the store has a problem above, mend that first. Otherwise make sure that the store in QUORUMBOOK_BACKUP_URL has room, and that ${leader} can write there and read the accounts. There, quorumbook logs shows the error. The backup then catches up by itself.`,
+        `If the database or the backup storage has a problem above, fix that first. Otherwise make sure that the store in QUORUMBOOK_BACKUP_URL has room, and that ${leader} can write there and read the accounts. There, quorumbook logs shows the error. The backup then catches up by itself.`,
       ),
     ageMs === undefined &&
       lacking.length === 0 &&
@@ -258,14 +258,14 @@ function ofBackup({ cluster: { leader, nodes }, machines, hasRealMoney }: Observ
       old.length === 0 &&
       itemOf(
         "backup-unchecked",
-        `The store of the backup has not confirmed a whole copy for ${spanOf(ageMs.book)}.`,
+        `The backup storage has not confirmed a whole copy for ${spanOf(ageMs.book)}.`,
         "A large copy takes a while. If this lasts, make sure that the store answers.",
       ),
     signFailure !== undefined &&
       !failing &&
       itemOf(
         "no-sign-of-life",
-        `The book cannot write its sign of life, so a restore would take it for dead: ${signFailure}.`,
+        `The book cannot write its heartbeat, so a restore would take it for dead: ${signFailure}.`,
         "Repair the store. If it limits the versions of an object, let it delete old versions.",
       ),
   ];

@@ -36,7 +36,7 @@ export function noLeader({ cluster, members = [], sighting = { is: "hidden" } }:
   });
   if (sighting.is === "alive")
     return itemWith(
-      "This machine is cut off, and finds no leader. The book lives: it still writes its signs of life to the backup.",
+      "This machine is cut off, and finds no leader. The cluster is running: it still writes its heartbeats to the backup.",
       "Repair the network between this machine and the others, and change nothing else here. It then catches up by itself. For the state of the book, run quorumbook check on another machine.",
       "Customers can bet at the other machines.",
     );
@@ -49,12 +49,12 @@ export function noLeader({ cluster, members = [], sighting = { is: "hidden" } }:
   if (sighting.is === "watched" && !isDown)
     return itemWith(
       text,
-      `${START} This machine watches the backup for signs that the others go on without it. Look again in ${spanOf(sighting.leftMs + 3_000)}.`,
+      `${START} This machine watches the backup for signs that the others are running without it. Look again in ${spanOf(sighting.leftMs + 3_000)}.`,
     );
   const doubt =
     text === DOWN
       ? ""
-      : " This machine cannot see whether the others go on, so run quorumbook check there first.";
+      : " This machine cannot see whether the others are running, so run quorumbook check there first.";
   const remedy = `${START}${doubt} No member can be replaced without a leader. Only if their disks are lost for good, recover the book, which gives up the bets that only they had.`;
   if (!hasJoinedMachines(members)) return itemWith(text, `${remedy} See quorumbook recover --help.`);
   const survivors = members.filter(({ nodeId }) => left.includes(nodeId));

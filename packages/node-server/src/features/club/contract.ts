@@ -105,8 +105,8 @@ export const SEASON_ROUTES = {
     ...ownRead,
     summary: "Who picked what, once the match has begun and the market is closed",
     description:
-      "It needs play money and the rule `showPicks`. It lists the newest 200 singles and 200 multiples, " +
-      "and no leg of an archived multiple. Only a single shows its stake, payout and status.",
+      "It needs play money and the rule `showPicks`. It lists the newest 200 singles and 200 accumulators, " +
+      "and no leg of an archived accumulator. Only a single shows its stake, payout and status.",
     params: IdParams,
     query: ReadQuery,
     answer: closed({ items: Type.Array(PickAnswer) }),
@@ -115,7 +115,7 @@ export const SEASON_ROUTES = {
     ...ownRead,
     summary: "What you won and lost since a time, your rank, and the matches that lack your bet",
     description:
-      "It needs the rule `table`. `decided` counts your newest 200 singles and 200 multiples. `members` is " +
+      "It needs the rule `table`. `decided` counts your newest 200 singles and 200 accumulators. `members` is " +
       "the number of ranked members.",
     query: closed({ since: Type.Optional(Time), consistency: Consistency }),
     answer: VisitAnswer,
@@ -132,7 +132,7 @@ export const SEASON_ROUTES = {
   "POST /api/admin/seasons": {
     summary: "Starts a season, in which all balances begin level",
     description:
-      "A repeat with the same `season` changes nothing. No bet may be open. `voidOpen` voids up to " +
+      "A retry with the same `season` changes nothing. No bet may be open. `voidOpen` voids up to " +
       "4 000 first; with more, send the request again. One log entry levels 1 024 accounts. Until all " +
       "are done, a bet gets `season_changing`.",
     body: closed({

@@ -17,7 +17,7 @@ import {
 } from "./schemas.ts";
 
 const CHANGE =
-  "Any node takes the request, and answers when the change is committed. An `Idempotency-Key` has no " +
+  "Any node takes the request, and responds when the change is committed. An `Idempotency-Key` has no " +
   "effect: after `outcome_unknown`, look at the cluster.";
 
 const operator = { access: "operator", scopes: [] } as const;
@@ -29,7 +29,7 @@ export const CLUSTER_ROUTES = {
     summary: "The cluster; with the header Book-Details, also releases, versions and the backup's age",
     description:
       "It names the leader, and each node's progress and digest. With the header `Book-Details: 1`, " +
-      "every answer that shows the cluster adds `bookVersion` and `archiveFiles`. Each node then has " +
+      "every response that shows the cluster adds `bookVersion` and `archiveFiles`. Each node then has " +
       "`release`, `bookVersionMax`, `filesMissing`, `streamUncut`, `objectStore` and `backup`. While " +
       "they apply, it also has `ended`, `store`, `storeHold`, `signFailure`, `holdLiftedUntil`, `haltedAt`, " +
       "`takeoverWaitedOut`, `trial` and `customersWithoutUser`, and the cluster has `accountsOnOneMachine`.",
@@ -76,7 +76,7 @@ export const CLUSTER_ROUTES = {
     answer: ClusterAnswer,
   },
   "GET /api/cluster/halt": {
-    summary: "The entry that the answering node cannot apply, and why it is not set aside yet; or null",
+    summary: "The entry that the answering node cannot apply, and why it is not quarantined yet; or null",
     query: ReadQuery,
     answer: HaltAnswer,
     access: "operator",
@@ -94,13 +94,13 @@ export const CLUSTER_ROUTES = {
   },
   "POST /api/cluster/snapshot": {
     ...change,
-    summary: "Takes a snapshot on the answering node; answers once it is durable",
+    summary: "Takes a snapshot on the answering node; responds once it is durable",
     body: EmptyBody,
     answer: SnapshotAnswer,
   },
   "POST /api/admin/payout-hold/lift": {
     summary:
-      "Offers payouts for a while, although the store of the backup cannot tell whether this book has ended",
+      "Offers payouts for a while, although the backup storage cannot tell whether this book has ended",
     description:
       "The book's audit log does not record it. A trial restore and a book that is known to have ended get " +
       "`forbidden`. docs/operate/disaster-recovery.md explains the hold.",

@@ -18,7 +18,7 @@ export const FIRST_READ_ROUTES = {
   "GET /api/first-screen": {
     summary: "The rules, the outline of the offer, and the matches and games that a list begins with",
     description:
-      "`rules` is the answer of `GET /api/rules`, and `offer` that of `GET /api/offer`. `fixtures` has the " +
+      "`rules` is the response of `GET /api/rules`, and `offer` that of `GET /api/offer`. `fixtures` has the " +
       "first 40 matches of a list that is grouped by day, sport and competition. `games` has the first " +
       "page of `GET /api/games?standalone=true&limit=200` for each of two statuses.",
     query: closed({
@@ -40,7 +40,7 @@ export const FIRST_READ_ROUTES = {
   "GET /api/account": {
     summary: "Own balance, limits and newest bets",
     description:
-      "The fields are the answers of `GET /api/balance`, `GET /api/limits?remaining=true`, " +
+      "The fields are the responses of `GET /api/balance`, `GET /api/limits?remaining=true`, " +
       "`GET /api/bets` and `GET /api/multiples`. In a book that archives early, these two pages may end " +
       "after the last two days. Then `open` has the first pages of both with `status=open`.",
     query: ReadQuery,

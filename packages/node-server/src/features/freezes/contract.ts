@@ -18,7 +18,7 @@ const FrozenSubject = closed({
 export const FreezeAnswer = closed({
   id: Id,
   at: Time,
-  command: Type.String({ description: "The type of the command that was set aside" }),
+  command: Type.String({ description: "The type of the command that was quarantined" }),
   by: UserId,
   subjects: Type.Array(FrozenSubject),
   text: Type.String({ description: "What happened and what has stopped, for a person" }),
@@ -36,7 +36,7 @@ export const FREEZE_ROUTES = {
     staff: ["trader", "cashier"],
   },
   "POST /api/admin/freezes/:id/unfreeze": {
-    summary: "Releases a freeze, after an upgrade has mended the bug",
+    summary: "Releases a freeze, after an upgrade has fixed the bug",
     description:
       "The entry stays refused. Work that was passed by is done, and the markets of a released match are " +
       "suspended. `changed` is false if there is no such freeze.",

@@ -35,7 +35,7 @@ export function judgeFreezes(book: Book, moneyFault: string | undefined): Item[]
       itemOf(
         "freeze",
         text,
-        `Send the maintainers the file from quorumbook bug-report ${id}. After an upgrade has mended the bug, run quorumbook unfreeze ${id} --reason TEXT.`,
+        `Send the maintainers the file from quorumbook bug-report ${id}. After an upgrade has fixed the bug, run quorumbook unfreeze ${id} --reason TEXT.`,
         id,
       ),
     );

@@ -11,9 +11,13 @@ export const multipleRuleFields = {
 export const MultiplesTotals = closed({
   fund: Type.With(Balance, { description: "It is part of `escrow`" }),
   reserved: Count,
-  free: Type.With(Balance, { description: "The fund less its reserve. Below 0, new multiples are refused" }),
+  free: Type.With(Balance, {
+    description: "The fund less its reserve. Below 0, new accumulators are refused",
+  }),
   open: Count,
   staked: Count,
   paid: Count,
-  pending: Type.With(Count, { description: "Results are paid after their answer. At 0, all have been paid" }),
+  pending: Type.With(Count, {
+    description: "Results are paid after their response. At 0, all have been paid",
+  }),
 });

@@ -67,10 +67,12 @@ export const openingRuleFields = {
     Type.Integer({ minimum: 0, maximum: 5_000, description: "The overround of prices from feeds and files" }),
   ),
   linkAccounts: Type.Optional(
-    Type.Boolean({ description: "Breaks and limits hold for all accounts of a person" }),
+    Type.Boolean({ description: "Exclusions and limits hold for all accounts of a person" }),
   ),
   confirmLoosening: Type.Optional(
-    Type.Boolean({ description: "Looser limits and the end of a long break wait for the customer's word" }),
+    Type.Boolean({
+      description: "Looser limits and the end of a long break need the customer's confirmation",
+    }),
   ),
   promptLimits: Type.Optional(
     Type.Boolean({ description: "Customers are offered a first limit, and reminded of their net deposits" }),
@@ -88,7 +90,7 @@ export const openingRuleFields = {
     }),
   ),
   holdSaleGains: Type.Optional(
-    Type.Boolean({ description: "A sale's gain is withdrawn only after its results, or after 24 hours" }),
+    Type.Boolean({ description: "A cash-out's gain is withdrawn only after its results, or after 24 hours" }),
   ),
   pendingMoney: Type.Optional(
     Type.Boolean({
@@ -119,7 +121,7 @@ const ProfitLimits = closed({
 const SaleCut = Type.Integer({
   minimum: 0,
   maximum: 5_000,
-  description: "What a sale at quoted odds pays less than the bet is worth",
+  description: "What a cash-out at quoted odds pays less than the bet is worth",
 });
 
 const lag = (description: string) => Type.Integer({ minimum: 0, maximum: 300_000, description });
@@ -147,7 +149,7 @@ const ruleFields = {
   inPlay: Type.Optional(
     Type.Union([Type.Partial(InPlayRules, { additionalProperties: false }), Type.Null()], {
       description:
-        "Bets in play wait out these lags. The defaults are 90000 and 10000, and null ends the rule",
+        "Bets in play wait out these lags. The defaults are 90000 and 10000, and null turns the rule off",
     }),
   ),
   points: Type.Optional(
@@ -158,12 +160,13 @@ const ruleFields = {
   ),
   reviewProfit: Type.Optional(
     Type.Union([Type.Partial(ProfitLimits, { additionalProperties: false }), Type.Null()], {
-      description: "With a cashier, a withdrawal of more profit waits for a review. Null ends the rule",
+      description: "With a cashier, a withdrawal of more profit waits for a review. Null turns the rule off",
     }),
   ),
   risk: Type.Optional(
     Type.Union([Type.Partial(closed(riskRuleFields), { additionalProperties: false }), Type.Null()], {
-      description: "Limits by match and by person. What is left out has its default, and null ends the rule",
+      description:
+        "Limits by match and by person. What is left out has its default, and null turns the rule off",
     }),
   ),
 };

@@ -69,7 +69,7 @@ export const MONTH_ROUTES = {
     summary: "A month's close: opening balances, movements and closing balances",
     description:
       "It changes nothing. By default, the month follows the rule `timeZone`. Pass the `timeZone` and `index` of an " +
-      "earlier close to get that again. The answer is `archive_forgotten` if the month needs records that were deleted.",
+      "earlier close to get that again. The response is `archive_forgotten` if the month needs records that were deleted.",
     query: closed({
       timeZone: Type.Optional(TimeZone),
       index: Type.Optional(Index),
@@ -130,7 +130,7 @@ export const MONTH_ROUTES = {
           placedAt: Time,
           picks: Type.String({ description: "Market, outcome and odds of each leg, such as 12/opt1 @ 2.5" }),
           status: Type.Enum(["open", "won", "lost", "void", "cashedOut", "settled"], {
-            description: "A multiple is open or settled",
+            description: "An accumulator is open or settled",
           }),
           stake: Count,
           openStake: Balance,

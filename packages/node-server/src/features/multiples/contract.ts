@@ -47,7 +47,7 @@ export const MULTIPLE_ROUTES = {
       "one, and `leg` names the first leg that fails, from 0. `odds_changed` adds all `legs` with their " +
       "current odds. The cost counts for limits, the balance and the rule `stakeMin`, and must be below " +
       "the potential payout. The node prices a builder from the markets of its match. If one of these " +
-      "changes before the book takes the builder, the answer is `odds_changed` with null odds, whatever " +
+      "changes before the book takes the builder, the response is `odds_changed` with null odds, whatever " +
       "`accept` says. Each builder counts against the rate limit of cash-outs.",
     body: MultipleBody,
     answer: MultipleBookedAnswer,
@@ -57,7 +57,7 @@ export const MULTIPLE_ROUTES = {
   "POST /api/multiples/preview": {
     summary: "The current odds, lines and cap of a slip",
     description:
-      "With a stake, the answer adds `cost` and `potentialPayout`. A preview counts against the rate " +
+      "With a stake, the response adds `cost` and `potentialPayout`. A preview counts against the rate " +
       "limit of cash-outs, once for each builder if it has several.",
     query: ReadQuery,
     body: SlipBody,
@@ -68,29 +68,29 @@ export const MULTIPLE_ROUTES = {
     expensive: "cashOut",
   },
   "GET /api/multiples": {
-    summary: "Own multiples, newest first",
+    summary: "Your accumulators, newest first",
     query: closed(listFields),
     answer: pageOf(MultipleAnswer),
     access: "user",
     scopes: ["bets", "read"],
   },
-  "GET /api/multiples/:id": { ...ownRead, summary: "An own multiple", answer: MultipleAnswer },
+  "GET /api/multiples/:id": { ...ownRead, summary: "One of your accumulators", answer: MultipleAnswer },
   "GET /api/multiples/:id/receipt": {
     ...ownRead,
-    summary: "Proof that an own multiple is in the history",
+    summary: "Proof that your accumulator is in the history",
     answer: ReceiptAnswer,
     expensive: "proofs",
   },
   "GET /api/multiples/:id/cash-out": {
     ...ownRead,
-    summary: "The cash-out price of your multiple, or of a part of it",
+    summary: "The cash-out price of your accumulator, or of a part of it",
     query: CashOutQuery,
     answer: closed({ price: Count, inParts: InParts }),
     expensive: "cashOut",
   },
   "POST /api/multiples/:id/cash-out": {
     ...ownWrite,
-    summary: "Sells your multiple, or a part of it",
+    summary: "Cashes out your accumulator, or a part of it",
     description:
       "Refusals come in this order: `bet_not_found`, `bet_closed`, `part_not_offered`, `betting_closed` for " +
       "the game of an open leg, `no_cash_out`, `price_changed`.",
@@ -107,7 +107,7 @@ export const MULTIPLE_ROUTES = {
     expensive: "cashOut",
   },
   "GET /api/admin/multiples": {
-    summary: "The multiples of all customers, newest first",
+    summary: "The accumulators of all customers, newest first",
     query: closed({ userId: Type.Optional(UserId), gameId: Type.Optional(Id), ...listFields }),
     answer: pageOf(CustomerMultipleAnswer),
     access: "admin",
@@ -123,7 +123,7 @@ export const MULTIPLE_ROUTES = {
     staff: ["trader"],
   },
   "GET /api/admin/multiples/:id": {
-    summary: "One multiple of any customer",
+    summary: "One accumulator of any customer",
     description: "An open one has `cashOut`: its `price`, or null and the `code` of the refusal.",
     params: IdParams,
     query: ReadQuery,
@@ -133,7 +133,7 @@ export const MULTIPLE_ROUTES = {
     staff: ["trader", "support"],
   },
   "GET /api/admin/multiples/:id/receipt": {
-    summary: "The receipt of any customer's multiple",
+    summary: "The receipt of any customer's accumulator",
     params: IdParams,
     query: ReadQuery,
     answer: ReceiptAnswer,
@@ -156,9 +156,9 @@ export const MULTIPLE_ROUTES = {
   },
   "POST /api/admin/multiples/:id/void": {
     ...adminWrite,
-    summary: "Voids a multiple, also after its end or its sale",
+    summary: "Voids an accumulator, also after its end or its cash-out",
     description:
-      "Its payout becomes its cost. If the fund would then have less than it reserves, the answer is " +
+      "Its payout becomes its cost. If the fund would then have less than it reserves, the response is " +
       "`margin_exceeded`, unless you send `force`.",
     params: IdParams,
     body: closed({ reason: Text, publicReason: Type.Optional(Text), force: Type.Optional(Type.Boolean()) }),
@@ -167,7 +167,7 @@ export const MULTIPLE_ROUTES = {
   },
   "POST /api/admin/multiples/:id/void-sale": {
     ...adminWrite,
-    summary: "Takes the price of a sold multiple back, so that the multiple stands again",
+    summary: "Takes the price of a cashed-out accumulator back, so that the accumulator stands again",
     description:
       "Refusals come in this order: `bet_not_found`, `bet_closed` if it is final, `no_cash_out` if it is " +
       "not sold, `margin_exceeded`. With `force`, the fund may then have less than it reserves.",
@@ -178,7 +178,7 @@ export const MULTIPLE_ROUTES = {
   },
   "POST /api/admin/multiples/fund": {
     ...adminWrite,
-    summary: "Moves house money into the fund of multiples; a negative amount moves it back",
+    summary: "Moves house money into the fund of accumulators; a negative amount moves it back",
     description:
       "Taking out more than the fund has `free` gets `margin_exceeded`. Adding more than the house has " +
       "gets `house_underfunded`.",

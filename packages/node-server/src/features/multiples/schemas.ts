@@ -98,7 +98,7 @@ export const CustomerMultipleAnswer = closed({ ...multipleFields, userId: UserId
 export const MultipleBookedAnswer = closed({ multiple: MultipleAnswer, balance: Balance, seq: Count });
 
 export const MultiplesExposureAnswer = closed({
-  staked: Type.Optional(Type.With(Count, { description: "What the open multiples have cost" })),
+  staked: Type.Optional(Type.With(Count, { description: "What the open accumulators have cost" })),
   worst: Type.Optional(
     Type.With(Balance, { description: "`staked` less the reserve: the least that the house wins" }),
   ),

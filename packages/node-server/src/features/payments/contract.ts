@@ -105,7 +105,7 @@ export const PAYMENT_ROUTES = {
       "another payment, user, kind or amount gets `reference_used`. The route takes a requested payment, " +
       "or for 30 days a deposit that has failed or was cancelled. Any other payment gets `payment_closed`. " +
       "A deposit is confirmed for the `amount` that came, but a withdrawal's amount cannot change. A " +
-      "deposit has `breach` if a limit, a break or a missing verification would have refused it. With two " +
+      "deposit has `breach` if a limit, an exclusion or a missing verification would have refused it. With two " +
       "admins, the role `cashier` always needs an approval for it, and a cashier's key never does.",
     params: IdParams,
     body: closed({ reference: Reference, amount: Type.Optional(Amount) }),

@@ -7,7 +7,7 @@ import { LimitsAnswer, NetDeposits } from "../accounts/schemas.ts";
 import { UserParams } from "../customers/schemas.ts";
 
 export const BreakAnswer = closed({
-  userId: Type.With(UserId, { description: "The break was set on this account" }),
+  userId: Type.With(UserId, { description: "The exclusion was set on this account" }),
   by: Type.Enum(["own", "staff", "register"]),
   since: Type.Optional(Time),
   until: Time,
@@ -27,25 +27,27 @@ const byTwo = { ...ofUser, scopes: [], staff: [], key: "optional", secondPerson:
 export const PERSON_ROUTES = {
   "GET /api/admin/users/:id/person": {
     ...ofUser,
-    summary: "A customer's other accounts, and the breaks of all of them",
+    summary: "A customer's other accounts, and the exclusions of all of them",
     query: ReadQuery,
     scopes: ["read", "breaks"],
     staff: ["support"],
   },
   "POST /api/admin/users/:id/break": {
     ...byOne,
-    summary: "Sets or lengthens a break; that of a key counts as a register's",
+    summary: "Sets or lengthens an exclusion; that of a key counts as a register's",
     description: "An earlier end than the present one changes nothing.",
     body: closed({ until: Time, reason: Text }),
     scopes: ["breaks"],
   },
   "POST /api/admin/users/:id/lift-break": {
     ...byTwo,
-    summary: "Lifts a break that staff or a register set by mistake",
+    summary: "Lifts an exclusion that staff or a register set by mistake",
     body: closed({
       by: Type.Enum(["staff", "register"]),
-      until: Type.With(Time, { description: "The end that the break has now" }),
-      keepUntil: Type.Optional(Type.With(Time, { description: "The break is only shortened to this time" })),
+      until: Type.With(Time, { description: "The end that the exclusion has now" }),
+      keepUntil: Type.Optional(
+        Type.With(Time, { description: "The exclusion is only shortened to this time" }),
+      ),
       reason: Text,
     }),
     waits: "aDay",
@@ -76,7 +78,7 @@ export const PERSON_ROUTES = {
     waits: "aDay",
   },
   "POST /api/limits/confirm": {
-    summary: "Confirms looser limits, the return from a long break, or a review",
+    summary: "Confirms looser limits, the return from a long exclusion, or a review",
     description:
       "`GET /api/limits` shows what waits. Send `limits` for `pending.needsConfirmation`, once the 24 " +
       "hours are over. Send `return` for `waitsForReturn`, once `excludedUntil` has passed. Send `review` " +

@@ -43,11 +43,11 @@ const Position = closed({
   userId: UserId,
   gameId: Id,
   outcome: OutcomeKey,
-  stake: Type.With(Count, { description: "A multiple shows its whole cost, and the odds of its leg" }),
+  stake: Type.With(Count, { description: "An accumulator shows its whole cost, and the odds of its leg" }),
   odds: Odds,
   betId: Type.Optional(Id),
   multipleId: Type.Optional(Id),
-  price: Type.Optional(Type.With(Count, { description: "The price of a sale" })),
+  price: Type.Optional(Type.With(Count, { description: "The price of a cash-out" })),
 });
 
 const countOf = (description: string) => Type.Optional(Type.With(Count, { description }));
@@ -55,9 +55,9 @@ const countOf = (description: string) => Type.Optional(Type.With(Count, { descri
 export const VoidedBetsAnswer = closed({
   voided: Type.With(Count, { description: "Singles, whose stakes add up to refunded" }),
   refunded: Count,
-  legs: countOf("Legs of multiples; absent for 0"),
+  legs: countOf("Legs of accumulators; absent for 0"),
   waiting: countOf("Waiting requests; absent for 0"),
-  sales: countOf("Sales; absent for 0"),
+  sales: countOf("Cash-outs; absent for 0"),
   hasMore: Type.Optional(
     Type.Literal(true, {
       description: "Only in a dry run with inSlices: this is the first slice, and more follow",

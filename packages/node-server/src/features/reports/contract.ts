@@ -14,7 +14,7 @@ const LargeWin = closed({
   about: Type.String(),
   stake: Count,
   payout: Count,
-  status: Type.String({ description: "won, or cashedOut for a sale" }),
+  status: Type.String({ description: "won, or cashedOut for a cash-out" }),
 });
 export type LargeWin = Type.Static<typeof LargeWin>;
 
@@ -33,13 +33,13 @@ const read = { access: "admin", scopes: ["read"], staff: ["support"] } as const;
 export const CUSTOMER_REPORT_ROUTES = {
   "GET /api/admin/reports/breaks": {
     ...read,
-    summary: "The breaks that hold now, oldest account first",
+    summary: "The exclusions that hold now, oldest account first",
     query: closed({ cursor: paging.cursor, consistency: Consistency }),
     answer: pageOf(BreakAnswer),
   },
   "GET /api/admin/reports/large-wins": {
     ...read,
-    summary: "Singles or multiples that have paid much more than their stake, newest first",
+    summary: "Singles or accumulators that have paid much more than their stake, newest first",
     description:
       "Cash-outs count too. A request reads 50 000 rows at most, so a page can be empty before the end.",
     query: closed({

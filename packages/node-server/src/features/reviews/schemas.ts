@@ -20,7 +20,7 @@ const Win = closed({
   question: Type.String(),
   label: Type.String(),
   stake: Count,
-  profit: money("That of the whole bet. A multiple is listed with each of its picks"),
+  profit: money("That of the whole bet. An accumulator is listed with each of its picks"),
   isCashedOut: Type.Boolean(),
   odds: Odds,
   farAbove: Type.Optional(

@@ -16,7 +16,7 @@ export type Hit = Type.Static<typeof Hit>;
 
 export const SEARCH_ROUTES = {
   "GET /api/admin/search": {
-    summary: "Each bet, multiple and payment that a number or a reference can mean",
+    summary: "Each bet, accumulator and payment that a number or a reference can mean",
     description:
       "`q` is a bare number, a text such as `single 12`, `M12`, `payment 12`, `bet 12` or `receipt 12`, or " +
       "a payment's reference, pay reference or lasting id.",

@@ -25,10 +25,12 @@ export const START_ROUTES = {
       previewHash: Type.Optional(PreviewHash),
     }),
     answer: closed({
-      voided: Type.With(Count, { description: "Singles, legs and sales that came after the start" }),
+      voided: Type.With(Count, { description: "Singles, legs and cash-outs that came after the start" }),
       restored: Type.With(Count, { description: "Singles and legs that stand again" }),
       sales: Type.Optional(
-        Type.With(Count, { description: "Only in a dry run without hasMore: the sales that it would undo" }),
+        Type.With(Count, {
+          description: "Only in a dry run without hasMore: the cash-outs that it would undo",
+        }),
       ),
       picks: Type.Optional(
         Type.With(Count, { description: "Only in a dry run: the members whose pick or joker it may change" }),

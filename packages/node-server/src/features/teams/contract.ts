@@ -75,7 +75,7 @@ export const TEAM_ROUTES = {
   "POST /api/teams/:id/part": {
     ...ofTeam,
     summary:
-      "Makes an alias, or the team's matches in one competition, a team of its own, and answers with it",
+      "Makes an alias, or the team's matches in one competition, a team of its own, and responds with it",
     description: "Send the alias as `name`, or the `competitionId`.",
     body: closed({ name: Type.Optional(Text), competitionId: Type.Optional(Id), reason: Text }),
     secondPerson: "ifRisky",

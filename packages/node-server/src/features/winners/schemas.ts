@@ -18,7 +18,7 @@ export const stakeTermFields = { stakeMax: Type.Optional(AmountOrZero), shareBp:
 const Winner = closed({
   userId: Type.With(UserId, { description: "The person's oldest account" }),
   linked: Type.Array(UserId, { description: "The person's other accounts" }),
-  picks: Type.With(Count, { description: "Singles, and legs of multiples" }),
+  picks: Type.With(Count, { description: "Singles, and legs of accumulators" }),
   matches: Count,
   staked: Count,
   profit: Type.With(Balance, { description: "What the bets that have ended paid beyond their stakes" }),
@@ -41,7 +41,7 @@ const JudgedPick = closed({
   question: Type.String(),
   label: Type.String(),
   placedAt: Time,
-  stake: Type.With(Count, { description: "The legs of a multiple share its cost equally" }),
+  stake: Type.With(Count, { description: "The legs of an accumulator share its cost equally" }),
   odds: Type.Number({ description: "Decimal odds" }),
   closingOdds: OddsOrNull,
   beforeMove: Type.Boolean(),

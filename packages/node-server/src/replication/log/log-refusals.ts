@@ -25,7 +25,7 @@ export const LOG_REFUSALS: Record<LogErrorCode, Refusal> = {
   },
   outcome_unknown: {
     code: "outcome_unknown",
-    detail: "The request may or may not take effect. Repeat it with the same Idempotency-Key to find out.",
+    detail: "The request may or may not take effect. Retry with the same Idempotency-Key to find out.",
     retryAfter: 1,
   },
   membership_invalid: {

@@ -22,7 +22,7 @@ const command = () =>
       "after",
       `
 The token works once, and only while this member runs. Whoever uses it gets all secrets of the cluster.
-A rotation of the secrets ends it, and so does the removal of a machine.`,
+Rotating the secrets or removing a machine revokes it.`,
     );
 
 /** The token alone goes to `out`. @returns the exit code */

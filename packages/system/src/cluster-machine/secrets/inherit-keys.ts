@@ -116,7 +116,7 @@ async function endOldBook(heir: Heir): Promise<string | undefined> {
   const { dataDir, say, stop } = heir;
   const rivals = await oldBooksOf(heir);
   const unmarked = rivals.filter(({ isMarked }) => !isMarked);
-  if (unmarked.length > 0) say("watching for a sign of life of the old book, for up to two minutes …");
+  if (unmarked.length > 0) say("watching for a heartbeat of the old book, for up to two minutes …");
   const living = await Promise.race([livingAmong(unmarked), aborted(stop, rivals)]);
   if (stop.aborted) return undefined;
   if (living !== undefined) return `book ${living.notes.id} lives. ${ADVICE}`;

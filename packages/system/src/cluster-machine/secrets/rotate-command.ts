@@ -27,9 +27,12 @@ const command = () =>
     )
     .option(
       "--stolen <name>",
-      "first remove this machine, named by its id or IP address; then end the old signing keys and the; sessions of staff at once, and list all staff and program keys. Close the database to it beforehand",
+      "first remove this machine, named by its id or IP address; then revoke the old signing keys and staff's sessions at once, and list all staff and API keys. Close the database to it beforehand",
     )
-    .option("--log-out", "end the old signing keys and everybody's sessions at once, and print the same list")
+    .option(
+      "--log-out",
+      "revoke the old signing keys and everybody's sessions at once, and print the same list",
+    )
     .addHelpText(
       "after",
       `

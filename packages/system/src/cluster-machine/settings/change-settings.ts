@@ -50,7 +50,7 @@ export async function changeSettings(
     say(`${first} runs with the change first. If it fails there, the change is withdrawn`);
     revision = await untilAdopted(cluster, id, changes);
   }
-  say("the change is stored, and goes on even if you interrupt this command");
+  say("the change is stored, and continues even if you interrupt this command");
   for (const down of await cluster.untilTaken(revision, say))
     say(`${down} is down, and takes the change when it returns`);
 }

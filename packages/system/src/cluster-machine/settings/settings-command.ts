@@ -26,7 +26,7 @@ Usage: ${typedCommand("settings [COMMAND]")}
   set NAME ...        the same, with one line of standard input for each value; use this for passwords
   unset NAME ...      use the default on every machine, whatever its own file says
   release NAME ...    let each machine's own ${ENV_FILE} decide again
-  save FILE           write the present settings, with their passwords, into a new file for a restore
+  save FILE           write the current settings, with their passwords, into a new file for a restore
 
 A name may leave out QUORUMBOOK_. A machine that is down takes a change when it returns.
 `;

@@ -38,7 +38,7 @@ export async function trySettings(
   if (touches(/_SMTP_URL$/) && auth.mail !== undefined)
     await attempt("the mail server", tryMailServer(auth.mail));
   const place = node?.backup?.place;
-  if (touches(OF_THE_STORE) && place !== undefined) await attempt("the backup's store", tryPlace(place));
+  if (touches(OF_THE_STORE) && place !== undefined) await attempt("the backup storage", tryPlace(place));
 }
 
 /** @throws Error if the work fails, or takes too long */

@@ -18,7 +18,7 @@ export function loginCommands(program: Command, shell: Shell): void {
   const add = (name: string, description: string) =>
     shell
       .local(program.command(name).description(description))
-      .option("--url <address>", `the entry point (default: ${DEFAULT_URL})`, readUrl);
+      .option("--url <address>", `the gateway (default: ${DEFAULT_URL})`, readUrl);
   const loginAt = (url: URL): SavedLogin => {
     const folder = loginFolderFrom(env);
     if (folder === undefined)

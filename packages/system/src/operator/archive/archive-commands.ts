@@ -28,7 +28,7 @@ export function archiveCommands(program: Command, shell: Shell, onDesk: OnDesk):
     });
   onDesk(
     withApproval(archive.command("forget"))
-      .description("delete old segments on all nodes, for good")
+      .description("permanently delete old segments on all nodes")
       .requiredOption("--before <date>", "at least 365 days ago, such as 2027-01-01", readTime)
       .requiredOption("--reason <text>", "kept in the audit log")
       .option("--dry-run", "show the preview and change nothing")
@@ -50,7 +50,7 @@ async function forget(
     return;
   }
   const words =
-    `To be deleted for good: ${contentOf(old)}.\n` +
+    `To be deleted permanently: ${contentOf(old)}.\n` +
     "Their bets, statements, receipts, games and audit rows go. Balances stay.";
   if (!options.yes && !options.dryRun && !process.stdin.isTTY) {
     output.progress(words);

@@ -33,7 +33,7 @@ export async function refuseLiving(
   });
   if (seen !== "alive") return seen;
   throw new CommandError(
-    "the book lives: it has just written a sign of life to its backup. Nothing was changed\n" +
+    "the book lives: it has just written a heartbeat to its backup. Nothing was changed\n" +
       "  If this machine is only cut off, start it again, and repair the network\n" +
       "  If the other machines were stolen, first close the backup's store to them, and then run this again\n" +
       "  To go on all the same, add --ignore-signs-of-life",
@@ -57,7 +57,7 @@ async function watchBook(
   };
   const first = await read();
   const leftMs = silenceAfter(first) - (first.at === watched.signAt ? (watched.silentMs ?? 0) : 0);
-  if (leftMs > 0) progress(`watching ${spanOf(leftMs)} for a sign of life of the book …`);
+  if (leftMs > 0) progress(`watching ${spanOf(leftMs)} for a heartbeat of the book …`);
   for (const end = performance.now() + leftMs; performance.now() < end; ) {
     await sleep(LOOK_MS);
     if ((await read()).at !== first.at) return "alive";

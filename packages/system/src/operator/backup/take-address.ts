@@ -116,7 +116,7 @@ function lookForLife(
 ): Promise<Rival | undefined> {
   for (const rival of rivals) {
     const seconds = Math.ceil(silenceOf(rival, watchMs) / 1000);
-    if (seconds > 0) progress(`watching ${seconds} s for a sign of life of book ${rival.notes.id} …`);
+    if (seconds > 0) progress(`watching ${seconds} s for a heartbeat of book ${rival.notes.id} …`);
   }
   return livingAmong(rivals, watchMs);
 }

@@ -44,7 +44,7 @@ export function bugCommands(program: Command, shell: Shell): void {
     .local(program.command("replay-bug"))
     .description("apply the entry of a bug report, and say whether it still fails")
     .argument("<file>", "the report", shell.readPath)
-    .addHelpText("after", "\nThe exit code is 0 only if this release has mended the failure.")
+    .addHelpText("after", "\nThe exit code is 0 only if this release has fixed the failure.")
     .action((path: string, _options: unknown, command: Command) => replay(path, shell.of(command).output));
 }
 
@@ -59,7 +59,7 @@ function showReport(path: string, { entry, place, message }: ReportHead, output:
   if (message !== null) return;
   throw new CommandError(
     place === null
-      ? `entry ${entry.index} does not fail with this release, so the report is not checked. If you have upgraded since, the bug may be mended. If a node failed alone, its machine may be at fault`
+      ? `entry ${entry.index} does not fail with this release, so the report is not checked. If you have upgraded since, the bug may be fixed. If a node failed alone, its machine may be at fault`
       : "the report does not replay the failure, which depends on a real text or on a file of the archive. Send it all the same: it says where the rule has thrown",
     exitCodes.incomplete,
   );
@@ -95,12 +95,12 @@ async function replay(path: string, output: Output): Promise<void> {
   if (message === null) {
     show("unknown");
     throw new CommandError(
-      "this report has never replayed its failure, so it cannot show a mend",
+      "this report has never replayed its failure, so it cannot confirm a fix",
       exitCodes.incomplete,
     );
   }
   checkBook(book);
-  show("mended", "The failure no longer occurs, and the book passes its checks: it is mended.");
+  show("mended", "The failure no longer occurs, and the book passes its checks: it is fixed.");
 }
 
 function failureLines(title: string, { name, stack }: Place, message: string | null): string[] {

@@ -31,22 +31,22 @@ const PAGE = 200;
 
 const HELP = `
 Run it at the restored site, where auth-server runs, with its QUORUMBOOK_AUTH_DATA and DATABASE_URL, or in the folder of
-quorumbook start. Start the ended site first, so that it completes its backup, or take a backup file there.
-It carries over breaks, stricter terms, links of accounts, ended keys and invitations, disabled and erased users, lowered
-roles, and the end of old passwords, passkeys and mail addresses. It moves no money, and gives nobody a right.
-It ends with 3 if a decision could not be carried over. You can repeat it.`;
+quorumbook start. Start the fenced site first, so that it completes its backup, or take a backup file there.
+It carries over exclusions, stricter terms, links of accounts, revoked API keys and invitations, disabled and erased users, lowered
+roles, and the revocation of old passwords, passkeys and mail addresses. It moves no money, and gives nobody a right.
+It exits with 3 if a decision could not be carried over. It is safe to retry.`;
 
 export function carryOverCommand(program: Command, shell: Shell): void {
   shell
     .online(program.command("carry-over"), "an admin")
-    .description("list what an ended site has and this book lacks, and repeat what took rights away")
+    .description("compare with the replaced cluster, and reapply its exclusions and revocations")
     .argument(
       "<source>",
-      "the QUORUMBOOK_BACKUP_URL of the ended site, or a backup file from there",
+      "the QUORUMBOOK_BACKUP_URL of the fenced site, or a backup file from there",
       sourceReader(shell),
     )
     .requiredOption("--key <file>", "the private key of backup-key", shell.readPath)
-    .option("--book <id>", "the ended book (default: the one that this book has replaced)")
+    .option("--book <id>", "the fenced book (default: the one that this book has replaced)")
     .option("--dry-run", "show the preview and change nothing")
     .option("-y, --yes", "do not ask after the preview; a script needs this")
     .addHelpText("after", HELP)
@@ -107,7 +107,7 @@ async function carryOver(context: Context, ended: Restorable, living: Book, opti
   const lacking = lackingLines(books, accounts, money);
   const copiedAt = timeOf(ended.life?.completeAt ?? ended.at);
   const words = [
-    `The two books parted at ${timeOf(parting.at)}. The copy of the ended site is of ${copiedAt}.`,
+    `The two books diverged at ${timeOf(parting.at)}. The copy of the fenced site is of ${copiedAt}.`,
     ...(accounts === undefined ? ["It has no accounts, so only the books were compared."] : []),
     ...(lacking.length === 0
       ? ["It has nothing that this book lacks. If that site has not run since, start it, and try again."]

@@ -17,7 +17,7 @@ import { resumeAfterRestore } from "./reconcile-command.ts";
 import { teamCommands } from "./team-commands.ts";
 
 const FORMATS = `The format is found by the content: a sheet (CSV or .xlsx), iCalendar, a file of football-data.co.uk,
-openfootball or fixturedownload.com, or a saved answer of The Odds API, football-data.org, OpenLigaDB,
+openfootball or fixturedownload.com, or a saved response of The Odds API, football-data.org, OpenLigaDB,
 API-Football or ESPN. A file may have 20 MB, 50 000 rows and 2 million cells.
 
 --column and --title may be repeated, and are remembered for the next file of the same form.

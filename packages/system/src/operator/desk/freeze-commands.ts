@@ -10,7 +10,7 @@ export function freezeCommands(program: Command, onDesk: OnDesk): void {
   onDesk(program.command("freezes").description("list what is frozen because a rule failed"), list);
   onDesk(
     withApproval(program.command("unfreeze"))
-      .description("release a freeze, after an upgrade has mended the bug")
+      .description("release a freeze, after an upgrade has fixed the bug")
       .argument("<freeze>", "its number", readCount)
       .requiredOption("--reason <text>", "kept in the audit log"),
     unfreeze,

@@ -125,8 +125,6 @@ export async function withBookErrors(work: Promise<void>): Promise<void> {
   } catch (error) {
     if (!(error instanceof BookError)) throw error;
     if (error.problem.status >= 400 && error.problem.status < 500) throw refusalOf(error.problem);
-    throw new CommandError(
-      `${error.message}. The work may be done in part. It is safe to repeat the command`,
-    );
+    throw new CommandError(`${error.message}. The work may be done in part. It is safe to retry the command`);
   }
 }

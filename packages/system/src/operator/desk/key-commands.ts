@@ -14,12 +14,12 @@ interface KeyOptions {
 }
 
 export function keyCommands(program: Command, onDesk: OnDesk): void {
-  const keys = program.command("keys").description("create, list and revoke keys for feeds and bots");
-  onDesk(keys.command("list", { isDefault: true }).description("list the keys and their use"), listKeys);
+  const keys = program.command("keys").description("create, list and revoke API keys for feeds and bots");
+  onDesk(keys.command("list", { isDefault: true }).description("list the API keys and their use"), listKeys);
   onDesk(
     keys
       .command("create")
-      .description("create a key and print it once")
+      .description("create an API key and print it once")
       .argument("<name>", "the program that uses it")
       .addOption(new Option("--scope <scope>", "what it may do").choices(SCOPES).makeOptionMandatory())
       .option("--expires-at <time>", "default: in 90 days", readTime)
@@ -27,7 +27,7 @@ export function keyCommands(program: Command, onDesk: OnDesk): void {
     createKey,
   );
   onDesk(
-    keys.command("end").description("revoke a key now").argument("<id>", "as the list shows it"),
+    keys.command("end").description("revoke an API key now").argument("<id>", "as the list shows it"),
     endKey,
   );
 }

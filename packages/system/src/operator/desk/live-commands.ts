@@ -37,7 +37,7 @@ const LIVE_EXAMPLE = `
 What you leave out stays, and the minute runs on.
   quorumbook live cup-1 0-0                    kick-off
   quorumbook live cup-1 1-0                    a goal
-  quorumbook live cup-1 2-0 --fell 12s         a goal that fell 12 seconds ago
+  quorumbook live cup-1 2-0 --fell 12s         a goal scored 12 seconds ago
   quorumbook live cup-1 --red-cards 0-1        an away player is sent off
   quorumbook live cup-1 --stoppage penalty     no bets until the score changes
   quorumbook live cup-1 --stoppage none        the penalty is missed
@@ -59,7 +59,11 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
       )
       .option("--minute <minute>", "the minute of play", readMinutes)
       .option("--added <minutes>", "the added time that was announced for this half", readMinutes)
-      .option("--fell <when>", "when the latest goal really fell: a time, or 12s before its report", readFell)
+      .option(
+        "--fell <when>",
+        "when the latest goal was really scored: a time, or 12s before its report",
+        readFell,
+      )
       .option("--red-cards <count>", "all players sent off so far, home first, such as 0-1", readScore)
       .addOption(
         new Option(

@@ -25,7 +25,7 @@ export function resultCommands(program: Command, onDesk: OnDesk): void {
   onDesk(
     program
       .command("table")
-      .description("the club's table of money; by default of all time")
+      .description("the club's money leaderboard; by default for all time")
       .option(...FROM)
       .option(...TO)
       .option("--limit <count>", "how many members", readCount, 50),
@@ -34,7 +34,7 @@ export function resultCommands(program: Command, onDesk: OnDesk): void {
   onDesk(
     program
       .command("points")
-      .description("the club's table of points; by default of the present season")
+      .description("the club's points leaderboard; by default for this season")
       .option("--season <number>", "an earlier season", readCount)
       .option("--round <name>", "only this round: its number, name or id, or last")
       .option("--limit <count>", "how many members", readCount, 50),

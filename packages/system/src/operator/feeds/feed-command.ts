@@ -38,7 +38,7 @@ ${table([
 ])}
 
 It offers matches, moves their starts and prices, shows their scores, and settles a match when the source has
-given its result twice, three minutes apart. Sign in with a key of the scope feed: quorumbook keys create.
+given its result twice, three minutes apart. Sign in with an API key with the scope feed: quorumbook keys create.
   quorumbook feed openfootball:en.1 odds-api:basketball_nba`;
 
 export function feedCommands(program: Command, shell: Shell): void {
@@ -49,11 +49,11 @@ export function feedCommands(program: Command, shell: Shell): void {
     .option("--days <days>", "offer matches so long before their start", readCount, DAYS_DEFAULT)
     .option("--in-play", "take bets in play; needs football-data with its paid live scores")
     .option("--zone <zone>", "the zone of openfootball's times, where it is not that of the country")
-    .option("--every <seconds>", "ask this often, as far as the quota allows", readCount)
-    .option("--once", "ask once and stop, to try a key; this settles nothing")
+    .option("--every <seconds>", "poll this often, as far as the quota allows", readCount)
+    .option("--once", "poll once and exit, to test an API key; this settles nothing")
     .option(
       "--record <file>",
-      "add every new answer to this file, without any key, so that it can be replayed",
+      "append every new response to this file, without API keys, so that it can be replayed",
     )
     .addHelpText("after", HELP);
   shell.online(command, "an admin").action(async (words: string[], flags: Flags) => {

@@ -33,7 +33,7 @@ export function receiptCommand(program: Command, shell: Shell): void {
     .description("check the receipt of a bet or an accumulator, and show what it proves")
     .argument(
       "<file>",
-      "the file that the page has saved, or the answer of a receipt's route",
+      "the file that the page has saved, or the response of a receipt's route",
       shell.readPath,
     )
     .requiredOption("--key <key>", "the house's public key, as GET /api/receipt-key has it")

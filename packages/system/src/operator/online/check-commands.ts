@@ -30,25 +30,25 @@ const NO_LOGIN: Item = {
 };
 
 const HELP = `
-A key with the scope read is enough. The list also has what could not be checked, the daily work, notes and advice.
+An API key with the scope read is enough. The report also has what could not be checked, the daily work, notes and advice.
 Those leave the exit code at 0. It is 1 for these problems:
 
   members      There is no leader, a node is silent or 10 s behind, or two nodes have different books.
                A node cannot apply an entry, and waits for a decision.
                A machine does not serve the page, or would refuse a write to the book.
   disk         A node or auth-server has less than 1 GiB free. Nodes refuse bets at 64 MiB.
-               A node's disk fails a trial write, or takes more than 4 s for it.
+               A node's disk fails a test write, or takes more than 4 s for it.
   clock        A clock has jumped or is more than a second off, or the book's time is ahead.
   backup       It fails, is two minutes old or is not set on all nodes, or another book has replaced this one.
                A book without a continuous backup gets only a note, and one on its own disk gets advice.
-  payments     Withdrawals wait after a restore, or because the node cannot read the backup's store.
+  payments     Withdrawals wait after a restore, or because the node cannot read the backup storage.
                A book with real money and without a second admin gets only a note.
   accounts     auth-server or its database does not answer, or it lacks customers of the book.
                The database takes no writes, or the mail server no mail. Every machine is asked.
-  certificate  That of a node, its authority or QUORUMBOOK_ORIGIN ends within 14 days, and within a sixth of its life.
+  certificate  That of a node, its authority or QUORUMBOOK_ORIGIN expires within 14 days, and within a sixth of its life.
                A machine's own Caddy has none.
   feeds        A feed fails, or is five minutes late with its report.
-  keys         A key of the staff that was used ends within 14 days.
+  keys         A staff API key that is in use expires within 14 days.
   settings     The name of a setting is misspelt.`;
 
 export function checkCommands(program: Command, shell: Shell): void {
@@ -58,7 +58,7 @@ export function checkCommands(program: Command, shell: Shell): void {
   };
 
   shell
-    .repair(program.command("check").description("list what needs a person, and how to mend it"))
+    .repair(program.command("check").description("report problems, and how to fix them"))
     .addHelpText("after", HELP)
     .action(async (_, command) => {
       const { api } = shell.of(command);
@@ -77,7 +77,7 @@ export function checkCommands(program: Command, shell: Shell): void {
     .repair(
       program
         .command("confirm-clock")
-        .description("after a node's clock has jumped: say that the time of this computer is right")
+        .description("after a node's clock has jumped: confirm that this computer's time is correct")
         .option("--yes", "do it; the book's time never goes back"),
     )
     .action(async (options: { readonly yes?: true }, command) => {

@@ -32,7 +32,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
       program
         .command("ready")
         .description("wait until a node has caught up and can serve")
-        .argument("<address>", "the node's own address, not the entry point's", readUrl)
+        .argument("<address>", "the node's own address, not the gateway's", readUrl)
         .option("--wait <seconds>", "the longest wait", readCount, 120),
     )
     .action(async (address: URL, options: { readonly wait: number }, command) => {
@@ -63,7 +63,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
     .repair(
       program
         .command("raise-version")
-        .description("raise the book's version, after all nodes were upgraded")
+        .description("upgrade the book's version, once all nodes run the new release")
         .argument(
           "[version]",
           "it cannot be lowered again (default: the newest that a member knows)",

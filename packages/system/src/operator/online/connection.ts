@@ -73,7 +73,7 @@ export class Connection {
     if (problem?.code === "not_found") {
       if (this.#entryPoint === undefined || this.#entryPoint.href === this.#accounts.href) {
         throw new CommandError(
-          `${this.#accounts.origin} has no accounts. If it is a game node, name it with --url, and set QUORUMBOOK_URL to the entry point, or set QUORUMBOOK_TOKEN`,
+          `${this.#accounts.origin} has no accounts. If it is a game node, name it with --url, and set QUORUMBOOK_URL to the gateway, or set QUORUMBOOK_TOKEN`,
         );
       }
       this.#accounts = this.#entryPoint;

@@ -6,7 +6,7 @@ import type { Shell } from "../shell.ts";
 
 export function dismissCommand(program: Command, shell: Shell): void {
   shell
-    .online(program.command("dismiss").description("hide advice from the list that check prints"), "an admin")
+    .online(program.command("dismiss").description("hide advice from the health report"), "an admin")
     .argument("<names...>", "as check gives them, such as no-alarm")
     .option("--undo", "show that advice again")
     .action(async (names: readonly string[], { undo }: { readonly undo?: true }, command) => {

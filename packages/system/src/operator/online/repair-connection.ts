@@ -34,7 +34,7 @@ export async function repairConnection(
   if (node === undefined) {
     if (isRunning(readDataDir(env)) && usual.isGuest)
       tell(
-        "No node of this machine can be asked directly, so the command tries the entry point, which needs a login. quorumbook logs may say why.",
+        "No node of this machine can be asked directly, so the command tries the gateway, which needs a login. quorumbook logs may say why.",
       );
     return usual;
   }

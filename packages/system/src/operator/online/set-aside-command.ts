@@ -15,8 +15,8 @@ interface Halt {
 }
 
 const HELP = `
-If a bug keeps every node from applying an entry, they set it aside by themselves: its request is refused, what it worked on
-is frozen, and the book goes on. They wait for you if a member is out of reach, if one had the entry before a restart or an
+If a bug keeps every node from applying an entry, they quarantine it automatically: its request is refused, what it worked on
+is frozen, and the cluster resumes. They wait for you if a member is out of reach, if one had the entry before a restart or an
 upgrade, after 300 such entries in an hour, and always on NATS.
 
 Without --accept-risk, the command says why they wait and what you risk, and changes nothing. It refuses if any member is
@@ -27,9 +27,9 @@ export function setAsideCommand(program: Command, shell: Shell): void {
     .repair(
       program
         .command("set-aside")
-        .description("refuse the entry that the nodes cannot apply, so that the book goes on")
+        .description("quarantine the entry that the nodes cannot apply, so that the cluster resumes")
         .argument("[index]", "the entry, as this command or check names it", readCount)
-        .option("--accept-risk", "do it, although answers from that entry on may become void"),
+        .option("--accept-risk", "do it, although writes acknowledged from that entry on may be lost"),
     )
     .addHelpText("after", HELP)
     .action(async (index: number | undefined, options: { readonly acceptRisk?: true }, command) => {
@@ -90,6 +90,6 @@ function describe({ index, release, error, obstacles, missing }: Halt): string {
     ...(missing.length > 0
       ? [`It is safer to start ${absent} first. If you cannot, make sure that ${absent} takes no requests.`]
       : []),
-    "If the entry failed right after an upgrade, install the earlier release again instead. The nodes then go on by themselves.",
+    "If the entry failed right after an upgrade, install the earlier release again instead. The nodes then resume automatically.",
   ].join("\n");
 }

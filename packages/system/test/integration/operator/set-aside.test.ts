@@ -147,11 +147,11 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   expect(await textOf(kept)).toContain(actor);
   for (const real of [actor, home]) expect(await textOf(report)).not.toContain(real);
   expect(runWithBug("replay-bug", report).stderr).toContain("still fails with the same error");
-  expect((await run("replay-bug", report)).out).toContain("it is mended");
+  expect((await run("replay-bug", report)).out).toContain("it is fixed");
   expect(String((await run("replay-bug", kept)).error)).toContain("with real names");
   const late = await run("bug-report", "--data", site.data, "--out", join(home, "late.gz"));
   expect(String(late.error)).toContain("does not fail with this release");
-  expect(String((await run("replay-bug", join(home, "late.gz"))).error)).toContain("cannot show a mend");
+  expect(String((await run("replay-bug", join(home, "late.gz"))).error)).toContain("cannot confirm a fix");
 
   const restored = await newSite(home, "restored", { ...settings, QUORUMBOOK_NODES: "1" });
   const { text } = await restored.run("restore", address, "--key", key, "--trial", "--no-start");

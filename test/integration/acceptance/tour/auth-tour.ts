@@ -6,7 +6,7 @@ import { newKey, PASSWORD, type Session, type World } from "../support/people.ts
 import { expectForm } from "../support/shape.ts";
 
 export async function tourAuth(world: World, http: Http): Promise<void> {
-  const credentials = { username: `tour-${newKey().slice(0, 8)}`, password: PASSWORD };
+  const credentials = { username: `ann-${newKey().slice(0, 8)}`, password: PASSWORD };
   const registered = await http.post<Session>("/api/auth/register", credentials);
   expectStatus(registered, 201);
   expectForm(registered.body, form.session);
@@ -70,20 +70,20 @@ export async function tourAuth(world: World, http: Http): Promise<void> {
   expectStatus(await http.get(`/api/auth/audit?userId=${me.body.id}`, admin), 200);
   const created = await http.post<{ id: string; key: string }>(
     "/api/auth/keys",
-    { name: "Tour", scope: "read" },
+    { name: "Reporting", scope: "read" },
     admin,
   );
   expectStatus(created, 201);
   expectStatus(await http.get("/api/auth/keys", admin), 200);
   expectStatus(await http.send("DELETE", `/api/auth/keys/${created.body.id}`, undefined, admin), 204);
   const path = `/api/auth/users/${me.body.id}`;
-  expectStatus(await http.post(`${path}/notes`, { text: "Called about the tour." }, admin), 201);
+  expectStatus(await http.post(`${path}/notes`, { text: "Called about a late deposit." }, admin), 201);
   expectStatus(await http.get(`${path}/notes`, admin), 200);
   expectStatus(await http.get(`${path}/destination`, admin), 200);
   expectStatus(await http.get(`${path}/destination-at?at=${new Date().toISOString()}`, admin), 200);
   await tourDoors(http, admin, me.body.id, newPassword);
   expectStatus(await http.send("PATCH", path, { role: "bettor" }, admin), 200);
-  expectStatus(await http.put(`${path}/reference`, { reference: `Tour ${me.body.id}` }, admin), 200);
+  expectStatus(await http.put(`${path}/reference`, { reference: `CRM ${me.body.id}` }, admin), 200);
   expectStatus(await http.get(`${path}/person`, admin), 200);
   expectStatus(await http.send("DELETE", `${path}/second-factors`, undefined, admin), 204);
 
@@ -100,7 +100,7 @@ async function tourDoors(http: Http, admin: { token: string }, id: string, passw
   expectStatus(await http.get("/api/auth/invitations", admin), 200);
   expectStatus(await http.post("/api/auth/invitations/check", { invitation: "none is needed" }), 204);
   expectStatus(await http.send("DELETE", `/api/auth/invitations/${invited.body.id}`, undefined, admin), 204);
-  expectStatus(await http.post("/api/auth/forgot", { email: "tour@example.org" }), 202);
+  expectStatus(await http.post("/api/auth/forgot", { email: "ann@example.org" }), 202);
   const { token } = (await http.post<{ token: string }>(`/api/auth/users/${id}/reset-link`, {}, admin)).body;
   expectStatus(await http.post("/api/auth/reset", { token, password }), 204);
   expectRefusal(await http.post("/api/auth/reset", { token, password }), 400, "link_invalid");

@@ -3,8 +3,8 @@ import { expect } from "vitest";
 import type { Stop } from "./stop.ts";
 
 export async function tourFeeds({ admin, anyone, name: stop }: Stop): Promise<void> {
-  const name = `tour:${stop}`;
-  const credit = { text: "Data of the tour", url: "https://tour.example/" };
+  const name = `scores:${stop.toLowerCase()}`;
+  const credit = { text: "Scores from the league", url: "https://league.example/" };
   const waiting = [{ ref: "1", name: "North – South", reason: "the match was awarded" }];
   expect((await admin.put(`/api/feeds/${name}`, { credit, quotaLeft: 7, waiting })).status).toBe(200);
   expect((await anyone.get("/api/feeds")).body).toEqual({ items: [{ name, credit }] });
@@ -13,7 +13,7 @@ export async function tourFeeds({ admin, anyone, name: stop }: Stop): Promise<vo
   });
   expect((await admin.get("/api/admin/inbox")).body).toMatchObject({ matches: [{ feed: name, ref: "1" }] });
   expect((await admin.send("DELETE", "/api/admin/inbox/1")).body).toEqual({ changed: false });
-  const until = new Date(1_000).toISOString();
+  const until = new Date(Date.now() - 3_600_000).toISOString();
   expect((await admin.post("/api/admin/fixtures/1/pass-late-bets", { until })).status).toBe(200);
   expect((await admin.get("/api/admin/gains")).body).toMatchObject({ allowed: 0, customers: [] });
   const approved = await admin.post("/api/admin/gains/approve", { userIds: ["1"], upTo: 1 });

@@ -10,7 +10,8 @@ import { messages } from "../suites/sockets.ts";
 import { holds, wrote } from "./routes-tour.ts";
 import type { Stop } from "./stop.ts";
 
-const reason = "tour";
+const reason = "Confirmed with the organiser";
+const tomorrow = new Date(Date.now() + 86_400_000).toISOString();
 
 export async function tourMarkets(stop: Stop): Promise<void> {
   const { admin, anyone, bettor, name, logBook } = stop;
@@ -19,7 +20,7 @@ export async function tourMarkets(stop: Stop): Promise<void> {
   await socket.ask({ type: "subscribe", games: [] }, "snapshot");
   const match = {
     ref: name,
-    competition: "Tour",
+    competition: "Championship",
     participants: ["Home", "Away"],
     startsAt: new Date(Date.now() - 60_000).toISOString(),
     inPlay: true,
@@ -31,12 +32,12 @@ export async function tourMarkets(stop: Stop): Promise<void> {
   });
   const [{ fixtureId, gameIds }] = imported.body.items;
   const [fixture, game] = [`/api/fixtures/${fixtureId}`, `/api/games/${gameIds[0]}`];
-  holds(await anyone.get("/api/fixtures?competition=Tour"), 200, form.page(form.fixture));
+  holds(await anyone.get("/api/fixtures?competition=Championship"), 200, form.page(form.fixture));
   holds(await anyone.get(`/api/fixtures?ids=${fixtureId}`), 200, form.page(form.fixture));
   const outline = await anyone.get<{ competitions: unknown[] }>("/api/offer");
   expect(outline.body.competitions).toContainEqual(
     expect.objectContaining({
-      name: "Tour",
+      name: "Championship",
       fixtures: expect.arrayContaining([expect.objectContaining({ id: fixtureId })]),
     }),
   );
@@ -52,13 +53,13 @@ export async function tourMarkets(stop: Stop): Promise<void> {
   expectRefusal(await admin.put(`${game}/prices`, prices), 409, "prices_changed");
   const again = await admin.put("/api/prices", { prices: [{ gameId: gameIds[0], odds: prices.odds }] });
   expect(again.body).toEqual({ items: [{ gameId: gameIds[0], result: "same" }] });
-  wrote(await admin.post(`${game}/reschedule`, { closesAt: "2999-01-01T00:00:00Z", reason }), 200, form.game);
+  wrote(await admin.post(`${game}/reschedule`, { closesAt: tomorrow, reason }), 200, form.game);
   wrote(
     await admin.post(`${game}/void-bets`, { from: match.startsAt, reason }),
     200,
     object({ voided: form.count, refunded: form.count }),
   );
-  const span = { from: "2999-01-01T00:00:00Z" };
+  const span = { from: tomorrow };
   const positions = `${fixture.replace("/api/", "/api/admin/")}/positions?from=${span.from}`;
   expect((await admin.get(positions)).body).toMatchObject({ voided: 0, positions: [] });
   expect((await admin.post(`${fixture}/void-bets`, { ...span, reason })).body).toEqual({

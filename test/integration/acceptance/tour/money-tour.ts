@@ -9,7 +9,7 @@ import { expectForm } from "../support/shape.ts";
 import { Socket } from "../support/socket.ts";
 import type { Stop } from "./stop.ts";
 
-const reason = "tour";
+const reason = "Checked against the bank statement";
 
 interface Booked {
   readonly payment: { readonly id: number; readonly userId: string; readonly state: string };
@@ -138,7 +138,7 @@ export async function tourMoney({
   const markets = [{ type: "bothScore", pricing: { odds: [1.9, 1.9] } }];
   const fixture = {
     ref: `${name}-limit`,
-    competition: "Tour of limits",
+    competition: "Regional League",
     participants: [`${name} A`, `${name} B`],
     startsAt: "2099-01-01T15:00:00Z",
     markets,

@@ -10,7 +10,7 @@ import { messages } from "../suites/sockets.ts";
 import { holds, wrote } from "./routes-tour.ts";
 import type { Stop } from "./stop.ts";
 
-const reason = "tour";
+const reason = "Agreed with the head trader";
 const RESULT = { type: "1x2", odds: [1.95, 3.6, 4.1] };
 
 export async function tourMultiples(stop: Stop): Promise<void> {
@@ -32,7 +32,7 @@ export async function tourMultiples(stop: Stop): Promise<void> {
   );
   const fixtures = [1, 2].map((number) => ({
     ref: `${name}-leg-${number}`,
-    competition: "Tour of multiples",
+    competition: "County Cup",
     participants: [`Home ${number}`, `Away ${number}`],
     startsAt: "2099-01-01T15:00:00Z",
     markets,

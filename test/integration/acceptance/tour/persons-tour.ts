@@ -2,7 +2,7 @@
 import { expect } from "vitest";
 import type { Stop } from "./stop.ts";
 
-const reason = "The tour";
+const reason = "Checked against the identity documents";
 
 export async function tourPersons({ admin, bettor, operator }: Stop): Promise<void> {
   const { userId } = (await bettor.get<{ userId: string }>("/api/balance")).body;

@@ -50,7 +50,7 @@ async function bettor({ bettor: http, admin, name }: Stop): Promise<number> {
   holds(await http.get("/api/balance", { headers: { "x-request-id": `tour-${name}` } }), 200, form.balance);
   wrote(await http.post("/api/deposits", { amount: 1_000 }, keyed()), 201, form.booked);
   wrote(await http.post("/api/withdrawals", { amount: 500 }, keyed()), 201, form.booked);
-  const body = { question: `Tour ${name}?`, category: "virtual", outcomes: ["Yes", "No"] };
+  const body = { question: `Will it rain in ${name}?`, category: "virtual", outcomes: ["Yes", "No"] };
   const game = await admin.post<Game>("/api/games", body);
   wrote(game, 201, form.game);
   const { id } = game.body;
@@ -68,7 +68,7 @@ async function bettor({ bettor: http, admin, name }: Stop): Promise<number> {
   const spare = await admin.post<Game>("/api/games", { ...body, category: "real" });
   const wrong = await http.post<Placed>("/api/bets", betOn({ id: spare.body.id }, "opt1", 100), keyed());
   const voiding = `/api/admin/bets/${wrong.body.bet.id}/void`;
-  wrote(await admin.post(voiding, { reason: "tour" }), 200, form.betDetail);
+  wrote(await admin.post(voiding, { reason: "Placed after the result was known" }), 200, form.betDetail);
   const cheap = { ...body, category: "real", outcomes: ["a", "b", "c"], pricing: { commissionBp: 500 } };
   const market = (await admin.post<Game>("/api/games", cheap)).body;
   const own = await http.post<Placed>("/api/bets", betOn(market, "opt1", 100), keyed());
@@ -77,11 +77,13 @@ async function bettor({ bettor: http, admin, name }: Stop): Promise<number> {
   holds(quote, 200, form.cashOutQuote);
   wrote(await http.post(selling, { price: quote.body.price, accept: "better" }, keyed()), 200, form.placed);
   wrote(
-    await admin.post(`/api/admin/bets/${own.body.bet.id}/void-sale`, { reason: "tour" }),
+    await admin.post(`/api/admin/bets/${own.body.bet.id}/void-sale`, {
+      reason: "Cashed out at a stale price",
+    }),
     200,
     form.betDetail,
   );
-  const leaving = { outcome: "opt3", reason: "tour" };
+  const leaving = { outcome: "opt3", reason: "Did not start" };
   wrote(await admin.post(`/api/games/${market.id}/withdraw`, leaving), 200, form.game);
   holds(await http.get("/api/transactions?limit=2"), 200, form.page(form.transaction));
   const limits = { deposit: { day: 100_000 }, stake: {}, loss: {} };
@@ -93,12 +95,16 @@ async function bettor({ bettor: http, admin, name }: Stop): Promise<number> {
 
 async function admin({ admin: http }: Stop, id: number): Promise<void> {
   const game = `/api/games/${id}`;
-  wrote(await http.post(`${game}/suspend`, { reason: "tour" }), 200, form.game);
+  wrote(await http.post(`${game}/suspend`, { reason: "Waiting for the forecast" }), 200, form.game);
   wrote(await http.post(`${game}/resume`, {}), 200, form.game);
   holds(await http.post(`${game}/settle/preview`, { winner: "opt1" }), 200, form.preview);
   wrote(await http.post(`${game}/close`, {}), 200, form.game);
   wrote(await http.post(`${game}/settle`, { winner: "opt1" }), 200, form.settled);
-  wrote(await http.post(`${game}/resettle`, { winner: "opt2", reason: "tour" }), 200, form.settled);
+  wrote(
+    await http.post(`${game}/resettle`, { winner: "opt2", reason: "The official result differs" }),
+    200,
+    form.settled,
+  );
   const other = await http.post<Game>("/api/games", {
     question: "Void?",
     category: "real",
@@ -106,20 +112,29 @@ async function admin({ admin: http }: Stop, id: number): Promise<void> {
   });
   wrote(await http.post(`/api/games/${other.body.id}/void`, {}), 200, form.game);
   holds(await http.get("/api/admin/book"), 200, form.book);
-  wrote(await http.post("/api/admin/bankroll", { amount: 1, reason: "tour" }), 200, form.book);
+  wrote(
+    await http.post("/api/admin/bankroll", { amount: 1, reason: "Interest from the bank" }),
+    200,
+    form.book,
+  );
   holds(await http.get(`/api/admin/games/${id}/exposure`), 200, form.exposure);
   expectStatus(await http.get(`/api/admin/games/${id}/terms`), 200);
   holds(await http.get("/api/admin/audit?limit=3"), 200, form.page(form.auditItem));
   holds(await http.get("/api/admin/statement?limit=3"), 200, form.page(form.movement));
-  const forgetting = { before: "2020-01-01T00:00:00Z", reason: "tour" };
+  const forgetting = { before: "2020-01-01T00:00:00Z", reason: "The retention period has ended" };
   expectStatus(await http.post("/api/admin/archive/forget", forgetting), 200);
 }
 
 async function drawn({ admin, bettor, anyone: http, name }: Stop): Promise<void> {
   const seeds = ["house", "partner"].map((party) => createHash("sha256").update(`${party} ${name}`).digest());
   const commitments = seeds.map((seed) => createHash("sha256").update(seed).digest("hex"));
-  const draw = { commitments, revealBy: "2999-01-01T00:00:00Z" };
-  const body = { question: `Draw ${name}?`, category: "virtual", outcomes: ["Red", "Black"], draw };
+  const draw = { commitments, revealBy: new Date(Date.now() + 86_400_000).toISOString() };
+  const body = {
+    question: `Red or black in ${name}?`,
+    category: "virtual",
+    outcomes: ["Red", "Black"],
+    draw,
+  };
   const game = await admin.post<Game>("/api/games", body);
   wrote(game, 201, form.game);
   const path = `/api/games/${game.body.id}`;
@@ -147,7 +162,7 @@ async function drawn({ admin, bettor, anyone: http, name }: Stop): Promise<void>
 }
 
 async function anyone({ anyone: http, operator: asOperator, node, leader }: Stop, id: number): Promise<void> {
-  holds(await http.get("/api/games?status=settled&category=virtual&q=tour"), 200, form.page(form.game));
+  holds(await http.get("/api/games?status=settled&category=virtual&q=rain"), 200, form.page(form.game));
   holds(await http.get(`/api/games/${id}`), 200, form.game);
   holds(await http.get(`/api/games/${id}/odds-history?since=1`), 200, form.oddsHistory);
   holds(await http.get("/api/receipt-key"), 200, form.receiptKey);
@@ -161,7 +176,7 @@ async function anyone({ anyone: http, operator: asOperator, node, leader }: Stop
 }
 
 async function operator({ operator: http, admin, name, leader }: Stop): Promise<void> {
-  const spare = { nodeId: `spare-${name}`, address: "127.0.0.1:1" };
+  const spare = { nodeId: `spare-${name.toLowerCase()}`, address: "127.0.0.1:1" };
   const added = await http.post<{ nodes: { nodeId: string }[] }>("/api/cluster/learners", spare);
   expectStatus(added, 201);
   expect(added.body.nodes.map(({ nodeId }) => nodeId)).toContain(spare.nodeId);

@@ -30,7 +30,10 @@ export async function tourSocket(stop: Stop): Promise<void> {
   await ask(bet, "betConfirmed");
   await ask({ ...bet, requestId: newKey(), ...betOn({ id }, "opt9", 100) }, "betRejected");
   const third = (await admin.post<Game>("/api/games", { ...body, outcomes: ["a", "b", "c"] })).body.id;
-  expectStatus(await admin.post(`/api/games/${third}/withdraw`, { outcome: "opt3", reason: "tour" }), 200);
+  expectStatus(
+    await admin.post(`/api/games/${third}/withdraw`, { outcome: "opt3", reason: "Did not start" }),
+    200,
+  );
   for (const step of ["suspend", "resume", "close"]) {
     expectStatus(await admin.post(`/api/games/${id}/${step}`, {}), 200);
   }

@@ -12,7 +12,7 @@ export async function tourTeams({ admin, anyone, name: stop }: Stop): Promise<vo
     return (body as { items: [{ id: number }] }).items[0].id;
   };
   const team = `/api/teams/${await firstId("teams", home)}`;
-  const alias = { name: `Docks ${stop}`, reason: "The tour" };
+  const alias = { name: `Docks ${stop}`, reason: "The feed uses another name" };
   expect((await admin.send("PATCH", team, { shortName: "Port" })).body).toMatchObject({ shortName: "Port" });
   expect((await admin.post(`${team}/join`, alias)).body).toMatchObject({ name: home, aliases: [alias.name] });
   expect((await admin.post(`${team}/part`, alias)).body).toMatchObject({ name: alias.name });

@@ -32,6 +32,8 @@ import {
 import { tourSocket } from "./socket-tour.ts";
 import type { Stop } from "./stop.ts";
 
+/** Each stop needs names of its own, and the reference shows them in its examples. */
+const TOWNS = ["Bristol", "Cardiff", "Dundee", "Exeter", "Galway", "Leeds", "Oxford", "Preston", "York"];
 const NODES = ["node1", "node2", "node3"] as const;
 const docs = (name: string): string =>
   readFileSync(join(import.meta.dirname, "../../../../docs", name), "utf8");
@@ -61,7 +63,7 @@ export function tourSuite(world: () => World): void {
           const anyone = new Http(node.httpPort, undefined, logBook);
           const bettor = await world().bettor();
           const stop: Stop = {
-            name: `${leader}-${asked}`,
+            name: TOWNS[NODES.indexOf(leader) * NODES.length + NODES.indexOf(asked)]!,
             leader,
             node,
             anyone,

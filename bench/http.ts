@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
 import type { BareHttpOptions } from "./http/bare-server.ts";
 import { benchCarriers } from "./http/carriers.ts";
+import { benchClients } from "./http/clients.ts";
 import { startPostgresPeers, type Peer } from "./http/postgres-peers.ts";
 import { sized } from "./lib/brief.ts";
 import { startNats } from "./lib/start-nats.ts";
@@ -53,7 +54,7 @@ const HELD_CASE: Case = { name: "hot_1m.c128", games: "hot_1m", connections: 128
 
 export interface HttpOptions {
   /**
-   * Names of cases, or their beginnings with a `*`, and of parts: `postgres`, `nats`, `flood`, `hot_1m`, `half_load`, `ws`, `carriers`.
+   * Names of cases, or their beginnings with a `*`, and of parts: `postgres`, `nats`, `flood`, `hot_1m`, `half_load`, `ws`, `clients`, `carriers`.
    * By default, all of them.
    */
   readonly only?: readonly string[];
@@ -87,6 +88,7 @@ export async function benchHttp({ only, rounds = ROUNDS }: HttpOptions = {}): Pr
       const onWs = await measure({ QUORUMBOOK_SOCKETS: "ws" }, bare.port, inBrief(choice));
       rows.push(...onWs.map((row) => ({ ...row, name: `${row.name}.ws` })));
     }
+    if (has("clients")) rows.push(...(await benchClients()));
     if (has("carriers")) rows.push(...(await benchCarriers()));
     return rows;
   } finally {

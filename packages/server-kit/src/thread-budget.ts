@@ -13,7 +13,6 @@ export const THREAD_POOL: Readonly<Record<string, string>> = {
   UV_THREADPOOL_SIZE: String(FOLDER_THREADS + HASH_THREADS + LOG_THREADS + LOOKUP_THREADS),
 };
 
-const POOL_SIZE = Number(process.env["UV_THREADPOOL_SIZE"]) || 4;
 let reserved = 0;
 
 /** Call this in a process that has a log. */
@@ -22,6 +21,9 @@ export function reserveLogThreads(): void {
 }
 
 /** How many DNS lookups may run at once. libuv itself gives them at most half of the pool. */
-export function lookupThreads(poolSize: number = POOL_SIZE, reservedThreads: number = reserved): number {
+export function lookupThreads(
+  poolSize: number = Number(process.env["UV_THREADPOOL_SIZE"]) || 4,
+  reservedThreads: number = reserved,
+): number {
   return Math.max(1, Math.min(Math.floor(poolSize / 2), poolSize - reservedThreads));
 }

@@ -19,7 +19,6 @@ export { configFolder, findProgram } from "./paths.mjs";
 export { isPrivate } from "./permissions.ts";
 export { pinnedNode } from "./pinned-node.mjs";
 export { withSlashes } from "./paths.mjs";
-export { ownerAdvice } from "./owner-advice.ts";
 export { exitAtOnce, replaceProcess } from "./replace-process.ts";
 export { execProgram, runScript } from "./scripts.mjs";
 export {

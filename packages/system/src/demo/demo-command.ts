@@ -13,6 +13,7 @@ import type { Programs } from "../processes/programs.ts";
 import { DEFAULT_NODES, readSettings } from "../config/settings.ts";
 import { Supervisor } from "../supervisor/supervisor.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
+import { stopSignals } from "../lib/stop-signals.ts";
 import { ownCommand, parseOptions, wholeNumber } from "../lib/options.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { Demonstration, type SeasonOptions } from "./demonstration.ts";
@@ -51,7 +52,7 @@ export async function demoCommand(
     options.has(name) ? wholeNumber(options, name, most, 1, most) : undefined;
   const season = { rounds: upTo(38, "rounds"), speed: upTo(30, "speed") };
   const stop = new AbortController();
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => stop.abort());
+  for (const signal of stopSignals()) process.on(signal, () => stop.abort());
   const isKept = (name: string) => KEPT_SETTINGS.has(name) || !/^QUORUMBOOK_|^DATABASE_URL$/.test(name);
   const demoEnv = {
     ...Object.fromEntries(Object.entries(env).filter(([name]) => isKept(name))),

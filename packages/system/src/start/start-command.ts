@@ -19,6 +19,7 @@ import { readMachine, refuseSecondBook } from "../cluster-machine/join/machine.t
 import { CommandError } from "../lib/command-error.ts";
 import { endSoon } from "../lib/end-soon.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
+import { SignalReceived, stopSignals } from "../lib/stop-signals.ts";
 import { ownCommand, parseOptions } from "../lib/options.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
@@ -148,7 +149,7 @@ async function runUntilStopped(
   if (options === undefined) return exitCodes.ok;
   // From here on, any number of signals causes one orderly stop.
   const stop = new AbortController();
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => stop.abort());
+  for (const signal of stopSignals()) process.on(signal, () => stop.abort(new SignalReceived(signal)));
   const placement = readPlacement(given);
   if (placement !== undefined)
     await (await import("../cluster-machine/join/await-book.ts")).awaitBook(
@@ -384,7 +385,7 @@ async function runSystem(
       demo?.playOneSeason();
     }
     if (!stop.aborted) await once(stop, "abort");
-    say("stopping …");
+    say(stop.reason instanceof SignalReceived ? `stopping … (${stop.reason.message})` : "stopping …");
   } finally {
     keeper.stop();
     stopReports();

@@ -1,7 +1,8 @@
 // The bets of a month as they stood at its end, newest first: all that it has placed, paid, corrected or left open.
 //
 // A bet's record shows only its present state, so this adds up its ledger rows instead. The walk goes back from the month's
-// end, and a bet is complete at the row of its stake. So it holds no more bets than were open at one time.
+// end, and a bet is complete at the row of its stake. If more bets were open at one time than it can hold, it reads
+// the rows that it has passed again for each further batch.
 
 import type { Posting } from "../../kernel/archive/segment-layout.ts";
 import { CAUSE, multipleCauseOf } from "../../kernel/base/codes.ts";
@@ -9,6 +10,7 @@ import type { BetStatus } from "../../kernel/views.ts";
 import { ledgerChange } from "../changes/ledger-change.ts";
 import type { Counting } from "../in-steps.ts";
 import { picksOf } from "./bet-picks.ts";
+import { BetSums, type Sums } from "./bet-sums.ts";
 import { fillPage } from "./fill-page.ts";
 import type { MonthClose } from "./month-close.ts";
 import { movementOf } from "./movement.ts";
@@ -34,28 +36,23 @@ export interface MonthBet {
   readonly settledAt?: number;
 }
 
-/** The sums of the rows that the walk has passed. */
-interface Sums {
-  readonly isOfMonth: boolean;
-  /** The time of the newest row. */
-  readonly at: number;
-  status: BetStatus | undefined;
-  openStake: number;
-  paid: number;
-  result: number;
-}
+/** A walk holds the sums of this many singles and as many multiples, in 120 MiB together. */
+const HELD_BETS_MAX = 3 << 19;
 
 export class MonthBets {
   readonly close: MonthClose;
   /** The row that the walk reads next. */
   row: number;
-  /** By the id of a single, or the negative id of a multiple. */
-  readonly #unplaced = new Map<number, Sums>();
-  /** The walk goes on beyond the month until it has found the stakes of these bets, and so much in open stakes. */
-  #betsWanted = 0;
+  readonly #singles: BetSums;
+  readonly #multiples: BetSums;
+  /** Set while the rows above `row` are read again, for the bets of one kind up to `lastId`. */
+  #rereading: { row: number; readonly held: BetSums; readonly lastId: number } | undefined;
+  /** The walk continues before the month until it has found the wanted bets, and this much in open stakes. */
   #openWanted: number;
 
-  constructor(close: MonthClose) {
+  constructor(close: MonthClose, heldMax: number = HELD_BETS_MAX) {
+    this.#singles = new BetSums(heldMax);
+    this.#multiples = new BetSums(heldMax);
     this.close = close;
     this.row = close.lastRow;
     this.#openWanted = close.closing.openStakes;
@@ -74,42 +71,75 @@ export class MonthBets {
     const { state, rowBefore } = this.close;
     const hasMore = (): boolean =>
       this.row > 0 &&
-      (this.#openWanted !== 0 || (!onlyOpen && (this.row > rowBefore || this.#betsWanted > 0)));
+      (this.#openWanted !== 0 ||
+        (!onlyOpen &&
+          (this.row > rowBefore || (this.#singles.wanted ?? this.#multiples.wanted) !== undefined)));
     const items = yield* fillPage(state, limit, hasMore, () => {
+      if (this.#rereading !== undefined) return void this.#reread();
       const posting = state.ledger.postingOf(this.row);
       const bet = posting && this.#pass(posting);
+      if (this.#rereading !== undefined) return undefined;
       return this.row-- > cursor || (onlyOpen && bet?.status !== "open") ? undefined : bet;
     });
     return { items, next: hasMore() ? Math.min(cursor, this.row) : undefined };
   }
 
-  #pass(posting: Posting): MonthBet | undefined {
-    const { state, rowBefore } = this.close;
-    const { account, at, cause, game, reference: id } = posting;
-    if (game === 0 && multipleCauseOf(cause) === undefined) return undefined;
-    // These can throw for a missing file, so they come before any sum changes.
-    const { amount, opened, result } = movementOf(state, this.row, posting);
-    const change = ledgerChange(state, this.row, posting);
-    const picks = cause === CAUSE.stake || cause === CAUSE.multipleStake ? picksOf(state, change) : undefined;
+  #heldFor({ cause, game }: Posting): BetSums | undefined {
+    if (game !== 0) return this.#singles;
+    return multipleCauseOf(cause) === undefined ? undefined : this.#multiples;
+  }
 
-    const [key, isOfMonth] = [game === 0 ? -id : id, this.row > rowBefore];
-    const known = this.#unplaced.get(key);
-    const sums: Sums = known ?? { isOfMonth, at, status: undefined, openStake: 0, paid: 0, result: 0 };
-    if (known === undefined && isOfMonth) this.#betsWanted++;
+  #reread(): void {
+    const rereading = this.#rereading!;
+    const { row, held, lastId } = rereading;
+    if (row === this.row) return void (this.#rereading = undefined);
+    const posting = this.close.state.ledger.postingOf(row);
+    if (posting !== undefined && this.#heldFor(posting) === held && posting.reference <= lastId)
+      this.#add(held, row, posting);
+    rereading.row--;
+  }
+
+  #sumsOf(held: BetSums, row: number, { at, reference }: Posting): Sums {
+    const isOfMonth = row > this.close.rowBefore;
+    return held.get(reference) ?? { isOfMonth, at, status: undefined, openStake: 0, paid: 0, result: 0 };
+  }
+
+  /** Adds a row other than a stake. It can throw for a missing file, and may then be repeated. */
+  #add(held: BetSums, row: number, posting: Posting): void {
+    const { state, rowBefore } = this.close;
+    const id = posting.reference;
+    if (row > rowBefore) held.wanted = Math.min(id, held.wanted ?? id);
+    if (id < held.floor) return;
+    const { amount, opened, result } = movementOf(state, row, posting);
+    const sums = this.#sumsOf(held, row, posting);
+    sums.status ??= ledgerChange(state, row, posting).bet?.status;
     sums.openStake += opened;
-    if (picks === undefined) {
-      sums.status ??= change.bet?.status;
-      sums.paid += amount;
-      if (isOfMonth) sums.result += result;
-      this.#unplaced.set(key, sums);
+    sums.paid += amount;
+    if (row > rowBefore) sums.result += result;
+    held.set(id, sums);
+  }
+
+  #pass(posting: Posting): MonthBet | undefined {
+    const { state, lastRow } = this.close;
+    const { account, at, cause, game, reference: id } = posting;
+    const held = this.#heldFor(posting);
+    if (held === undefined) return undefined;
+    if (cause !== CAUSE.stake && cause !== CAUSE.multipleStake)
+      return void this.#add(held, this.row, posting);
+    if (id < held.floor) {
+      held.floor = 0;
+      this.#rereading = { row: lastRow, held, lastId: id };
       return undefined;
     }
-
-    const { openStake, paid, status = "settled" } = sums;
-    this.#unplaced.delete(key);
+    // These can throw for a missing file, so they come before any sum changes.
+    const { opened } = movementOf(state, this.row, posting);
+    const picks = picksOf(state, ledgerChange(state, this.row, posting));
+    const sums = this.#sumsOf(held, this.row, posting);
+    const { paid, status = "settled" } = sums;
+    const openStake = sums.openStake + opened;
+    held.finish(id);
     this.#openWanted -= openStake;
-    if (sums.isOfMonth) this.#betsWanted--;
-    else if (openStake === 0) return undefined;
+    if (!sums.isOfMonth && openStake === 0) return undefined;
     return {
       kind: game === 0 ? "multiple" : "single",
       id,

@@ -8,6 +8,7 @@ import { type Counting, inSteps } from "../in-steps.ts";
 import { type Balances, balancesNow } from "./balances.ts";
 import { amountsOf, deleted, entriesOfPayment, type JournalEntry } from "./journal-entry.ts";
 import { movementOf } from "./movement.ts";
+import { PaidWithdrawals } from "./paid-withdrawals.ts";
 import { addAmounts, type Amounts, CLOSE_LINES, type CloseLine, noAmounts } from "./sheet.ts";
 
 /** The log times with `from` ≤ time < `until`. Entries after `index` count as later than the month. */
@@ -32,8 +33,7 @@ export class MonthClose {
   /** The month has the ledger rows with `rowBefore` < row ≤ `lastRow`. */
   rowBefore: number;
   lastRow: number;
-  /** The month's entries that have no ledger row, in the order of the log. */
-  readonly paid: JournalEntry[] = [];
+  readonly paid = new PaidWithdrawals();
 
   readonly #month: Month;
   /** The balances were taken after this entry. */
@@ -80,7 +80,6 @@ export class MonthClose {
       () => this.#left(),
       () => (this.#payment > 0 ? this.#passPayment() : this.#passRow()),
     );
-    this.paid.sort((one, other) => one.index - other.index);
   }
 
   #left(): number {
@@ -93,7 +92,7 @@ export class MonthClose {
     const hadEnded = segment > 0 && archive.segment(segment).at < this.#month.from;
     for (const entry of hadEnded ? [] : entriesOfPayment(this.state, this.#payment)) {
       if (entry.at < this.#month.from || entry.index > this.#begunAt) continue;
-      if (this.#takeBack(entry, entry.line, entry, 0)) this.paid.push(entry);
+      if (this.#takeBack(entry, entry.line, entry, 0)) this.paid.add(entry.index, this.#payment);
     }
     this.#payment--;
   }

@@ -3,6 +3,8 @@ import type { Book } from "@quorumbook/betting-core";
 import { MonthBets, MonthClose } from "@quorumbook/betting-core/internal";
 
 const KEPT_MAX = 4;
+/** A close or a walk that nobody has used for this long is dropped. A later request counts again. */
+const UNUSED_MS = 300_000;
 
 type Month = Parameters<typeof MonthClose.begin>[1];
 
@@ -17,6 +19,7 @@ export class RecentCloses {
   readonly #book: Book;
   #closes: Kept[] = [];
   #walks: MonthBets[] = [];
+  readonly #timers = new WeakMap<object, NodeJS.Timeout>();
 
   constructor(book: Book) {
     this.#book = book;
@@ -34,6 +37,7 @@ export class RecentCloses {
     this.#closes = [...this.#closes.filter((each) => each !== found), { name, index, close }].slice(
       -KEPT_MAX,
     );
+    this.#renew(close);
     return close;
   }
 
@@ -43,10 +47,22 @@ export class RecentCloses {
       .filter((each) => each.close === close && each.row >= cursor)
       .sort((one, other) => one.row - other.row);
     this.#walks = [...this.#walks.filter((each) => each !== walk), walk].slice(-KEPT_MAX);
+    this.#renew(walk);
     return walk;
   }
 
-  drop(walk: MonthBets): void {
-    this.#walks = this.#walks.filter((each) => each !== walk);
+  drop(unused: object | undefined): void {
+    this.#walks = this.#walks.filter((each) => each !== unused);
+    this.#closes = this.#closes.filter(({ close }) => close !== unused);
   }
+
+  #renew(used: object): void {
+    clearTimeout(this.#timers.get(used));
+    this.#timers.set(used, dropLater(new WeakRef(this), new WeakRef(used)));
+  }
+}
+
+/** The references are weak, so that a timer keeps neither a finished walk nor a replaced book in memory. */
+function dropLater(recent: WeakRef<RecentCloses>, used: WeakRef<object>): NodeJS.Timeout {
+  return setTimeout(() => recent.deref()?.drop(used.deref()), UNUSED_MS).unref();
 }

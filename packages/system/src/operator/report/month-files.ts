@@ -80,15 +80,16 @@ export async function writeMonthFiles(
   }));
 
   await mkdir(folder, { recursive: true });
-  await write("journal.csv", JOURNAL_LABELS, CLOSE_ACCOUNTS, journal);
-  await write("bets.csv", BET_LABELS, BET_AMOUNTS, bets(), BET_APPENDED);
-  await write("open-bets.csv", BET_LABELS, BET_AMOUNTS, bets({ status: "open" }), BET_APPENDED);
   await write(
     "close.csv",
     ["firstDay", "timeZone", "logIndex", "currency", "line"],
     [...CLOSE_ACCOUNTS, "debts", "owedToCustomers"],
     [sheet],
   );
+  context.output.progress(`The summary is in ${join(folder, "close.csv")}. The lists follow …`);
+  await write("journal.csv", JOURNAL_LABELS, CLOSE_ACCOUNTS, journal);
+  await write("bets.csv", BET_LABELS, BET_AMOUNTS, bets(), BET_APPENDED);
+  await write("open-bets.csv", BET_LABELS, BET_AMOUNTS, bets({ status: "open" }), BET_APPENDED);
 }
 
 type Pages<Row> = AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>;

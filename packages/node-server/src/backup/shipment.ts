@@ -40,6 +40,11 @@ const FILES_AT_ONCE = 4;
  */
 const OBJECTS_PER_SNAPSHOT = 10_000;
 const SNAPSHOT_MS = 86_400_000;
+/**
+ * A book with this many accounts and ledger rows in memory is large. Within that time it is uploaded again only after
+ * as many entries, and no fewer than a quarter of its rows. So uploads grow with the log, and a restore's replay is bounded.
+ */
+const LARGE_ROWS = 100_000;
 
 /** What a shipment finds in the place. */
 interface Found {
@@ -59,6 +64,8 @@ export class Shipment {
   /** The entries in the place continue from this index without a hole. A restore needs a snapshot from there on. */
   #start: number;
   #snapshotIndex: number;
+  /** How many segments were deleted at that snapshot. */
+  #forgotten = 0;
   /** So many objects of entries follow that snapshot. */
   #objects: number;
   /** This is the time of the first of them. */
@@ -99,7 +106,9 @@ export class Shipment {
     ]);
     const snapshot = snapshots.at(-1) ?? NO_SNAPSHOT;
     const end = await copy.endAfter(snapshot);
-    return new Shipment(copy, from, { snapshotIndex: snapshot.index, end, archived });
+    const shipment = new Shipment(copy, from, { snapshotIndex: snapshot.index, end, archived });
+    shipment.#forgotten = snapshots.at(-1)?.forgotten ?? 0;
+    return shipment;
   }
 
   /** Looks only for the last entry if it can, so that a new leader's entries need not wait for long lists. */
@@ -149,11 +158,17 @@ export class Shipment {
     return this.isChecked && !this.needsSnapshot;
   }
 
-  /** Sends this node's snapshot, if it is newer than the place's. It takes one if that is overdue. */
+  /** Sends a snapshot if one is due: for a small book, whenever the node has a newer one. It takes one if that is overdue. */
   async sendSnapshot(): Promise<void> {
     const { log, book, publicKeys } = this.#from;
-    if (log.status().snapshotIndex <= this.#snapshotIndex) {
-      const ageMs = this.#firstAt === undefined ? 0 : log.now() - this.#firstAt;
+    const ageMs = this.#firstAt === undefined ? 0 : log.now() - this.#firstAt;
+    const { forgotten, segments } = book().archive;
+    const rows = book().totals().accounts + book().seq - (segments.at(-1)?.ledger ?? 0);
+    if (rows >= LARGE_ROWS && this.#snapshotIndex > 0 && !this.needsSnapshot) {
+      const isLogLong = this.#end - this.#snapshotIndex >= Math.max(LARGE_ROWS, rows / 4);
+      if (!isLogLong && ageMs < SNAPSHOT_MS && forgotten <= this.#forgotten) return;
+      await log.takeSnapshot();
+    } else if (log.status().snapshotIndex <= this.#snapshotIndex) {
       if (this.#objects < OBJECTS_PER_SNAPSHOT && ageMs < SNAPSHOT_MS) return;
       await log.takeSnapshot();
     }
@@ -161,13 +176,14 @@ export class Shipment {
     if (backup === undefined) return;
     const { index, at = book().at, data } = backup;
     try {
-      const name = this.copy.snapshotName({ index, at, forgotten: book().archive.forgotten });
+      const name = this.copy.snapshotName({ index, at, forgotten });
       await this.copy.place.put(name, encrypt(paced(data), publicKeys));
     } finally {
       // A failed upload may leave the snapshot's file open.
       await data[Symbol.asyncIterator]().return?.();
     }
     this.#snapshotIndex = index;
+    this.#forgotten = forgotten;
     this.#objects = 0;
     this.#firstAt = undefined;
   }

@@ -109,6 +109,29 @@ test("a slow book gets a snapshot after a day, also from a later leader, and an 
   expect([taken, await copy.snapshots()]).toMatchObject([[0, 1, 1], [{ index: 2 }]]);
 });
 
+test("a large book is uploaded once a day, or sooner after a long log, a deleted segment or a gap", async () => {
+  const { copy } = await newCopy();
+  const { status, log, entry, from } = source();
+  vi.spyOn(from.book(), "seq", "get").mockReturnValue(1_000_000 as never);
+  log.committedAfter = async () => [{ ...entry(status.commitIndex), at: log.now() }];
+  const shipment = await Shipment.begin(copy, from);
+  const uploadsAfter = async (hours: number, entries: number) => {
+    const now = log.now() + hours * HOUR;
+    log.now = () => now;
+    status.snapshotIndex = status.commitIndex += entries;
+    await shipment.sendEntries();
+    await shipment.sendSnapshot();
+    return (await copy.snapshots()).length;
+  };
+  for (let hour = 0; hour <= 24; hour++) expect(await uploadsAfter(1, 3_600)).toBe(1);
+  expect(await uploadsAfter(1, 3_600)).toBe(2);
+  expect([await uploadsAfter(0, 249_999), await uploadsAfter(0, 1)]).toEqual([2, 3]);
+  vi.spyOn(from.book().archive, "forgotten", "get").mockReturnValue(1);
+  expect([await uploadsAfter(0, 1), await uploadsAfter(0, 1)]).toEqual([4, 4]);
+  log.committedAfter = async () => undefined;
+  expect(await uploadsAfter(0, 1)).toBe(5);
+});
+
 test("after an outage that outlasts the log, the copy is complete only with a new snapshot", async () => {
   const { copy } = await newCopy();
   const { status, from } = source();

@@ -22,7 +22,7 @@ export interface Job {
   /** The time from the start of one run to that of the next. */
   readonly everyMs: number;
   /** The pause before the first run, and after one that has left work to do. */
-  readonly busyMs?: number;
+  readonly busyMs?: number | (() => number);
   /** The pause after a failure. */
   readonly retryMs?: number;
   /** With this limit, that pause doubles with each failure in a row. */
@@ -77,7 +77,7 @@ export class Jobs {
     for (const job of jobs) {
       const running = { job, stopping: new AbortController() };
       this.#running.set(job, running);
-      this.#runAfter(running, job.busyMs ?? job.everyMs);
+      this.#runAfter(running, busyMsOf(job) ?? job.everyMs);
       const unsubscribe = job.wakeOn?.(() => void this.runNow(job));
       if (unsubscribe !== undefined) running.stopping.signal.addEventListener("abort", unsubscribe);
     }
@@ -160,7 +160,7 @@ export class Jobs {
     [running.isBusy, running.isWoken] = [true, false];
     try {
       if (job.isDue?.() !== false) {
-        if ((await job.run(stopping.signal)) === true) pauseMs = job.busyMs;
+        if ((await job.run(stopping.signal)) === true) pauseMs = busyMsOf(job);
         [running.succeededAtMs, running.failure] = [Date.now(), undefined];
       }
     } catch (error) {
@@ -189,4 +189,8 @@ export class Jobs {
     failure.logged = { reason, at };
     this.#warn(`cannot ${purpose}${reason === HANGS ? "" : ", and will try again"}: ${reason}`);
   }
+}
+
+function busyMsOf({ busyMs }: Job): number | undefined {
+  return typeof busyMs === "function" ? busyMs() : busyMs;
 }

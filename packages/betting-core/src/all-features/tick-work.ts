@@ -11,6 +11,7 @@ import { LAPSE_POSTPONED, VOID_LACKING } from "../features/matches/hooks.ts";
 import { VISIT_MULTIPLES } from "../features/multiples/hooks.ts";
 import { EXPIRE_DEPOSITS } from "../features/payments/close-payment.ts";
 import { AFTER_A_RESTORE } from "../features/restores/restore-sweep.ts";
+import { MERGE_OLD_RESULTS } from "../features/results/hooks.ts";
 import { FIRST_PAID_IN } from "../features/reviews/begin-counting.ts";
 import { MULTIPLES_AT_RISK, SINGLES_AT_RISK } from "../features/risk/risk-sweeps.ts";
 import { sweeping } from "../features/sweeps/sweep.ts";
@@ -44,6 +45,7 @@ export const TICK_WORK: readonly TickWork<BookState>[] = [
   VISIT_MULTIPLES,
   FINISH_SETTLEMENTS,
   FINISH_LEVELLING,
+  MERGE_OLD_RESULTS,
   KEEP_WAITING_KEYS,
   DROP_OLD_KEYS,
 ];

@@ -63,7 +63,6 @@ export { noFigures } from "../queries/daybook/figures.ts";
 export { largestLiabilities } from "../queries/daybook/liabilities.ts";
 export type { Place } from "../queries/daybook/sorted-page.ts";
 export { recentCounts } from "../queries/recent-counts.ts";
-export { unwrittenBets } from "../queries/unwritten-bets.ts";
 export {
   comparePosition,
   type History,
@@ -73,6 +72,7 @@ export {
   positionIn,
 } from "../features/restores/log-position.ts";
 export { historyOf, type LoggedHistory } from "../queries/history-of.ts";
+export { hasPendingRows, unwrittenBets } from "../queries/unwritten-bets.ts";
 export { setFault } from "../set-fault.ts";
 export {
   BEGINNING,

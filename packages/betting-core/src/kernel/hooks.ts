@@ -106,7 +106,7 @@ interface GameHooks<State> {
   /** Adds to the hash of a preview what these grades, by game, would do to such bets. */
   readonly hashPreview: Hook<State, [hasher: Hasher, results: ReadonlyMap<number, readonly Grade[]>]>;
   /** The game has got a result or another one, or has lost an outcome. */
-  readonly gameGraded: Hook<State, [gameId: number]>;
+  readonly gameGraded: Hook<State, [gameId: number, isFirstResult: boolean]>;
 }
 
 /** Any command, and the book as a whole. */

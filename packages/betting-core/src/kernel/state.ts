@@ -179,8 +179,8 @@ export class KernelState {
     const scatter = new Scatter(secret);
     this.accounts = new AccountsTable(this.hasher, scatter);
     this.requests = new RequestsTable(this.hasher, scatter, this.bets, this.archive);
-    this.games.onGraded = (id) => {
-      for (const hook of this.hooks.gameGraded) hook(this, id);
+    this.games.onGraded = (id, isFirstResult) => {
+      for (const hook of this.hooks.gameGraded) hook(this, id, isFirstResult);
     };
   }
 

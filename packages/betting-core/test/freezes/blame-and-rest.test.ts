@@ -92,17 +92,20 @@ test("a frozen task is left undone", () => {
   expect([...desk.book.club.beingPaid()]).toEqual([1]);
 });
 
-test("a corrected multiple's payout is frozen only while multiples rest", () => {
-  const desk = fundedDesk(2);
+test.each([
+  [7, 0],
+  [8, 400],
+])("in version %i, %i of a corrected payout are held back, and all while multiples rest", (version, held) => {
+  const desk = fundedDesk(2, deskWith(undefined, { version }));
   place(desk, 100, [
     [1, 1],
     [4, 1],
   ]);
   for (const fixtureId of [1, 2]) finish(desk, fixtureId, 1, 0);
-  desk.record({ state: "final", score: [0, 1] }, { reason });
   const before = withdrawable(desk)!;
+  desk.record({ state: "final", score: [0, 1] }, { reason });
   for (let id = 11; id <= 15; id++) freeze(desk, { kind: "multiple", id });
-  expect(withdrawable(desk)).toBe(before);
+  expect(withdrawable(desk)).toBe(before - held);
   freeze(desk, { kind: "multiple", id: 16 });
   expect(withdrawable(desk)).toBe(before - 400);
 });

@@ -189,22 +189,29 @@ test("a builder follows the prices of its match, and a price from other prices i
   expect(preview(desk, { legs: [legOf(desk, [2, 1], [1, 1])] }).code).toBe("betting_closed");
 });
 
-test("a tick visits 1 024 multiples, and a restored book goes on where the visits stopped", async () => {
-  const desk = fundedDesk();
-  for (let count = 0; count < 2_100; count++) place(desk, 10, double());
-  desk.record({ state: "final", score: [0, 1] });
-  expect(desk.tick(desk.now).filter(({ type }) => type === "multipleSettled")).toHaveLength(1_024);
-  const restored = await restoreBook(await collect(desk.book.snapshot().encode()));
-  checkBook(restored);
-  expect(payAll(desk)).toBe(2);
-  while (restored.tickDue(restored.at)) {
-    restored.apply(command("expire", { actor: "system" }), {
-      index: restored.index + 1,
-      at: restored.at,
-    } as never);
-  }
-  expect(restored.digest()).toBe(desk.book.digest());
-});
+// In version 8, the search for winners takes an eighth of a visit for each, and a ledger row counts as a second visit.
+test.each([
+  [7, 1_024, 2],
+  [8, 381, 4],
+])(
+  "in version %i a tick ends %i multiples, and a restored book goes on from there",
+  async (version, ended, ticks) => {
+    const desk = fundedDesk(3, deskWith(undefined, { version }));
+    for (let count = 0; count < 2_100; count++) place(desk, 10, double());
+    desk.record({ state: "final", score: [0, 1] });
+    expect(desk.tick(desk.now).filter(({ type }) => type === "multipleSettled")).toHaveLength(ended);
+    const restored = await restoreBook(await collect(desk.book.snapshot().encode()));
+    checkBook(restored);
+    expect(payAll(desk)).toBe(ticks);
+    while (restored.tickDue(restored.at)) {
+      restored.apply(command("expire", { actor: "system" }), {
+        index: restored.index + 1,
+        at: restored.at,
+      } as never);
+    }
+    expect(restored.digest()).toBe(desk.book.digest());
+  },
+);
 
 test("the cost counts for limits, until a tick voids the multiple", () => {
   const desk = fundedDesk();

@@ -7,7 +7,7 @@ import { checkBook, type Grade, unixMillis } from "../../src/index.ts";
 import type { BookState } from "../../src/all-features/book-state.ts";
 import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
-import { Desk, KICK_OFF, market, prices, race, reason, RESULT } from "../contract/desk.ts";
+import { Desk, deskWith, KICK_OFF, market, prices, race, reason, RESULT } from "../contract/desk.ts";
 import { ALICE, DAY, START } from "../fixtures.ts";
 import {
   type Choice,
@@ -278,27 +278,33 @@ test("the anchor is the leg that raises the reserve least, then the one with the
   expect(desk.book.multiples.totals().reserved).toBe(1_655);
 });
 
-test("a tick visits 5 120 picks, games keep their turn through a restore, and a new result starts a game again", async () => {
-  const desk = fundedDesk(20);
-  const picks = Array.from({ length: 20 }, (_, at): Choice => [3 * at + 2, 1]);
-  for (const [game] of picks) desk.accept("setPrices", { gameId: game, odds: prices(1.05, 9) });
-  const order = orderOf(desk, 10, picks);
-  for (let count = 0; count < 257; count++) desk.accept("placeMultiple", order);
-  for (const fixtureId of [3, 1, 2]) desk.record({ state: "final", score: [0, 0] }, { fixtureId });
-  desk.tick(desk.now);
-  expect(desk.book.multiples.totals()).toMatchObject({ open: 1, pending: 3 });
-  checkBook(desk.book);
-  expect(stateOf.get(await restored(desk))!.multiplesIndex.queue).toEqual([8, 2, 5]);
-  desk.record({ state: "final", score: [0, 1] }, { fixtureId: 3, reason });
-  desk.accept("voidGame", { gameId: 11, reason });
-  expect(desk.book.multiples.totals().pending).toBe(4);
-  payAll(desk);
-  expect(
-    multiple(desk, 1)
-      .legs.slice(0, 5)
-      .map((each) => each.picks[0]!.grade),
-  ).toEqual(["lost", "lost", "lost", "void", undefined]);
-});
+test.each([
+  [7, 1],
+  [8, 25],
+])(
+  "in version %i a tick visits at most 5 120 picks, games keep their turn through a restore, and a new result starts a game again",
+  async (version, open) => {
+    const desk = fundedDesk(20, deskWith(undefined, { version }));
+    const picks = Array.from({ length: 20 }, (_, at): Choice => [3 * at + 2, 1]);
+    for (const [game] of picks) desk.accept("setPrices", { gameId: game, odds: prices(1.05, 9) });
+    const order = orderOf(desk, 10, picks);
+    for (let count = 0; count < 257; count++) desk.accept("placeMultiple", order);
+    for (const fixtureId of [3, 1, 2]) desk.record({ state: "final", score: [0, 0] }, { fixtureId });
+    desk.tick(desk.now);
+    expect(desk.book.multiples.totals()).toMatchObject({ open, pending: 3 });
+    checkBook(desk.book);
+    expect(stateOf.get(await restored(desk))!.multiplesIndex.queue).toEqual([8, 2, 5]);
+    desk.record({ state: "final", score: [0, 1] }, { fixtureId: 3, reason });
+    desk.accept("voidGame", { gameId: 11, reason });
+    expect(desk.book.multiples.totals().pending).toBe(4);
+    payAll(desk);
+    expect(
+      multiple(desk, 1)
+        .legs.slice(0, 5)
+        .map((each) => each.picks[0]!.grade),
+    ).toEqual(["lost", "lost", "lost", "void", undefined]);
+  },
+);
 
 describe("in a book of version 3, a sold multiple", () => {
   const version = 3;

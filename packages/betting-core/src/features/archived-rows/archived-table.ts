@@ -87,6 +87,12 @@ export class ArchivedTable<Row extends object> implements StoredTable {
     return id >= 1 && id <= this.#swept && !this.#rows.has(id);
   }
 
+  /** Whether no command may change the row any more. This does not unpack it. */
+  isFinal(id: number, at: number): boolean {
+    const endedAt = this.ends.get(id);
+    return endedAt === undefined ? this.isArchived(id) : endedAt + this.declaration.finalAfterMs <= at;
+  }
+
   /** The row from memory or from its file. @throws ArchiveError if that file is missing or forgotten */
   get(id: number): Row | undefined {
     if (!this.isArchived(id)) return this.inMemory(id);

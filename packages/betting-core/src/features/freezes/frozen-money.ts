@@ -58,7 +58,7 @@ export function frozenMoneyOf(state: BookState, account: number): number {
  * Lists the account's multiples in these games, and perhaps some old ones of others. A game may have millions, so this
  * follows the account's own chain. That ends at one which has left memory, and only the games know those before it.
  */
-function* possibleMultiples(
+export function* possibleMultiples(
   state: BookState,
   account: number,
   games: ReadonlySet<number>,

@@ -5,6 +5,7 @@ import { present } from "../../kernel/base/present.ts";
 import type { Facts, Score } from "../../kernel/base/refusal-details.ts";
 import { invalid } from "../../kernel/base/rejected.ts";
 import type { Rejection } from "../../kernel/base/rejections.ts";
+import type { Steps } from "../../kernel/base/steps.ts";
 import { TAG } from "../../kernel/base/tags.ts";
 import { type GameId, type OutcomeKey, outcomeKey, trusted } from "../../kernel/base/units.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
@@ -133,20 +134,20 @@ function knownHalfTime({ version }: BookState, fixture: FixtureRecord, asked: Fa
   return version >= SINCE.halfTimeIsKept || asked.state === "final" ? halfTimeOf(fixture) : undefined;
 }
 
-export function previewFacts(
+export function* previewFacts(
   state: BookState,
   fixtureId: number,
   facts: ReportedFacts,
   at: number,
-): FactsPreviewView | Rejection {
+): Steps<FactsPreviewView | Rejection> {
   const plan = planFacts(state, { fixtureId, facts, reason: "a preview needs none" }, at);
   return "code" in plan
     ? plan
     : {
         ...gradingView(plan.markets),
-        ...takenBackBy(state, plan.markets),
         ...voidUntilRaised(state, plan),
         previewHash: factsHash(state, plan.fixture, facts, plan.markets),
+        ...(yield* takenBackBy(state, plan.markets)),
       };
 }
 

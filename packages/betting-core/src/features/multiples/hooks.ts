@@ -3,7 +3,7 @@
 import type { BookState } from "../../all-features/book-state.ts";
 import type { TickWork } from "../../kernel/apply/expire.ts";
 import type { Opening } from "../../kernel/house/open-book.ts";
-import { areVisitsDue, visitMultiples } from "./visit-multiples.ts";
+import { areVisitsDue, visitMultiples } from "./visit-queue.ts";
 
 /** The house owes its fund what that lacks. */
 export function lackOfFund({ multiplesFund }: BookState): number {
@@ -14,8 +14,8 @@ export function hasLegs({ multipleGames }: BookState, gameId: number): boolean {
   return multipleGames.get(gameId) !== undefined;
 }
 
-export function queueLegs({ multiplesIndex }: BookState, gameId: number): void {
-  multiplesIndex.enqueue(gameId);
+export function queueLegs({ multiplesIndex }: BookState, gameId: number, isFirstResult: boolean): void {
+  multiplesIndex.enqueue(gameId, 0, isFirstResult);
 }
 
 export function moveInFirstFund({ multiplesFund }: BookState, { fund, actor }: Opening<unknown>): void {

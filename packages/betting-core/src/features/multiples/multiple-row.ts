@@ -139,11 +139,23 @@ export function isChangeable({ numbers }: MultipleRow, at: number): boolean {
 }
 
 /** Whether the row stores its pick in that game as voided by an admin. This makes no record either. */
-export function isVoidedIn({ numbers }: MultipleRow, game: number): boolean {
+export function isVoidedIn(row: MultipleRow, game: number): boolean {
+  return hasPick(row, (picked, state) => picked === game && state >> GRADE_AT === VOIDED);
+}
+
+/** Whether a pick that has no stored grade passes the test. */
+export function hasUngradedPick(
+  row: MultipleRow,
+  test: (game: number, position: number) => boolean,
+): boolean {
+  return hasPick(row, (game, state) => state >> GRADE_AT === 0 && test(game, state & 31));
+}
+
+function hasPick({ numbers }: MultipleRow, test: (game: number, state: number) => boolean): boolean {
   let at = HEAD_LENGTH + numbers[HEAD_LENGTH]! + 3;
   while (at < numbers.length) {
     const end = at + 2 + 2 * numbers[at + 1]!;
-    for (at += 2; at < end; at += 2) if (numbers[at] === game) return numbers[at + 1]! >> GRADE_AT === VOIDED;
+    for (at += 2; at < end; at += 2) if (test(numbers[at]! >>> 0, numbers[at + 1]!)) return true;
   }
   return false;
 }

@@ -18,6 +18,13 @@ import { packedPick } from "./multiple-row.ts";
 import { OpenMultiples } from "./open-multiples.ts";
 import { anchorPick, Reserves } from "./reserves.ts";
 
+/**
+ * The passes over a queued game's multiples, the most urgent first. A correction, a void or a non-runner takes one pass
+ * over all of them. A first result takes the other three: those that it pays, those that are open, and those that
+ * have ended and only lack the grade.
+ */
+export const PASS = { correction: 0, winners: 1, open: 2, ended: 3 } as const;
+
 /** A game that multiples have picked has this row, until it is archived. A correction after that makes it again. */
 export interface MultipleGameRecord {
   /** Each outcome has its load here, by position. The list is empty once the game has been in the archive. */
@@ -30,6 +37,8 @@ export interface MultipleGameRecord {
     readonly after: number;
     /** The fund reserves this much more until the visit is over, for voided legs that it has not reached yet. */
     readonly reserved?: number;
+    /** See `PASS`. It is absent for a correction, and before version 8. */
+    readonly pass?: number;
   } | null;
 }
 
@@ -179,15 +188,30 @@ export class MultiplesIndex implements StoredIndex {
    *
    * @param reserve what the fund is to reserve more until the visit is over
    */
-  enqueue(game: number, reserve = 0): void {
-    const { multipleGames } = this.#state;
+  enqueue(game: number, reserve = 0, isFirstResult = false): void {
+    const { multipleGames, version } = this.#state;
     if (!this.follows(game)) return;
     const { loads, queued } = multipleGames.get(game) ?? { loads: [], queued: null };
     const ticket = queued?.ticket ?? (multipleGames.get(this.queue.at(-1) ?? 0)?.queued?.ticket ?? 0) + 1;
     const reserved = (queued?.reserved ?? 0) + reserve;
     if (queued === null) this.queue.push(game);
     this.reserves.total += reserve;
-    multipleGames.put(game, { loads, queued: { ticket, after: 0, ...(reserved > 0 && { reserved }) } });
+    const hasPasses = isFirstResult && queued === null && version >= SINCE.winnersFirst;
+    multipleGames.put(game, {
+      loads,
+      queued: {
+        ticket,
+        after: 0,
+        ...(reserved > 0 && { reserved }),
+        ...(hasPasses && { pass: PASS.winners }),
+      },
+    });
+  }
+
+  /** Lists the queued games that are in this pass. */
+  queuedIn(pass: number): number[] {
+    const { multipleGames } = this.#state;
+    return this.queue.filter((game) => (multipleGames.get(game)!.queued!.pass ?? PASS.correction) === pass);
   }
 
   /** Whether a new result of the game reaches multiples. In an older book it does not once the game was archived. */

@@ -1,9 +1,6 @@
-// Each tick brings the multiples of queued games up to date. A visit can be repeated, so a corrected result needs
-// no code of its own.
+// A visit brings one multiple up to date. It can be repeated, so a corrected result needs no code of its own.
 
 import { BET } from "../../kernel/base/codes.ts";
-import { SINCE } from "../../kernel/base/versions.ts";
-import { GIVE_WAY_MS } from "../../kernel/settlement/pace.ts";
 import type { BookState } from "../../all-features/book-state.ts";
 import { type Facts, factsOf } from "../due/facts.ts";
 import { spanOverCashOut } from "../due/read-multiple.ts";
@@ -11,68 +8,10 @@ import { spanOverLeg, START_CORRECTED } from "../due/voided-spans.ts";
 import { isWithdrawn } from "../../kernel/games/standing.ts";
 import { asDue, changeMultiple, type Correction, repricedBy } from "./change-multiple.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
-import { HEAD, isChangeable, type MultipleRow, recordOf } from "./multiple-row.ts";
+import { HEAD, isChangeable, type MultipleRow } from "./multiple-row.ts";
 import { storeMultiple } from "./store-multiple.ts";
-import { isResting } from "../freezes/failing-often.ts";
 import { workOn } from "../../kernel/apply/failed-work.ts";
 import { withMovedLegs } from "../purses/older-gain-rules/moved-legs.ts";
-
-/** A tick that reaches either limit takes about 10 ms. */
-const VISITS_PER_TICK = 1_024;
-const PICKS_PER_TICK = 5_120;
-/** While bets arrive, a tick does only this part of that. */
-const SHARE_BESIDE_BETS = 1 / 4;
-/** Pricing a sale again also changes the purses and the bound on sales, so it counts as this many visits. */
-const VISITS_OF_SALE = 4;
-
-export function areVisitsDue({ freezes, multiplesIndex }: BookState, at: number): boolean {
-  return multiplesIndex.queue.length > 0 && !isResting(freezes, "multiple", at);
-}
-
-export function visitMultiples(state: BookState): void {
-  const { multiples, multipleGames, multiplesIndex } = state;
-  const { queue } = multiplesIndex;
-  if (!areVisitsDue(state, state.at)) return;
-  const share = givesWay(state) ? SHARE_BESIDE_BETS : 1;
-  let visitsLeft = share * VISITS_PER_TICK;
-  let picksLeft = share * PICKS_PER_TICK;
-  let paid = 0;
-  let done = 0;
-  for (const game of queue) {
-    const { loads, queued } = multipleGames.get(game)!;
-    let { after } = queued!;
-    const list = multiplesIndex.idsIn(game, after);
-    let place = 0;
-    for (; place < list.length; place++) {
-      const id = list[place]!;
-      const row = multiples.inMemory(id);
-      // Skipped multiples do not count, so a tick does the same whether or not final ones have left memory.
-      if (row === undefined || !followsResults(row, state.at)) continue;
-      const multiple = recordOf(row);
-      picksLeft -= picksOf(multiple).length;
-      visitsLeft -= Math.max(1, VISITS_OF_SALE * multiple.cashOuts.length);
-      if (visitsLeft < 0 || picksLeft < 0) break;
-      paid += visitMultiple(state, id, multiple);
-      after = id;
-    }
-    const isDone = place === list.length;
-    multipleGames.put(game, { loads, queued: isDone ? null : { ...queued!, after } });
-    if (!isDone) break;
-    multiplesIndex.reserves.total -= queued!.reserved ?? 0;
-    done++;
-  }
-  queue.splice(0, done);
-  state.multiplesFund.add({ paid });
-  state.emitBook();
-}
-
-/** Whether the book has just accepted a single or a multiple. One that has left memory is days old. */
-function givesWay({ archive, at, bets, multiples, version }: BookState): boolean {
-  if (version < SINCE.payingGivesWay) return false;
-  const since = at - GIVE_WAY_MS;
-  if (bets.count > archive.floor.bets && bets.at.get(bets.count) > since) return true;
-  return (multiples.inMemory(multiples.count)?.numbers[HEAD.placedAt] ?? since) > since;
-}
 
 /** A multiple follows results unless it is voided by an admin, final, or was sold before version 4. */
 export function followsResults(row: MultipleRow, at: number): boolean {

@@ -32,8 +32,8 @@ export interface PersonView {
 export interface Persons {
   /** A user without an account has no other accounts and no breaks, which is no error. */
   of(id: UserId, now?: number): PersonView;
-  /** All breaks that hold, by the age of their accounts. O(accounts). */
-  breaks(now?: number): Iterable<BreakView>;
+  /** All breaks that hold, by the age of their accounts. O(accounts), unless it is given a range of them, counted from 1. */
+  breaks(now?: number, range?: { readonly first: number; readonly last: number }): Iterable<BreakView>;
 }
 
 export function personsOf(state: BookState): Persons {
@@ -53,8 +53,9 @@ export function personsOf(state: BookState): Persons {
         ...present("netDeposits", state.netDeposits.get(account)?.net ?? undefined),
       };
     },
-    *breaks(now = 0) {
-      for (let account = 1; account <= accounts.count; account++) yield* viewsOn(account, now);
+    *breaks(now = 0, { first, last } = { first: 1, last: Number.POSITIVE_INFINITY }) {
+      for (let account = first; account <= Math.min(last, accounts.count); account++)
+        yield* viewsOn(account, now);
     },
   };
 }

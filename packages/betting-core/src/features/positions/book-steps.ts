@@ -53,12 +53,12 @@ export interface BookSteps {
 export function stepsOf(state: BookState): BookSteps {
   return {
     *previewResult(type, id, verdict, isLate) {
-      const preview = previewResult(state, type === "resettleGame", id, verdict);
+      const preview = yield* previewResult(state, type === "resettleGame", id, verdict);
       if ("code" in preview) return preview;
       return { ...preview, ...(yield* multiplesOf(state, new Map([[id, preview.grades ?? []]]), isLate)) };
     },
     *previewFacts(id, facts, at, isLate) {
-      const preview = previewFacts(state, id, facts, Math.max(at ?? 0, state.at));
+      const preview = yield* previewFacts(state, id, facts, Math.max(at ?? 0, state.at));
       if ("code" in preview) return preview;
       return { ...preview, ...(yield* multiplesOf(state, resultsIn(preview.markets), isLate)) };
     },

@@ -2,6 +2,7 @@
 
 import type { BookState } from "../../all-features/book-state.ts";
 import type { Rejection } from "../../kernel/base/rejections.ts";
+import type { Steps } from "../../kernel/base/steps.ts";
 import type { GameId } from "../../kernel/base/units.ts";
 import type { Verdict } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
@@ -11,12 +12,12 @@ import { decisionOf, gradesUnder } from "../../kernel/settlement/decision.ts";
 import { previewHashOf, settlementOf } from "../../kernel/settlement/game-settlement.ts";
 import type { SettlePreviewView } from "./views.ts";
 
-export function previewResult(
+export function* previewResult(
   state: BookState,
   isCorrection: boolean,
   gameId: GameId,
   verdict: Verdict,
-): SettlePreviewView | Rejection {
+): Steps<SettlePreviewView | Rejection> {
   const game = state.games.get(gameId);
   if (game === undefined) return { code: "game_not_found", gameId };
   if (isCorrection && state.draws.get(gameId) !== undefined) return { code: "drawn_game" };
@@ -27,8 +28,8 @@ export function previewResult(
     ...(state.version < SINCE.grades ? {} : { grades: gradesUnder(game, decision) }),
     accounts: state.owners.count(state, game, decision, Number.POSITIVE_INFINITY) ?? 0,
     ...settlementOf(state, game, decision),
-    ...takenBackBy(state, [{ game, decision }]),
     previewHash: previewHashOf(state, game, decision),
+    ...(yield* takenBackBy(state, [{ game, decision }])),
   };
 }
 

@@ -11,6 +11,7 @@ import {
   type UserId,
 } from "../../kernel/base/units.ts";
 import { accountNow } from "../../kernel/settlement/unwritten-rows.ts";
+import { owedToCorrections } from "../freezes/queued-corrections.ts";
 import { frozenAndHeld } from "./frozen-and-held.ts";
 import { frozenMoneyOf } from "../freezes/frozen-money.ts";
 import { heldGainsOf } from "./older-gain-rules/held-gains.ts";
@@ -80,5 +81,7 @@ export function accountView(state: BookState, userId: UserId, at: number): Accou
 /** @param own the part of the balance that is neither a gift nor held */
 export function withdrawableIn(state: BookState, account: number, own: number, at: number): MinorUnits {
   const frozen = Math.max(0, frozenMoneyOf(state, account) - frozenAndHeld(state, account, at));
-  return trusted(Math.max(0, Math.min(own - frozen, moneyOfPerson(state, account))));
+  return trusted(
+    Math.max(0, Math.min(own - frozen, moneyOfPerson(state, account)) - owedToCorrections(state, account)),
+  );
 }

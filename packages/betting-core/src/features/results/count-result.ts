@@ -8,7 +8,7 @@ import type { PendingSettlement } from "../../kernel/settlement/pending-settleme
 import type { OwedRow } from "../../kernel/settlement/settlement.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { countInSeason, seasonOfBet } from "./count-in-season.ts";
-import type { ResultSums } from "./results-table.ts";
+import { MERGED_ROWS_MAX, type ResultSums } from "./results-table.ts";
 
 /** These two stand in for a fixture's id: one for all games without a fixture, and one for all multiples. */
 export const NO_MATCH = 0;
@@ -35,8 +35,9 @@ export function countResult(
   match: number,
   change: ResultSums,
 ): void {
+  const rowsMax = state.version >= SINCE.pacedMerge ? MERGED_ROWS_MAX : Number.POSITIVE_INFINITY;
   if (state.version >= SINCE.resultSums)
-    state.results.add(dayOf(decidedAt), account, match, change, state.rules?.table === true);
+    state.results.add(dayOf(decidedAt), account, match, change, state.rules?.table === true, rowsMax);
 }
 
 /** Works like `countResult`, and also adds to the sums of the single's season. */

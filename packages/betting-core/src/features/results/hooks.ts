@@ -1,11 +1,17 @@
 // Where the sums of results meet the kernel.
 
 import type { BookState } from "../../all-features/book-state.ts";
+import type { TickWork } from "../../kernel/apply/expire.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
 import type { BetFollower } from "../../kernel/hooks.ts";
 import type { PendingSettlement } from "../../kernel/settlement/pending-settlements.ts";
 import { noteMoney, noteMoneyOfBet } from "./count-in-season.ts";
 import { countSingle, decidedAtOf, resultChangeOf } from "./count-result.ts";
+
+export const MERGE_OLD_RESULTS: TickWork<BookState> = {
+  isDue: ({ results }) => results.mergingDay !== undefined,
+  run: ({ results }) => results.mergeSlice(),
+};
 
 export function offsetEarlierSeason(
   state: BookState,

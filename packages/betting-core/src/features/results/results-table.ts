@@ -53,6 +53,8 @@ const SEPARATE_DAYS = 14 * 7;
 const EARLIER = 0;
 /** A new day merges this many old ones at most, so that no entry takes long. */
 const MERGED_AT_ONCE = 2;
+/** From version 8, a day with more accounts than this is merged by ticks, each of which moves as many. */
+export const MERGED_ROWS_MAX = 1_024;
 
 export class ResultsTable implements StoredTable {
   readonly declaration: TableDeclaration;
@@ -75,10 +77,18 @@ export class ResultsTable implements StoredTable {
    * Adds signed differences.
    *
    * @param keepsDays whether old days stay apart
+   * @param rowsMax an old day with more accounts is left to `mergeSlice`
    */
-  add(asked: number, account: number, match: number, change: ResultSums, keepsDays: boolean): void {
-    const isKnown = this.#days.has(asked);
-    if (!isKnown && !keepsDays) this.#mergeUpTo(Math.max(asked, this.#newestDay) - SEPARATE_DAYS);
+  add(
+    asked: number,
+    account: number,
+    match: number,
+    change: ResultSums,
+    keepsDays: boolean,
+    rowsMax: number = Number.POSITIVE_INFINITY,
+  ): void {
+    const isKnown = this.#days.has(asked) && !this.#isMerging(asked);
+    if (!isKnown && !keepsDays) this.#mergeUpTo(Math.max(asked, this.#newestDay) - SEPARATE_DAYS, rowsMax);
     const day = isKnown || asked > this.#newestDay - SEPARATE_DAYS ? asked : EARLIER;
     this.#add(day, "accounts", account, change);
     if (day !== EARLIER) this.#add(day, "matches", match, change);
@@ -126,7 +136,32 @@ export class ResultsTable implements StoredTable {
 
   /** Returns the stakes of the account's sold bets on that day, or on all merged days if it is one of them. */
   soldAround(day: number, account: number): number {
-    return this.ofAccount(this.#days.has(day) ? day : EARLIER, account)?.sold ?? 0;
+    const soldOn = (each: number): number => this.ofAccount(each, account)?.sold ?? 0;
+    if (this.#isMerging(day)) return soldOn(day) + soldOn(EARLIER);
+    return soldOn(this.#days.has(day) ? day : EARLIER);
+  }
+
+  /** The oldest day whose merge has begun and not ended. */
+  get mergingDay(): number | undefined {
+    let oldest: number | undefined;
+    for (const day of this.days()) if (this.#isMerging(day)) oldest = Math.min(day, oldest ?? day);
+    return oldest;
+  }
+
+  /** Moves the last rows of that day to `EARLIER`. */
+  mergeSlice(): void {
+    const day = this.mergingDay;
+    if (day === undefined) return;
+    const list = this.#listOf(day, "accounts");
+    const { rows } = list;
+    for (let left = Math.min(rows.size, MERGED_ROWS_MAX); left > 0; left--) {
+      const last = rows.size - 1;
+      this.#add(EARLIER, "accounts", rows.get(last, KEY), sumsIn(rows, last));
+      this.#weigh(list, last, -1);
+      rows.removeLast();
+    }
+    this.#dropSheets(list.sheets.splice(Math.ceil(rows.size / SHEET_ROWS)));
+    if (rows.size === 0) this.#days.delete(day);
   }
 
   each(day: number, of: Holder, visit: (key: number, sums: ResultSums) => void): void {
@@ -212,21 +247,33 @@ export class ResultsTable implements StoredTable {
   }
 
   /** Moves the accounts' sums of the oldest days to `EARLIER`, and forgets those of their matches. */
-  #mergeUpTo(last: number): void {
-    const old = [...this.days()].filter((day) => day !== EARLIER && day <= last);
+  #mergeUpTo(last: number, rowsMax: number): void {
+    const old = [...this.days()].filter((day) => day !== EARLIER && day <= last && !this.#isMerging(day));
     for (const day of old.sort((one, other) => one - other).slice(0, MERGED_AT_ONCE)) {
+      const [accounts, matches] = [this.#listOf(day, "accounts"), this.#listOf(day, "matches")];
+      this.#drop(matches);
+      this.#days.set(day, { accounts });
+      if (accounts.rows.size > rowsMax) continue;
       this.each(day, "accounts", (account, sums) => this.#add(EARLIER, "accounts", account, sums));
-      for (const list of this.#listsOf(day)) {
-        this.#weighAll(list, -1);
-        for (const number of list.sheets) this.#sheets.set(number, undefined);
-        for (const page of new Set(list.sheets.map(pageOf))) this.#sheets.dropPageIfEmpty(page);
-      }
+      this.#drop(accounts);
       this.#days.delete(day);
     }
   }
 
-  #weighAll(list: List, sign: 1 | -1): void {
-    for (let place = 0; place < list.rows.size; place++) this.#weigh(list, place, sign);
+  /** A merge begins by dropping the sums of the day's matches, so it needs no state of its own. */
+  #isMerging(day: number): boolean {
+    const lists = this.#days.get(day);
+    return day !== EARLIER && lists !== undefined && lists.matches === undefined;
+  }
+
+  #dropSheets(numbers: readonly number[]): void {
+    for (const number of numbers) this.#sheets.set(number, undefined);
+    for (const page of new Set(numbers.map(pageOf))) this.#sheets.dropPageIfEmpty(page);
+  }
+
+  #drop(list: List): void {
+    for (let place = 0; place < list.rows.size; place++) this.#weigh(list, place, -1);
+    this.#dropSheets(list.sheets);
   }
 
   /** Adds one holder's sums to the digest, or takes them out. Their place in the list does not count. */

@@ -236,6 +236,10 @@ export const SINCE = {
   images: 8,
   /** Each leader logs a random id, so a log position identifies its history. */
   leaderships: 8,
+  /** Ticks reach multiples by urgency, and money that a queued correction will take back cannot be paid out. */
+  winnersFirst: 8,
+  /** Ticks merge the result sums of a large old day, a slice at a time. */
+  pacedMerge: 8,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

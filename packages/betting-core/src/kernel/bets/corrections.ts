@@ -1,6 +1,7 @@
 // What voids, undone sales and corrected results have done to a bet, and what one would take back.
 
 import { IdSet } from "../base/columns/id-set.ts";
+import type { Steps } from "../base/steps.ts";
 import { trusted } from "../base/units.ts";
 import { SINCE } from "../base/versions.ts";
 import type { GameRecord, Ruled } from "../games/game-record.ts";
@@ -85,29 +86,34 @@ function changesByRulings(state: KernelState, view: BetView): Change[] {
   return changes;
 }
 
+/** A step over this many bets takes about a millisecond. */
+const BETS_PER_STEP = 2_048;
+
 /** What new results would take from the bets of games that have another one. O(bets of these games). */
-export function takenBackBy(
+export function* takenBackBy(
   state: KernelState,
   changes: readonly { game: GameRecord; decision?: Decision }[],
-): TakenBackView {
+): Steps<TakenBackView> {
   const corrected = changes.filter(({ game, decision }) => game.result !== null && decision !== undefined);
   if (state.version < SINCE.shownCorrections || corrected.length === 0) return {};
   const owners = new IdSet();
   let takenBack = 0;
+  let read = 0;
   for (const { game, decision = null } of corrected) {
     const rules = game.staked.map(
       (_, position) =>
         [payoutRuleOf(game, game.result, position), payoutRuleOf(game, decision, position)] as const,
     );
-    state.bets.eachOfGame(game.lastBet, (bet, position) => {
-      const [before, after] = rules[position] as readonly [PayoutRule, PayoutRule];
-      if (before.pays === "nothing" || !stands(state, game, bet)) return;
+    for (let bet = game.lastBet; bet !== 0; bet = state.bets.previousOfGame.get(bet)) {
+      if (++read % BETS_PER_STEP === 0) yield;
+      const [before, after] = rules[state.bets.outcome.get(bet)] as readonly [PayoutRule, PayoutRule];
+      if (before.pays === "nothing" || !stands(state, game, bet)) continue;
       const stake = standingStakeOf(state, bet);
       const less = paidByRule(state, before, bet, stake) - paidByRule(state, after, bet, stake);
-      if (less <= 0) return;
+      if (less <= 0) continue;
       takenBack += less;
       owners.add(state.ownerOf(bet));
-    });
+    }
   }
   return { takenBack: trusted(takenBack), takenFrom: owners.size };
 }

@@ -48,7 +48,7 @@ export class GamesTable {
   });
 
   /** Called when a game gets a result, another one, or a withdrawal. */
-  onGraded: (id: number) => void = () => undefined;
+  onGraded: (id: number, isFirstResult: boolean) => void = () => undefined;
 
   /** Those of `held` that belong to no fixture. */
   #standalone: number[] = [];
@@ -144,7 +144,8 @@ export class GamesTable {
       sum.add(hashGameText(this.#hasher, game.text));
     }
     this.#watch(id);
-    if (game.result !== result || game.withdrawn !== withdrawn) this.onGraded(id);
+    if (game.result !== result || game.withdrawn !== withdrawn)
+      this.onGraded(id, result === null && game.withdrawn === withdrawn);
     return game;
   }
 

@@ -10,7 +10,7 @@ import {
   SYSTEM,
   unixMillis,
 } from "@quorumbook/betting-core";
-import { SINCE } from "@quorumbook/betting-core/internal";
+import { hasPendingRows, SINCE } from "@quorumbook/betting-core/internal";
 import type { Job } from "@quorumbook/server-kit";
 import type { HistoryWatch } from "../../backup/history/history-watch.ts";
 import { roundsToOpen } from "../points/open-rounds.ts";
@@ -20,8 +20,11 @@ import { LogError, type ReplicatedLog } from "../../replication/log/replicated-l
 
 /** A game is closed or a waiting bet decided at most this late. Bets are refused from `closesAt` on in any case. */
 const TICK_MS = 200;
-/** The pause between ticks while work remains. It leaves about half of the time to requests. */
+/** The longest pause between ticks while work remains. It leaves about half of the time to requests. */
 const NEXT_TICK_MS = 20;
+/** While bets are being settled, the pause grows from this by about the cost of each other entry since the last tick. */
+const NEXT_TICK_MS_MIN = 2;
+const PAUSE_MS_PER_ENTRY = 0.5;
 /** A tick that is not committed in this time is tried again. */
 const COMMIT_WAIT_MS = 4_000;
 /** The model prices this many fixtures in one turn. Each keeps requests waiting for about two milliseconds. */
@@ -165,17 +168,25 @@ async function tryToRaise(log: ReplicatedLog, version: number): Promise<void> {
 
 /** A settlement of many bets is written by one tick after another. A new leader begins at once. */
 export function dutiesJob(duties: Duties): Job {
+  let [pauseMs, lastIndex] = [NEXT_TICK_MS, 0];
   return {
     name: "duties",
     purpose: "close and settle markets on time",
     subject: "members",
     everyMs: TICK_MS,
-    busyMs: NEXT_TICK_MS,
+    busyMs: () => pauseMs,
     quietMs: 10_000,
     wakeOn: (wake) =>
       duties.log.subscribe(({ type }) => {
         if (type === "changed") wake();
       }),
-    run: () => performDuties(duties),
+    async run() {
+      const hasLogged = await performDuties(duties);
+      const book = duties.book();
+      const isSettling = hasLogged && (hasPendingRows(book) || book.multiples.totals().pending > 0);
+      const byLoad = NEXT_TICK_MS_MIN + PAUSE_MS_PER_ENTRY * Math.max(0, book.index - lastIndex - 1);
+      [pauseMs, lastIndex] = [isSettling ? Math.min(NEXT_TICK_MS, byLoad) : NEXT_TICK_MS, book.index];
+      return hasLogged;
+    },
   };
 }

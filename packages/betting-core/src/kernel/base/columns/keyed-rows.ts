@@ -14,7 +14,7 @@ export interface FrozenKeyedRows {
 export const KEY = 0;
 const ROWS_MIN = 8;
 
-/** Rows have their places in the order of their arrival, from 0, and are never removed. */
+/** Rows have their places in the order of their arrival, from 0. Only the last one can be removed. */
 export class KeyedRows {
   size = 0;
   #columns: Values[];
@@ -44,6 +44,14 @@ export class KeyedRows {
     this.set(place, KEY, key);
     this.#slots[this.#slotOf(key)] = ++this.size;
     return place;
+  }
+
+  /** No other row's search passes the slot of the last one, so that slot can simply be freed. */
+  removeLast(): void {
+    this.index();
+    const place = --this.size;
+    this.#slots[this.#slotOf(this.get(place, KEY))] = 0;
+    for (let field = 0; field < this.#columns.length; field++) this.set(place, field, 0);
   }
 
   get(place: number, field: number): number {

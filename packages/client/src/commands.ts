@@ -4,6 +4,7 @@ import { readApproval, signedPart } from "./approval.ts";
 import { DoorCommands } from "./door-commands.ts";
 import type { Answer, HttpClient } from "./http-client.ts";
 import { MarketCommands } from "./market-commands.ts";
+import { postPreview, type PreviewOptions } from "./post-preview.ts";
 import { query } from "./query.ts";
 import type {
   AcceptPolicy,
@@ -262,8 +263,12 @@ export class Commands extends MarketCommands {
     return this.#http.post(`/api/games/${id}/${action}`, { body, key: this.#newKey() });
   }
   /** @param result the winner's key, or another kind of result */
-  previewSettlement(id: number, result: string | Verdict): Promise<Answer<SettlePreview>> {
-    return this.#http.post(`/api/games/${id}/settle/preview`, { body: verdictOf(result) });
+  previewSettlement(
+    id: number,
+    result: string | Verdict,
+    options?: PreviewOptions,
+  ): Promise<Answer<SettlePreview>> {
+    return postPreview(this.#http, `/api/games/${id}/settle/preview`, verdictOf(result), options);
   }
   settle(
     id: number,
@@ -273,8 +278,12 @@ export class Commands extends MarketCommands {
   ): Promise<Answer<Settlement>> {
     return this.#http.post(`/api/games/${id}/settle`, { body: { ...verdictOf(result), previewHash }, key });
   }
-  previewResettlement(id: number, result: string | Verdict): Promise<Answer<SettlePreview>> {
-    return this.#http.post(`/api/games/${id}/resettle/preview`, { body: verdictOf(result) });
+  previewResettlement(
+    id: number,
+    result: string | Verdict,
+    options?: PreviewOptions,
+  ): Promise<Answer<SettlePreview>> {
+    return postPreview(this.#http, `/api/games/${id}/resettle/preview`, verdictOf(result), options);
   }
   /** @param options `voided` settles a void game after all */
   resettle(

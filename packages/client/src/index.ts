@@ -44,3 +44,4 @@ export {
 } from "./quorumbook-client.ts";
 export type * from "./types.ts";
 export { type Decision, type DecisionOptions, type DecisionPorts, untilDecided } from "./until-decided.ts";
+export type { PreviewOptions } from "./post-preview.ts";

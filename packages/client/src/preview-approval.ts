@@ -2,6 +2,7 @@
 import type { Approval } from "./approval.ts";
 import type { Commands } from "./commands.ts";
 import type { Answer } from "./http-client.ts";
+import type { PreviewOptions } from "./post-preview.ts";
 import type { RouteRequest, SettlePreview } from "./types.ts";
 
 /** The sums over all results of a request. */
@@ -31,14 +32,22 @@ const NOT_PREVIEWED = new Set(["fixtureId", "previewHash", "reason", "publicReas
 export async function previewApproval(
   commands: Commands,
   approval: Approval,
+  options: PreviewOptions = {},
 ): Promise<Answer<ApprovalPreview | null>> {
+  const ask = async <Value>(send: (query: PreviewOptions) => Promise<Answer<Value>>) => {
+    const answer = await send(options);
+    // Older nodes refuse the parameter.
+    return !answer.ok && answer.problem.status === 400 && options.multiples !== undefined
+      ? await send({})
+      : answer;
+  };
   const results = resultsOf(approval);
   const sums = { paid: 0, bookResult: 0, isBinding: true, previewHashes: [] as (string | null)[] };
   let index = 0;
   let multiples: SettlePreview["multiples"];
   let multiplesUncounted: true | undefined;
   for (const [place, result] of results.entries()) {
-    const answer = await preview(commands, result);
+    const answer = await ask((query) => preview(commands, result, query));
     if (answer.ok) {
       sums.paid += answer.value.paid;
       sums.bookResult += answer.value.bookResult;
@@ -53,7 +62,7 @@ export async function previewApproval(
   if (multiples !== undefined && results.length > 1) {
     // A double on two of the matches is in neither preview's sum.
     const body = approval.body as RouteRequest<"POST /api/facts/preview">["body"];
-    const together = await commands.call("POST /api/facts/preview", { query: {}, body });
+    const together = await ask((query) => commands.call("POST /api/facts/preview", { query, body }));
     if (!together.ok) return together;
     ({ multiples, multiplesUncounted } = together.value);
   }
@@ -74,10 +83,10 @@ function resultsOf({ path: asked, body }: Approval): readonly Result[] {
   return results.map((each) => ({ path: `/api/fixtures/${Number(each["fixtureId"])}/facts`, body: each }));
 }
 
-function preview(commands: Commands, { path, body: asked }: Result) {
+function preview(commands: Commands, { path, body: asked }: Result, query: PreviewOptions) {
   const [, , kind, id, action] = path.split("/");
   const body = Object.fromEntries(Object.entries(asked).filter(([name]) => !NOT_PREVIEWED.has(name)));
   // The three routes of previews answer the same sums.
   const route = `POST /api/${kind}/:id/${action}/preview` as "POST /api/games/:id/settle/preview";
-  return commands.call(route, { params: { id: Number(id) }, query: {}, body });
+  return commands.call(route, { params: { id: Number(id) }, query, body });
 }

@@ -13,6 +13,15 @@ export const paging = {
 };
 
 export const ReadQuery = closed({ consistency: Consistency });
+export const PreviewQuery = closed({
+  consistency: Consistency,
+  multiples: Type.Optional(
+    Type.Enum(["optional"], {
+      description:
+        "If counting the accumulators takes over five seconds, respond with `multiplesUncounted` instead of `overloaded`",
+    }),
+  ),
+});
 export const PageQuery = closed({ ...paging, consistency: Consistency });
 export const To = Type.Optional(Type.With(Time, { description: "Only what is older than this time" }));
 export const NoQuery = closed({});

@@ -2,7 +2,7 @@ import type { Steps } from "@quorumbook/betting-core";
 import { setImmediate } from "node:timers/promises";
 
 /** The entry point waits seven seconds for an answer. */
-const PATIENCE_MS = 5_000;
+export const PATIENCE_MS = 5_000;
 
 /** All reads queue here, so a turn of the event loop has one step however many of them run. */
 let lastTurn = Promise.resolve();

@@ -2,6 +2,7 @@
 // The list of changes over REST, and the staff's list of bets.
 import { hash } from "node:crypto";
 import { expect, it, onTestFinished } from "vitest";
+import { paced } from "../../../betting-core/test/fixtures.ts";
 import { ChangesPage } from "../../src/features/changes/schemas.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { conforms, expectProblem, type MemoryNodeOptions, startMemoryNode } from "../support/memory-node.ts";
@@ -140,4 +141,22 @@ it("the staff's list of bets is narrowed by time and status", async () => {
   expect(await ids(`from=${times[1]}&status=open&userId=ann`)).toEqual([2, null]);
   expect(await ids(`from=${times[4]}&limit=2`)).toEqual([6, 5, null]);
   expectProblem(await node.get("/api/admin/bets?from=yesterday", { as: "admin" }), 400, "invalid_request");
+});
+
+it("says in a linearizable read that a result is still being paid, and holds the empty page", async () => {
+  const { node, day, read } = await open();
+  const { path, result } = await day.open();
+  await day.bet("ann", result);
+  await day.pass(3 * HOUR);
+  const { nextCursor } = await read("cursor=now");
+  paced(node.node.services.machine.book, 0);
+  await day.admin("POST", `${path}/facts`, { facts: { state: "final", score: [0, 1] } });
+  const [consistent, began] = [`cursor=${nextCursor}&consistency=linearizable`, performance.now()];
+  expect(await read(consistent)).toMatchObject({ items: [], hasMore: true });
+  expect(performance.now() - began).toBeGreaterThan(900);
+  expect(await read(`cursor=${nextCursor}`)).toMatchObject({ items: [], hasMore: false });
+  paced(node.node.services.machine.book, 10);
+  await node.catchUp();
+  const page = await read(consistent);
+  expect([page["items"][0].type, page["hasMore"]]).toEqual(["betSettled", false]);
 });

@@ -110,7 +110,7 @@ export class FollowedResult {
       isSame(sharedBy(said.facts, facts), sharedBy(said.facts, said.facts)),
     );
     try {
-      const { markets } = await ask(() => commands.previewFacts(id, said.facts));
+      const { markets } = await ask(() => commands.previewFacts(id, said.facts, { multiples: "optional" }));
       const why = heldByRule(turn, isSeconded);
       if (markets.some(({ change }) => change === "settled" || change === "resettled"))
         return why === undefined ? lackOf(await this.#record(turn, said.facts)) : propose(`but ${why}`);

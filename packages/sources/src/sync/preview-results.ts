@@ -102,7 +102,9 @@ async function afterStarts(commands: Commands, steps: readonly Step<PreviewedFac
   }
   const again: Step<PreviewedFacts>[] = [];
   for (const { row, item } of steps) {
-    const preview = item && (await ask(() => commands.previewFacts(item.fixture.id, item.facts)));
+    const preview =
+      item &&
+      (await ask(() => commands.previewFacts(item.fixture.id, item.facts, { multiples: "optional" })));
     again.push(item === undefined ? { row } : { row, item: { ...item, ...preview } });
   }
   return again;
@@ -204,7 +206,7 @@ async function stepOf(
     );
   if (isEarly) remarks.push(early);
   try {
-    const preview = await ask(() => commands.previewFacts(fixture.id, made.facts));
+    const preview = await ask(() => commands.previewFacts(fixture.id, made.facts, { multiples: "optional" }));
     const isSame = preview.markets.every(({ change }) => change === "same" || change === "open");
     const isCorrection =
       preview.markets.some(({ change }) => change === "resettled") || replacesResult(fixture, made.facts);

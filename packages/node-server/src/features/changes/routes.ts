@@ -4,6 +4,7 @@ import {
   BEGINNING,
   checkCursor,
   cursorOf,
+  hasPendingRows,
   listChanges,
   newestPosition,
   type Position,
@@ -24,6 +25,8 @@ import { LIMIT_DEFAULT } from "./schemas.ts";
 const LOOK_EVERY_MS = 50;
 /** Further requests get their empty page at once. */
 const WAITING_MAX = 256;
+/** An empty page that says `hasMore` for pending rows is held this long, because its reader asks again at once. */
+const PENDING_WAIT_MS = 1_000;
 
 export function changeRoutes(app: App, services: Services): void {
   const { gateway, machine } = services;
@@ -42,23 +45,35 @@ export function changeRoutes(app: App, services: Services): void {
 
   serve(app, services, CHANGE_ROUTES, {
     async "GET /api/admin/changes"(
-      { query: { cursor, limit = LIMIT_DEFAULT, wait = 0 } },
+      { query: { cursor, limit = LIMIT_DEFAULT, wait = 0, consistency } },
       { deadline, reply },
     ) {
       const { bookId } = services;
       // A node that has not applied the note of a restore yet could not tell an old cursor where to go on.
       if (bookId === undefined || !machine.opened || !services.isNamed())
         throw new ProblemError(LOG_REFUSALS.no_leader);
-      const leftMs = (): number => wait * 1_000 - deadline.elapsedMs;
+      const isPending = (): boolean => consistency === "linearizable" && hasPendingRows(machine.book);
+      const leftMs = (): number =>
+        Math.max(wait * 1_000, isPending() ? PENDING_WAIT_MS : 0) - deadline.elapsedMs;
       const read = (after: Position) => {
         gateway.requireWholeBook();
         readAt(reply, services);
-        return listChanges(machine.book, after, limit);
+        return { ...listChanges(machine.book, after, limit), isPending: isPending() };
       };
       let page = read(await positionOf(services, bookId, cursor, deadline));
       while (page.items.length === 0 && !page.hasMore && (await nextEntry(leftMs))) page = read(page.next);
+      if (page.items.length === 0 && !page.hasMore && page.isPending && waiting >= WAITING_MAX)
+        throw new ProblemError({
+          code: "overloaded",
+          detail: "A result is still being paid. Try again.",
+          retryAfter: 1,
+        });
       const items = page.items.map((change) => changeAnswer(machine.book, change, bookId));
-      return { items, nextCursor: cursorOf(machine.book, bookId, page.next), hasMore: page.hasMore };
+      return {
+        items,
+        nextCursor: cursorOf(machine.book, bookId, page.next),
+        hasMore: page.hasMore || page.isPending,
+      };
     },
   });
 }

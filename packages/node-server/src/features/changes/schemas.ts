@@ -132,5 +132,8 @@ export const ChangesPage = closed({
   nextCursor: Type.String({
     description: "Send it as `cursor` for what comes next. It is never null, because the list has no end",
   }),
-  hasMore: Type.Boolean({ description: "If it is false, you have all that is final now" }),
+  hasMore: Type.Boolean({
+    description:
+      "If it is false, you have all that is final now. In a linearizable read, it stays true while a result is being paid",
+  }),
 });

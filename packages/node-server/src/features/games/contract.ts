@@ -1,7 +1,7 @@
 // The routes of games: anyone reads them, and admins and traders open, price, stop and settle them.
 
 import { Type } from "typebox";
-import { DryRunQuery, IdParams, ReadQuery } from "../../contract/requests.ts";
+import { DryRunQuery, IdParams, PreviewQuery, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import {
   ExposureAnswer,
@@ -151,7 +151,7 @@ export const GAME_ROUTES = {
   "POST /api/games/:id/settle/preview": {
     summary: "What settling would pay; changes nothing",
     params: IdParams,
-    query: ReadQuery,
+    query: PreviewQuery,
     body: VerdictBody,
     answer: SettlePreviewAnswer,
     access: "admin",
@@ -162,7 +162,7 @@ export const GAME_ROUTES = {
   "POST /api/games/:id/resettle/preview": {
     summary: "What a corrected result would pay; changes nothing",
     params: IdParams,
-    query: ReadQuery,
+    query: PreviewQuery,
     body: ResettlePreviewBody,
     answer: SettlePreviewAnswer,
     access: "admin",

@@ -5,7 +5,7 @@ import { unchanged } from "../../contract/unchanged.ts";
 import { orThrow } from "../../http/route-steps.ts";
 import type { Call } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { inSteps, patience } from "../../http/in-steps.ts";
+import { inSteps } from "../../http/in-steps.ts";
 import type { VerdictRequest } from "./schemas.ts";
 import { verdict } from "./verdict.ts";
 
@@ -19,7 +19,7 @@ export async function previewResult(
   { actor, deadline }: Pick<Call, "actor" | "deadline">,
   type: "settleGame" | "resettleGame",
   { params, body }: { readonly params: { readonly id: number }; readonly body: VerdictRequest },
-  isLate = patience(),
+  isLate: () => boolean,
 ) {
   const { archiveAccess, machine, gateway } = services;
   const [id, result] = [gameId(params.id), verdict(body)];

@@ -11,6 +11,7 @@ import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { accepted } from "../../http/request-steps.ts";
 import { type Handlers, serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
+import { longPreview } from "./long-preview.ts";
 import { previewWithdrawal } from "./preview-withdrawal.ts";
 import { prepareExposure } from "./prepare-exposure.ts";
 import { arbitrageAnswer } from "./arbitrage-answer.ts";
@@ -107,9 +108,13 @@ export function gameRoutes(app: App, services: Services): void {
       return gameNow(services, params.id);
     },
     "POST /api/games/:id/settle/preview": (request, call) =>
-      previewResult(services, call, "settleGame", request),
+      longPreview(services.machine.book, "result", request, (isLate) =>
+        previewResult(services, call, "settleGame", request, isLate),
+      ),
     "POST /api/games/:id/resettle/preview": (request, call) =>
-      previewResult(services, call, "resettleGame", request),
+      longPreview(services.machine.book, "correction", request, (isLate) =>
+        previewResult(services, call, "resettleGame", request, isLate),
+      ),
     async "POST /api/games/:id/settle"({ params, body }, call) {
       const { previewHash } = body;
       await respectTakeover(services, call, params.id);

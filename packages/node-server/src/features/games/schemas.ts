@@ -223,7 +223,8 @@ export const takenBackFields = { takenBack: Type.Optional(Count), takenFrom: Typ
 
 export const MultiplesUncounted = Type.Optional(
   Type.Literal(true, {
-    description: "`multiples` is absent, because they are too many to count in five seconds",
+    description:
+      "Only with `multiples=optional`: `multiples` is absent, because they are too many to count in five seconds",
   }),
 );
 

@@ -1,6 +1,6 @@
 // The routes that list and void all that was staked or sold in a span of time, and preview results for multiples.
 
-import { IdParams, ReadQuery } from "../../contract/requests.ts";
+import { IdParams, PreviewQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { closed, flag } from "../../contract/scalars.ts";
 import { ManyFactsBody } from "../fixtures/schemas.ts";
@@ -57,7 +57,7 @@ export const POSITION_ROUTES = {
     description:
       "It takes the body of `POST /api/facts`. Record the results in one such request, which tests all " +
       "hashes before the first result.",
-    query: ReadQuery,
+    query: PreviewQuery,
     body: ManyFactsBody,
     answer: closed({ multiples: MultiplesEffect, multiplesUncounted: MultiplesUncounted }),
     access: "admin",

@@ -8,6 +8,7 @@ import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { wireFacts } from "../fixtures/fixture-command.ts";
+import { longPreview } from "../games/long-preview.ts";
 import { POSITION_ROUTES } from "./contract.ts";
 import { inSteps, unlessLate } from "../../http/in-steps.ts";
 import { previewVoids } from "./preview-voids.ts";
@@ -35,10 +36,17 @@ export function positionRoutes(app: App, services: Services): void {
     },
     "GET /api/admin/fixtures/:id/positions": async ({ params, query: { from = EARLIEST, until } }, call) =>
       previewAnswer(await previewVoids(services, call, { fixtureId: params.id, ...spanOf(from, until) })),
-    async "POST /api/facts/preview"({ body }) {
-      const results = body.results.map(({ fixtureId, facts }) => ({ fixtureId, facts: wireFacts(facts) }));
-      const multiples = await services.archiveAccess.read(() =>
-        inSteps(unlessLate(services.machine.book.steps.previewTogether(results, logTime(services)))),
+    async "POST /api/facts/preview"(request) {
+      const results = request.body.results.map(({ fixtureId, facts }) => ({
+        fixtureId,
+        facts: wireFacts(facts),
+      }));
+      const multiples = await longPreview(services.machine.book, "results", request, async (isLate) =>
+        services.archiveAccess.read(() =>
+          inSteps(
+            unlessLate(services.machine.book.steps.previewTogether(results, logTime(services)), isLate),
+          ),
+        ),
       );
       if (multiples === "late") return { multiplesUncounted: true as const };
       return multiples === undefined ? {} : { multiples };

@@ -44,7 +44,7 @@ async function describe(desk: Desk, approval: Approval): Promise<string[]> {
   for (const [name, value] of Object.entries(fields))
     if (name !== "previewHash") lines.push(`  ${name}: ${JSON.stringify(value)}`);
   lines.push(`Amounts above are in minor units: 100 is ${desk.money(100)}.`);
-  const sums = await desk.ask((commands) => previewApproval(commands, approval));
+  const sums = await desk.ask((commands) => previewApproval(commands, approval, { multiples: "optional" }));
   if (sums === null) return lines;
   lines.push(
     `Paid: ${desk.money(sums.paid)}. House: ${desk.money(sums.bookResult)}.${formatMultiplesEffect(desk, sums)}`,

@@ -24,7 +24,9 @@ export async function settleGame(
   if (isCorrection && reason === "")
     throw new CommandError(`game ${id} is ${status}. To correct that, add --reason`);
   const preview = await desk.ask((commands) =>
-    isCorrection ? commands.previewResettlement(id, verdict) : commands.previewSettlement(id, verdict),
+    isCorrection
+      ? commands.previewResettlement(id, verdict, { multiples: "optional" })
+      : commands.previewSettlement(id, verdict, { multiples: "optional" }),
   );
   const { grades = winners, paid, bookResult, previewHash } = preview;
   const words = `${question}: ${grades.join(", ")}. Paid: ${desk.money(paid)}. House: ${desk.money(bookResult)}.${formatMultiplesEffect(desk, preview)}`;

@@ -33,7 +33,10 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
     value: preview,
     problem,
     reload,
-  } = usePreview(JSON.stringify(facts), facts && (() => commands.previewFacts(fixture.id, facts)));
+  } = usePreview(
+    JSON.stringify(facts),
+    facts && (() => commands.previewFacts(fixture.id, facts, { multiples: "optional" })),
+  );
   const turnsMarket = preview?.markets.some(({ change }) => change === "resettled") ?? false;
   const completes = fixture.lacking !== undefined && !turnsMarket && (!facts || addsTo(fixture.facts, facts));
   const corrects = !completes && (facts ? isCorrection(fixture.facts, facts) : hasResult(fixture));

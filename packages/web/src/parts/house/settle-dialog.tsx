@@ -49,7 +49,11 @@ export function SettleDialog({
     reload,
   } = usePreview(
     JSON.stringify(verdict),
-    verdict && (() => commands[isFirst ? "previewSettlement" : "previewResettlement"](game.id, verdict)),
+    verdict &&
+      (() =>
+        commands[isFirst ? "previewSettlement" : "previewResettlement"](game.id, verdict, {
+          multiples: "optional",
+        })),
   );
 
   const send = async ({ reason, key }: ActionInput) => {

@@ -42,7 +42,7 @@ export async function effectOf(request: Approval): Promise<Answer<Effect>> {
     if (!compared.ok) return compared;
     return { ...compared, value: { shown: <Comparison of={compared.value} isPreview />, hashes: [] } };
   }
-  const results = await previewApproval(commands, request);
+  const results = await previewApproval(commands, request, { multiples: "optional" });
   if (!results.ok) return results;
   if (results.value === null) return { ...results, value: { shown: null, hashes: [] } };
   const { paid, bookResult, previewHashes: hashes } = results.value;

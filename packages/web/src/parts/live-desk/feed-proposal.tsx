@@ -80,7 +80,7 @@ async function effectOf(
   { fixtureId, facts, startsAt = "" }: Proposal,
 ): Promise<Answer<Effect>> {
   if (facts === undefined) return previewStart(fixtureId, { startsAt, feed });
-  const answer = await commands.previewFacts(fixtureId, facts);
+  const answer = await commands.previewFacts(fixtureId, facts, { multiples: "optional" });
   if (!answer.ok) return answer;
   const { paid, takenBack = 0, previewHash } = answer.value;
   const text = [words.pays(formatMoney(paid)), takenBack > 0 ? words.takesBack(formatMoney(takenBack)) : ""];

@@ -23,6 +23,7 @@ export class Crowd {
   #tally = new Tally(0, 0);
   #sent = 0;
   #isOver = false;
+  #pause: Promise<unknown> | undefined;
 
   constructor(port: number, tokens: readonly string[], perSecond: number) {
     this.#port = port;
@@ -40,6 +41,11 @@ export class Crowd {
     return tally.result();
   }
 
+  /** Places no bets during this work. */
+  async pausedFor(work: () => Promise<unknown>): Promise<void> {
+    await (this.#pause = work().finally(() => (this.#pause = undefined)));
+  }
+
   /** Waits for the bets that are on their way. */
   async stop(): Promise<void> {
     this.#isOver = true;
@@ -49,6 +55,12 @@ export class Crowd {
   async #run(firstMs: number, everyMs: number): Promise<void> {
     let connection = await HttpConnection.open(this.#port);
     for (let dueAt = performance.now() + firstMs; !this.#isOver; dueAt += everyMs) {
+      if (this.#pause !== undefined) {
+        connection.close();
+        await this.#pause;
+        connection = await HttpConnection.open(this.#port);
+        dueAt = performance.now() + firstMs;
+      }
       if (dueAt > performance.now()) await sleep(dueAt - performance.now());
       const slip = this.slips.next();
       const body = JSON.stringify(slip, (name, value: unknown) =>

@@ -64,13 +64,14 @@ function openBook(folder: ArchiveFolder): Desk {
   });
   for (let part = 0; part < FUND_PARTS; part++)
     accept(desk, { type: "fundMultiples", amount: AMOUNT_MAX, reason: "The big day" });
-  for (let match = 1; match <= MATCHES; match++) {
+  for (let match = 1; match <= 2 * MATCHES; match++) {
     accept(desk, {
       type: "putFixture",
       ref: `match-${match}`,
       competition: "Bench",
       participants: [`Home ${match}`, `Away ${match}`],
-      startsAt: BEGINNING + (match === FINAL ? BETTING_MS + DAY_MS / 12 : DAY_MS),
+      startsAt:
+        BEGINNING + (match === FINAL ? BETTING_MS + DAY_MS / 12 : Math.ceil(match / MATCHES) * DAY_MS),
       markets: MARKETS.map(({ kind, prices }) => ({
         ...kind,
         pricing: { odds: prices, margin: MARKET_MARGIN },

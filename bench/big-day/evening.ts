@@ -1,4 +1,5 @@
-// Three nodes start from the day's book. They take the peak, lose their leader, and settle the final.
+// Three nodes start from the day's book. They take the peak and a snapshot, lose their leader, settle all matches with
+// the final last, and close the month.
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { waitFor } from "@quorumbook/test-support";
@@ -12,10 +13,11 @@ import { median, type Row, rowOf, table } from "../lib/report.ts";
 import type { Tallied } from "../load/tally.ts";
 import type { Milestone } from "../years/life.ts";
 import { MIB } from "../years/measures.ts";
-import { metricsOf, Nodes, post } from "../years/nodes.ts";
+import { metricsOf, Nodes, post, READY_MS } from "../years/nodes.ts";
+import { closeMonth } from "./close-month.ts";
 import { Crowd, WINDOW_MS } from "./crowd.ts";
 import { customer } from "./day.ts";
-import { FINAL } from "./slips.ts";
+import { FINAL, MATCHES } from "./slips.ts";
 
 export interface Peak {
   readonly perSecond: number;
@@ -31,10 +33,18 @@ type Money = Record<
   "house" | "escrow" | "balances" | "held" | "openingBankroll" | "deposits" | "withdrawals",
   number
 > & {
-  readonly multiples: { readonly staked: number; readonly pending: number };
+  readonly multiples: { readonly staked: number; readonly paid: number; readonly pending: number };
 };
 
-const RESULT = { facts: { state: "final", score: [2, 1] } };
+const SCORES = [
+  [1, 0],
+  [2, 1],
+  [3, 1],
+  [1, 1],
+  [2, 1],
+  [0, 2],
+];
+const OTHER_MATCHES = Array.from({ length: MATCHES - 1 }, (_, place) => FINAL + 1 + place);
 const TRADE_MS = WINDOW_MS / 4;
 const BETTORS_MAX = 10_000;
 const WARM_UP_MS = 8 * WINDOW_MS;
@@ -58,28 +68,40 @@ export async function playEvening(
     ];
     process.stderr.write(table(started));
     const tokens = await signIn(cluster, from.accounts);
-    const before = await moneyOf(first);
+    const [before, firstTerm] = [await moneyOf(first), await termOf(nodes)];
     return await withDoorTo(nodes, async ({ port }) => {
       const crowd = new Crowd(port, tokens, perSecond);
       await phase("warm_up", nodes, crowd, () => trade(first, WARM_UP_MS));
       const peak = await phase("peak", nodes, crowd, () => trade(first, minutes * 60_000));
+      const snapshot = await phase("snapshot", nodes, crowd, () => Promise.all(nodes.map(takeSnapshot)));
       const failover = await phase("failover", nodes, crowd, () => silenceLeader(cluster));
-      crowd.slips.finalShare = 0;
-      await phase("warm_up", nodes, crowd, () => Promise.all([kickOff(cluster), sleep(WARM_UP_MS)]));
-      const paid = settle(cluster);
+      const figures: Row[] = [];
+      const restart = await phase("restart", nodes, crowd, async () =>
+        figures.push(...(await killLeader(cluster))),
+      );
+      crowd.slips.isNextDay = true;
+      await phase("warm_up", nodes, crowd, () => kickOff(cluster));
+      await crowd.pausedFor(async () => figures.push(...(await settle(cluster, "others", OTHER_MATCHES))));
+      await phase("warm_up", nodes, crowd, () => Promise.all([previewFinal(first), sleep(WARM_UP_MS)]));
+      const paid = settle(cluster, "paid", [FINAL]);
       // The bets go on for as long as at the peak, whose windows these are compared with.
       const enough = sleep(minutes * 60_000, undefined, { ref: false });
       const settling = await phase("settling", nodes, crowd, () => Promise.race([paid, enough]));
       await crowd.stop();
-      const settled = [rowOf("big_day.paid.took_s", "s", [await paid]), ...(await memoryRows("paid", nodes))];
+      figures.push(...(await paid), ...(await memoryRows("paid", nodes)));
+      figures.push(
+        ...(await closeMonth(first, cluster.now(), from.bets)),
+        ...(await memoryRows("close", nodes)),
+      );
+      figures.push(rowOf("big_day.elections", "1", [(await termOf(nodes)) - firstTerm]));
       await commonDigestOf(nodes);
       checkMoney(await moneyOf(first), before.multiples.staked + crowd.stakedOnMultiples);
       const calm = peak.windows.slice(0 - settling.windows.length);
       return [
         ...started,
-        ...[peak, failover, settling].flatMap(({ rows }) => rows),
+        ...[peak, snapshot, failover, restart, settling].flatMap(({ rows }) => rows),
         rowOf("big_day.settling.p99_to_calm", "ms", [worstOf(settling.windows)], [worstOf(calm)]),
-        ...settled,
+        ...figures,
       ];
     });
   });
@@ -107,45 +129,90 @@ async function trade(node: NodeProcess, milliseconds: number): Promise<void> {
   }
 }
 
-/** Starts the final once no bet on it is under way, and previews its result. */
+/** Starts all matches of the day, once no bet on them is under way. */
 async function kickOff(cluster: Nodes): Promise<void> {
   const { first } = cluster;
   await sleep(2 * WINDOW_MS);
   const startsAt = new Date(cluster.now() - 1_000).toISOString();
-  await post(first, `/api/fixtures/${FINAL}/start`, "admin", { startsAt, reason: "Kick-off" });
+  for (const match of [FINAL, ...OTHER_MATCHES])
+    await post(first, `/api/fixtures/${match}/start`, "admin", { startsAt, reason: "Kick-off" });
+}
+
+function resultOf(match: number): object {
+  return { facts: { state: "final", score: SCORES[match % SCORES.length] } };
+}
+
+async function previewFinal(node: NodeProcess): Promise<void> {
   const began = performance.now();
-  const { body } = await post(first, `/api/fixtures/${FINAL}/facts/preview`, "admin", RESULT);
+  const { body } = await post(
+    node,
+    `/api/fixtures/${FINAL}/facts/preview?multiples=optional`,
+    "admin",
+    resultOf(FINAL),
+  );
   const counted = "multiples" in body ? "with" : "without";
   process.stderr.write(
     `the preview took ${Math.round(performance.now() - began)} ms, ${counted} its multiples\n`,
   );
 }
 
-/** A leader that falls silent costs the bets more than one that dies. */
-async function silenceLeader({ nodes, first }: Nodes): Promise<void> {
-  const leader = await waitFor("a node leads", async () => {
+/** A large snapshot outlasts its request, so this watches the node's status. */
+async function takeSnapshot(node: NodeProcess): Promise<void> {
+  const own = async () =>
+    (await node.cluster()).nodes.find(({ nodeId }) => nodeId === node.nodeId)?.snapshotIndex;
+  const before = await waitFor("the node responds", own);
+  await node.ask("POST", "/api/cluster/snapshot", { as: "admin", body: {} }).catch(() => undefined);
+  await waitFor("the snapshot is written", async () => ((await own()) ?? 0) > before, READY_MS);
+}
+
+function leaderOf({ nodes, first }: Nodes): Promise<NodeProcess> {
+  return waitFor("a node leads", async () => {
     const view = await first.cluster();
     return nodes.find(({ nodeId }) => nodeId === view.leader);
   });
+}
+
+async function killLeader(cluster: Nodes): Promise<Row[]> {
+  const leader = await leaderOf(cluster);
+  await leader.end("SIGKILL");
+  const began = performance.now();
+  leader.start();
+  await leader.ready(READY_MS);
+  return [
+    rowOf("big_day.restart.ready_s", "s", [(performance.now() - began) / 1_000]),
+    rowOf("big_day.restart.cpu_s", "s", [cpuUsOf([leader]) / 1e6]),
+  ];
+}
+
+/** A leader that falls silent costs the bets more than one that dies. */
+async function silenceLeader(cluster: Nodes): Promise<void> {
+  const leader = await leaderOf(cluster);
   leader.signal("SIGSTOP");
   await sleep(2 * WINDOW_MS);
   leader.signal("SIGCONT");
   await sleep(WINDOW_MS);
 }
 
-/** @returns the seconds until every node has paid all bets on the final */
-async function settle(cluster: Nodes): Promise<number> {
-  const { nodes, first } = cluster;
+/** Measures the time until the last winning multiple is paid, and until every node has finished. */
+async function settle({ nodes, first }: Nodes, name: string, matches: readonly number[]): Promise<Row[]> {
   const began = performance.now();
-  await post(first, `/api/fixtures/${FINAL}/facts`, "admin", RESULT);
+  const seconds = (): number => (performance.now() - began) / 1_000;
+  let winners = { paid: (await moneyOf(first)).multiples.paid, seconds: 0 };
+  let shown = 0;
+  for (const match of matches) await post(first, `/api/fixtures/${match}/facts`, "admin", resultOf(match));
   const hasPaid = async (node: NodeProcess): Promise<boolean> => {
-    await sleep(WINDOW_MS);
-    const { pending } = (await moneyOf(node)).multiples;
-    if (pending > 0) process.stderr.write(`the multiples of ${pending} markets wait\n`);
+    await sleep(WINDOW_MS / 16);
+    const { paid, pending } = (await moneyOf(node)).multiples;
+    if (paid > winners.paid) winners = { paid, seconds: seconds() };
+    if (pending !== shown) process.stderr.write(`the multiples of ${(shown = pending)} markets wait\n`);
     return pending === 0 && (await metricsOf(node))("quorumbook_book_unwritten_bets") === 0;
   };
-  for (const node of nodes) await waitFor("the final is paid", () => hasPaid(node), SETTLING_MS_MAX);
-  return (performance.now() - began) / 1_000;
+  for (const node of nodes) await waitFor("all bets are paid", () => hasPaid(node), SETTLING_MS_MAX);
+  if (winners.seconds === 0) throw new Error("no multiple has won");
+  return [
+    rowOf(`big_day.${name}.last_winner_s`, "s", [winners.seconds]),
+    rowOf(`big_day.${name}.took_s`, "s", [seconds()]),
+  ];
 }
 
 /** Measures the crowd's bets until `happens` has ended. */

@@ -27,6 +27,8 @@ export type Slip = { readonly stake: number; readonly accept: "any" } & (
 export class Slips {
   /** This part of the bets has a pick in the final. */
   finalShare = 0.8;
+  /** The bets are on the next day's matches, which have the ids after those of the big day. */
+  isNextDay = false;
   readonly #dice = new Dice();
 
   /** Half of the slips are multiples. */
@@ -61,6 +63,7 @@ export class Slips {
     market = this.#dice.skewed(MARKETS.length),
     position = this.#dice.skewed(MARKETS[market]!.prices.length),
   ): SlipLeg["picks"][number] {
-    return { gameId: gameId((match - 1) * MARKETS.length + market + 1), outcome: outcomeKey(position) };
+    const fixture = this.isNextDay ? MATCHES + match : match;
+    return { gameId: gameId((fixture - 1) * MARKETS.length + market + 1), outcome: outcomeKey(position) };
   }
 }

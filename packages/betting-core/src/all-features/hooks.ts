@@ -12,6 +12,7 @@ import { openDraw, refuseDraw } from "../features/draws/open-draw.ts";
 import { awaitsStop } from "../features/fixtures/holds.ts";
 import { changeMarketStatus, fixtureRefusalAgain } from "../features/fixtures/hooks.ts";
 import { beginRaiseSweep } from "../features/fixtures/raise-sweep.ts";
+import { owedToCorrections } from "../features/multiples/queued-corrections.ts";
 import { holdBackFrozen } from "../features/set-aside/freeze-for.ts";
 import { repeatOfSetAside } from "../features/set-aside/frozen-subjects.ts";
 import { addToHistory, startNamedReceipts } from "../features/history/hooks.ts";
@@ -100,6 +101,7 @@ export const HOOKS: Hooks<BookState, Command> = {
 };
 
 export const CASHIER_HOOKS: CashierHooks = {
+  owedToCorrections,
   judgePayment: [judgePayment],
   moving: [followProfit],
   needsReview: [hasLostItsDeposit],

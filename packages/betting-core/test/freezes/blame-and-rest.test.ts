@@ -92,20 +92,17 @@ test("a frozen task is left undone", () => {
   expect([...desk.book.club.beingPaid()]).toEqual([1]);
 });
 
-test.each([
-  [7, 0],
-  [8, 400],
-])("in version %i, %i of a corrected payout are held back, and all while multiples rest", (version, held) => {
-  const desk = fundedDesk(2, deskWith(undefined, { version }));
+test("a corrected multiple's whole payout is frozen only while multiples rest", () => {
+  const desk = fundedDesk(2);
   place(desk, 100, [
     [1, 1],
     [4, 1],
   ]);
   for (const fixtureId of [1, 2]) finish(desk, fixtureId, 1, 0);
   const before = withdrawable(desk)!;
-  desk.record({ state: "final", score: [0, 1] }, { reason });
+  desk.accept("resettleGame", { gameId: 1, grades: ["halfWon", "halfLost", "halfLost"], reason });
   for (let id = 11; id <= 15; id++) freeze(desk, { kind: "multiple", id });
-  expect(withdrawable(desk)).toBe(before - held);
+  expect(withdrawable(desk)).toBe(before - 100);
   freeze(desk, { kind: "multiple", id: 16 });
   expect(withdrawable(desk)).toBe(before - 400);
 });

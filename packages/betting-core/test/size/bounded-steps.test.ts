@@ -59,6 +59,7 @@ async function live(customers: number, meter: Meter): Promise<Map<string, number
   const { book } = desk;
   const { multiples, results } = stateOf.get(book)!;
   const from = desk.now - DAY;
+  meter.lap();
   meter.most = new Map();
   desk.policy = { rows: 1_024 };
   // A tick may drop more old keys than either book has.

@@ -11,7 +11,6 @@ import { present } from "../../kernel/base/present.ts";
 import { invalid } from "../../kernel/base/rejected.ts";
 import type { Rejection } from "../../kernel/base/rejections.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
-import { owedToCorrections } from "../freezes/queued-corrections.ts";
 import { moneyOfPerson } from "../purses/person-money.ts";
 import { closedAgain } from "./close-payment.ts";
 import { isUnderReview } from "./open-reviews.ts";
@@ -144,7 +143,7 @@ function sendingRefusal(state: BookState, payment: PaymentRecord, by: Claimant):
   if (isUnderReview(payment)) return { code: "review_required" };
   if (claim !== undefined && (claim.reference !== undefined || !isClaimOf(claim, by))) return CLAIMED;
   const money = Math.min(state.balanceOf(account), moneyOfPerson(state, account));
-  if (money - owedToCorrections(state, account) < state.payments.reviews.failedOf(account))
+  if (money - state.cashierHooks.owedToCorrections(state, account) < state.payments.reviews.failedOf(account))
     return { code: "customer_in_debt" };
   return state.cashierHooks.needsReview.some((hook) => hook(state, account))
     ? { code: "review_required" }

@@ -7,6 +7,8 @@ import type { Hook } from "../../kernel/hooks.ts";
 import type { PaymentKind, PaymentRecord } from "./payments-table.ts";
 
 export interface CashierHooks {
+  /** What accepted corrections have yet to take from the account's person. */
+  readonly owedToCorrections: (state: BookState, account: number) => number;
   /** Returns what a new payment must remember. */
   readonly judgePayment: Hook<BookState, [account: number, kind: PaymentKind, amount: number], Judgement>;
   /** A step of the payment is about to move money. `gain` is what the account gains. */

@@ -11,7 +11,6 @@ import {
   type UserId,
 } from "../../kernel/base/units.ts";
 import { accountNow } from "../../kernel/settlement/unwritten-rows.ts";
-import { owedToCorrections } from "../freezes/queued-corrections.ts";
 import { frozenAndHeld } from "./frozen-and-held.ts";
 import { frozenMoneyOf } from "../freezes/frozen-money.ts";
 import { heldGainsOf } from "./older-gain-rules/held-gains.ts";
@@ -82,6 +81,10 @@ export function accountView(state: BookState, userId: UserId, at: number): Accou
 export function withdrawableIn(state: BookState, account: number, own: number, at: number): MinorUnits {
   const frozen = Math.max(0, frozenMoneyOf(state, account) - frozenAndHeld(state, account, at));
   return trusted(
-    Math.max(0, Math.min(own - frozen, moneyOfPerson(state, account)) - owedToCorrections(state, account)),
+    Math.max(
+      0,
+      Math.min(own - frozen, moneyOfPerson(state, account)) -
+        state.cashierHooks.owedToCorrections(state, account),
+    ),
   );
 }

@@ -4,9 +4,9 @@
 import { countWhile } from "../../kernel/base/numbers/count-while.ts";
 
 /** A batch has the entries of this many log indexes. */
-const BATCH_INDEXES = 2 ** 14;
+const BATCH_INDEXES = 0x4000;
 /** An entry's number is its index within the batch times this, plus the payment's id. */
-const IDS = 2 ** 38;
+const IDS = 0x40_0000_0000;
 
 export class PaidWithdrawals {
   length = 0;

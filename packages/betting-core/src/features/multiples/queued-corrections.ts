@@ -3,12 +3,12 @@
 import type { BookState } from "../../all-features/book-state.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import { factsOf } from "../due/facts.ts";
-import { asDue } from "../multiples/change-multiple.ts";
-import { HEAD, recordOf } from "../multiples/multiple-row.ts";
-import { PASS } from "../multiples/multiples-index.ts";
-import { followsResults } from "../multiples/visit-multiples.ts";
-import { isResting } from "./failing-often.ts";
-import { possibleMultiples } from "./frozen-money.ts";
+import { asDue } from "./change-multiple.ts";
+import { HEAD, recordOf } from "./multiple-row.ts";
+import { PASS } from "./multiples-index.ts";
+import { followsResults } from "./visit-multiples.ts";
+import { isResting } from "../freezes/failing-often.ts";
+import { possibleMultiples } from "../freezes/frozen-money.ts";
 
 /** What queued corrections will take from the accounts of this account's person. O(their multiples) while one is queued. */
 export function owedToCorrections(state: BookState, account: number): number {

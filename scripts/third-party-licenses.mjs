@@ -1,6 +1,7 @@
 // The libraries that a bundle contains, with their licences.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { embeddedComponents, embeddedNotices } from "./embedded-components.mjs";
 
 const NOTICE_FILE = /^(licen[cs]e|copying|notice|third.?party)(?!.*\.([cm]?[jt]s|map|json)$)/i;
 
@@ -28,7 +29,7 @@ OTHERWISE, ARISING FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR
  * @throws Error if a library has no licence text
  */
 export function thirdPartyLicenses(modules) {
-  const entries = new Set(libraryFolders(modules).map(entryOf));
+  const entries = new Set([...libraryFolders(modules).map(entryOf), ...embeddedNotices()]);
   return `${SOURCES}\n\n${[...entries].toSorted((a, b) => a.localeCompare(b)).join("\n\n")}\n`;
 }
 
@@ -46,6 +47,7 @@ export function billOfMaterials(root, modules) {
       .map((one) => [one.purl, one]),
   );
   const components = [...byUrl.values()].toSorted((a, b) => a.purl.localeCompare(b.purl));
+  components.push(...embeddedComponents());
   const metadata = { component: { ...componentOf(root), type: "application" } };
   return `${JSON.stringify({ bomFormat: "CycloneDX", specVersion: "1.5", version: 1, metadata, components }, null, 1)}\n`;
 }

@@ -20,6 +20,7 @@ mainStory(
     await pass(STORED_WITHIN_SECONDS);
     const [paid, storedUntil] = [site.provider.payouts.length, world.now];
     site.store.volume.state = "is full";
+    await site.first.must("lift-hold");
     await site.startCashier();
     await within(20, "the provider pays", () => site.provider.payouts.length > paid);
     await burn(site, storedUntil);

@@ -58,6 +58,7 @@ export interface Chain extends Position {
   readonly objects: number;
   /** The time of the first object, if there is one. */
   readonly firstAt: number | undefined;
+  readonly position?: LogPosition | undefined;
 }
 
 export interface StoredAccounts extends StoredObject {
@@ -157,11 +158,17 @@ export class BookCopy {
   }
 
   /** Follows the objects from a snapshot to their end, or to the first hole. */
-  async endAfter(snapshot: Position): Promise<Chain> {
-    let end: Chain = { index: snapshot.index, at: snapshot.at, objects: 0, firstAt: undefined };
-    for await (const { first, last, at } of this.entriesAfter(snapshot))
+  async endAfter(snapshot: Position & Pick<StoredObject, "position">): Promise<Chain> {
+    let end: Chain = {
+      index: snapshot.index,
+      at: snapshot.at,
+      objects: 0,
+      firstAt: undefined,
+      position: snapshot.position,
+    };
+    for await (const { first, last, at, position } of this.entriesAfter(snapshot))
       if (first <= end.index + 1 && last > end.index)
-        end = { index: last, at, objects: end.objects + 1, firstAt: end.firstAt ?? at };
+        end = { index: last, at, objects: end.objects + 1, firstAt: end.firstAt ?? at, position };
     return end;
   }
 

@@ -290,3 +290,32 @@ test("of two books at one address, the newer is taken only if it continues the o
   ] as const)
     await expect(chosen(start, ranFrom)).rejects.toThrow("Choose one with --book");
 });
+
+test.each([
+  [10, NEW],
+  [8, "a choice"],
+])(
+  "a newer book that begins at a later index, and has left the other after entry %i of 10, gives %s",
+  async (after, expected) => {
+    const { place, put } = await newPlace();
+    const { privateKey } = generateKeyPairSync("ed25519");
+    const leaderships = [
+      { id: OLD, after: 0 },
+      { id: NEW, after },
+    ];
+    for (const [age, { id }] of leaderships.entries()) {
+      const history = { index: 10 + 10 * age, leaderships: leaderships.slice(0, age + 1) };
+      const copy = new BookCopy(place, id, { history: () => history, key: () => privateKey });
+      await new BookNotes(place, id).announce(history, 1, privateKey);
+      for (const name of [
+        copy.keysName,
+        copy.accountsName(1 + age),
+        copy.snapshotName({ index: history.index, at: 1, forgotten: 0 }),
+      ])
+        await put(name);
+    }
+    const choice = chooseBook(place, undefined, {});
+    if (expected === NEW) expect((await choice).id).toBe(NEW);
+    else await expect(choice).rejects.toThrow("Choose one with --book");
+  },
+);

@@ -1,4 +1,4 @@
-import { BookCopy, BookNotes, NO_SNAPSHOT, type Place } from "@quorumbook/node-server/operations";
+import { BookCopy, BookNotes, isPartOf, NO_SNAPSHOT, type Place } from "@quorumbook/node-server/operations";
 import { CommandError } from "../../lib/command-error.ts";
 import { table } from "../../lib/table.ts";
 import { isPast, type Target } from "./target.ts";
@@ -20,7 +20,7 @@ export async function chooseBook(place: Place, id: string | undefined, target: T
   const heads = books.filter(({ mark }) => !books.some(({ copy }) => copy.id === mark?.successor));
   for (const [position, head] of id === undefined ? heads.entries() : []) {
     const others = heads.slice(position + 1);
-    if (!others.every(({ end, ranUntil }) => end <= head.start.index && ranUntil < head.ranFrom)) break;
+    if (!others.every((other) => continues(head, other) && other.ranUntil < head.ranFrom)) break;
     const book = goBack(head, books, target);
     if (others.length === 0 || !isPast(book.start, target)) return book.copy;
   }
@@ -45,6 +45,12 @@ export function booksTable(books: readonly Extent[]): string {
   return table([["book", "entries", "copied from", "until", "restored from", "replaced by"], ...rows]);
 }
 
+/** Objects from before version 8 have no position, so only their indexes can be compared. */
+function continues({ start, end, leaderships }: Extent, other: Extent): boolean {
+  if (other.position === undefined || leaderships === undefined) return other.end <= start.index;
+  return isPartOf({ index: end, leaderships }, other.position);
+}
+
 /** A time belongs to the book that ran then. An index belongs to the book that this one was restored from. */
 function goBack(book: Extent, books: readonly Extent[], target: Target): Extent {
   const earlier = books.filter(({ ranFrom }) => ranFrom < book.ranFrom);
@@ -67,10 +73,14 @@ async function extentOf(copy: BookCopy) {
   ]);
   // Release 0.2.0 writes no sign of life, but copies the accounts for as long as it runs.
   const times = [accounts[0]?.at, accounts.at(-1)?.at, sign?.at, began?.says.at].flatMap((at) => at ?? []);
+  const { index: end, position } = await copy.endAfter(snapshots.at(-1) ?? NO_SNAPSHOT);
+  const newest = (await notes.announcements()).at(-1);
   return {
     copy,
     start,
-    end: (await copy.endAfter(snapshots.at(-1) ?? NO_SNAPSHOT)).index,
+    end,
+    position,
+    leaderships: newest && (await notes.readAnnouncement(newest))?.says.leaderships,
     ranFrom: times.length === 0 ? 0 : Math.min(...times),
     ranUntil: Math.max(0, ...times),
     from: began?.says.from,

@@ -49,7 +49,7 @@ test.each<[string, (state: BookState) => unknown]>([
   ["the risk index", ({ risk }) => [risk.count(3, [WAGER], 1), risk.count(4, [WAGER], -1)]],
   ["the index of multiples", ({ multiplesIndex }) => multiplesIndex.reserves.byAccount.add(3, 1)],
   ["the index of multiples", ({ multiplesIndex }) => multiplesIndex.byGame.get(4)!.ids.all[2]!++],
-  ["the index of end times", ({ multiples }) => multiples.ends.set(3, 1)],
+  ["the index of end times in list 30", ({ multiples }) => multiples.ends.set(3, 1)],
 ])("a fault in %s is found, and a full restore repairs it", async (name, damage) => {
   const { book } = busyDay(20);
   damage(stateOf.get(book)!);
@@ -70,7 +70,10 @@ test("a row that differs from the stored digest is found, and a full restore ref
 test("the indexes of another release are ignored", async () => {
   const state = stateOf.get(busyDay(20).book)!;
   const images = new Map([...saveImages(state)].filter(([name]) => !name.startsWith("indexes")));
-  const book = await restoreBook(freezeBook(state, images.set("indexes 99", ["0"])).encode(), TRUST);
+  const book = await restoreBook(
+    freezeBook(state, images.set("indexes 99: the risk index", ["0"])).encode(),
+    TRUST,
+  );
   expect(stateOf.get(book)!.multiplesIndex.count).toBe(20);
   checkBook(book);
 });

@@ -41,7 +41,7 @@ export class ArchivedTable<Row extends object> implements StoredTable {
   readonly digest = new DigestSum();
   /** The id of the newest row. */
   count = 0;
-  readonly ends: EndTimes = new EndTimes(() => this.#endsOfRows());
+  readonly ends: EndTimes;
 
   readonly #hasher: Hasher;
   readonly #files: SegmentReader;
@@ -59,6 +59,7 @@ export class ArchivedTable<Row extends object> implements StoredTable {
     this.#hasher = hasher;
     this.#files = files;
     this.declaration = declaration;
+    this.ends = new EndTimes(declaration.section, () => this.#endsOfRows());
   }
 
   /** @returns the id of the new row */

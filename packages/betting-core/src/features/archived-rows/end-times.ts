@@ -9,14 +9,15 @@ import type { StoredIndex } from "../../kernel/snapshot/book-image.ts";
 type Ends = Iterable<readonly [id: number, endedAt: number | undefined]>;
 
 export class EndTimes implements StoredIndex {
-  readonly name = "the index of end times";
+  readonly name: string;
   /** The time plus 1, and 0 for a row that is open or has left. */
   readonly #times = new FixedColumn(Float64Array);
   /** No time in a page is below this, and a page with 0 has none. It may be too low until the page is searched. */
   #earliest: number[] = [];
   readonly #fromRows: () => Ends;
 
-  constructor(fromRows: () => Ends) {
+  constructor(section: number, fromRows: () => Ends) {
+    this.name = `the index of end times in list ${section}`;
     this.#fromRows = fromRows;
   }
 

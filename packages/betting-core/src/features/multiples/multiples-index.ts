@@ -53,7 +53,7 @@ export class GameLegs {
   /** Those that have ended could win this much more, if their lost legs were void. */
   unpaid = 0;
   /** By position: the part of the stored load that belongs to those which are lost or void. */
-  freedLoads: number[] = [];
+  readonly freedLoads: number[] = [];
   /** This sum changes whenever one of them comes, goes, or gets other grades or another payout. */
   readonly mark = new DigestSum();
 
@@ -64,8 +64,10 @@ export class GameLegs {
 
   transfer(image: Image): void {
     image.all(this.ids, this.gone, this.sold, this.mark);
-    const freed = Array.from(this.freedLoads, (load: number | undefined) => load ?? 0);
-    [this.unpaid, this.freedLoads] = image.value([this.unpaid, freed] as const);
+    this.unpaid = image.value(this.unpaid);
+    const freed = this.freedLoads;
+    for (let at = 0, count = image.value(freed.length); at < count; at++)
+      freed[at] = image.value(freed[at] ?? 0);
   }
 }
 

@@ -110,7 +110,7 @@ export class ArchiveTable {
 
   *rehash(games: number): Steps {
     yield* this.accounts.rehash(this.floor.accounts);
-    this.places.rehash(games);
+    yield* this.places.rehash(games);
     this.keys.rehash();
   }
 }

@@ -3,6 +3,7 @@
 import { FixedColumn } from "../base/columns/fixed-column.ts";
 import { DigestSum } from "../base/hash/digest-sum.ts";
 import type { Hasher } from "../base/hash/hasher.ts";
+import { eachRow, type Steps } from "../base/steps.ts";
 import { TAG } from "../base/tags.ts";
 
 export const PLACE_WORDS = 4;
@@ -45,10 +46,10 @@ export class GamePlaces {
     this.#sum(game, 1);
   }
 
-  rehash(games: number): void {
+  *rehash(games: number): Steps {
     this.digest.reset();
     this.count = 0;
-    for (let game = 1; game <= games; game++) this.#sum(game, 1);
+    yield* eachRow(1, games, (game) => this.#sum(game, 1));
   }
 
   #sum(game: number, sign: 1 | -1): void {

@@ -1,5 +1,6 @@
 // Games: records in pages; the row's number is the game's id.
 
+import { eachOf, type Steps } from "../base/steps.ts";
 import { willChange } from "../base/will-change.ts";
 import type { SegmentReader } from "../archive/segment-reader.ts";
 import { ObjectColumn } from "../base/columns/object-column.ts";
@@ -165,15 +166,15 @@ export class GamesTable {
     return this.#records.freeze();
   }
 
-  rehash(): void {
+  *rehash(): Steps {
     this.#sum.reset();
     this.#unhashed.clear();
-    for (const id of this.held) {
+    yield* eachOf(this.held, (id) => {
       const game = this.#records.get(id) as GameRecord;
       game.unhashed = 0;
       this.#sum.add(hashGameText(this.#hasher, game.text));
       this.#hashes(game, (hash) => this.#sum.add(hash));
-    }
+    });
   }
 
   /** Removes the hashes that a bet is about to change from the digest. */

@@ -32,7 +32,7 @@ function partsOf(state: KernelState): Readonly<Record<keyof DigestParts, DigestS
  */
 export function* rehash(state: KernelState, trusted?: ReadonlySet<StoredList>): Steps {
   yield* state.accounts.rehash();
-  state.games.rehash();
+  yield* state.games.rehash();
   if (trusted === undefined) {
     yield* state.bets.rehash(state.archive.kept);
     for (const table of [state.ledger, state.requests, state.audit, state.history]) yield* table.rehash();

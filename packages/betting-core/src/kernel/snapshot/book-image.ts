@@ -1,7 +1,7 @@
 // A large book stores its columns as they are in memory, with their digests and its most expensive indexes. So a
 // restart neither parses nor hashes their rows. A small book stores rows as text, which is more compact there.
 //
-// The images of tables are the only copy of their rows. The image of the indexes is a cache, which a reader may ignore.
+// The images of tables are the only copy of their rows. The image of an index is a cache, which a reader may ignore.
 
 import { Image, type Transferable } from "../base/columns/image.ts";
 import { CodecError } from "../base/errors.ts";
@@ -13,6 +13,7 @@ import { tablesOf } from "./tables.ts";
 
 /** Data that follows from the rows. */
 export interface StoredIndex extends Transferable {
+  /** Names its image, and is shown to the operator. */
   readonly name: string;
   /** Builds the empty index from the rows. */
   fill(): Steps<unknown>;
@@ -21,7 +22,7 @@ export interface StoredIndex extends Transferable {
 }
 
 const KERNEL = "kernel";
-/** Raise the number when an index is added, or changes its layout or meaning. Other releases then rebuild theirs. */
+/** Raise the number when an index changes its layout or meaning. Other releases then rebuild theirs. */
 const INDEXES = "indexes 1";
 
 /** O(pages). */
@@ -37,7 +38,7 @@ export function saveImages(state: KernelState): Images {
     const steps = list.transfer?.(begin(nameOf(list)));
     if (steps !== undefined) atOnce(steps);
   }
-  begin(INDEXES).all(...state.features.indexesOf(state));
+  for (const index of state.features.indexesOf(state)) index.transfer(begin(`${INDEXES}: ${index.name}`));
   return images;
 }
 
@@ -57,11 +58,14 @@ export function* loadTables(state: KernelState, images: Images): Steps<Set<Store
   return loaded;
 }
 
-/** @returns false if the snapshot has no indexes that this release can use */
-export function loadIndexes(state: KernelState, images: Images): boolean {
-  const items = images.get(INDEXES);
-  if (items !== undefined) new Image(items).all(...state.features.indexesOf(state));
-  return items !== undefined;
+/** An index that has no image of this layout is built from the rows. */
+export function* loadIndexes(state: KernelState, images: Images | undefined): Steps {
+  for (const index of state.features.indexesOf(state)) {
+    const items = images?.get(`${INDEXES}: ${index.name}`);
+    if (items === undefined) yield* index.fill();
+    else index.transfer(new Image(items));
+    yield;
+  }
 }
 
 function transferKernel(state: KernelState, image: Image): void {

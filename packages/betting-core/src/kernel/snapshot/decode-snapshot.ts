@@ -115,9 +115,8 @@ export async function readSnapshot<State extends KernelState>(
   const loaded = images.size === 0 ? undefined : await withPauses(loadTables(state, images), pause);
   await withPauses(finish(state, header, archive.tail), pause);
   if (shared === undefined) await withPauses(state.requests.reindex(), pause);
-  state.isUnverified = trustIndexes && loadIndexes(state, images);
-  if (!state.isUnverified)
-    for (const index of state.features.indexesOf(state)) await withPauses(index.fill(), pause);
+  state.isUnverified = trustIndexes && loaded !== undefined;
+  await withPauses(loadIndexes(state, trustIndexes ? images : undefined), pause);
   for (const hook of state.hooks.bookRestored) hook(state);
   await withPauses(rehash(state, state.isUnverified ? loaded : undefined), pause);
   check(state, header, rewrite === undefined ? parts : undefined, accounts);

@@ -46,9 +46,9 @@ function* itemsOf(images: Images): Generator<readonly [kind: number, bytes: Uint
   for (const [name, items] of images) {
     yield [NAME, writer.text(name).take()];
     for (const item of items) {
-      yield typeof item === "string"
-        ? [VALUE, writer.text(item).take()]
-        : [ARRAYS.findIndex((kind) => item instanceof kind), new Uint8Array(item.buffer, 0, item.byteLength)];
+      yield typeof item === "object"
+        ? [ARRAYS.findIndex((kind) => item instanceof kind), new Uint8Array(item.buffer, 0, item.byteLength)]
+        : [VALUE, writer.text(String(item)).take()];
     }
   }
 }

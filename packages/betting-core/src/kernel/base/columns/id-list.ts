@@ -47,8 +47,10 @@ export class IdList {
   }
 
   transfer(image: Image): void {
+    this.length = image.value(this.length);
+    if (this.length === 0) return;
     const ids = image.array(this.all);
-    if (image.isLoading) [this.#ids, this.length] = [ids, ids.length];
+    if (image.isLoading) this.#ids = ids;
     this.#isShared = true;
   }
 

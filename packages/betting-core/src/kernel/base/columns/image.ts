@@ -4,7 +4,8 @@
 import { CodecError } from "../errors.ts";
 
 export type Numbers = Uint8Array | Int32Array | Uint32Array | Float64Array;
-export type ImageItem = Numbers | string;
+/** A string is JSON. A number becomes JSON only when it is encoded, because saving runs in one step. */
+export type ImageItem = Numbers | string | number;
 
 export interface Transferable {
   /**
@@ -27,14 +28,14 @@ export class Image {
 
   /** @param value must survive JSON, and must not grow with the rows */
   value<Value>(value: Value): Value {
-    if (this.isLoading) return JSON.parse(this.#take("string") as string) as Value;
-    this.items.push(JSON.stringify(value));
+    if (this.isLoading) return JSON.parse(this.#take(false) as string) as Value;
+    this.items.push(typeof value === "number" ? value : JSON.stringify(value));
     return value;
   }
 
   /** @param array must begin at the start of its buffer, and never change again */
   array<Kind extends Numbers>(array: Kind): Kind {
-    if (this.isLoading) return this.#take("object") as Kind;
+    if (this.isLoading) return this.#take(true) as Kind;
     this.items.push(array);
     return array;
   }
@@ -52,7 +53,7 @@ export class Image {
     const present = this.array(new Uint8Array(pages.length));
     for (let at = 0; at < present.length; at++) {
       const page = pages[at];
-      if (this.isLoading) pages[at] = present[at] === 1 ? toPage(this.#take("object") as Numbers) : undefined;
+      if (this.isLoading) pages[at] = present[at] === 1 ? toPage(this.#take(true) as Numbers) : undefined;
       else if (page !== undefined) {
         present[at] = 1;
         this.items.push(toArray(page));
@@ -68,9 +69,9 @@ export class Image {
     }
   }
 
-  #take(type: "string" | "object"): ImageItem {
+  #take(isArray: boolean): ImageItem {
     const item = this.items[this.#next++];
-    if (item === undefined || typeof item !== type)
+    if (item === undefined || (typeof item === "object") !== isArray)
       throw new CodecError(
         "CODEC_MALFORMED",
         `item ${this.#next} of an image is missing or has the wrong type`,

@@ -34,7 +34,8 @@ export class DigestSum {
   }
 
   transfer(image: Image): void {
-    [this.low, this.high] = image.value([this.low, this.high] as const);
+    this.low = image.value(this.low);
+    this.high = image.value(this.high);
   }
 
   hex(): string {

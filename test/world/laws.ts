@@ -16,6 +16,8 @@ export const LAWS = {
     "Every machine that answers shows a customer the bets that the book has acknowledged to them.",
   "equal digests": "Nodes that have applied the same entries have the same book.",
   "no gap": "A customer's stream reports each of their bets.",
+  "true feed":
+    "A consumer of the change feed ends with the book's items and balances, and no id names two items.",
   "fire loses little": `A fire loses only what had not reached the store, which takes at most ${STORED_WITHIN_SECONDS} s while all is well.`,
   "recover loses little":
     "`recover` loses only what both the survivor and the backup lacked, unless it is told otherwise.",

@@ -116,7 +116,7 @@ export async function buildApp(options: AppOptions): Promise<Server> {
   );
   guard?.addTo(app);
   operationsRoutes(app, services, options.jobs);
-  nodeReportRoutes(app, services);
+  nodeReportRoutes(app, services, guard?.rollback);
   guestsRoute(app, services);
   findingsRoute(app, services, config, options.jobs);
   if (database !== undefined) backupRoutes(app, config, database, guard);
@@ -141,7 +141,7 @@ async function addApi(
     // Browsers must download an answer, never render it as a page of this origin.
     reply.header("content-disposition", 'attachment; filename="api.json"');
   });
-  if (guard !== undefined) api.addHook("onRequest", (request) => guard.standing.admit(request));
+  if (guard !== undefined) api.addHook("onRequest", (request) => guard.admit(request));
   authenticateCallers(api, services);
   docsRoute(api);
   registerRoute(api, services, registrations);

@@ -29,6 +29,7 @@ import { ReadinessWatch } from "./replication/log/readiness.ts";
 import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
 import { AccessLog } from "./security/access-log.ts";
 import { AccountsWatch } from "./security/accounts-watch.ts";
+import { beginComparison } from "./security/accounts-witness.ts";
 import { authLink } from "./security/auth-link.ts";
 import { openCredentials } from "./security/credentials.ts";
 import { bettorsAmong } from "./security/listed-users.ts";
@@ -122,6 +123,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     post &&
     new AccountsWatch({
       post,
+      beginComparison: () => started && beginComparison(started),
       onPasskeysAsked: () => guards.tighten({ staffPasskeys: true }, "auth-server"),
       book: () => (log.status().ready ? machine.book : undefined),
       lacksLeader: () => log.status().leader === undefined,

@@ -10,8 +10,9 @@ export interface ClusterRecords {
   readonly turn: { readonly holder: string };
   /** Maps a setting to the digests of those of its passwords that a removed machine knows. */
   readonly leaked: Readonly<Record<string, readonly { readonly digest: string; readonly knownTo: string }[]>>;
-  /** The nodes write this one. */
+  /** The nodes write these two. */
   readonly store: StoreRecord;
+  readonly accounts: AccountsRecord;
   readonly [member: `member/${string}`]: MemberReport;
 }
 
@@ -36,6 +37,33 @@ export interface StoreRecord {
   /** The cluster held these settings before the book's restore. */
   readonly lostSettings?: readonly string[];
 }
+
+/** What the book knows of the user database. */
+export interface AccountsRecord {
+  /** The newest position that the leader has seen. It stands still during a loss. */
+  readonly position: AccountsPosition;
+  readonly loss?: AccountsLoss;
+  /** When the latest rollbacks were found, oldest first. */
+  readonly revertedAt: readonly number[];
+}
+
+/** A point in the history of the user database. */
+export interface AccountsPosition {
+  /** Grows with each deliberate restore, move or accepted loss. */
+  readonly baseline: number;
+  /** The newest change to any account, and the newest one that took access away. */
+  readonly change?: AuditRowId;
+  readonly revocation?: AuditRowId;
+}
+
+/** A reverted database uses its ids again, but at later times. */
+export interface AuditRowId {
+  readonly id: number;
+  readonly at: number;
+}
+
+/** The most serious thing that a reverted database lacks. */
+export type AccountsLoss = "change" | "revocation";
 
 /** What a machine says about itself. Digests have a secret salt, so they help nobody to guess a value. */
 export interface MemberReport {

@@ -151,6 +151,10 @@ export { memberKeyOf } from "./member-key.ts";
 export { PAGE_POLICY, SHARED_HEADER, SPARE_PAGE } from "./web-page.ts";
 export { OWN_FEEDS_KEY } from "./own-feeds-key.ts";
 export {
+  type AccountsLoss,
+  type AccountsPosition,
+  type AccountsRecord,
+  type AuditRowId,
   type ClusterRecords,
   type MemberReport,
   recordIn,

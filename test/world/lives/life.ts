@@ -4,6 +4,7 @@ import { BrokenLaw, demand } from "../laws.ts";
 import { Dice } from "../runtime/dice.ts";
 import { after, note, world } from "../runtime/world.ts";
 import { saveSettings, verifyStore } from "../site/disasters.ts";
+import { FeedConsumer } from "../site/feed-consumer.ts";
 import { expectShutOut } from "../site/returns.ts";
 import { finish, settle } from "../site/settle.ts";
 import { Site } from "../site/site.ts";
@@ -50,7 +51,9 @@ export async function live({ rounds, machines }: LifeOptions): Promise<void> {
   const settings = archiveRows === undefined ? {} : { QUORUMBOOK_ARCHIVE_TEST_ROWS: `${archiveRows}` };
   const site = await Site.open({ ...kind, settings });
   await site.startCashier();
+  const consumer = await FeedConsumer.start(site);
   await new Life(site, kind, await Trade.open(site)).play(rounds);
+  await consumer.audit();
 }
 
 class Life {

@@ -5,6 +5,7 @@ import { ADVICE_CASES } from "../list/advice-cases.ts";
 import { BACKUP_CASES } from "../list/backup-cases.ts";
 import { type Case, listAt, playCase } from "../list/case.ts";
 import { MACHINE_CASES } from "../list/machine-cases.ts";
+import { ROLLBACK_CASES } from "../list/rollback-cases.ts";
 import { Site } from "../site/site.ts";
 import { ask } from "../site/visits.ts";
 import { mainStory, story } from "../story.ts";
@@ -14,6 +15,7 @@ import { within } from "../wait.ts";
 const CASES: Record<Exclude<Kind, keyof typeof NODE_CASES | "database-server">, Case> = {
   ...MACHINE_CASES,
   ...BACKUP_CASES,
+  ...ROLLBACK_CASES,
   ...ADVICE_CASES,
 };
 

@@ -2,7 +2,7 @@
 // the answers.
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
-import { encrypt } from "@quorumbook/server-kit";
+import { type AccountsPosition, encrypt } from "@quorumbook/server-kit";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import type { AuthConfig } from "../config.ts";
@@ -34,14 +34,20 @@ export function backupRoutes(
   database: SqlDatabase,
   guard?: BookGuard,
 ): void {
-  /** An emptied copy must not become the newest one. */
-  const isEmptied = async ({ headers }: Pick<FastifyRequest, "headers">): Promise<boolean> =>
-    (await guard?.hasLost(headers["book-first-customer"]?.toString())) === true;
+  /** An emptied or reverted copy must not become the newest one. */
+  const hasLoss = async ({ headers }: Pick<FastifyRequest, "headers">): Promise<boolean> => {
+    if ((await guard?.hasLost(headers["book-first-customer"]?.toString())) === true) return true;
+    const seen = headers["book-accounts-position"]?.toString();
+    return (
+      seen !== undefined &&
+      (await guard?.rollback.lossSince(JSON.parse(seen) as AccountsPosition)) !== undefined
+    );
+  };
 
   let running = 0;
   app.get("/internal/backup", { schema: { hide: true } }, async (request, reply) => {
     if (dataDir === undefined || backupKeys.length === 0) return await reply.code(204).send();
-    if (await isEmptied(request)) return await reply.code(409).send();
+    if (await hasLoss(request)) return await reply.code(409).send();
     if (running === COPIES_MAX)
       throw new ProblemError({ code: "overloaded", detail: "Other backups are running.", retryAfter: 5 });
     running += 1;
@@ -68,7 +74,7 @@ export function backupRoutes(
     const found = await lookForChanges(database, after);
     if (found === "none") return await reply.code(304).send();
     if (found === "can_wait" && patient !== undefined) return await reply.code(202).send();
-    if (await isEmptied(request)) return await reply.code(409).send();
+    if (await hasLoss(request)) return await reply.code(409).send();
     const changes = found === "lost" ? found : await copyChanges(database, after, Date.now());
     if (changes === "lost") return await reply.code(410).send();
     reply.header("accounts-up-to", changes.upTo).header("accounts-whole-from", changes.wholeFrom);

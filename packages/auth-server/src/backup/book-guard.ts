@@ -1,6 +1,7 @@
 // Compares the accounts with the book. Game nodes report its first customers, its guards, and whether it has ended, at a path
 // that the entry point hides.
 import { ConfigError } from "@quorumbook/server-kit";
+import type { FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import type { AuthConfig } from "../config.ts";
 import { isUnavailable, StoreError } from "../errors.ts";
@@ -11,6 +12,11 @@ import { ProblemError } from "../http/problem.ts";
 import { guarded } from "../storage/guard.ts";
 import type { SqlDatabase } from "../storage/schema.ts";
 import { beginningOf, haveLost } from "./lost-accounts.ts";
+import { RollbackWatch } from "./rollback-watch.ts";
+
+const Whole = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
+const AuditRow = Type.Optional(Type.Object({ id: Whole, at: Whole }));
+const Position = Type.Object({ baseline: Whole, change: AuditRow, revocation: AuditRow });
 
 /** A node that has not caught up with the book names no customers. */
 const Report = Type.Object({
@@ -19,6 +25,7 @@ const Report = Type.Object({
   hasEnded: Type.Optional(Type.Boolean()),
   lacksLeader: Type.Optional(Type.Boolean()),
   guards: Type.Optional(ReportedGuards),
+  accounts: Type.Optional(Type.Object({ seen: Position, isLeader: Type.Boolean() })),
 });
 
 /** Nodes report every two seconds. This also outlasts an election. */
@@ -39,6 +46,7 @@ export interface BookGuardOptions {
 export class BookGuard {
   readonly #options: BookGuardOptions;
   readonly standing: SiteStanding;
+  readonly rollback: RollbackWatch;
   #isWaiting = true;
   #opening: Promise<void> | undefined;
   /** The book's first customer, once book and accounts have agreed. From then on, no report can stop this process. */
@@ -47,6 +55,7 @@ export class BookGuard {
 
   constructor(options: BookGuardOptions) {
     this.#options = options;
+    this.rollback = new RollbackWatch(options.database);
     this.standing = new SiteStanding(options.config.dataDir, options.config.awaitsBook === true);
   }
 
@@ -74,6 +83,17 @@ export class BookGuard {
       throw new StoreError("STORE_UNAVAILABLE", "the database has lost its accounts, so nobody can sign up");
   }
 
+  /** Every way to a token or to a change is a write, and passes here. @throws SiteEndedError, ProblemError */
+  async admit(request: FastifyRequest): Promise<void> {
+    await this.standing.admit(request);
+    const { method, routeOptions } = request;
+    if (method === "GET" || method === "HEAD" || routeOptions.url === "/api/auth/logout") return;
+    if (!(await this.rollback.isLocked())) return;
+    const detail =
+      "The user database was reverted, so accounts are locked until the operator has repaired it.";
+    throw new ProblemError({ code: "overloaded", detail, retryAfter: 10 });
+  }
+
   addTo(app: Server): void {
     app.addHook("onRequest", async ({ url }) => {
       if (!this.#isWaiting || ALWAYS_SERVED.has(url)) return;
@@ -83,8 +103,11 @@ export class BookGuard {
     app.post(
       "/internal/book",
       { schema: { hide: true, body: Report } },
-      async ({ body: { customers, guards: reported, lacksLeader, ...standing } }) => {
-        await this.standing.note(standing);
+      async ({ body: { customers, guards: reported, lacksLeader, accounts, ...standing } }) => {
+        // The first report releases the writes that wait for it, so the comparison comes first.
+        const compared = await this.#compare(accounts, customers?.[0]).finally(() =>
+          this.standing.note(standing),
+        );
         if (customers === undefined) return {};
         if (lacksLeader !== true && standing.hasEnded !== true)
           this.#livesUntil = performance.now() + LIVES_ON_MS;
@@ -107,11 +130,18 @@ export class BookGuard {
         }
         return {
           withoutUser,
+          ...(compared && { accounts: compared }),
           isEmbedded: this.#options.database.kind === "sqlite",
           ...(guards.own.adminsNeedSecondFactor && { asksForPasskeys: true }),
         };
       },
     );
+  }
+
+  /** A database without the book's first customer is not an older copy, and must stay empty for a restore. */
+  async #compare(accounts: Type.Static<typeof Report>["accounts"], customer: string | undefined) {
+    if (accounts === undefined || customer === undefined || (await this.hasLost(customer))) return undefined;
+    return await this.rollback.report(accounts.seen, accounts.isLeader);
   }
 
   async #open(): Promise<void> {

@@ -5,6 +5,7 @@ import { lastBatchIn } from "../storage/journal/batches.ts";
 import { connectTo, openDatabase } from "../storage/open-database.ts";
 import type { SqlDatabase } from "../storage/schema.ts";
 import { hasSharedKeys, SharedKeys } from "../tokens/shared-keys.ts";
+import { readBaseline } from "./baseline.ts";
 import { checkAccounts } from "./restore-accounts.ts";
 import { type Called, callServers, rollCall } from "./roll-call.ts";
 
@@ -19,8 +20,9 @@ export async function lagBehind(
   return await using(openDatabase(store), async ({ queries }) => {
     const users = await queries.selectFrom("users").select("id").execute();
     const usersMissing = userIds.size - users.filter(({ id }) => userIds.has(String(id))).length;
-    // A server that has started on an old dump has added a newer batch, and then only the users show its age.
-    const isOlder = usersMissing > 0 || ((await lastBatchIn(queries)) ?? 0) < upTo;
+    // A server that has started on an old dump has added a newer batch, and then only the users or the book's verdict show its age.
+    const { rollback } = await readBaseline(queries);
+    const isOlder = rollback !== undefined || usersMissing > 0 || ((await lastBatchIn(queries)) ?? 0) < upTo;
     return isOlder ? { copiedAt: at, usersMissing } : undefined;
   });
 }

@@ -11,6 +11,7 @@ import type { Schema } from "../storage/schema.ts";
 import { folderKeys } from "../tokens/key-ring.ts";
 import { keyFolderOf } from "../tokens/key-store.ts";
 import { SharedKeys } from "../tokens/shared-keys.ts";
+import { clearBaseline, setNewBaseline } from "./baseline.ts";
 import { COPY_FORMAT, type Line, linesOf, type Row } from "./lines.ts";
 import { LOSS_ACCEPTED } from "../storage/accepted-loss.ts";
 import type { Beginning } from "./lost-accounts.ts";
@@ -75,6 +76,7 @@ export async function restoreAccounts(
       const former = await trx.selectFrom("users").select("id").execute();
       if (overwrites) for (const table of OWN_TABLES) await sql`delete from ${sql.id(table)}`.execute(trx);
       await trx.deleteFrom("site").where("field", "=", LOSS_ACCEPTED).execute();
+      await clearBaseline(trx);
       const files = new Map<string, Buffer>();
       const copied = await read(copy, {
         file: (name, content) => files.set(basename(name), content),
@@ -85,6 +87,7 @@ export async function restoreAccounts(
         throw new CommandError(
           `the backup lacks ${strangers} of the database's users, so the database was left unchanged. Restore into an empty one`,
         );
+      await setNewBaseline(trx);
       if (!isCurrent) await holdNews(trx);
       const folder = keyFolderOf(store.dataDir);
       await makeFolder(folder);

@@ -1,6 +1,7 @@
 // How the owner presents the site: name, logo, colour, texts, links and pages.
 import { hash } from "node:crypto";
 import type { Attribution } from "../storage/audit-log.ts";
+import { BASELINE_FIELDS } from "../backup/baseline.ts";
 import { BOOK_GUARDS } from "../guards/account-guards.ts";
 import { LOSS_ACCEPTED } from "../storage/accepted-loss.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
@@ -84,7 +85,7 @@ export function sqlSiteStore(database: SqlDatabase, defaults: SiteDefaults): Sit
     read: () =>
       guarded(database, async () => {
         const stored = await rows
-          .where("field", "not in", [PICTURE, LOSS_ACCEPTED, BOOK_GUARDS])
+          .where("field", "not in", [PICTURE, LOSS_ACCEPTED, BOOK_GUARDS, ...BASELINE_FIELDS])
           .where("field", "not like", `${PAGE_TEXT}%`)
           .execute();
         const fields = stored.map(({ field, content }) => [field, JSON.parse(content) as unknown] as const);

@@ -157,7 +157,8 @@ test.skipIf(!isInstalled)(
       "program_keys",
     ]) {
       const [moved, original] = [await rowsOf(third, table), await rowsOf(first, table)];
-      assertNo("lost or doubled write", () => expect(moved, table).toEqual(original));
+      const added = table === "site" ? [expect.objectContaining({ field: "baseline" })] : [];
+      assertNo("lost or doubled write", () => expect(moved, table).toEqual([...added, ...original]));
     }
     for (const table of ["passkey_challenges", "tickets"]) expect(await rowsOf(third, table)).toEqual([]);
     const [before, after] = await Promise.all(

@@ -173,3 +173,40 @@ test("a trial sends nothing, whatever its settings say", () => {
     news: { bookUrl: undefined },
   });
 });
+
+test("a position that the database lacks locks all its servers, until the leader or an operator ends that", async () => {
+  const { config, get, post, register } = await start({ QUORUMBOOK_ADMIN: `chief:${password}` });
+  const customers = [(await register("ann")).json().user.id];
+  const compare = async (seen: object, isLeader = true) =>
+    (await post("/internal/book", { customers, accounts: { seen, isLeader } })).json().accounts;
+  const logIn = async (to = post) => (await to("/api/auth/login", { username: "ann", password })).statusCode;
+  const { position } = await compare({ baseline: 0 });
+  expect([await logIn(), await compare(position), await compare(position, false)]).toEqual([
+    200,
+    { position },
+    {},
+  ]);
+
+  const otherRow = { ...position.change, at: position.change.at - 1 };
+  expect([await compare({ ...position, change: otherRow }), await logIn()]).toEqual([
+    { loss: "change" },
+    200,
+  ]);
+  // This baseline was set by a clock that was ahead.
+  const lost = { baseline: Date.now() + 1e9, change: otherRow, revocation: otherRow };
+  expect([await compare(lost, false), await logIn()]).toEqual([{ loss: "revocation" }, 503]);
+  expect(await logIn((await start({ QUORUMBOOK_AUTH_DATA: config.dataDir })).post)).toBe(503);
+  expect((await get("/internal/backup", { "book-accounts-position": JSON.stringify(lost) })).statusCode).toBe(
+    409,
+  );
+  expect([await compare(position, false), await logIn()]).toEqual([{}, 503]);
+  expect([await compare(position), await logIn()]).toEqual([{ position }, 200]);
+
+  await compare(lost);
+  await acceptLostAccounts(config);
+  expect([await compare(lost), await logIn()]).toEqual([
+    { position: { ...position, baseline: lost.baseline + 1 } },
+    200,
+  ]);
+  expect((await get("/api/auth/site")).body.toString()).not.toMatch(/baseline|rollback/);
+});

@@ -14,6 +14,8 @@ import { Lookout } from "../backup/succession/lookout.ts";
 import { SuccessionWatch } from "../backup/succession/succession-watch.ts";
 import type { PeerReporter } from "../peer-reports.ts";
 import { publicKeyIn, receiptKeyFile } from "../receipts/receipt-key.ts";
+import { forkLossFrom, watchFence } from "../replication/log/fenced-nodes.ts";
+import { accountsRecordOf } from "../security/accounts-witness.ts";
 import type { Credentials } from "../security/credentials.ts";
 import type { Replica } from "./open-replica.ts";
 import type { GameNodeOptions, NodeKeys } from "./options.ts";
@@ -109,7 +111,9 @@ export function createBackupParts(
   });
   const claims = new ClaimGuard(history, log, () => succession.liftedUntil !== undefined);
   gateway.mayWrite = () => history.mayWrite;
-  gateway.whyStale = () => (history.isBehind ? history.hold : undefined);
+  const whyFenced = watchFence(log);
+  gateway.whyStale = () => whyFenced() ?? (history.isBehind ? history.hold : undefined);
+  history.otherLoss = () => forkLossFrom(machine.book, peers.reports);
   const lookout = new Lookout({
     log,
     bookId,
@@ -137,6 +141,7 @@ export function createBackupParts(
       storeFault: () => store.fault,
       log,
       book: () => machine.book,
+      accountsRecord: () => accountsRecordOf(machine.book, options.clusterId),
       files,
       secrets,
       bookId,

@@ -1,16 +1,18 @@
 // The work of one leadership on the backup of the accounts: their changes as they come, and now and then a whole copy.
 // The two run side by side, so that no change waits for a long upload.
 import type { Book } from "@quorumbook/betting-core";
-import { checkEncrypted } from "@quorumbook/server-kit";
+import { type AccountsRecord, checkEncrypted } from "@quorumbook/server-kit";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
 import { firstCustomersOf } from "../security/accounts-watch.ts";
 import type { BookCopy } from "./book-copy.ts";
-import type { Secrets } from "./secrets.ts";
+import type { Expected, Secrets } from "./secrets.ts";
 
 export interface ShippedAccounts {
   readonly log: Pick<ReplicatedLog, "now">;
   readonly book: () => Book;
   readonly secrets: Pick<Secrets, "accounts" | "accountChanges">;
+  readonly accountsRecord?: () => AccountsRecord | undefined;
+  readonly keepMs?: number;
 }
 
 /** Changes that only add to the audit log, such as logins, are collected for this long. */
@@ -101,7 +103,7 @@ export class AccountsShipment {
     // Only the hash shows what an older release or a person has written without the journal.
     const unless = this.#lacksWhole || earlier > 0 ? undefined : last?.tag;
     const name = copy.accountsName(log.now());
-    const accounts = await secrets.accounts({ unless, firstCustomer: this.#firstCustomer });
+    const accounts = await secrets.accounts({ unless, ...this.#expected });
     if (accounts === undefined) throw new Error("auth-server has no QUORUMBOOK_BACKUP_KEY");
     if (accounts === "same") this.#whole = last && { ...last, comparedAt: began };
     else {
@@ -144,12 +146,16 @@ export class AccountsShipment {
     return ageMs >= COPY_MS || this.#changes.length >= CHANGES_PER_COPY;
   }
 
-  get #firstCustomer(): string | undefined {
-    return firstCustomersOf(this.#from.book(), 1)[0];
+  get #expected(): Expected {
+    const { book, log, accountsRecord, keepMs = Number.POSITIVE_INFINITY } = this.#from;
+    const { position, loss, revertedAt = [] } = accountsRecord?.() ?? {};
+    // The copy from before a rollback may hold people who were erased. It expires like any other, and needs a successor.
+    const hasExpired = loss !== undefined && log.now() - (revertedAt.at(-1) ?? 0) >= keepMs;
+    return { firstCustomer: firstCustomersOf(book(), 1)[0], position: hasExpired ? undefined : position };
   }
 
   async #fetchChanges(isPatient: boolean) {
-    const wanted = { after: this.#upTo, isPatient, firstCustomer: this.#firstCustomer };
+    const wanted = { after: this.#upTo, isPatient, ...this.#expected };
     try {
       const changes = await this.#from.secrets.accountChanges(wanted);
       [this.#answeredAt, this.#hasJournal] = [performance.now(), changes !== undefined];

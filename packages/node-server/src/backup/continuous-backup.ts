@@ -3,14 +3,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Job, Jobs } from "@quorumbook/server-kit";
 import type { BackupAnswer } from "../features/cluster/schemas.ts";
-import { AccountsShipment } from "./accounts-shipment.ts";
+import { AccountsShipment, type ShippedAccounts } from "./accounts-shipment.ts";
 import { BookCopy } from "./book-copy.ts";
 import { leads } from "./history/history-watch.ts";
 import type { Place } from "./places/port.ts";
 import { prune } from "./prune.ts";
 import { Shipment, type Shipped } from "./shipment.ts";
 
-export interface ContinuousBackupOptions extends Shipped {
+export interface ContinuousBackupOptions extends Shipped, Pick<ShippedAccounts, "accountsRecord"> {
   readonly place: Place;
   readonly keepMs: number;
   readonly bookId: () => string | undefined;
@@ -288,10 +288,10 @@ export class ContinuousBackup {
 
   async #prune({ copy }: Shipment): Promise<void> {
     if (performance.now() < this.#restsUntil.pruning || this.#options.hasEnded?.() === true) return;
-    const { log, book, keepMs, history } = this.#options;
+    const { log, book, keepMs, history, accountsRecord } = this.#options;
     // The other history of a fork needs the objects that both share.
     if (history?.alarm !== undefined) return;
-    await prune(copy, book().archive.segments, log.now() - keepMs, log.now());
+    await prune(copy, book().archive.segments, log.now() - keepMs, log.now(), accountsRecord?.()?.revertedAt);
     await copy.place.sweep(Date.now() - ABANDONED_MS);
     this.#restsUntil.pruning = performance.now() + PRUNE_MS;
   }

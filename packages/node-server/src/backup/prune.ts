@@ -10,17 +10,20 @@ const NAMES_AT_ONCE = 1_000;
  * earlier hour, and the changes after the oldest of those.
  *
  * @param segments all that the book ever had
+ * @param revertedAt when the user database was found reverted. The backup paused then, which must not delay an erasure
  */
 export async function prune(
   copy: BookCopy,
   segments: readonly Segment[],
   from: number,
   now: number,
+  revertedAt: readonly number[] = [],
 ): Promise<void> {
   const { place } = copy;
   const accounts = await copy.accounts();
   const spare = accounts.filter(({ at }, position) => {
     const next = accounts[position + 1]?.at ?? Number.POSITIVE_INFINITY;
+    if (Number.isFinite(next) && revertedAt.some((found) => at < found && found <= from)) return true;
     return next <= from || (at < now - HOUR_MS && Math.floor(at / HOUR_MS) === Math.floor(next / HOUR_MS));
   });
   // The changes go first, because nothing would look for them once their copy is gone.

@@ -1,5 +1,5 @@
 // The parts of a backup that can forge tokens, approvals and receipts. They exist only encrypted to the operator's key.
-import { bodyOf, directCaller, encrypt } from "@quorumbook/server-kit";
+import { type AccountsPosition, bodyOf, directCaller, encrypt } from "@quorumbook/server-kit";
 import type { BookKeys } from "./book-copy.ts";
 
 /** auth-server reads all accounts before it knows whether they have changed. */
@@ -28,7 +28,7 @@ export interface AccountChanges {
   readonly wholeFrom: number;
 }
 
-interface ChangesWanted extends Pick<AccountsWanted, "firstCustomer"> {
+interface ChangesWanted extends Expected {
   /** The caller has the changes up to this batch. Without it, the caller gets all that the journal has. */
   readonly after: number | undefined;
   /** Whether changes that decide nothing may wait. */
@@ -41,9 +41,14 @@ const WITHOUT_CHANGES: Readonly<Record<number, "none" | "can_wait" | "lost">> = 
   410: "lost",
 };
 
-interface AccountsWanted {
+interface AccountsWanted extends Expected {
   /** The caller has the accounts with this tag. */
   readonly unless?: string | undefined;
+}
+
+export interface Expected {
+  /** auth-server refuses if its database was reverted to before this position. */
+  readonly position?: AccountsPosition | undefined;
   /** auth-server refuses if it has lost the accounts of the book with this first customer. */
   readonly firstCustomer?: string | undefined;
 }
@@ -75,11 +80,11 @@ export class Secrets {
    * auth-server encrypts the accounts itself. The result is undefined if it has no backup key, or is of an older
    * release.
    */
-  async accounts({ unless, firstCustomer }: AccountsWanted = {}): Promise<AccountsCopy | "same" | undefined> {
+  async accounts({ unless, ...expected }: AccountsWanted = {}): Promise<AccountsCopy | "same" | undefined> {
     const giveUp = new AbortController();
     const timer = setTimeout(() => giveUp.abort(), ANSWER_MS);
     const headers = unless === undefined ? {} : { "if-none-match": unless };
-    const answer = await this.#ask(this.#accountsUrl, giveUp.signal, firstCustomer, headers).finally(() =>
+    const answer = await this.#ask(this.#accountsUrl, giveUp.signal, expected, headers).finally(() =>
       clearTimeout(timer),
     );
     // A web server in front of auth-server may answer every path with its page, which must not count as a copy.
@@ -101,12 +106,12 @@ export class Secrets {
   async accountChanges({
     after,
     isPatient,
-    firstCustomer,
+    ...expected
   }: ChangesWanted): Promise<AccountChanges | "none" | "can_wait" | "lost" | undefined> {
     const url = new URL("backup/changes", this.#accountsUrl);
     if (after !== undefined) url.searchParams.set("after", String(after));
     if (isPatient) url.searchParams.set("patient", "1");
-    const answer = await this.#ask(url, AbortSignal.timeout(CHANGES_MS), firstCustomer);
+    const answer = await this.#ask(url, AbortSignal.timeout(CHANGES_MS), expected);
     const data = new Uint8Array(await answer.arrayBuffer());
     const [upTo, wholeFrom = 0] = [batchIn(answer, "up-to"), batchIn(answer, "whole-from")];
     if (answer.status === 200 && upTo !== undefined) return { data, upTo, wholeFrom };
@@ -116,8 +121,17 @@ export class Secrets {
     return word;
   }
 
-  async #ask(url: URL, signal: AbortSignal, firstCustomer: string | undefined, more = {}): Promise<Response> {
-    const headers = { ...more, ...(firstCustomer !== undefined && { "book-first-customer": firstCustomer }) };
+  async #ask(
+    url: URL,
+    signal: AbortSignal,
+    { firstCustomer, position }: Expected,
+    more = {},
+  ): Promise<Response> {
+    const headers = {
+      ...more,
+      ...(firstCustomer !== undefined && { "book-first-customer": firstCustomer }),
+      ...(position && { "book-accounts-position": JSON.stringify(position) }),
+    };
     return await (this.#fetchAccounts ?? directCaller.send)(url, { signal, headers }).catch(
       (cause: unknown) => {
         throw new Error("auth-server does not answer", { cause });
@@ -134,7 +148,7 @@ function batchIn({ headers }: Response, name: "up-to" | "whole-from"): number | 
 function refusalOf({ status }: Response): Error {
   return new Error(
     status === 409
-      ? "auth-server has lost the accounts of this book, so the backup keeps its last copy"
+      ? "auth-server has lost the accounts of this book, or their newest changes, so the backup keeps its last copy"
       : `auth-server answered ${status}`,
   );
 }

@@ -4,6 +4,7 @@
 // The leader also reports the members, so that the signing keys are rotated when one has left.
 import type { Book } from "@quorumbook/betting-core";
 import { CallError, type Job } from "@quorumbook/server-kit";
+import type { AccountsComparison } from "./accounts-witness.ts";
 import type { PostToAuth } from "./auth-link.ts";
 
 const CUSTOMERS_MAX = 100;
@@ -20,6 +21,7 @@ export interface AccountsWatchOptions {
   /** Returns the book's standing, once this node has looked for a mark. */
   readonly standing: () => { readonly bookId: string; readonly hasEnded: boolean } | undefined;
   readonly lacksLeader?: () => boolean;
+  readonly beginComparison?: () => AccountsComparison | undefined;
   readonly post: PostToAuth;
   readonly onPasskeysAsked?: () => Promise<void>;
 }
@@ -65,12 +67,16 @@ export class AccountsWatch {
     const book = standing && this.#options.book();
     if (book !== undefined) {
       const guards = book.guards();
-      await this.#ask({
-        customers: firstCustomersOf(book, CUSTOMERS_MAX),
-        ...standing,
-        ...(this.#options.lacksLeader?.() === true && { lacksLeader: true }),
-        ...(book.index > 0 && { guards }),
-      });
+      const comparison = standing?.hasEnded === true ? undefined : this.#options.beginComparison?.();
+      await this.#ask(
+        {
+          customers: firstCustomersOf(book, CUSTOMERS_MAX),
+          ...standing,
+          ...(this.#options.lacksLeader?.() === true && { lacksLeader: true }),
+          ...(book.index > 0 && { guards }),
+        },
+        comparison,
+      );
     } else if (standing?.hasEnded === true) await this.#ask(standing);
     return book !== undefined;
   }
@@ -82,12 +88,17 @@ export class AccountsWatch {
     this.#reportedMembers = answer === undefined ? undefined : members?.join();
   }
 
-  async #ask(report: object): Promise<void> {
-    const answer = await this.#options.post("book", report).catch(unlessOlder);
-    const { withoutUser, isEmbedded, asksForPasskeys } = (answer ?? {}) as Readonly<Record<string, unknown>>;
+  async #ask(report: object, comparison?: AccountsComparison): Promise<void> {
+    const answer = await this.#options
+      .post("book", { ...report, ...(comparison && { accounts: comparison.request }) })
+      .catch(unlessOlder);
+    const { withoutUser, isEmbedded, asksForPasskeys, accounts } = (answer ?? {}) as Readonly<
+      Record<string, unknown>
+    >;
     if (typeof isEmbedded === "boolean") this.isEmbedded = isEmbedded;
     if (typeof withoutUser === "number") this.withoutUser = withoutUser;
     // After a failure, the next report asks again.
+    await comparison?.conclude(accounts ?? {}).catch(() => undefined);
     if (asksForPasskeys === true) await this.#options.onPasskeysAsked?.().catch(() => undefined);
   }
 }

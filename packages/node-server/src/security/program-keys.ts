@@ -34,6 +34,7 @@ const guard = compileGuard(
         name: Type.Optional(Type.String()),
       }),
     ),
+    isLocked: Type.Optional(Type.Boolean()),
     // auth-server 0.1.0 does not list ended keys.
     ended: Type.Optional(Type.Array(Type.Object({ keyHash: Type.String(), endedAt: Type.Integer() }))),
   }),
@@ -116,9 +117,10 @@ export class ProgramKeys {
 
   /** Asks auth-server, whatever this node remembers. @throws ProblemError `overloaded` if it does not answer */
   async isValidNow(keyHash: string): Promise<boolean> {
-    const { valid } = await this.#ask([{ keyHash, uses: 0 }]).catch((cause: unknown) => {
+    const { valid, isLocked } = await this.#ask([{ keyHash, uses: 0 }]).catch((cause: unknown) => {
       throw cannotCheck(cause);
     });
+    if (isLocked) throw accountsLocked();
     return valid.some(({ keyId }) => keyId === keyHash);
   }
 
@@ -157,11 +159,13 @@ export class ProgramKeys {
       const {
         valid: [identity],
         ended,
+        isLocked,
       } = await this.#ask([{ keyHash, uses: 0 }]);
+      if (isLocked) throw accountsLocked();
       if (identity !== undefined) this.#remember(identity);
       return ended[0]?.endedAt;
     } catch (cause) {
-      throw cannotCheck(cause);
+      throw cause instanceof ProblemError ? cause : cannotCheck(cause);
     } finally {
       this.#lookups.delete(keyHash);
     }
@@ -181,7 +185,7 @@ export class ProgramKeys {
   }
 
   async #ask(keys: readonly { keyHash: string; uses: number }[]) {
-    if (this.#options.post === undefined) return { valid: [], ended: [] };
+    if (this.#options.post === undefined) return { valid: [], ended: [], isLocked: false };
     const answer = await this.#options.post("keys/check", { keys });
     if (!guard.accepts(answer)) throw new Error("auth-server's answer is not a list of keys");
     const valid = answer.valid.filter(hasKnownRights).map(
@@ -197,7 +201,7 @@ export class ProgramKeys {
         expiresAt,
       }),
     );
-    return { valid, ended: answer.ended ?? [] };
+    return { valid, ended: answer.ended ?? [], isLocked: answer.isLocked === true };
   }
 }
 
@@ -212,6 +216,12 @@ function hasKnownRights<Key extends { readonly role: string; readonly scope?: st
 function keyHasEnded(at: number): ProblemError {
   const detail = `This key ended at ${new Date(at).toISOString()}. Create a new one.`;
   return new ProblemError({ code: "unauthenticated", detail });
+}
+
+/** A program retries after this, whereas it would give up on a key that is called invalid. */
+function accountsLocked(): ProblemError {
+  const detail = "The user database was reverted, so API keys are locked until the operator has repaired it.";
+  return new ProblemError({ code: "overloaded", detail, retryAfter: 10 });
 }
 
 function cannotCheck(cause: unknown): ProblemError {

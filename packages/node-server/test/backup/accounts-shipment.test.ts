@@ -3,18 +3,19 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { createBook } from "@quorumbook/betting-core";
-import { createBackupKey, encrypt } from "@quorumbook/server-kit";
+import { type AccountsRecord, createBackupKey, encrypt } from "@quorumbook/server-kit";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { AccountsShipment } from "../../src/backup/accounts-shipment.ts";
+import { AccountsShipment, type ShippedAccounts } from "../../src/backup/accounts-shipment.ts";
 import { BookCopy } from "../../src/backup/book-copy.ts";
 import { FolderPlace } from "../../src/backup/places/folder-place.ts";
+import { prune } from "../../src/backup/prune.ts";
 import { Secrets } from "../../src/backup/secrets.ts";
 
 const DAY = 86_400_000;
 const ENCRYPTED = await buffer(encrypt([Buffer.of(1)], [(await createBackupKey()).publicKey]));
 
 /** A leader, and an auth-server whose journal has the batches from `first` to `last`. */
-async function leading() {
+async function leading(more: Partial<ShippedAccounts> = {}) {
   const folder = await mkdtemp(join(tmpdir(), "quorumbook-place-"));
   onTestFinished(() => rm(folder, { recursive: true }));
   const copy = new BookCopy(new FolderPlace(folder), "0123456789abcdef");
@@ -25,6 +26,7 @@ async function leading() {
   const bare = (status: number) => new Response(null, { status });
   async function answer({ pathname, searchParams }: URL, asked: { headers: Record<string, string> }) {
     if (auth.status !== 200) return bare(auth.status);
+    if (more.accountsRecord?.()?.loss && "book-accounts-position" in asked.headers) return bare(409);
     const etag = `"${auth.last}-${auth.byHand}"`;
     const journal = { "accounts-up-to": `${auth.last}`, "accounts-whole-from": `${auth.wholeFrom}` };
     const headers = { etag, "content-type": "application/octet-stream", ...(auth.hasJournal && journal) };
@@ -43,7 +45,7 @@ async function leading() {
     answer,
   );
   const book = createBook();
-  const shipment = new AccountsShipment({ log: { now: () => now }, book: () => book, secrets });
+  const shipment = new AccountsShipment({ log: { now: () => now }, book: () => book, secrets, ...more });
   const put = vi.spyOn(copy.place, "put");
   const sendChanges = () => shipment.sendChanges(async () => copy);
   /** Lets time pass, runs both jobs, and returns the folders that were written to. */
@@ -156,4 +158,20 @@ test("an empty answer is stored neither as the accounts nor as their changes", a
   auth.last = 2;
   await expect(round()).rejects.toThrow("the changes of the accounts came as 0 bytes");
   expect(await Array.fromAsync(copy.place.list(""))).toEqual([]);
+});
+
+test("a reverted database replaces the newer copy only when that must go for the sake of erasure", async () => {
+  let record: AccountsRecord = { position: { baseline: 0 }, revertedAt: [] };
+  const { copy, auth, round } = await leading({ accountsRecord: () => record, keepMs: 7 * DAY });
+  const kept = async () => {
+    await prune(copy, [], performance.now() - 7 * DAY, performance.now(), record.revertedAt);
+    return (await copy.accounts()).map(({ at }) => at / DAY);
+  };
+  await round(DAY);
+  record = { ...record, loss: "revocation", revertedAt: [2 * DAY] };
+  Object.assign(auth, { first: 5, last: 5 });
+  await expect(round(8 * DAY - 1)).rejects.toThrow("keeps its last copy");
+  expect(await kept()).toEqual([1]);
+  await round(1);
+  expect(await kept()).toEqual([9]);
 });

@@ -63,6 +63,13 @@ export const KINDS = {
     effect: "Customers may see different balances at different machines.",
     manual: "operate/monitoring.md#symptoms",
   },
+  "node-fenced": {
+    level: "fault",
+    id: "members: fenced",
+    effect:
+      "The running book lacks acknowledged writes. Payouts wait until that loss is repaired or accepted.",
+    manual: "operate/disaster-recovery.md",
+  },
   "disk-full": {
     level: "fault",
     id: "disk: *",
@@ -134,6 +141,12 @@ export const KINDS = {
     id: "accounts: lost",
     effect: "Those customers cannot sign in, but the book still has their money.",
     manual: "operate/disaster-recovery.md#lost-accounts",
+  },
+  "accounts-reverted": {
+    level: "fault",
+    id: "accounts: reverted",
+    effect: "Payouts wait. A continuous backup keeps its newer accounts for QUORUMBOOK_BACKUP_DAYS.",
+    manual: "operate/disaster-recovery.md",
   },
   "database-server": {
     level: "fault",

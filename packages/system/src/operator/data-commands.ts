@@ -2,7 +2,7 @@ import { statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import type { Command } from "commander";
 import { CodecError, checkBook } from "@quorumbook/betting-core";
-import { writeOrigin } from "@quorumbook/node-server/operations";
+import { writeOrigin, writeRestoreNote } from "@quorumbook/node-server/operations";
 import { type DataDirReport, readLog, recoverLostMajority, verifyDataDir } from "@quorumbook/raft-store";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
@@ -128,6 +128,8 @@ export function dataCommands(program: Command, shell: Shell): void {
         if (options.discardMissingEntries !== true) await refuseLagging(dataDir, shell.env, output.progress);
         const forced = await recoverLostMajority({ dataDir, nodeId, members, acceptDataLoss: true });
         await writeOrigin(dataDir, { silentAfter });
+        if (forced.unconfirmedFrom !== undefined)
+          await writeRestoreNote(dataDir, { index: forced.index, completeUntil: forced.unconfirmedFrom - 1 });
         output.answer(
           forced,
           `${nodeId} continues from entry ${forced.index}, term ${forced.term}, as a cluster of its own (epoch ` +

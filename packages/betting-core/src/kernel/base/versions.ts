@@ -240,6 +240,8 @@ export const SINCE = {
   winnersFirst: 8,
   /** Ticks merge the result sums of a large old day, a slice at a time. */
   pacedMerge: 8,
+  /** No rule changes. The book records the position of the user database, and every restore of that sets a baseline. */
+  witnessedAccounts: 8,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

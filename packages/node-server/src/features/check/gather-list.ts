@@ -11,6 +11,7 @@ import { adviceFor } from "./advice.ts";
 import { merged, withAddresses } from "./by-machine.ts";
 import { dailyWork } from "./daily-work.ts";
 import { judge } from "./judge.ts";
+import { withRollbacks } from "./judge-rollbacks.ts";
 import { judgeNextFailure } from "./next-failure.ts";
 import { withoutConsequences } from "./without-leader.ts";
 
@@ -68,7 +69,8 @@ export async function gatherList(
     ...members.filter(({ nodeId }) => !trials.has(nodeId)).map(({ nodeId }) => unchecked(nodeId)),
   ];
   const dismissed = new Set(services.machines.setup?.dismissed);
-  const listed = withoutConsequences(withAlarm(withoutRepeats(found), services.history.alarm), {
+  const explained = withRollbacks(withoutRepeats(found), services, cluster, members);
+  const listed = withoutConsequences(withAlarm(explained, services.history.alarm), {
     cluster,
     sighting,
   });

@@ -30,6 +30,7 @@ export function ownReport(
     lagMs: 0,
     digest: idle ? { index: status.appliedIndex, value: machine.book.digest() } : { ...machine.lastDigest },
     ...(status.halt && { haltedAt: status.halt.index }),
+    ...(status.fork && { fork: status.fork }),
     ...(status.streamUncut && { streamUncut: true }),
     ...(status.objectStore && { objectStore: { ...status.objectStore, filesMissing: missingInStore } }),
   };

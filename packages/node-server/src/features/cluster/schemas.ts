@@ -125,6 +125,15 @@ export const NodeAnswer = closed({
       description: "The node cannot apply this entry. It waits for a decision, or only stores and votes",
     }),
   ),
+  fork: Type.Optional(
+    closed(
+      { leader: Type.String(), commitIndex: Index, lastAt: Type.Integer() },
+      {
+        description:
+          "The node serves nothing, because this leader lacked entries that it has. Its log ends at `lastAt`, in ms since 1970",
+      },
+    ),
+  ),
   trial: Type.Optional(Type.Literal(true, { description: "The book is a trial restore" })),
   customersWithoutUser: Type.Optional(
     Type.Integer({ description: "How many of the book's first 100 customers auth-server does not know" }),

@@ -2,31 +2,42 @@
 import type { PaymentView } from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { rejectionProblem } from "../../contract/rejection-problem.ts";
+import { unacceptedFork } from "../../replication/log/fenced-nodes.ts";
+import { accountsRecordOf } from "../../security/accounts-witness.ts";
 import type { Services } from "../../services.ts";
 
 export interface PayoutHold {
   /** With `rest`, nothing is wrong: an idle node has let its lease lapse. */
-  readonly cause: "restore" | "store" | "rest" | "freeze";
+  readonly cause: "restore" | "store" | "rest" | "freeze" | "rollback";
   /** Why withdrawals wait, and what ends that. */
   readonly detail: string;
 }
 
 const FROZEN = "All payouts have stopped, because the book has a fault. `quorumbook check` says which.";
 
-type Sources = Pick<Services, "machine" | "isNamed" | "succession" | "storeHold" | "moneyFault">;
+type Sources = Pick<
+  Services,
+  "machine" | "isNamed" | "succession" | "storeHold" | "moneyFault" | "clusterId" | "peerReports"
+>;
 
-export function payoutHold({
-  machine: { book },
-  isNamed,
-  succession,
-  storeHold,
-  moneyFault,
-}: Sources): PayoutHold | undefined {
+export function payoutHold(sources: Sources): PayoutHold | undefined {
+  const { machine, isNamed, succession, storeHold, moneyFault } = sources;
+  const { book } = machine;
   if (book.holdsPayouts || !isNamed())
     return { cause: "restore", detail: rejectionProblem({ code: "payouts_held" }).detail };
   if (moneyFault() !== undefined || book.isPayoutFrozen()) return { cause: "freeze", detail: FROZEN };
+  const rollback = rollbackHold(sources);
+  if (rollback !== undefined) return { cause: "rollback", detail: rollback };
   const detail = book.rules().payments === "cashier" ? storeHold() : undefined;
   return detail === undefined ? undefined : { cause: succession.isResting ? "rest" : "store", detail };
+}
+
+/** Lost entries may have paid a withdrawal, and lost changes to the accounts may have redirected one. */
+function rollbackHold({ machine: { book }, clusterId, peerReports }: Sources): string | undefined {
+  const because = (reason: string): string =>
+    `Payouts wait, because ${reason}. \`quorumbook check\` says what to do.`;
+  if (accountsRecordOf(book, clusterId)?.loss !== undefined) return because("the user database was reverted");
+  return unacceptedFork(book, peerReports()) && because("a node has entries that this book lacks");
 }
 
 /** Says why withdrawals wait, in an answer that offers none. */

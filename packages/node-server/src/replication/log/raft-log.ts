@@ -159,6 +159,7 @@ export class RaftLog implements ReplicatedLog {
           break;
         case "warning":
           onWarning(event.message);
+          if (store.status().fork !== undefined) this.#emit({ type: "changed" });
           break;
         case "snapshot-taken":
         case "snapshot-restored":
@@ -304,6 +305,7 @@ export class RaftLog implements ReplicatedLog {
       ready,
       clockOffsetMs,
       history: status.history,
+      ...(status.fork && { fork: status.fork }),
       ...(status.halt && { halt: status.halt }),
       members,
     };

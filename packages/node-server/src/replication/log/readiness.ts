@@ -10,7 +10,7 @@ export type Readiness =
   | "stopping"
   /** The node knows no leader that a majority follows. */
   | "cut-off"
-  /** The node cannot apply an entry, or is behind its backup. It waits for a decision, or only stores and votes. */
+  /** The node cannot apply an entry, is fenced, or is behind its backup. It waits for a decision, or only stores and votes. */
   | "halted"
   /** The node has a leader, and does not keep up with it, or it rebuilds its book. */
   | "behind";
@@ -44,8 +44,8 @@ export class ReadinessWatch {
   get readiness(): Readiness {
     const { log, opened } = this.#options;
     if (this.#stopped) return "stopping";
-    const { ready, leader, halt } = log.status();
-    if (halt !== undefined || this.#options.isBehindBackup?.() === true) return "halted";
+    const { ready, leader, halt, fork } = log.status();
+    if ((halt ?? fork) !== undefined || this.#options.isBehindBackup?.() === true) return "halted";
     if (this.#options.isRebuilding?.() === true) return "behind";
     if (!opened() || !ready) return "starting";
     // Before the first check, only the log's own status is known.

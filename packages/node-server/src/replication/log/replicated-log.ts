@@ -32,6 +32,8 @@ export interface LogStatus {
   /** Whether what was committed when this node started has been applied, and no failed entry holds it up. */
   readonly ready: boolean;
   readonly halt?: LogHalt | undefined;
+  /** Set while this node serves nothing, because that leader lacked entries that it has. */
+  readonly fork?: { readonly leader: string; readonly commitIndex: number; readonly lastAt: number };
   /** By how much this machine's clock is ahead of the others', in milliseconds, where that is known. */
   readonly clockOffsetMs?: number;
   /** Names the history that indexes belong to; empty if it has no name. Undefined while this node does not know it. */

@@ -74,15 +74,15 @@ export function accountCommands(program: Command, shell: Shell): void {
 
   shell
     .local(program.command("accept-lost-accounts"))
-    .description("let auth-server start although it has lost the customers of the book")
+    .description("go on with a user database that was reverted, or has lost the customers of the book")
     .addHelpText(
       "after",
-      `${WHERE}\nAnybody can then register their names. If there is a backup, use restore --accounts instead.`,
+      `${WHERE}\nAnybody can then register the lost names, and credentials whose revocation was lost work again. If there is a backup, use restore --accounts instead.`,
     )
     .action(async (_, command: Command) => {
       await acceptLostAccounts(storeOf(shell));
       const words =
-        "auth-server now runs without the old customers. recreate-user gives each customer their money back";
+        "auth-server now runs without the old customers that it lacks. recreate-user gives each customer their money back. If the database was reverted, repeat the revocations that it has lost";
       shell.of(command).output.answer({ accepted: true }, words);
     });
 

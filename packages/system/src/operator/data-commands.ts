@@ -89,7 +89,7 @@ export function dataCommands(program: Command, shell: Shell): void {
           "--discard-missing-entries",
           "continue even if the backup has entries that the survivor lacks",
         )
-        .option("--ignore-signs-of-life", "go on even if the book still writes to its backup")
+        .option("--ignore-signs-of-life", "continue even if the book still writes to its backup")
         .addHelpText(
           "after",
           "\nUse it only if a majority has lost its data permanently. Run it on one survivor: the one with the highest last" +

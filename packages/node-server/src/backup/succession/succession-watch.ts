@@ -250,7 +250,7 @@ export class SuccessionWatch {
       job("succession", "see whether another book has replaced this one", IDLE_MS, (notes) =>
         this.#lookIfDue(notes),
       ),
-      job("signs-of-life", "write signs of life to the backup", IDLE_MS, (notes) => this.signLife(notes)),
+      job("signs-of-life", "write heartbeats to the backup", IDLE_MS, (notes) => this.signLife(notes)),
       takeOver,
     ];
   }

@@ -8,7 +8,7 @@ export const CHANGE_ROUTES = {
     description:
       "Any node gives the same items for a cursor. The payouts of a result come before the result's own item. " +
       "Read on while `hasMore` is true, even after an empty page, and then ask with `wait`. " +
-      "After a restore or a rollback, an older cursor gets `cursor_outdated`, which says where to go on. " +
+      "After a restore or a rollback, an older cursor gets `cursor_outdated`, which says where to resume. " +
       "docs/guides/changes.md explains each type of item.",
     query: ChangesQuery,
     answer: ChangesPage,

@@ -35,7 +35,7 @@ export const ChangesQuery = closed({
   // Entry points and balancers give a read four and a half seconds.
   wait: maybe(
     Type.Integer({ minimum: 0, maximum: 4 }),
-    "If nothing is new, the answer waits so many seconds for news",
+    "If nothing is new, the response waits so many seconds for news",
   ),
   consistency: Consistency,
 });
@@ -113,7 +113,7 @@ export const ChangeAnswer = closed({
   id: Type.String({
     description: "No other item of any book has it. It begins with the Book-Id of its time",
   }),
-  cursor: Type.String({ description: "Send it as `cursor` to go on right after this item" }),
+  cursor: Type.String({ description: "Send it as `cursor` to resume right after this item" }),
   index: Index,
   at: Time,
   type: Type.Enum(CHANGE_TYPES, { description: OPEN_LIST }),

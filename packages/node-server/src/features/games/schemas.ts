@@ -231,17 +231,19 @@ export const MultiplesUncounted = Type.Optional(
 export const MultiplesEffect = Type.Optional(
   closed(
     {
-      changed: Type.With(Count, { description: "Multiples that get another status or payout" }),
-      open: Type.With(Count, { description: "Multiples that still wait for other results" }),
+      changed: Type.With(Count, { description: "Accumulators that get another status or payout" }),
+      open: Type.With(Count, { description: "Accumulators that still wait for other results" }),
       paid: Type.With(Count, { description: "What their owners get more" }),
       takenBack: Type.With(Count, { description: "What their owners pay back" }),
-      bookResult: Type.With(Balance, { description: "The change of the house's result on multiples" }),
+      bookResult: Type.With(Balance, { description: "The change of the house's result on accumulators" }),
     },
-    { description: "What it does to the multiples with a leg here. The other amounts are those of singles" },
+    {
+      description: "What it does to the accumulators with a leg here. The other amounts are those of singles",
+    },
   ),
 );
 export const LegsResult = Type.Optional(
-  Type.With(Balance, { description: "The house's result on open multiples, if their other legs win too" }),
+  Type.With(Balance, { description: "The house's result on open accumulators, if their other legs win too" }),
 );
 
 const settlement = { winners: Count, paid: Count, bookResult: Balance };
@@ -270,7 +272,7 @@ export const ExposureAnswer = closed({
       multiples: LegsResult,
     }),
   ),
-  legs: Type.Optional(Type.With(Count, { description: "Open multiples with an open pick here" })),
+  legs: Type.Optional(Type.With(Count, { description: "Open accumulators with an open pick here" })),
   warnings: Type.Array(Type.String()),
   arbitrage: Type.Optional(
     closed(
@@ -331,7 +333,7 @@ export const WithdrawalPreviewAnswer = closed({
   refunded: Count,
   deduction: Count,
   excess: Count,
-  legs: Type.Optional(Type.With(Count, { description: "Legs of multiples that it voids" })),
+  legs: Type.Optional(Type.With(Count, { description: "Legs of accumulators that it voids" })),
   betIds: Type.Array(Id, { description: "The oldest 1000" }),
   markets: Type.Array(
     closed({ gameId: Id, change: Type.Enum(["withdrawn", "voided"]), voided: Count, refunded: Count }),

@@ -21,20 +21,20 @@ const VOIDING = {
 
 export const POSITION_ROUTES = {
   "POST /api/games/:id/void-bets": {
-    summary: "Voids the bets, legs, waiting requests and sales of a span of time",
+    summary: "Voids the bets, legs, waiting requests and cash-outs of a span of time",
     description:
       "The span is `from` ≤ time < `until`. A request that covers more than 1000 singles is refused, and a " +
-      "sale counts as four. A game keeps at most 100 spans with legs, waiting requests or sales. Legs have " +
-      "no limit: the request changes 256 multiples, and the rest follow shortly. The test of the fund is " +
-      "exact for the first 256 multiples, and counts each further multiple at the most that it could pay. " +
-      "Beyond 4096 legs all multiples of the game count that way, and `legs` may include some that are " +
+      "cash-out counts as four. A game keeps at most 100 spans with legs, waiting requests or cash-outs. Legs have " +
+      "no limit: the request changes 256 accumulators, and the rest follow shortly. The test of the fund is " +
+      "exact for the first 256 accumulators, and counts each further accumulator at the most that it could pay. " +
+      "Beyond 4096 legs all accumulators of the game count that way, and `legs` may include some that are " +
       "void or final. With the `previewHash` of a dry run, the request gets `preview_stale` if it would " +
       "void something else.",
     ...VOIDING,
     bindsEffect: true,
   },
   "POST /api/fixtures/:id/void-bets": {
-    summary: "Voids the bets, legs, waiting requests and sales of a span of time, in all markets",
+    summary: "Voids the bets, legs, waiting requests and cash-outs of a span of time, in all markets",
     description:
       "It works like `POST /api/games/{id}/void-bets`, and changes all markets or none. It passes over " +
       "void markets. With `inSlices`, it voids a long span oldest first, in several log entries. `previewHash` then " +
@@ -53,7 +53,7 @@ export const POSITION_ROUTES = {
     staff: ["trader"],
   },
   "POST /api/facts/preview": {
-    summary: "What these results would do to multiples together; changes nothing",
+    summary: "What these results would do to accumulators together; changes nothing",
     description:
       "It takes the body of `POST /api/facts`. Record the results in one such request, which tests all " +
       "hashes before the first result.",

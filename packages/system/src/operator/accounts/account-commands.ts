@@ -114,7 +114,7 @@ export function accountCommands(program: Command, shell: Shell): void {
       });
   change(
     "reset-passkeys",
-    "remove a user's lost passkeys, and end their logins",
+    "remove a user's lost passkeys, and revoke their sessions",
     "has no passkey now",
     async (store, name) => {
       const env = isTrialFolder(readDataDir(shell.env)) ? asTrial(shell.env) : shell.env;
@@ -124,7 +124,7 @@ export function accountCommands(program: Command, shell: Shell): void {
   );
   change(
     "disable",
-    "disable an account, also an admin's, and end its logins and keys",
+    "disable an account, also an admin's, and revoke its sessions and API keys",
     "is disabled",
     (store, name) => setDisabled(store, name, true),
   );
@@ -136,7 +136,7 @@ export function accountCommands(program: Command, shell: Shell): void {
     .local(
       program
         .command("create-key")
-        .description("create a key for a program, printed once; a cashier's key needs no second admin")
+        .description("create an API key, printed once; a cashier's key needs no second admin")
         .argument("<name>", "what the key is for")
         .addOption(new Option("--scope <scope>", "what it may do").choices(SCOPES).makeOptionMandatory())
         .requiredOption("--admin <name>", "the admin whom it acts for")

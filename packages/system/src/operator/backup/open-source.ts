@@ -37,7 +37,7 @@ export function withSource(command: Command, shell: Shell, argument: string): Co
     .option("--accounts-time <time>", "take the accounts of this time (default: the newest)", readInstant)
     .option("--book <id>", "the Book-Id, if the address has several books")
     .option("--history <id>", "the history to take, if the book has forked")
-    .option("--accept-gaps", "go on although parts of the backup are missing or damaged");
+    .option("--accept-gaps", "continue although parts of the backup are missing or corrupt");
 }
 
 export function sourceReader(shell: Shell): (text: string) => string {

@@ -60,10 +60,10 @@ With --node, run it once for every member, with the same source and --members, b
 run it for one node, and start that node first.
 With --time or --index, the accounts are still the newest, unless you add --accounts-time.
 Without --book, it takes the book that replaced the others at the address, or the one that ran at --time.
---accept-gaps goes on without the entries or changes of accounts after a damaged one, without accounts or receipt key if
+--accept-gaps continues without the entries or changes of accounts after a damaged one, without accounts or receipt key if
 no copy is sound, and without missing files of the folder archive next to a backup file.
-A broken download continues where it stopped, and a silent store is tried again for at least a minute.
-A restored book ends the old one at its QUORUMBOOK_BACKUP_URL. docs/operate/disaster-recovery.md has the procedures.`;
+A broken download continues where it stopped, and unresponsive storage is retried for at least a minute.
+A restored book fences the old one at its QUORUMBOOK_BACKUP_URL. docs/operate/disaster-recovery.md has the procedures.`;
 
 export function restoreCommand(program: Command, shell: Shell): void {
   withSource(
@@ -78,9 +78,11 @@ export function restoreCommand(program: Command, shell: Shell): void {
       shell.readPath,
     )
     .option("--no-start", "do not run the system")
-    .option("--trial", "rehearse: the restored system ends no book, pays nothing and sends nothing")
-    .addOption(new Option("--replace", "end the old book although it lives").conflicts("trial"))
-    .option("--ignore-move", "go on although the backup has moved away from this address")
+    .option("--trial", "a drill: the restored system fences nothing, pays nothing and sends nothing")
+    .addOption(
+      new Option("--replace", "fence the old cluster although it is still running").conflicts("trial"),
+    )
+    .option("--ignore-move", "continue although the backup has moved away from this address")
     .addOption(
       new Option(
         "--overwrite-accounts",

@@ -71,7 +71,7 @@ export function successionCommands(program: Command, shell: Shell): void {
     .local(program.command("lift-mark"))
     .description("remove the fencing marker that a restore has left for a book")
     .argument("<address>", ADDRESS, sourceReader(shell))
-    .requiredOption("--book <id>", "the ended book, as quorumbook books lists it")
+    .requiredOption("--book <id>", "the fenced book, as quorumbook books lists it")
     .requiredOption("--key <file>", "the private key of backup-key", shell.readPath)
     .option("--replace", "fence the other book although it is running")
     .addHelpText("after", LIFT_MARK_HELP)
@@ -108,7 +108,7 @@ export function successionCommands(program: Command, shell: Shell): void {
       const lifted = await api.ask((commands) =>
         commands.call("POST /api/admin/payout-hold/lift", { body: { minutes: body.minutes } }),
       );
-      output.answer(lifted, `the store of the backup holds no payout until ${lifted.until}`);
+      output.answer(lifted, `the backup storage holds no payout until ${lifted.until}`);
     });
 
   shell

@@ -255,3 +255,34 @@ test("a cursor and an id are valid only in their own history", async () => {
   const unseen = (await feedOf(restored)).filter(({ id }) => !items.some((item) => item.id === id));
   expect(unseen).toMatchObject([{ amountCents: 300 }]);
 });
+
+test("a call that needs a version above 7 writes nothing, and names upgrade", async () => {
+  const book = await (await LOGS["storage"]!())({ version: 7 });
+  const command = {
+    type: "reverseCredit",
+    actor: "system",
+    userId: "ann",
+    creditId: 1,
+    amount: 1,
+    reason: "Test",
+  } as never;
+  const { code, message } = await errorOf(book.apply(command));
+  expect([code, await book.query((core) => [core.version, core.index])]).toEqual(["book_version", [7, 1]]);
+  await follow(book, message);
+  expect((await errorOf(book.apply(command))).code).not.toBe("book_version");
+});
+
+test("the feed finishes a settlement that was saved half-way", () => {
+  const book = openBookmaker(OPTIONS);
+  const question = book.ask({ ...RAIN, odds: [1.9, 1.9] });
+  for (let at = 0; at < 600; at++) book.bet({ customer: "ann", question, pick: "Yes", stakeCents: 10 });
+  book.closeBetting({ question });
+  const { core } = book;
+  const { nextCursor: cursor } = book.changes({ cursor: "now" });
+  core.apply(
+    { type: "settleGame", actor: "system", gameId: 1, winner: "opt1" } as never,
+    { index: core.index + 1, at: NOON } as never,
+  );
+  expect(core.tickDue(core.at)).toBe(true);
+  expect(book.changes({ cursor, limit: 1000 }).items).toHaveLength(601);
+});

@@ -45,6 +45,7 @@ function shellOf(value: object): object | undefined {
     case "buffer":
       return Buffer.from(value as Buffer);
     case undefined:
+    default:
       return undefined;
   }
 }

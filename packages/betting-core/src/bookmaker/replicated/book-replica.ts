@@ -58,7 +58,7 @@ export class BookReplica {
       this.#checkOpen();
       return this.#attempt(planner);
     } catch (error) {
-      return error instanceof Refusal ? this.write(planner) : Promise.reject(error as Error);
+      return error instanceof Refusal ? this.write(planner) : Promise.reject(error);
     }
   }
 
@@ -70,7 +70,7 @@ export class BookReplica {
           try {
             resolve(read(executed as Executed | undefined));
           } catch (error) {
-            reject(error as Error);
+            reject(error);
           }
         },
         failed: (error) => reject(this.#storageError(error)),

@@ -29,9 +29,14 @@ export function useOfKey(book: Book, { actor, key }: Envelope): KeyUse | undefin
   if (result !== RESULT.accepted) return { type, status: result === RESULT.waiting ? "waiting" : "rejected" };
   // The hashes of two users' keys can collide, and nobody may learn of another's bet.
   const account = accounts.find(actor);
-  if (type === "placeBet" && bets.account.get(reference) === account)
+  // A refusal must not depend on reading the archive.
+  if (type === "placeBet" && reference >= bets.first && bets.account.get(reference) === account)
     return { type, status: "accepted", betId: trusted(reference) };
-  if (type === "placeMultiple" && multiples.read(reference)?.account === account)
+  if (
+    type === "placeMultiple" &&
+    !multiples.isArchived(reference) &&
+    multiples.read(reference)?.account === account
+  )
     return { type, status: "accepted", multipleId: reference };
   return { type, status: "accepted" };
 }

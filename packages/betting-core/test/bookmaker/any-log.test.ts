@@ -9,7 +9,7 @@ import {
   openBookmaker,
   type StoredBookmaker,
 } from "../../src/index.ts";
-import { NOON, ODDS } from "./desk.ts";
+import { desk, NOON, ODDS } from "./desk.ts";
 import { collectWarnings, LOGS } from "./logs.ts";
 
 const clock = () => NOON;
@@ -241,6 +241,19 @@ describe.each(Object.entries(LOGS))("a book over %s", { timeout: 120_000 }, (kin
       expect(warnings).toEqual([]);
     },
   );
+});
+
+test("a conflicting key names its accumulator, and advises no new key while a call stands", () => {
+  const { book } = desk();
+  const slip = {
+    customer: "ann",
+    key: "double",
+    picks: ["derby", "north"].map((match) => ({ match, pick: "home" })),
+  };
+  book.combine({ ...slip, stakeCents: 100 });
+  expect(() => book.combine({ ...slip, stakeCents: 200 })).toThrow("already placed the bet multiple-1,");
+  book.deposit({ customer: "ann", key: "pay", amountCents: 1 });
+  expect(() => book.deposit({ customer: "ann", key: "pay", amountCents: 2 })).toThrow("It stands");
 });
 
 test("a cursor and an id are valid only in their own history", async () => {

@@ -10,6 +10,7 @@ import { type RouteReply, type RouteRequest, setHeaders } from "./route-request.
 import type { RouteTable } from "./route-table.ts";
 import { withNextCall } from "./with-next-call.ts";
 import { withOutcomes } from "./with-outcomes.ts";
+import { withStandingBet } from "./with-standing-bet.ts";
 
 export function problemBody(refusal: Refusal): kit.ProblemBody {
   return kit.problemBody(PROBLEMS, refusal);
@@ -32,7 +33,9 @@ export function refuseFor(error: unknown, reply: RouteReply, services: Services)
   const refusal = error instanceof Error ? refusalOf(error) : undefined;
   if (refusal !== undefined) {
     const explained = withNextCall(withOutcomes(refusal, reply.request, services), reply.request);
-    return refuse(reply, withClockNote(explained, services));
+    const { identity, idempotencyKey: key } = reply.request;
+    const asker = identity && key ? { actor: identity.userId, key } : undefined;
+    return refuse(reply, withClockNote(withStandingBet(explained, asker, services), services));
   }
   const { method, url } = reply.request;
   reply.log.error({ err: error, url }, "request failed");

@@ -12,6 +12,7 @@ import type { Outbox } from "./outbox.ts";
 import type { PersonalStream } from "./personal-stream.ts";
 import type { SessionContext } from "./session.ts";
 import { withOutcomes } from "../http/with-outcomes.ts";
+import { withStandingBet } from "../http/with-standing-bet.ts";
 
 /** At most this many bets of one connection may wait for their commit. */
 const WAITING_MAX = 1_024;
@@ -74,7 +75,11 @@ export class SocketBets {
     const { outcome, replayed, commandIndex } = decided;
     if (outcome.status === "rejected") {
       const refusal = withOutcomes(
-        rejectionProblem(outcome.rejection),
+        withStandingBet(
+          rejectionProblem(outcome.rejection),
+          { actor, key: requestId },
+          this.#context.services,
+        ),
         { body: { gameId } },
         this.#context.services,
       );

@@ -99,6 +99,7 @@ describe("a bet", () => {
     });
     const other = await node.post("/api/bets", { ...body, stake: 201 }, { as: "cat", key });
     expectProblem(other, 409, "idempotency_conflict");
+    expect(other.body["detail"]).toContain(`placed bet ${(first.body["bet"] as { id: number }).id},`);
   });
 
   it("keeps its first refusal under its key", async () => {

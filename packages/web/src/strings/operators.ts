@@ -12,12 +12,14 @@ export const operators = {
     noLeader: "No leader",
     spare: (count: number) =>
       count === 0
-        ? "No other node may fail."
-        : `${count === 1 ? "One node" : `${count} nodes`} may still fail.`,
+        ? "Bets need every node that is running."
+        : `The cluster tolerates ${count === 1 ? "one failure" : `${count} failures`}.`,
     noMajority: "Without a majority, bets wait.",
     laboratory: "See a failover in slow motion, in the laboratory",
     states: { down: "down", paused: "paused", starting: "starting", silent: "no answer" },
-    logEnds: "The end of each log, as its node last reported it:",
+    logEnds: (index: number, entriesEach: number) =>
+      `The logs up to entry ${index}, as last reported${entriesEach > 1 ? `, with ${entriesEach} entries in a column` : ""}:`,
+    behind: (entries: number) => `${entries} ${entries === 1 ? "entry" : "entries"} behind`,
     details: "Details",
     ownMoment:
       "Each node reports at a moment of its own, so its figures cannot be compared with another node’s.",
@@ -70,7 +72,9 @@ export const operators = {
     added: (node: string) => `${node} is a learner now.`,
     elections: "Elections seen",
     agree: (index: number, compared: number, nodes: number) =>
-      `${compared === nodes ? "All" : `${compared} of ${nodes}`} nodes agree on the book at entry ${index}.`,
+      compared === nodes
+        ? `All nodes agree on the book at entry ${index}.`
+        : `No difference found between the books at entry ${index}.`,
     disagree: (index: number) => `Nodes disagree on the book at entry ${index}!`,
     loading: "Loading …",
   },

@@ -52,7 +52,7 @@ export function ClusterPage() {
         {known && strings.cluster.asOf(formatClock(cluster.asOf.value))} {isLive && strings.cluster.live}{" "}
         {connection.type === "live" && strings.cluster.answeredBy(connection.nodeId)}
       </p>
-      <Playground />
+      <Playground hasPicture={false} />
       {isOperator && <DemoRoom />}
       {known &&
         (isOperator ? <ForOperators known={known} /> : <ClusterPicture known={known} items={undefined} />)}

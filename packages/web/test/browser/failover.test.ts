@@ -35,14 +35,19 @@ test("an admin takes the majority after a warning, then kills all, and brings th
   await admin.setViewportSize(DESKTOP.viewport);
   await admin.goto("/cluster");
   const strip = admin.getByTestId("strip");
-  await strip.locator(".strip-node.leader").waitFor();
-  expect(await strip.locator(".entry").count()).toBe(0);
+  await strip.getByRole("button", { name: "Kill the leader" }).waitFor();
+  expect(await admin.locator(".strip-node, .ring-node").count()).toBe(0);
   await press("node1", "Kill");
   await untilShown("node1", /down/);
   await admin
     .getByTestId("verdict")
     .getByText(/leads term/)
     .waitFor();
+  await suite.newGame();
+  await lane("node1")
+    .getByText(/entr\w+ behind/)
+    .waitFor();
+  expect(await lane("node1").locator("[data-entry=missing]").count()).toBeGreaterThan(0);
   await press("node2", "Pause");
   await admin
     .getByRole("dialog", { name: "Pause node2, and lose the majority?" })
@@ -68,6 +73,7 @@ test("an admin takes the majority after a warning, then kills all, and brings th
   for (const name of NODES) await press(name, "Restart");
   for (const name of NODES) await untilShown(name, /leader|follower/);
   await strip.getByRole("heading", { name: "Try to break it." }).waitFor();
+  await expect.poll(() => admin.locator(".log-end [data-entry=missing]").count()).toBe(0);
 });
 
 test("without the launcher's buttons, a dead node shows a command before Take out", async () => {
@@ -107,6 +113,6 @@ test("a page leaves a node that was taken out, and the strip says what became of
   await expect.poll(() => oddsOf(anna, gameId, "opt1")).toBeLessThan(before);
   await anna.getByTestId("balance").getByText("50.00").waitFor();
   await untilConnection(anna, "live");
-  await admin.goto("/cluster");
+  await admin.goto(`/games/${gameId}`);
   await admin.getByTestId(`strip-${node}`).getByText("removed").waitFor();
 });

@@ -96,13 +96,11 @@ export class Narrator {
 
   committed({ order }: Logged): void {
     if (!order) return;
-    const how =
-      this.#role === "leader" ? "knows that a majority has stored" : "learns that the leader has committed";
-    this.#say(
-      "committed",
-      `${how} ${whose(order)}${this.#role === "leader" ? ": it is committed" : ""}.`,
-      order,
-    );
+    const text =
+      this.#role === "leader"
+        ? `commits ${whose(order)}: a majority has stored the log up to an entry of the current term.`
+        : `learns that the leader has committed ${whose(order)}.`;
+    this.#say("committed", text, order);
   }
 
   applied(order: Order, verdict: Verdict): void {

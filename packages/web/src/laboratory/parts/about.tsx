@@ -11,7 +11,7 @@ const TERMS: readonly [word: string, meaning: string][] = [
   ],
   [
     "Committed",
-    "The leader commits an entry once a majority has stored it. Each log shows what its own node knows, so a follower learns that a little later.",
+    "The leader commits an entry of its own term once a majority has stored it, and with it all entries before it. For an entry of an older term, a majority alone is not enough. Each log shows what its own node knows, so a follower learns that a little later.",
   ],
   [
     "Leader and term",

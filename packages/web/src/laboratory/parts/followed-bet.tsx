@@ -51,7 +51,7 @@ function Way({ player, ticket: { order, attempts, sentTo, told } }: { player: Pl
     [
       told !== undefined,
       "Answered",
-      told ? verdictText(told.verdict) : "not yet; after a second it is sent again",
+      told ? verdictText(told.verdict) : "not yet; it is retried within a second",
     ],
   ];
   return (

@@ -4,7 +4,7 @@ import { BROKEN } from "../stories/broken.ts";
 import { GUIDED } from "../stories/guided.ts";
 import type { Staged } from "../stories/story.ts";
 
-/** After the five stories come those in which a rule is broken. */
+/** After the guided stories come those in which a rule is broken. */
 const IN_TURN = [...GUIDED, ...Object.values(BROKEN)];
 
 /** The words of a story's step, and the way to the next one. */

@@ -13,7 +13,7 @@ import { standingOf } from "./standing.ts";
 const MEANINGS: Readonly<Record<EntryState, string>> = {
   writing: "only in memory",
   stored: "on this disk",
-  committed: "on a majority",
+  committed: "can never be removed",
   applied: "in this book",
 };
 const ACT_NAMES: Readonly<Record<NodeAct, string>> = {

@@ -1,5 +1,6 @@
-// The five stories of a cluster that keeps its rules. Each begins with node1 as the leader.
+// The stories of a cluster that keeps its rules. Each begins with node1 as the leader.
 import { BETTORS } from "../model/run.ts";
+import { FIGURE_8 } from "./figure-8.ts";
 import { type Story, YOUR_BET } from "./story.ts";
 
 const wayOfABet: Story = {
@@ -24,7 +25,7 @@ const wayOfABet: Story = {
       claim: (scene) => [1, 2, 3].every((place) => scene.node(place).book?.balances.you === 100),
     },
     {
-      says: "With the first report, the leader knows that two of the three disks have your bet. That is a majority, so the bet is committed: from now on, nothing can remove it from the log.",
+      says: "With the first report, the leader knows that two of the three disks have your bet. That is a majority for an entry of its own term, so the bet is committed: from now on, nothing can remove it from the log.",
       until: (scene) => scene.saw("committed", 1),
       claim: (scene) => scene.yours(1) === "committed" && !scene.isAnswered,
     },
@@ -47,7 +48,7 @@ const leaderDies: Story = {
   seed: 46,
   steps: [
     {
-      says: "You bet 10.00 on Yes while the wire from the leader to node3 is cut. So only node1 and node2 store your bet, but two of three are a majority, and it is committed.",
+      says: "You bet 10.00 on Yes while the wire from the leader to node3 is cut. So only node1 and node2 store your bet, but that is a majority in the leader’s own term, and it is committed.",
       acts: [{ type: "cut", from: 1, to: 3 }, YOUR_BET],
       until: (scene) => scene.saw("committed", 1),
       claim: (scene) =>
@@ -65,7 +66,7 @@ const leaderDies: Story = {
       claim: (scene) => scene.saw("refuses", 2) && scene.yours(3) === "" && scene.node(2).role === "follower",
     },
     {
-      says: "Then node2 asks, and wins. A majority stored your bet and a leader needs the votes of a majority, so at least one voter always has the bet, and refuses every candidate that lacks it.",
+      says: "Then node2 asks, and wins. A majority stored your bet in the term in which it was added, so every log that lacks it is behind theirs, and no candidate can win without one of their votes.",
       until: (scene) => scene.hasLeader,
       claim: (scene) => scene.node(2).role === "leader" && scene.node(2).term === 2 && scene.yours(2) !== "",
     },
@@ -150,9 +151,15 @@ const noMajority: Story = {
       claim: (scene) => scene.node(1).role === "leader" && !scene.isAnswered,
     },
     {
-      says: "Your bet reaches a second disk, so it is committed, and you get your answer at last. The outage has cost time, but no bet.",
+      says: "Your bet is from an older term, so it is committed only when the entry that begins node1’s new term is on a second disk too. You get your answer at last: the outage has cost time, but no bet.",
       until: (scene) => scene.isAnswered && scene.agree(90, 1, 2),
-      claim: (scene) => scene.counts(1, 0, 0) && scene.yours(2) === "applied",
+      claim: (scene) =>
+        scene.counts(1, 0, 0) &&
+        scene.yours(2) === "applied" &&
+        scene
+          .node(2)
+          .log.map(({ term }) => term)
+          .join() === "1,1,2",
     },
   ],
 };
@@ -194,4 +201,4 @@ const repeat: Story = {
   ],
 };
 
-export const GUIDED: readonly Story[] = [wayOfABet, leaderDies, cutOffLeader, noMajority, repeat];
+export const GUIDED: readonly Story[] = [wayOfABet, leaderDies, cutOffLeader, noMajority, repeat, FIGURE_8];

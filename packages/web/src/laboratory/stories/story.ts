@@ -21,6 +21,8 @@ export interface Story {
   readonly id: string;
   readonly title: string;
   readonly seed: number;
+  /** The number of nodes, if it is not three. */
+  readonly size?: Run["size"];
   readonly breaks?: Rule;
   readonly steps: readonly Step[];
 }
@@ -37,8 +39,8 @@ const STEP_MS_MAX = 2_000;
 
 /** @throws Error if a step does not come to its end, as may happen when a core draws its random numbers differently */
 export function stage(story: Story): Staged {
-  const { seed, breaks, steps } = story;
-  const run: Run = { seed, size: 3, broken: breaks ? [breaks] : [], acts: [] };
+  const { seed, size = 3, breaks, steps } = story;
+  const run: Run = { seed, size, broken: breaks ? [breaks] : [], acts: [] };
   const world = new World(run).runTo(OPENING_MS);
   const acts: TimedAct[] = [];
   const ends = steps.map((step, position) => {

@@ -1,16 +1,15 @@
-// The real cluster, in the laboratory's picture. It is the view of one node: the one that serves this page.
+// The real cluster, with a lane for each node. It is the view of one node: the one that serves this page.
+import "../../styles/cluster-picture.css";
 import type { Cluster } from "@quorumbook/client";
+import { useMemo, useRef } from "preact/hooks";
 import { agreementOf } from "../../audit/agreement.ts";
 import { cluster, streamState } from "../../client.ts";
 import { strings } from "../../strings/staff.ts";
-import { Ring, RingLayout } from "../cluster-picture/ring.tsx";
+import { type LogColumns, nextColumns } from "../../stores/log-columns.ts";
 import { type Item, silentNodeOf } from "../list/list-rows.ts";
 import { NodeLane } from "./node-lane.tsx";
 import { lookOf } from "./node-look.ts";
 import { processOf } from "./process-actions.tsx";
-
-/** More nodes would overlap in the ring. */
-const RING_NODES_MAX = 9;
 
 /** @param items the list of what needs a person; undefined unless the reader is an operator */
 export function ClusterPicture({ known, items }: { known: Cluster; items: readonly Item[] | undefined }) {
@@ -29,8 +28,11 @@ export function ClusterPicture({ known, items }: { known: Cluster; items: readon
   const viewer = known.nodeId ?? (stream.type === "live" ? stream.nodeId : undefined);
   // Without the stream these figures would be older than the time that the page states.
   const figures = items && stream.type === "live" ? cluster.figures.value?.nodes : undefined;
-  // Only the leader's wires carry the log.
-  const leads = (place: number) => nodes[place - 1]?.standing === "leader";
+  const earlier = useRef<LogColumns | undefined>(undefined);
+  const columns = useMemo(
+    () => (earlier.current = nextColumns(earlier.current, known.nodes, cluster.asOf.peek())),
+    [known],
+  );
   return (
     <div class="cluster-picture">
       <div class="ring-ground">
@@ -41,15 +43,6 @@ export function ClusterPicture({ known, items }: { known: Cluster; items: readon
           <strong>{leader === undefined ? `${words.noLeader}.` : words.leads(leader, known.term)}</strong>{" "}
           {spare < 0 ? words.noMajority : words.spare(spare)}
         </p>
-        {nodes.length <= RING_NODES_MAX && (
-          <Ring
-            layout={new RingLayout(nodes.length)}
-            nodes={nodes}
-            wireOf={(from, to) =>
-              from > 0 && !isAway(from) && !isAway(to) && (leads(from) || leads(to)) ? "open" : "faint"
-            }
-          />
-        )}
         <a href="/lab/" target="_blank" rel="noreferrer">
           {words.laboratory}
         </a>
@@ -60,6 +53,7 @@ export function ClusterPicture({ known, items }: { known: Cluster; items: readon
             <NodeLane
               key={node.nodeId}
               node={node}
+              ends={columns.ends}
               viewer={viewer}
               isViewerLeader={viewer !== undefined && viewer === leader}
               agreement={agreement}
@@ -70,8 +64,8 @@ export function ClusterPicture({ known, items }: { known: Cluster; items: readon
           ))}
         </ul>
         <ul class="entry-legend">
-          <li>{words.logEnds}</li>
-          {(["stored", "committed", "applied"] as const).map((state) => (
+          <li>{words.logEnds(columns.ends.at(-1) ?? 0, columns.entriesEach)}</li>
+          {(["stored", "committed", "applied", "missing"] as const).map((state) => (
             <li key={state}>
               <i data-entry={state} />
               {state}

@@ -11,7 +11,7 @@ import { DemoStrip } from "../demo-banner/demo-strip.tsx";
 export function DemoRoom() {
   return (
     <div class="playground" hidden={demo.state.value === null}>
-      <DemoStrip demo={demo} />
+      <DemoStrip demo={demo} hasPicture={false} />
     </div>
   );
 }

@@ -1,6 +1,7 @@
-// One member of the real cluster. All its figures come from one report of its own, and none is compared with another node's.
+// One member of the real cluster. All its figures come from one report of its own.
 import type { ClusterNode, NodeFigures } from "@quorumbook/client";
 import type { Agreement } from "../../audit/agreement.ts";
+import { COLUMNS } from "../../stores/log-columns.ts";
 import { strings } from "../../strings/staff.ts";
 import { formatCount, formatTenths } from "../../text/number.ts";
 import { Fact } from "../controls/facts.tsx";
@@ -10,10 +11,10 @@ import { MemberActions } from "./member-actions.tsx";
 import { lookOf } from "./node-look.ts";
 import { ProcessActions, processOf } from "./process-actions.tsx";
 
-const ENTRIES_SHOWN = 16;
-
 interface NodeLaneProps {
   readonly node: ClusterNode;
+  /** The last log index of each column. */
+  readonly ends: readonly number[];
   /** The node that has told the page of this one. */
   readonly viewer: string | undefined;
   readonly isViewerLeader: boolean;
@@ -29,15 +30,17 @@ export function NodeLane(props: NodeLaneProps) {
   const { node, viewer, isOperator, remedy } = props;
   const process = processOf(node.nodeId);
   const { standing, word } = lookOf(node, process);
+  const behind = node.lastIndex === null ? 0 : (props.ends.at(-1) ?? 0) - node.lastIndex;
   const isAway = standing === "down" || standing === "paused";
   return (
     <li class={`node node-lane ${standing}`} data-testid={`node-${node.nodeId}`}>
       <div class="lane-head">
         <h2>{node.nodeId}</h2>
         <span class={`badge standing ${standing}`}>{word}</span>
+        {behind > 0 && <small>{strings.cluster.behind(behind)}</small>}
         {!node.reachable && <small>{strings.cluster.unreachable(viewer)}</small>}
       </div>
-      <LogEnd node={node} isAway={isAway} />
+      <LogEnd node={node} ends={props.ends} isAway={isAway} />
       {!process && !node.reachable && remedy !== undefined && (
         <p class="node-remedy">
           <Remedy text={upToCommand(remedy)} />
@@ -55,16 +58,18 @@ export function NodeLane(props: NodeLaneProps) {
 }
 
 /** The newest entries of its log. The details have the same as numbers. */
-function LogEnd({ node, isAway }: { node: ClusterNode; isAway: boolean }) {
-  const last = node.lastIndex ?? 0;
-  const first = Math.max(1, last - ENTRIES_SHOWN + 1);
-  const stateOf = (index: number) =>
-    index <= (node.appliedIndex ?? 0) ? "applied" : index <= (node.commitIndex ?? 0) ? "committed" : "stored";
+function LogEnd({ node, ends, isAway }: Pick<NodeLaneProps, "node" | "ends"> & { isAway: boolean }) {
+  const stateOf = (index: number): string => {
+    if (index > (node.lastIndex ?? 0)) return "missing";
+    return index <= (node.appliedIndex ?? 0)
+      ? "applied"
+      : index <= (node.commitIndex ?? 0)
+        ? "committed"
+        : "stored";
+  };
   return (
-    <div class={isAway ? "log-end old" : "log-end"} aria-hidden="true">
-      {Array.from({ length: last - first + 1 }, (_, offset) => (
-        <i key={offset} data-entry={stateOf(first + offset)} />
-      ))}
+    <div class={isAway ? "log-end old" : "log-end"} style={{ "--columns": COLUMNS }} aria-hidden="true">
+      {node.lastIndex !== null && ends.map((index) => <i key={index} data-entry={stateOf(index)} />)}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 // The staff's parts of a game's page. Customers never load them.
 import { may } from "../../may.ts";
-import { isPlainBook } from "../../site.ts";
+import { isPlainBook, isRoom } from "../../site.ts";
 import { lazyPage } from "../frame/lazy-page.tsx";
 
 const RunGame = lazyPage(async () => (await import("./run-game.tsx")).RunGame, true);
@@ -10,6 +10,8 @@ export function GameControls({ gameId }: { gameId: number }) {
   return may("POST /api/games/:id/close") ? <RunGame key={gameId} gameId={gameId} /> : null;
 }
 
-export function Playground() {
-  return isPlainBook.value && may("PUT /api/admin/rules") ? <PlaygroundStrip /> : null;
+export function Playground(props: { hasPicture?: boolean }) {
+  return (isPlainBook.value || isRoom.value) && may("PUT /api/admin/rules") ? (
+    <PlaygroundStrip {...props} />
+  ) : null;
 }

@@ -10,10 +10,10 @@ import { DemoStrip } from "../demo-banner/demo-strip.tsx";
 const NODES_MIN = 3;
 
 /** It follows the playground even while it is hidden, because the crowd's button needs that too. */
-export function PlaygroundStrip() {
+export function PlaygroundStrip(props: { hasPicture?: boolean }) {
   return (
     <div class="playground" hidden={(playground.state.value?.nodes.length ?? 0) < NODES_MIN}>
-      <DemoStrip demo={playground} />
+      <DemoStrip demo={playground} {...props} />
     </div>
   );
 }

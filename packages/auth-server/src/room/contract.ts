@@ -12,12 +12,20 @@ export const ROOM_ROUTES = {
   "POST /api/auth/room/join": {
     summary: "Join a room under a nickname",
     description:
-      "It always creates a new account, which has no password, and responds like a login. The invitation's places " +
+      "It creates a new account, which has no password, and responds like a login. The invitation's places " +
       "limit the sign-ups. As for `register`, a site with terms needs `accepted: true`.",
     body: Type.Object(
       {
         invitation: Type.String({ maxLength: 256 }),
         shownName: ShownName,
+        retryKey: Type.Optional(
+          Type.String({
+            minLength: 22,
+            maxLength: 64,
+            description:
+              "a random secret; for ten minutes, a retry with it gets the account of the first attempt",
+          }),
+        ),
         accepted: Type.Optional(Type.Boolean()),
       },
       closed,

@@ -1,5 +1,5 @@
 // The handlers of the routes in `contract.ts`, and the guest list that game nodes read.
-import { randomBytes } from "node:crypto";
+import { hash, randomUUID } from "node:crypto";
 import { SIMULATED_PREFIX } from "@quorumbook/server-kit";
 import type { VerifiedUser } from "../accounts/accounts.ts";
 import { notAdmitted, requireAdmission } from "../admission/admission.ts";
@@ -19,6 +19,7 @@ import type { Room } from "./room.ts";
 const LOOPBACK = /^(?:(?:::ffff:)?127\.|::1$)/;
 /** The screens show the newest accounts of a room, up to ten codes' worth. */
 const ACCOUNTS_MAX = 5_000;
+const RETRY_MS = 10 * 60_000;
 
 export function roomRoutes(app: App, services: Services): void {
   const { users, devices, clock } = services.accounts;
@@ -30,18 +31,30 @@ export function roomRoutes(app: App, services: Services): void {
   serve(app, ROOM_ROUTES, {
     "POST /api/auth/room/join": async (request, reply) => {
       requireRoom(services);
-      const admission = await requireAdmission(services, request.body);
-      const shownName = readShownName(request.body.shownName);
-      if (shownName === null) throw invalidField("/shownName", "must not be empty");
-      const account = { username: `guest.${randomBytes(8).toString("hex")}`, passwordHash: NO_PASSWORD };
-      const user = await users.admit(
-        { ...account, createdAt: clock(), origin: originOf(request) },
-        { ...admission, shownName },
-      );
-      if (typeof user === "string") throw notAdmitted(user === "invitation_required" ? user : "name_taken");
-      services.metrics.registrations.inc();
-      logAudit(request, { action: "user_created", userId: user.id });
-      return await openSession(services, verified({ ...user, ...account }), request, reply);
+      // After a lost response, the guest would find their own nickname taken. So the retry key decides the login name.
+      const username = `guest.${hash("sha256", request.body.retryKey ?? randomUUID()).slice(0, 26)}`;
+      if ((await users.findCredentials(username)) === undefined) {
+        const admission = await requireAdmission(services, request.body);
+        const shownName = readShownName(request.body.shownName);
+        if (shownName === null) throw invalidField("/shownName", "must not be empty");
+        const account = {
+          username,
+          passwordHash: NO_PASSWORD,
+          createdAt: clock(),
+          origin: originOf(request),
+        };
+        const created = await users.admit(account, { ...admission, shownName });
+        if (created === "invitation_required" || created === "name_taken") throw notAdmitted(created);
+        // Any other refusal means that an earlier attempt has just created the account.
+        if (typeof created !== "string") {
+          services.metrics.registrations.inc();
+          logAudit(request, { action: "user_created", userId: created.id });
+        }
+      }
+      const user = await users.findCredentials(username);
+      if (user?.role !== "bettor" || user.disabled || clock() - user.createdAt > RETRY_MS)
+        throw notAdmitted("name_taken");
+      return await openSession(services, verified(user), request, reply);
     },
 
     "POST /api/auth/room/host": async (request, reply) => {

@@ -33,11 +33,21 @@ it("admits 200 guests of one address, and takes thirty bets at one signal", asyn
   const enter = (shownName: string, code = invitation) =>
     call(null, "POST /api/auth/room/join", { invitation: code, shownName });
 
-  const guests = await Promise.all(Array.from({ length: 200 }, (_, at) => enter(`Zoë ${at}`)));
+  const guests = [];
+  for (let first = 0; first < 200; first += 20)
+    guests.push(...(await Promise.all(Array.from({ length: 20 }, (_, at) => enter(`Zoë ${first + at}`)))));
   expect(guests.filter(({ status }) => status !== 201)).toEqual([]);
   expect(await enter("zoe 7")).toMatchObject({ code: "name_taken" });
   expect(await enter("  ")).toMatchObject({ code: "invalid_request" });
   expect(await call(host, "GET /api/auth/room/code")).toMatchObject({ code: invitation, placesLeft: 300 });
+
+  const attempt = { invitation, shownName: "Twice", retryKey: crypto.randomUUID() };
+  const retry = () => call(null, "POST /api/auth/room/join", attempt);
+  const attempts = [...(await Promise.all([retry(), retry()])), await retry()];
+  expect(new Set(attempts.map(({ user }) => user.id)).size).toBe(1);
+  expect(await call(host, "GET /api/auth/room/code")).toMatchObject({ placesLeft: 299 });
+  await call(host, `PATCH /api/auth/users/${attempts[0].user.id}`, { disabled: true });
+  expect(await retry()).toMatchObject({ code: "name_taken" });
 
   const last = guests[199].accessToken;
   expect((await call(last, "POST /api/deposits", { amount: 100 })).code).toBe("payments_off");

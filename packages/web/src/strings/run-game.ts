@@ -26,6 +26,7 @@ export const runGame = {
   title: "Run this game",
   needsResult: (question: string) => `“${question}” is closed, and needs its result.`,
   whoWon: "To end the game, press the winner",
+  chooseWinner: "Choose the winner",
   closesFirst: "This closes betting, and shows the payout before you confirm it.",
   draw: "Draw the winner",
   drawHint: "This closes betting. The server draws by the opening chances, and pays at once.",
@@ -34,6 +35,6 @@ export const runGame = {
   details: "Risk and all bets",
   callCrowd: "Call simulated customers",
   stopCrowd: "Stop the simulated customers",
-  crowdHint: "They bet small stakes every few seconds, for ten minutes.",
+  crowdHint: "They bet for ten minutes, and keep changing their minds.",
   noAnswer: "The server did not answer. Try again in a moment.",
 } as const;

@@ -1,3 +1,4 @@
+// @module-tag journey
 // A host and five phones play three games in a room. QUORUMBOOK_PICTURES names a folder for pictures of each screen.
 import { buildPage } from "@quorumbook/test-support/programs";
 import { newSystem } from "@quorumbook/test-support/system";
@@ -49,8 +50,7 @@ async function openGame(
   await host.getByRole("heading", { name: question }).waitFor();
 }
 
-async function settle(host: Page, winner: string): Promise<void> {
-  await press(host, winner);
+async function settle(host: Page): Promise<void> {
   await host.getByRole("dialog").locator("[type=submit]").click();
   await host.getByRole("region", { name: "Leaderboard" }).waitFor();
 }
@@ -101,7 +101,8 @@ test("five phones play three games through a killed leader, and their balances m
   await allPlaced();
   await host.getByText("5 bets").waitFor();
   await look(host, "odds");
-  await settle(host, "No");
+  await press(host, "No");
+  await settle(host);
   await host.getByRole("region", { name: "Biggest winners" }).getByText("Zoë K").waitFor();
   await zoe
     .getByTestId("verdict")
@@ -140,7 +141,7 @@ test("five phones play three games through a killed leader, and their balances m
   await Promise.all([look(host, "race"), look(zoe, "phone-race")]);
   for (const page of [host, zoe]) await page.emulateMedia(STILL);
 
-  await openGame(host, "Heads or tails?", ["Heads", "Tails"]);
+  await openGame(host, "Heads or tails?", ["Heads", "Tails", "Edge", "Lost coin"]);
   for (const phone of phones.slice(1)) await bet(phone, 3, "opt1", "5");
   await zoe.getByTestId("outcome-3-opt1").click();
   await zoe.getByTestId("outcome-3-opt2").click();
@@ -158,7 +159,9 @@ test("five phones play three games through a killed leader, and their balances m
   await zoe.getByTestId("outcome-4-opt1").waitFor();
   await host.goto("/");
   await host.getByRole("link", { name: /Heads or tails/ }).click();
-  await settle(host, "Tails");
+  await press(host, "Choose the winner");
+  await host.getByRole("radio", { name: "Tails" }).check();
+  await settle(host);
 
   const rows = host.getByRole("region", { name: "Leaderboard" }).getByRole("listitem");
   const cents = (text: string): number => Number(text.replace("−", "-").replaceAll(/[^\d-]/g, ""));

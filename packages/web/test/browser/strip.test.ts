@@ -1,4 +1,5 @@
 // The demonstration as a stranger sees it.
+import type { Game } from "@quorumbook/client";
 import { assertNo } from "@quorumbook/test-support";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
@@ -60,6 +61,25 @@ test("a guest kills the leader with one press, sees no bet lost, and bets withou
   await stakeField(guest).fill("1");
   await placeButton(guest).click();
   await guest.getByText(/Bet \d+ placed/).waitFor();
+});
+
+test("the crowd moves the odds of a snail race, and long odds are on the ladder", async () => {
+  const races = async () => (await suite.call<{ items: Game[] }>("GET", "/api/games?category=virtual")).items;
+  await expect.poll(async () => (await races()).some(({ totalStaked }) => totalStaked > 0)).toBe(true);
+  for (const { strategy, outcomes } of await races())
+    expect([strategy, ...outcomes.map(({ label }) => label)]).toEqual([
+      "lmsr",
+      "Turbo",
+      "Comet",
+      "Slowcoach",
+    ]);
+  const { items } = await suite.call<{ items: Game[] }>("GET", "/api/games?status=open&limit=200");
+  const long = items
+    .filter(({ strategy }) => strategy === "quoted")
+    .flatMap(({ outcomes }) => outcomes.map(({ odds }) => odds ?? 0))
+    .filter((odds) => odds > 10);
+  expect(long.length).toBeGreaterThan(0);
+  expect(long.filter((odds) => odds % 0.5 !== 0)).toEqual([]);
 });
 
 test("the link to the desk tells a guest how to get in", async () => {

@@ -20,12 +20,12 @@ function isUncommittedOn({ world }: Scene, diskCount: number): boolean {
 
 export const FIGURE_8: Story = {
   id: "figure-8",
-  title: "A majority is not enough",
+  title: "Figure 8",
   seed: 45,
   size: 5,
   steps: [
     {
-      says: "This is Figure 8 of the Raft paper, and no rule is broken in it. node1 leads term 1, and can copy your bet only to node2: two disks of five.",
+      says: "Figure 8 of the Raft paper shows why a majority of disks is not always enough. node1 leads term 1, and can copy your bet only to node2: two disks of five.",
       acts: [...wires("cut", 1, 3, 4, 5), YOUR_BET],
       until: (scene) => scene.saw("stored", 2),
       claim: (scene) => isUncommittedOn(scene, 2),

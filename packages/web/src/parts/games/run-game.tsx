@@ -6,7 +6,7 @@ import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Problem } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, games, rules } from "../../client.ts";
-import { neverHadCashier } from "../../site.ts";
+import { isRoom, neverHadCashier } from "../../site.ts";
 import { isOnOffer, type LiveGame } from "../../stores/games.ts";
 import { runGame as words } from "../../strings/run-game.ts";
 import { isUndecided } from "../../trading/desk-markets.ts";
@@ -19,6 +19,9 @@ import { Trouble } from "../staff/trouble.tsx";
 import { DescribeButton } from "./describe-game.tsx";
 import { NewGameButton } from "./new-game.tsx";
 import { CrowdButton } from "./playground.tsx";
+
+/** On a room's big screen, more buttons than this would crowd out the odds. */
+const ROOM_BUTTONS_MAX = 3;
 
 export function RunGame({ gameId }: { gameId: number }) {
   const game = games.find(gameId)?.value;
@@ -66,27 +69,34 @@ function Winners({ game, isMain }: ResultProps) {
     setProblem(null);
     setWinner(key);
   };
+  const isFolded = isRoom.value && game.outcomes.length > ROOM_BUTTONS_MAX;
+  const choices = isFolded
+    ? [{ key: "", label: words.chooseWinner }]
+    : game.outcomes.filter(({ withdrawn }) => !withdrawn);
   return (
     <div class="run-step">
-      <h3>{words.whoWon}</h3>
+      {!isFolded && <h3>{words.whoWon}</h3>}
       <div class="button-row winners-row">
-        {game.outcomes
-          .filter(({ withdrawn }) => !withdrawn)
-          .map(({ key, label }) => (
-            <button
-              key={key}
-              type="button"
-              class={isMain ? "button primary" : "button"}
-              onClick={() => void choose(key)}
-            >
-              <span class="cut">{label}</span>
-            </button>
-          ))}
+        {choices.map(({ key, label }) => (
+          <button
+            key={key}
+            type="button"
+            class={isMain ? "button primary" : "button"}
+            onClick={() => void choose(key)}
+          >
+            <span class="cut">{label}</span>
+          </button>
+        ))}
       </div>
       {isOnOffer(game) && <p class="hint">{words.closesFirst}</p>}
       <Trouble of={problem} />
       {winner !== null && (
-        <SettleDialog game={game} action="settle" winner={winner} onClose={() => setWinner(null)} />
+        <SettleDialog
+          game={game}
+          action="settle"
+          {...(!isFolded && { winner })}
+          onClose={() => setWinner(null)}
+        />
       )}
     </div>
   );

@@ -1,6 +1,6 @@
-import type { Problem } from "@quorumbook/client";
+import { newKey, type Problem } from "@quorumbook/client";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { rules, session } from "../../client.ts";
+import { rules, session, wait } from "../../client.ts";
 import { formText } from "../../input/form-text.ts";
 import { site } from "../../site.ts";
 import { roomWords as words } from "../../strings/room.ts";
@@ -10,11 +10,17 @@ import { Brand } from "../frame/brand.tsx";
 import { Conditions } from "../sign-in/newcomer.tsx";
 import { doorProblemText } from "../sign-in/problem-text.ts";
 
+const RETRY_PAUSES_MS = [1_000, 2_000, 4_000, 8_000];
+
+const isTemporary = (problem: Problem | null): boolean =>
+  problem !== null && (problem.status === 0 || problem.status >= 500);
+
 /** @param scanned the code from the QR code's address. Without a valid one, the form asks for it */
 export function JoinRoom({ scanned }: { scanned: string | null }) {
   const [problem, setProblem] = useState<Problem | null>(null);
   const [needsCode, setNeedsCode] = useState(!scanned);
   const [isBusy, setBusy] = useState(false);
+  const retryKey = useRef(newKey());
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => form.current?.querySelector("input")?.focus(), [needsCode]);
 
@@ -23,11 +29,20 @@ export function JoinRoom({ scanned }: { scanned: string | null }) {
     if (isBusy || !form.current) return;
     const typed = new FormData(form.current);
     setBusy(true);
-    const refusal = await session.enterRoom("join", {
+    const body = {
+      retryKey: retryKey.current,
       invitation: needsCode ? formText(typed, "code") : scanned,
       shownName: formText(typed, "nickname"),
       accepted: typed.has("accepted"),
-    });
+    };
+    let refusal = await session.enterRoom("join", body);
+    // A whole room joins at once, over one crowded Wi-Fi.
+    for (const pauseMs of RETRY_PAUSES_MS) {
+      if (!isTemporary(refusal)) break;
+      await wait(pauseMs * (0.5 + Math.random()));
+      refusal = await session.enterRoom("join", body);
+    }
+    if (!isTemporary(refusal)) retryKey.current = newKey();
     setBusy(false);
     setProblem(refusal);
     if (refusal?.code === "invitation_required") setNeedsCode(true);

@@ -41,5 +41,5 @@ export function reserveFor(house: House, depth: Depth, answers: number): number 
   const reserve = reserveOfDepth(depth, answers, house.unit);
   return depth === "few"
     ? Math.min(reserve, boundOf(house))
-    : reserve * Math.max(1, Math.ceil((house.guests ?? 0) / ROOM_GUESTS));
+    : Math.ceil(reserve * Math.max(1, (house.guests ?? 0) / ROOM_GUESTS));
 }

@@ -5,7 +5,15 @@ import { newSystem } from "@quorumbook/test-support/system";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { violations } from "./support/axe.ts";
-import { bet, launchChromium, openPage, PHONE, placeButton, stakeField } from "./support/browser.ts";
+import {
+  bet,
+  launchChromium,
+  openPage,
+  PHONE,
+  placeButton,
+  stakeField,
+  untilConnection,
+} from "./support/browser.ts";
 
 const NAMES = ["Zoë K", "Bartholomew the Extraordinary", "小明", "<b>Ada</b>", "Omar"];
 const SNAILS = "Turbo Comet Slowcoach Rocket Shelly Gary Dash Pebble Sprout Mercury Noodle Flash".split(" ");
@@ -181,5 +189,9 @@ test("five phones play three games through a killed leader, and their balances m
   await host.getByText("The room is closed.").waitFor();
   await expect.poll(() => rows.count()).toBe(4);
   await omar.getByLabel("Nickname").waitFor();
+  await system.stop();
+  await untilConnection(zoe, "offline");
+  expect((await zoe.getByTestId("connection").boundingBox())?.height).toBeLessThan(120);
+  await look(zoe, "phone-offline");
   expect([screen, ...guests].flatMap(({ faults }) => faults)).toEqual([]);
 });

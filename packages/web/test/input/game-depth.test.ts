@@ -21,3 +21,11 @@ test("only a depth that the admin has chosen can exceed the default limit, or a 
   expect(reserveFor({ ...HOUSE, freeMoney: 50_000 }, "few", 2)).toBe(5_000);
   expect(reserveFor(HOUSE, "crowd", 12)).toBe(1_700_000);
 });
+
+test("a room's games are deep enough for thirty guests, and grow with more", () => {
+  const room = { unit: 100, defaultLimit: 1, freeMoney: undefined, activeCustomers: 0 };
+  expect(proposedDepth({ ...room, guests: 0 }, 2)).toBe("room");
+  expect([0, 30, 45, 300].map((guests) => reserveFor({ ...room, guests }, "room", 2))).toEqual([
+    100_000, 100_000, 150_000, 1_000_000,
+  ]);
+});

@@ -24,7 +24,9 @@ function RoomDialog({
 }: RoomInvitation & { onClose: () => void }) {
   const [problem, setProblem] = useState<Problem | null>(null);
   // The list stands still, so that a newcomer cannot move another name under the pointer.
-  const [guests] = useState(roomBoard.peek()?.guests ?? []);
+  const [guests] = useState(
+    () => roomBoard.peek()?.guests.toSorted((a, b) => a.name.localeCompare(b.name)) ?? [],
+  );
   const [removed, setRemoved] = useState<Readonly<Record<string, boolean>>>({});
   const send = async (request: Promise<Answer<unknown>>, onDone: () => void): Promise<void> => {
     const response = await request;
@@ -56,7 +58,7 @@ function RoomDialog({
           )}
         </p>
         <p class="hint">
-          Guests who have joined keep playing. A removed guest can join again until you replace the code.
+          Guests who have joined keep playing. A removed guest can join again until you close the room.
         </p>
         {origins.length > 1 && (
           <label>

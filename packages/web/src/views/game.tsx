@@ -71,7 +71,7 @@ function Game({ latest }: { latest: LiveGame }) {
       <div class={followsStakes ? "card panel question" : "card panel market"}>
         {followsStakes && game.status === "settled" && game.winner !== undefined && (
           <p class="banner">
-            <b>{resultText(game)}</b> {game.drawnByHouse && gameWords.drawnByHouse}
+            <b>{resultText(game)}</b> {game.drawnByHouse && `· ${gameWords.drawnByHouse}`}
           </p>
         )}
         {followsStakes || show.race ? (

@@ -5,6 +5,7 @@ import type { Job, Jobs } from "@quorumbook/server-kit";
 import type { BackupAnswer } from "../features/cluster/schemas.ts";
 import { AccountsShipment, type ShippedAccounts } from "./accounts-shipment.ts";
 import { BookCopy } from "./book-copy.ts";
+import { pausesBackup } from "./history/alarm.ts";
 import { leads } from "./history/history-watch.ts";
 import type { Place } from "./places/port.ts";
 import { prune } from "./prune.ts";
@@ -248,6 +249,7 @@ export class ContinuousBackup {
   }
 
   async #sendChanges(): Promise<void> {
+    if (pausesBackup(this.#options.history?.alarm)) return;
     await this.#currentAccounts()?.sendChanges(async () => {
       const shipment = await this.#currentShipment();
       if (shipment === undefined) throw new Error("this node may not write to the backup now");

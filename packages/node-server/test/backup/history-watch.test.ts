@@ -92,8 +92,7 @@ async function start(
       publicKeys,
       history: watch,
     };
-    // Logging a fork begins a leadership, which takes a second look.
-    if ((await look()) || (await look())) await (await Shipment.begin(copy, from)).sendEntries();
+    if (await look()) await (await Shipment.begin(copy, from)).sendEntries();
   }
   const beat = () =>
     notes.writeSign(1, { at: clock, index: entries.length, completeAt: { book: 0, accounts: 0 } }, key);

@@ -10,7 +10,7 @@ import type { LogStatus, ReplicatedLog } from "../../replication/log/replicated-
 import { BookCopy, isPartOf, type Position } from "../book-copy.ts";
 import type { Place } from "../places/port.ts";
 import { BookNotes } from "../succession/notes.ts";
-import { alarmText } from "./alarm-text.ts";
+import { alarmText, pausesBackup } from "./alarm.ts";
 import { judgeHistory } from "./decisions.ts";
 import type { HistoryState } from "./history-state.ts";
 import { missingEntries, survey } from "./survey.ts";
@@ -140,10 +140,11 @@ export class HistoryWatch {
   async mayUpload(bookId: string): Promise<boolean> {
     if (this.place === undefined) return true;
     if (this.#verified !== this.#tenure || this.#isLookDue || this.#mustLogAlarm) await this.#verify();
+    // A leadership may have begun meanwhile.
+    if (this.#verified !== this.#tenure) await this.#verify();
     if (this.#verified !== this.#tenure || bookId !== this.state.bookId) return false;
-    // Without positions in their names, the objects of two histories would spoil each other.
     const { alarm } = this;
-    return alarm === undefined || (this.state.isAlarmLogged && alarm.last !== undefined);
+    return alarm === undefined || (this.state.isAlarmLogged && !pausesBackup(alarm));
   }
 
   /** The storage is back or is another one, or this leader is about to stop. */

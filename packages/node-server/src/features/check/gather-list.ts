@@ -1,6 +1,6 @@
 // Gathers the one list of what needs a person, from the members, auth-server and the book.
 import { byUrgency, type Item, itemOf, type Kind } from "@quorumbook/server-kit";
-import { withAlarm } from "../../backup/history/alarm-text.ts";
+import { withAlarm } from "../../backup/history/alarm.ts";
 import type { Identity } from "../../security/identity.ts";
 import type { Services } from "../../services.ts";
 import { clusterNow } from "../cluster/cluster-answer.ts";

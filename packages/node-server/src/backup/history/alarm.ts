@@ -3,6 +3,11 @@ import type { HistoryAlarm } from "../../features/cluster/schemas.ts";
 
 const ACCEPT = "quorumbook accept-store --discard-missing-entries";
 
+/** Without distinct positions in their names, the objects of two histories would spoil each other. */
+export function pausesBackup(alarm: HistoryAlarm | undefined): boolean {
+  return alarm !== undefined && (alarm.kind === "behind" || alarm.last === undefined);
+}
+
 export function alarmText({ kind, missing }: HistoryAlarm): string {
   return kind === "behind"
     ? `This cluster is behind its backup, so it serves no customers. It lacks ${missing}.`
@@ -20,8 +25,7 @@ const CONSEQUENCES: ReadonlySet<string> = new Set<Kind>([
 /** Adds the alarm to the health report. A fenced cluster has nothing left to decide. */
 export function withAlarm(items: readonly Item[], alarm: HistoryAlarm | undefined): readonly Item[] {
   if (alarm === undefined || items.some(({ kind }) => kind === "ended")) return items;
-  const isPaused = alarm.kind === "behind" || alarm.last === undefined;
-  return [alarmItem(alarm), ...items.filter(({ kind }) => !isPaused || !CONSEQUENCES.has(kind))];
+  return [alarmItem(alarm), ...items.filter(({ kind }) => !pausesBackup(alarm) || !CONSEQUENCES.has(kind))];
 }
 
 function alarmItem(alarm: HistoryAlarm): Item {
@@ -32,7 +36,7 @@ function alarmItem(alarm: HistoryAlarm): Item {
       alarmText(alarm),
       `Its disks were reverted, or it is a copy. To keep those entries, stop it, and run ${restore} in a new folder. To give them up, run ${ACCEPT} on a server.`,
     );
-  const paused = alarm.last === undefined ? " This cluster is not backed up until you decide." : "";
+  const paused = pausesBackup(alarm) ? " This cluster is not backed up until you decide." : "";
   return itemOf(
     "history-forked",
     alarmText(alarm) + paused,

@@ -154,7 +154,7 @@ class Lifecycle {
       case "Replace a dead node":
         this.#say("node3 and its disk are destroyed");
         return this.#machines.destroy("node3");
-      case "Recover from a lost majority":
+      case "Recover from a loss of quorum":
         // Stop the bets first, so that the survivor has all of them and the final check is exact.
         await this.#stopAndAudit(2, 4, 5, 6);
         this.#say("three of four nodes and their disks are destroyed");
@@ -175,7 +175,7 @@ class Lifecycle {
       case RESTORE:
         this.#compareDigests();
         return;
-      case "Recover from a lost majority":
+      case "Recover from a loss of quorum":
         await this.#bets?.learnNewHistory();
         this.#bets?.start();
         return;

@@ -111,7 +111,7 @@ export const PROBLEMS = {
     status: 503,
     title: "Another book has replaced this one",
     cause:
-      "A restored book has [replaced this site](docs/operate/disaster-recovery.md#an-ended-site), so its accounts take no change.",
+      "A restored book has [replaced this site](docs/operate/disaster-recovery.md#a-fenced-site), so its accounts take no change.",
     advice: "Use the new site.",
   },
 } satisfies kit.ProblemTable<string>;

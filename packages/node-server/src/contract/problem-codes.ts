@@ -187,7 +187,7 @@ export const PROBLEMS = {
     cause: "No withdrawal may start now, as after a restore. `detail` says why.",
     advice: "Do what `detail` says. A cashier asks again later.",
     operator:
-      "Its `detail` says what ends the hold, such as [`reconcile`](docs/operate/disaster-recovery.md#what-came-after-the-copy).",
+      "Its `detail` says what ends the hold, such as [`reconcile`](docs/operate/disaster-recovery.md#reconcile-what-was-lost).",
   },
   customer_in_debt: {
     status: 409,
@@ -556,10 +556,10 @@ export const PROBLEMS = {
     status: 503,
     title: "Another book has replaced this one",
     cause:
-      "A restored book has [replaced this one](docs/operate/disaster-recovery.md#one-book-at-a-time), so it takes no write.",
+      "A restored book has [replaced this one](docs/operate/disaster-recovery.md#fencing), so it takes no write.",
     advice: "Use the new book.",
     operator:
-      "A restore has [replaced this book](docs/operate/disaster-recovery.md#one-book-at-a-time). Stop this site, and lead customers to the new one.",
+      "A restore has [replaced this book](docs/operate/disaster-recovery.md#fencing). Stop this site, and lead customers to the new one.",
   },
   outcome_unknown: {
     status: 503,

@@ -131,7 +131,8 @@ function part(name: string, program: Exclude<keyof Programs, "parts">, descripti
     description,
     run: async (words) => {
       const file = programs[program];
-      if (process.env["UV_THREADPOOL_SIZE"] === undefined) {
+      // A new process would lose the IPC channel of a process manager.
+      if (process.env["UV_THREADPOOL_SIZE"] === undefined && process.send === undefined) {
         replaceProcess([...process.execArgv, ...process.argv.slice(1)], { ...process.env, ...THREAD_POOL });
       }
       process.argv = [process.execPath, file, ...words];

@@ -158,11 +158,10 @@ async function previewFinal(node: NodeProcess): Promise<void> {
 
 /** A large snapshot outlasts its request, so this watches the node's status. */
 async function takeSnapshot(node: NodeProcess): Promise<void> {
-  const own = async () =>
-    (await node.cluster()).nodes.find(({ nodeId }) => nodeId === node.nodeId)?.snapshotIndex;
+  const own = async () => Number((await node.ask("GET", "/figuresz")).body["snapshotIndex"]);
   const before = await waitFor("the node responds", own);
   await node.ask("POST", "/api/cluster/snapshot", { as: "admin", body: {} }).catch(() => undefined);
-  await waitFor("the snapshot is written", async () => ((await own()) ?? 0) > before, READY_MS);
+  await waitFor("the snapshot is written", async () => (await own()) > before, READY_MS);
 }
 
 function leaderOf({ nodes, first }: Nodes): Promise<NodeProcess> {

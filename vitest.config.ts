@@ -101,7 +101,7 @@ export default defineConfig({
             // This search corrects a result many times, and applies thousands of commands.
             "**/sharp-customer/**",
             // These look into the tables in memory, or apply so many commands that a segment for each takes minutes.
-            "packages/betting-core/test/{adversary,freezes,pricing,properties}/**",
+            "packages/betting-core/test/{adversary,freezes,pricing,properties,size}/**",
             "packages/betting-core/test/positions/span-bounds.test.ts",
             "packages/betting-core/test/{risk/crowd,reviews/ordinary-month}.test.ts",
             "packages/betting-core/test/unit/!(idempotency|verdicts|withdraw-outcome).test.ts",

@@ -201,6 +201,19 @@ export const PAST: Readonly<Record<string, Plant>> = {
     "no false alarm",
     "harmless advice",
   ),
+  "unfenced-node": plant(
+    "raft-store/src/core/fork",
+    /state\.fork !== undefined \|\| !state\.hasBegun/,
+    "$& || PLANTED",
+    "no silent rollback",
+    "equal digests",
+  ),
+  "unwitnessed-accounts": plant(
+    "auth-server/src/backup/rollback-watch",
+    /!rows\.some\(.*row\.at\)/,
+    "$& && !PLANTED",
+    "no silent rollback",
+  ),
   "blind-recover": plant(
     "system/src/operator/data-commands",
     /options\.ignoreSignsOfLife/,

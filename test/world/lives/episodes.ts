@@ -11,6 +11,7 @@ import { spoil } from "./faults.ts";
 import { revertMajority, revertOne, runCopy } from "./rollback-episodes.ts";
 import type { Scene } from "./scene.ts";
 import { storm } from "./storm.ts";
+import { outvoteOne, revertAccounts } from "./witness-episodes.ts";
 
 /** The others elect a leader, and the entry points find it, within so long. */
 const OUTAGE_SECONDS_MAX = 8;
@@ -33,6 +34,8 @@ export const EPISODES = {
   "one machine is reverted": { needsCluster: true, play: revertOne },
   "a majority is reverted": { needsCluster: false, play: revertMajority },
   "a copy runs with the same backup": { needsCluster: false, needsOneMachine: true, play: runCopy },
+  "the user database is reverted": { needsCluster: true, play: revertAccounts },
+  "a reverted majority outvotes a machine": { needsCluster: true, play: outvoteOne },
   "a storm": { needsCluster: false, play: storm },
 } satisfies Record<string, Plot>;
 

@@ -31,6 +31,8 @@ const TURNS: readonly (readonly [machines: number, episode?: Episode])[] = [
   [1, "a storm"],
   [3, "a majority is reverted"],
   [3, "a storm"],
+  [3, "the user database is reverted"],
+  [3, "a reverted majority outvotes a machine"],
 ];
 const ROUNDS_DEALT = 3;
 

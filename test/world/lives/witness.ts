@@ -57,7 +57,7 @@ export class Witness {
       // The episodes with a rollback resolve it before anybody asks here.
       demand(
         "no false alarm",
-        !/^(?:behind-backup|history-forked)$/.test(kind),
+        !/^(?:behind-backup|history-forked|node-fenced|accounts-reverted)$/.test(kind),
         `${machine.name} says: ${said}`,
       );
       if (!lives) continue;

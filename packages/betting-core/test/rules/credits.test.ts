@@ -1,6 +1,7 @@
 // @module-tag feature
 import { expect, test } from "vitest";
 import { stateOf } from "../../src/all-features/state-of.ts";
+import { ROWS_AT_ONCE } from "../../src/features/club/level.ts";
 import { userId } from "../../src/index.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { command, deskWith, GIFT, match, reason, RESULT } from "../contract/desk.ts";
@@ -78,7 +79,12 @@ test("a welcome gift that must be staked first does not lock it", () => {
   expect(desk.book.account(ALICE)?.withdrawable).toBe(250);
 });
 
-const reversal = (amount: number, more = {}) => credit(amount, { creditId: 1, reason: "A typo", ...more });
+const reversal = (amount: number, more = {}) => ({
+  ...credit(amount),
+  creditId: 1,
+  reason: "A typo",
+  ...more,
+});
 
 function credited(config?: Parameters<typeof deskWith>[1]) {
   const desk = opened(config);
@@ -169,4 +175,15 @@ test("a credit is reversible for 30 days, and the archive keeps a reversal's key
   }
   expect(stateOf.get(desk.book)?.credits.isArchived(2)).toBe(true);
   expect(desk.book.transactions(ALICE).items[2]).toMatchObject({ amount: -100, reason: "A typo" });
+});
+
+test("a credit that the new season's reset is about to erase cannot be reversed", () => {
+  const desk = opened({ rules: { payments: "none" } });
+  for (let count = 0; count < ROWS_AT_ONCE; count++) desk.accept("openAccount", { actor: `fan${count}` });
+  desk.accept("startSeason", { season: 2 });
+  desk.accept("creditCustomer", credit(250));
+  expect([
+    desk.book.transactions(ALICE).items[0]?.amount,
+    desk.answer("reverseCredit", reversal(250)),
+  ]).toEqual([-250, "invalid_request"]);
 });

@@ -150,3 +150,21 @@ test("version 7 records no reversal, and takes no slices", () => {
     "book_version",
   );
 });
+
+test("a goal returns only as the same goal of the same side, and a report without cards changes none", () => {
+  const { desk, play } = playing();
+  const flipCounts = () =>
+    stateOf
+      .get(desk.book)!
+      .fixtures.get(1)!
+      .reversals?.map(({ flips }) => flips.length);
+  play([1, 0], { redCards: [1, 0] });
+  const since = play([1, 1]) - 1 - MINUTE;
+  expect(flipCounts()).toBeUndefined();
+  play([0, 1]);
+  expect(stateOf.get(desk.book)!.fixtures.get(1)!.reversals).toMatchObject([
+    { flips: [since, since + 2 * MINUTE] },
+  ]);
+  play([2, 2]);
+  expect(flipCounts()).toEqual([3]);
+});

@@ -34,6 +34,13 @@ async function ask(action: "Deposit" | "Withdraw", amount: string): Promise<void
   if (action === "Withdraw") {
     await ann.getByText(/^(Where should the money go|The money goes to)/).waitFor();
     const isFirst = await ann.getByLabel("Where should the money go?").isVisible();
+    if (isFirst) {
+      const dialog = ann.getByRole("dialog");
+      await dialog.locator("[name=destination]").fill("Ann DE89 3704 0044 0532 0130 01");
+      await dialog.locator("[name=password]").fill(PASSWORD);
+      await dialog.getByRole("button", { name: action, exact: true }).click();
+      await dialog.getByText("This may be a mistyped IBAN").waitFor();
+    }
     await send(ann, action, isFirst ? { destination: "IBAN 1", password: PASSWORD } : {});
   }
   await ann.getByText(new RegExp(`^Your \\w+ of ${amount}\\.00`)).waitFor();
@@ -268,6 +275,42 @@ test("a new customer always sees the next step, up to the first bet, a withdrawa
   await nextStep("exclusion-steps").toContain("Last results");
   await confirmPayment("first-out");
   await textOf(ann, "withdrawal-steps").toContain("We have sent the money.");
+});
+
+test("a bank's statement needs one answer, a second transfer one press, and a credit can be reversed", async () => {
+  const { admin } = suite;
+  await call("PUT", "/api/admin/rules", { payments: "cashier", verifiedOnly: false, reason });
+  const userId = await newUser("regular");
+  const { payment } = await suite.callAs("regular")<{ payment: { payReference: string } }>(
+    "POST",
+    "/api/deposits",
+    { amount: 5_000 },
+  );
+  const pick = async (day: string) => {
+    await admin.goto("/admin/payments");
+    await press(admin, "Compare with a statement");
+    const buffer = Buffer.from(`Day,Code,Narrative,Sum\n${day},FPI,${payment.payReference},50.00\n`);
+    await admin
+      .getByLabel("Statement", { exact: true })
+      .setInputFiles({ name: "bank.csv", mimeType: "text/csv", buffer });
+  };
+  await pick("2027-08-14");
+  await admin.getByLabel(/Code: FPI/).check();
+  await send(admin, "Enter 1 row", {});
+  await pick("2027-08-21");
+  await textOf(admin, "statement-preview").toMatch(/used before.*It may be payment/);
+  expect(await inAllLooks(admin)).toEqual([]);
+  await admin.getByRole("button", { name: /as new money/ }).click();
+  await textOf(admin, "statement-preview").toContain("Credited as payment");
+  await press(admin, "Forget the answers");
+  await textOf(admin, "statement-preview").toContain("Nobody has confirmed");
+
+  await admin.goto(`/admin/customers/${userId}`);
+  await press(admin, "Give a credit");
+  await send(admin, "Give the credit", { amount: "25", reason });
+  await press(admin, "Reverse");
+  await send(admin, "Reverse the credit", { amount: "22.50", reason: "A typo" });
+  await textOf(admin, "customer-statement").toMatch(/Credit reversed: A typo.*22\.50/);
 });
 
 test("after a recovery the desk compares the book with a statement, and an admin releases what the provider lacks", async () => {

@@ -142,7 +142,7 @@ async function reconcile(context: Context, file: string | undefined, options: Op
         key,
       ),
     );
-  const body = file === undefined ? given : await withBankAnswers(context, given, options, send);
+  const body: Body = file === undefined ? given : await withBankAnswers(context, given, options, send);
   if (options.credit !== undefined)
     return await creditRow(context, await send(body), options.credit, options);
   if (file !== undefined && process.stdin.isTTY && !dryRun && !yes) {
@@ -174,6 +174,11 @@ async function reconcile(context: Context, file: string | undefined, options: Op
   ];
   output.answer(done, lines.join("\n"));
   if (!isInDoubt(done) || accept !== undefined) return;
+  if ((done.file?.kinds?.length ?? 0) > 0 && body.incoming === undefined)
+    throw new CommandError(
+      "say which rows are incoming money: run this at a terminal without --yes, or add --incoming or --remembered",
+      exitCodes.incomplete,
+    );
   const unclear = done.file?.columns.find(({ meaning }) => meaning === null);
   throw new CommandError(
     unclear === undefined

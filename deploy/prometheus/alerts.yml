@@ -93,6 +93,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} still lacks {{ $value }} files of the archive."
 
+      - alert: QuorumbookNatsServerFails
+        expr: max(quorumbook_nats_faulty_servers) > 0
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $value }} NATS servers are dead, lagging or damaged, so the next failure may stop all bets. quorumbook check names them."
+
       - alert: QuorumbookNatsLacksObjects
         expr: max(quorumbook_nats_missing_objects) > 0
         for: 30m

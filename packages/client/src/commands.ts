@@ -84,8 +84,8 @@ export class Commands extends MarketCommands {
   oddsHistory(id: number, since: number): Promise<Answer<{ items: readonly OddsPoint[] }>> {
     return this.#http.get(`/api/games/${id}/odds-history${query({ since })}`);
   }
-  cluster(): Promise<Answer<Cluster>> {
-    return this.#http.get("/api/cluster");
+  cluster({ details = false } = {}): Promise<Answer<Cluster>> {
+    return this.#http.get("/api/cluster", { details });
   }
 
   balance(): Promise<Answer<Balance>> {

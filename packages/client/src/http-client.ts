@@ -38,6 +38,8 @@ export interface RequestOptions {
   readonly minIndex?: number;
   /** Confirms the request of another admin: the `approval` of its refusal. */
   readonly approval?: string;
+  /** Asks for the optional fields of a response that shows the cluster. */
+  readonly details?: boolean;
   readonly signal?: AbortSignal;
   /** The request is slow: each attempt may take so many milliseconds, even if the client allows less. */
   readonly needsMs?: number;
@@ -167,6 +169,7 @@ export class HttpClient {
     if (minIndex > 0 && !path.startsWith("/api/auth/")) headers["book-min-index"] = String(minIndex);
     if (options.key !== undefined) headers["idempotency-key"] = options.key;
     if (options.approval !== undefined) headers["book-approval"] = options.approval;
+    if (options.details === true) headers["book-details"] = "1";
     const init: RequestInit = { method, headers, credentials: "same-origin" };
     if (options.body !== undefined) {
       headers["content-type"] = "application/json";

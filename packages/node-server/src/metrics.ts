@@ -133,6 +133,16 @@ function addGauges(registry: Registry, measured: Measured): void {
     () => Number(log.status().objectStore?.lacksSnapshot === true) + (archivist?.missingInStore ?? 0),
   );
   gauge(
+    "quorumbook_nats_faulty_servers",
+    "On NATS: the stream's replicas that are dead, lagging or damaged; all of them without a quorum",
+    () => {
+      const { state, servers = [] } = log.streamReport?.() ?? {};
+      return servers.filter(
+        (server) => state !== "available" || !["leader", "current"].includes(server.state),
+      ).length;
+    },
+  );
+  gauge(
     "quorumbook_archive_overdue_seconds",
     "For how long the next segment has been due",
     () => (archivist?.overdueMs ?? 0) / 1000,

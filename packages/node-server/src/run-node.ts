@@ -96,8 +96,8 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
     reload,
     async close(signal) {
       logger.info({ signal }, "the node stops");
-      // The node still serves meanwhile. On NATS a snapshot is uploaded for all nodes, which is too much for a stop.
-      if (config.nats === undefined) await takeLastSnapshot(node.services, warn);
+      // The node still serves meanwhile.
+      await takeLastSnapshot(node.services, warn);
       await node.close();
       logger.info("the node has stopped");
     },

@@ -7,6 +7,8 @@ import { type Item, receivedItems } from "@quorumbook/server-kit";
 import { freePort } from "@quorumbook/test-support";
 import { onTestFinished } from "vitest";
 import type { NodeAnswer } from "../../src/features/cluster/schemas.ts";
+import { withStream } from "../../src/features/check/judge-stream.ts";
+import type { StreamReport } from "../../src/replication/log/replicated-log.ts";
 import { judge } from "../../src/features/check/judge.ts";
 import type { InboxAnswer } from "../../src/features/inbox/contract.ts";
 import { tryPage } from "../../src/machine/try-page.ts";
@@ -49,6 +51,17 @@ function ofFeed(says: RegExp, report: object): NodeCase {
     await day.admin("PUT", "/api/feeds/league", report);
     return () => day.admin("PUT", "/api/feeds/league", { nextAt: day.time(HOUR) });
   });
+}
+
+function ofStream(says: RegExp, fault: Partial<StreamReport>): NodeCase {
+  return {
+    says,
+    async cause() {
+      const sound: StreamReport = { state: "available", spare: 0, servers: [] };
+      let stream = { ...sound, ...fault };
+      return { list: () => [...withStream([], stream)], mend: () => (stream = sound) };
+    },
+  };
 }
 
 /** These faults need NATS, S3, a large archive or a bug. So the test plays a member's report, and not the repair. */
@@ -192,6 +205,11 @@ export const NODE_CASES = {
   "feed-stale": ofFeed(/Enter what is missing/, { notices: ["Three results are overdue."] }),
   "feed-waits": ofFeed(/decide it/, { waiting: [{ ref: "1", name: "North v South", reason }] }),
   "digests-differ": ofMember(/replace it/, { digest: { index: 7, value: "other" } }),
+  "nats-down": ofStream(/Start the NATS servers/, { state: "unavailable" }),
+  "nats-server": ofStream(/Start it/, { servers: [{ name: "nats1", state: "dead" }] }),
+  "nats-suspect": ofStream(/2\.10\.27/, {
+    servers: [{ name: "nats1", state: "leader", oldVersion: "2.10.22" }],
+  }),
   "object-store": ofMember(/put them back/, {
     objectStore: { lacksSnapshot: true, filesMissing: 0, cutFails: false },
   }),

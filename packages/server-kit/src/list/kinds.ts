@@ -65,7 +65,7 @@ export const KINDS = {
   },
   "node-fenced": {
     level: "fault",
-    id: "members: fenced",
+    id: "members: * is fenced",
     effect:
       "The running book lacks acknowledged writes. Payouts wait until that loss is repaired or accepted.",
     manual: "operate/disaster-recovery.md",
@@ -190,6 +190,18 @@ export const KINDS = {
     effect: "Customers cannot use what is frozen, and its bets are not paid.",
     manual: "operate/halts.md#release-a-freeze",
     screen: "inbox",
+  },
+  "nats-down": {
+    level: "fault",
+    id: "members: NATS",
+    effect: "Customers cannot bet at this node.",
+    manual: "operate/nats.md#symptoms",
+  },
+  "nats-server": {
+    level: "fault",
+    id: "members: NATS server *",
+    effect: "Customers can bet only while most of the NATS servers work.",
+    manual: "operate/nats.md#replace-a-server",
   },
   "object-store": {
     level: "fault",
@@ -494,6 +506,12 @@ export const KINDS = {
     id: "backup: on the book's disk",
     effect: "If that disk is lost, the backup is lost with it.",
     manual: "operate/backup.md#move-the-backup",
+  },
+  "nats-suspect": {
+    level: "advice",
+    id: "members: NATS server's *",
+    effect: "Customers notice nothing, but the book has less redundancy than it seems.",
+    manual: "operate/nats.md#replace-a-server",
   },
   "two-voters": {
     level: "advice",

@@ -87,6 +87,8 @@ export class DataFolder {
       log: LogEngine;
       fresh: boolean;
       isRoom?: boolean;
+      /** For the first book of a folder. A later one needs an id of its own. */
+      clusterId?: string | undefined;
     },
   ): DataFolder {
     makeFolder(path);
@@ -103,7 +105,9 @@ export class DataFolder {
       }
       return new DataFolder(path, {
         format: 1,
-        clusterId: `quorumbook-${randomBytes(6).toString("hex")}`,
+        clusterId:
+          (found === undefined ? options.clusterId : undefined) ??
+          `quorumbook-${randomBytes(6).toString("hex")}`,
         clusterSecret: randomBytes(32).toString("base64url"),
         nodes: options.nodes ?? options.nodesDefault,
         ...(options.log !== "raft-store" && { log: options.log }),

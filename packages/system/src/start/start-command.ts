@@ -218,6 +218,8 @@ async function runUntilStopped(
     log: settings.log,
     fresh: options.has("fresh"),
     isRoom: isRoom(given),
+    // The permissions on the operator's NATS servers name the cluster.
+    clusterId: settings.log === "other-nats" ? given["QUORUMBOOK_CLUSTER_ID"] || undefined : undefined,
   });
   stop.signal.addEventListener("abort", () => announceStop(folder.path));
   try {

@@ -14,6 +14,7 @@ export const operators = {
       count === 0
         ? "Bets need every node that is running."
         : `The cluster tolerates ${count === 1 ? "one failure" : `${count} failures`}.`,
+    onNats: "One node is enough, because the NATS servers hold the log.",
     noMajority: "Without a majority, bets wait.",
     laboratory: "See a failover in slow motion, in the laboratory",
     states: { down: "down", paused: "paused", starting: "starting", silent: "no answer" },

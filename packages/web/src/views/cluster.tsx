@@ -18,12 +18,13 @@ import { problemText, strings } from "../strings/staff.ts";
 
 export function ClusterPage() {
   useTitle(strings.cluster.title);
-  const { problem, reload } = useAnswer(async () => {
-    const answer = await commands.cluster();
+  const { value, problem, reload } = useAnswer(async () => {
+    const answer = await commands.cluster({ details: true });
     if (answer.ok) cluster.put(answer.value, Date.now());
     return answer;
   }, []);
   const known = cluster.cluster.value;
+  const isOnNats = value?.stream !== undefined;
   const isOperator = may("GET /api/cluster/figures");
   useFigures(isOperator);
   const connection = streamState.value;
@@ -55,7 +56,7 @@ export function ClusterPage() {
       <Playground hasPicture={false} />
       {isOperator && <DemoRoom />}
       {known &&
-        (isOperator ? <ForOperators known={known} /> : <ClusterPicture known={known} items={undefined} />)}
+        (isOperator ? <ForOperators known={known} isOnNats={isOnNats} /> : <ClusterPicture known={known} items={undefined} isOnNats={isOnNats} />)}
       {!known && <p class="quiet">{strings.cluster.loading}</p>}
       {!known && problem && isOperator && <NeedsYou />}
       {isOperator && <CommitChart />}
@@ -76,11 +77,11 @@ function useFigures(isOperator: boolean): void {
 }
 
 /** The list also knows what to do about a node that does not answer, so it is read again when one comes or goes. */
-function ForOperators({ known }: { known: Cluster }) {
+function ForOperators({ known, isOnNats }: { known: Cluster; isOnNats: boolean }) {
   const list = useList(known.nodes.map(({ reachable }) => reachable).join());
   return (
     <>
-      <ClusterPicture known={known} items={list.value?.items ?? []} />
+      <ClusterPicture known={known} items={list.value?.items ?? []} isOnNats={isOnNats} />
       <ListPanel list={list} />
     </>
   );

@@ -12,6 +12,7 @@ import { merged, withAddresses } from "./by-machine.ts";
 import { dailyWork } from "./daily-work.ts";
 import { judge } from "./judge.ts";
 import { withRollbacks } from "./judge-rollbacks.ts";
+import { withStream } from "./judge-stream.ts";
 import { judgeNextFailure } from "./next-failure.ts";
 import { withoutConsequences } from "./without-leader.ts";
 
@@ -69,7 +70,12 @@ export async function gatherList(
     ...members.filter(({ nodeId }) => !trials.has(nodeId)).map(({ nodeId }) => unchecked(nodeId)),
   ];
   const dismissed = new Set(services.machines.setup?.dismissed);
-  const explained = withRollbacks(withoutRepeats(found), services, cluster, members);
+  const explained = withRollbacks(
+    withStream(withoutRepeats(found), cluster.stream),
+    services,
+    cluster,
+    members,
+  );
   const listed = withoutConsequences(withAlarm(explained, services.history.alarm), {
     cluster,
     sighting,

@@ -63,6 +63,7 @@ export function clusterNow(services: Services): ClusterAnswer {
   return {
     ...clusterAnswer(log, ownReport(), peerReports()),
     bookVersion: machine.version,
+    ...(log.streamReport && { stream: log.streamReport() }),
     ...(log.sharedFiles === undefined && { archiveFiles: segments.length - forgotten }),
     ...(hosts.size > 1 && hasEmbeddedAccounts() && { accountsOnOneMachine: true }),
   };

@@ -32,7 +32,7 @@ export const CLUSTER_ROUTES = {
       "every response that shows the cluster adds `bookVersion` and `archiveFiles`. Each node then has " +
       "`release`, `bookVersionMax`, `filesMissing`, `streamUncut`, `objectStore` and `backup`. While " +
       "they apply, it also has `ended`, `store`, `storeHold`, `signFailure`, `holdLiftedUntil`, `haltedAt`, " +
-      "`takeoverWaitedOut`, `trial` and `customersWithoutUser`, and the cluster has `accountsOnOneMachine`.",
+      "`takeoverWaitedOut`, `fork`, `trial` and `customersWithoutUser`, and the cluster has `stream` and `accountsOnOneMachine`.",
     query: ReadQuery,
     answer: ClusterAnswer,
     access: "anyone",

@@ -148,6 +148,23 @@ export const ClusterAnswer = closed({
   archiveFiles: Type.Optional(
     Type.Integer({ description: "How many files the archive has; absent on NATS, whose servers keep them" }),
   ),
+  stream: Type.Optional(
+    closed(
+      {
+        state: Type.Enum(["available", "unavailable", "deleted"]),
+        spare: Type.Integer({ description: "So many more servers may fail before writes stop" }),
+        servers: Type.Array(
+          closed({
+            name: Type.String(),
+            state: Type.Enum(["leader", "current", "lagging", "dead", "damaged"]),
+            wasDamaged: Type.Optional(Type.Boolean()),
+            oldVersion: Type.Optional(Type.String()),
+          }),
+        ),
+      },
+      { description: "On NATS: the stream's replicas, as the responding node last saw them" },
+    ),
+  ),
   accountsOnOneMachine: Type.Optional(
     Type.Literal(true, {
       description: "The members are on several machines, and the accounts in a file on one",

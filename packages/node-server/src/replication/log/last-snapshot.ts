@@ -8,7 +8,7 @@ export const EVENTS_MIN = 3_000;
 export const WAIT_MS_MAX = 3_000;
 
 interface Stopping {
-  readonly log: Pick<ReplicatedLog, "takeSnapshot">;
+  readonly log: Pick<ReplicatedLog, "takeSnapshot" | "takeLocalSnapshot">;
   readonly machine: Pick<BettingStateMachine, "replayEvents" | "isRebuilding">;
   readonly moneyFault: () => unknown;
 }
@@ -18,14 +18,16 @@ export async function takeLastSnapshot(
   { log, machine, moneyFault }: Stopping,
   warn: (message: string) => void,
 ): Promise<void> {
+  // A node that keeps no log of its own would otherwise forget what the servers may have lost.
+  const isNeeded = log.takeLocalSnapshot !== undefined || machine.replayEvents >= EVENTS_MIN;
   // If the money is wrong only in this node's memory, a replay mends that, and a snapshot would keep it.
-  if (machine.replayEvents < EVENTS_MIN || machine.isRebuilding || moneyFault() !== undefined) return;
+  if (!isNeeded || machine.isRebuilding || moneyFault() !== undefined) return;
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise((resolve) => {
     timer = setTimeout(resolve, WAIT_MS_MAX);
   });
   try {
-    await Promise.race([log.takeSnapshot(), late]);
+    await Promise.race([log.takeLocalSnapshot?.() ?? log.takeSnapshot(), late]);
   } catch (error) {
     warn(`cannot take a last snapshot, so the next start replays the log: ${String(error)}`);
   } finally {

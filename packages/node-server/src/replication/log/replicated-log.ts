@@ -50,6 +50,20 @@ export interface LogStatus {
   readonly members: readonly LogMember[];
 }
 
+/** The replicas of a stream on NATS, as one node last saw them. */
+export interface StreamReport {
+  readonly state: "available" | "unavailable" | "deleted";
+  /** So many more servers may fail before writes stop. */
+  readonly spare: number;
+  readonly servers: {
+    readonly name: string;
+    readonly state: "leader" | "current" | "lagging" | "dead" | "damaged";
+    readonly wasDamaged?: boolean;
+    /** Only the version of the server that this node is connected to is known. */
+    readonly oldVersion?: string;
+  }[];
+}
+
 /** What became of a command: it is committed, and applied here. */
 export interface Committed {
   readonly index: number;
@@ -125,6 +139,10 @@ export type LogEvent =
  * of `submit` settles only after this node has applied the entry.
  */
 export interface ReplicatedLog extends LogAdministration {
+  /** Only a log on NATS has this. */
+  streamReport?(): StreamReport;
+  /** Where `takeSnapshot` also uploads, this only writes into the node's folder. */
+  takeLocalSnapshot?(): Promise<number>;
   /** How long an election may take after the leader fails, in milliseconds. Nodes stay ready during that time. */
   readonly outageMsMax: number;
 

@@ -46,7 +46,7 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     await log.close();
     // The only warning is that about an old server, such as the one of Debian 12.
     const { version } = requireNats(process.env["PATH"] ?? "");
-    const isOld = version.localeCompare("2.10.11", "en", { numeric: true }) < 0;
+    const isOld = version.localeCompare("2.10.27", "en", { numeric: true }) < 0;
     expect(warnings).toEqual(
       isOld ? [expect.stringContaining(`nats-server ${version} may leave a hole`)] : [],
     );
@@ -111,6 +111,8 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     expect((await gone.fatal).message).toContain("which the servers do not have");
     await gone.log.close();
     const fresh = await open("node4");
+    await expect.poll(() => fresh.warnings.join()).toContain("the bucket quorumbook_book has a book");
+    await asOperator((manager) => manager.streams.delete("OBJ_quorumbook_book"));
     await fresh.log.submit(opening, 5_000);
     await fresh.log.close();
     const other = await open("node1");

@@ -23,6 +23,8 @@ export function clusterCommands(program: Command, shell: Shell): void {
       output.answer(view, formatCluster(view, await memberAddresses(view, shell.env)));
       // For scripts and probes: nothing can be written without a leader.
       if (view.leader === null) throw new CommandError("there is no leader");
+      if ((view.stream?.state ?? "available") !== "available")
+        throw new CommandError("the NATS servers take no writes");
       if (view.nodes.some(({ reachable, ended }) => reachable && ended !== undefined))
         throw new CommandError("the book has ended");
     });

@@ -48,10 +48,12 @@ function archiveLines({ nodes, archiveFiles = 0 }: Cluster): string[] {
   return [`whole copies of the archive: ${nodes.filter(hasArchive).length}${lacking.join("")}`];
 }
 
-function streamLines({ nodes }: Cluster): string[] {
+function streamLines({ nodes, stream }: Cluster): string[] {
   const stores = nodes.flatMap(({ reachable, objectStore }) => (reachable && objectStore) || []);
   const filesMissing = Math.max(0, ...stores.map((store) => store.filesMissing));
   return [
+    stream?.state === "available" &&
+      `NATS servers: ${stream.servers.map(({ name, state }) => `${name} ${state}`).join(", ")}; ${stream.spare === 0 ? "no further one" : `${stream.spare} more`} may be lost`,
     nodes.some(({ streamUncut }) => streamUncut) &&
       "the NATS stream is from release 0.1.0 and only grows: move the book to a new one, as docs/operate/nats.md says",
     stores.some(({ lacksSnapshot }) => lacksSnapshot) &&
@@ -98,8 +100,17 @@ function shown(index: number | null): string {
   return index === null ? "–" : String(index);
 }
 
-function healthOf({ leader, term, nodes, archiveFiles = 0, nodeId = "the answering node" }: Cluster): string {
+function healthOf({
+  stream,
+  leader,
+  term,
+  nodes,
+  archiveFiles = 0,
+  nodeId = "the answering node",
+}: Cluster): string {
   const seen = `as ${nodeId} sees it`;
+  if (stream !== undefined && stream.state !== "available")
+    return `the NATS stream is ${stream.state}, ${seen}: nothing can be written at the moment`;
   if (leader === null) return `no leader in term ${term}, ${seen}: nothing can be written at the moment`;
   if (nodes.some(({ objectStore }) => objectStore !== undefined)) {
     const running = nodes.filter(({ reachable }) => reachable).length;

@@ -12,7 +12,7 @@ import { lookOf } from "./node-look.ts";
 import { processOf } from "./process-actions.tsx";
 
 /** @param items the list of what needs a person; undefined unless the reader is an operator */
-export function ClusterPicture({ known, items }: { known: Cluster; items: readonly Item[] | undefined }) {
+export function ClusterPicture({ known, items, isOnNats }: { known: Cluster; isOnNats: boolean; items: readonly Item[] | undefined }) {
   const words = strings.cluster;
   const nodes = known.nodes.map((node) => ({
     node,
@@ -37,11 +37,11 @@ export function ClusterPicture({ known, items }: { known: Cluster; items: readon
     <div class="cluster-picture">
       <div class="ring-ground">
         <p
-          class={spare < 0 || leader === undefined ? "ring-verdict bad" : "ring-verdict"}
+          class={(spare < 0 && !isOnNats) || leader === undefined ? "ring-verdict bad" : "ring-verdict"}
           data-testid="verdict"
         >
           <strong>{leader === undefined ? `${words.noLeader}.` : words.leads(leader, known.term)}</strong>{" "}
-          {spare < 0 ? words.noMajority : words.spare(spare)}
+          {isOnNats ? words.onNats : spare < 0 ? words.noMajority : words.spare(spare)}
         </p>
         <a href="/lab/" target="_blank" rel="noreferrer">
           {words.laboratory}

@@ -1,16 +1,23 @@
-// A NATS node's local data: the identity of its stream, and the latest snapshot with its position. It only speeds up
-// the start: the servers have everything. Only after a restore does the folder have the book before they do.
+// A NATS node's local data: the identity of its stream, and the latest snapshot with its position. It speeds up
+// the start, and keeps the book if the servers lose messages. After a restore, the folder has the book before they do.
 import { createHash } from "node:crypto";
 import { createReadStream, existsSync } from "node:fs";
 import { type FileHandle, open, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { makeFolder, readDurable, writeDurably } from "@quorumbook/raft-store/platform";
+import {
+  makeFolder,
+  readDurable,
+  renameFile,
+  syncFolder,
+  writeDurably,
+} from "@quorumbook/raft-store/platform";
 import { EMPTY, type ReplicaState } from "./replica.ts";
 import type { StreamIdentity } from "./stream-identity.ts";
 import type { StoredSnapshot } from "@quorumbook/raft-store";
 
 const IDENTITY = "stream.json";
 const SNAPSHOT = "book.snapshot";
+const RECEIVED = "received.snapshot";
 const SEED = "restore.json";
 const FORMAT = 1;
 const LENGTH_BYTES = 4;
@@ -100,9 +107,9 @@ export class DataFolder {
     return { bytes, read: () => readSnapshot(bytes(), path), close: () => file.close() };
   }
 
-  /** Replaces the snapshot by a copy of another node's. The copy is checked first. */
+  /** Stores and checks a copy of another node's snapshot, for `adoptReceived`. */
   async receiveSnapshot(bytes: AsyncIterable<Uint8Array>): Promise<void> {
-    await this.#replace(SNAPSHOT, async (file) => {
+    await this.#replace(RECEIVED, async (file) => {
       async function* written(): AsyncGenerator<Uint8Array> {
         for await (const chunk of bytes) {
           await writeAll(file, chunk);
@@ -111,6 +118,16 @@ export class DataFolder {
       }
       await checkSnapshot(written(), "the snapshot on the NATS servers");
     });
+  }
+
+  /** Like `restore`, with the received snapshot. That replaces the node's own only if `restore` accepts it. */
+  async adoptReceived(
+    restore: (chunks: AsyncIterable<Uint8Array>) => Promise<void>,
+  ): Promise<ReplicaState | undefined> {
+    const state = await this.restore(restore, RECEIVED);
+    await renameFile(join(this.#path, RECEIVED), join(this.#path, SNAPSHOT));
+    await syncFolder(this.#path);
+    return state;
   }
 
   async removeSnapshot(): Promise<void> {
@@ -125,8 +142,9 @@ export class DataFolder {
    */
   async restore(
     restore: (chunks: AsyncIterable<Uint8Array>) => Promise<void>,
+    name = SNAPSHOT,
   ): Promise<ReplicaState | undefined> {
-    const path = join(this.#path, SNAPSHOT);
+    const path = join(this.#path, name);
     if (!(await exists(path))) return undefined;
     const { state, parts } = await readSnapshot(createReadStream(path, { highWaterMark: READ_BYTES }), path);
     await restore(parts);

@@ -12,6 +12,7 @@ import {
   type LogEvent,
   type LogStatus,
   type ReplicatedLog,
+  type StreamReport,
 } from "../replicated-log.ts";
 import { ArchiveObjects } from "./archive-objects.ts";
 import { type BatchHead, encodeBatch } from "./batch-codec.ts";
@@ -24,6 +25,8 @@ import { Outbox, type Sent } from "./outbox.ts";
 import { EMPTY, EntryFailed, Replica, type ReplicaState, type StreamMessage } from "./replica.ts";
 import { AWAY_MS, HEARTBEAT_MS } from "./roster.ts";
 import { BookStream } from "./stream.ts";
+import { StreamHealth } from "./stream-health.ts";
+import { StreamUnusable } from "./stream-unusable.ts";
 import type { StreamIdentity } from "./stream-identity.ts";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BOOK_VERSIONS } from "../../book-versions.ts";
@@ -49,6 +52,8 @@ const OUTAGE_MS_MAX = 12_000;
 const READY_TRY_MS = 2_000;
 /** How long a stopping node tries to announce that. */
 const LEAVE_MS = 500;
+/** A node asks for the state of the replicas at least this often. */
+const HEALTH_EVERY_MS = 3_000;
 
 /**
  * Opens the local data and starts to connect. Requests wait for the connection.
@@ -64,7 +69,7 @@ export async function openNatsLog(options: NatsLogOptions, machine: BettingState
   return new NatsLog(options, machine, folder, identity, state);
 }
 
-/** The stream begins after what this node has applied. */
+/** The server lacks the next message: the stream was purged, or its replica is damaged. */
 class BehindTheCut extends Error {}
 
 export class NatsLog implements ReplicatedLog {
@@ -81,6 +86,8 @@ export class NatsLog implements ReplicatedLog {
   readonly #waits = new IndexWaits(() => (this.#machine.isRebuilding ? 0 : this.#replica.index));
   readonly #stopping = new AbortController();
   readonly #echo = new EchoWatch();
+  readonly #health = new StreamHealth(performance.now());
+  #isSavedSinceLoss = false;
   readonly #heartbeat: NodeJS.Timeout;
   #stream: BookStream | undefined;
   #ready = false;
@@ -138,6 +145,8 @@ export class NatsLog implements ReplicatedLog {
       stream: () => this.#stream,
       leads: () => this.#leads,
       verdicts,
+      confirmHistory: (stream) => this.#confirmHistory(stream),
+      hasLoss: () => this.#health.hasLoss,
       maySnapshot: () => this.#aside.maySnapshot,
       onLoaded: (loaded) => {
         this.#replica = loaded;
@@ -293,6 +302,17 @@ export class NatsLog implements ReplicatedLog {
     return this.#snapshots.take(true);
   }
 
+  async takeLocalSnapshot(): Promise<number> {
+    await this.#snapshots.settled();
+    return this.#replica.index > this.#snapshots.index
+      ? await this.#snapshots.take(false)
+      : this.#snapshots.index;
+  }
+
+  streamReport(): StreamReport {
+    return this.#health.report(performance.now());
+  }
+
   async backup(): Promise<Backup | undefined> {
     const { clusterId, nodeId } = this.#options;
     const snapshot = await this.#folder.openSnapshot();
@@ -319,6 +339,7 @@ export class NatsLog implements ReplicatedLog {
           nodeId,
           clusterId,
           expected: identity,
+          health: this.#health,
           seed:
             seeded === undefined
               ? undefined
@@ -339,12 +360,40 @@ export class NatsLog implements ReplicatedLog {
       void this.#becomeReady();
       void this.#watchEnd(stream);
       if (stream.isRestored && this.#replica.index === 0)
-        await this.#snapshots.loadShared(stream, this.#stopping.signal);
+        while (!(await this.#snapshots.loadShared(stream, this.#stopping.signal)));
       await this.#aside.lookAhead(stream);
       await this.#aside.follow(stream);
     } catch (error) {
+      if (error instanceof StreamUnusable) await this.#saveBook();
       if (!this.#stopping.signal.aborted) this.#fail(error);
     }
+  }
+
+  /** The book in memory may be the only whole copy. */
+  async #saveBook(): Promise<void> {
+    try {
+      if (this.#aside.maySnapshot) await this.takeLocalSnapshot();
+    } catch (error) {
+      this.#options.onWarning(
+        `the servers lack a part of the book, and this node cannot save it: ${String(error)}`,
+      );
+    }
+  }
+
+  /** A snapshot of another history must neither be published, nor cause a purge. @throws unless the stream continues this node's book */
+  async #confirmHistory(stream: BookStream): Promise<void> {
+    const { last, lastAt } = await stream.extent();
+    if (last === this.#replica.position && lastAt === this.#replica.stamp) return;
+    if (this.#aside.isHalted) throw new Error("a halted node cannot confirm the history of the stream");
+    await this.barrier(OUTAGE_MS_MAX);
+  }
+
+  #watchHealth(stream: BookStream): void {
+    // The health reports a failure by itself, as the lack of an answer.
+    if (performance.now() - stream.askedAt > HEALTH_EVERY_MS) stream.extent().catch(() => undefined);
+    const hasLoss = this.#serves && (this.#health.hasLoss || this.#storeWatch.lacksSnapshot);
+    if (hasLoss && !this.#isSavedSinceLoss) void this.#saveBook();
+    this.#isSavedSinceLoss = hasLoss;
   }
 
   /** Applies the messages before `seq`. */
@@ -361,6 +410,7 @@ export class NatsLog implements ReplicatedLog {
         );
       } catch (error) {
         if (!(error instanceof BehindTheCut)) throw error;
+        // Without a snapshot, the next reader may get the messages from another server.
         await this.#snapshots.loadShared(stream, this.#stopping.signal, error.cause as number);
       }
     }
@@ -374,7 +424,8 @@ export class NatsLog implements ReplicatedLog {
 
   /** The node has caught up once one of its own messages comes back. */
   async #becomeReady(): Promise<void> {
-    while (!this.#ready && !this.#stopping.signal.aborted) {
+    // After a failure the outbox refuses at once, and this loop would never yield.
+    while (!this.#ready && this.#fatal === undefined && !this.#stopping.signal.aborted) {
       try {
         await this.#outbox.pass(READY_TRY_MS);
         this.#ready = true;
@@ -498,7 +549,8 @@ export class NatsLog implements ReplicatedLog {
       appliedIndex: this.#replica.index,
       isReady,
       knows: BOOK_VERSIONS.max,
-      ...(this.#snapshots.isStranded && { isStranded: true }),
+      // This asks the leader for a new snapshot.
+      ...((this.#snapshots.isStranded || this.#health.hasLoss) && { isStranded: true }),
       ...(lacks.length > 0 && { lacks }),
       ...(leaving && { leaving }),
     };
@@ -512,6 +564,7 @@ export class NatsLog implements ReplicatedLog {
     const due = this.#echo.due(performance.now());
     if (due === "reader") stream.readAnew();
     if (due === "server") stream.changeServer();
+    this.#watchHealth(stream);
     this.#sign();
     if (performance.now() - this.#outbox.sentAt < HEARTBEAT_MS) return;
     // A batch is still needed to take over from a silent leader, and to compare a new digest.

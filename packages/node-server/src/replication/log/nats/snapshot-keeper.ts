@@ -1,12 +1,14 @@
 // A node's snapshots on NATS: it writes its own, shares them to cut the stream, and loads a shared one when it is behind.
 import { setTimeout as sleep } from "node:timers/promises";
+import { comparePosition, historyOf, positionIn } from "@quorumbook/betting-core/internal";
 import type { BettingStateMachine } from "../../book/betting-state-machine.ts";
 import { checkSnapshot, DataDamaged, type DataFolder } from "./data-folder.ts";
 import { LogError } from "../replicated-log.ts";
 import type { StreamVerdicts } from "./halt-watch.ts";
-import { Replica } from "./replica.ts";
+import { Replica, type ReplicaState } from "./replica.ts";
 import { fetchSnapshot, OBJECTS_FROM_VERSION, sendSnapshot } from "./shared-snapshots.ts";
 import type { BookStream } from "./stream.ts";
+import { StreamUnusable } from "./stream-unusable.ts";
 
 /** A snapshot is taken after this much of the stream, which takes some seconds to read. */
 const SNAPSHOT_EVERY_BYTES = 64 << 20;
@@ -22,6 +24,8 @@ export interface SnapshotHost {
   readonly verdicts: StreamVerdicts;
   /** False while the book is rebuilt, and between an entry that is set aside and its verdict. */
   readonly maySnapshot: () => boolean;
+  /** Rejects unless the stream continues this node's book. */
+  readonly confirmHistory: (stream: BookStream) => Promise<void>;
   /** Receives the replica that continues a shared snapshot. */
   readonly onLoaded: (replica: Replica) => void;
   readonly onWarning: (message: string) => void;
@@ -33,6 +37,7 @@ export class SnapshotKeeper {
   #own: { readonly index: number; readonly position: number; readonly forgotten: number };
   #cutFails = false;
   #isStranded = false;
+  #lastWarning = "";
   #bytesSince = 0;
   /** The snapshot that is being written or loaded. There is one at a time. */
   #running: Promise<number> | undefined;
@@ -74,6 +79,7 @@ export class SnapshotKeeper {
 
   /** Counts an applied message, and takes a snapshot if one is due. */
   count(bytes: number): void {
+    this.#isStranded = false;
     this.#bytesSince += bytes;
     if (this.#bytesSince < SNAPSHOT_EVERY_BYTES || this.#running !== undefined || !this.#host.maySnapshot())
       return;
@@ -101,9 +107,18 @@ export class SnapshotKeeper {
     if (first >= this.#own.position) this.#cutFails = false;
   }
 
-  /** Loads the snapshot from the object store. @param next the first message that the stream still has */
-  loadShared(stream: BookStream, signal: AbortSignal, next = 1): Promise<void> {
-    return this.#runNext(() => this.#load(stream, signal, next));
+  /**
+   * Tries to load a snapshot from the object store, and pauses if that fails.
+   *
+   * @param next the first message that the server has after this node's position
+   * @throws StreamUnusable if the snapshot lacks entries of this node's book
+   */
+  async loadShared(stream: BookStream, signal: AbortSignal, next = 1): Promise<boolean> {
+    const before = this.#host.replica();
+    await this.#runNext(() => this.#load(stream, next));
+    if (this.#host.replica() !== before) return true;
+    await sleep(FETCH_PAUSE_MS, undefined, { signal });
+    return false;
   }
 
   /** Loads this node's own snapshot again, into a machine that was reset. */
@@ -144,6 +159,7 @@ export class SnapshotKeeper {
 
   async #share(stream: BookStream): Promise<number> {
     try {
+      await this.#host.confirmHistory(stream);
       const position = await sendSnapshot(this.#host.folder, stream.objects, stream.identity.history ?? "");
       if (this.mayCut(stream)) await stream.cutBefore(position ?? 0);
       this.#cutFails = false;
@@ -154,29 +170,44 @@ export class SnapshotKeeper {
     }
   }
 
-  async #load({ objects, identity }: BookStream, signal: AbortSignal, next: number): Promise<number> {
-    const { folder, onWarning } = this.#host;
-    for (let told = ""; ; await sleep(FETCH_PAUSE_MS, undefined, { signal })) {
-      try {
-        await fetchSnapshot(folder, objects, identity.history ?? "", next);
-        break;
-      } catch (error) {
-        // Another snapshot would not help against a fault of this node's disk.
-        this.#isStranded = !("syscall" in (error as Error));
-        const why = (error as Error).message;
-        const advice = this.#isStranded ? ". A running node that has the book replaces it" : "";
-        if (why !== told)
-          onWarning(`this node needs the snapshot on the NATS servers, and tries again: ${why}${advice}`);
-        told = why;
-      }
+  async #load({ objects, identity }: BookStream, next: number): Promise<number> {
+    const { folder, machine, replica, onWarning } = this.#host;
+    const own = historyOf(machine.book);
+    try {
+      await fetchSnapshot(folder, objects, identity.history ?? "", next);
+    } catch (error) {
+      // Another snapshot would not help against a fault of this node's disk.
+      this.#isStranded = !("syscall" in (error as Error));
+      const gap =
+        next > 1 ? `messages ${replica().position + 1} to ${next - 1} of the stream are missing, so ` : "";
+      const advice = this.#isStranded ? ". A running node that has the book replaces it" : "";
+      const warning = `${gap}this node needs the snapshot on the NATS servers, and tries again: ${(error as Error).message}${advice}`;
+      if (warning !== this.#lastWarning) onWarning(warning);
+      this.#lastWarning = warning;
+      return this.#own.index;
     }
     this.#isStranded = false;
-    return await this.#restore();
+    if (replica().index > this.#own.index && this.#host.maySnapshot()) await this.#write(false);
+    const state = await folder.adoptReceived(async (chunks) => {
+      await machine.restore(chunks);
+      const { is } = comparePosition(historyOf(machine.book), positionIn(own), own.leaderships);
+      if (is === "contained" || is === "expired") return;
+      machine.reset();
+      throw new StreamUnusable(
+        `the snapshot on the NATS servers lacks entries that this node has, up to ${own.index}: the servers were reverted. Keep this node's folder`,
+      );
+    });
+    return this.#continueFrom(state);
   }
 
   async #restore(): Promise<number> {
-    const { machine, folder, verdicts, onLoaded } = this.#host;
-    const replica = new Replica(machine, await folder.restore((chunks) => machine.restore(chunks)), verdicts);
+    const { machine, folder } = this.#host;
+    return this.#continueFrom(await folder.restore((chunks) => machine.restore(chunks)));
+  }
+
+  #continueFrom(state: ReplicaState | undefined): number {
+    const { machine, verdicts, onLoaded } = this.#host;
+    const replica = new Replica(machine, state, verdicts);
     this.#own = this.#describe(replica);
     this.#bytesSince = 0;
     onLoaded(replica);

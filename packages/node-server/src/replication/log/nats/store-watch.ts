@@ -18,6 +18,8 @@ const REST_FACTOR = 10;
 
 export interface WatchHost extends SnapshotHost {
   readonly isReady: () => boolean;
+  /** Whether a server lacks messages that no purge has removed. */
+  readonly hasLoss: () => boolean;
   /** Whether another node has found no usable snapshot in the object store. */
   readonly isAsked: () => boolean;
 }
@@ -63,15 +65,17 @@ export class StoreWatch {
   }
 
   async #work(stream: BookStream, now: number): Promise<void> {
-    const { machine, leads, isAsked, onWarning } = this.#host;
+    const { machine, leads, isAsked, hasLoss, onWarning } = this.#host;
     const usesStore = stream.isRestored || this.#keeper.mayCut(stream);
     // The stream and older snapshots may still have the rows that `forget` has deleted.
     const mustForget = this.#keeper.forgotten < machine.book.archive.forgotten;
-    const isWanted = usesStore && leads() && now >= this.#dueAt.answer && isAsked();
+    const isWanted = usesStore && leads() && now >= this.#dueAt.answer && (isAsked() || hasLoss());
     if (!mustForget && !isWanted && now < this.#dueAt.check) return;
     if (mustForget) await this.#keeper.take(false);
     if (usesStore) {
       const { first } = await stream.extent();
+      if (isWanted && hasLoss())
+        onWarning("a NATS server has lost messages, so this node replaces them with a snapshot");
       this.#keeper.noteCut(first);
       const wasMissing = this.#isMissing;
       this.#isMissing = (first > 1 || stream.isRestored) && !(await this.#findSnapshot(stream, first, now));

@@ -1,5 +1,6 @@
 // The stream of one book on the NATS servers, by their client library. It is loaded only where the book is on NATS.
 import {
+  type Consumer,
   type ConsumerMessages,
   DeliverPolicy,
   DiscardPolicy,
@@ -29,12 +30,11 @@ import type { Sent } from "./outbox.ts";
 import { publishOutcome } from "./publish-outcome.ts";
 import type { StreamMessage } from "./replica.ts";
 import { describe, hasSettled, isAnother, isMade, originOf, type StreamIdentity } from "./stream-identity.ts";
+import { isTooOld, SERVER_VERSION_MIN, type StreamHealth } from "./stream-health.ts";
 import { StreamUnusable } from "./stream-unusable.ts";
 import { randomBytes } from "node:crypto";
 import { BookObjects } from "./object-store.ts";
 
-/** Older servers may leave a hole in the stream when an account is at its quota (nats-server's pull request 5056). */
-const SERVER_VERSION_MIN = "2.10.11";
 /** The servers' window for duplicates. A node repeats a message for some seconds at most. */
 const DUPLICATE_WINDOW_MS = 20_000;
 /** After two unanswered pings the client changes to another server. */
@@ -76,6 +76,7 @@ export interface StreamOptions {
   readonly seed:
     | { readonly history: string; readonly send: (objects: BookObjects) => Promise<void> }
     | undefined;
+  readonly health: StreamHealth;
   /** Receives the signs of life of all nodes, this one included. */
   readonly onSign: (bytes: Uint8Array) => void;
   readonly onWarning: (message: string) => void;
@@ -98,6 +99,8 @@ export class BookStream {
    * changed.
    */
   readonly canBeCut: boolean;
+  /** When `extent` was last called, on the monotonic clock. */
+  askedAt = Number.NEGATIVE_INFINITY;
   #maySign = true;
   #connected = true;
   #closing = false;
@@ -160,9 +163,9 @@ export class BookStream {
       ...(authenticator !== undefined && { authenticator }),
     });
     const version = connection.info?.version;
-    if (version !== undefined && version.localeCompare(SERVER_VERSION_MIN, "en", { numeric: true }) < 0) {
+    if (version !== undefined && isTooOld(version)) {
       options.onWarning(
-        `nats-server ${version} may leave a hole in the stream when the account reaches its quota: take ${SERVER_VERSION_MIN} or newer`,
+        `nats-server ${version} may leave a hole in the stream, or lose it in a crash: take ${SERVER_VERSION_MIN} or newer`,
       );
     }
     try {
@@ -224,11 +227,26 @@ export class BookStream {
       this.#connection.publish(signsSubject(this.#subject), bytes);
   }
 
-  /** The sequences of the first and the last message. @throws unless the stream has a leader */
-  async extent(): Promise<{ readonly first: number; readonly last: number }> {
-    const { state, cluster } = await this.#manager.streams.info(this.identity.name);
+  /**
+   * The sequences of the first and the last message, and the time of the last. Each call also updates the health.
+   *
+   * @throws unless the stream has a leader, and is still the same
+   */
+  async extent(): Promise<{ readonly first: number; readonly last: number; readonly lastAt: number }> {
+    const { name, created } = this.identity;
+    const { health } = this.#options;
+    this.askedAt = performance.now();
+    const server = this.#connection.info;
+    if (server !== undefined) health.noteVersion(server.server_name, server.version);
+    const info = await this.#manager.streams.info(name).catch((error: unknown) => {
+      if (isNotFound(error)) health.noteDeleted();
+      throw error;
+    });
+    const { state, cluster } = info;
     if (cluster?.replicas !== undefined && !cluster.leader) throw new Error("the stream has no leader");
-    return { first: state.first_seq, last: state.last_seq };
+    if (isAnother(this.identity, info)) throw wrongStreamError(name, created, info.created);
+    health.noteInfo(info, performance.now());
+    return { first: state.first_seq, last: state.last_seq, lastAt: Date.parse(state.last_ts) };
   }
 
   /** Deletes the messages before this one. */
@@ -270,6 +288,7 @@ export class BookStream {
       failure = new ReadingFailed(cause);
       reader.stop();
     };
+    let next = position + 1;
     let heardAt = performance.now();
     const reader = await consumer.consume({
       max_messages: DELIVER_AT_ONCE,
@@ -278,6 +297,8 @@ export class BookStream {
         if (failure !== undefined || this.#reader !== reader) return;
         heardAt = performance.now();
         try {
+          if (message.seq > next) void this.#noteGap(consumer, message.seq - 1);
+          next = Math.max(next, message.seq + 1);
           const at = Math.floor(message.info.timestampNanos / 1e6);
           if (take({ seq: message.seq, at, data: message.data }) === ENOUGH) fail(ENOUGH);
         } catch (cause) {
@@ -300,6 +321,14 @@ export class BookStream {
     this.#reader = undefined;
     consumer.delete().catch(() => undefined);
     if (failure !== undefined) throw failure;
+  }
+
+  /** Each consumer lives on one server, and reads that server's replica. A gap before the first message is our own purge. */
+  async #noteGap(consumer: Consumer, through: number): Promise<void> {
+    const [info, extent] = await Promise.all([consumer.info(true), this.extent()]).catch(() => []);
+    const server = info?.cluster?.leader;
+    if (server !== undefined && extent !== undefined && through >= extent.first)
+      this.#options.health.noteGap(server, through, performance.now());
   }
 
   /** @throws StreamUnusable where another stream has taken its place, or it has lost its end */
@@ -410,7 +439,7 @@ async function find(
       await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
     } catch (error) {
       if (error instanceof StreamUnusable) throw error;
-      const isMissing = error instanceof JetStreamApiError && error.code === JetStreamApiCodes.StreamNotFound;
+      const isMissing = isNotFound(error);
       if (isMissing && expected !== undefined) {
         throw new StreamUnusable(
           `this node's data are from the stream ${name}, which the servers do not have`,
@@ -424,6 +453,10 @@ async function find(
       if (why !== undefined) await new Promise((resolve) => setTimeout(resolve, TRY_EVERY_MS));
     }
   }
+}
+
+function isNotFound(error: unknown): boolean {
+  return error instanceof JetStreamApiError && error.code === JetStreamApiCodes.StreamNotFound;
 }
 
 function wrongStreamError(name: string, expected: string, found: string): StreamUnusable {
@@ -440,6 +473,10 @@ async function tryCreateStream(
 ): Promise<string | undefined> {
   const { name, subject } = namesOf(clusterId);
   try {
+    // The permissions of the first release do not reach the bucket, and such a book has none.
+    const left = seed === undefined ? await objects.list("snapshot/").catch(() => undefined) : undefined;
+    if (left !== undefined && left.size > 0)
+      return `it is missing, but the bucket ${name} has a book. Restore a backup, or give a new book a new cluster id`;
     await seed?.send(objects);
     await manager.streams.add({
       name,

@@ -1,0 +1,85 @@
+// On NATS the servers hold the log, and the nodes are only copies. So the servers get the advice about a quorum.
+import { type Item, itemOf, type Kind } from "@quorumbook/server-kit";
+import { SERVER_VERSION_MIN } from "../../replication/log/nats/stream-health.ts";
+import type { StreamReport } from "../../replication/log/replicated-log.ts";
+
+const OF_OWN_RAFT: ReadonlySet<string> = new Set<Kind>(["two-voters", "lone-machine"]);
+const OF_NO_STREAM: ReadonlySet<string> = new Set<Kind>(["no-leader", "write-refused", "node-lags"]);
+const REPLACE = "run quorumbook snapshot, and only then start the server with an empty store_dir";
+
+export function withStream(items: readonly Item[], stream: StreamReport | undefined): readonly Item[] {
+  if (stream === undefined) return items;
+  const isDown = stream.state !== "available";
+  const kept = items
+    .filter(({ kind }) => !OF_OWN_RAFT.has(kind) && !(isDown && OF_NO_STREAM.has(kind)))
+    .map((item) =>
+      item.kind === "node-silent"
+        ? { ...item, effect: "On NATS, customers can bet while any node runs." }
+        : item,
+    );
+  return [
+    ...(isDown ? [unavailable(stream)] : stream.servers.flatMap((server) => ofServer(server, stream))),
+    ...kept,
+  ];
+}
+
+function unavailable({ state, servers }: StreamReport): Item {
+  if (state === "deleted")
+    return itemOf(
+      "nats-down",
+      "The NATS servers have lost the book's stream.",
+      "Keep the nodes' folders. Bring the servers' data back, or restore a backup into a new stream.",
+    );
+  const names = servers.length === 0 ? "" : ` (${servers.map(({ name }) => name).join(", ")})`;
+  return itemOf(
+    "nats-down",
+    `This node reaches no quorum of the NATS servers${names}.`,
+    "Start the NATS servers that are down, with their data, or repair the network to them.",
+  );
+}
+
+function ofServer(
+  { name, state, wasDamaged, oldVersion }: StreamReport["servers"][number],
+  { spare }: StreamReport,
+): Item[] {
+  const server = `The NATS server ${name}`;
+  const cost =
+    spare === 0 ? "If another server fails, nobody can bet." : `${spare} more may fail before bets stop.`;
+  return [
+    state === "dead" &&
+      itemOf(
+        "nats-server",
+        `${server} does not answer. ${cost}`,
+        `Start it. If its data are lost, ${REPLACE}.`,
+        name,
+      ),
+    state === "lagging" &&
+      itemOf(
+        "nats-server",
+        `${server} is behind the others. ${cost}`,
+        `Check its disk and its network. If it does not catch up, ${REPLACE}.`,
+        name,
+      ),
+    state === "damaged" &&
+      itemOf(
+        "nats-server",
+        `${server} has lost messages of the stream. A server with a new disk could copy that gap.`,
+        "Keep the nodes' folders, and replace no server yet. A running node that has the book covers the gap with a snapshot. If this stays, read the nodes' logs.",
+        name,
+      ),
+    wasDamaged === true &&
+      itemOf(
+        "nats-suspect",
+        `${server} had lost messages of the stream. A snapshot has replaced them.`,
+        `Check its disk. To replace that, ${REPLACE}.`,
+        `${name} disk`,
+      ),
+    oldVersion !== undefined &&
+      itemOf(
+        "nats-suspect",
+        `${server} has version ${oldVersion}, which can lose acknowledged messages in a crash.`,
+        `Upgrade all servers to ${SERVER_VERSION_MIN} or newer, one at a time.`,
+        `${name} version`,
+      ),
+  ].filter((item) => item !== false);
+}

@@ -1,0 +1,219 @@
+// Three real servers lose data under a book that takes bets. NATS_SEEDS=20 runs more seeds.
+import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  amount,
+  type Command,
+  DEFAULT_PRICING,
+  gameId,
+  odds,
+  SYSTEM,
+  userId,
+} from "@quorumbook/betting-core";
+import { Jobs } from "@quorumbook/server-kit";
+import { assertNo, waitFor } from "@quorumbook/test-support";
+import fc from "fast-check";
+import { describe, expect, type TestContext, test } from "vitest";
+import { withStream } from "../../../src/features/check/judge-stream.ts";
+import { BettingStateMachine } from "../../../src/replication/book/betting-state-machine.ts";
+import { BOOK_VERSIONS } from "../../../src/replication/book-versions.ts";
+import { openNatsLog } from "../../../src/replication/log/nats/nats-log.ts";
+import { opening } from "../support/example-server.ts";
+import { hasNats, startNats } from "../support/nats.ts";
+
+const SEEDS = Array.from({ length: Number(process.env["NATS_SEEDS"] ?? 1) }, (_, seed) => seed);
+const WAIT_MS = 60_000;
+const ann = userId("ann");
+const leadership = (digit: string): Command => ({
+  type: "beginLeadership",
+  actor: SYSTEM,
+  id: digit.repeat(16),
+  term: 1,
+});
+
+async function openBook({ onTestFinished, onTestFailed }: TestContext) {
+  const nats = await startNats();
+  onTestFinished(() => nats.stop());
+  const { servers, folder } = nats;
+  const warnings: string[] = [];
+  onTestFailed(({ task }) => console.log(task.name, [...new Set(warnings)]));
+
+  async function startNode(nodeId: string) {
+    const machine = new BettingStateMachine();
+    const onWarning = (message: string) => void warnings.push(`${nodeId}: ${message}`);
+    const login = {
+      tls: undefined,
+      user: undefined,
+      password: undefined,
+      token: undefined,
+      creds: undefined,
+    };
+    const settings = { servers: servers.addresses, replicas: 3, ...login };
+    const log = await openNatsLog(
+      { nodeId, clusterId: "book", dataDir: join(folder, nodeId), nats: settings, onWarning },
+      machine,
+    );
+    log.subscribe((event) => event.type === "fatal" && onWarning(`fatal: ${event.error.message}`));
+    const jobs = new Jobs("The node", onWarning);
+    jobs.start(...log.jobs);
+    /** Like a kill, this leaves no snapshot. */
+    const drop = () => Promise.all([jobs.stop(), log.close()]);
+    onTestFinished(async () => void (await drop()));
+    /** Returns the id of the bet if it was acknowledged. */
+    async function bet(stake: number) {
+      const terms = {
+        gameId: gameId(1),
+        outcome: `opt${1 + (stake % 2)}`,
+        odds: odds(10_100),
+        accept: "any",
+      } as const;
+      const done = await log
+        .submit({ type: "placeBet", actor: ann, stake: amount(stake), ...terms }, 5_000)
+        .catch(() => undefined);
+      return (done?.applied.outcome as { bet?: { id: number } } | undefined)?.bet?.id;
+    }
+    const faults = () => withStream([], log.streamReport()).filter(({ level }) => level === "fault");
+    return { log, machine, drop, bet, faults };
+  }
+
+  const first = await startNode("first");
+  await first.log.raiseVersion(BOOK_VERSIONS.max, WAIT_MS);
+  const commands: Command[] = [
+    opening,
+    leadership("1"),
+    {
+      type: "createGame",
+      actor: SYSTEM,
+      question: "Who?",
+      category: "real",
+      outcomes: ["A", "B"],
+      pricing: DEFAULT_PRICING,
+    },
+    { type: "openAccount", actor: ann },
+    { type: "deposit", actor: ann, amount: amount(100_000) },
+  ];
+  for (const command of commands) await first.log.submit(command, WAIT_MS);
+
+  async function restart(names: readonly string[], meanwhile?: (store: string) => unknown) {
+    await Promise.all(names.map((name) => servers.kill(name)));
+    for (const name of names) await meanwhile?.(globSync(join(folder, name, "**/jetstream"))[0]!);
+    for (const name of names) servers.startServer(name);
+  }
+  return { servers, folder, warnings, first, startNode, restart };
+}
+
+function damage(store: string, seed: number, percent: number) {
+  const file = globSync(`${store}/*/streams/quorumbook_book/msgs/*.blk`)[0]!;
+  const bytes = readFileSync(file);
+  const at = Math.floor((bytes.length * percent) / 100);
+  bytes[at]! ^= 1;
+  if (seed % 3 === 2) rmSync(file);
+  else writeFileSync(file, seed % 3 === 0 ? bytes.subarray(0, at) : bytes);
+}
+
+describe.skipIf(!hasNats)("NATS servers that lose data", { timeout: 300_000, concurrent: true }, () => {
+  test.for(SEEDS)(
+    "one is damaged, and the others are replaced as check advises: seed %i",
+    async (seed, context) => {
+      const { servers, warnings, first, startNode, restart } = await openBook(context);
+      const [victim = 0, percent = 0] = fc.sample(fc.integer({ min: 10, max: 90 }), {
+        seed,
+        numRuns: 2,
+        unbiased: true,
+      });
+      const damaged = servers.names[victim % 3]!;
+      let second = await startNode("second");
+      const acknowledged: [id: number, stake: number][] = [];
+      const stop = new AbortController();
+      context.onTestFinished(() => stop.abort());
+      const betting = (async () => {
+        for (let count = 0; !stop.signal.aborted; await sleep(count < 40 ? 0 : 300)) {
+          const stake = 10 + (count++ % 50);
+          const id = await first.bet(stake);
+          if (id !== undefined) acknowledged.push([id, stake]);
+        }
+      })();
+      async function settle(step: string) {
+        warnings.push(step);
+        await servers.healthy();
+        const { length } = acknowledged;
+        await waitFor(`bets go on and check passes: ${step}`, () => {
+          warnings.push(...first.faults().map(({ text }) => text));
+          return acknowledged.length > length + 10 && first.faults().length === 0;
+        });
+      }
+
+      await waitFor("bets are taken", () => acknowledged.length >= 40);
+      await restart([damaged], (store) => damage(store, seed, percent));
+      await settle(`${damaged} is damaged`);
+      await second.drop();
+      await restart([(await servers.leader()) ?? damaged]);
+      second = await startNode("second");
+      await settle("a node and the leading server were killed");
+      for (const name of servers.names.filter((each) => each !== damaged)) {
+        await restart([name], async (store) => {
+          await waitFor(`check names ${name}`, () =>
+            first.faults().some(({ text }) => text.includes(`${name} does not answer`)),
+          );
+          await waitFor("the snapshot is stored", async () => {
+            await first.log.takeSnapshot();
+            return first.log.status().objectStore?.cutFails === false;
+          });
+          rmSync(store, { recursive: true });
+        });
+        await settle(`${name} has a new disk`);
+      }
+      stop.abort();
+      await betting;
+      await Promise.all([first.drop(), second.drop()]);
+
+      const { log, machine } = await startNode("empty");
+      await log.barrier(WAIT_MS);
+      const found = acknowledged.map(([id]) => [id, machine.book.bet(id as never)?.stake]);
+      assertNo("lost or doubled write", () => expect(found).toEqual(acknowledged));
+    },
+  );
+
+  test("all have the same gap: a running node covers it, and check names a server", async (context) => {
+    const { servers, first, startNode, restart } = await openBook(context);
+    for (let count = 0; count < 30; count++) await first.bet(10);
+    await restart(servers.names, (store) => {
+      const file = globSync(`${store}/*/streams/quorumbook_book/msgs/*.blk`)[0]!;
+      // Each record begins with its length, whose highest bit is a flag.
+      const bytes = readFileSync(file);
+      const after = (at: number) => at + (bytes.readUInt32LE(at) & 0x7fff_ffff);
+      let at = 0;
+      while (at < bytes.length / 2) at = after(at);
+      writeFileSync(file, Buffer.concat([bytes.subarray(0, at), bytes.subarray(after(at))]));
+    });
+    await waitFor("the gap is repaired", () =>
+      first.log.streamReport().servers.some(({ wasDamaged }) => wasDamaged),
+    );
+    await first.drop();
+    const { log, machine } = await startNode("empty");
+    await log.barrier(WAIT_MS);
+    expect(machine.book.digest()).toBe(first.machine.book.digest());
+  });
+
+  test("all are reverted, and purged since: a node keeps its newer snapshot, and stops", async (context) => {
+    const { servers, folder, warnings, first, startNode, restart } = await openBook(context);
+    await restart(servers.names, (store) => cpSync(store, `${store}.image`, { recursive: true }));
+    await waitFor("a bet is taken", () => first.bet(10));
+    await first.log.takeLocalSnapshot();
+    await first.drop();
+    const saved = readFileSync(join(folder, "first/book.snapshot"));
+    await restart(servers.names, (store) => {
+      rmSync(store, { recursive: true });
+      cpSync(`${store}.image`, store, { recursive: true });
+    });
+    await servers.healthy();
+    const other = await startNode("other");
+    await other.log.submit(leadership("2"), WAIT_MS);
+    for (let count = 0; count < 40; count++) await other.bet(20);
+    await other.log.takeSnapshot();
+    await startNode("first");
+    await waitFor("it stops", () => /first: fatal: .*reverted/.test(warnings.join("\n")));
+    expect(readFileSync(join(folder, "first/book.snapshot"))).toEqual(saved);
+  });
+});

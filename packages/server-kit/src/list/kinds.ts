@@ -68,7 +68,7 @@ export const KINDS = {
     id: "members: * is fenced",
     effect:
       "The running book lacks acknowledged writes. Payouts wait until that loss is repaired or accepted.",
-    manual: "operate/disaster-recovery.md",
+    manual: "operate/disaster-recovery.md#a-node-has-entries-that-its-leader-lacks",
   },
   "disk-full": {
     level: "fault",
@@ -146,7 +146,7 @@ export const KINDS = {
     level: "fault",
     id: "accounts: reverted",
     effect: "Payouts wait. A continuous backup keeps its newer accounts for QUORUMBOOK_BACKUP_DAYS.",
-    manual: "operate/disaster-recovery.md",
+    manual: "operate/disaster-recovery.md#the-user-database-was-reverted",
   },
   "database-server": {
     level: "fault",

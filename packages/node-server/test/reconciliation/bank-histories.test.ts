@@ -1,6 +1,6 @@
 // @module-tag long
 // An account's history, cut anywhere into overlapping statements of four formats, and mixed with entries by hand.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { budget } from "@quorumbook/test-support/budget";
 import { camt, entry } from "../../../sources/test/statement-files.ts";

@@ -77,7 +77,7 @@ describe("a reference that is used again", () => {
     const desk = new BankDesk();
     desk.credit({ userId: "ann", amount: 700, reference: "cash" });
     desk.now++;
-    for (const _ of [6, 7, 8]) desk.request("deposit", "ann", 700);
+    for (let id = 6; id <= 8; id++) desk.request("deposit", "ann", 700);
     desk.credit({ userId: "ann", amount: 701, reference: "more cash" });
     desk.accept("confirmPayment", { paymentId: 6, reference: desk.fill("@6") });
     for (const text of ["@7", "@8"])
@@ -356,8 +356,14 @@ test("a long statement is compressed, and entered in several requests", async ()
   const yes = await desk.yesTo(coded(rows[0]!));
   const progress: number[][] = [];
   const send = async () => {
-    const { file: _, ...compared } = await desk.run(file, yes, 100);
-    return { ...compared, debtors: [], hold: null, restore: null };
+    const compared = await desk.run(file, yes, 100);
+    return {
+      ...compared,
+      file: { format: null, columns: [], skipped: 0 },
+      debtors: [],
+      hold: null,
+      restore: null,
+    };
   };
   const { agreeing, differences, assumed } = await enterStatement(send, (...counts) => progress.push(counts));
   expect([progress, agreeing, differences.length, assumed, desk.balance("fan149")]).toEqual([

@@ -10,7 +10,9 @@ type Asked = Omit<CommandOf<"voidFixtureBets">, "type" | keyof Envelope>;
 
 /** Each slice has its own idempotency key, so a retry passes over the finished ones and reports the same totals. */
 export async function voidSlices({ gateway }: Services, call: Call, asked: Asked): Promise<VoidedCounts> {
-  const { previewHash: _, ...span } = asked;
+  const span = { ...asked };
+  // The preview has shown only the first slice.
+  delete span.previewHash;
   const { actor, key } = call.asker;
   const slices: VoidedCounts[] = [await call.submit("voidFixtureBets", asked)];
   const sum = (name: Exclude<keyof VoidedCounts, "nextFrom">): number =>

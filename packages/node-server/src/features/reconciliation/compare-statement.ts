@@ -69,8 +69,10 @@ export async function compareStatement(
   };
   // Rows that can be about one payment go one after the other.
   const groups = [...Map.groupBy(toEnter, ({ row }) => row.lastingId ?? `of ${row.userId}`).values()];
-  for (let from = 0; from < groups.length && entered < limit; from += AT_ONCE)
+  for (let from = 0; from < groups.length; from += AT_ONCE) {
+    if (entered >= limit) break;
     await Promise.all(groups.slice(from, from + AT_ONCE).map(enter));
+  }
   const assumed = steps.flatMap(({ row: { row, isAssumed }, payment }) =>
     isAssumed && payment ? { row, paymentId: payment.id } : [],
   );

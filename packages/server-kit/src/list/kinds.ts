@@ -20,7 +20,7 @@ export interface KindDeclaration {
 
 const UNNOTICED = "Customers notice nothing.";
 const UNKNOWN = "It is not known whether customers notice anything.";
-const SIGNED_OUT = "Customers who are signed in can go on betting for some minutes.";
+const SIGNED_OUT = "Customers who are signed in can keep betting for some minutes.";
 const PAYOUTS_WAIT = "Customers can bet, but their withdrawals wait.";
 const FIRE_LOSES = "If all machines were lost now, customers could lose their latest bets.";
 const NO_NEWS = "Customers get no new matches, prices or results from it.";
@@ -43,7 +43,7 @@ export const KINDS = {
     level: "fault",
     id: "backup: ended",
     effect: "Customers can neither bet nor withdraw at this site.",
-    manual: "operate/disaster-recovery.md#an-ended-site",
+    manual: "operate/disaster-recovery.md#a-fenced-site",
   },
   "behind-backup": {
     level: "fault",
@@ -213,7 +213,7 @@ export const KINDS = {
     level: "fault",
     id: "backup: store is gone",
     effect: PAYOUTS_WAIT,
-    manual: "operate/backup.md#a-store-that-is-gone",
+    manual: "operate/backup.md#missing-storage",
   },
   "another-store": {
     level: "fault",
@@ -243,7 +243,7 @@ export const KINDS = {
     level: "fault",
     id: "backup: no sign of life",
     effect: UNNOTICED,
-    manual: "operate/backup.md#what-the-store-is-asked",
+    manual: "operate/backup.md#storage-requests",
   },
   unreconciled: {
     level: "fault",
@@ -256,7 +256,7 @@ export const KINDS = {
     level: "fault",
     id: "payments: held",
     effect: PAYOUTS_WAIT,
-    manual: "operate/disaster-recovery.md#one-book-at-a-time",
+    manual: "operate/disaster-recovery.md#fencing",
   },
   "setting-fails": {
     level: "fault",
@@ -345,7 +345,7 @@ export const KINDS = {
     level: "work",
     id: "feeds: suspended by a restore",
     effect: "Customers cannot bet on them.",
-    manual: "operate/disaster-recovery.md#what-came-after-the-copy",
+    manual: "operate/disaster-recovery.md#reconcile-what-was-lost",
     screen: "matches",
   },
   "all-suspended": {
@@ -450,7 +450,7 @@ export const KINDS = {
     level: "note",
     id: "payments: lifted",
     effect: "A second site could pay the same withdrawal again.",
-    manual: "operate/disaster-recovery.md#one-book-at-a-time",
+    manual: "operate/disaster-recovery.md#fencing",
   },
   "move-unnoted": {
     level: "note",

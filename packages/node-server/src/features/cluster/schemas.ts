@@ -41,7 +41,7 @@ const BackupAnswer = closed(
       Type.Integer({
         minimum: 0,
         description:
-          "Only while the store fails or hangs: for how long a change to an account, a limit or a break has waited",
+          "Only while the store fails or hangs: for how long a change to an account, a limit or an exclusion has waited",
       }),
     ),
   },
@@ -109,7 +109,7 @@ export const NodeAnswer = closed({
   ),
   storeHold: Type.Optional(Type.String({ description: "Why the node offers its cashier no payout" })),
   signFailure: Type.Optional(
-    Type.String({ description: "Why the leader's signs of life do not reach the store of the backup" }),
+    Type.String({ description: "Why the leader's heartbeats do not reach the backup storage" }),
   ),
   holdLiftedUntil: Type.Optional(
     Type.Integer({ description: "An admin has lifted that hold up to this time, in ms since 1970" }),

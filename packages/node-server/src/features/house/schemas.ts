@@ -71,7 +71,7 @@ export const openingRuleFields = {
   ),
   confirmLoosening: Type.Optional(
     Type.Boolean({
-      description: "Looser limits and the end of a long break need the customer's confirmation",
+      description: "Looser limits and the end of a long exclusion need the customer's confirmation",
     }),
   ),
   promptLimits: Type.Optional(

@@ -47,9 +47,9 @@ const PARTS = ["reference", "amount", "credit", "debit", "type", "status", "cust
 
 const HELP = `
 It confirms the payments that a statement shows beyond doubt. At a terminal it shows a preview first, and asks. If a row needs
-a person, it ends with 3: decide that row, and run it again. docs/guides/statements.md has the rules.
+a person, it exits with 3: decide that row, and run it again. docs/guides/statements.md has the rules.
 
-After a restore it needs an admin, and also enters what the book has lost. Withdrawals then go on if nothing needs a person, or
+After a restore it needs an admin, and also enters what the book has lost. Withdrawals then resume if nothing needs a person, or
 with --accept. Without a statement, it shows which time the book lacks, and changes nothing.
 
 In a bank's CSV or CAMT.053 file it looks for pay references. A terminal asks once which kinds of row are booked money that
@@ -68,7 +68,7 @@ export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell)
   onDesk(
     withPreview(withApproval(program.command("reconcile")))
       .description(
-        "enter the payments in a bank's or provider's statement; after a restore, let withdrawals go on",
+        "enter the payments in a bank's or provider's statement; after a restore, resume withdrawals",
       )
       .argument(
         "[statement]",
@@ -91,12 +91,9 @@ export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell)
       .addOption(
         new Option("--units <units>", "whether amounts are euros or cents").choices(["major", "minor"]),
       )
-      .option(
-        "--accept <reason>",
-        "let withdrawals go on, although differences remain or there is no statement",
-      )
+      .option("--accept <reason>", "resume withdrawals, although differences remain or there is no statement")
       .addOption(
-        new Option("--keep-held", "withdrawals go on waiting, because another file follows").conflicts(
+        new Option("--keep-held", "keep withdrawals on hold, because another file follows").conflicts(
           "accept",
         ),
       )

@@ -60,7 +60,7 @@ Columns:
   openStakes              the stakes that were open at the end of the period
   credits                 what admins have credited by hand
 The house owes its customers customerFunds + held.
-By match, all multiples share one row.`;
+By match, all accumulators share one row.`;
 
 interface Options extends Omit<ReportQuery, "by" | "index"> {
   readonly by: ReportQuery["by"] | "payment";

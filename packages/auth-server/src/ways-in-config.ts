@@ -37,7 +37,7 @@ export const WAYS_IN_VARIABLES: Variables = [
   [
     "QUORUMBOOK_OIDC_ISSUER",
     "",
-    "the [OpenID provider](docs/security/accounts.md#sign-in-elsewhere), `https://login.example`",
+    "the [OpenID provider](docs/security/accounts.md#single-sign-on), `https://login.example`",
   ],
   ["QUORUMBOOK_OIDC_CLIENT_ID", "", "this book's id at the provider"],
   ["QUORUMBOOK_OIDC_CLIENT_SECRET", "", "this book's secret at the provider; a public client has none"],
@@ -45,7 +45,7 @@ export const WAYS_IN_VARIABLES: Variables = [
   [
     "QUORUMBOOK_SITE_NAME",
     PRODUCT_NAME,
-    "the `name` of the [site](docs/security/accounts.md#the-site), until an admin sets one",
+    "the `name` of the [site](docs/security/accounts.md#registration), until an admin sets one",
   ],
   [
     "QUORUMBOOK_SHOW_NAMES",

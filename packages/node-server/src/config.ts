@@ -220,7 +220,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_WEB_ROOT",
     "",
-    "folder of the built web page, which the node serves [while no auth-server does](docs/operate/outages.md#what-a-node-remembers)",
+    "folder of the built web page, which the node serves [while no auth-server does](docs/operate/outages.md#cached-credentials)",
   ],
   [
     "QUORUMBOOK_SECOND_PERSON",

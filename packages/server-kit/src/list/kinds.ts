@@ -29,7 +29,7 @@ const BETS_WAIT = "Customers are waiting for their bets to be settled.";
 
 const NOT_CHECKED = "operate/troubleshooting.md#what-was-not-checked";
 const INBOX = "guides/console.md#the-inbox";
-const SITE = "security/accounts.md#the-site";
+const SITE = "security/accounts.md#registration";
 
 export const KINDS = {
   // Faults. A cause stands above its consequences, because the list is sorted like this table.
@@ -61,7 +61,7 @@ export const KINDS = {
     level: "fault",
     id: "members: digests",
     effect: "Customers may see different balances at different machines.",
-    manual: "operate/monitoring.md#symptoms",
+    manual: "operate/troubleshooting.md#symptoms",
   },
   "node-fenced": {
     level: "fault",
@@ -158,7 +158,7 @@ export const KINDS = {
     level: "fault",
     id: "members: * lags",
     effect: "Customers at that node may see old odds.",
-    manual: "operate/separate-programs.md#status",
+    manual: "operate/monitoring.md#status",
   },
   "write-refused": {
     level: "fault",
@@ -292,7 +292,7 @@ export const KINDS = {
     level: "fault",
     id: "keys: *",
     effect: "Once it has ended, the prices, results or payments of its program stop.",
-    manual: "security/accounts.md#keys-for-programs",
+    manual: "security/accounts.md#api-keys",
     screen: "keys",
   },
   "mail-fails": {
@@ -359,7 +359,7 @@ export const KINDS = {
     level: "work",
     id: "payments: approvals wait",
     effect: "What was asked for does not happen until then.",
-    manual: "security/two-admins.md#the-inbox",
+    manual: "guides/console.md#the-inbox",
     screen: "inbox",
   },
   "late-bets": {
@@ -380,7 +380,7 @@ export const KINDS = {
     level: "work",
     id: "payments: gains wait",
     effect: "Gains beyond the limit cannot be staked or withdrawn.",
-    manual: "reference/withdrawal-checks.md#unusual-gains",
+    manual: "reference/book-versions.md#unusual-gains",
     screen: "inbox",
   },
   "failed-deposits": {
@@ -438,7 +438,7 @@ export const KINDS = {
     level: "note",
     id: "members: * lacks files",
     effect: "Old bets may take longer to show.",
-    manual: "operate/archive.md#members-and-damage",
+    manual: "operate/archive.md#replication-and-repair",
   },
   trial: {
     level: "note",

@@ -24,6 +24,7 @@ function start({
   const renewLease = vi.fn();
   const book = {
     holdsPayouts,
+    clusterRecords: () => [],
     reviews: { holdsPayoutsOf: () => false },
     isPayoutFrozen: (id?: number) => isFrozen || id === 13,
     rules: () => ({ payments: "cashier", ...rules }),
@@ -33,6 +34,7 @@ function start({
     isNamed: () => isNamed,
     moneyFault: () => fault || undefined,
     storeHold: () => store || undefined,
+    peerReports: () => new Map(),
     succession: { isResting, renewLease },
   } as unknown as Services;
   return { services, renewLease };

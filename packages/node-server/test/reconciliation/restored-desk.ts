@@ -15,6 +15,7 @@ export class RestoredDesk extends Desk {
     isNamed: () => true,
     moneyFault: () => undefined,
     storeHold: () => undefined,
+    peerReports: () => new Map(),
   } as unknown as Services;
 
   constructor({ currency = { code: "EUR", exponent: 2 }, isRestored = true } = {}) {

@@ -56,7 +56,11 @@ export function ClusterPage() {
       <Playground hasPicture={false} />
       {isOperator && <DemoRoom />}
       {known &&
-        (isOperator ? <ForOperators known={known} isOnNats={isOnNats} /> : <ClusterPicture known={known} items={undefined} isOnNats={isOnNats} />)}
+        (isOperator ? (
+          <ForOperators known={known} isOnNats={isOnNats} />
+        ) : (
+          <ClusterPicture known={known} items={undefined} isOnNats={isOnNats} />
+        ))}
       {!known && <p class="quiet">{strings.cluster.loading}</p>}
       {!known && problem && isOperator && <NeedsYou />}
       {isOperator && <CommitChart />}

@@ -13,7 +13,7 @@ import {
 } from "@quorumbook/betting-core";
 import { Jobs } from "@quorumbook/server-kit";
 import { assertNo, waitFor } from "@quorumbook/test-support";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, type TestContext, test } from "vitest";
 import { withStream } from "../../../src/features/check/judge-stream.ts";
 import { BettingStateMachine } from "../../../src/replication/book/betting-state-machine.ts";

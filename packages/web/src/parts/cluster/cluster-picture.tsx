@@ -12,7 +12,15 @@ import { lookOf } from "./node-look.ts";
 import { processOf } from "./process-actions.tsx";
 
 /** @param items the list of what needs a person; undefined unless the reader is an operator */
-export function ClusterPicture({ known, items, isOnNats }: { known: Cluster; isOnNats: boolean; items: readonly Item[] | undefined }) {
+export function ClusterPicture({
+  known,
+  items,
+  isOnNats,
+}: {
+  known: Cluster;
+  isOnNats: boolean;
+  items: readonly Item[] | undefined;
+}) {
   const words = strings.cluster;
   const nodes = known.nodes.map((node) => ({
     node,

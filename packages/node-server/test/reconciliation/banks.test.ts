@@ -114,6 +114,20 @@ describe("a reference that is used again", () => {
     );
   });
 
+  test("a credit under the text accounts for only one of two equal rows", async () => {
+    const desk = new BankDesk();
+    desk.accept("confirmPayment", { paymentId: 4, reference: desk.fill("@4") });
+    const { differences } = await desk.run(plain("D0,@4,20.00,", "D0,@4,20.00,"));
+    expect(differences).toMatchObject([{ row: 3, detail: USED, earlier: [] }]);
+  });
+
+  test("an entry by hand is found behind many newer payments", async () => {
+    const desk = new BankDesk();
+    for (let count = 0; count < 60; count++)
+      desk.credit({ userId: "bob", amount: 2_000 + count, reference: `cash ${count}` });
+    expect((await desk.run(plain("D0,@4,20.00,"))).results).toEqual([says("Payment 5")]);
+  });
+
   test("two ids are two transfers, also on a whole day", async () => {
     const desk = new BankDesk();
     const file = (id: string) => camt(entry(0, -1, "Fee"), entry(1, 20, "@4", { id }), entry(2, -1, "Fee"));
@@ -191,6 +205,7 @@ describe("an unknown layout", () => {
     ["D0,ZWROT,@4,20.00", "Nobody has confirmed"],
     ["D0,,@4,20.00", "Nobody has confirmed"],
     ["D0,FPI,Rückbuchung @4,20.00", "a return"],
+    ["D0,Chargeback,@4,20.00", "marked"],
     ["D0,Debit,@4,20.00", "marked"],
     ["D0,vorgemerkt,@4,20.00", "marked"],
     [",FPI,@4,20.00", "not booked"],

@@ -70,6 +70,7 @@ const STAFFS_MOVES: Record<string, [weight: number, Move]> = {
     0.7,
     (stage) => {
       const userId = stage.customer();
+      stage.send("creditCustomer", { userId, amount: 250, reason });
       const creditId = stage.book.transactions(userId).items.find((row) => row.credit)?.creditId ?? 1;
       return stage.send("reverseCredit", { userId, creditId, amount: 125, reason });
     },

@@ -18,7 +18,7 @@ export async function closeMonth(node: NodeProcess, at: number, betsMin: number)
     rowOf(`big_day.close.${name}`, "s", [(performance.now() - began) / 1_000]);
   const read = (path: string): Promise<Counted> =>
     waitFor(
-      `the month is counted`,
+      "the month is counted",
       async () => {
         const page = (await node.read(`/api/admin/months/${month}${path}`, { as: "admin" }))
           .body as unknown as Counted;
@@ -26,12 +26,14 @@ export async function closeMonth(node: NodeProcess, at: number, betsMin: number)
       },
       READY_MS,
     );
-  const { index } = (await read("")).close;
+  const { index } = (await read("?timeZone=UTC")).close;
   const summary = elapsed("summary_s");
   const count = async (list: string, filter = ""): Promise<number> => {
     process.stderr.write(`exporting the month's ${list}${filter}\n`);
     for (let [rows, cursor] = [0, ""]; ; ) {
-      const { items, nextCursor } = await read(`/${list}?index=${index}&limit=2000${filter}${cursor}`);
+      const { items, nextCursor } = await read(
+        `/${list}?timeZone=UTC&index=${index}&limit=2000${filter}${cursor}`,
+      );
       rows += items.length;
       if (nextCursor === null) return rows;
       cursor = `&cursor=${nextCursor}`;

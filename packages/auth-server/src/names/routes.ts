@@ -1,7 +1,7 @@
 // The names that the club's table shows, and the user's own shown name.
 import { callerOf } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
-import { ProblemError } from "../http/problem.ts";
+import { invalidField, ProblemError } from "../http/problem.ts";
 import { serve } from "../http/serve.ts";
 import type { Services } from "../services.ts";
 import { notAdmitted } from "../admission/admission.ts";
@@ -9,7 +9,7 @@ import { parseUserId } from "../units.ts";
 import { NAME_ROUTES } from "./contract.ts";
 import { readShownName } from "./read-shown-name.ts";
 
-export function nameRoutes(app: App, { site, shownNames }: Services): void {
+export function nameRoutes(app: App, { site, shownNames, room }: Services): void {
   serve(app, NAME_ROUTES, {
     "GET /api/auth/names": async (request) => {
       if (!(await site.read()).showNames) {
@@ -31,6 +31,7 @@ export function nameRoutes(app: App, { site, shownNames }: Services): void {
     },
 
     "PUT /api/auth/me/name": async (request) => {
+      if (room !== undefined) throw invalidField("/shownName", "cannot be changed in a room");
       const shownName = readShownName(request.body.shownName);
       const outcome = await shownNames.set(callerOf(request).user.id, shownName);
       if (outcome === "name_taken") throw notAdmitted(outcome);

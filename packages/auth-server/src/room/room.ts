@@ -1,8 +1,9 @@
 // A room's code is an invitation. Invitations are stored only as hashes, but the big screen must show this one again after
 // a reload or a restart. So the code is derived from the server's secret and the invitation's creation time.
 import { createHmac, hash, timingSafeEqual } from "node:crypto";
+import { SIMULATED_PREFIX } from "@quorumbook/server-kit";
 import type { Invitation, Invitations } from "../invitations/invitations.ts";
-import { spell } from "../second-factor/recovery-codes.ts";
+import { hashOfCode, spell } from "../second-factor/recovery-codes.ts";
 
 const PLACES = 500;
 /** Eight letters can be typed from the back row. At the general rate limit, guessing them takes an address centuries. */
@@ -40,6 +41,20 @@ export class Room {
   async code(): Promise<RoomCode> {
     const [newest] = await this.#ownInvitations();
     return { code: newest ? this.#codeAt(newest.createdAt) : null, placesLeft: newest?.usesLeft ?? 0 };
+  }
+
+  /** Under a simulated customer's name, somebody with the room's code would be missing from the host's list. */
+  async isReserved({
+    username,
+    invitation = "",
+  }: {
+    readonly username: string;
+    readonly invitation?: string;
+  }): Promise<boolean> {
+    return (
+      username.startsWith(SIMULATED_PREFIX) &&
+      hashOfCode(invitation) === hashOfCode((await this.code()).code ?? "")
+    );
   }
 
   /** Also opens a closed room. */

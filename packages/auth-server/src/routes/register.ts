@@ -24,6 +24,7 @@ export function registerRoute(app: App, services: Services, perMinute: number): 
         const refusal = await services.challenge.refuse(request, "register");
         if (refusal !== undefined) throw new ProblemError(refusal);
         const admission = await requireAdmission(services, request.body);
+        if ((await services.room?.isReserved(request.body)) === true) throw notAdmitted("username_taken");
         refuseWeakPassword("/password", request.body.password, services.passwordLengthMin);
         const registration = { ...request.body, origin: originOf(request) };
         const shownName = readShownName(request.body.shownName);

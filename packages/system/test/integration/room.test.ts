@@ -79,6 +79,17 @@ it("admits 200 guests of one address, and takes thirty bets at one signal", asyn
     expect(bets.filter(({ status }) => status !== 201)).toEqual([]);
   }
 
+  // The first bet on the favourite is now worth more than its stake.
+  const { items } = await call(host, "GET /api/admin/games/2/bets");
+  const first = items.findLast(({ outcome }: { outcome: string }) => outcome === "opt1");
+  const owner = guests.find(({ user }) => user.id === first.userId).accessToken;
+  expect((await call(owner, `POST /api/bets/${first.id}/cash-out`, { price: 1, accept: "any" })).code).toBe(
+    "no_cash_out",
+  );
+  expect((await call(last, "PUT /api/auth/me/name", { shownName: null })).code).toBe("invalid_request");
+  const hidden = { username: "demo.me", password: "a fine long password", invitation };
+  expect((await call(null, "POST /api/auth/register", hidden)).code).toBe("username_taken");
+
   const refill = async () => (await call(last, "POST /api/room/refill", {})).balance;
   const allIn = { gameId: 1, stake: 10_000, odds: 2, accept: "any" };
   expect(await refill()).toBe(10_000);

@@ -3,7 +3,7 @@ import { computed } from "@preact/signals";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { stakeMovesOdds } from "../betting/strategy.ts";
 import { games, offer, outline, serverClock, session } from "../client.ts";
-import { isListReady } from "../demonstration.ts";
+import { isListReady, isOpenDemo } from "../demonstration.ts";
 import { ANY_TIME, firstOf, type Group, groupsOf, inOrder, type Line } from "../matches/match-day.ts";
 import { sidesOf } from "../matches/play.ts";
 import { formatRemaining } from "../text/time.ts";
@@ -164,7 +164,8 @@ function Matches() {
 
 /** A game with moving odds is a card above the list. */
 function isCard({ fixture, gameId }: Line): boolean {
-  return !fixture && stakeMovesOdds(games.peek(gameId) ?? {});
+  // Below the demonstration's strip, a card would push the live matches off the screen.
+  return !fixture && !isOpenDemo.value && stakeMovesOdds(games.peek(gameId) ?? {});
 }
 
 /** Stands below a list that has more lines, and asks for them when it comes near the screen. */

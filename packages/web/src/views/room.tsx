@@ -2,7 +2,7 @@
 import "../styles/match.css";
 import "../styles/games.css";
 import "../styles/room.css";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { games, notices, offer, session } from "../client.ts";
 import { may, rights } from "../may.ts";
 import { useReading } from "../parts/controls/use-reading.ts";
@@ -18,6 +18,8 @@ const BigScreen = lazyPage(async () => (await import("../parts/room/big-screen.t
 export function RoomPage() {
   const link = useLink();
   const { type } = session.state.value;
+  const wasSignedIn = useRef(false);
+  wasSignedIn.current ||= type === "user";
   const route = router.route.value;
   const gameId = route.page === "game" ? route.gameId : undefined;
   useReading(async () => {
@@ -30,7 +32,11 @@ export function RoomPage() {
   if (type === "unknown" || link.has("host")) return <p class="empty">{strings.loading}</p>;
   return (
     <>
-      {type === "guest" ? <JoinRoom key={scanned} scanned={scanned} /> : <Screen game={game} />}
+      {type === "guest" ? (
+        <JoinRoom key={scanned} scanned={scanned} wasSignedOut={wasSignedIn.current} />
+      ) : (
+        <Screen game={game} />
+      )}
       <NoticeList />
     </>
   );

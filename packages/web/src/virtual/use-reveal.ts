@@ -36,7 +36,8 @@ export function useReveal(game: LiveGame): Show {
   const stage = before !== null ? "running" : isToCome ? "waiting" : "none";
   useLayoutEffect(() => suspense.setStage(stage), [stage]);
   useEffect(() => setReplaying(false), [game.winner]);
-  useEffect(() => () => suspense.setStage("none"), []);
+  // An ordinary effect would be cleaned up after the next game has set its stage.
+  useLayoutEffect(() => () => suspense.setStage("none"), []);
   useEffect(() => {
     if (reveal !== "running") return undefined;
     return after(RACE_MS, () => {

@@ -188,7 +188,7 @@ test("five phones play three games through a killed leader, and their balances m
   await press(host, "Done");
   await host.getByText("The room is closed.").waitFor();
   await expect.poll(() => rows.count()).toBe(4);
-  await omar.getByLabel("Nickname").waitFor();
+  await omar.getByText("You were signed out.").waitFor();
   await system.stop();
   await untilConnection(zoe, "offline");
   expect((await zoe.getByTestId("connection").boundingBox())?.height).toBeLessThan(120);

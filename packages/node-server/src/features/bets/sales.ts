@@ -14,6 +14,8 @@ import { defaultLimit } from "../../security/approval-limits.ts";
  */
 export function saleBound(services: Services, since: number): { readonly gainMax?: MinorUnits } {
   const { machine, secondPerson, guards } = services;
+  // Nicknames are free, so a guest could move the odds with several of them, and cash out the first bet at a sure profit.
+  if (services.isRoom === true) return { gainMax: minorUnits(0) };
   if (!secondPerson.isRequiredFor("bankroll") || machine.version < since) return {};
   const { saleGainMax } = guards.now;
   if (saleGainMax !== null) return { gainMax: minorUnits(saleGainMax) };

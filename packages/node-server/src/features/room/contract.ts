@@ -31,7 +31,7 @@ export const ROOM_ROUTES = {
   "POST /api/room/refill": {
     summary: "Gives a room's guest who is broke some play money",
     description:
-      "It adds 10.00 if the balance is below 5.00 and no bet is open. Otherwise it changes nothing.",
+      "It clears any debt and adds 10.00, if the balance is below 5.00 and no bet is open. Otherwise it changes nothing.",
     body: EmptyBody,
     answer: closed({ balance: Balance, seq: Count }),
     access: "user",

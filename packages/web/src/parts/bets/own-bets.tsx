@@ -2,6 +2,7 @@ import { bets, preferences, session } from "../../client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { afterDeduction } from "../../betting/potential-return.ts";
+import { isRoom } from "../../site.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import { strings } from "../../strings.ts";
 import { useReading } from "../controls/use-reading.ts";
@@ -49,7 +50,7 @@ function OwnBet({ bet }: { bet: BetRecord }) {
         <BetNotes bet={bet} game={game} />
       </div>
       {bet.status === "open" ? (
-        <BetCashOut bet={bet} game={game} fixture={fixture} />
+        !isRoom.value && <BetCashOut bet={bet} game={game} fixture={fixture} />
       ) : (
         <StatusMark status={bet.status} />
       )}

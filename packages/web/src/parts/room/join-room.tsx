@@ -16,7 +16,7 @@ const isTemporary = (problem: Problem | null): boolean =>
   problem !== null && (problem.status === 0 || problem.status >= 500);
 
 /** @param scanned the code from the QR code's address. Without a valid one, the form asks for it */
-export function JoinRoom({ scanned }: { scanned: string | null }) {
+export function JoinRoom({ scanned, wasSignedOut }: { scanned: string | null; wasSignedOut: boolean }) {
   const [problem, setProblem] = useState<Problem | null>(null);
   const [needsCode, setNeedsCode] = useState(!scanned);
   const [isBusy, setBusy] = useState(false);
@@ -57,6 +57,7 @@ export function JoinRoom({ scanned }: { scanned: string | null }) {
       <main>
         <form ref={form} class="card panel form room-join" onSubmit={(event) => void join(event)}>
           <h1>{words.joinTitle}</h1>
+          {wasSignedOut && <p class="banner stopped">{words.signedOut}</p>}
           {rules.value && <p>{words.startWith(formatMoney(rules.value.welcome.amount))}</p>}
           {needsCode && (
             <label>

@@ -3,7 +3,7 @@ import { effect } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { account, bets, commands, games, slip } from "../../client.ts";
 import { CONTENT_ID } from "../../router.ts";
-import type { LiveGame } from "../../stores/games.ts";
+import { isOnOffer, type LiveGame } from "../../stores/games.ts";
 import { entryId } from "../../stores/slip.ts";
 import { problemText, strings } from "../../strings.ts";
 import { roomWords as words } from "../../strings/room.ts";
@@ -86,7 +86,7 @@ function Game({ latest }: { latest: LiveGame }) {
   return (
     <>
       <OtherGames shownId={game.id} />
-      {!isOver && <LastResult before={game.id} />}
+      {isOnOffer(game) && <LastResult before={game.id} />}
       <section class="card panel question">
         <GameHeading game={game} isRacing={race !== undefined} />
         {!isOver && <Answers game={game} race={race} />}

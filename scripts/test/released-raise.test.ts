@@ -1,12 +1,13 @@
 // @module-tag long
+// @module-tag slow
 // A raise holds no surprise. If this fails, say in docs/reference/book-versions.md what has changed, and name the answer there.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { BOOK_VERSION } from "@quorumbook/betting-core";
 import { budget, stride } from "@quorumbook/test-support/budget";
-import { booksNewIn } from "../released/books.ts";
+import type { RecordedBook } from "../released/books.ts";
 import { type Change, firstChangeByRaise } from "../released/raised-books.ts";
-import { releasesWith } from "../released/releases.ts";
+import { releasesWith, storedText } from "../released/releases.ts";
 
 const PAGE = readFileSync(new URL("../../docs/reference/book-versions.md", import.meta.url), "utf8");
 /** By the version that a book leaves: what the page says about that step. */
@@ -29,7 +30,7 @@ test("the manual has a section for each step", () => {
 test.each(releasesWith("books.json.br"))(
   "a raise halfway through the books of %s changes only the answers that the manual lists",
   (release) => {
-    const changes = booksNewIn(release)
+    const changes = (JSON.parse(storedText(release, "books.json.br")) as RecordedBook[])
       .filter(({ log }, at) => log.length <= ENTRIES_MAX && at % stride(3) === 0)
       .flatMap((book) => {
         const change = firstChangeByRaise(book);

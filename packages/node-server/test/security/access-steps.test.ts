@@ -8,7 +8,14 @@ import { ProblemError } from "../../src/contract/problem-codes.ts";
 import type { GuardedAction } from "../../src/contract/route.ts";
 import { EFFECTS } from "../../src/features/approvals/effects.ts";
 import { requireSecondPerson } from "../../src/features/approvals/require-second-person.ts";
-import { authorize, identify, recordExport, refuseStranger } from "../../src/http/authorize.ts";
+import {
+  authorize,
+  identify,
+  originOf,
+  recordExport,
+  refuseStranger,
+  routeOf,
+} from "../../src/http/authorize.ts";
 import type { RouteRequest } from "../../src/http/route-request.ts";
 import { unauthenticated } from "../../src/security/identity.ts";
 import { ROLES } from "../../src/security/roles.ts";
@@ -78,7 +85,16 @@ async function refusalOf(step: () => unknown) {
 describe("access", () => {
   const refusal = (services: Services, who: object, guard: object, request = requestOf({})) =>
     refusalOf(() =>
-      authorize(request, services, { ...ANN, ...who } as never, { scopes: [], ...guard } as never),
+      authorize(
+        services,
+        { ...ANN, ...who } as never,
+        {
+          route: routeOf(request),
+          guard: { scopes: [], ...guard } as never,
+          secondPerson: request.routeOptions.config.secondPerson,
+        },
+        () => originOf(request, services),
+      ),
     );
   const TRADING = { access: "admin", staff: ["cashier", "trader"] };
 

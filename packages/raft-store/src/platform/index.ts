@@ -16,7 +16,7 @@ export {
 } from "./files.ts";
 export { renameFile, renameFileSync } from "./names.ts";
 export { configFolder, findProgram } from "./paths.mjs";
-export { isPrivate } from "./permissions.ts";
+export { isPrivate, ownUserId } from "./permissions.ts";
 export { pinnedNode } from "./pinned-node.mjs";
 export { withSlashes } from "./paths.mjs";
 export { exitAtOnce, replaceProcess } from "./replace-process.ts";

@@ -15,3 +15,8 @@ export async function isPrivate(file: FileHandle): Promise<boolean> {
   await file.chmod(0o600);
   return true;
 }
+
+/** Undefined on Windows, where files have no numeric owner. */
+export function ownUserId(): number | undefined {
+  return process.getuid?.();
+}

@@ -1,6 +1,7 @@
 // After one start with sudo, a data folder has files that its owner cannot open.
 import { lstatSync, readdirSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { ownUserId } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../lib/command-error.ts";
 
 /** The words of the kernel, and those of SQLite. */
@@ -21,7 +22,7 @@ export function withOwnerAdvice(error: unknown, dataDir: string): unknown {
 }
 
 /** Names a file in this folder that belongs to another user, and the `chown` that helps. Windows has no such owners. */
-function ownerAdvice(folder: string, uid: number | undefined = process.getuid?.()): string | undefined {
+function ownerAdvice(folder: string, uid: number | undefined = ownUserId()): string | undefined {
   if (uid === undefined || uid === 0) return undefined;
   const path = resolve(folder);
   const found = foreignFile(path, uid);

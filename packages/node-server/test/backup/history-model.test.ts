@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag feature
 // An exhaustive model check of src/backup/history/decisions.ts: two sites, one disk image, one withdrawal, a bet, and every order of
 // their events. A site stands for a whole Raft cluster. Unreachable storage is a search that does not happen, and an upload
 // can land after its site has crashed. Restores, fencing markers, pruning and the user database are left out.

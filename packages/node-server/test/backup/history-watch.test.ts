@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag feature
 // The cases that the system simulator cannot play: older books, other keys, cloned processes, and a day of storage requests.
 import { createPublicKey } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";

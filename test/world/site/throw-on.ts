@@ -2,7 +2,8 @@ import { note } from "../runtime/world.ts";
 import type { Machine } from "./machine.ts";
 import type { Site } from "./site.ts";
 
-const FIRST_AMOUNT = 1_313;
+/** No random deposit or withdrawal is this large. */
+const FIRST_AMOUNT = 9_313;
 /** Each bug has an amount of its own. Otherwise it would also strike an old entry, which the same process has applied. */
 const nextAmounts = new WeakMap<Site, number>();
 

@@ -63,9 +63,11 @@ test("a restore to a time names what it drops, and the book waits for its compar
     body: JSON.stringify({ deposit: { week: 700 }, stake: {}, loss: {}, excludedUntil }),
   });
   expect(limits.status).toBe(200);
+  // The leader may log more after this, such as the newest change of the accounts.
+  const last = await indexNow();
   await expect
     .poll(verified, { interval: 1_000 })
-    .toMatchObject({ index: await indexNow(), accounts: { users: 2 } });
+    .toMatchObject({ index: expect.toSatisfy((stored: number) => stored >= last), accounts: { users: 2 } });
   await first.stop();
 
   const next = await newSite(home, "next", settings);

@@ -135,7 +135,8 @@ async function customer({ admin, anyone }: Stop, bet: Bet): Promise<void> {
   holds(await admin.get(`${user}/transactions`), 200, form.page(form.transaction));
   expect((await admin.post(`${user}/write-off`, { reason })).body).toMatchObject({ written: 0 });
   expect((await admin.post(`${user}/credit`, { amount: 500, reason }, { key: newKey() })).status).toBe(200);
-  const reversal = { creditId: 1, amount: 100, reason };
+  const { items } = (await admin.get<{ items: { creditId?: number }[] }>(`${user}/transactions`)).body;
+  const reversal = { creditId: items.find((row) => "creditId" in row)?.creditId, amount: 100, reason };
   expect((await admin.post(`${user}/reverse-credit`, reversal, { key: newKey() })).status).toBe(200);
   const rules = await admin.put("/api/admin/rules", { shareBp: 10_000, reason });
   expect((await anyone.get("/api/rules")).body).toEqual(rules.body);

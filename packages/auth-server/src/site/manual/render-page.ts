@@ -57,7 +57,7 @@ function hideLinksThatLeave(page: string, line: ReturnType<typeof markdown.parse
   let leaves = false;
   for (const token of line) {
     if (token.type === "link_open") {
-      const target = token.attrGet("href") ?? "";
+      const target = String(token.attrGet("href") ?? "");
       leaves = !/^[a-z]+:/.test(target) && posix.join(posix.dirname(page), target).startsWith("..");
     }
     if (token.type === "link_open" || token.type === "link_close") token.hidden = leaves;

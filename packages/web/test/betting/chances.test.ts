@@ -13,5 +13,5 @@ test("the scale is close around the chances, and within 0 and 100", () => {
 });
 
 test("a bet gives up at most a twentieth of its profit, to the next hundredth", () => {
-  expect([1.91, 10.5, 1.01, 1.005].map(leastOdds)).toEqual([1.86, 10.02, 1.01, 1.005]);
+  expect([1.91, 10.5, 1.01, 1.005].map((odds) => leastOdds(odds))).toEqual([1.86, 10.02, 1.01, 1.005]);
 });

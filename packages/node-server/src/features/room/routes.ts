@@ -54,7 +54,7 @@ export function roomRoutes(app: App, services: Services): void {
       // The idempotency key names the state of the account, so concurrent requests at any nodes credit it once.
       const credit = { key: `refill-${actor}-${seq}`, userId: actor, reason: "A refill in a room" };
       // A corrected result can leave a debt.
-      const amount = minorUnits(REFILL + Math.max(0, -balance));
+      const amount = minorUnits(REFILL + Math.max(0, 0 - balance));
       const after = accepted(
         reply,
         await gateway.submit({ type: "creditCustomer", actor: SYSTEM, amount, ...credit }, deadline),

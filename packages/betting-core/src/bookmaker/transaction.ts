@@ -5,7 +5,9 @@ import type { BookEvent } from "../all-features/events.ts";
 import type { Applied } from "../all-features/outcomes.ts";
 import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
+import { areVisitsDue } from "../features/multiples/visit-queue.ts";
 import type { Entry } from "../kernel/apply/apply.ts";
+import { FINISH_SETTLEMENTS } from "../kernel/apply/expire.ts";
 import { type LogIndex, SYSTEM, trusted, type UnixMillis } from "../kernel/base/units.ts";
 
 export const TICK: Command = { type: "expire", actor: SYSTEM };
@@ -58,15 +60,15 @@ export function execute(
     if (applied.outcome.status === "rejected") return { command, applied, events };
   }
   // A library has no timer that could finish the work later.
-  while (hasUnfinishedPayouts(book)) enter(TICK);
+  while (hasUnfinishedPayouts(book, at)) enter(TICK);
   return { command, applied, events };
 }
 
-/** Whether ticks must still pay multiples, or write the ledger rows of a large settlement. */
-export function hasUnfinishedPayouts(book: Book): boolean {
-  const { settlements, multiplesIndex, freezes } = stateOf.get(book)!;
-  if (freezes.hasTask("tick")) return false;
-  return (!settlements.isEmpty && !freezes.hasTask("settlements")) || multiplesIndex.queue.length > 0;
+/** Whether a tick at that time would pay multiples, or write the ledger rows of a large settlement. */
+export function hasUnfinishedPayouts(book: Book, at: UnixMillis): boolean {
+  const state = stateOf.get(book)!;
+  if (state.freezes.hasTask("tick")) return false;
+  return FINISH_SETTLEMENTS.isDue(state, at) || areVisitsDue(state, at);
 }
 
 function startCommands(book: Book, ref: string, at: UnixMillis): Command[] {

@@ -1,7 +1,8 @@
 // @module-tag long
 // One suite for `Bookmaker` in memory, in a file, in a storage and on three Raft nodes, which take turns.
 import { runInNewContext } from "node:vm";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import { REST_MS } from "../../src/features/freezes/failing-often.ts";
 import {
   BOOK_VERSION,
   type BookChange,
@@ -9,6 +10,7 @@ import {
   openBookmaker,
   type StoredBookmaker,
 } from "../../src/index.ts";
+import { internals } from "../../src/invariants.ts";
 import { desk, NOON, ODDS } from "./desk.ts";
 import { collectWarnings, LOGS } from "./logs.ts";
 
@@ -146,6 +148,9 @@ describe.each(Object.entries(LOGS))("a book over %s", { timeout: 120_000 }, (kin
     expect((await errorOf(book.bet(bob))).code).toBe("odds_changed");
     await expect(book.bet({ ...bob, tolerance: 0.2 })).rejects.toThrow("give a new key");
     expect((await book.bet({ ...bob, tolerance: 0.2, key: "new" })).picks[0]!.odds).toBe(fresh.odds);
+
+    await book.closeBetting({ question: order.question });
+    expect((await book.bet({ ...ann, quote: fresh })).id).toBe(first.id);
   });
 
   test("keeps its version and its prices until it is upgraded", async () => {
@@ -298,4 +303,26 @@ test("the feed finishes a settlement that was saved half-way", () => {
   );
   expect(core.tickDue(core.at)).toBe(true);
   expect(book.changes({ cursor, limit: 1000 }).items).toHaveLength(601);
+});
+
+test("calls return while a server's quarantine pauses accumulators, which are paid after the pause", () => {
+  const { book, time, kickOff } = desk();
+  const picks = ["derby", "north"].map((match) => ({ match, pick: "home" }));
+  const double = book.combine({ customer: "ann", picks, stakeCents: 100 });
+  const failure = { at: kickOff(), command: "expire", actor: "system" };
+  const { core } = book;
+  internals(core).freezes.replace(
+    [2, 3, 4, 5, 6, 7].map((id) => ({ ...failure, index: id, subject: { kind: "multiple", id } }) as never),
+  );
+  // No timeout can interrupt a synchronous loop.
+  const apply = core.apply.bind(core);
+  vi.spyOn(core, "apply").mockImplementation((command, entry) => {
+    if (core.index > 100) throw new Error("The ticks never end");
+    return apply(command, entry);
+  });
+  for (const { match } of picks) book.settle({ match, score: [1, 0] });
+  const { nextCursor: cursor } = book.changes();
+  expect(book.account("ann").balanceCents).toBe(9900);
+  time.now += REST_MS;
+  expect(book.changes({ cursor }).items).toMatchObject([{ bet: double.id, amountCents: 441 }]);
 });

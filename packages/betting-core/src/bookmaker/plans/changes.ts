@@ -56,7 +56,7 @@ export function changes(before: Context, query: unknown = {}): Plan<BookChanges>
   if (limit > LIMIT_MAX) throw new RangeError(`changes: limit must be at most ${LIMIT_MAX}, not ${limit}.`);
   return {
     // The feed stops at an unfinished settlement, which a book from an older release or from a server may have.
-    commands: hasUnfinishedPayouts(before.book) ? [TICK] : [],
+    commands: hasUnfinishedPayouts(before.book, before.now) ? [TICK] : [],
     result({ book }) {
       let page = listChanges(book, positionOf(book, cursor), limit);
       while (page.items.length === 0 && page.hasMore) page = listChanges(book, page.next, limit);

@@ -13,6 +13,7 @@ const under =
     [header, ...rows, ""].join("\n");
 const plain = under("Date,Reference,Amount,Balance");
 const withIds = under("Date,Transaction ID,Description,Money in,Money out");
+const described = under("Date,Reference,Description,Amount");
 const coded = under("Day,Code,Narrative,Sum");
 const says = (words: string) => expect.stringContaining(words);
 const [USED, ASKS] = [says("used before"), says("Nobody has confirmed")];
@@ -155,6 +156,49 @@ describe("a reference that is used again", () => {
     expect((await desk.run(file("D0,@4,20.00,reverted"))).results).toEqual([says("has credited it")]);
   });
 
+  test.each([
+    "D0,@4,Returned payment,20.00",
+    "D0,@4,ACH_RETURN 17,20.00",
+    "D0,Chargeback @4,,20.00",
+    "D0,Rückgabe @4,,20.00",
+    "D0,Returned @3,,30.00",
+  ])("the row %s confirms nothing", async (row) => {
+    expect((await new BankDesk().run(described(row))).results).toEqual([says("a return")]);
+  });
+
+  test("a row that is exported twice is not offered as new money", async () => {
+    const desk = new BankDesk();
+    const row = "D0,t-1,@4,20.00,";
+    await desk.run(withIds(row));
+    const { results, differences } = await desk.run(withIds(row, row));
+    expect([results, differences[0]!.earlier]).toEqual([[says("same reference")], undefined]);
+  });
+
+  test("a placeholder is no id", async () => {
+    const desk = new BankDesk();
+    const results = async (day: number) => (await desk.run(withIds(`D${day},NOTPROVIDED,@4,20.00,`))).results;
+    expect([await results(0), await results(0), await results(7)]).toEqual([["confirmed"], [], [USED]]);
+  });
+
+  test("a second transfer under a text that looks like an id is shown, and can be credited", async () => {
+    const desk = new BankDesk();
+    const [first, second] = ["D0,bob77,@4,20.00", "D2,bob77,@4,20.00"];
+    await desk.run(described(first));
+    const { assumed } = await desk.run(described(second));
+    desk.credit((await desk.run(described(first, second))).differences[0]!);
+    const { results } = await desk.run(described(first, second));
+    expect([assumed, results, desk.balance()]).toEqual([[{ row: 2, paymentId: 4 }], [], 9_000]);
+  });
+
+  test.each([plain("D0,@4,20.00,"), withIds("D0,t-1,@4,20.00,")])(
+    "a transfer with which a person has confirmed another deposit is not doubled by file %#",
+    async (file) => {
+      const desk = new BankDesk();
+      desk.request("deposit", "bob", 2_000, "by phone");
+      expect((await desk.run(file)).results).toEqual([says("Payment 5")]);
+    },
+  );
+
   test.each([false, true])(
     "a second admin's extract credits once; entered by hand meanwhile: %s",
     async (byHand) => {
@@ -205,9 +249,10 @@ describe("an unknown layout", () => {
     ["D0,ZWROT,@4,20.00", "Nobody has confirmed"],
     ["D0,,@4,20.00", "Nobody has confirmed"],
     ["D0,FPI,Rückbuchung @4,20.00", "a return"],
-    ["D0,Chargeback,@4,20.00", "marked"],
+    ["D0,Dispute,@4,20.00", "marked"],
     ["D0,Debit,@4,20.00", "marked"],
-    ["D0,vorgemerkt,@4,20.00", "marked"],
+    ["D0,Failed,@4,20.00", "marked"],
+    ["D0,vorgemerkt,@4,20.00", "a pending row"],
     [",FPI,@4,20.00", "not booked"],
     ["D0,FPI,@4,-20.00", "went out"],
     ["D0,FPI,@4,20.01", "another amount"],

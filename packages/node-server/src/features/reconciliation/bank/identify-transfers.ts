@@ -12,7 +12,7 @@ import { inSlices } from "@quorumbook/server-kit";
 import { dayReader } from "../../club/weeks.ts";
 import { DAY_MS } from "../../profit-by-day/days.ts";
 import type { MovementRow, Read, StatementFile } from "../statement/read-statement.ts";
-import type { Transfer } from "../statement/transfer.ts";
+import { looksLikeId, type Transfer } from "../statement/transfer.ts";
 
 const DERIVED = /^([\w-]+\/-?\d+\/([pt][\da-f]{12}))\/([ib])[\da-f]{8}\/\d+$/;
 /** A deposit can be confirmed at most this long after its request. */
@@ -144,12 +144,12 @@ function byCount(
 
 function decide(book: Book, item: Item, credits: readonly PaymentView[], context: Context): MovementRow {
   const { row, transfer, derived, named, booked } = item;
-  const { isBank, isAfterRestore, taken, used } = context;
+  const { isBank, isAfterRestore, dayOf, taken, used } = context;
   if (booked !== undefined) {
     const isCertain =
       booked.reference === derived
         ? transfer.id !== "" || transfer.isDayWhole
-        : booked.reference === transfer.id;
+        : booked.reference === transfer.id && (transfer.day ?? 0) <= dayOf(booked.decidedAt!);
     const { kind } = booked;
     return {
       ...row,
@@ -170,13 +170,16 @@ function decide(book: Book, item: Item, credits: readonly PaymentView[], context
       !taken.has(credit.id) &&
       (credit.id === named?.id || (mayBe(credit, item) && !isOfAnother(book, credit, subject, row))),
   );
-  // In a file with the bank's ids, a deposit that was confirmed on its own request had an id of its own.
-  const hasOwnId = !isBank && transfer.id !== "";
-  const twin = earlier.find(({ steps }) => isBank || steps.length === 1);
+  const underId = isBank || transfer.id === "" ? undefined : book.findPayment({ reference: transfer.id });
+  // What two different rows share is a payer's text, although it looks like an id.
+  const isIdShared = underId !== undefined && taken.has(underId.id) && derived.endsWith("/1");
+  const hasOwnId = !isBank && transfer.id !== "" && !isIdShared;
+  const twin = earlier.find((credit) => isBank || !hadOwnTransfer(credit, item));
   const isChecked = row.typed === "checked";
   const isUsed =
     !hasOwnId &&
-    (book.findPayment({ reference: transfer.text }) !== undefined ||
+    (isIdShared ||
+      book.findPayment({ reference: transfer.text }) !== undefined ||
       (isChecked && (named?.state === "confirmed" || used.has(subject) || credits.some(isSameSubject))));
   const held =
     row.held ??
@@ -190,8 +193,14 @@ function decide(book: Book, item: Item, credits: readonly PaymentView[], context
     ...row,
     held,
     ...(!hasOwnId && !keepsText && { reference: derived }),
-    ...(isChecked && { earlier: likeliest.slice(0, EARLIER_MAX) }),
+    // Crediting under an id that is booked already would add nothing, so it is not offered.
+    ...(isChecked && (underId === undefined || isIdShared) && { earlier: likeliest.slice(0, EARLIER_MAX) }),
   };
+}
+
+/** Another deposit that was confirmed under a bank's id had its own transfer. The plan judges the one that the row names. */
+function hadOwnTransfer({ id, steps, reference }: PaymentView, { named }: Item): boolean {
+  return steps.length > 1 && (id === named?.id || (looksLikeId(reference!) && !DERIVED.test(reference!)));
 }
 
 /** Nobody can have used a pay reference before its deposit was requested. */

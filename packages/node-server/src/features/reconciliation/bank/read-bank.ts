@@ -19,7 +19,7 @@ import {
   type Read,
   type StatementFile,
 } from "../statement/read-statement.ts";
-import { BALANCE_TITLE, daysOf, warningIn } from "../statement/transfer.ts";
+import { BALANCE_TITLE, daysOf, NO_ID, warningIn } from "../statement/transfer.ts";
 import { directionOf, isDate, LASTING_ID, statusOf, typeOf } from "../statement/words.ts";
 import { bankColumnsOf, bankTableOf, isDecimal } from "./layout.ts";
 import { RowKinds } from "./row-kinds.ts";
@@ -153,7 +153,7 @@ function bankRowOf(
     source.cells,
     header.keys.findIndex((key) => BALANCE_TITLE.test(key)),
   );
-  const transfer = { ...dayOf(source), id: cells.reference, balance, text };
+  const transfer = { ...dayOf(source), id: cells.reference.replace(NO_ID, ""), balance, text };
   const row = {
     row: source.number,
     reference: cells.reference,

@@ -102,6 +102,9 @@ export async function readStatement(file: string, answers: Answers, read: Read):
   const changes = new Map<GridRow, number | undefined>();
   const texts = await read((book) => placesOfTexts(book, sample));
   const transferOf = transferReader(header, chosen, texts, daysOf(body, await read((book) => book.at)));
+  // A bank may put its remark in another column than the payer's text.
+  const mayWarn = (at: number): boolean =>
+    texts.has(at) || (header.known === undefined && !header.ignored.has(at));
   let [known, contradicting] = [0, 0];
   for await (const line of inSlices(lines)) {
     const { source, cells, lastingId, userId, typed, isConverted, hasTextAsReference, payment } = line;
@@ -132,8 +135,8 @@ export async function readStatement(file: string, answers: Answers, read: Read):
       continue;
     }
     const { kind, amount, status } = reading;
-    const isArrival = typed === "checked" && status === "done" && (kind ?? payment?.kind) === "deposit";
-    const held = isArrival && warningIn(Array.from(texts, (at) => cellOf(source.cells, at)));
+    const mayBeIncoming = typed === "checked" && status === "done" && (kind ?? "deposit") === "deposit";
+    const held = mayBeIncoming && warningIn(source.cells.filter((_, at) => mayWarn(at)));
     rows.push({ ...named, ...reading, ...(held && { held }) });
     if (kind !== undefined) changes.set(source, kind === "deposit" ? amount : -amount);
     const isBooked = text === "" ? payment?.reference === id : payment?.state === "confirmed";

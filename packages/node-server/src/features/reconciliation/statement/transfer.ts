@@ -22,11 +22,19 @@ export const BALANCE_TITLE = /balance|saldo|solde|kontostand/;
 
 /** These words only ever send a row to a person. No row is confirmed because it lacks them. */
 const NOT_A_DEPOSIT =
-  /\b(refund|revers[ae]|return|storn[io]|retour|pending)|r(ü|ue)ck(bu|la|za|üb|ueb)|erstatt/i;
+  /(\b|_)(refund|revers[ae]|return|charge.?back|unpaid|storn[io]|retour|pending|vorgemerkt)|r(ü|ue)ck(bu|gabe|la|za|üb|ueb)|erstatt/i;
 
 export function warningIn(cells: readonly string[]): string | undefined {
   const cell = cells.find((each) => NOT_A_DEPOSIT.test(each));
   return cell && `It may be a refund, a return or a pending row: "${cell.slice(0, 80)}".`;
+}
+
+/** What a bank writes where a transfer has no id. */
+export const NO_ID = /^(NOTPROVIDED|NONREF|N\/A|0+)$/i;
+
+/** An id has a digit and no blank. */
+export function looksLikeId(reference: string): boolean {
+  return !/^\D*$|\s/.test(reference);
 }
 
 /** A bank books a transfer at most so many days after a cashier could see it. */
@@ -49,10 +57,11 @@ export function transferReader(
     const dated = dayOf(source);
     const recurs =
       payment?.reference === reference && (dated.day ?? 0) > payment.decidedAt! / DAY_MS + BOOKING_DAYS_MAX;
-    // An id has a digit and no blank.
-    const looksTyped = mayHoldTexts && (texts.has(place) || recurs || /^\D*$|\s/.test(reference));
+    const looksTyped = mayHoldTexts && (texts.has(place) || recurs || !looksLikeId(reference));
     const isOfProgram = lastingId !== undefined && typed === undefined && !/\s/.test(reference);
-    const isText = !isOfProgram && (hasTextAsReference === true || looksTyped);
+    const isText =
+      !isOfProgram &&
+      (hasTextAsReference === true || looksTyped || (typed === "checked" && NO_ID.test(reference)));
     return {
       ...dated,
       id: isText ? "" : reference,

@@ -166,11 +166,13 @@ describe("a reference that is used again", () => {
     expect((await new BankDesk().run(described(row))).results).toEqual([says("a return")]);
   });
 
-  test("a row that is exported twice is not offered as new money", async () => {
+  test.each([
+    [withIds, "D0,t-1,@4,20.00,"],
+    [described, "D0,t-1,@4,20.00"],
+  ])("a repeated row in file %# is shown, but not offered as new money", async (file, row) => {
     const desk = new BankDesk();
-    const row = "D0,t-1,@4,20.00,";
-    await desk.run(withIds(row));
-    const { results, differences } = await desk.run(withIds(row, row));
+    await desk.run(file(row));
+    const { results, differences } = await desk.run(file(row, row));
     expect([results, differences[0]!.earlier]).toEqual([[says("same reference")], undefined]);
   });
 

@@ -192,6 +192,8 @@ function decide(book: Book, item: Item, credits: readonly PaymentView[], context
   return {
     ...row,
     held,
+    // The plan finds a repeated id only among rows of one kind, and the booked row has its payment's.
+    ...(underId && { kind: row.kind ?? underId.kind }),
     ...(!hasOwnId && !keepsText && { reference: derived }),
     // Crediting under an id that is booked already would add nothing, so it is not offered.
     ...(isChecked && (underId === undefined || isIdShared) && { earlier: likeliest.slice(0, EARLIER_MAX) }),

@@ -99,14 +99,31 @@ async function voidLateBets({ desk, output }: Context, ref: string, options: Opt
   );
 }
 
-async function reversedSpanOf(desk: Desk, { id }: Fixture, { goal, card, fell }: Options) {
+async function reversedSpanOf(
+  desk: Desk,
+  { id }: Fixture,
+  { goal, card, fell, publicReason = AT_FALSE_STATE }: Options,
+) {
   if ((goal ?? card ?? fell) !== undefined)
     throw new CommandError("--reversal takes no --goal, --card or --fell");
-  const { lateBets } = await desk.ask((commands) =>
+  const { lateBets, approvals } = await desk.ask((commands) =>
     commands.call("GET /api/admin/inbox", { query: { reversals: "true" } }),
   );
   const item = lateBets.find(({ fixtureId }) => fixtureId === id);
-  if (item === undefined) throw new CommandError("the inbox lists no bets at a false score for this match");
+  if (item === undefined) {
+    // While its void waits for a second admin, the inbox lists that request in place of the item.
+    const asked = approvals.findLast(
+      ({ state, path, body }) =>
+        state === "open" &&
+        path.startsWith(`/api/fixtures/${id}/void-bets`) &&
+        body["publicReason"] === publicReason,
+    );
+    if (asked === undefined)
+      throw new CommandError(
+        "your inbox lists no bets at a false score for this match. Only admins see them",
+      );
+    return { from: String(asked.body["from"]), until: String(asked.body["until"]), inSlices: true as const };
+  }
   if (item.reversal === undefined)
     throw new CommandError(
       "the inbox lists earlier late bets of this match. Void them or let them stand first",

@@ -29,6 +29,9 @@ const TRIES_ONCE = 6;
 /** The size of a page of the feed. */
 const BATCH_MAX = 1_000;
 
+/** Without these, a receiver would not learn that items are missing. */
+const ALWAYS_SENT = ["bookRestored", "archiveDeleted"];
+
 const HELP = `
 It prints one line of JSON for each item, and then waits for more. Sign in with an admin's key of the scope read.
 With --post, each item or batch is a request, signed as in Standard Webhooks with each secret in QUORUMBOOK_WEBHOOK_SECRET.
@@ -107,7 +110,7 @@ function readTypes(text: string, earlier: ReadonlySet<string> | undefined): Read
     if (type !== undefined) return type;
     throw new InvalidArgumentError(`There is no type "${name}". The types are ${CHANGE_TYPES.join(", ")}.`);
   });
-  return new Set([...(earlier ?? []), ...types]);
+  return new Set([...(earlier ?? ALWAYS_SENT), ...types]);
 }
 
 function readBatch(text: string): number {

@@ -3,7 +3,7 @@
 
 import { expect, onTestFinished, test } from "vitest";
 import { stateOf } from "../../src/all-features/state-of.ts";
-import { checkBook, gameId, restoreBook, unixMillis, verifyIndexes } from "../../src/index.ts";
+import { checkBook, restoreBook, unixMillis, verifyIndexes } from "../../src/index.ts";
 import { MonthBets, MonthClose } from "../../src/internal/index.ts";
 import { BetRows } from "../../src/kernel/base/columns/bet-rows.ts";
 import { FixedColumn } from "../../src/kernel/base/columns/fixed-column.ts";

@@ -27,3 +27,5 @@ export async function reload(book: Book, options: BookOptions = {}): Promise<Boo
   if (way === 3) equal(await verifyIndexes(restored), undefined);
   return restored;
 }
+
+export { stateOf };

@@ -39,7 +39,7 @@ interface State {
   readonly isPaid: boolean;
 }
 
-type Step = readonly [what: string, change: Partial<State>, violation?: string | false];
+type Step = readonly [what: string, change: Partial<State>, violation?: string | false | undefined];
 
 const DOWN: Site = { log: "", verdict: "consistent", phase: "down", claim: "none" };
 

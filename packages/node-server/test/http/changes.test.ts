@@ -158,5 +158,5 @@ it("says in a linearizable read that a result is still being paid, and holds the
   paced(node.node.services.machine.book, 10);
   await node.catchUp();
   const page = await read(consistent);
-  expect([page["items"][0].type, page["hasMore"]]).toEqual(["betSettled", false]);
+  expect([page["items"][0]?.type, page["hasMore"]]).toEqual(["betSettled", false]);
 });

@@ -12,7 +12,7 @@ import {
 } from "../../src/features/reconciliation/restore-answer.ts";
 import { OLD, RestoredDesk } from "./restored-desk.ts";
 
-const CALL = { actor: userId("admin") } as Parameters<typeof compareStatement>[1];
+const CALL = { actor: userId("admin") } as Parameters<typeof followMovement>[1];
 const UNTOUCHED = new RestoredDesk();
 
 /** A slash stands for a line break. The first row joins the statement up with the book. */

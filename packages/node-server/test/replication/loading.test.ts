@@ -1,9 +1,8 @@
 // @module-tag long
 import { freePort, newFolder, waitFor } from "@quorumbook/test-support";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { stateOf } from "../../../betting-core/src/all-features/state-of.ts";
 import { newestBook } from "../../../betting-core/test/fixtures.ts";
-import { snapshotWithImages } from "../../../betting-core/test/support/reload.ts";
+import { snapshotWithImages, stateOf } from "../../../betting-core/test/support/reload.ts";
 import { probedWhile } from "../../src/app/load-progress.ts";
 import { BettingStateMachine } from "../../src/replication/book/betting-state-machine.ts";
 import { indexesJob, mayTrustIndexes } from "../../src/replication/book/indexes-job.ts";

@@ -15,6 +15,9 @@ export interface Leadership extends LogPosition {
 /** They travel with each probe, and fit one disk block. A node that has missed more elections compares terms only. */
 export const LEADERSHIPS_MAX = 48;
 
+/** Until a cluster has begun, a member may replace its disk and lead the same term again. Both `noop`s must be equal. */
+export const FOUNDING_ID = 1;
+
 /** Returns the list with this `noop` at its end. The log must contain the entry. */
 export function withLeadership(
   earlier: readonly Leadership[],

@@ -2,7 +2,7 @@
 import { assertInvariant } from "../errors.ts";
 import type { LogIndex, NodeId, Term } from "../units.ts";
 import type { Entry, EntryList } from "./entry.ts";
-import { withLeadership } from "./leaderships.ts";
+import { FOUNDING_ID, withLeadership } from "./leaderships.ts";
 import { encodeMachineVersion, FIRST_MACHINE_VERSION } from "./machine-version-codec.ts";
 import { Progress } from "./progress.ts";
 import { below } from "./random.ts";
@@ -55,7 +55,7 @@ export function becomeLeader(state: RaftState): void {
     term: state.currentTerm,
     at: state.log.lastAt ?? state.snapshot?.at ?? (0 as Entry["at"]),
     type: "noop",
-    session: state.options.session,
+    session: state.hasBegun ? state.options.session : FOUNDING_ID,
     seq: 0,
     data: beginsLog ? encodeMachineVersion(machineVersionInitial) : new Uint8Array(0),
   };

@@ -147,3 +147,27 @@ test("a node that has missed more elections than the list holds takes a snapshot
   expect(group.core("c").commitRecord).toEqual(group.core("a").commitRecord);
   expect(group.core("c").commitRecord?.leaderships).toHaveLength(LEADERSHIPS_MAX);
 });
+
+test("a term that is used twice before the cluster has begun fences nobody", () => {
+  let folder = 1;
+  const group = new CoreGroup({
+    beginsWithAll: true,
+    optionsOf: (id) => ({ incarnation: id === "a" ? `a${folder}` : id }),
+  });
+  group.crash("c");
+  group.elect("a");
+  stop(group, "a");
+  stop(group, "b");
+  folder++;
+  group.wipe("a");
+  group.restart("c");
+  group.elect("a");
+  expect([group.terms("a"), group.terms("b")]).toEqual([[1], [1]]);
+  group.restart("b");
+  run(group);
+  commit(group, 1);
+  reelect(group, 1, "a", "b", "c");
+  run(group);
+  for (const id of ["a", "b", "c"])
+    expect([group.core(id).fork, group.commands(id).length]).toEqual([undefined, 1]);
+});

@@ -7,6 +7,7 @@ import type { AuthConfig } from "../config.ts";
 import { isUnavailable, StoreError } from "../errors.ts";
 import { SiteStanding } from "../storage/ended/site-standing.ts";
 import { type AccountGuards, ReportedGuards } from "../guards/account-guards.ts";
+import { bearerOf } from "../http/authenticate.ts";
 import type { Server } from "../http/fastify-types.ts";
 import { ProblemError } from "../http/problem.ts";
 import { guarded } from "../storage/guard.ts";
@@ -83,11 +84,12 @@ export class BookGuard {
       throw new StoreError("STORE_UNAVAILABLE", "the database has lost its accounts, so nobody can sign up");
   }
 
-  /** Every way to a token or to a change is a write, and passes here. @throws SiteEndedError, ProblemError */
+  /** Every way to a token or to a change is a write, and passes here, as does every API key. @throws SiteEndedError, ProblemError */
   async admit(request: FastifyRequest): Promise<void> {
     await this.standing.admit(request);
     const { method, routeOptions } = request;
-    if (method === "GET" || method === "HEAD" || routeOptions.url === "/api/auth/logout") return;
+    const isHarmless = method === "GET" || method === "HEAD" || routeOptions.url === "/api/auth/logout";
+    if (isHarmless && !bearerOf(request).startsWith("qbk_")) return;
     if (!(await this.rollback.isLocked())) return;
     const detail =
       "The user database was reverted, so accounts are locked until the operator has repaired it.";

@@ -45,7 +45,7 @@ export function authenticateCallers(app: Server, services: Services): void {
     const { declared } = request.routeOptions.config;
     if (declared === undefined || declared.access === "anyone") return;
     const scope = declared.access === "admin" ? declared.scope : undefined;
-    const token = BEARER.exec(request.headers.authorization ?? "")?.groups?.token ?? "";
+    const token = bearerOf(request);
     const caller =
       (scope && (await holderOfKey(services, token, scope))) ?? (await authenticate(services, token, scope));
     const detail = whyForbidden(declared, caller.user.role, services.guards);
@@ -55,6 +55,11 @@ export function authenticateCallers(app: Server, services: Services): void {
     }
     request.caller = caller;
   });
+}
+
+/** The request's access token or API key, or "" if it has none. */
+export function bearerOf({ headers }: FastifyRequest): string {
+  return BEARER.exec(headers.authorization ?? "")?.groups?.token ?? "";
 }
 
 /** The caller of a route that needs a token. */

@@ -1,5 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { storedText } from "../../../../scripts/released/releases.ts";
 import {
   BEGINNING,
   changeIdOf,
@@ -8,9 +9,16 @@ import {
   listChanges,
   type Position,
 } from "../../src/internal/index.ts";
+import { packedCursor, parseCursor } from "../../src/queries/changes/cursor-text.ts";
 import { Desk, prices } from "../contract/desk.ts";
 
 const [OLD, NEW] = ["a".repeat(16), "b".repeat(16)];
+const { paths } = JSON.parse(storedText("0.6.0", "descriptions.json.br")).node;
+/** A client that was generated from that description sends no other cursor. */
+const RELEASED_PATTERN = new RegExp(
+  paths["/api/admin/changes"].get.parameters.find(({ name }: { name: string }) => name === "cursor").schema
+    .pattern,
+);
 type Step = "bet" | "elect";
 
 /** Two of these with the same steps are the same book. */
@@ -64,7 +72,7 @@ class Site {
 function expectConvergence(lost: Site, living: Site) {
   const [read, whole] = [lost.items(), living.items().map(({ item }) => item)];
   for (const [place, { cursor }] of read.entries()) {
-    expect(cursor).toMatch(/^[\da-f]{16}(?:-\d+)+$/);
+    expect(cursor).toMatch(RELEASED_PATTERN);
     expect(lost.check(cursor).is).toBe("valid");
     const verdict = living.check(cursor);
     if (verdict.is === "invalid") expect.fail(cursor);
@@ -143,4 +151,24 @@ test("a cursor skips no rows by false counts, or by a search under another leade
   const cursor = cursorOf(site.desk.book, OLD, { ...position, searched: 99 });
   expect(site.check(cursor)).toMatchObject({ position: { searched: 99 } });
   expect(site.play(["elect"], 1).check(cursor)).toEqual({ is: "valid", position });
+});
+
+test.each([
+  [1e4, 0, 3, "123456"],
+  [1e8, 0, 2, "123456"],
+  [1e10, 500, 1, "123456"],
+  [1e12, 5e7, 1, ""],
+])("below %d rows, with %d searched, a cursor has room for %d leaderships", (rows, skipped, count, at) => {
+  const index = rows - 1;
+  const search = skipped > 0 && { searched: index + skipped };
+  const position = { index, ledger: index, audit: rows / 100 - 1, ...search };
+  const ancestry = [1, 2, 3, 4].map((each) => ({ id: `0000000${each}`, after: (each * rows) / 10 }));
+  const cursor = { bookId: OLD, position, searchedIn: search ? "654321" : "", at: "123456", ancestry };
+  expect(packedCursor(cursor)).toMatch(RELEASED_PATTERN);
+  const [oldest, ...later] = ancestry.slice(-count);
+  expect(parseCursor(packedCursor(cursor))).toEqual({
+    ...cursor,
+    at,
+    ancestry: [{ ...oldest, after: 0 }, ...later],
+  });
 });

@@ -1,8 +1,4 @@
 // A cursor names a position in the change feed, and the history in which that position holds.
-//
-// Up to version 7 it is BOOK-INDEX-LEDGER-AUDIT[-SEARCHED]. From the first leadership on, SEARCHED is always there, and
-// then come the leadership during that search, the time of the entry, and pairs of ID-AFTER for the entry's leadership and
-// its predecessors. All are decimal, because released consumers accept nothing else in their cursor files.
 
 import { stateOf } from "../../all-features/state-of.ts";
 import type { Book } from "../../book.ts";
@@ -10,10 +6,11 @@ import { comparePosition, type Leadership } from "../../features/restores/log-po
 import { Hasher, hex32 } from "../../kernel/base/hash/hasher.ts";
 import { countWhile } from "../../kernel/base/numbers/count-while.ts";
 import type { Change, Position } from "./change.ts";
+import { type Cursor, packedCursor, parseCursor, plainCursor, shortId, stampOf } from "./cursor-text.ts";
 import { isPosition } from "./list-changes.ts";
 import { afterRestore, entryAt, FROM_BEGINNING, type Resumption, resumeBefore } from "./resumption.ts";
 
-/** A consumer whose lost items span this many leaderships or more reads the whole feed again. */
+/** No cursor has room for more. A consumer whose cursor names only lost leaderships reads the whole feed again. */
 const ANCESTORS_MAX = 4;
 const hasher = new Hasher();
 
@@ -23,29 +20,18 @@ export type CursorVerdict =
   | ({ readonly is: "outdated" } & Resumption)
   | { readonly is: "invalid" };
 
-interface Cursor {
-  readonly bookId: string;
-  readonly position: Position;
-  readonly searchedIn: number;
-  /** 0 if it is unknown. */
-  readonly at: number;
-  /** Oldest first, with short ids. Empty up to version 7. */
-  readonly ancestry: readonly Leadership[];
-}
-
 /** @param at the time of the position's entry, if the caller has it */
 export function cursorOf(book: Book, bookId: string, position: Position, at?: number): string {
-  const { index, ledger, audit, searched } = position;
   const { all, firstIndex } = stateOf.get(book)!.leaderships;
-  const head = `${bookId}-${index}-${ledger}-${audit}`;
-  if (index < firstIndex) return searched === undefined ? head : `${head}-${searched}`;
-  const count = countWhile(all.length, (place) => all[place]!.after < index);
-  // A leadership that the list has dropped gets the id 0, and only the time then identifies the entry.
-  const ancestry = all
-    .slice(Math.max(0, count - ANCESTORS_MAX), count)
-    .map((each) => `${shortId(each)}-${each.after}`);
-  const search = searched === undefined ? "0-0" : `${searched}-${shortId(all.at(-1))}`;
-  return `${head}-${search}-${at ?? entryAt(book, position)?.at ?? 0}-${ancestry.join("-") || "0-0"}`;
+  if (position.index < firstIndex) return plainCursor(bookId, position);
+  const count = countWhile(all.length, (place) => all[place]!.after < position.index);
+  return packedCursor({
+    bookId,
+    position,
+    searchedIn: leaderStamp(book),
+    at: stampOf(at ?? entryAt(book, position)?.at ?? 0),
+    ancestry: all.slice(Math.max(0, count - ANCESTORS_MAX), count).map(shortened),
+  });
 }
 
 /**
@@ -62,7 +48,7 @@ export function changeIdOf(book: Book, presentId: string, change: Change): strin
 
 /** Says where a consumer goes on. It only reads, so no cursor can affect the book. */
 export function checkCursor(book: Book, presentId: string, text: string): CursorVerdict {
-  const cursor = parse(text);
+  const cursor = parseCursor(text);
   const { bookId, position, ancestry } = cursor;
   const restored = bookId === presentId ? undefined : afterRestore(book, bookId, position);
   const shared = Math.min(
@@ -76,8 +62,7 @@ export function checkCursor(book: Book, presentId: string, text: string): Cursor
   if (restored !== undefined) return { is: "outdated", ...restored };
   // The rows that were searched come after the entry, so they may be of another history. Searching again is harmless.
   const { index, ledger, audit } = position;
-  const keepsSearch =
-    ancestry.length === 0 || cursor.searchedIn === shortId(stateOf.get(book)!.leaderships.all.at(-1));
+  const keepsSearch = ancestry.length === 0 || cursor.searchedIn === leaderStamp(book);
   return { is: "valid", position: keepsSearch ? position : { index, ledger, audit } };
 }
 
@@ -91,7 +76,7 @@ function sharedIndex(
   const leadership = ancestry.at(-1)?.id;
   if (leadership === undefined)
     return restored !== undefined || (index < firstIndex && index <= book.index) ? index : -1;
-  const leaderships = all.map((each) => ({ id: String(shortId(each)), after: each.after }));
+  const leaderships = all.map(shortened);
   const comparison = comparePosition({ index: book.index, leaderships }, { leadership, index }, ancestry);
   if (comparison.is === "contained" || comparison.is === "expired") return index;
   if (!ancestry.some(({ id }) => leaderships.some((own) => own.id === id))) return -1;
@@ -102,25 +87,14 @@ function sharedIndex(
 function hasEntry(book: Book, { position, at }: Cursor): boolean {
   if (!isPosition(book, position)) return false;
   const entry = entryAt(book, position);
-  return entry === undefined || (entry.index === position.index && (at === 0 || at === entry.at));
+  if (entry === undefined) return true;
+  return entry.index === position.index && (Number(at) === 0 || stampOf(entry.at).startsWith(at));
 }
 
-function parse(text: string): Cursor {
-  const [bookId = "", ...parts] = text.split("-");
-  const [index = 0, ledger = 0, audit = 0, searched = 0, searchedIn = 0, at = 0, ...pairs] =
-    parts.map(Number);
-  const ancestry = pairs.flatMap((id, place) =>
-    place % 2 === 0 ? { id: String(id), after: pairs[place + 1] ?? 0 } : [],
-  );
-  return {
-    bookId,
-    position: { index, ledger, audit, ...(searched > 0 && { searched }) },
-    searchedIn,
-    at,
-    ancestry,
-  };
+function leaderStamp(book: Book): string {
+  return stampOf(Number(shortId(stateOf.get(book)!.leaderships.all.at(-1))));
 }
 
-function shortId(leadership: Leadership | undefined): number {
-  return Number.parseInt(leadership?.id.slice(-9) ?? "0", 16);
+function shortened(leadership: Leadership): Leadership {
+  return { id: shortId(leadership), after: leadership.after };
 }

@@ -26,7 +26,7 @@ const maybe = <Schema extends Type.TSchema>(schema: Schema, description: string)
 export const ChangesQuery = closed({
   cursor: Type.Optional(
     Type.String({
-      pattern: "^(now|[0-9a-f]{16}(-[0-9]{1,15}){3,14})$",
+      pattern: "^(now|[0-9a-f]{16}(-[0-9]{1,15}){3,4})$",
       description:
         "the nextCursor of a page, the cursor of an item, or `now`. Without one, the list begins at the book's beginning",
     }),

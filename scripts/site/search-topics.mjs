@@ -89,7 +89,7 @@ export const TOPICS = {
   "operate/separate-programs":
     "cluster status, maintenance, add, remove or replace a node, rolling restart, create an admin, renew an expired certificate, " +
     "nginx, systemd units for each server",
-  "operate/settings": "guards, require a second factor or passkeys for staff, " + "change settings, env file",
+  "operate/settings": "guards, require a second factor or passkeys for staff, change settings, env file",
   "operate/sizing":
     "sizing, hardware specs, how big a server, memory, CPU, disk space, capacity, scale, how many concurrent customers",
   "operate/troubleshooting":

@@ -138,6 +138,34 @@ rule(
   },
 );
 
+/** Bets 1 and 2 back either side at 1–0, and then the goal is taken back. */
+function cancelledGoal(): Desk {
+  const desk = inPlay([RESULT]);
+  desk.accept("setLive", firstHalf([1, 0]));
+  desk.accept("resumeGame", { gameId: 1, keepPrices: true });
+  desk.now += 1;
+  for (const outcome of [1, 3]) desk.answer("placeBet", desk.slip(1, outcome, 100));
+  desk.tick(desk.now + 5_000);
+  desk.accept("setLive", firstHalf([0, 0]));
+  return desk;
+}
+
+rule(
+  "If a goal or a red card is taken back, we may void all bets and cash-outs that were priced with it, whichever side they favour.",
+  () => {
+    const desk = cancelledGoal();
+    const { from, until } = desk.book.inbox.lateBets(unixMillis(desk.now), 9, true, true)[0]!;
+    desk.accept("voidFixtureBets", { fixtureId: 1, from, until, reason, inSlices: true });
+    expect([1, 2].map((id) => desk.bet(id).status)).toEqual(["void", "void"]);
+  },
+);
+
+rule("Until then they stand.", () => {
+  const desk = cancelledGoal();
+  finish(desk, 1, 2, 0);
+  expect([1, 2].map((id) => desk.bet(id).status)).toEqual(["won", "lost"]);
+});
+
 rule(
   "A bet on a match covers regular time with stoppage time, unless its market names another period.",
   () => {

@@ -102,7 +102,7 @@ replace(process, {
   },
   kill(pid: number, signal?: NodeJS.Signals) {
     const child = world.children.get(pid);
-    if (running().isDead || child?.process.host !== running().host || child.kill(signal) !== true)
+    if (running().isDead || child?.process.host !== running().host || !child.kill(signal))
       throw systemError("ESRCH", "kill");
   },
 });

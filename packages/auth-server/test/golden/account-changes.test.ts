@@ -49,7 +49,8 @@ test("stored changes update, delete and add rows of a released copy", async () =
   ]).toEqual([
     [{ name: "odds", ended_at: BATCH }],
     [],
-    [{ content: '"Olé ⚽"' }, { content: '"Grün-Weiß ⚽"' }],
+    // A restore sets a new baseline.
+    [{ content: expect.stringMatching(/^\d+$/) }, { content: '"Olé ⚽"' }, { content: '"Grün-Weiß ⚽"' }],
     [{ username: "Chief" }, { username: "zoe" }],
   ]);
 });

@@ -31,7 +31,7 @@ test("a released copy of the accounts is restored with each row and file", async
   for (const table of Object.keys(ACCOUNTS))
     tables[table] = (await sql`select * from ${sql.id(table)} order by 1`.execute(database.queries)).rows;
   await database.close();
-  expect(tables).toMatchObject(ACCOUNTS);
+  expect(tables).toMatchObject({ ...ACCOUNTS, site: [{ field: "baseline" }, ...ACCOUNTS.site] });
   expect(readFileSync(join(keyFolderOf(store.dataDir), "note.txt"), "utf8")).toBe("not a key\n");
 });
 
@@ -42,12 +42,12 @@ test("restored accounts hold the news, because they do not know what was sent", 
 });
 
 test("a new copy has the same lines, so that the release can restore it", async () => {
-  // A restore adds a signing key, and the head has the time of the copy.
+  // A restore adds a signing key and a baseline, and the head has the time of the copy.
   const linesOf = (copy: Buffer): string[] =>
     gunzipSync(copy)
       .toString()
       .replace(/"at":\d+/, "")
       .split("\n")
-      .filter((line) => !/^{"file":"(?!note)/.test(line));
+      .filter((line) => !/^{"file":"(?!note)|^\["baseline",/.test(line));
   expect(linesOf(await buffer(copyAccounts(store)))).toEqual(linesOf(readFileSync(GOLDEN)));
 });

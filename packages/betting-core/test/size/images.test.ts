@@ -37,7 +37,11 @@ test("a book takes commands while it is verified", async () => {
   stateOf.get(desk.book)!.isUnverified = true;
   let customers = 50;
   expect(
-    await verifyIndexes(desk.book, { pause: () => void addCustomers(desk, customers, ++customers) }),
+    await verifyIndexes(desk.book, {
+      pause: (): undefined => {
+        addCustomers(desk, customers, ++customers);
+      },
+    }),
   ).toBeUndefined();
   expect(customers).toBeGreaterThan(60);
   checkBook(desk.book);

@@ -38,7 +38,10 @@ export async function probedWhile<Log>(
 ): Promise<Log> {
   let last = { progress: progressOf(machine), at: performance.now() };
   const server = createServer(({ url }, response) => {
-    if (url !== "/healthz" && url !== "/readyz") return void response.destroy();
+    if (url !== "/healthz" && url !== "/readyz") {
+      response.destroy();
+      return;
+    }
     if (progressOf(machine) !== last.progress)
       last = { progress: progressOf(machine), at: performance.now() };
     const liveness = performance.now() - last.at < STALLED_MS ? "ok" : "stalled";

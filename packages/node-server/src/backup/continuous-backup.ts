@@ -158,7 +158,7 @@ export class ContinuousBackup {
         await shipment.sendEntries();
         // At the next start, a test copy that this cluster has not noticed yet would look like its own future.
         history?.startOver();
-        await history?.mayUpload(shipment.copy.id);
+        return await history?.mayUpload(shipment.copy.id);
       }),
       begun?.then(({ copy }) => this.#accounts?.shipment.sendChanges(() => Promise.resolve(copy), true)),
     ]);

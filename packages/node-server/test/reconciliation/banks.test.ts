@@ -290,9 +290,9 @@ describe("an unknown layout", () => {
 
   test("a column that differs for every payer is free text, also in later files", async () => {
     const desk = new BankDesk();
-    const rows = [..."abcdefgh"].map(
-      (name, at) => (desk.request("deposit", name, 100), `D0,Pan ${name},@${at + 5},1.00`),
-    );
+    const rows = "abcdefgh"
+      .split("")
+      .map((name, at) => (desk.request("deposit", name, 100), `D0,Pan ${name},@${at + 5},1.00`));
     expect((await desk.yesTo(coded(...rows.slice(1)))).incoming).toHaveLength(7);
     const yes = await desk.yesTo(coded(...rows));
     expect([yes.incoming.length, (await desk.run(coded("D0,Bob,@4,20.00"), yes)).results]).toEqual([

@@ -1,5 +1,5 @@
 // @module-tag long
-import { freePort, newFolder, waitFor } from "@quorumbook/test-support";
+import { freePort, newFolder, testFetch, waitFor } from "@quorumbook/test-support";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { newestBook } from "../../../betting-core/test/fixtures.ts";
 import { snapshotWithImages, stateOf } from "../../../betting-core/test/support/reload.ts";
@@ -34,7 +34,7 @@ test("a loading node is live while it makes progress, and frees its port afterwa
     Promise.withResolvers<string>(),
   ];
   const probed = probedWhile(opening.promise, machine, "127.0.0.1", port);
-  const get = (path: string) => fetch(`http://127.0.0.1:${port}${path}`);
+  const get = (path: string) => testFetch(`http://127.0.0.1:${port}${path}`);
   machine.loadedBytes = 5 << 20;
   const { status, headers } = await waitFor("it listens", () => get("/readyz"));
   expect([status, headers.get("book-loading")]).toEqual([503, "is loading its book (5 MiB, step 0)"]);

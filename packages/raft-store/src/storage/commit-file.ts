@@ -37,7 +37,11 @@ export class CommitFile {
     if (!(await this.#fileSystem.list(this.#directory)).includes(COMMIT_FILE_NAME)) return undefined;
     const file = await this.#fileSystem.open(this.#path, "read");
     const bytes = Buffer.alloc(2 * SLOT_BYTES);
-    await file.read(bytes, 0).finally(() => file.close());
+    try {
+      await file.read(bytes, 0);
+    } finally {
+      await file.close();
+    }
     return this.#decode(bytes.subarray(SLOT_BYTES)) ?? this.#decode(bytes.subarray(0, SLOT_BYTES));
   }
 

@@ -45,7 +45,7 @@ export interface BookSteps {
     at?: UnixMillis,
   ): Steps<MultiplesEffectView | undefined>;
   /** Does ahead of time what `exposure` and `fixtureExposure` must do for the legs on these games. */
-  prepareExposure(games: readonly GameId[]): Steps<void>;
+  prepareExposure(games: readonly GameId[]): Steps;
   /** Returns what the house wins on the multiples that end if every live score is the final one. */
   multiplesIfScoresStay(): Steps<MinorUnits>;
 }

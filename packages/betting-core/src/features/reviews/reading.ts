@@ -11,7 +11,7 @@ const ROWS_PER_STEP = 64;
 export class Reading {
   isComplete = true;
 
-  *walk<Row>(rows: Iterable<Row>, visit: (row: Row) => void): Steps<void> {
+  *walk<Row>(rows: Iterable<Row>, visit: (row: Row) => void): Steps {
     let count = 0;
     try {
       for (const row of rows) {

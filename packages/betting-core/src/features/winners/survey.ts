@@ -53,7 +53,7 @@ export function personOf({ persons }: BookState, account: number): number {
   return Math.min(...persons.accountsOf(account));
 }
 
-function* judgePicks(state: BookState, { picks, tallies }: Survey, now: number): Steps<void> {
+function* judgePicks(state: BookState, { picks, tallies }: Survey, now: number): Steps {
   const isStepFull = stepCounter(state);
   for (const [match, games] of yield* byMatch(state, picks.oldest.keys())) {
     for (const game of games) {

@@ -75,7 +75,10 @@ export class MonthBets {
         (!onlyOpen &&
           (this.row > rowBefore || (this.#singles.wanted ?? this.#multiples.wanted) !== undefined)));
     const items = yield* fillPage(state, limit, hasMore, () => {
-      if (this.#rereading !== undefined) return void this.#reread();
+      if (this.#rereading !== undefined) {
+        this.#reread();
+        return undefined;
+      }
       const posting = state.ledger.postingOf(this.row);
       const bet = posting && this.#pass(posting);
       if (this.#rereading !== undefined) return undefined;
@@ -124,8 +127,10 @@ export class MonthBets {
     const { account, at, cause, game, reference: id } = posting;
     const held = this.#heldFor(posting);
     if (held === undefined) return undefined;
-    if (cause !== CAUSE.stake && cause !== CAUSE.multipleStake)
-      return void this.#add(held, this.row, posting);
+    if (cause !== CAUSE.stake && cause !== CAUSE.multipleStake) {
+      this.#add(held, this.row, posting);
+      return undefined;
+    }
     if (id < held.floor) {
       held.floor = 0;
       this.#rereading = { row: lastRow, held, lastId: id };

@@ -79,7 +79,7 @@ export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell)
       .option(
         "--incoming <kind>",
         "this kind of row is booked money that came in; may be repeated",
-        (id, earlier: string[] = []) => [...earlier, id],
+        (id, earlier: string[] | undefined) => [...(earlier ?? []), id],
       )
       .option("--remembered", "use and update the remembered answers, as a terminal does")
       .option("--forget", "drop the remembered answers for this file's layout")

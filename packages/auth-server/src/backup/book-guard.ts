@@ -107,9 +107,12 @@ export class BookGuard {
       { schema: { hide: true, body: Report } },
       async ({ body: { customers, guards: reported, lacksLeader, accounts, ...standing } }) => {
         // The first report releases the writes that wait for it, so the comparison comes first.
-        const compared = await this.#compare(accounts, customers?.[0]).finally(() =>
-          this.standing.note(standing),
-        );
+        let compared: Awaited<ReturnType<RollbackWatch["report"]>> | undefined;
+        try {
+          compared = await this.#compare(accounts, customers?.[0]);
+        } finally {
+          await this.standing.note(standing);
+        }
         if (customers === undefined) return {};
         if (lacksLeader !== true && standing.hasEnded !== true)
           this.#livesUntil = performance.now() + LIVES_ON_MS;

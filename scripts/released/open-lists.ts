@@ -29,6 +29,7 @@ export const OPEN_LISTS: readonly OpenList[] = [
   { name: "causes in a statement", knownBy: [["welcome", "adjustment"]] },
   { name: "actions in the audit log", knownBy: [["openBook", "settleGame"]] },
   { name: "types of change", knownBy: [["accountOpened", "betPlaced"]] },
+  { name: "lines of a month's close", knownBy: [["writeOffs", "credits"]] },
   { name: "types of market", knownBy: [["1x2", "outright"]] },
   { name: "periods", knownBy: [["firstHalf", "withOvertime"]] },
   { name: "sports", knownBy: [["football", "tennis"]] },

@@ -7,7 +7,7 @@ import { CodecError } from "./kernel/base/errors.ts";
 import { withPauses } from "./kernel/base/steps.ts";
 import { rehash, wholeHex } from "./kernel/snapshot/book-digest.ts";
 import { saveImages } from "./kernel/snapshot/book-image.ts";
-import { type LoadOptions, readSnapshot } from "./kernel/snapshot/decode-snapshot.ts";
+import { type RestoreOptions, readSnapshot } from "./kernel/snapshot/decode-snapshot.ts";
 import { freezeBook } from "./kernel/snapshot/encode-snapshot.ts";
 
 /**
@@ -18,7 +18,7 @@ import { freezeBook } from "./kernel/snapshot/encode-snapshot.ts";
  */
 export async function verifyIndexes(
   book: Book,
-  options: Pick<LoadOptions, "pause"> = {},
+  options: Pick<RestoreOptions, "pause"> = {},
 ): Promise<string | undefined> {
   const live = stateOf.get(book);
   if (live === undefined) throw wrong("The book", "one from restoreBook", book);

@@ -67,6 +67,7 @@ export const SHARED_SHAPES = {
   PickedGame: "GetFixturePicksAnswer.items.game",
   BulletinStanding: "GetAdminBulletinAnswer.ended.winners",
   BulletinMatch: "GetAdminBulletinAnswer.overdue",
+  RankedGuest: "GetRoomAnswer.leaderboard",
 
   PointsGame: "GetRoundAnswer.game",
   PointsRound: "GetPointsRoundsAnswer.items",

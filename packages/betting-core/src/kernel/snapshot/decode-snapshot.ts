@@ -24,7 +24,7 @@ import { version9Tables } from "./version-9-tables.ts";
 const TEXT_MAX = 0x7fff_ffff;
 
 /** How a snapshot is loaded. */
-export interface LoadOptions {
+export interface RestoreOptions {
   /** Called every few milliseconds of work, and awaited. Use it to yield to the event loop. */
   readonly pause?: () => Promise<void> | undefined;
   /**
@@ -34,7 +34,7 @@ export interface LoadOptions {
   readonly trustIndexes?: boolean;
 }
 
-interface ReadOptions extends LoadOptions {
+interface ReadOptions extends RestoreOptions {
   /** Changes the text of the header and of each row. The digest then differs, and is not compared. */
   readonly rewrite?: (section: number, text: string) => string;
   /** The images of a live book. The state shares their pages, and lacks the index of keys, so it can only be read. */

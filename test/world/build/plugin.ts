@@ -10,6 +10,12 @@ const REWRITES: readonly (readonly [RegExp, RegExp, string])[] = [
   [/\/main\.ts$/, /^([^]* from "[^"]+";)([^]*)$/, "$1 export async function simulatedMain() {$2}"],
   // For the same reason, an entry point would find the nodes of other machines in this map.
   [/\/local-sockets\.ts$/, /(?<=const localSockets = ).*/, "{ get() {}, set() {}, delete() {} };"],
+  // One node's reads would count as the progress of all others.
+  [
+    /\/storage-activity\.ts$/,
+    /(?<=const storageActivity\b[^=]*= )\{[^}]*\}/,
+    'simulated.own("storageActivity", () => ($&))',
+  ],
   // A killed process would hold up the long reads of all others.
   [/\/http\/in-steps\.ts$/, /\(lastTurn = lastTurn\.then.*\);/, "setImmediate();"],
   [

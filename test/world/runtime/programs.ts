@@ -56,7 +56,16 @@ Reflect.set(globalThis, "simulated", {
       if (!running().own.has(name)) running().own.set(name, make());
       return running().own.get(name) as object;
     };
-    return new Proxy({}, { get: (_, method: string) => functionOf(own(), method).bind(own()) });
+    return new Proxy(
+      {},
+      {
+        get(_, field: string): unknown {
+          const value: unknown = Reflect.get(own(), field);
+          return typeof value === "function" ? functionOf(own(), field).bind(own()) : value;
+        },
+        set: (_, field, value) => Reflect.set(own(), field, value),
+      },
+    );
   },
   planted(name: string) {
     if (!world.options.plants.has(name)) return false;

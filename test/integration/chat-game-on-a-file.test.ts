@@ -1,3 +1,4 @@
+// @module-tag slow
 // Kills the chat's game at random moments. As a chat would, the test then sends again what got no reply.
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The example that keeps its book in PostgreSQL, while it and its database are killed.
 import { execFileSync } from "node:child_process";
 import { chmodSync, chownSync, mkdirSync } from "node:fs";

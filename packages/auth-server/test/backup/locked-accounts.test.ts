@@ -15,7 +15,11 @@ test("an API key reads nothing while the database lacks a revocation", async () 
     QUORUMBOOK_AUTH_DATA: dataDir,
     QUORUMBOOK_ADMIN: `chief:${password}`,
   });
-  const server = await createAuthServer({ config, logger: false });
+  const server = await createAuthServer({
+    config,
+    logger: false,
+    onFatal: (error) => expect.unreachable(error.message),
+  });
   onTestFinished(() => server.close());
   const post = async (url: string, payload: object) =>
     (await server.app.inject({ method: "POST", url, payload })).json();

@@ -225,7 +225,8 @@ describe.each(Object.entries(LOGS))("a book over %s", { timeout: 120_000 }, (kin
     await advised(() => book.combine({ ...ann, picks, stakeCents: 1000 }), "fundMultiples", { amount: 1e7 });
   });
 
-  test.skipIf(kind === "memory")(
+  // A book in memory is never opened again.
+  test.each(kind === "memory" ? [] : [kind])(
     "reports the options that it ignores, with the calls that apply them",
     async () => {
       const [open, warnings] = [await newLog(), collectWarnings()];

@@ -3,16 +3,28 @@
 /** The options of `RaftStore.open` that the book supplies. Spread them next to your own. */
 export interface BookMachineOptions {
   readonly machine: {
+    /** Applies a committed entry to the book. */
     apply(entry: { readonly at: number; readonly command: unknown }): unknown;
+    /** Freezes the book, which may then go on changing. */
     snapshot(): {
+      /** Yields the frozen book in chunks. */
       encode(): AsyncIterable<Uint8Array>;
+      /** Rejects unless these chunks can be restored. */
       verify(chunks: AsyncIterable<Uint8Array>): Promise<void>;
     };
+    /** Replaces the book with a snapshot. */
     restore(chunks: AsyncIterable<Uint8Array>): Promise<void>;
+    /** Equal books have equal digests. */
     digest(): string;
   };
-  readonly codec: { encode(command: unknown): Uint8Array; decode(bytes: Uint8Array): unknown };
+  readonly codec: {
+    /** Turns a command into the bytes of a log entry. */
+    encode(command: unknown): Uint8Array;
+    /** The reverse of `encode`. */
+    decode(bytes: Uint8Array): unknown;
+  };
   readonly machineVersions: { readonly min: number; readonly max: number; readonly initial: number };
+  /** Milliseconds since 1970, for the entries that this node orders. */
   readonly wallClock: () => number;
 }
 
@@ -23,11 +35,18 @@ export interface ReplicatedLog {
     command: unknown,
     submitter: { applied(where: unknown, result: unknown): void; failed(error: Error): void },
   ): void;
+  /** Resolves once this node has applied all that was committed before the call. */
   readBarrier(): Promise<unknown>;
+  /** Rejects unless every member supports this version. */
   raiseMachineVersion(version: number): Promise<unknown>;
+  /** Stores a snapshot, so that the log can be compacted. */
   takeSnapshot(): Promise<unknown>;
+  /** Has the version that the members have agreed on. */
   status(): { readonly machineVersion: number };
+  /** The log's time, in milliseconds since 1970. */
   now(): number;
+  /** Calls the handler when the node is ready, or has failed for good. */
   once(type: "ready" | "fatal", handler: (event: unknown) => void): unknown;
+  /** Stops this node. With `transfer`, a leader hands over first. */
   close(options: { readonly transfer: boolean }): Promise<void>;
 }

@@ -60,7 +60,10 @@ describe("a system with other settings", () => {
     const none = await world.anyone.get<Problem>("/api/balance");
     const old = await person.http.get<Problem>("/api/balance");
     expectRefusal(old, 401, "unauthenticated");
-    expect(without(old.body, "instance")).toEqual(without(none.body, "instance"));
+    expect(without(old.body, "instance")).toEqual({
+      ...without(none.body, "instance"),
+      detail: expect.stringContaining("has expired"),
+    });
     expectRefusal(await person.http.get("/api/auth/me"), 401, "unauthenticated");
     await socket.next("authExpired");
 

@@ -8,7 +8,7 @@ groups:
         for: 15s
         labels: { severity: page }
         annotations:
-          summary: No game node leads; bets are refused with no_leader.
+          summary: The cluster has no leader; bets are refused with no_leader.
           description: An election takes less than a second. Check that a majority of the nodes runs and is connected.
 
       - alert: QuorumbookNodeDown
@@ -17,7 +17,7 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: '{{ or $labels.instance "A game node" }} does not answer. In a cluster of three, one more failure stops all bets.'
+          summary: '{{ or $labels.instance "A game node" }} does not respond. In a cluster of three, one more failure stops all bets.'
 
       - alert: QuorumbookMemberSilent
         expr: quorumbook_raft_member_reachable == 0 and ignoring (member) quorumbook_raft_leader == 1
@@ -37,14 +37,14 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: No auth-server answers. The page is gone, nobody logs in, and all tokens soon end.
+          summary: No auth-server responds. Nobody can log in, and all tokens will soon expire.
 
       - alert: QuorumbookAuthServerFails
         expr: sum(rate(quorumbook_auth_request_seconds_count{status=~"5.."}[2m])) > 0
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: auth-server has answered with errors for five minutes. Check its database.
+          summary: auth-server has responded with errors for five minutes. Check its database.
 
       - alert: QuorumbookNodeNotReady
         expr: quorumbook_ready == 0
@@ -71,7 +71,7 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: Many writes end with outcome_unknown and must be repeated.
+          summary: Many writes fail with outcome_unknown and must be retried.
 
       - alert: QuorumbookDiskSlow
         expr: histogram_quantile(0.99, sum by (le, instance) (rate(quorumbook_raft_persist_seconds_bucket[5m]))) > 0.25
@@ -133,7 +133,7 @@ groups:
         expr: min(quorumbook_log_time_ahead_seconds) > 60
         labels: { severity: page }
         annotations:
-          summary: "The book's time is {{ $value }} s ahead of the clocks. Games and breaks end early."
+          summary: "The book's time is {{ $value }} s ahead of the clocks. Games and exclusions end early."
 
       - alert: QuorumbookClockWrong
         expr: abs(quorumbook_clock_offset_seconds) > 1

@@ -305,7 +305,7 @@ test.each([
     78,
     /at least 24 bytes/,
   ],
-  [["--cursor-file", "no/such/folder"], {}, 78, /cannot keep the place/],
+  [["--cursor-file", "no/such/folder"], {}, 78, /cannot save the cursor/],
   [["--cursor-file", "notes.txt"], {}, 65, /has no cursor/],
   [["--from", "yesterday"], {}, 2, /Must be now, or the cursor/],
 ])("the command refuses %j before it asks anybody", async (words, env, code, message) => {

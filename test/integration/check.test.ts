@@ -98,7 +98,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
     await checkSays(code, ...texts);
   };
 
-  await checkSays(0, /No alarm can reach an admin, because none has a confirmed/);
+  await checkSays(0, /No alert can reach an admin, because none has a confirmed/);
   accounts.exec("update users set email = 'chief@example.org' where username = 'chief'");
   await checkSays(0, /^All is well/m);
   const ann = new QuorumbookClient({ url: system.origin });
@@ -134,7 +134,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   await takesBets();
 
   await system.control.act("kill", "node3");
-  await isTold(1, /members: node3 does not answer/);
+  await isTold(1, /members: node3 does not respond/);
   await system.control.act("restart", "node3");
 
   setMachine({ freeMiB: 500 });
@@ -154,7 +154,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
     /disk: The disk of node1, node2, node3 has 500 MiB free/,
     /feeds: The feed league fails: the source answers 429/,
     /keys: The key "ticker" ends/,
-    /certificate: The certificate of 127.0.0.1:\d+ ends/,
+    /certificate: The certificate of 127.0.0.1:\d+ expires/,
     /backup: The continuous backup fails/,
   );
 

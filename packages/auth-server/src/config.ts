@@ -289,7 +289,7 @@ function readDatabaseUrl(value: string): URL | undefined {
   if (url === null || url.protocol !== "mysql:" || url.hostname === "" || url.pathname.length < 2) {
     throw new ConfigError(
       "DATABASE_URL",
-      "is not of the form mysql://user:password@host:port/database. Percent-encode signs in the password, such as %23 for #",
+      "is not of the form mysql://user:password@host:port/database. Percent-encode special characters in the password, such as %23 for #",
     );
   }
   if ([url.username, url.password, url.pathname].some(hasStrayPercent)) throw strayPercent("DATABASE_URL");

@@ -36,7 +36,7 @@ export async function createAdmin(
   const passwordHash = await hasher.hash(password);
   if (config.databaseUrl === undefined && !existsSync(sqliteFileOf(config.dataDir))) {
     warn(
-      `Creating a new account store in ${resolve(config.dataDir)}. If auth-server already has one, check QUORUMBOOK_AUTH_DATA and DATABASE_URL.`,
+      `Creating a new user database in ${resolve(config.dataDir)}. If auth-server already has one, check QUORUMBOOK_AUTH_DATA and DATABASE_URL.`,
     );
   }
   const database = await openDatabase(config);

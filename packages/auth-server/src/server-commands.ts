@@ -48,7 +48,7 @@ export async function makeKey(
   const at = wallClock();
   const expiresAt = keyExpiry(until, at);
   if (expiresAt === undefined)
-    throw new CommandError("the key must end in the future, and at most two years away");
+    throw new CommandError("the key must expire in the future, and at most two years away");
   if (!/^\P{Cc}{1,64}$/u.test(name))
     throw new CommandError("the key's name must have 1 to 64 printable characters");
   return await withUser(config, admin, async (database, user) => {

@@ -92,7 +92,7 @@ function readMail(env: Environment): MailSettings | undefined {
   if (url === null || !/^smtps?:$/.test(url.protocol) || url.hostname === "") {
     throw new ConfigError(
       "QUORUMBOOK_SMTP_URL",
-      "is not of the form smtp://user:password@host:port. Percent-encode signs in the password, such as %23 for #",
+      "is not of the form smtp://user:password@host:port. Percent-encode special characters in the password, such as %23 for #",
     );
   }
   // The mailer sends a part that it cannot decode as it stands. That is what was typed, unless the parser has encoded a sign.

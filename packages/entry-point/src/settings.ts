@@ -79,7 +79,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_GATEWAY_SILENT_MS",
     "150",
-    "when a node is silent for so long, another node is asked too; raise it for distant nodes",
+    "when a node has not responded for this long, another node is asked too; raise it for distant nodes",
   ],
   [
     "QUORUMBOOK_GATEWAY_PLAIN",

@@ -21,7 +21,7 @@ async function main(): Promise<void> {
   const { printReceiptKey, nameDamage } = new Command("game-node")
     .description("A node of Quorumbook: the replicated book behind REST and WebSocket.")
     .option("--print-receipt-key", "print the private key of receipts, for QUORUMBOOK_RECEIPT_KEY, and exit")
-    .addOption(new Option("--name-damage", "for `start`: exit with 65, not 70, for damaged files").hideHelp())
+    .addOption(new Option("--name-damage", "for `start`: exit with 65, not 70, for corrupt files").hideHelp())
     .addHelpText("after", `\nEnvironment:\n${variablesHelp(VARIABLES)}`)
     .parse()
     .opts<{ printReceiptKey?: true; nameDamage?: true }>();

@@ -50,7 +50,7 @@ export function createMetrics(measured: Measured): Metrics {
   const registers = [registry];
   const requests = new TimeHistogram({
     name: "quorumbook_http_request_seconds",
-    help: "Time to answer a REST request",
+    help: "Latency of REST requests",
     labelNames: ["method", "route", "status"],
     buckets: SECONDS,
     registers,
@@ -124,7 +124,7 @@ function addGauges(registry: Registry, measured: Measured): void {
   );
   gauge(
     "quorumbook_archive_missing_files",
-    "Segments without a sound file on this node",
+    "Segments without an intact file on this node",
     () => archivist?.missing.length ?? 0,
   );
   gauge(
@@ -151,7 +151,11 @@ function addGauges(registry: Registry, measured: Measured): void {
     gauge(`quorumbook_book_${name}`, help, () => (machine.opened ? machine.book.totals()[field] : 0));
   total("exposure", "Worst case of all unsettled games, minor units", "exposure");
   total("house", "The house's money outside escrow, minor units", "house");
-  total("escrow", "Stakes and margins of unsettled games, and the fund of multiples, minor units", "escrow");
+  total(
+    "escrow",
+    "Stakes and margins of unsettled games, and the fund of accumulators, minor units",
+    "escrow",
+  );
   total("open_games", "Games that are neither settled nor voided", "openGames");
   gauge("quorumbook_book_unwritten_bets", "Settled bets whose ledger rows are still to be written", () =>
     unwrittenBets(machine.book),
@@ -189,7 +193,7 @@ function watchLog(registry: Registry, { log }: Measured): void {
   });
   const persist = new Histogram({
     name: "quorumbook_raft_persist_seconds",
-    help: "Time from the order to write to the end of fsync",
+    help: "Latency of a log write, including fsync",
     buckets: SECONDS,
     registers,
   });

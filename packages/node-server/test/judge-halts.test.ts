@@ -54,7 +54,7 @@ test("while no node that has applied the entry is known, the log decides what ch
 test("a node that has set the entry aside has not applied it, so no release is advised", () => {
   const nodes = [halted("a"), passed("b", "2")];
   for (const text of [said(nodes, undefined, [7]), said(nodes, { index: 7 })]) {
-    expect(text).toContain("look again in a moment");
+    expect(text).toContain("check again in a moment");
     expect(text).not.toMatch(/Install|has applied/);
   }
 });

@@ -46,7 +46,7 @@ export class Caller {
     const { ok, status, headers } = response;
     const { origin } = new URL(response.url || url);
     const answer: unknown = await response.json().catch((cause: unknown) => {
-      if (ok) throw new CallError(`${origin} gave no usable answer: ${reasonOf(cause)}`, { cause });
+      if (ok) throw new CallError(`${origin} gave no usable response: ${reasonOf(cause)}`, { cause });
     });
     if (ok) return { answer, headers };
     const detail = answer instanceof Object && "detail" in answer ? `: ${reasonOf(answer.detail)}` : "";

@@ -30,5 +30,5 @@ export async function* checkEncrypted(
   const payload = last === null ? 0 : bytes - last.index - last[0].length - NONCE_BYTES;
   const lastChunk = ((payload - 1) % CHUNK_BYTES) + 1;
   if (lastChunk <= TAG_BYTES)
-    throw new Error(`${what} came as ${bytes} bytes that are no whole encrypted file`);
+    throw new Error(`${what} came as ${bytes} bytes that are not a complete encrypted file`);
 }

@@ -24,7 +24,7 @@ export function judgeDisk(owner: string, freeBytes: number | null): Item[] {
     itemOf(
       "disk-full",
       text,
-      "Make room on the disk of the book's data folder, or enlarge it. Delete no file of the book.",
+      "Free some space on the disk of the book's data folder, or enlarge it. Do not delete any file of the book.",
       owner,
     ),
   ];
@@ -43,7 +43,7 @@ export function judgeCertificate(
   remedy: string,
 ): Item[] {
   if (until - now > Math.min(NOTICE_MS, (until - from) / 6)) return [];
-  const text = `The certificate of ${name} ${until > now ? "ends" : "has ended"} at ${minuteOf(until)}.`;
+  const text = `The certificate of ${name} ${until > now ? "expires" : "expired"} at ${minuteOf(until)}.`;
   return [itemOf("certificate-ends", text, remedy, `${name} ${until > now ? "ends" : "has ended"}`)];
 }
 

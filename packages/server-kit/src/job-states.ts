@@ -7,7 +7,7 @@ import { Item, itemOf } from "./list/item.ts";
 const PATIENCE_MS = 60_000;
 
 /** The reason of a job whose run has outlasted its limit. */
-export const HANGS = "the work has begun, but does not end";
+export const HANGS = "the job has started, but hangs";
 
 export const JobStates = Type.Array(
   Type.Object({
@@ -36,8 +36,8 @@ export function judgeJobs(states: readonly JobState[]): Item[] {
     const text = `${server} has been unable to ${purposes} for ${span}: ${reason}`;
     const remedy =
       reason === HANGS
-        ? "Check the disk and the services that it may wait for. If they answer, restart that server."
-        : "Remove the cause. It keeps trying by itself.";
+        ? "Check the disk and the services that it may wait for. If they respond, restart that server."
+        : "Remove the cause. It retries automatically.";
     return { ...itemOf("job-fails", text, remedy), subject, id: `${subject}: ${name} fails` };
   });
 }

@@ -78,6 +78,6 @@ export function limitedLookup(lookup: Lookup, threads: () => number): Lookup {
 }
 
 function silence(hostname: string): Answer {
-  const error = new Error(`getaddrinfo EAI_AGAIN ${hostname}: the name server does not answer`);
+  const error = new Error(`getaddrinfo EAI_AGAIN ${hostname}: the name server does not respond`);
   return [Object.assign(error, { code: "EAI_AGAIN", syscall: "getaddrinfo", hostname })];
 }

@@ -37,7 +37,7 @@ it("fails when its time is over, and sends the next call elsewhere", async () =>
 
 it.each([
   [["down"], undefined, /no answer: fetch failed: ECONNREFUSED$/],
-  [["page"], undefined, /no usable answer/],
+  [["page"], undefined, /no usable response/],
   [["down", "busy"], 503, /answered 503: Not now/],
   [["refusing", "well"], 409, /answered 409/],
 ])("says why a call to %j has failed", async (names, status, message) => {

@@ -96,7 +96,7 @@ it.each([
   expect(jobs.findings()).toEqual([]);
   await pass(1);
   expect(jobs.findings()).toMatchObject([
-    { text: `The node has been unable to sweep for ${span}: the work has begun, but does not end` },
+    { text: `The node has been unable to sweep for ${span}: the job has started, but hangs` },
   ]);
   expect([warnings.length, run.mock.calls.length]).toEqual([1, 1]);
   slow.resolve();

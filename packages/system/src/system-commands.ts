@@ -36,7 +36,7 @@ export const systemCommands: readonly SystemCommand[] = [
   {
     name: "init",
     usage: "[--help]",
-    description: "set up a book for a club or an operator, by a few questions",
+    description: "set up a book for a club or an operator interactively",
     run: async (words) => {
       const { initCommand } = await import("./init/init-command.ts");
       const init = (argv: readonly string[], env: NodeJS.ProcessEnv = process.env) =>
@@ -62,7 +62,7 @@ export const systemCommands: readonly SystemCommand[] = [
   {
     name: "join",
     usage: "[--replace NAME] [--address ADDRESS]",
-    description: "make this machine a member of a cluster, by a token on standard input",
+    description: "make this machine a member of a cluster, using a token on standard input",
     run: async (words) => {
       const { joinCommand } = await import("./cluster-machine/join/join-command.ts");
       return joinCommand(words, process.env, { input: process.stdin, write: toOutput });

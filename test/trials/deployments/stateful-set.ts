@@ -145,7 +145,7 @@ class Pod {
 
   /** Returns once the pod has looked for its cluster, and found none. */
   async startWithoutBook(): Promise<void> {
-    const words = "no member answers";
+    const words = "no member responds";
     const times = this.#site.output(this.host).split(words).length;
     await this.start();
     await expectOutput(this.#site, this.host, words, times);

@@ -21,7 +21,7 @@ const lostStore: Case = {
 };
 
 const fullStore: Case = {
-  says: /has room/,
+  says: /has free space/,
   async cause({ first, store }) {
     await first.must("keys create Ticker --scope read");
     await pass(STORED_WITHIN_SECONDS);
@@ -75,7 +75,7 @@ export const BACKUP_CASES = {
   "another-store": oneMachineHas(() => new Store().url),
   "backup-partial": oneMachineHas(() => ""),
   "backup-unchecked": {
-    says: /make sure that the store answers/,
+    says: /make sure that the backup storage responds/,
     cause(site) {
       site.startBetting();
       return spoil("store", site.store.volume, "hangs");

@@ -30,7 +30,10 @@ const noMajority: Case = {
   },
 };
 
-const fullDisk: Case = { says: /Make room/, cause: ({ first }) => spoil(first.name, first.disk, "is full") };
+const fullDisk: Case = {
+  says: /Free some space/,
+  cause: ({ first }) => spoil(first.name, first.disk, "is full"),
+};
 
 /** A database that hangs must not be taken for a dead auth-server. */
 const hangingDatabase: Case = {

@@ -18,7 +18,7 @@ const OF_THE_STORE = /store|backup|folder|majority|fire/;
 
 /** An item that matches the first pattern needs a trouble that matches the second. */
 const CAUSES: readonly (readonly [RegExp, RegExp])[] = [
-  [/^(?:store-gone|another-store|no-sign-of-life) |Repair the store/, OF_THE_STORE],
+  [/^(?:store-gone|another-store|no-sign-of-life) |Repair the backup storage/, OF_THE_STORE],
   [/^disk-(?:full|fails) /, /disk/],
   [/^no-database /, /database|link|setting|disk|pause/],
 ];

@@ -10,7 +10,7 @@ import { ask } from "./visits.ts";
 /** The advice that the operator understands, and what they then do. */
 const ADVICE: readonly (readonly [RegExp, (site: Site) => unknown])[] = [
   [/and start it\.|Start the system/, ({ machines }) => machines.map((one) => one.isRunning || one.boot())],
-  [/auth-server does not answer.*\n.*start it/, restartAccounts],
+  [/auth-server does not respond.*\n.*start it/, restartAccounts],
   [/confirm-clock/, ({ first }) => first.run("confirm-clock --yes")],
   [/quorumbook set-aside/, setAside],
   [/Install (?:the )?release/, restartHalted],

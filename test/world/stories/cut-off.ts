@@ -9,7 +9,7 @@ import { Site } from "../site/site.ts";
 import { mainStory, story } from "../story.ts";
 import { pass, within } from "../wait.ts";
 
-const DRASTIC = /recover|rotate-keys|nobody can bet|Repair the store/;
+const DRASTIC = /recover|rotate-keys|nobody can bet|Repair the backup storage/;
 
 mainStory("a machine that is cut off says so, keeps its own faults, and is not recovered", async () => {
   const site = await Site.open();
@@ -36,7 +36,7 @@ mainStory("a machine that is cut off says so, keeps its own faults, and is not r
   await third.refuses(
     recoverCommand(third),
     1,
-    /the book lives.*first close the backup's store.*--ignore-signs-of-life/s,
+    /the cluster is still running.*first revoke their access to the backup storage.*--ignore-signs-of-life/s,
   );
   mend();
   await third.start();

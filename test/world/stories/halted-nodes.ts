@@ -45,7 +45,7 @@ mainStory("two halted nodes keep their votes through a power cut, and every mach
     await within(10, "check gives its advice", async () =>
       assert.match((await machine.run("check")).output, advice),
     );
-  assert.match((await sound.run("set-aside")).output, /cannot be set aside/);
+  assert.match((await sound.run("set-aside")).output, /cannot be quarantined/);
   await site.audit();
   mend();
   await settle(site);

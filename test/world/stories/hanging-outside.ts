@@ -81,7 +81,7 @@ story(
     const site = await Site.open({ machines: 1 });
     site.database.refusesWrites = true;
     assert.equal(await site.ann.bet(), "accepted");
-    await site.first.refuses("check", 1, /takes no writes/);
+    await site.first.refuses("check", 1, /rejects writes/);
     site.database.refusesWrites = false;
     await settle(site);
   },

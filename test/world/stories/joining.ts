@@ -44,7 +44,7 @@ mainStory("a stopped book becomes a cluster, whose token works once, unchanged a
   }
   const { tokenIn, tokenText } = product();
   const input = await first.must("join-token");
-  await expectNothing(tokenText(printedLongAgo), /the token ended at/);
+  await expectNothing(tokenText(printedLongAgo), /the token expired at/);
   await expectNothing(
     tokenText({ ...(tokenIn(input) as typeof printedLongAgo), secret: "A".repeat(43) }),
     /does not know the token/,

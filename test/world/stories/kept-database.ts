@@ -16,7 +16,7 @@ mainStory(
     await early.must(`restore ${site.store.url} --key backup.key --no-start`);
     assert.match(
       (await early.run("start")).output,
-      /sealed with a secret of the old book, and book \w+ lives/,
+      /encrypted with a secret of the old book, and book \w+ is still running/,
     );
     await expectService(site);
     await pass(5);

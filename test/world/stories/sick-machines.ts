@@ -131,7 +131,7 @@ story("a start on a full disk waits for room", async () => {
   await first.stop();
   first.disk.state = "is full";
   first.boot();
-  await first.says(/is full\. Make room/, 5);
+  await first.says(/is full\. Free some space/, 5);
   first.disk.state = "works";
   await expectService(site, SERVED_WITHIN_SECONDS);
 });

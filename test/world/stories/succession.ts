@@ -44,7 +44,7 @@ mainStory(
     while ((await site.ann.bet()) !== "book_ended") await pass(0.5);
     await replacing;
     assert.doesNotMatch(next.server!.output, /may be lost/);
-    await old.refuses("status", 1, /This book ended/);
+    await old.refuses("status", 1, /This book was fenced/);
     await within(20, "the store has the new book and its accounts", async () => {
       const all = await books();
       const [ended, living] = [all.find(({ endedAt }) => endedAt), all.find(({ endedAt }) => !endedAt)];

@@ -22,7 +22,7 @@ export function mailJudge(outbox: Pick<Outbox, "verify">, clock: Clock): () => P
     }
     await trial;
     if (failure === undefined) return [];
-    const text = `No mail can leave, so no alarm reaches an admin: ${failure}`;
+    const text = `No mail can be sent, so no alert reaches an admin: ${failure}`;
     const remedy =
       "Repair the mail server, or correct its address with quorumbook settings set SMTP_URL. It is tried again after a minute.";
     return [itemOf("mail-fails", text, remedy)];
@@ -46,5 +46,5 @@ export async function judgeAudience({ outbox, readBook, recovery }: Services): P
 }
 
 function noAlarm(cause: string, remedy: string): Item[] {
-  return [itemOf("no-alarm", `No alarm can reach an admin, because ${cause}.`, remedy)];
+  return [itemOf("no-alarm", `No alert can reach an admin, because ${cause}.`, remedy)];
 }

@@ -34,8 +34,8 @@ interface Stored {
 
 const NO_DATABASE = itemOf(
   "no-database",
-  "The database of the accounts does not answer, or takes no writes. Nobody can log in.",
-  "Start the database that DATABASE_URL names, and make sure that it has room and can be reached. The book then resumes automatically. For the exact error, see quorumbook logs auth.",
+  "The user database does not respond, or rejects writes. Nobody can log in.",
+  "Start the database that DATABASE_URL names, and make sure that it has free space and can be reached. The book then resumes automatically. For the exact error, see quorumbook logs auth.",
 );
 
 const UNREAD: Stored = { items: [NO_DATABASE, ACCOUNTS_UNCHECKED] };

@@ -84,7 +84,7 @@ async function waitUntilPast(at: number, now: number): Promise<void> {
     throw new ProblemError({
       code: "overloaded",
       detail:
-        "By the clock of the accounts, that time has not come yet. Check your machines' clocks, and try again.",
+        "By auth-server's clock, that time has not come yet. Check your machines' clocks, and try again.",
       retryAfter: 2,
     });
   if (leftMs > 0) await wait(leftMs);

@@ -50,7 +50,7 @@ export async function lackingAccounts(
   const difference = compareAccounts(ended, await withDatabase(store, rowsOf));
   if (difference === undefined)
     throw new CommandError(
-      "the accounts of this site have nothing in common with those of the ended one. Check QUORUMBOOK_AUTH_DATA and DATABASE_URL",
+      "the accounts of this site have nothing in common with those of the fenced one. Check QUORUMBOOK_AUTH_DATA and DATABASE_URL",
     );
   return difference;
 }

@@ -37,7 +37,7 @@ export function createMetrics(hashing: WorkQueue, keys: KeyRepository): Metrics 
     text,
     requests: new Histogram({
       name: "quorumbook_auth_request_seconds",
-      help: "Time to answer a request, by route.",
+      help: "Request latency, by route.",
       labelNames: ["method", "route", "status"],
       buckets: [0.001, 0.005, 0.025, 0.1, 0.25, 0.5, 1, 2.5, 10],
       registers,
@@ -55,7 +55,7 @@ export function createMetrics(hashing: WorkQueue, keys: KeyRepository): Metrics 
     }),
     refreshReuses: new Counter({
       name: "quorumbook_auth_refresh_reuses_total",
-      help: "Reused refresh tokens. Each one ended its session.",
+      help: "Reused refresh tokens. Each one revoked its session.",
       registers,
     }),
   };
@@ -64,7 +64,7 @@ export function createMetrics(hashing: WorkQueue, keys: KeyRepository): Metrics 
 function keyEnds(registry: Registry, keys: KeyRepository): Gauge {
   return new Gauge({
     name: "quorumbook_auth_key_end_seconds",
-    help: "When a key of the staff that is in use expires, in seconds since 1970.",
+    help: "When a staff API key that is in use expires, in seconds since 1970.",
     labelNames: ["key", "scope"],
     registers: [registry],
     async collect() {

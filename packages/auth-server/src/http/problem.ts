@@ -54,7 +54,7 @@ export const PROBLEMS = {
   invitation_required: {
     status: 403,
     title: "An invitation is required",
-    cause: "The book opens accounts by invitation, and this one is missing, used up, ended or expired.",
+    cause: "The book opens accounts by invitation, and this one is missing, used up, revoked or expired.",
     advice: "Ask an admin for a new one.",
   },
   not_found: {
@@ -104,14 +104,15 @@ export const PROBLEMS = {
   overloaded: {
     status: 503,
     title: "The server is overloaded",
-    cause: "Too many passwords are waiting to be hashed, or the database or the OpenID provider is away.",
+    cause:
+      "Too many passwords are waiting to be hashed, or the database or the OpenID provider is unreachable.",
     advice: "Retry.",
   },
   book_ended: {
     status: 503,
     title: "Another book has replaced this one",
     cause:
-      "A restored book has [replaced this site](docs/operate/disaster-recovery.md#a-fenced-site), so its accounts take no change.",
+      "A restored book has [replaced this site](docs/operate/disaster-recovery.md#a-fenced-site), so its accounts cannot be changed.",
     advice: "Use the new site.",
   },
 } satisfies kit.ProblemTable<string>;

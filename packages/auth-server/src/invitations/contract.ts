@@ -58,7 +58,7 @@ export const INVITATION_ROUTES = {
     evenIfEnded: true,
   },
   "DELETE /api/auth/invitations/:id": {
-    summary: "End an invitation",
+    summary: "Revoke an invitation",
     params: Type.Object({ id: Type.String() }),
     answer: null,
     refusals: ["not_found"],

@@ -38,7 +38,7 @@ const owners = { access: "user", roles: ["bettor", "admin"] } as const;
 export const KEY_ROUTES = {
   "GET /api/auth/keys": {
     ...owners,
-    summary: "Keys of programs, newest first: all for an admin, and their own for a customer",
+    summary: "API keys, newest first: all for an admin, and their own for a customer",
     description:
       "A customer also sees the keys that an admin made for them with release 0.1.0. `uses` counts requests " +
       "that need a token, and bets over WebSocket. Nodes report it every two seconds, so failures make it " +
@@ -48,12 +48,12 @@ export const KEY_ROUTES = {
   },
   "POST /api/auth/keys": {
     ...owners,
-    summary: "Create a key for a program",
+    summary: "Create an API key",
     description:
       "The key acts for the caller: nobody can make one for another account. A customer has up to ten, " +
       "with the scope `bets` or `read`. A key lasts 90 days, or until `expiresAt`, two years at most. " +
-      "During a key's last two weeks, the nodes' responses have its end in the header `Book-Key-Ends`. " +
-      "Afterwards their 401 says when it ended. Where payments need two admins, only `quorumbook " +
+      "During a key's last two weeks, the nodes' responses have its expiry in the header `Book-Key-Ends`. " +
+      "Afterwards their 401 says when it expired. Where payments need two admins, only `quorumbook " +
       "create-key` makes a cashier's key. docs/security/accounts.md explains the scopes.",
     body: KeyBody,
     answer: NewKeyAnswer,

@@ -10,7 +10,7 @@ const wish = {
   language: Type.Enum(LANGUAGES),
   topics: Type.Array(Type.Enum(TOPICS), {
     uniqueItems: true,
-    description: "An empty list ends the news. Only admins get `overdue`",
+    description: "An empty list unsubscribes. Only admins get `overdue`",
   }),
 };
 const Subscription = Type.Object(
@@ -35,7 +35,7 @@ const NewsAnswer = Type.Object({
 });
 const ClubNews = Type.Object({
   sending: Type.Enum(["on", "held", "off", "unknown"], {
-    description: "held: after a restore; off: by the server's settings; unknown: the book does not answer",
+    description: "held: after a restore; off: by the server's settings; unknown: the book does not respond",
   }),
   chat: OrNull(
     Type.Object({
@@ -63,21 +63,21 @@ export const MEMBER_NEWS_ROUTES = {
   "GET /api/auth/news": { summary: "The news that I have asked for", answer: NewsAnswer, access: "user" },
   "PUT /api/auth/news/mail": {
     ...ownChange,
-    summary: "Ask for news by mail, or end it",
+    summary: "Subscribe to news by mail, or unsubscribe",
     body: Type.Object(wish, closed),
     answer: NewsAnswer,
     access: "user",
   },
   "PUT /api/auth/news/push": {
     ...ownChange,
-    summary: "Ask for news on a device, or end it",
+    summary: "Subscribe to news on a device, or unsubscribe",
     body: Type.Object({ subscription: Subscription, ...wish }, closed),
     answer: NewsAnswer,
     access: "user",
   },
   "POST /api/auth/news/stop": {
     ...ownChange,
-    summary: "End news by mail, with the token from a mail's link",
+    summary: "Unsubscribe from news by mail, with the token from a mail's link",
     body: Type.Object({ token: Type.String({ maxLength: 256 }) }, closed),
     answer: null,
     refusals: ["link_invalid"],

@@ -30,7 +30,7 @@ export function oidcRoutes(app: App, services: Services, provider: Provider): vo
         reply.log.error({ reason: messageOf(error) }, "the OpenID provider cannot be used");
         throw new ProblemError({
           code: "overloaded",
-          detail: `${provider.label} does not answer. Try again.`,
+          detail: `${provider.label} does not respond. Try again.`,
           retryAfter: 5,
         });
       });

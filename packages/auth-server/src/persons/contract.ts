@@ -15,7 +15,9 @@ const MarksAnswer = Type.Object({
     }),
   ),
   keptUntil: Type.Optional(
-    Type.String({ description: "the user is erased, and their marks are kept until their exclusion ends" }),
+    Type.String({
+      description: "the user is erased, and their keyed hashes are kept until their exclusion ends",
+    }),
   ),
 });
 

@@ -66,7 +66,7 @@ export function personRoutes(app: App, services: Services): void {
 export function bookIsAway(state: string): (error: unknown) => never {
   return (error) => {
     if (!(error instanceof CallError)) throw error;
-    const detail = `The book does not answer. ${state} Send the request again.`;
+    const detail = `The book does not respond. ${state} Send the request again.`;
     throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 }, { cause: error });
   };
 }

@@ -67,7 +67,7 @@ export const RESET_ROUTES = {
     summary: "Make a link with which a user sets a new password",
     description:
       "It works once, within an hour. Support makes links for bettors only. A newer link, password, role " +
-      "or mail address ends it, and so does logging out everywhere.",
+      "or mail address revokes it, and so does logging out everywhere.",
     params: UserParams,
     body: NoBody,
     answer: LinkAnswer,
@@ -93,7 +93,7 @@ export const RESET_ROUTES = {
   },
   "POST /api/auth/reset": {
     summary: "Set a new password with the token of a reset link",
-    description: "Ends every login of the account, and starts none. A second factor stays.",
+    description: "Revokes every session of the account, and starts none. A second factor stays.",
     body: ResetBody,
     answer: null,
     refusals: ["link_invalid", "rate_limited", "overloaded"],

@@ -74,7 +74,7 @@ export const REFRESH_ROUTES = {
     summary: "Exchange the refresh cookie for a new access token",
     description:
       "It also renews the cookie, up to 60 times a minute. The server stores only its SHA-256. A cookie " +
-      "that is used twice ends its session. A retry within 30 seconds does not count as reuse: it gets the first " +
+      "that is used twice revokes its session. A retry within 30 seconds does not count as reuse: it gets the first " +
       "response's cookie again, unless that one was used. To retry a renewal later than that, send a random " +
       "`Renewal-Id` header of 16 to 64 letters, digits, `-` or `_`, and keep it until a response comes. A copy of the " +
       "cookie is named after the port, which keeps two installations on one host apart.",
@@ -99,7 +99,7 @@ export const LOGOUT_ROUTES = {
     evenIfEnded: true,
   },
   "POST /api/auth/logout-all": {
-    summary: "End every login of this user",
+    summary: "Revoke every session of this user",
     body: NoBody,
     answer: null,
     access: "user",
@@ -118,7 +118,7 @@ export const ME_ROUTES = {
 
 export const PASSWORD_ROUTES = {
   "PUT /api/auth/password": {
-    summary: "Change the password; ends every login",
+    summary: "Change the password; revokes every session",
     body: PasswordBody,
     answer: null,
     refusals: ["wrong_password", "rate_limited", "overloaded"],

@@ -104,7 +104,7 @@ async function checkCreation(
     throw refuse("A customer's key needs the customer's password in currentPassword.");
   await confirmedCaller(services, request, currentPassword);
   if ((await services.programKeys.list({ limit: OWN_KEYS_MAX, owner })).length === OWN_KEYS_MAX) {
-    throw refuse(`You have ${OWN_KEYS_MAX} keys. End one first.`);
+    throw refuse(`You have ${OWN_KEYS_MAX} keys. Revoke one first.`);
   }
 }
 

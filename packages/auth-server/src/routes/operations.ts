@@ -39,7 +39,7 @@ export function operationsRoutes(
 function inTime(ping: Promise<void>): Promise<void> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(
-      () => reject(new StoreError("STORE_UNAVAILABLE", `the database gave no answer in ${PING_MS_MAX} ms`)),
+      () => reject(new StoreError("STORE_UNAVAILABLE", `the database did not respond in ${PING_MS_MAX} ms`)),
       PING_MS_MAX,
     );
     void ping.then(resolve, reject).finally(() => clearTimeout(timer));

@@ -42,7 +42,7 @@ export const SECOND_FACTOR_ROUTES = {
     ...own,
     summary: "Remove one of my passkeys",
     description:
-      "The last one needs `currentPassword`. The recovery codes end with it, and logins need only the password.",
+      "The last one needs `currentPassword`. The recovery codes are revoked with it, and logins need only the password.",
     params: UserParams,
     body: Type.Union([ConfirmBody, ...NoBody.anyOf]),
     answer: null,

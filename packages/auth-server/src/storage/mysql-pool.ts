@@ -79,7 +79,7 @@ function adapt(connection: PoolConnection, onError: (error: unknown) => void): M
       const settle = (error: unknown, result: unknown) => {
         // A late answer would be mistaken for that of the next query.
         if (codeOf(error) === "PROTOCOL_SEQUENCE_TIMEOUT") {
-          const message = `the database gave no answer within ${timeout / 1000} s`;
+          const message = `the database did not respond within ${timeout / 1000} s`;
           timedOut = new StoreError("STORE_UNAVAILABLE", message, { cause: error });
           connection.destroy();
         }

@@ -318,7 +318,7 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
         release();
       };
       await (await createAuthServer({ ...options, onWait })).close();
-      expect(reasons).toContain("the database gave no answer within 4 s");
+      expect(reasons).toContain("the database did not respond within 4 s");
     });
 
     it("a node's first report is refused, and its next one opens the server", async () => {

@@ -237,7 +237,7 @@ describe("the commands", () => {
     expect(made).toMatchObject({
       code: 0,
       out: "made boss\n",
-      err: expect.stringContaining(`new account store in ${env.QUORUMBOOK_AUTH_DATA}`),
+      err: expect.stringContaining(`new user database in ${env.QUORUMBOOK_AUTH_DATA}`),
     });
     const server = await serve(env);
     expect(await tokenFor(server, "boss")).toBeTypeOf("string");

@@ -22,7 +22,7 @@ type Body = NonNullable<OpenApiOperation["requestBody"]>;
 
 const HEADERS = {
   "Book-Id": header("string", "Names the history; a restored or new book has another id"),
-  "Book-Index": header("integer", "The log index that the answering replica had applied"),
+  "Book-Index": header("integer", "The log index that the responding replica had applied"),
   "Book-Command-Index": header(
     "integer",
     "Index of the entry that decided, which for a retry is the original one",
@@ -31,7 +31,7 @@ const HEADERS = {
     "boolean",
     "Marks a replayed refusal, whose facts are those at the time of the retry",
   ),
-  "Book-Key-Ends": header("string", "When the key of this request ends, if that is soon"),
+  "Book-Key-Ends": header("string", "When the API key of this request expires, if that is soon"),
   ETag: header("string", "Send it back as If-None-Match"),
   "Retry-After": header("integer", "Seconds after which a retry may help"),
   "X-Request-Id": header("string", "The request's name in the logs: the client's own, if it gave one"),

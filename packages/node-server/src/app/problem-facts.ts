@@ -22,7 +22,9 @@ import {
 } from "../contract/scalars.ts";
 
 const outcome = Type.String({ description: "The key of the outcome, as it was sent" });
-const leg = Type.Optional(Type.Integer({ description: "Of a multiple: its first leg that fails, from 0" }));
+const leg = Type.Optional(
+  Type.Integer({ description: "Of an accumulator: its first leg that fails, from 0" }),
+);
 
 export const PROBLEM_FACTS = {
   invalid_request: {
@@ -45,7 +47,7 @@ export const PROBLEM_FACTS = {
     fromIndex: Type.With(Index, {
       description: "The items that you have read from this index on are not in this book",
     }),
-    cursor: Type.String({ description: "Go on from here" }),
+    cursor: Type.String({ description: "Resume from here" }),
   },
   excluded: { excludedUntil: Time },
   game_not_found: { gameId: Id, leg },

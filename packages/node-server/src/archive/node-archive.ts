@@ -49,7 +49,7 @@ export class NodeArchive {
     if (short.length === 0) return;
     throw new ProblemError({
       code: "archive_not_copied",
-      detail: `Without ${leaving}, too few voters would have ${short.length} of the archive's files. Members copy them by themselves: try again later.`,
+      detail: `Without ${leaving}, too few voters would have ${short.length} of the archive's files. Members copy them automatically: try again later.`,
       retryAfter: 5,
     });
   }
@@ -66,7 +66,7 @@ export class NodeArchive {
     if (lacking.length === 0) return;
     throw new ProblemError({
       code: "not_caught_up",
-      detail: `${learner} lacks ${lacking.length} of the archive's files. It copies them by itself: try again later.`,
+      detail: `${learner} lacks ${lacking.length} of the archive's files. It copies them automatically: try again later.`,
       retryAfter: 1,
     });
   }

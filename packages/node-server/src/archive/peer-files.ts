@@ -147,7 +147,7 @@ export class PeerFiles {
       if (found !== undefined) return found;
       sources.push(sources.shift() as string);
     }
-    throw new ArchiveError("ARCHIVE_UNAVAILABLE", segment.number, 0, "is on no member that answers");
+    throw new ArchiveError("ARCHIVE_UNAVAILABLE", segment.number, 0, "is on no reachable member");
   }
 
   /** Lists the members to ask. Followers come first, because the leader has the most to do. */

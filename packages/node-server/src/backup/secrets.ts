@@ -134,7 +134,7 @@ export class Secrets {
     };
     return await (this.#fetchAccounts ?? directCaller.send)(url, { signal, headers }).catch(
       (cause: unknown) => {
-        throw new Error("auth-server does not answer", { cause });
+        throw new Error("auth-server does not respond", { cause });
       },
     );
   }

@@ -40,7 +40,7 @@ export const PROBLEMS = {
     status: 403,
     title: "The role does not allow this",
     cause:
-      "The token's role or the key's scope may not do this, or an approval does not hold. Or staff bet on a book with two admins. Or a page of another host asks for a WebSocket.",
+      "The token's role or the key's scope may not do this, or an approval is invalid. Or staff bet on a book with two admins. Or a page of another host asks for a WebSocket.",
     advice: "Use another account. Let proxies pass `Host` on unchanged.",
   },
   second_person_required: {
@@ -236,7 +236,7 @@ export const PROBLEMS = {
     status: 409,
     title: "A new season is starting",
     cause: "The balances of a new season are still being set.",
-    advice: "Bet again in a moment, with a new key.",
+    advice: "Bet again in a moment, with a new idempotency key.",
   },
   picks_not_open: {
     status: 409,
@@ -267,7 +267,7 @@ export const PROBLEMS = {
     status: 409,
     title: "This is being looked at",
     cause: "The match, bet, payment or account is frozen, because a rule failed while it worked on it.",
-    advice: "Retry after an admin has released the freeze. The same key will do.",
+    advice: "Retry after an admin has released the freeze. You can use the same idempotency key.",
     operator: "See [freezes](docs/operate/halts.md).",
   },
   allowance_not_due: {
@@ -298,7 +298,7 @@ export const PROBLEMS = {
     status: 409,
     title: "A person has taken the fixture over",
     cause:
-      "A person has [taken the fixture over](docs/guides/live-matches.md#take-a-match-over), and the request has a key.",
+      "A person has [taken the fixture over](docs/guides/live-matches.md#take-a-match-over), and the request uses an API key.",
     advice: "Leave the fixture alone until its `control` is gone.",
   },
   book_version: {
@@ -353,7 +353,7 @@ export const PROBLEMS = {
     status: 409,
     title: "The members are not ready for this change",
     cause:
-      "Too few of the voters after the change answer, all of them are halted, or the learner has too little of the log.",
+      "Too few of the voters after the change respond, all of them are halted, or the learner has too little of the log.",
     advice: "Retry.",
     operator: LOOK_FOR_NODES,
   },
@@ -395,7 +395,7 @@ export const PROBLEMS = {
   idempotency_conflict: {
     status: 409,
     title: "The key was used for another request",
-    cause: "The key was used with another body or route.",
+    cause: "The idempotency key was used with another body or route.",
     advice: "The first request may have succeeded. Retry it unchanged to learn its outcome.",
   },
   archive_forgotten: {
@@ -493,7 +493,7 @@ export const PROBLEMS = {
     status: 422,
     title: "Too many bets wait",
     cause: "The account already has 20 bets and cash-outs that wait.",
-    advice: "Send it with a new key when they are decided.",
+    advice: "Send it with a new idempotency key when they are decided.",
   },
   house_underfunded: {
     status: 422,
@@ -534,7 +534,7 @@ export const PROBLEMS = {
     status: 503,
     title: "The node is overloaded",
     cause:
-      "Too many requests are waiting, the disk has no room, the node is about to stop, or it cannot read the token keys.",
+      "Too many requests are waiting, the disk is full, the node is about to stop, or it cannot read the token keys.",
     advice: "Retry.",
     operator: "Run `quorumbook check`, and look at the CPU.",
   },
@@ -556,10 +556,10 @@ export const PROBLEMS = {
     status: 503,
     title: "Another book has replaced this one",
     cause:
-      "A restored book has [replaced this one](docs/operate/disaster-recovery.md#fencing), so it takes no write.",
+      "A restored book has [replaced this one](docs/operate/disaster-recovery.md#fencing), so it rejects writes.",
     advice: "Use the new book.",
     operator:
-      "A restore has [replaced this book](docs/operate/disaster-recovery.md#fencing). Stop this site, and lead customers to the new one.",
+      "A restore has [replaced this book](docs/operate/disaster-recovery.md#fencing). Stop this site, and send customers to the new one.",
   },
   outcome_unknown: {
     status: 503,
@@ -578,4 +578,4 @@ export type Refusal = kit.Refusal<ProblemCode>;
 export class ProblemError extends kit.ProblemError<ProblemCode> {}
 
 /** Internal errors are not described to clients. */
-export const INTERNAL_ERROR: Refusal = { code: "internal_error", detail: "The node failed to answer." };
+export const INTERNAL_ERROR: Refusal = { code: "internal_error", detail: "The node failed to respond." };

@@ -12,7 +12,7 @@ export async function tryPage({ url, caddyHost }: OwnPage, now: number, waitMs: 
   if (url.protocol === "https:" && certificate === undefined) {
     const text = `Caddy shows no certificate for ${url.host}, so no browser can open the page.`;
     const remedy =
-      "See quorumbook logs caddy. The name must lead to this machine, and the ports 80 and 443 must be open.";
+      "See quorumbook logs caddy. The name must resolve to this machine, and the ports 80 and 443 must be open.";
     return [itemOf("no-certificate", text, remedy)];
   }
   const findings = certificate
@@ -24,7 +24,7 @@ export async function tryPage({ url, caddyHost }: OwnPage, now: number, waitMs: 
       )
     : [];
   if (status !== undefined && status < 500) return findings;
-  const text = `The page ${status === undefined ? "does not answer" : `answers with the status ${status}`}.`;
+  const text = `The page ${status === undefined ? "does not respond" : `responds with the status ${status}`}.`;
   return [
     ...findings,
     itemOf(

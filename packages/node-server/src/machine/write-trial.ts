@@ -40,7 +40,7 @@ export class WriteTrial {
         itemOf(
           "write-refused",
           text,
-          "If that node has just started, look again in a minute. Fix any other problems first. Then check that node's connection to the leader, and see quorumbook logs on its machine.",
+          "If that node has just started, check again in a minute. Fix any other problems first. Then check that node's connection to the leader, and see quorumbook logs on its machine.",
           code,
         ),
       ];
@@ -63,7 +63,7 @@ export class WriteTrial {
       itemOf(
         "disk-fails",
         text,
-        "Make sure that this disk works and has room, and that the book's user may write to the node's folder.",
+        "Make sure that this disk works and has free space, and that the book's user may write to the node's folder.",
       ),
     ];
   }

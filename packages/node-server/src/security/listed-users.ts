@@ -36,7 +36,7 @@ export async function bettorsAmong(
     // An auth-server of an older release lacks the route.
     if (cause instanceof CallError && cause.status === 404) return new Set();
     const detail =
-      "The book does not have this customer yet, and auth-server does not answer; nothing was changed. Try again.";
+      "The book does not have this customer yet, and auth-server does not respond; nothing was changed. Try again.";
     throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 }, { cause });
   }
 }

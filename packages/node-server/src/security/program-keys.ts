@@ -60,7 +60,7 @@ export class ProgramKeys {
   #checking: Promise<void> | undefined;
   readonly job: Job = {
     name: "program-keys",
-    purpose: "check the keys of programs",
+    purpose: "check API keys",
     subject: "accounts",
     everyMs: CHECK_EVERY_MS,
     run: () => this.check(),
@@ -187,7 +187,7 @@ export class ProgramKeys {
   async #ask(keys: readonly { keyHash: string; uses: number }[]) {
     if (this.#options.post === undefined) return { valid: [], ended: [], isLocked: false };
     const answer = await this.#options.post("keys/check", { keys });
-    if (!guard.accepts(answer)) throw new Error("auth-server's answer is not a list of keys");
+    if (!guard.accepts(answer)) throw new Error("auth-server's response is not a list of keys");
     const valid = answer.valid.filter(hasKnownRights).map(
       ({ keyHash, userId: user, role, scope, expiresAt, id, name = "" }): Identity => ({
         userId: userId(user),
@@ -225,6 +225,6 @@ function accountsLocked(): ProblemError {
 }
 
 function cannotCheck(cause: unknown): ProblemError {
-  const detail = "The key cannot be checked because auth-server does not answer. Try again.";
+  const detail = "The key cannot be checked because auth-server does not respond. Try again.";
   return new ProblemError({ code: "overloaded", detail, retryAfter: 1 }, { cause });
 }

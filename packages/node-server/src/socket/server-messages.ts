@@ -52,7 +52,7 @@ export const SERVER_MESSAGES = [
     role: Type.String(),
     index: Index,
   }),
-  message("authExpired", "The token has ended. Send a new one", {}),
+  message("authExpired", "The token has expired or was revoked. Send a new one", {}),
   message("subscribed", "The public stream begins", { games: Games, index: Index }),
   message("unsubscribed", "The public stream has ended", {}),
   message("watching", "What the connection watches from now on", watchFields),

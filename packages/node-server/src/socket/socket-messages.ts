@@ -55,7 +55,7 @@ const Show = closed(
   {
     description:
       "Names the markets that a page shows, in place of any earlier `show` or subscription. The node " +
-      "answers `games` with those that are newly named, and leaves out unknown ids. Their odds then come " +
+      "responds with `games` for those that are newly named, and leaves out unknown ids. Their odds then come " +
       "as `prices`, and as `oddsChanged` for the markets `inFull`. Other changes of these markets and of " +
       "their fixtures come at once, and so do new markets of those fixtures. Changes of other fixtures, of " +
       "games without a fixture (but not their odds) and withdrawn outcomes come within a second. `held` " +

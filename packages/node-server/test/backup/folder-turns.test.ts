@@ -26,8 +26,8 @@ test("however many folders hang, and however often they are asked, they keep two
   await vi.advanceTimersByTimeAsync(60_000);
   expect(begun.map(({ folder }) => folder)).toEqual(["/a", "/b"]);
   expect((await Promise.all(answers)).slice(1, 4)).toEqual([
-    "/a does not answer",
-    "/b does not answer",
+    "/a does not respond",
+    "/b does not respond",
     expect.stringMatching(/^\/c cannot be used while a call to \/a and \/b hangs/),
   ]);
 });
@@ -47,9 +47,9 @@ test("a folder that comes back gets what it was owed, in order, and works again"
   const opening = hang("/a", (late) => done.push(`undo ${late}`));
   turns.runAnyway("/a", async () => done.push("close"));
   await vi.advanceTimersByTimeAsync(59_000);
-  expect(await hang("/a")).toBe("/a does not answer");
+  expect(await hang("/a")).toBe("/a does not respond");
   await vi.advanceTimersByTimeAsync(1_000);
-  expect([await opening, done]).toEqual(["/a does not answer", []]);
+  expect([await opening, done]).toEqual(["/a does not respond", []]);
   begun[0]!.answer("open");
   await vi.advanceTimersByTimeAsync(0);
   await turns.run("/a", async () => done.push("next"));

@@ -121,7 +121,7 @@ test("payouts wait for an emptied store until a person accepts it, and the lost 
 test("a folder that only one machine has not mounted cannot be accepted", async () => {
   const { start } = await newBook(["a", "b"]);
   expect(await start("b", folderAt("/old")).keeper.accept()).toEqual({
-    refusal: expect.stringContaining("a still finds the store"),
+    refusal: expect.stringContaining("a still finds the backup storage"),
   });
 });
 

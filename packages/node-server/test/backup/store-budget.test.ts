@@ -177,7 +177,7 @@ test("a store that does not answer keeps a payout waiting for three seconds, and
   const { standing } = site.nodes[0]!;
   expect([await time.during(site.pays()), standing.isResting]).toEqual([false, false]);
   await time.pass(2 * MINUTE);
-  expect(standing.signFailure).toBe("the store does not answer");
+  expect(standing.signFailure).toBe("the backup storage does not respond");
 });
 
 test.each([0, 1])("while the book takes writes, node %i sees a mark within five seconds", async (number) => {

@@ -71,7 +71,7 @@ const restored = (from: string) => ({ dataDir: folder({ from }) });
 test("a book pays for one minute after it has read the store, and never without a read", async () => {
   const a = node(A);
   await a.look();
-  expect(a.standing.hold).toContain("has not read the store");
+  expect(a.standing.hold).toContain("has not read the backup storage");
   await a.live();
   place.isDown = true;
   pass(59_999);
@@ -129,7 +129,7 @@ test.each([-86_400_000, 0, 86_400_000])(
     }
     expect([...payers]).toEqual([A, B]);
     await a.look();
-    expect(a.standing.ended).toContain(`the book ${B} has the address`);
+    expect(a.standing.ended).toContain(`the book ${B} has taken over its backup storage`);
   },
 );
 
@@ -138,7 +138,7 @@ test("a restored book pays nothing before it has left its mark, and does not wai
   const origin = restored(A);
   const b = node(B, origin);
   await b.live();
-  expect(b.standing.hold).toContain("not yet taken the address");
+  expect(b.standing.hold).toContain("not yet taken over its backup storage");
   await b.takeOver();
   pass(600_000);
   expect((await running(B, origin)).standing.hold).toBeUndefined();
@@ -200,7 +200,7 @@ test("a book stays ended without the store and without the mark, until that is l
   const again = node(A, { dataDir });
   await again.look();
   again.standing.lift(60_000);
-  expect(again.standing.hold).toContain("This book ended");
+  expect(again.standing.hold).toContain("This book was fenced");
   place.isDown = false;
   await liftMark(a, { at: Date.now(), replaced: [B] });
   await place.remove([`books/${A}.ended`]);

@@ -157,7 +157,7 @@ if (s3 !== undefined) {
   test("a download that gets no further ends", async () => {
     await putLarge("stuck");
     const place = await behindProxy((connection) => (connection === 0 ? 500_000 : 10));
-    await expect(buffer((await place.get("stuck"))!)).rejects.toThrow("the store cannot be reached");
+    await expect(buffer((await place.get("stuck"))!)).rejects.toThrow("the backup storage cannot be reached");
   });
 
   test("a bucket takes the manual's lifecycle rule", async () => {

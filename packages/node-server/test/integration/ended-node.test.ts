@@ -36,10 +36,10 @@ test("an ended book says why it takes no write, and no admin can lift that", asy
     book.post("/api/bets", { gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" }, { as: "7" });
 
   // A store out of reach holds payouts, and no bet. The node reports that once a read has failed.
-  expect(services.storeHold()).toContain("has not read the store");
+  expect(services.storeHold()).toContain("has not read the backup storage");
   const read = services.succession.look(new BookNotes(place, services.bookId!));
   await expect(read).rejects.toThrow("cannot be reached");
-  expect(services.ownReport().storeHold).toContain("has not read the store");
+  expect(services.ownReport().storeHold).toContain("has not read the backup storage");
   expect((await bet()).status).toBe(201);
   expectProblem(await book.post(LIFT, {}, { as: "7" }), 403, "forbidden");
   expectProblem(await book.post(LIFT, { minutes: 1_441 }, { as: "admin" }), 400, "invalid_request");

@@ -122,7 +122,7 @@ it.each([
 });
 
 it("names recover only when a Raft cluster lacks its majority", () => {
-  expect(remediesOf(NUMBERED, 2, "10.0.0.1")["no-leader"]).toMatch(/Only if .* lost for good.*recover/);
+  expect(remediesOf(NUMBERED, 2, "10.0.0.1")["no-leader"]).toMatch(/Only if .* permanently lost.*recover/);
   expect(remediesOf(NUMBERED, 1, "10.0.0.1")["no-leader"]).not.toContain("recover");
   expect(remediesOf(NUMBERED, 2)["no-leader"]).not.toContain("recover");
 });

@@ -40,12 +40,12 @@ it("a page that is silent or fails is a problem", async () => {
   const port = await freePort();
   const page = { url: new URL(`http://127.0.0.1:${port}`), caddyHost: undefined };
   const problems = async () => (await tryPage(page, 0, WAIT_MS)).map(({ text }) => text);
-  expect(await problems()).toEqual(["The page does not answer."]);
+  expect(await problems()).toEqual(["The page does not respond."]);
   let status = 500;
   const server = createServer((_, answer) => answer.writeHead(status).end());
   await once(server.listen(port, "127.0.0.1"), "listening");
   onTestFinished(() => void server.close());
-  expect(await problems()).toEqual(["The page answers with the status 500."]);
+  expect(await problems()).toEqual(["The page responds with the status 500."]);
   status = 200;
   expect(await problems()).toEqual([]);
 });

@@ -30,7 +30,7 @@ export class MemoryPlace implements Place {
   }
 
   #reach() {
-    if (this.isDown) throw new Error("the store cannot be reached");
+    if (this.isDown) throw new Error("the backup storage cannot be reached");
     return this.objects;
   }
 }

@@ -64,7 +64,7 @@ export function simulatedSite(
   const nodes = Array.from({ length: count }, (_, number) => {
     const faults = { lacksStore: false, isCutOff: false };
     const reach = (): Place => {
-      if (faults.lacksStore) throw new Error("the store cannot be reached");
+      if (faults.lacksStore) throw new Error("the backup storage cannot be reached");
       return store;
     };
     const place: Place = {

@@ -85,7 +85,7 @@ export const KINDS = {
   "node-silent": {
     level: "fault",
     id: "members: * is silent",
-    effect: "Customers can bet only while most of the nodes run.",
+    effect: "Customers can bet only while a quorum of the nodes is running.",
     manual: "operate/outages.md",
   },
   "entry-stands": {
@@ -121,7 +121,7 @@ export const KINDS = {
   "book-ahead": {
     level: "fault",
     id: "clock: book is ahead",
-    effect: "Markets close early, and customers' breaks end early.",
+    effect: "Markets close early, and customers' exclusions end early.",
     manual: "operate/outages.md#a-clock-was-ahead",
   },
   "no-database": {
@@ -151,7 +151,7 @@ export const KINDS = {
   "database-server": {
     level: "fault",
     id: "accounts: database *",
-    effect: "Customers can sign in only while most of the database servers work.",
+    effect: "Customers can sign in only while the database servers have a quorum.",
     manual: "operate/galera.md#when-a-server-fails",
   },
   "node-lags": {
@@ -285,13 +285,13 @@ export const KINDS = {
   "certificate-ends": {
     level: "fault",
     id: "certificate: *",
-    effect: "Once it has ended, browsers or other nodes refuse to connect.",
+    effect: "Once it has expired, browsers or other nodes refuse to connect.",
     manual: "operate/separate-programs.md#renew-a-certificate",
   },
   "key-ends": {
     level: "fault",
     id: "keys: *",
-    effect: "Once it has ended, the prices, results or payments of its program stop.",
+    effect: "Once it has expired, the prices, results or payments of its program stop.",
     manual: "security/accounts.md#api-keys",
     screen: "keys",
   },
@@ -495,7 +495,7 @@ export const KINDS = {
   "no-alarm": {
     level: "note",
     id: "accounts: no alarm",
-    effect: "Customers would notice a fault before you do.",
+    effect: "Customers would notice an outage before you do.",
     manual: "operate/troubleshooting.md#alarms",
     isAdvice: true,
   },

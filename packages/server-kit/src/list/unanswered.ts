@@ -3,14 +3,14 @@ import { type Item, itemOf } from "./item.ts";
 
 export const NO_ACCOUNTS: Item = itemOf(
   "no-accounts",
-  "auth-server does not answer. Nobody can log in, and bets end with their tokens.",
+  "auth-server does not respond. Nobody can log in, and customers can bet only until their tokens expire.",
   "On that machine, quorumbook logs auth says why. Remove that cause, then stop the book there, and start it.",
 );
 
 export const ACCOUNTS_UNCHECKED: Item = itemOf(
   "accounts-unchecked",
-  "The keys of programs, the admins' addresses and the site's texts could not be read.",
-  "Bring the accounts back first.",
+  "The API keys, the admins' addresses and the site's texts could not be read.",
+  "Bring auth-server and its database back first.",
 );
 
 export const NOTHING_CHECKED: Item = itemOf(

@@ -171,7 +171,7 @@ const passedOnChecks: Readonly<Record<string, (value: string) => string | undefi
   DATABASE_URL: (value) =>
     value.startsWith("mysql://") && URL.canParse(value)
       ? undefined
-      : "an address mysql://user:password@host/name, with signs in the password encoded, such as %23 for #",
+      : "an address mysql://user:password@host/name, with special characters in the password encoded, such as %23 for #",
 };
 
 /** @param nats whether this system starts its own NATS servers */

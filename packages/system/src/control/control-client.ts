@@ -86,7 +86,7 @@ export class ControlClient {
     try {
       answer = await httpJson(`http://${HOST}:${this.#port}/${path}`, { method, headers, timeoutMs });
     } catch (error) {
-      throw new CommandError(`the supervisor on port ${this.#port} does not answer: ${String(error)}`, 1, {
+      throw new CommandError(`the supervisor on port ${this.#port} does not respond: ${String(error)}`, 1, {
         cause: error,
       });
     }

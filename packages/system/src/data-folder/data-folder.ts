@@ -213,7 +213,7 @@ export function hasUnfinishedJoin(path: string): boolean {
 
 function unfinishedJoin(path: string): CommandError {
   return new CommandError(
-    `this machine has not finished joining a cluster, so no book is begun in ${path}\n` +
+    `this machine has not finished joining a cluster, so no book is created in ${path}\n` +
       `  Print a new token on a member with ${typedCommand("join-token")}, and give it to ${typedCommand("join")} here\n` +
       "  For a book of its own, empty that folder",
     exitCodes.config,

@@ -92,9 +92,7 @@ export class ShownNodes {
     const isAway = ({ role, logIndex }: DemoNode): boolean =>
       role === "unknown" || (logIndex ?? 0) < (leader?.logIndex ?? 0) - BEHIND_ENTRIES_MAX;
     if (leader === undefined || members.some(isAway))
-      throw new CommandError(
-        "A node is down or behind, and bets need a majority. Try again when it is back.",
-      );
+      throw new CommandError("A node is down or behind, and bets need a quorum. Try again when it is back.");
     const voters = members.filter(({ role }) => role !== "learner").length;
     if (voters < this.#options.votersMin || voters === 2)
       throw new CommandError("This book has too few nodes to take bets without its leader.");

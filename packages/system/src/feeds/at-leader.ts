@@ -57,7 +57,7 @@ export function inTurns(feeds: Feeds, jobs: Jobs, { leadsIn, takeOver, everyMs }
     if (runsIn !== undefined) await feeds.stop();
     runsIn = undefined;
     if (term === undefined) {
-      say("feeds: this node does not lead any more, so they move to the leader's machine");
+      say("feeds: this node is no longer the leader, so they move to the leader's machine");
     } else {
       await feeds.start(...start);
     }

@@ -27,6 +27,6 @@ export function takeOverKeys(
     // The feeds would create their own user, and the accounts can be restored only into an empty database.
     if (!hasUsers) throw new Error("the database has no accounts");
     // The database may have answered late, and then the newest key is that of the next leader.
-    if (!(await stillLeads())) throw new Error("this node has lost the lead meanwhile");
+    if (!(await stillLeads())) throw new Error("this node is no longer the leader");
   });
 }

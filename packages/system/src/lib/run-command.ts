@@ -6,7 +6,7 @@ import { cacheCompiledCode } from "./program-files.ts";
 
 /** What to do about a file that the system refuses, by the code of its error. */
 const ADVICE: readonly (readonly [RegExp, string])[] = [
-  [/^(?:ENOSPC|EDQUOT)$/, "Make room on its disk, and try again"],
+  [/^(?:ENOSPC|EDQUOT)$/, "Free some space on its disk, and try again"],
   [/^(?:EACCES|EPERM)$/, "Run this as the user who owns the book's folder, or give this user access"],
   [/^(?:ENOENT|ENOTDIR|EISDIR)$/, "Check that path, and that its disk is mounted"],
   [/^/, "Make sure that its disk works, and is mounted for writing"],

@@ -133,7 +133,7 @@ export function dataCommands(program: Command, shell: Shell): void {
         output.answer(
           forced,
           `${nodeId} continues from entry ${forced.index}, term ${forced.term}, as a cluster of its own (epoch ` +
-            `${forced.epoch}); start it, then add members with empty folders. Then quorumbook check lists what is left to do. If withdrawals are held, go on with quorumbook reconcile`,
+            `${forced.epoch}); start it, then add members with empty folders. Then quorumbook check lists what is left to do. If withdrawals are held, continue with quorumbook reconcile`,
         );
       },
     );

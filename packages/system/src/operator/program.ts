@@ -64,7 +64,7 @@ export function createProgram(
   feedCommands(program, shell);
   gameCommands(program, onDesk);
   approveCommand(program, onDesk);
-  program.commandsGroup("Answer customers and keep the books:");
+  program.commandsGroup("Support customers and keep the books:");
   customerCommands(program, onDesk);
   multipleCommands(program, onDesk);
   receiptCommand(program, shell);

@@ -92,7 +92,11 @@ export class OneProcess {
   /** A part cannot be killed alone, so the whole process starts again, unless it is ending anyway. */
   readonly killHung = (spec: ProcessSpec): void => {
     if (!this.#stop.aborted)
-      this.collapse(spec, { how: "killed", code: exitCodes.broken, lastWords: "its stop has not ended" });
+      this.collapse(spec, {
+        how: "killed",
+        code: exitCodes.broken,
+        lastWords: "its shutdown has not finished",
+      });
   };
 
   #replace({ flags = [], env }: Tuning, words: readonly string[], crashes: number): void {

@@ -23,7 +23,9 @@ export async function waitForRoom(
 ): Promise<boolean> {
   const mayStart = async () => stop.aborted || (await hasRoom(folder, 1 << 20));
   if (await mayStart()) return false;
-  say(`the disk of ${folder} is full. Make room, but delete no file of the book. The node then starts again`);
+  say(
+    `the disk of ${folder} is full. Free some space, but do not delete any file of the book. The node then starts again`,
+  );
   await until(mayStart, Number.POSITIVE_INFINITY, LOOK_FOR_ROOM_MS);
   return true;
 }

@@ -55,7 +55,7 @@ export async function outsideNotes(settings: Settings, env: NodeJS.ProcessEnv): 
     );
   } else {
     notes.push(
-      `The certificate comes once ${domain.hostname} leads to this machine's port 80 or 443: see ${join(dataDir, "logs", "caddy.log")}`,
+      `The certificate comes once ${domain.hostname} reaches this machine's port 80 or 443: see ${join(dataDir, "logs", "caddy.log")}`,
     );
   }
   notes.push(...balancersIn(env).faults.map((fault) => `Warning: ${fault}. That entry is ignored.`));

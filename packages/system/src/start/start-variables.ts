@@ -42,7 +42,7 @@ export const START_VARIABLES: Variables = [
   [
     "QUORUMBOOK_ADDRESS",
     "",
-    "the host name or IP address of this [container](docs/operate/containers.md). With it, an empty folder begins no book, and waits for `init` or for its cluster",
+    "the host name or IP address of this [container](docs/operate/containers.md). With it, an empty folder creates no book, and waits for `init` or for its cluster",
   ],
   [
     "QUORUMBOOK_MACHINES",

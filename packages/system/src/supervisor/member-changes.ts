@@ -202,7 +202,7 @@ export class MemberChanges {
     const needed = (await bytesIn(join(path, sound.spec.name))) + ROOM_BYTES_MIN;
     if (await hasRoom(path, needed)) return;
     throw new CommandError(
-      `the disk needs ${Math.ceil(needed / (1 << 20))} MiB free. Make room, then run: ${typedCommand(`cluster restart ${name}`)}`,
+      `the disk needs ${Math.ceil(needed / (1 << 20))} MiB free. Free some space, then run: ${typedCommand(`cluster restart ${name}`)}`,
     );
   }
 

@@ -68,7 +68,7 @@ export class OwnNode {
     const call = { method: body === undefined ? "GET" : "POST", headers: this.#headers, body };
     const answer = await httpJson(this.#url + path, call).catch(() => undefined);
     if (answer?.status === 200) return { json: answer.json };
-    const { code = "outcome_unknown", detail = "The node does not answer." } = (answer?.json ??
+    const { code = "outcome_unknown", detail = "The node does not respond." } = (answer?.json ??
       {}) as Partial<ChangeRefusal>;
     return { code, detail };
   }

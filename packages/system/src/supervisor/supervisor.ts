@@ -423,7 +423,7 @@ export async function stopOrphans(dataDir: string, say: (line: string) => void):
     identity !== null && identity.pid !== process.pid && isAlive(identity) ? [identity] : [],
   );
   if (left.length > 0) {
-    say(`ending ${left.length} processes that an earlier run has left behind`);
+    say(`stopping ${left.length} processes that an earlier run has left behind`);
     for (const identity of left) {
       signalIfAlive(identity, "SIGTERM");
       signalIfAlive(identity, "SIGCONT");

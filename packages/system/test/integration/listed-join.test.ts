@@ -108,7 +108,7 @@ it("gives an empty disk a new id, in place of the voter and of a learner that ne
 });
 
 it.each([
-  [{ nodeId: "alive", voter: true, reachable: true }, "still answers"],
+  [{ nodeId: "alive", voter: true, reachable: true }, "still responds"],
   [{ nodeId: "accountant", voter: true, reachable: false }, "the only copy of the accounts"],
 ])("does not replace %j", async (member, words) => {
   const { ask, emptied } = await newRefusingMember([member]);

@@ -44,7 +44,7 @@ describe("a book of three nodes", () => {
     machine.damage("node3");
     const refused = machine.start();
     expect(await refused.ended, refused.output).toBe(65);
-    expect(refused.output).toContain("no majority");
+    expect(refused.output).toContain("do not form a quorum");
     expect(machine.asideFolders()).toEqual([]);
 
     cpSync(join(folder, "sound"), join(data, "node3"), { recursive: true });
@@ -118,7 +118,7 @@ describe("a book of three nodes", () => {
     faults.begin("no-room");
     faults.begin("node3.enospc");
     expect(await machine.deposit()).toBe(2);
-    await system.says("is full. Make room");
+    await system.says("is full. Free some space");
     expect(logOfThird()).toContain("RAFT_STORAGE_FAILED");
     faults.end("node3.enospc");
     faults.end("no-room");
@@ -180,7 +180,7 @@ describe("a book of one process", () => {
     faults.begin("no-room");
     faults.begin("node1.enospc");
     const deposited = machine.deposit();
-    await system.says("is full. Make room, but delete no file");
+    await system.says("is full. Free some space, but do not delete any file");
     faults.end("node1.enospc");
     faults.end("no-room");
     expect(await deposited).toBe(2);

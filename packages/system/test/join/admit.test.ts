@@ -113,8 +113,8 @@ describe("a token", () => {
     onTestFinished(() => clock.mockRestore());
     const yesterdays = issue(0, Date.now() - 86_400_000);
     const token = issue(0);
-    await expect(ask(yesterdays)).rejects.toThrow("ended at");
-    await expect(ask(token)).rejects.toThrow(/ended at .* UTC/);
+    await expect(ask(yesterdays)).rejects.toThrow("expired at");
+    await expect(ask(token)).rejects.toThrow(/expired at .* UTC/);
     const old = issue(0, Date.now() - 86_400_001);
     issue();
     await expect(ask(old)).rejects.toThrow("does not know the token");
@@ -142,7 +142,7 @@ describe("a token", () => {
   it("is not spent while the cluster has no leader", async () => {
     const token = issue();
     nextAnswers = [{ refusal: { code: "no_leader", detail: "" }, takesEffect: false }];
-    await expect(ask(token)).rejects.toThrow("a majority must run");
+    await expect(ask(token)).rejects.toThrow("that needs a quorum");
     await expect(ask(token)).resolves.toBeDefined();
   });
 
@@ -179,7 +179,7 @@ describe("a token", () => {
   it.each([
     ["membership_invalid", 10_000, "used already"],
     ["not_found", 10_000, "used already"],
-    ["outcome_unknown", 0, "a majority must run"],
+    ["outcome_unknown", 0, "that needs a quorum"],
   ])("gets nothing if the log's last answer is %s", async (code, patienceMs, words) => {
     nextAnswers = [{ refusal: { code, detail: "" }, takesEffect: false }];
     await expect(ask(issue(), { patienceMs })).rejects.toThrow(words);
@@ -269,7 +269,7 @@ describe("a replacement", () => {
     await expect(ask(issue())).rejects.toThrow("--replace node4");
     members[3] = member(4, { voter: false, reachable: false });
     nextAnswers = [{ refusal: { code: "membership_invalid", detail: "" }, takesEffect: false }];
-    await expect(ask(issue())).rejects.toThrow("cannot take a member now");
+    await expect(ask(issue())).rejects.toThrow("cannot add a member now");
   });
 
   it("by its host means the one voter there, else the one learner", async () => {
@@ -287,7 +287,7 @@ describe("a replacement", () => {
   it("waits for a death no longer than its patience", async () => {
     const asked = ask(issue(), { replaces: "node2" });
     const death = setImmediate(() => members.splice(1, 1));
-    await expect(asked).rejects.toThrow("still answers");
+    await expect(asked).rejects.toThrow("still responds");
     clearImmediate(death);
   });
 

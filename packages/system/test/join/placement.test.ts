@@ -35,7 +35,7 @@ it.each([
 
 it("refuses a machine's name that leads to loopback", async () => {
   await expect(listenAt(createServer(), { host: "localhost", port: 0 })).rejects.toThrow(
-    "no other can reach it",
+    "no other machine can reach",
   );
 });
 

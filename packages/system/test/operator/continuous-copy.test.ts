@@ -100,7 +100,7 @@ test("a target before the backup or in a gap is refused, also if no entry follow
   for (const target of [{ time: 0 }, { index: 0 }])
     await expect(reader.stateAt(target)).rejects.toThrow("it begins with entry 1 of 1970-");
   for (const target of [{ time: 7 }, { index: 7 }])
-    await expect(reader.stateAt(target)).rejects.toThrow("The book is whole up to entry 5");
+    await expect(reader.stateAt(target)).rejects.toThrow("The book is complete up to entry 5");
   expect(await reader.stateAt({ time: 4 })).toMatchObject({ index: 4 });
   expect(await reader.stateAt({ index: 5 })).toMatchObject({ index: 5 });
 });
@@ -218,7 +218,7 @@ test("the accounts are their whole copy and its changes, and a hole among those 
   await expect(users()).rejects.toThrow(/changes before .*63-13.age are missing.*--accept-gaps/);
   expect(await users({ acceptGaps: true })).toEqual(["7", "11"]);
   await put(copy.accountChangesName(62, 12), DAMAGED);
-  await expect(reader.stateAt({})).rejects.toThrow(/62-12.age is damaged. The accounts are whole up to/);
+  await expect(reader.stateAt({})).rejects.toThrow(/62-12.age is damaged. The accounts are complete up to/);
   expect(await users({ accountsTime: 61 })).toEqual(["7", "11"]);
   // A new leader sends all that the journal has, and the old one's last object may come after that.
   await putChanges(64, [9, 10, 11, 12, 13], 14);

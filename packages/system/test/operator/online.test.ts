@@ -54,7 +54,7 @@ describe("a command on a running cluster", () => {
 
   it.each([
     [1, "no further voter may be lost"],
-    [2, "a majority is out of reach"],
+    [2, "there is no quorum"],
   ])("says what it means that %i of three nodes are out of reach", async (lost, words) => {
     const nodes = THREE_NODES.nodes.map((node, at) => ({ ...node, reachable: at >= lost }));
     const { url } = await service({ "GET /api/cluster": () => ({ body: { ...THREE_NODES, nodes } }) });
@@ -237,7 +237,7 @@ describe("a command on a running cluster", () => {
 
   it("says so when nobody answers", async () => {
     const { error } = await runProgram(["status", "--url", "http://127.0.0.1:1"]);
-    expect(String(error)).toContain("http://127.0.0.1:1 does not answer");
+    expect(String(error)).toContain("http://127.0.0.1:1 does not respond");
   });
 });
 

@@ -75,7 +75,7 @@ test("a silent book is ended once the restore has succeeded, and only if that st
 test("a living book is ended only with --replace, before the backup is read, and goes on if that fails", async () => {
   const { takeover, a } = await site();
   a.live();
-  await expect(takingAddress(takeover, fail)).rejects.toThrow(/lives.*--trial.*--replace/);
+  await expect(takingAddress(takeover, fail)).rejects.toThrow(/is still running.*--trial.*--replace/);
   const replacing = { ...takeover, replaces: true };
   await expect(takingAddress(replacing, fail)).rejects.toThrow("no room");
   expect(await a.notes.mark()).toBeUndefined();
@@ -96,7 +96,10 @@ test("a restore that starts nothing succeeds next to a living book, warns of it,
   const said: string[] = [];
   const rehearsal = { ...takeover, startsNow: false, progress: (line: string) => void said.push(line) };
   expect(await takingAddress(rehearsal, async (ids) => ids)).toEqual([]);
-  expect([said.at(-1), await a.notes.mark()]).toEqual([expect.stringMatching(/lives.*--trial/), undefined]);
+  expect([said.at(-1), await a.notes.mark()]).toEqual([
+    expect.stringMatching(/is still running.*--trial/),
+    undefined,
+  ]);
 });
 
 test("a living book of the release before, which reads no mark, is not replaced", async () => {
@@ -119,7 +122,7 @@ test("a second restore of an old book does not overlook its living successor", a
   const b = await book(place, B, [10, 20], [300, 400]);
   await b.follow(A, a);
   b.live();
-  await expect(takingAddress(takeover, fail)).rejects.toThrow(`book ${B} lives`);
+  await expect(takingAddress(takeover, fail)).rejects.toThrow(`book ${B} is still running`);
 });
 
 test("a restore from before a rotation finds the book by its history, and warrants its mark", async () => {
@@ -144,7 +147,7 @@ test("a restore from before a rotation finds the book by its history, and warran
 test("a lifted mark ends the successor, also one with a key of its own", async () => {
   const { place, a } = await site();
   const lift = (more = {}) => giveBack(place, open, { book: A, watchMs: 1, ...more }, progress);
-  await expect(lift()).rejects.toThrow("has not ended");
+  await expect(lift()).rejects.toThrow("is not fenced");
   await expect(lift({ book: "../x" })).rejects.toThrow("has no book");
   const b = await book(place, B, [10, 20], [300, 400], newKey());
   await b.follow(A, a);

@@ -87,7 +87,7 @@ test.for(["was removed", "has another key", "has no key"])(
     if (what === "was removed") log.members = ["b"];
     else if (what === "has no key") rmSync(heldFile(dataDir, "member.key"));
     else writeHeldFile(dataDir, "member.key", JSON.stringify(other));
-    await expect(cluster.require()).rejects.toThrow("not sealed to this machine");
+    await expect(cluster.require()).rejects.toThrow("not encrypted for this machine");
   },
 );
 

@@ -236,7 +236,7 @@ test("a later machine falls back, but to no replaced secret, guard, database or 
 test("neither a removed machine nor one that poses as a member can open a later value", async () => {
   const { log, machine, settle, a, b } = await newCluster();
   const impostor = machine("b");
-  await expect(impostor.keeper.step()).rejects.toThrow("sealed to a key that this machine has lost");
+  await expect(impostor.keeper.step()).rejects.toThrow("encrypted to a key that this machine has lost");
   const key = readMemberKey(impostor.dataDir)!.publicKey;
   await impostor.cluster.put((await impostor.cluster.look())!, "member/b", { key, taken: 9, facts: {} });
   await a.set("mysql://book:hush-hush@db/book");
@@ -314,5 +314,5 @@ test("the join secret admits nobody while a removal could not end it, or has not
   log.members = ["a"];
   await expect(ask()).rejects.toThrow("replacing its secrets");
   log.members = ["b"];
-  await expect(ask()).rejects.toThrow("not in touch with a majority");
+  await expect(ask()).rejects.toThrow("cannot reach a quorum");
 });

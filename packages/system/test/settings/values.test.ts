@@ -26,7 +26,7 @@ test.each([
   ["NODE_OPTIONS=hush", "word 1 does not name a setting"],
   ["PORT=1", "belongs to one machine"],
   ["KEYS_SECRET=hush", "the cluster makes"],
-  ["RULES={}", "only for a new book"],
+  ["RULES={}", "only to a new book"],
   ["SMTP_URL", "use unset"],
   ["HSTS=off hsts=host", "named twice"],
   ["SITE_NAME=hush\nPORT=1", "one line"],

@@ -60,7 +60,7 @@ test("an admin takes the majority after a warning, then kills all, and brings th
   const problems = admin.getByTestId("needs-you").locator("[data-weight=fault]");
   await expect
     .poll(() => problems.locator("summary").allTextContents())
-    .toEqual(["Problemnode1 and node2 do not answer, and nobody can bet."]);
+    .toEqual(["Problemnode1 and node2 do not respond, and nobody can bet."]);
   expect(await inFourLooks(admin)).toEqual([]);
   await press("node2", "Resume");
   await admin

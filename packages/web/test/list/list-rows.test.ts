@@ -22,7 +22,7 @@ test.each([
 });
 
 const silent = (node: string) =>
-  itemOf("node-silent", `${node} does not answer.`, `Run quorumbook cluster restart ${node} there.`, node);
+  itemOf("node-silent", `${node} does not respond.`, `Run quorumbook cluster restart ${node} there.`, node);
 const noBackup = itemOf(
   "no-backup",
   "There is no continuous backup. That is bad.",
@@ -44,7 +44,7 @@ test("one outage is one row, and another fault keeps its own", () => {
   expect(rows.map(({ line, items, commands }) => [line, items.length, commands])).toEqual([
     ["The disk is full.", 1, []],
     [
-      "node1 and node2 do not answer, and nobody can bet.",
+      "node1 and node2 do not respond, and nobody can bet.",
       5,
       ["quorumbook cluster restart node1", "quorumbook cluster restart node2"],
     ],
@@ -56,7 +56,7 @@ test("with a leader, a refused write is no consequence of a silent node", () => 
     [silent("node1"), itemOf("write-refused", "A write is refused.", "Look.", "overloaded")],
     false,
   );
-  expect(rows.map(({ line }) => line)).toEqual(["node1 does not answer.", "A write is refused."]);
+  expect(rows.map(({ line }) => line)).toEqual(["node1 does not respond.", "A write is refused."]);
 });
 
 test("a missing backup is a note with play money, and a risk above the daily work with real money", () => {

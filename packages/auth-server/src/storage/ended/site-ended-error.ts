@@ -3,6 +3,6 @@ export class SiteEndedError extends Error {
   override readonly name = "SiteEndedError";
 
   constructor() {
-    super("A restored book has replaced this site, so its accounts take no change. Use the new site.");
+    super("A restored book has replaced this site, so its accounts cannot be changed. Use the new site.");
   }
 }

@@ -72,7 +72,7 @@ export class GaleraPool implements MysqlPool {
       const mend =
         server.state?.refusal === undefined
           ? "Start that server, or correct it as its log says."
-          : "Make room on its disk, or switch that setting off. After a full disk, it is tried again within 16 minutes.";
+          : "Free some space on its disk, or switch that setting off. After a full disk, it is tried again within 16 minutes.";
       const remedy = `${mend} Leave the other servers running.`;
       return itemOf("database-server", text, remedy, server.address);
     });
@@ -106,9 +106,9 @@ export class GaleraPool implements MysqlPool {
   }
 
   #faultOf({ state, failure }: GaleraServer): string | undefined {
-    if (state === undefined) return `does not answer (${messageOf(toStoreError(failure) ?? failure)})`;
+    if (state === undefined) return `does not respond (${messageOf(toStoreError(failure) ?? failure)})`;
     if (state.cluster === "") return "does not run Galera";
-    if (!state.isReady) return "has no majority, or has not caught up";
+    if (!state.isReady) return "has no quorum, or has not caught up";
     if (state.cluster !== this.#cluster) return `belongs to a different cluster, ${state.cluster}`;
     if (state.size < (this.#servers[this.#place ?? -1]?.state?.size ?? 0))
       return "runs apart from the others";

@@ -127,7 +127,7 @@ interface Caller<Result> {
 function hanging(folder: string, blockers: readonly string[]): PlaceError {
   return new PlaceError(
     blockers.includes(folder)
-      ? `${folder} does not answer`
+      ? `${folder} does not respond`
       : `${folder} cannot be used while a call to ${blockers.join(" and ")} hangs. Bring that back, or unmount it and restart the book on this machine`,
   );
 }

@@ -70,7 +70,8 @@ export class S3Place implements Place {
       const { Errors: [failed] = [] } = await this.#ask((client) =>
         client.deleteObjects({ Bucket: this.#bucket, Delete: { Objects, Quiet: true } }),
       );
-      if (failed !== undefined) throw new Error(`the store did not delete ${failed.Key}: ${failed.Code}`);
+      if (failed !== undefined)
+        throw new Error(`the backup storage did not delete ${failed.Key}: ${failed.Code}`);
     }
   }
 

@@ -34,7 +34,7 @@ export class S3Reads {
       } catch (error) {
         if (error instanceof PlaceError) throw error;
         const pauseMs = this.#pausesMs[failures];
-        const why = `the store cannot be reached (${reasonOf(error as Error)})`;
+        const why = `the backup storage cannot be reached (${reasonOf(error as Error)})`;
         if (pauseMs === undefined) throw new PlaceError(why, { cause: error });
         if (failures > 0) this.#report(`${why}; trying again …`);
         await sleep(pauseMs);
@@ -84,7 +84,9 @@ export class S3Reads {
 function restOf(first: Download, rest: Download | undefined): Readable {
   if (rest !== undefined && rest.etag === first.etag) return rest.body;
   rest?.body.destroy();
-  throw new PlaceError("its download broke, and the store no longer has the same bytes. Try again");
+  throw new PlaceError(
+    "its download was interrupted, and the backup storage no longer has the same bytes. Try again",
+  );
 }
 
 function reasonOf({ message, cause }: Error): string {

@@ -19,7 +19,7 @@ export function sparingDisk(place: Place, dataDir: string | undefined, freeBytes
     const isTight = ((await freeBytes(dataDir)) ?? Number.POSITIVE_INFINITY) - bytes < RESERVE_BYTES;
     if (isTight && (await place.sharesDiskWith?.(dataDir)))
       throw new PlaceError(
-        `${folder} is on the book's own disk, whose last ${RESERVE_BYTES >> 20} MiB are kept for the book. Make room, or move the backup`,
+        `${folder} is on the book's own disk, whose last ${RESERVE_BYTES >> 20} MiB are kept for the book. Free some space, or move the backup`,
       );
     allowed = { bytes: STEP_BYTES, until: performance.now() + STEP_MS };
   };

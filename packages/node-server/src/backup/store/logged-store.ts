@@ -43,7 +43,7 @@ export function loggedStore({
         const { outcome } = await gateway.submit<"putRecord">({ type: "putRecord", actor: SYSTEM, ...write });
         if (outcome.status === "accepted" && outcome.changed) return;
       }
-      throw new Error("the book has not taken the record of its store");
+      throw new Error("the book has not recorded its backup storage");
     },
   };
 }

@@ -73,17 +73,25 @@ export class StoreKeeper {
     await store.look(0);
     const [known, bookId] = [record.read(), record.writableAs()];
     if (known === undefined || bookId === undefined)
-      return { refusal: "This book knows no store. It has no continuous backup, or a version below 6." };
+      return {
+        refusal:
+          "This book has no record of its backup storage. It has no continuous backup, or a version below 6.",
+      };
     if (store.fault === undefined) {
       if (known.left.length > 0) await record.replace(known, { ...known, left: [] });
       return { address: store.address, isNew: false, givenUp: known.left.map(({ address }) => address) };
     }
     if (known.address !== store.address && !this.#mostAgree())
-      return { refusal: "Most nodes have another QUORUMBOOK_BACKUP_URL than this one. Give all the same." };
+      return {
+        refusal:
+          "Most nodes have another QUORUMBOOK_BACKUP_URL than this one. Give all nodes the same value.",
+      };
     // All nodes see the same bucket, but an idle one may not have looked yet.
     const [seer] = [...peers()].find(([, peer]) => this.#agrees(peer) && !peer.store?.fault) ?? [];
     if (seer !== undefined && place?.failsIfGone !== true)
-      return { refusal: `${seer} still finds the store, so it is not lost. Mount it on this machine.` };
+      return {
+        refusal: `${seer} still finds the backup storage, so it is not lost. Mount it on this machine.`,
+      };
     await this.#adopt(known, bookId);
     return { address: store.address, isNew: true, givenUp: [] };
   }

@@ -61,7 +61,7 @@ export class Lookout {
   #noted = "";
   readonly job: Job = {
     name: "lookout",
-    purpose: "watch the backup for signs that the book goes on elsewhere",
+    purpose: "watch the backup for heartbeats of the other machines",
     subject: "backup",
     everyMs: 500,
     retryMs: 2_000,

@@ -58,7 +58,7 @@ export class SignsOfLife {
   get failure(): string | undefined {
     const silentMs = performance.now() - (this.#signedAt ?? this.#ledFrom);
     const isLate = silentMs > 2 * (this.#last?.everyMs ?? RELEASED_SIGN_MS);
-    return this.#failure ?? (isLate ? "the store does not answer" : undefined);
+    return this.#failure ?? (isLate ? "the backup storage does not respond" : undefined);
   }
 
   /** @returns whether it has written `books/ID.alive` */

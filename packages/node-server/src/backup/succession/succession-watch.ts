@@ -55,9 +55,9 @@ interface Moment {
   readonly wallAt: number;
 }
 
-const LIFT = "If no other site runs this book, an admin can go on with: quorumbook lift-hold";
+const LIFT = "If no other site runs this book, an admin can resume payouts with: quorumbook lift-hold";
 const STOPPED =
-  "A mark at the address of the backup says that another book has replaced this one, as after quorumbook recover. If so, stop this site. If not, somebody has this book's keys: replace them, and see: quorumbook lift-mark --help";
+  "A fencing marker in the backup storage says that another book has replaced this one, as after quorumbook recover. If so, stop this site. If not, somebody has this book's keys: replace them, and see: quorumbook lift-mark --help";
 
 export class SuccessionWatch {
   readonly isTrial: boolean;
@@ -105,7 +105,7 @@ export class SuccessionWatch {
     const { at, successor } = this.#mark.says;
     // No warrant covers the successor, and customers read this.
     const other = /^[0-9a-f]{16}$/.test(successor ?? "") ? `the book ${successor}` : "a restored book";
-    return `This book ended at ${new Date(at).toISOString()}, because ${other} has the address of its backup. Use that book. If this is a mistake, see: quorumbook lift-mark --help`;
+    return `This book was fenced at ${new Date(at).toISOString()}, because ${other} has taken over its backup storage. Use that book. If this is a mistake, see: quorumbook lift-mark --help`;
   }
 
   /** An operator has lifted the mark of this time. The book lacks what its successor did from then on. */
@@ -162,9 +162,9 @@ export class SuccessionWatch {
     if (fault !== undefined)
       return `${fault}, so the node cannot tell whether another book has replaced this one. See quorumbook check. ${LIFT}`;
     if (!this.#hasLease)
-      return `This node has not read the store of the backup within the last minute, so it cannot tell whether another book has replaced this one. Repair the store. ${LIFT}`;
+      return `This node has not read the backup storage within the last minute, so it cannot tell whether another book has replaced this one. Repair the backup storage. ${LIFT}`;
     if (this.#isTakingOver)
-      return `This restored book has not yet taken the address of its backup. Check that the store takes writes. ${LIFT}`;
+      return `This restored book has not yet taken over its backup storage. Check that the backup storage accepts writes. ${LIFT}`;
     const leftMs = this.#waitLeftMs;
     if (leftMs <= 0) return undefined;
     return `This book has just replaced another, which may pay for ${Math.ceil(leftMs / 1000)} more seconds. Wait. ${LIFT}`;
@@ -451,7 +451,7 @@ export class SuccessionWatch {
     if (this.#mark === undefined) this.#endedAt = performance.now();
     this.#mark = ending;
     this.#options.onWarning(
-      this.ended ?? "the mark that ended this book is lifted, and it takes writes again",
+      this.ended ?? "this book's fencing marker was removed, and it accepts writes again",
     );
   }
 }

@@ -14,7 +14,7 @@ export const ArchiveAnswer = closed({
       hash: Type.String(),
       until: Time,
       bets: Count,
-      here: Type.Boolean({ description: "Whether this node has a sound file of it" }),
+      here: Type.Boolean({ description: "Whether this node has an intact copy of it" }),
     }),
   ),
 });

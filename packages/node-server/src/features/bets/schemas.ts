@@ -86,7 +86,7 @@ export const CashOutBody = closed({
   ),
 });
 export const PlacedByKey = Type.Optional(
-  Type.String({ description: "The program's key that placed it: its id in GET /api/auth/keys" }),
+  Type.String({ description: "The API key that placed it: its id in GET /api/auth/keys" }),
 );
 export const UnderReview = Type.Optional(
   Type.Literal(true, { description: "It is frozen, and stays as it is until an admin has released it" }),

@@ -101,7 +101,7 @@ async function positionOf(
   const dropped = fromIndex === 0 ? "all that you have read" : `the items from index ${fromIndex} on`;
   throw new ProblemError({
     code: "cursor_outdated",
-    detail: `The book was restored or replaced after this cursor was made. Drop ${dropped}, and go on with the cursor ${next}.`,
+    detail: `The book was restored or replaced after this cursor was made. Drop ${dropped}, and resume from the cursor ${next}.`,
     facts: { fromIndex, cursor: next },
   });
 }

@@ -28,14 +28,14 @@ export const ChangesQuery = closed({
     Type.String({
       pattern: "^(now|[0-9a-f]{16}(-[0-9]{1,15}){3,4})$",
       description:
-        "the nextCursor of a page, the cursor of an item, or `now`. Without one, the list begins at the book's beginning",
+        "the nextCursor of a page, the cursor of an item, or `now`. Without one, the change feed starts at the book's first entry",
     }),
   ),
   limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 1_000, default: LIMIT_DEFAULT })),
   // Entry points and balancers give a read four and a half seconds.
   wait: maybe(
     Type.Integer({ minimum: 0, maximum: 4 }),
-    "If nothing is new, the response waits so many seconds for news",
+    "If nothing is new, the response waits this many seconds for an item",
   ),
   consistency: Consistency,
 });
@@ -130,7 +130,8 @@ export type ChangeAnswer = Type.Static<typeof ChangeAnswer>;
 export const ChangesPage = closed({
   items: Type.Array(ChangeAnswer),
   nextCursor: Type.String({
-    description: "Send it as `cursor` for what comes next. It is never null, because the list has no end",
+    description:
+      "Send it as `cursor` for what comes next. It is never null, because the change feed has no end",
   }),
   hasMore: Type.Boolean({
     description:

@@ -13,7 +13,7 @@ const CheckAnswer = closed({
 
 export const CHECK_ROUTES = {
   "GET /api/cluster/check": {
-    summary: "The list of what needs a person: faults, daily work and advice",
+    summary: "The health report: problems, daily work and advice",
     description: "Only an admin gets the daily work. `PUT /api/auth/site` dismisses advice.",
     query: ReadQuery,
     answer: CheckAnswer,
@@ -21,7 +21,7 @@ export const CHECK_ROUTES = {
     scopes: ["read"],
   },
   "POST /api/cluster/clock": {
-    summary: "Says what time it is. Each node whose clock has jumped to that time takes it",
+    summary: "Confirms the current time. Each node whose clock has jumped to that time accepts it",
     description:
       "A node takes its new time if that is within a minute of `now`. The response is that of the check.",
     body: closed({ now: Time }),

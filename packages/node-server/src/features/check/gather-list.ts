@@ -27,7 +27,7 @@ interface Asking {
 const BOOK_UNCHECKED = itemOf(
   "book-unchecked",
   "The book of this node is not up to date, so its freezes, settings, rules and daily work were not read.",
-  "Look again once the node has caught up, or ask at another machine.",
+  "Check again once the node has caught up, or ask at another machine.",
 );
 
 /** Each of these makes a node refuse writes, and has the better remedy. */
@@ -87,7 +87,7 @@ export async function gatherList(
 
 function unchecked(nodeId: string): Item {
   const text = `${nodeId} has not reported on its disk, page, accounts and background jobs.`;
-  return itemOf("machine-unchecked", text, "Look again once it answers.", nodeId);
+  return itemOf("machine-unchecked", text, "Check again once it responds.", nodeId);
 }
 
 function withoutRepeats(found: readonly Item[]): Item[] {

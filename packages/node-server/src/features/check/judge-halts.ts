@@ -49,7 +49,7 @@ function waiting(index: number, halted: readonly NodeAnswer[]): Item {
 
 function following(index: number, halted: readonly NodeAnswer[]): Item {
   const text = `Another node has got past entry ${index}, which is still being decided on ${namesOf(halted)}.`;
-  return itemOf("entry-waits", text, "Start every member, and look again in a moment.", index);
+  return itemOf("entry-waits", text, "Start every member, and check again in a moment.", index);
 }
 
 function remedyOf(

@@ -29,7 +29,7 @@ export function withRollbacks(
     const itemWith = (remedy: string): Item => itemOf("node-fenced", text, remedy, nodeId);
     if (!isAccepted(book, fork))
       return itemWith(
-        `Keep the folder of ${nodeId}. To get its entries back, stop all nodes, and restore the backup or run quorumbook recover on ${nodeId}. To go on without them, run quorumbook accept-store --discard-missing-entries on another server, and then quorumbook check there.`,
+        `Keep the folder of ${nodeId}. To get its entries back, stop all nodes, and restore the backup or run quorumbook recover on ${nodeId}. To continue without them, run quorumbook accept-store --discard-missing-entries on another server, and then quorumbook check there.`,
       );
     const accepted = `The loss of these entries was accepted. Stop ${nodeId}, keep a copy of its folder, and replace it`;
     return hasJoinedMachines(members)

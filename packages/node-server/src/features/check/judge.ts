@@ -75,7 +75,7 @@ function ofSpelling(machines: Observed["machines"]): Item[] {
 
 function silent(nodeId: string, observed: Observed): Item {
   const itemWith = (remedy: string): Item =>
-    itemOf("node-silent", `${nodeId} does not answer.`, remedy, nodeId);
+    itemOf("node-silent", `${nodeId} does not respond.`, remedy, nodeId);
   if (hasOneLauncher(observed.members))
     return itemWith(
       `Run quorumbook cluster restart ${nodeId} in the book's folder. If it stops again, quorumbook logs ${nodeId} says why.`,
@@ -85,7 +85,7 @@ function silent(nodeId: string, observed: Observed): Item {
   if (!hasJoinedMachines(observed.members))
     return itemWith(`${start} replace its node, as docs/operate/disaster-recovery.md says.`);
   if (observed.cluster.leader === null)
-    return itemWith(`${start} see to a leader first, because quorumbook join --replace needs one.`);
+    return itemWith(`${start} restore the quorum first, because quorumbook join --replace needs one.`);
   return { ...itemWith(`${start} replace it by these steps.`), details: stepsToReplace(nodeId) };
 }
 
@@ -126,14 +126,14 @@ function ofMember(
         `${nodeId} is ${spanOf(lagMs ?? 0)} behind the leader.`,
         role === "learner"
           ? "A new member first fetches the whole book, so wait a while. Check its disk and its network if it gets no closer."
-          : "Check its disk and its network. It catches up by itself once they work.",
+          : "Check its disk and its network. It catches up automatically once they work.",
         nodeId,
       ),
     filesMissing > 0 &&
       itemOf(
         "files-missing",
         `${nodeId} lacks ${filesMissing} files of the archive.`,
-        "It fetches them from the others. If that lasts, read its log.",
+        "It fetches them from the others. If that persists, read its log.",
         nodeId,
       ),
   ];
@@ -241,32 +241,36 @@ function ofBackup({ cluster: { leader, nodes }, machines, hasRealMoney }: Observ
       itemOf(
         "not-yet-safe",
         `Changes to accounts, limits or exclusions of the last ${spanOf(unsafeMs)} are in force, but not yet safe: a restore would undo them.`,
-        "Repair the backup. Until it has caught up, write down each ended key, erasure, password, role and exclusion.",
+        "Repair the backup. Until it has caught up, write down each revoked API key, erasure, password, role and exclusion.",
       ),
     (failing || old.length > 0) &&
       itemOf(
         "backup-fails",
         `The continuous backup ${failing ? "fails" : "is behind"}.${old.join("")}`,
-        `If the database or the backup storage has a problem above, fix that first. Otherwise make sure that the store in QUORUMBOOK_BACKUP_URL has room, and that ${leader} can write there and read the accounts. There, quorumbook logs shows the error. The backup then catches up by itself.`,
+        `If the database or the backup storage has a problem above, fix that first. Otherwise make sure that the storage at QUORUMBOOK_BACKUP_URL has free space, and that ${leader} can write there and read the accounts. There, quorumbook logs shows the error. The backup then catches up automatically.`,
       ),
     ageMs === undefined &&
       lacking.length === 0 &&
-      itemOf("backup-unchecked", "No leader has reported on the backup.", "Look again once a node leads."),
+      itemOf(
+        "backup-unchecked",
+        "No leader has reported on the backup.",
+        "Check again once there is a leader.",
+      ),
     ageMs !== undefined &&
       ageMs.book > STORE_SILENT_MS_MAX &&
       !failing &&
       old.length === 0 &&
       itemOf(
         "backup-unchecked",
-        `The backup storage has not confirmed a whole copy for ${spanOf(ageMs.book)}.`,
-        "A large copy takes a while. If this lasts, make sure that the store answers.",
+        `The backup storage has not confirmed a full copy for ${spanOf(ageMs.book)}.`,
+        "A large copy takes a while. If this persists, make sure that the backup storage responds.",
       ),
     signFailure !== undefined &&
       !failing &&
       itemOf(
         "no-sign-of-life",
-        `The book cannot write its heartbeat, so a restore would take it for dead: ${signFailure}.`,
-        "Repair the store. If it limits the versions of an object, let it delete old versions.",
+        `The book cannot write its heartbeat, so a restore would assume that it is down: ${signFailure}.`,
+        "Repair the backup storage. If it limits the versions of an object, let it delete old versions.",
       ),
   ];
 }

@@ -33,7 +33,7 @@ export function stepsToReplace(nodeId: string): string[] {
 
 export function stepsToRecover(survivors: readonly Member[], lost: number): string[] {
   const choice =
-    "Run quorumbook verify data/node1 on each. Go on with only one: that whose last entry has the highest term, and then the highest index. The others join it like new machines.";
+    "Run quorumbook verify data/node1 on each. Continue with only one: the node whose last entry has the highest term, and then the highest index. The others join it like new machines.";
   return [
     "Make sure that the lost machines never start again. Stop the book on each machine that is left, and keep a copy of its folder data.",
     ...(survivors.length > 1 ? [choice] : []),

@@ -20,7 +20,7 @@ export function judgeNextFailure(
     sharing.length > 0 &&
       itemOf(
         "backup-on-own-disk",
-        `The backup lies on the book's own disk${nodes.length > 1 ? `, at ${sharing.join(" and ")}` : ""}.`,
+        `The backup is on the book's own disk${nodes.length > 1 ? `, at ${sharing.join(" and ")}` : ""}.`,
         "Move it to another machine's disk or to a bucket: quorumbook settings set BACKUP_URL=ADDRESS",
       ),
     voters.length === 2 &&

@@ -13,10 +13,10 @@ export interface Leaderless {
 }
 
 const START =
-  "Start the nodes that do not answer. If most of them run already, repair the network between them.";
+  "Start the nodes that do not respond. If a majority is running already, repair the network between them.";
 const DOWN = "There is no leader, so nobody can bet.";
 const NONE_HERE = "There is no leader that this machine can reach, so it takes no bets.";
-const ELSEWHERE = "Customers can bet only if most of the other machines still work together.";
+const ELSEWHERE = "Customers can bet only if the other machines still have a quorum.";
 
 /** Each of these only follows from the missing leader, or is read from a book that is out of date. */
 const CONSEQUENCES: ReadonlySet<string> = new Set<Kind>([
@@ -37,7 +37,7 @@ export function noLeader({ cluster, members = [], sighting = { is: "hidden" } }:
   if (sighting.is === "alive")
     return itemWith(
       "This machine is cut off, and finds no leader. The cluster is running: it still writes its heartbeats to the backup.",
-      "Repair the network between this machine and the others, and change nothing else here. It then catches up by itself. For the state of the book, run quorumbook check on another machine.",
+      "Repair the network between this machine and the others, and change nothing else here. It then catches up automatically. For the state of the book, run quorumbook check on another machine.",
       "Customers can bet at the other machines.",
     );
   // Those that it cannot reach could not elect a leader without it.
@@ -49,13 +49,13 @@ export function noLeader({ cluster, members = [], sighting = { is: "hidden" } }:
   if (sighting.is === "watched" && !isDown)
     return itemWith(
       text,
-      `${START} This machine watches the backup for signs that the others are running without it. Look again in ${spanOf(sighting.leftMs + 3_000)}.`,
+      `${START} This machine watches the backup for signs that the others are running without it. Check again in ${spanOf(sighting.leftMs + 3_000)}.`,
     );
   const doubt =
     text === DOWN
       ? ""
       : " This machine cannot see whether the others are running, so run quorumbook check there first.";
-  const remedy = `${START}${doubt} No member can be replaced without a leader. Only if their disks are lost for good, recover the book, which gives up the bets that only they had.`;
+  const remedy = `${START}${doubt} No member can be replaced without a leader. Only if their disks are permanently lost, recover the book, which discards the bets that only they had.`;
   if (!hasJoinedMachines(members)) return itemWith(text, `${remedy} See quorumbook recover --help.`);
   const survivors = members.filter(({ nodeId }) => left.includes(nodeId));
   return {

@@ -12,7 +12,7 @@ export function judgeRecords(records: readonly ClusterRecord[], clusterId: strin
 function judgeMove({ address }: { readonly address: string }): Item {
   const text = `The backup has left ${address}, but the note of that move could not be written there. A restore from there would start a second book.`;
   const remedy =
-    "The book keeps trying. If that store is lost or deleted, run quorumbook accept-store on a server.";
+    "The book keeps trying. If that storage is lost or deleted, run quorumbook accept-store on a server.";
   return itemOf("move-unnoted", text, remedy, address);
 }
 
@@ -35,7 +35,7 @@ function judgeSettings(records: readonly ClusterRecord[], clusterId: string): It
 
 function judgeRestore(names: readonly string[]): Item[] {
   if (names.length === 0) return [];
-  const text = `Before its restore, the cluster held ${names.join(", ")}. Now this machine's own values count.`;
+  const text = `Before its restore, the cluster held ${names.join(", ")}. Now this machine's own values apply.`;
   return [
     itemOf("settings-lost", text, `Set them again on a server: quorumbook settings set ${names.join(" ")}`),
   ];
@@ -67,7 +67,7 @@ function judgeDifferences(reports: readonly Report[]): Item[] {
 /** The operator chooses these passwords. All others come from a provider. */
 const LEAK_REMEDIES: Readonly<Record<string, string>> = {
   QUORUMBOOK_JOIN_SECRET:
-    "It admits no machine any more. Run quorumbook settings set QUORUMBOOK_JOIN_SECRET, and put the new one into the containers' environment too.",
+    "No machine can join with it any more. Run quorumbook settings set QUORUMBOOK_JOIN_SECRET, and put the new one into the containers' environment too.",
   DATABASE_URL:
     "Create a second user in the database, with the same rights and a new password. Run quorumbook settings set DATABASE_URL, and give it the address with that user on standard input. Then drop the old user. quorumbook settings shows the present address.",
 };

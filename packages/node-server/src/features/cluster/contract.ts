@@ -70,13 +70,13 @@ export const CLUSTER_ROUTES = {
   },
   "POST /api/cluster/version": {
     ...change,
-    summary: "Raises the book's version, if all members' programs support it",
+    summary: "Upgrades the book's version, if all members' releases support it",
     description: `The current or an older version changes nothing. ${CHANGE}`,
     body: VersionBody,
     answer: ClusterAnswer,
   },
   "GET /api/cluster/halt": {
-    summary: "The entry that the answering node cannot apply, and why it is not quarantined yet; or null",
+    summary: "The entry that the responding node cannot apply, and why it is not quarantined yet; or null",
     query: ReadQuery,
     answer: HaltAnswer,
     access: "operator",
@@ -84,25 +84,25 @@ export const CLUSTER_ROUTES = {
   },
   "POST /api/cluster/set-aside": {
     ...change,
-    summary: "Sets aside the entry at which the nodes wait, where they cannot decide by themselves",
+    summary: "Quarantines the entry at which the nodes are halted, if they cannot do so automatically",
     description:
-      "A member that is out of reach, or was restarted, may have answered that entry or later ones. Those " +
-      "answers would become void. It is refused with `membership_invalid` if a member is known to have " +
-      "passed the entry. A repeat is safe. docs/operate/halts.md has the procedure.",
+      "A member that is unreachable, or was restarted, may have acknowledged that entry or later ones. Those " +
+      "responses would become void. It is refused with `membership_invalid` if a member is known to have " +
+      "passed the entry. A retry is safe. docs/operate/halts.md has the procedure.",
     body: SetAsideBody,
     answer: ClusterAnswer,
   },
   "POST /api/cluster/snapshot": {
     ...change,
-    summary: "Takes a snapshot on the answering node; responds once it is durable",
+    summary: "Takes a snapshot on the responding node; responds once it is durable",
     body: EmptyBody,
     answer: SnapshotAnswer,
   },
   "POST /api/admin/payout-hold/lift": {
     summary:
-      "Offers payouts for a while, although the backup storage cannot tell whether this book has ended",
+      "Offers payouts for a while, although the backup storage cannot tell whether this book is fenced",
     description:
-      "The book's audit log does not record it. A trial restore and a book that is known to have ended get " +
+      "The book's audit log does not record it. A trial restore and a book that is known to be fenced get " +
       "`forbidden`. docs/operate/disaster-recovery.md explains the hold.",
     body: LiftBody,
     answer: LiftAnswer,

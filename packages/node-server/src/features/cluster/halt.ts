@@ -18,7 +18,7 @@ export async function setAside(log: ReplicatedLog, index: number, deadline: Dead
     await log.setAside(index, deadline.within(REQUEST_WAIT_MS));
   } catch (error) {
     if (!(error instanceof LogError)) throw error;
-    const detail = `Entry ${index} is not set aside${error.code === "outcome_unknown" ? " yet" : ""}: ${error.message}.`;
+    const detail = `Entry ${index} is not quarantined${error.code === "outcome_unknown" ? " yet" : ""}: ${error.message}.`;
     throw new ProblemError({ ...LOG_REFUSALS[error.code], detail }, { cause: error });
   }
 }

@@ -110,7 +110,7 @@ function namingOlderNodes(error: unknown, services: Services, version: number): 
   if (!(error instanceof ProblemError) || error.refusal.code !== "membership_invalid") return error;
   const older = clusterNow(services).nodes.flatMap(
     ({ nodeId, reachable, release, haltedAt, bookVersionMax = 0 }) => {
-      if (!reachable) return [`${nodeId} does not answer`];
+      if (!reachable) return [`${nodeId} does not respond`];
       if (haltedAt !== undefined) return [`${nodeId} is halted, and may need an older one`];
       return bookVersionMax >= version ? [] : [`${nodeId} runs ${release ?? "an older release"}`];
     },

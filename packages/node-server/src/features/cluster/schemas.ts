@@ -19,7 +19,9 @@ export const HaltAnswer = closed({
       index: Index,
       release: Type.String({ description: "The release that has failed" }),
       error: Type.String(),
-      obstacles: Type.Array(Type.String(), { description: "Why the nodes do not decide by themselves" }),
+      obstacles: Type.Array(Type.String(), {
+        description: "Why the nodes do not quarantine it automatically",
+      }),
       missing: Type.Array(Type.String(), { description: "The members that have not reported this failure" }),
     }),
   ),
@@ -41,7 +43,7 @@ const BackupAnswer = closed(
       Type.Integer({
         minimum: 0,
         description:
-          "Only while the store fails or hangs: for how long a change to an account, a limit or an exclusion has waited",
+          "Only while the backup storage fails or hangs: for how long a change to an account, a limit or an exclusion has waited",
       }),
     ),
   },
@@ -104,7 +106,7 @@ export const NodeAnswer = closed({
         addressHash: Type.String(),
         fault: Type.Optional(Type.Union([Type.Literal("gone"), Type.Literal("elsewhere")])),
       },
-      { description: "The node's address of the backup, and why it does not find the book's store there" },
+      { description: "The node's address of the backup, and why it does not find the book's backup there" },
     ),
   ),
   storeHold: Type.Optional(Type.String({ description: "Why the node offers its cashier no payout" })),

@@ -49,7 +49,7 @@ export const DESCRIPTION_ROUTES = {
     summary: "Says how a game without a fixture will be decided",
     description:
       "Until the first bet the text can be replaced, and an empty one removes it. From then until the result, " +
-      `it takes up to ${ADDITIONS_MAX} additions, which have ${DESCRIPTION_MAX} characters together. A repeat changes nothing.`,
+      `it takes up to ${ADDITIONS_MAX} additions, which have ${DESCRIPTION_MAX} characters together. A retry changes nothing.`,
     params: IdParams,
     body: DescriptionBody,
     answer: GameDetailsAnswer,

@@ -7,7 +7,7 @@ import { DrawAnswer, RevealBody } from "./schemas.ts";
 
 export const DRAW_ROUTES = {
   "GET /api/games/:id/draw": {
-    summary: "The draw of a virtual game: all that it takes to repeat it",
+    summary: "The draw of a virtual game: all that is needed to reproduce it",
     params: IdParams,
     query: ReadQuery,
     answer: DrawAnswer,

@@ -9,7 +9,7 @@ const GAUGES: readonly (readonly [
 ])[] = [
   [
     "quorumbook_feed_last_success_seconds",
-    "When its source last answered, since 1970",
+    "When its source last responded, since 1970",
     ({ lastSuccessAt = 0 }) => lastSuccessAt / 1000,
   ],
   [

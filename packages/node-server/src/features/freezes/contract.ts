@@ -38,7 +38,7 @@ export const FREEZE_ROUTES = {
   "POST /api/admin/freezes/:id/unfreeze": {
     summary: "Releases a freeze, after an upgrade has fixed the bug",
     description:
-      "The entry stays refused. Work that was passed by is done, and the markets of a released match are " +
+      "The entry stays refused. Skipped work is done, and the markets of a released match are " +
       "suspended. `changed` is false if there is no such freeze.",
     params: IdParams,
     body: closed({ reason: Text }),

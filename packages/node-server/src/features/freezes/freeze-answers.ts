@@ -5,7 +5,7 @@ import { timeToWire } from "../../contract/times.ts";
 import type { FreezeAnswer } from "./contract.ts";
 
 const RESTORE =
-  "Run quorumbook verify on a copy of a node's folder. If it finds the fault too, restore to a time before it. If not, release the payouts in the inbox.";
+  "Run quorumbook verify on a copy of a node's folder. If it finds the mismatch too, restore to a time before it. If not, release the payouts in the inbox.";
 
 /** One entry can freeze several subjects, which are released together. */
 export function freezeAnswers(book: Book): FreezeAnswer[] {
@@ -51,7 +51,7 @@ function effectOf(book: Book, subject: FrozenSubject): string {
     case "market":
       return `Market ${subject.id} is frozen.`;
     case "multiple":
-      return `Multiple ${subject.id} is frozen.`;
+      return `Accumulator ${subject.id} is frozen.`;
     case "payment":
       return `Payment ${subject.id} is frozen.`;
     case "feed":

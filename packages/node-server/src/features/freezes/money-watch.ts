@@ -29,7 +29,7 @@ export class MoneyWatch {
   #looks = 0;
   readonly job: Job = {
     name: "money",
-    purpose: "watch over the book's money",
+    purpose: "check the book's balances",
     subject: "payments",
     everyMs: LOOK_EVERY_MS,
     isLong: true,

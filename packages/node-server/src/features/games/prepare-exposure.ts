@@ -9,6 +9,6 @@ export async function prepareExposure(
   isLate = patience(),
 ): Promise<void> {
   if ((await inSteps(unlessLate(book.steps.prepareExposure(games), isLate))) !== "late") return;
-  const detail = "This node is still adding up the multiples on these markets. Try again.";
+  const detail = "This node is still adding up the accumulators on these markets. Try again.";
   throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 });
 }

@@ -102,7 +102,7 @@ export const INBOX_ROUTES = {
       "The node files each request that gets `second_person_required`, which names the entry in `inboxId`. " +
       "To approve one, send its `method`, `path` and `body` with `approval` in the header `Book-Approval`. " +
       "Its `state` is `approved` while it is carried out. A `refused` or `outdated` one stays with its " +
-      "reason until it expires. Repeats make one entry, which belongs to whoever asked last. An author has " +
+      "reason until it expires. Retries make one entry, which belongs to whoever asked last. An author has " +
       "at most 64 entries with 262 144 characters together, and one request at most 65 536. A request " +
       "beyond that is not filed, nor is one of a `feed` key, nor any before version 4 of the book. Work " +
       "for which a request waits is left out of the other lists. `POST /api/fixtures/{id}/void-bets` takes " +
@@ -124,7 +124,7 @@ export const INBOX_ROUTES = {
     ...write,
     summary: "Its author withdraws a request, or an admin declines it; one that is approved stays",
     description:
-      "It also ends the request's `approval` for the header. Of a withdrawal and an approval at the same " +
+      "It also revokes the request's `approval` for the header. Of a withdrawal and an approval at the same " +
       "moment, exactly one wins. `changed` is false if the request was approved or has ended.",
     staff: ["trader", "cashier"],
   },

@@ -27,7 +27,7 @@ export const LISTED_MAX = 50;
 const ORPHANED = {
   state: "outdated",
   refusal:
-    "This request has ended, because its author was blocked, got a new role or password, or ended all logins.",
+    "This request has ended, because its author was blocked, got a new role or password, or revoked all sessions.",
 } as const;
 
 export function inboxFor(

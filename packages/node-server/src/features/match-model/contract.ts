@@ -13,7 +13,7 @@ export const MATCH_MODEL_ROUTES = {
     summary: "Prices the markets of a football match from two of them",
     description:
       "`now` asks for prices in play. Its `halfTime` says that the first half is over. An import takes the " +
-      "answer's `markets` as they are. Prices that no football match has get `no_fit`. " +
+      "response's `markets` as they are. Prices that no football match has get `no_fit`. " +
       "docs/reference/match-model.md explains the model.",
     query: ReadQuery,
     body: closed({

@@ -39,7 +39,7 @@ export const MULTIPLE_ROUTES = {
     summary: "Places an accumulator, a system, an each-way bet or a builder; in play it may wait (202)",
     description:
       "The stake is for each line, and `accept` locks the odds of every leg. The idempotency key lasts a " +
-      "day. Multiples have ids of their own. docs/reference/accumulators.md has the rules. Refusals come in this " +
+      "day. Accumulators have ids of their own. docs/reference/accumulators.md has the rules. Refusals come in this " +
       "order: `invalid_request`, `book_version`, `game_not_found`, `unknown_outcome`, `not_combinable`, " +
       "`betting_closed`, `excluded`, `not_verified`, `outcome_not_offered`, `invalid_odds`, " +
       "`odds_changed`, `season_changing`, `stake_too_small`, `stake_above_cap`, `limit_reached`, " +
@@ -170,7 +170,7 @@ export const MULTIPLE_ROUTES = {
     summary: "Takes the price of a cashed-out accumulator back, so that the accumulator stands again",
     description:
       "Refusals come in this order: `bet_not_found`, `bet_closed` if it is final, `no_cash_out` if it is " +
-      "not sold, `margin_exceeded`. With `force`, the fund may then have less than it reserves.",
+      "not cashed out, `margin_exceeded`. With `force`, the fund may then have less than it reserves.",
     params: IdParams,
     body: VoidSaleBody,
     answer: closed({ multiple: CustomerMultipleAnswer }),

@@ -68,7 +68,7 @@ export const PERSON_ROUTES = {
   },
   "POST /api/admin/users/:id/unlink": {
     ...byTwo,
-    summary: "Parts an account from its person",
+    summary: "Unlinks an account from its person",
     body: closed({
       together: Type.Optional(
         Type.Array(UserId, { maxItems: 20, description: "These accounts leave with it" }),

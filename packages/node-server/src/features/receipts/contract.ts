@@ -31,7 +31,7 @@ export const RECEIPT_ROUTES = {
     expensive: "proofs",
   },
   "GET /api/bets/:id/receipt": {
-    summary: "Proof that an own bet is in the history",
+    summary: "Proof that your bet is in the history",
     params: IdParams,
     query: ReadQuery,
     answer: ReceiptAnswer,

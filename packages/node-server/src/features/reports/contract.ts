@@ -58,7 +58,7 @@ export const CUSTOMER_REPORT_ROUTES = {
     summary: "How many bets and cash-outs the book has refused, by reason",
     description:
       "Each node counts the requests of the whole book in its memory. After a restart, its count begins " +
-      "at its last snapshot. A repeated request counts once.",
+      "at its last snapshot. A retried request counts once.",
     query: closed({
       days: Type.Optional(Type.Integer({ minimum: 1, maximum: REFUSAL_DAYS_MAX, default: REFUSAL_DAYS_MAX })),
       consistency: Consistency,

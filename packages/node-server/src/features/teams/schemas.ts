@@ -31,7 +31,7 @@ export const TeamAnswer = closed({
   shortName: Type.String(),
   colours: Type.Optional(Kit),
   onlyIn: Type.Optional(
-    Type.With(Id, { description: "The competition in which it was parted from a team with its name" }),
+    Type.With(Id, { description: "The competition in which it was split from a team with its name" }),
   ),
 });
 

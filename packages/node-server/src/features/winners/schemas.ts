@@ -36,7 +36,7 @@ const Winner = closed({
 
 const JudgedPick = closed({
   kind: Type.Enum(["single", "leg"]),
-  id: Type.With(Id, { description: "The id of the single or the multiple" }),
+  id: Type.With(Id, { description: "The id of the single or the accumulator" }),
   gameId: Id,
   question: Type.String(),
   label: Type.String(),

@@ -40,7 +40,7 @@ export const LOG_REFUSALS: Record<LogErrorCode, Refusal> = {
   not_caught_up: {
     code: "not_caught_up",
     detail:
-      "Too few of the voters after this change answer, all of them are halted, or the learner does not have enough of the log yet. Try again.",
+      "Too few of the voters after this change respond, all of them are halted, or the learner does not have enough of the log yet. Try again.",
     retryAfter: 1,
   },
   not_on_nats: {

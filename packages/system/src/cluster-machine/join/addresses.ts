@@ -56,15 +56,13 @@ export async function listenAt(server: Server, address: Address): Promise<void> 
 async function ownAddressOf(host: string): Promise<string> {
   if (isIP(host) !== 0) return host;
   const { address } = await lookup(host).catch((cause: NodeJS.ErrnoException) => {
-    throw new CommandError(
-      `the name ${host} leads to no address on this machine (${cause.code})`,
-      undefined,
-      { cause },
-    );
+    throw new CommandError(`the name ${host} does not resolve on this machine (${cause.code})`, undefined, {
+      cause,
+    });
   });
   if (!/^(?:127\.|::1$)/.test(address)) return address;
   throw new CommandError(
-    `the name ${host} leads to ${address} on this machine, where no other can reach it. Correct /etc/hosts, or use the IP address`,
+    `the name ${host} resolves to ${address} on this machine, which no other machine can reach. Correct /etc/hosts, or use the IP address`,
     exitCodes.config,
   );
 }

@@ -39,10 +39,10 @@ export async function admit(admitter: Admitter, request: JoinRequest): Promise<G
   const token = tokenIn(request.token);
   const issued = token && tokens.find(token);
   if (token === undefined || issued === undefined)
-    throw new CommandError("this member does not know the token: it was changed, or ended long ago");
+    throw new CommandError("this member does not know the token: it was altered, or expired long ago");
   if (issued.isUsed === true) throw new CommandError(USED);
   if (issued.endsAt <= Date.now())
-    throw new CommandError(`the token ended at ${minuteOf(issued.endsAt)}. Print a new one`);
+    throw new CommandError(`the token expired at ${minuteOf(issued.endsAt)}. Print a new one`);
   return await addLearner(admitter, token.nodeId, request, () => tokens.markUsed(token, issued));
 }
 
@@ -98,7 +98,7 @@ export async function membershipOf({ node, patienceMs }: Admitter): Promise<Memb
   const seen = await until(() => membersSeenBy(node), patienceMs);
   if (seen === undefined)
     throw new CommandError(
-      "this member's node does not answer, has not caught up, or was removed. Ask another member for a token",
+      "this member's node does not respond, has not caught up, or was removed. Ask another member for a token",
     );
   return seen;
 }
@@ -124,7 +124,7 @@ export async function requireDead({ node, patienceMs }: Admitter, { nodeId }: Cl
   const isDead = async () =>
     (await node.members())?.members.every((member) => member.nodeId !== nodeId || !member.reachable);
   if ((await until(isDead, Math.min(patienceMs, NOTICE_DEATH_MS))) !== true)
-    throw new CommandError(`${nodeId} still answers. Stop that machine first, or name the dead one`);
+    throw new CommandError(`${nodeId} still responds. Stop that machine first, or name the dead one`);
 }
 
 async function commit({ node, patienceMs }: Admitter, change: MemberChange): Promise<void> {
@@ -140,5 +140,5 @@ async function commit({ node, patienceMs }: Admitter, change: MemberChange): Pro
   const isRepeat = last.code === "membership_invalid" || last.code === "not_found";
   if (isRepeat && tries.some((refusal) => refusal?.code === "outcome_unknown")) return;
   if (isRepeat && change.type === "add-learner") throw new CommandError(USED);
-  throw new CommandError(`the cluster cannot take a member now; a majority must run. ${last.detail}`);
+  throw new CommandError(`the cluster cannot add a member now, because that needs a quorum. ${last.detail}`);
 }

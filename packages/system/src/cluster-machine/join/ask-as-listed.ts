@@ -42,7 +42,7 @@ export async function askAsListed(
   await listenAt(server, joinAddress(host, port));
   try {
     const socket = await callStranger(joinAddress(member, port), LISTED_PROTOCOL, own);
-    if (socket === undefined) throw new CommandError("it does not answer");
+    if (socket === undefined) throw new CommandError("it does not respond");
     const expected = proofOf("member", secret, socket);
     const proof = proofOf("newcomer", secret, socket);
     const answer = await exchange(socket, { address: raftAddress(host, port), memberKey, proof });

@@ -51,7 +51,7 @@ export async function askToJoin(
   const answer = await exchange(socket, { ...request, token: tokenText(token) });
   if (answer === undefined)
     throw new CommandError(
-      `${textOf(token.address)} gave no answer. Run this again; if the token counts as used, print a new one`,
+      `${textOf(token.address)} did not respond. Run this again; if the token counts as used, print a new one`,
     );
   if ("refusal" in answer) throw new CommandError(answer.refusal);
   return answer.grant;

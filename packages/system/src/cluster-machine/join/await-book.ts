@@ -58,8 +58,8 @@ function whyWaiting({ others, founder }: Placement, dataDir: string, hasBook: bo
   const init = typedCommand("init");
   if (hasBook)
     return `the book in ${dataDir} has not run in a container yet. To keep it and start it, run: ${init}`;
-  const elsewhere = others.length === 0 ? "" : `, and no member answers at ${others.join(" or ")}`;
-  return `${dataDir} has no book${elsewhere}. Only if there has never been one, found it${founder ? ` at ${founder}` : ""} with: ${init}`;
+  const elsewhere = others.length === 0 ? "" : `, and no member responds at ${others.join(" or ")}`;
+  return `${dataDir} has no book${elsewhere}. Only if there has never been one, create it${founder ? ` at ${founder}` : ""} with: ${init}`;
 }
 
 /** Returns what to tell the operator. */

@@ -63,14 +63,14 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
     throw new CommandError(
       placement === undefined
         ? `this machine belongs to a cluster already. ${typedCommand("join-token")} lets another join`
-        : "this machine has a book already, so no second one is founded",
+        : "this machine has a book already, so no second one is created",
     );
   if (placement !== undefined) {
     refuseTypos(before);
     await refuseLivingCluster(placement, port);
     if (placement.founder !== undefined && readMarker(dataDir) === undefined)
       throw new CommandError(
-        `only the first machine in ${MACHINES} founds a book. If there has never been one, run this at ${placement.founder}`,
+        `only the first machine in ${MACHINES} creates a book. If there has never been one, run this at ${placement.founder}`,
       );
   }
 
@@ -108,7 +108,7 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
     const first = joinAddress(host, port).port;
     write(
       placement !== undefined
-        ? "The book is set up. A start that is waiting for it goes on by itself.\n"
+        ? "The book is set up. A start that is waiting for it continues automatically.\n"
         : `This is the first machine of a cluster. The others must reach ${host} on the ports ${first} and ${first + 1}.\n` +
             `After ${typedCommand("start")}, ${typedCommand("join-token")} lets one more join.\n`,
     );
@@ -127,7 +127,7 @@ function refuseTypos(env: NodeJS.ProcessEnv): void {
     typos.push(`${JOIN_SECRET} is set, but ${MACHINES} lists no machines. Set both or neither.`);
   if (typos.length > 0)
     throw new CommandError(
-      `no book is founded until the settings are corrected:\n  ${typos.join("\n  ")}`,
+      `no book is created until the settings are corrected:\n  ${typos.join("\n  ")}`,
       exitCodes.config,
     );
 }
@@ -136,7 +136,7 @@ async function refuseLivingCluster({ others }: Placement, port: number): Promise
   const [member] = await membersAmong(others, port);
   if (member !== undefined)
     throw new CommandError(
-      `${member} has a book already, so no second one is founded. ${typedCommand("start")} joins it, or says why it cannot`,
+      `${member} has a book already, so no second one is created. ${typedCommand("start")} joins it, or says why it cannot`,
     );
 }
 

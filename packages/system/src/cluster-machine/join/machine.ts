@@ -43,7 +43,7 @@ export const MACHINE_SETTINGS = { QUORUMBOOK_NODES: "1", QUORUMBOOK_IN_CLUSTER: 
 export function refuseSecondBook(env: NodeJS.ProcessEnv, { path, marker }: DataFolder): void {
   if (marker.emptying !== true || env["QUORUMBOOK_IN_CLUSTER"] !== "1") return;
   throw new CommandError(
-    `these are the settings of a cluster, so no new book is begun in ${path}. Is its disk mounted?\n` +
+    `these are the settings of a cluster, so no new book is created in ${path}. Is its disk mounted?\n` +
       `  If its data are lost, let this machine join again from an empty folder: ${typedCommand("join --replace ADDRESS")}\n` +
       `  If all machines are lost, restore a backup. For another book, remove QUORUMBOOK_IN_CLUSTER from ${ENV_FILE}`,
     exitCodes.damaged,

@@ -26,7 +26,7 @@ export function removalWatch(
     if (since === undefined || performance.now() - since < LEFT_OUT_MS) return;
     hasWarned = true;
     warn(
-      `other machines run, but no leader talks to this one, so it may have been removed from the cluster. Run ${typedCommand("status")} on another machine. If that does not list ${seen.nodeId}, stop this one`,
+      `other machines run, but no leader contacts this one, so it may have been removed from the cluster. Run ${typedCommand("status")} on another machine. If that does not list ${seen.nodeId}, stop this one`,
     );
   };
 }

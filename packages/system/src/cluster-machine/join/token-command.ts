@@ -40,7 +40,7 @@ export async function tokenCommand(
   const machine = readMachine(dataDir);
   if (machine === undefined) {
     throw new CommandError(
-      `${dataDir} belongs to no cluster. Run this in a member's folder, or begin a cluster with: ${typedCommand("init --cluster ADDRESS")}`,
+      `${dataDir} belongs to no cluster. Run this in a member's folder, or create a cluster with: ${typedCommand("init --cluster ADDRESS")}`,
     );
   }
   await untilRotated(dataDir);

@@ -29,7 +29,7 @@ import { exitCodes } from "../../lib/exit-codes.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
 import { type KeptDatabase, keptDatabaseFile } from "./kept-database.ts";
 
-const SEALED = "the signing keys in the database are sealed with a secret of the old book";
+const SEALED = "the signing keys in the database are encrypted with a secret of the old book";
 const ADVICE =
   "It may have bets that this copy lacks. If so, restore its own backup with --replace. If not, stop its machines, and start this book again";
 /** A machine that has outlived its cluster reads its mark within this time, and tells its auth-server. */
@@ -65,7 +65,7 @@ export async function inheritKeys(
   const heir = { dataDir, env, store, keyFile, say, stop };
   if (state !== "sealed" && (await livesOnDatabase(heir)))
     throw new CommandError(
-      `the old book has not ended: a machine of that book still uses the database. ${ADVICE}`,
+      `the old book is not fenced: a machine of that book still uses the database. ${ADVICE}`,
       exitCodes.config,
     );
   if (stop.aborted) return;
@@ -79,7 +79,7 @@ export async function inheritKeys(
     if (obstacle === undefined) {
       await endKeysOfFeeds(dataDir, store);
       await replaceSharedKeys(store);
-      say("the old book has ended, so new signing keys replace those in the database");
+      say("the old book is fenced, so new signing keys replace those in the database");
     } else say(`the database keeps the signing keys of the old book, because ${obstacle}`);
   } else if (readOrigin(join(dataDir, "node1"))?.replaced?.length) await endKeysOfFeeds(dataDir, store);
   rmSync(keptDatabaseFile(dataDir));
@@ -119,14 +119,14 @@ async function endOldBook(heir: Heir): Promise<string | undefined> {
   if (unmarked.length > 0) say("watching for a heartbeat of the old book, for up to two minutes …");
   const living = await Promise.race([livingAmong(unmarked), aborted(stop, rivals)]);
   if (stop.aborted) return undefined;
-  if (living !== undefined) return `book ${living.notes.id} lives. ${ADVICE}`;
+  if (living !== undefined) return `book ${living.notes.id} is still running. ${ADVICE}`;
   // A file or a stale mirror is silent even if its book lives. So the database is asked too, unless the book has confirmed its end.
   if (!rivals.some(hasConfirmedEnd)) {
     const use = await callOn(heir, "any server");
     if (stop.aborted) return undefined;
     if (use === "used") return `a machine of that book still uses the database. ${ADVICE}`;
     if (use === "unknown" && rivals.length === 0)
-      return `nothing shows that it has ended. If it has, set QUORUMBOOK_KEYS_SECRET to any new secret, run ${typedCommand("rotate-keys --now")}, and then ${typedCommand("start")}`;
+      return `nothing shows that it has stopped permanently. If it has, set QUORUMBOOK_KEYS_SECRET to any new secret, run ${typedCommand("rotate-keys --now")}, and then ${typedCommand("start")}`;
   }
   const { marks = {} } = readOrigin(join(dataDir, "node1")) ?? {};
   for (const rival of unmarked) {

@@ -15,13 +15,13 @@ export function joinSecretRecords(cluster: ClusterValues): JoinSecretRecords {
   return {
     async requireInForce(secret) {
       const view = await cluster.look();
-      if (view === undefined) throw new CommandError("this member is not in touch with a majority");
+      if (view === undefined) throw new CommandError("this member cannot reach a quorum");
       const { values, members, records } = view;
       const digest = digestsOf({ [JOIN_SECRET]: secret }, values["salt"] ?? "").passwords?.[JOIN_SECRET];
       const leak = recordIn(records, "leaked")?.[JOIN_SECRET]?.find((one) => one.digest === digest);
       if (leak !== undefined)
         throw new CommandError(
-          `${JOIN_SECRET} ended when ${leak.knownTo} was removed. Give the members a new one with ${typedCommand("settings set JOIN_SECRET")}, and start this machine with it`,
+          `${JOIN_SECRET} was revoked when ${leak.knownTo} was removed. Give the members a new one with ${typedCommand("settings set JOIN_SECRET")}, and start this machine with it`,
         );
       // A removal ends only the secrets that members have reported, and only with the rotation that follows it.
       const isReported = members.some(({ report }) => report?.passwords?.[JOIN_SECRET] === digest);

@@ -68,9 +68,9 @@ export async function rotateCommand(
   const logsOut = options.has("log-out") ? "all" : stolen === undefined ? undefined : "staff";
   const running = await ControlClient.find(dataDir)?.ownSettings();
   const revision = await rotate(cluster, { receiptKeyPath: running?.["QUORUMBOOK_RECEIPT_KEY"], logsOut });
-  say("The new secrets are in the log, sealed to each member.");
+  say("The new secrets are in the log, encrypted for each member.");
   for (const id of await cluster.untilTaken(revision, say))
-    say(`${id} is down, and takes them when it returns`);
+    say(`${id} is down, and gets them when it returns`);
   // Until its old connections have ended, a thief could still add to what the lists below show.
   const [hasAccountsFollowed] = await Promise.all([
     untilAccountsFollow(cluster),
@@ -81,18 +81,20 @@ export async function rotateCommand(
   for (const line of passwordsToChange(view)) say(line);
   if (!hasAccountsFollowed)
     throw new CommandError(
-      "the old signing keys and sessions still work, because the accounts are out of reach. They follow once they are back",
+      "the old signing keys and sessions still work, because auth-server is unreachable. They are replaced once it is back",
     );
   if (logsOut === undefined) {
-    say("All secrets are replaced. The old signing key ends after its last token, so nobody is logged out.");
+    say(
+      "All secrets are replaced. The old signing key expires after its last token, so nobody is logged out.",
+    );
     return exitCodes.ok;
   }
   say(
-    `All secrets are replaced. The old signing keys have ended, and ${logsOut === "all" ? "everybody" : "staff"} must log in again.`,
+    `All secrets are replaced. The old signing keys are revoked, and ${logsOut === "all" ? "everybody" : "staff"} must log in again.`,
   );
   say(
     await accessToReview(env).catch(
-      ({ message }: Error) => `Staff and program keys cannot be listed: ${message}`,
+      ({ message }: Error) => `Staff and API keys cannot be listed: ${message}`,
     ),
   );
   return exitCodes.ok;
@@ -156,10 +158,10 @@ async function accessToReview(env: NodeJS.ProcessEnv): Promise<string> {
     minuteOf(key.createdAt),
   ]);
   const text = [
-    `\nReview who can act for the house. ${typedCommand("disable NAME")} ends an account and its keys.`,
+    `\nReview who can act for the house. ${typedCommand("disable NAME")} disables an account and revokes its API keys.`,
     table([["staff", "role", "created"], ...staffRows]),
     keys.length === 0
-      ? "There are no program keys."
+      ? "There are no API keys."
       : table([["key", "name", "scope", "account", "created"], ...keyRows]),
   ];
   return text.join("\n\n").replaceAll(CONTROL_CHARACTERS, "?");

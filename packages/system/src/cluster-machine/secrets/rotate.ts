@@ -37,7 +37,7 @@ export function rotate(cluster: ClusterValues, rotation: Rotation): Promise<numb
     if (gone.length === 0 && rotation.onlyIfDue === true) return values;
     if (isTakingOver === true)
       throw new CommandError(
-        "this book has not yet taken over the address of its backup, and needs its present key for that. Check that the store takes writes, and try again",
+        "this book has not yet taken over the address of its backup, and needs its present key for that. Check that the backup storage accepts writes, and try again",
       );
     const keyless = members.find(({ key }) => key === undefined);
     if (keyless !== undefined && gone.length === 0 && rotation.logsOut !== "staff")

@@ -99,7 +99,7 @@ async function untilAdopted(cluster: ClusterValues, id: string, changes: Changes
   };
   const lines = [`the change is withdrawn, because it has failed on ${proposal.first}: ${proposal.failure}`];
   if (await until(hasGoneBack, patienceMs, lookMs))
-    lines.push(`The earlier settings hold, and ${proposal.first} serves with them again.`);
+    lines.push(`The earlier settings apply, and ${proposal.first} serves with them again.`);
   if (GUARDS.some((name) => name in changes))
     lines.push("If the book has taken a stricter guard meanwhile, it keeps it. See: quorumbook guards");
   throw new CommandError(lines.join("\n"));

@@ -37,7 +37,8 @@ async function noteMove(cluster: ClusterValues, former: Place, place: Place | un
     cluster.pace.patienceMs,
     cluster.pace.lookMs,
   );
-  if (known === undefined) throw new Error("the book has not taken its new store yet. See: quorumbook check");
+  if (known === undefined)
+    throw new Error("the book has not switched to its new backup storage yet. See: quorumbook check");
   const unwritten = known.left.find(({ address }) => address === former.address);
   if (unwritten === undefined) return;
   await attempt("that store", leaveNote(former, unwritten, { place, token: known.token }));

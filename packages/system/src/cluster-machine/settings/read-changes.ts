@@ -55,7 +55,7 @@ function holdableName(typed: string, place: number): string {
   }
   if (CLUSTER_SECRETS.includes(name))
     refuse(`the cluster makes ${name} itself. To replace it, run: quorumbook rotate-secrets`);
-  if (OF_A_NEW_BOOK.includes(name)) refuse(`${name} counts only for a new book`);
+  if (OF_A_NEW_BOOK.includes(name)) refuse(`${name} applies only to a new book`);
   if (!HOLDABLE.includes(name))
     refuse(`${name} belongs to one machine. Change it in that machine's quorumbook.env`);
   return name;

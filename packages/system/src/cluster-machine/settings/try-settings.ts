@@ -48,7 +48,7 @@ export async function attempt(what: string, work: Promise<unknown>): Promise<voi
       () => undefined,
       ({ message, code }: NodeJS.ErrnoException) => message.trim() || String(code),
     ),
-    sleep(ANSWER_MS, `there is no answer within ${ANSWER_MS / 1000} s`, { ref: false }),
+    sleep(ANSWER_MS, `there is no response within ${ANSWER_MS / 1000} s`, { ref: false }),
   ]);
   if (failure !== undefined) throw new Error(`${what} does not work: ${failure}`);
 }

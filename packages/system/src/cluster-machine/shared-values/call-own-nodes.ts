@@ -4,7 +4,7 @@ import { membersOf } from "../../data-folder/members.ts";
 import { readRunningSystem } from "../../data-folder/running-system.ts";
 import { type ChangeRefusal, OwnNode } from "../../supervisor/own-node.ts";
 
-const NOT_RUNNING = { code: "no_leader", detail: "The book does not run." };
+const NOT_RUNNING = { code: "no_leader", detail: "The book is not running." };
 
 /** Calls the nodes of this folder in turn, until one of them accepts. */
 export async function callOwnNodes(

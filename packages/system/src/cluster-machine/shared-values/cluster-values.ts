@@ -197,7 +197,7 @@ export class ClusterValues {
       const view = await this.look();
       const result = view !== undefined && isOpen(view) ? await step(view) : undefined;
       if (result !== undefined) return result;
-      const { code = "", detail = "The cluster's values are not sealed to this machine." } =
+      const { code = "", detail = "The cluster's values are not encrypted for this machine." } =
         this.#refusal ?? {};
       if (code === "book_version")
         throw new CommandError(

@@ -264,7 +264,7 @@ export class Keeper {
     const own = view.members.find(({ id }) => id === view.self);
     if (own?.key !== undefined && own.key !== publicKey)
       throw new Error(
-        "they are sealed to a key that this machine has lost. Replace this machine, or restore a backup",
+        "they are encrypted to a key that this machine has lost. Replace this machine, or restore a backup",
       );
     // Until its servers run, the last report of a machine stands.
     if (

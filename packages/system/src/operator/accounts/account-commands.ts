@@ -74,7 +74,7 @@ export function accountCommands(program: Command, shell: Shell): void {
 
   shell
     .local(program.command("accept-lost-accounts"))
-    .description("go on with a user database that was reverted, or has lost the customers of the book")
+    .description("continue with a user database that was reverted, or has lost the customers of the book")
     .addHelpText(
       "after",
       `${WHERE}\nAnybody can then register the lost names, and credentials whose revocation was lost work again. If there is a backup, use restore --accounts instead.`,
@@ -168,7 +168,7 @@ export function accountCommands(program: Command, shell: Shell): void {
       const config = storeOf(shell);
       if (now && isCutOff(shell.env))
         output.progress(
-          "Warning: this machine is cut off, and the book lives on the others. This ends all logins there too, and can stop its backup until the network is repaired",
+          "Warning: this machine is cut off, and the cluster is still running on the others. This revokes all sessions there too, and can stop its backup until the network is repaired",
         );
       const made = now ? await replaceKeysNow(config) : await rotateKeys(config, lead);
       output.answer(made, describeRotation(made));

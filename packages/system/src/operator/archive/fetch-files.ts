@@ -32,7 +32,7 @@ export function fromCluster(api: Connection, index: number, patience: Patience):
           if (isLacking && (++unavailable === UNAVAILABLE_MAX || patience.waitMs === 0)) return undefined;
           throw error;
         });
-      if (response === undefined) return `no node that answers has segment ${segment.number} of the archive`;
+      if (response === undefined) return `no reachable node has segment ${segment.number} of the archive`;
       const data = response.body;
       if (data === undefined) throw new CommandError("the file is empty");
       try {

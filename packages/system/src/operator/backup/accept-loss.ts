@@ -10,7 +10,8 @@ import type { Shell } from "../shell.ts";
 const ASK_MS = 15_000;
 
 export async function acceptLoss(env: Shell["env"], output: Output): Promise<void> {
-  const ask = (body: object) => askHere<LossAnswer>(env, LOSS_PATH, body, "the loss may not be accepted");
+  const ask = (body: object) =>
+    askHere<LossAnswer>(env, LOSS_PATH, body, "the loss may not have been accepted");
   let answer = await ask({});
   const from = answer.bookId;
   while (answer.waitMs !== undefined) {

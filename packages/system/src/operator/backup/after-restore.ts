@@ -30,7 +30,7 @@ export function afterRestoreLines({ book, at, completeUntil = at, dropped = [] }
   return payments === "cashier"
     ? [
         ...lines,
-        "withdrawals wait until you have compared the book with the provider. Once it runs, go on with: quorumbook reconcile",
+        "withdrawals wait until you have compared the book with the provider. Once it runs, continue with: quorumbook reconcile",
       ]
     : [...lines, "once it runs, this shows what is left to do: quorumbook reconcile"];
 }

@@ -61,7 +61,7 @@ export function backupCommand(program: Command, shell: Shell): void {
       "after",
       "\nThe archive's files go to the folder archive beside it. Only those that are not there yet are copied." +
         "\nAccounts and keys go to FILE.accounts.age and FILE.keys.age, if the servers have QUORUMBOOK_BACKUP_KEY." +
-        `\nIf no node has one of them, the backup is kept without it, and the command ends with ${exitCodes.incomplete}.`,
+        `\nIf no node has one of them, the backup is kept without it, and the command exits with ${exitCodes.incomplete}.`,
     )
     .action(async (file: string, options: Options, command: Command) => {
       const context = shell.of(command);
@@ -94,7 +94,7 @@ export function backupCommand(program: Command, shell: Shell): void {
         );
       if (archive?.gaps === undefined) return;
       throw new CommandError(
-        `the backup was kept, but lacks segments ${numbersOf(archive.gaps)} of the archive. Balances and open bets are whole`,
+        `the backup was kept, but lacks segments ${numbersOf(archive.gaps)} of the archive. Balances and open bets are complete`,
         exitCodes.incomplete,
       );
     });

@@ -41,7 +41,7 @@ async function* readSecret(path: string, open: Opener): AsyncGenerator<Uint8Arra
     yield* open(path, createReadStream(path));
   } catch (error) {
     if (!isDamage(error)) throw error;
-    const advice = "To go on without that file, move it away";
+    const advice = "To continue without that file, move it away";
     throw new CommandError(`${error.message}. ${advice}`, exitCodes.damaged, { cause: error });
   }
 }

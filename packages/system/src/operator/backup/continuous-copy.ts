@@ -85,7 +85,7 @@ export class ContinuousCopy {
     if (accounts === undefined && newest !== undefined) {
       const when =
         target.accountsTime === undefined ? "" : ` up to ${new Date(target.accountsTime).toISOString()}`;
-      this.#giveUp(`there is no usable copy of the accounts${when}`, "go on without accounts", target);
+      this.#giveUp(`there is no usable copy of the accounts${when}`, "continue without accounts", target);
     }
     return {
       ...names,
@@ -154,8 +154,8 @@ export class ContinuousCopy {
       this.#reportNowAndThen(`read the changes of the accounts up to ${new Date(at).toISOString()} …`);
     }
     if (hole !== undefined) {
-      const why = `${hole}. The accounts are whole up to ${new Date(wholeUntil).toISOString()}`;
-      this.#giveUp(why, "give up their later changes", target);
+      const why = `${hole}. The accounts are complete up to ${new Date(wholeUntil).toISOString()}`;
+      this.#giveUp(why, "discard their later changes", target);
     }
     return () => accounts.copy();
   }
@@ -196,7 +196,7 @@ export class ContinuousCopy {
     } catch (error) {
       if (!isDamage(error)) throw error;
       // This is the first object that is read, so the cause is most often a wrong key.
-      this.#giveUp(`${error.message}. Check the key`, "go on without the receipt key", target);
+      this.#giveUp(`${error.message}. Check the key`, "continue without the receipt key", target);
       return undefined;
     }
   }
@@ -260,7 +260,11 @@ export class ContinuousCopy {
   #endAtHole(replay: Replay, why: string, target: Target): void {
     if (replay.index === 0)
       throw new CommandError(`the backup has no usable snapshot for that entry: ${why}`, exitCodes.damaged);
-    this.#giveUp(`${why}. The book is whole up to ${entryWords(replay)}`, "give up what came later", target);
+    this.#giveUp(
+      `${why}. The book is complete up to ${entryWords(replay)}`,
+      "discard the later entries",
+      target,
+    );
   }
 
   /** @throws CommandError unless the operator has accepted losses */

@@ -16,6 +16,6 @@ export async function restoreNewerAccounts(
   const lag = await lagBehind(copy(), store);
   if (lag === undefined) return "kept";
   const users = lag.usersMissing > 0 ? `lacks ${lag.usersMissing} of their users, and ` : "";
-  const words = `the database is older than the backup's accounts of ${new Date(lag.copiedAt).toISOString()}. It ${users}may have passwords, keys and roles that have ended since`;
+  const words = `the database is older than the backup's accounts of ${new Date(lag.copiedAt).toISOString()}. It ${users}may have passwords, keys and roles that have been revoked since`;
   return ((await onOlder(words)) && (await restoreAccounts(copy(), store, { overwrites: true }))) || "kept";
 }

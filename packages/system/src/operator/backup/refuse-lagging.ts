@@ -32,7 +32,7 @@ export async function refuseLagging(
     `the backup has ${missing}, which this node lacks. Nothing was changed\n` +
       "  To keep them, restore the backup in a new folder instead:\n" +
       `    quorumbook restore "${address}" --key backup.key\n` +
-      "  To give them up, add --discard-missing-entries",
+      "  To discard them, add --discard-missing-entries",
   );
 }
 
@@ -42,7 +42,7 @@ async function findMissing(
   env: NodeJS.ProcessEnv,
 ): Promise<string | undefined> {
   const bookId = readWatched(nodeFolder)?.bookId;
-  if (bookId === undefined) throw new Error("this node has not noted its Book-Id");
+  if (bookId === undefined) throw new Error("this node has not recorded its Book-Id");
   const place = placeOf(address, env, BACKUP_URL);
   const end = await replayFolder(nodeFolder);
   const history = historyOf(end.book);
@@ -51,7 +51,7 @@ async function findMissing(
     return undefined;
   };
   const silence = Promise.withResolvers<never>();
-  const timer = setTimeout(() => silence.reject(new Error("the storage does not answer")), STORE_WAIT_MS);
+  const timer = setTimeout(() => silence.reject(new Error("the storage does not respond")), STORE_WAIT_MS);
   const search = async (): Promise<string | undefined> => {
     // The book may have continued under another id while this node was away.
     const ids = new Set([bookId]);

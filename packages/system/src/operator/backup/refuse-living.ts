@@ -33,10 +33,10 @@ export async function refuseLiving(
   });
   if (seen !== "alive") return seen;
   throw new CommandError(
-    "the book lives: it has just written a heartbeat to its backup. Nothing was changed\n" +
+    "the cluster is still running: it has just written a heartbeat to its backup. Nothing was changed\n" +
       "  If this machine is only cut off, start it again, and repair the network\n" +
-      "  If the other machines were stolen, first close the backup's store to them, and then run this again\n" +
-      "  To go on all the same, add --ignore-signs-of-life",
+      "  If the other machines were stolen, first revoke their access to the backup storage, and then run this again\n" +
+      "  To continue anyway, add --ignore-signs-of-life",
   );
 }
 
@@ -47,12 +47,13 @@ async function watchBook(
 ): Promise<number | "alive"> {
   const [address, watched] = [env[BACKUP_URL], readWatched(nodeFolder)];
   if (!address) throw new Error(`${BACKUP_URL} is not set here`);
-  if (watched === undefined) throw new Error("this node has not noted which book in the store is its own");
+  if (watched === undefined)
+    throw new Error("this node has not recorded which book in the backup storage is its own");
   const notes = new BookNotes(placeOf(address, env, BACKUP_URL), watched.bookId);
   const read = async () => {
     const sign = await Promise.race([presentSign(notes), sleep(STORE_WAIT_MS, null, { ref: false })]);
-    if (sign === null) throw new Error("the store does not answer");
-    if (sign === undefined) throw new Error("the store does not have its backup");
+    if (sign === null) throw new Error("the backup storage does not respond");
+    if (sign === undefined) throw new Error("the backup storage does not have its backup");
     return sign;
   };
   const first = await read();

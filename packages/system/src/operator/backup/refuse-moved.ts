@@ -35,7 +35,7 @@ export async function refuseMoved(
   const advice = !rivals.some(({ key }) => last.isSignedBy(key))
     ? "The note's signature cannot be checked, so look the new address up in your own records"
     : movedTo === ""
-      ? "The book has gone on without a backup"
+      ? "The book has continued without a backup"
       : `Restore from ${movedTo}, with that address as QUORUMBOOK_BACKUP_URL`;
   throw new CommandError(
     `a note says that the backup has moved away from ${place.address} at ${new Date(at).toISOString()}. Nothing was changed. ${advice}.\n` +

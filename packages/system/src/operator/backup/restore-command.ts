@@ -60,8 +60,8 @@ With --node, run it once for every member, with the same source and --members, b
 run it for one node, and start that node first.
 With --time or --index, the accounts are still the newest, unless you add --accounts-time.
 Without --book, it takes the book that replaced the others at the address, or the one that ran at --time.
---accept-gaps continues without the entries or changes of accounts after a damaged one, without accounts or receipt key if
-no copy is sound, and without missing files of the folder archive next to a backup file.
+--accept-gaps continues without the entries or changes of accounts after a corrupt one, without accounts or receipt key if
+no copy is intact, and without missing files of the folder archive next to a backup file.
 A broken download continues where it stopped, and unresponsive storage is retried for at least a minute.
 A restored book fences the old one at its QUORUMBOOK_BACKUP_URL. docs/operate/disaster-recovery.md has the procedures.`;
 
@@ -180,8 +180,8 @@ async function addressToTake({ options, env, output }: Job, opened: Source) {
   }
   const lacking =
     place === undefined ? "QUORUMBOOK_BACKUP_URL" : "the backup's receipt key, which --key opens";
-  if (options.replace) throw new CommandError(`--replace cannot end the old book without ${lacking}`);
-  if (place !== undefined) output.progress(`the old book cannot be ended without ${lacking}`);
+  if (options.replace) throw new CommandError(`--replace cannot fence the old book without ${lacking}`);
+  if (place !== undefined) output.progress(`the old book cannot be fenced without ${lacking}`);
   return undefined;
 }
 

@@ -89,12 +89,14 @@ export function successionCommands(program: Command, shell: Shell): void {
           output.progress,
         ),
       );
-      const lines = ended.map((id) => `book ${id} is ended. Book ${book} lacks its bets and payments`);
+      const lines = ended.map((id) => `book ${id} is fenced. Book ${book} lacks its bets and payments`);
       output.answer(
         { book, ended },
-        [`the mark of book ${book} is lifted`, ...lines, "go on at its site with: quorumbook reconcile"].join(
-          "\n",
-        ),
+        [
+          `the fencing marker of book ${book} is removed`,
+          ...lines,
+          "continue at its site with: quorumbook reconcile",
+        ].join("\n"),
       );
     });
 
@@ -116,7 +118,7 @@ export function successionCommands(program: Command, shell: Shell): void {
     .description("accept new, empty backup storage, or the loss of entries after a rollback or a fork")
     .option(
       "--discard-missing-entries",
-      "after a rollback or a fork: give up the entries that this cluster lacks",
+      "after a rollback or a fork: discard the entries that this cluster lacks",
     )
     .addHelpText("after", ACCEPT_STORE_HELP)
     .action(async (options: { readonly discardMissingEntries?: true }, command: Command) => {
@@ -125,16 +127,19 @@ export function successionCommands(program: Command, shell: Shell): void {
         shell.env,
         STORE_PATH,
         {},
-        "the store may not be accepted",
+        "the backup storage may not have been accepted",
       );
       const lines = accepted.isNew
         ? [
-            `${accepted.address} is the book's store now, and gets a whole copy. quorumbook status shows its age`,
+            `${accepted.address} is the book's backup storage now, and gets a full copy. quorumbook status shows its age`,
           ]
         : accepted.givenUp.map((address) => `${address} gets no note of the move. Never restore from there`);
       shell
         .of(command)
-        .output.answer(accepted, lines.join("\n") || "this node misses no store, so nothing was changed");
+        .output.answer(
+          accepted,
+          lines.join("\n") || "this node's backup storage is not missing, so nothing was changed",
+        );
     });
 }
 
@@ -158,7 +163,7 @@ export async function giveBack(
     throw new CommandError(`this address has no book ${book}. See: quorumbook books`);
   const key = receiptKeyOf(keyFile);
   // The key that signed the mark may have been replaced since.
-  if ((await notes.mark()) === undefined) throw new CommandError(`book ${book} has not ended`);
+  if ((await notes.mark()) === undefined) throw new CommandError(`book ${book} is not fenced`);
   const rivals = await rivalsIn(place, [key, ...(await keysOfSuccessors(notes, open))], {
     except: book,
     line: await lineOf(place, open, keyFile),
@@ -166,7 +171,9 @@ export async function giveBack(
   });
   const living = replace ? undefined : await watch(rivals, progress, watchMs);
   if (living !== undefined)
-    throw new CommandError(`book ${living.notes.id} lives. Nothing was changed. To end it, add --replace`);
+    throw new CommandError(
+      `book ${living.notes.id} is still running. Nothing was changed. To fence it, add --replace`,
+    );
   for (const rival of rivals)
     await endBook(rival, { ...(await newMark(rival.notes, Date.now(), offSite)), successor: book });
   const ended = rivals.map((rival) => rival.notes.id);

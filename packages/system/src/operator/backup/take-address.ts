@@ -57,7 +57,7 @@ export async function takingAddress<Result>(
     const living = await lookForLife(rivals, progress, watchMs);
     if (living !== undefined)
       progress(
-        `book ${living.notes.id} lives. If you start the restored book next to it, the restored one ends itself. To run a rehearsal, restore with --trial`,
+        `book ${living.notes.id} is still running. If you start the restored book next to it, the restored one fences itself. To run a rehearsal, restore with --trial`,
       );
     return await restore([], marks);
   }
@@ -65,16 +65,16 @@ export async function takingAddress<Result>(
   const living = await watch(rivals, progress, watchMs);
   if (living !== undefined && !replaces)
     throw new CommandError(
-      `book ${living.notes.id} lives: it has just written to the address of the backup. Nothing was changed. ` +
-        "For a rehearsal, add --trial. To end that book and take its place, add --replace",
+      `book ${living.notes.id} is still running: it has just written to the backup storage. Nothing was changed. ` +
+        "For a rehearsal, add --trial. To fence that book and replace it, add --replace",
     );
   const end = async (): Promise<void> => {
     for (const rival of unmarked) {
       await endBook(rival, await markOf(rival));
       progress(
         rival.life?.sign === undefined
-          ? `book ${rival.notes.id} has its mark, but its release does not read it: make sure that it never starts again`
-          : `book ${rival.notes.id} is ended by a mark. To undo that, see: quorumbook lift-mark --help`,
+          ? `book ${rival.notes.id} has a fencing marker, but its release does not read it: make sure that it never starts again`
+          : `book ${rival.notes.id} is fenced. To undo that, see: quorumbook lift-mark --help`,
       );
     }
   };
@@ -91,7 +91,7 @@ export async function takingAddress<Result>(
     return await restore(ids, marks);
   } catch (error) {
     for (const rival of unmarked) await liftMark(rival, { at: Date.now(), replaced: [] }, offSite);
-    progress(`book ${living.notes.id} goes on, because the restore has failed`);
+    progress(`book ${living.notes.id} keeps running, because the restore has failed`);
     throw error;
   }
 }
@@ -105,7 +105,7 @@ export async function watch(
   const living = await lookForLife(rivals, progress, watchMs);
   if (living === undefined || living.life?.sign !== undefined) return living;
   throw new CommandError(
-    `book ${living.notes.id} lives, and runs a release that no mark can end. Nothing was changed. Stop it first, or add --trial for a rehearsal`,
+    `book ${living.notes.id} is still running, with a release that cannot be fenced. Nothing was changed. Stop it first, or add --trial for a rehearsal`,
   );
 }
 
@@ -135,7 +135,9 @@ async function awaitStop(rival: Rival, progress: (line: string) => void, watchMs
   if ((await lookForLife([{ ...rival, life: await lifeOf(notes) }], progress, watchMs)) !== undefined)
     throw new CommandError(
       `book ${notes.id} has not confirmed that all its nodes have stopped, so a restore could lose bets. ` +
-        "A node cannot read the store, the backup fails, or --key is not that book's backup key. Run quorumbook check at that site, or stop the site, and try again",
+        "A node cannot read the backup storage, the backup fails, or --key is not that book's backup key. Run quorumbook check at that site, or stop the site, and try again",
     );
-  progress(`book ${notes.id} has fallen silent without confirming that, so its last bets may be lost`);
+  progress(
+    `book ${notes.id} has stopped its heartbeats without confirming that, so its last bets may be lost`,
+  );
 }

@@ -76,7 +76,7 @@ export async function verifyBackup(state: Restorable, demands: Demands, output: 
 const LACKS_SEGMENTS: Fault = {
   word: "incomplete",
   message:
-    "the backup lacks these segments. Another backup to its folder copies them again. In a continuous backup, delete the damaged objects, and the leader sends them within an hour",
+    "the backup lacks these segments. Another backup to its folder copies them again. In a continuous backup, delete the corrupt objects, and the leader sends them within an hour",
   code: exitCodes.damaged,
 };
 

@@ -60,7 +60,7 @@ function showReport(path: string, { entry, place, message }: ReportHead, output:
   throw new CommandError(
     place === null
       ? `entry ${entry.index} does not fail with this release, so the report is not checked. If you have upgraded since, the bug may be fixed. If a node failed alone, its machine may be at fault`
-      : "the report does not replay the failure, which depends on a real text or on a file of the archive. Send it all the same: it says where the rule has thrown",
+      : "the report does not replay the failure, which depends on a real text or on a file of the archive. Send it anyway: it says where the rule has thrown",
     exitCodes.incomplete,
   );
 }

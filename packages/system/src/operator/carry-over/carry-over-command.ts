@@ -111,7 +111,7 @@ async function carryOver(context: Context, ended: Restorable, living: Book, opti
     ...(accounts === undefined ? ["It has no accounts, so only the books were compared."] : []),
     ...(lacking.length === 0
       ? ["It has nothing that this book lacks. If that site has not run since, start it, and try again."]
-      : ["Only the ended site has these:", ...lacking]),
+      : ["Only the fenced site has these:", ...lacking]),
     ...(books.payments.length > 0
       ? ["Payments are entered from the provider's statement: quorumbook reconcile"]
       : []),
@@ -177,7 +177,7 @@ async function livingBookId(api: Connection): Promise<string> {
   await api.signIn();
   if ((await api.cluster()).nodes.some(({ reachable, ended }) => reachable && ended !== undefined))
     throw new CommandError(
-      `the book at ${api.url.origin} has ended. Run this at the site that has replaced it`,
+      `the book at ${api.url.origin} is fenced. Run this at the site that has replaced it`,
     );
   const answer = await api.fetch("/api/rules", {});
   await answer.body?.cancel();
@@ -191,7 +191,7 @@ async function predecessorOf(bookId: string, address: string, { env, output }: C
   const id = replaced.find((one) => one === from) ?? replaced[0] ?? from;
   if (id !== undefined) return id;
   throw new CommandError(
-    `this address does not say which book ${bookId} has replaced. Name the ended one with --book; quorumbook books lists all`,
+    `this address does not say which book ${bookId} has replaced. Name the fenced one with --book; quorumbook books lists all`,
   );
 }
 

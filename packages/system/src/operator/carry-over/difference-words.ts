@@ -102,21 +102,21 @@ function deedOf(one: Revocation): string {
     case "disable":
       return "disable the account";
     case "lowerRole":
-      return `change the role from ${one.from} to ${one.to}, and end the logins and keys`;
+      return `change the role from ${one.from} to ${one.to}, and revoke the sessions and API keys`;
     case "endPassword":
-      return `end the old password, and the logins and keys. For a new one, run: quorumbook reset-link ${one.username}`;
+      return `revoke the old password, and the sessions and API keys. For a new one, run: quorumbook reset-link ${one.username}`;
     case "dropEmail":
       return "remove the old mail address";
     case "unlinkIdentity":
       return "remove the sign-in through the OpenID provider";
     case "endKey":
-      return `end the key ${one.id}, "${one.name}"`;
+      return `revoke the API key ${one.id}, "${one.name}"`;
     case "removePasskey":
       return `remove the passkey "${one.name}"`;
     case "endInvitation":
-      return `end the invitation ${one.name}`;
+      return `revoke the invitation ${one.name}`;
     case "endRecoveryCodes":
-      return `end ${one.hashes.length} of the recovery codes`;
+      return `revoke ${one.hashes.length} of the recovery codes`;
     default:
       return one satisfies never;
   }

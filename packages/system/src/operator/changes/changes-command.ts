@@ -43,7 +43,7 @@ export function changesCommand(program: Command, shell: Shell, out: NodeJS.Writa
   const command = program
     .command("changes")
     .description("follow all bets, payouts, results and payments, or post them as webhooks")
-    .option("--cursor-file <file>", "keep the place in this file, and resume from there", shell.readPath)
+    .option("--cursor-file <file>", "save the cursor in this file, and resume from there", shell.readPath)
     .option("--from <cursor>", "where to begin if there is no such file yet: a cursor, or now", readCursor)
     .option("--post <address>", "post each item there; needs --cursor-file", readUrl)
     .option("--types <list>", "only items of these types, such as deposit,withdrawal", readTypes)

@@ -28,7 +28,7 @@ export class CursorFile {
       this.cursor = existsSync(path) ? readFileSync(path, "utf8").trim() : undefined;
     } catch (error) {
       throw new CommandError(
-        `cannot keep the place in ${path}: ${(error as Error).message}`,
+        `cannot save the cursor in ${path}: ${(error as Error).message}`,
         exitCodes.config,
       );
     }

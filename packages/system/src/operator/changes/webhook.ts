@@ -90,11 +90,11 @@ async function post(
     await response.body?.cancel();
   } catch (error) {
     const { cause, message } = error as Error;
-    return { why: `does not answer: ${cause instanceof Error ? cause.message : message}` };
+    return { why: `does not respond: ${cause instanceof Error ? cause.message : message}` };
   }
   if (response.ok) return undefined;
   if (response.status === 410)
-    throw new CommandError(`${url.origin} has answered 410, so it wants no more items`);
+    throw new CommandError(`${url.origin} has responded with 410, so it wants no more items`);
   return {
     why: `responded with ${response.status}`,
     waitMs: retryAfterMs(response.headers.get("retry-after")),

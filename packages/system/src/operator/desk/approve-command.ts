@@ -19,7 +19,7 @@ export function approveCommand(program: Command, onDesk: OnDesk): void {
 async function approve({ desk, output }: Context, given: string, options: PreviewOptions): Promise<void> {
   const text = given.replace(/^https?:[^#]*#/, "");
   const asked = readApproval(text);
-  if (asked === null) throw new CommandError("this is no approval. Check that you copied all of it");
+  if (asked === null) throw new CommandError("this is not an approval. Check that you copied all of it");
   if (asked.lacksBody)
     throw new CommandError(
       "this approval is for a long file. Repeat the other admin's command with that file and --approval",

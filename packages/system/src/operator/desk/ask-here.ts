@@ -29,9 +29,9 @@ export async function askHere<Answer>(
         | (Answer & { detail?: string })
         | undefined;
       if (answer?.ok && body !== undefined) return body;
-      failure = body?.detail ?? `${url} does not answer.`;
+      failure = body?.detail ?? `${url} does not respond.`;
       if (answer?.status === 400 || answer?.status === 409) throw new CommandError(failure);
     }
   }
-  throw new CommandError(`${ifUnanswered}. ${failure} Repeat this, here or on another machine`);
+  throw new CommandError(`${ifUnanswered}. ${failure} Retry, here or on another machine`);
 }

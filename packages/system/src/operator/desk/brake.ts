@@ -48,6 +48,6 @@ function describe({ fixtures, games }: Braked): string {
 function adviseBrake(error: unknown): never {
   if (!(error instanceof Refused) || error.code !== "overloaded") throw error;
   throw new CommandError(
-    `${error.message}\nIf the accounts are down, run this on a machine of the book: ${typedCommand("suspend --all --here")}`,
+    `${error.message}\nIf auth-server is down, run this on a machine of the book: ${typedCommand("suspend --all --here")}`,
   );
 }

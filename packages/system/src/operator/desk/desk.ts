@@ -37,7 +37,7 @@ export class Desk {
       const response = await sendApproved((more) => api.fetch(path, more), path, init, approvals);
       const keyEndsAt = response.headers.get("book-key-ends");
       if (keyEndsAt !== null && !hasWarned)
-        warn?.(`Warning: this key ends at ${keyEndsAt}. Create a new one.`);
+        warn?.(`Warning: this API key expires at ${keyEndsAt}. Create a new one.`);
       hasWarned ||= keyEndsAt !== null;
       return response;
     };
@@ -48,7 +48,7 @@ export class Desk {
     const rules = await commands.rules();
     if (rules.ok) return new Desk(commands, rules.value.currency.exponent);
     if (rules.problem.status !== 0) throw refusalOf(rules.problem);
-    throw new CommandError(`${api.url.origin} does not answer. Start the system, or name it with --url`);
+    throw new CommandError(`${api.url.origin} does not respond. Start the system, or name it with --url`);
   }
 
   /** Minor units as people write them. */

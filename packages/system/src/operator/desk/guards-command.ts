@@ -49,7 +49,7 @@ export function guardsCommand(program: Command, shell: Shell): void {
     shell.of(command).output.answer(guards, describe(guards));
     if (weakerGuards(changedGuards(guards, change), guards).length > 0)
       throw new CommandError(
-        "the settings of another server keep a guard stricter. The audit log names it. Remove the variable there, restart it, and repeat this",
+        "the settings of another server keep a guard stricter. The audit log names it. Remove the variable there, restart it, and retry",
       );
   });
 }

@@ -68,5 +68,5 @@ async function createKey(
 
 async function endKey({ desk, output }: Context, id: string): Promise<void> {
   await desk.ask((commands) => commands.endKey(id));
-  output.answer({ id, ended: true }, `Key ${id} has ended.`);
+  output.answer({ id, ended: true }, `Key ${id} is revoked.`);
 }

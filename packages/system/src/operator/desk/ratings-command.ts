@@ -44,7 +44,7 @@ export function ratingsCommand(program: Command, onDesk: OnDesk): void {
           );
           const notes = unread
             .slice(0, 1)
-            .map(({ place, text }) => `Rows with a fault: ${unread.length}, such as ${place}: ${text}.`);
+            .map(({ place, text }) => `Rows with an error: ${unread.length}, such as ${place}: ${text}.`);
           await giveRatings(context, ratingsFromResults(listing, options.sport, Date.now()), options, notes);
         });
       }),

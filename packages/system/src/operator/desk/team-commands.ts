@@ -25,7 +25,7 @@ interface CompetitionOptions {
 }
 
 const TEAM_EXAMPLE = `
-Name a team by any of its names, or by its id as id:7. Join and part need --reason.
+Name a team by any of its names, or by its id as id:7. --join and --part need --reason.
   quorumbook team "Manchester United" --short-name "Man Utd" --colours "#da291c,#ffe500"
   quorumbook team "Tottenham Hotspur" --join Spurs --reason "Our sheet calls them so"
   quorumbook team "Tottenham Hotspur" --part Spurs --reason "That is another club"
@@ -53,7 +53,7 @@ export function teamCommands(program: Command, onDesk: OnDesk, sports: readonly 
     new Option(flags, description).conflicts(others);
   onDesk(
     withApproval(program.command("team"))
-      .description("join two teams, part them, or set how a team is shown")
+      .description("merge two teams, split them, or set how a team is shown")
       .argument("<team>", "its name, or id:7")
       .option("--short-name <name>", "for lists and buttons")
       .option("--colours <first,second>", "of its crest", (text) => text.split(/[\s,]+/).filter(Boolean))

@@ -140,7 +140,7 @@ export function formatMultiplesEffect(
   desk: Desk,
   { multiples: effect, multiplesUncounted }: Pick<SettlePreview, "multiples" | "multiplesUncounted">,
 ): string {
-  if (multiplesUncounted) return "\nMultiples: too many to count beforehand.";
+  if (multiplesUncounted) return "\nAccumulators: too many to count beforehand.";
   if (effect === undefined) return "";
   const { changed, open, paid, takenBack, bookResult } = effect;
   const back = takenBack > 0 ? ` Taken back: ${desk.money(takenBack)}.` : "";

@@ -44,7 +44,7 @@ given its result twice, three minutes apart. Sign in with an API key with the sc
 export function feedCommands(program: Command, shell: Shell): void {
   const command = program
     .command("feed")
-    .description("follow live services: matches, prices and results come by themselves")
+    .description("follow live services: matches, prices and results arrive automatically")
     .argument("<feeds...>", "NAME or NAME:COMPETITION")
     .option("--days <days>", "offer matches so long before their start", readCount, DAYS_DEFAULT)
     .option("--in-play", "take bets in play; needs football-data with its paid live scores")
@@ -96,7 +96,7 @@ async function signIn(url: URL, env: Shell["env"]): Promise<QuorumbookClient> {
   const problem = await client.login(username, password);
   if (problem === null) return client;
   throw problem.status === 0
-    ? new CommandError(`${url.origin} does not answer. Start the system, or name it with --url`)
+    ? new CommandError(`${url.origin} does not respond. Start the system, or name it with --url`)
     : refusalOf(problem);
 }
 
@@ -108,7 +108,7 @@ async function warnOfKeyEnd(url: URL, env: Shell["env"], warn: (line: string) =>
   const response = await fetch(addressOf(url, "/api/admin/feeds"), request).catch(() => undefined);
   await response?.body?.cancel();
   const endsAt = response?.headers.get("book-key-ends");
-  if (endsAt) warn(`Warning: this key ends at ${endsAt}. Create a new one.`);
+  if (endsAt) warn(`Warning: this API key expires at ${endsAt}. Create a new one.`);
 }
 
 async function listFeeds({ desk, output }: Context, { forget }: { readonly forget?: string }): Promise<void> {

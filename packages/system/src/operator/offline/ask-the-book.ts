@@ -56,8 +56,12 @@ async function get<Answer>(book: string, path: string): Promise<Answer> {
     if (!response.ok) throw new Error(answer.detail ?? `status ${response.status}`);
     return answer;
   } catch (cause) {
-    throw new CommandError(`${book} has not answered /api/${path}: ${(cause as Error).message}`, undefined, {
-      cause,
-    });
+    throw new CommandError(
+      `${book} has not responded to /api/${path}: ${(cause as Error).message}`,
+      undefined,
+      {
+        cause,
+      },
+    );
   }
 }

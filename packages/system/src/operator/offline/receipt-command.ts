@@ -21,7 +21,7 @@ const FILE_BYTES_MAX = 4 * 1024 * 1024;
 const FAULTS: Readonly<Record<ReceiptFault, string>> = {
   malformed: "the receipt or the key cannot be read. It is incomplete, or from a newer release",
   unknown_key: "the receipt is not signed with this key. If the house has replaced its key, add --book URL",
-  bad_signature: "the signature does not fit the checkpoint",
+  bad_signature: "the signature does not match the checkpoint",
   not_in_history: "the bet or its names are not in the history that was signed",
 };
 

@@ -37,5 +37,5 @@ export async function backupOf(api: Connection, { nodeId, index }: TakenSnapshot
     if (backup !== undefined && backup.index >= index) return backup;
     await backup?.data.cancel();
   }
-  throw new CommandError(`${nodeId} has a snapshot up to entry ${index}, and never answered; try again`);
+  throw new CommandError(`${nodeId} has a snapshot up to entry ${index}, but never responded; try again`);
 }

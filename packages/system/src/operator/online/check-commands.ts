@@ -25,7 +25,7 @@ interface Check {
 /** From outside, a dead auth-server and a dead database look alike. */
 const NO_LOGIN: Item = {
   ...NO_ACCOUNTS,
-  text: "auth-server does not answer, so nothing else was checked.",
+  text: "auth-server does not respond, so nothing else was checked.",
   remedy: "Make sure that its database runs. In the book's folder on a server, quorumbook check says more.",
 };
 
@@ -33,7 +33,7 @@ const HELP = `
 An API key with the scope read is enough. The report also has what could not be checked, the daily work, notes and advice.
 Those leave the exit code at 0. It is 1 for these problems:
 
-  members      There is no leader, a node is silent or 10 s behind, or two nodes have different books.
+  members      There is no leader, a node is unreachable or 10 s behind, or two nodes have different books.
                A node cannot apply an entry, and waits for a decision.
                A machine does not serve the page, or would refuse a write to the book.
   disk         A node or auth-server has less than 1 GiB free. Nodes refuse bets at 64 MiB.
@@ -43,9 +43,9 @@ Those leave the exit code at 0. It is 1 for these problems:
                A book without a continuous backup gets only a note, and one on its own disk gets advice.
   payments     Withdrawals wait after a restore, or because the node cannot read the backup storage.
                A book with real money and without a second admin gets only a note.
-  accounts     auth-server or its database does not answer, or it lacks customers of the book.
-               The database takes no writes, or the mail server no mail. Every machine is asked.
-  certificate  That of a node, its authority or QUORUMBOOK_ORIGIN expires within 14 days, and within a sixth of its life.
+  accounts     auth-server or its database does not respond, or it lacks customers of the book.
+               The database rejects writes, or the mail server rejects mail. Every machine is checked.
+  certificate  That of a node, its authority or QUORUMBOOK_ORIGIN expires within 14 days, and within a sixth of its lifetime.
                A machine's own Caddy has none.
   feeds        A feed fails, or is five minutes late with its report.
   keys         A staff API key that is in use expires within 14 days.

@@ -26,7 +26,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
       if ((view.stream?.state ?? "available") !== "available")
         throw new CommandError("the NATS servers take no writes");
       if (view.nodes.some(({ reachable, ended }) => reachable && ended !== undefined))
-        throw new CommandError("the book has ended");
+        throw new CommandError("the book is fenced");
     });
 
   shell

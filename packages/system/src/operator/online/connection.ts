@@ -131,7 +131,7 @@ export class Connection {
     } catch (error) {
       const { cause, name, message } = error as Error;
       const why = name === "TimeoutError" ? TIMED_OUT : cause instanceof Error ? cause.message : message;
-      throw new Error(`${url.origin} does not answer: ${why}`, { cause: error });
+      throw new Error(`${url.origin} does not respond: ${why}`, { cause: error });
     }
   }
 

@@ -106,7 +106,7 @@ function healthOf({
   term,
   nodes,
   archiveFiles = 0,
-  nodeId = "the answering node",
+  nodeId = "the responding node",
 }: Cluster): string {
   const seen = `as ${nodeId} sees it`;
   if (stream !== undefined && stream.state !== "available")
@@ -123,7 +123,7 @@ function healthOf({
   const spare = Math.min(up - (Math.floor(voters.length / 2) + 1), Math.max(0, copies - 1));
   const margin =
     spare < 0
-      ? "a majority is out of reach"
+      ? "there is no quorum"
       : spare === 0
         ? "no further voter may be lost"
         : `${spare} more may be lost`;

@@ -13,7 +13,7 @@ const CATCH_UP_S = "600";
 const AFTER_REMOVAL = `
 A cluster that was made with join now replaces its secrets, if its book has version 5 or later.
 quorumbook check names the passwords that only you can change.
-If the machine is in other hands, follow docs/security/secrets.md.`;
+If the machine was stolen or compromised, follow docs/security/secrets.md.`;
 
 export function membersCommands(program: Command, shell: Shell): void {
   const members = program.command("members").description("list and change the members of the cluster");

@@ -57,7 +57,7 @@ async function greet({ url, key }: BrakeAccess, over: AbortSignal): Promise<Gree
     signal: AbortSignal.any([over, late.signal]),
   });
   const { status } = (await answer.json()) as { readonly status?: unknown };
-  if (!answer.ok) throw new Error(`${url} does not take the key`);
+  if (!answer.ok) throw new Error(`${url} does not accept the key`);
   return { connection, isReady: status === "ready" };
 }
 

@@ -62,10 +62,10 @@ export class SavedLogin {
     const response = stored && (await this.#post("refresh", {}, stored.cookie));
     if (stored === undefined || response === undefined || response.status === 401) {
       rmSync(this.#file, { force: true });
-      throw new CommandError(`your login has ended. Run: ${typedCommand("login")}`);
+      throw new CommandError(`your session has ended. Run: ${typedCommand("login")}`);
     }
     if (!response.ok)
-      throw new CommandError(`the login cannot be renewed: status ${response.status}. Try again`);
+      throw new CommandError(`the session cannot be renewed: status ${response.status}. Try again`);
     return await this.#keep(stored.username, response);
   }
 
@@ -74,7 +74,7 @@ export class SavedLogin {
     const stored = this.#read();
     const response = stored && (await this.#post("logout", {}, stored.cookie));
     if (response?.ok === false)
-      throw new CommandError(`the login cannot be ended: status ${response.status}. Try again`);
+      throw new CommandError(`the session cannot be revoked: status ${response.status}. Try again`);
     rmSync(this.#file, { force: true });
   }
 
@@ -108,7 +108,7 @@ export class SavedLogin {
       });
     } catch (cause) {
       throw new CommandError(
-        `${this.#url.origin} does not answer. Start the system, or name it with --url`,
+        `${this.#url.origin} does not respond. Start the system, or name it with --url`,
         undefined,
         { cause },
       );

@@ -16,7 +16,7 @@ interface Halt {
 
 const HELP = `
 If a bug keeps every node from applying an entry, they quarantine it automatically: its request is refused, what it worked on
-is frozen, and the cluster resumes. They wait for you if a member is out of reach, if one had the entry before a restart or an
+is frozen, and the cluster resumes. They wait for you if a member is unreachable, if one had the entry before a restart or an
 upgrade, after 300 such entries in an hour, and always on NATS.
 
 Without --accept-risk, the command says why they wait and what you risk, and changes nothing. It refuses if any member is
@@ -38,7 +38,7 @@ export function setAsideCommand(program: Command, shell: Shell): void {
         await api.ask((commands) => commands.call("POST /api/cluster/set-aside", { body: { index } }));
         output.answer(
           { index, setAside: true },
-          `Entry ${index} is set aside, and the book goes on. ${typedCommand("check")} says what is frozen.`,
+          `Entry ${index} is quarantined, and the cluster resumes. ${typedCommand("check")} says what is frozen.`,
         );
         return;
       }
@@ -52,7 +52,7 @@ export function setAsideCommand(program: Command, shell: Shell): void {
       }
       output.answer({ halt }, describe(halt));
       throw new CommandError(
-        `nothing was changed. To set it aside, run ${typedCommand(`set-aside ${halt.index} --accept-risk`)}`,
+        `nothing was changed. To quarantine it, run ${typedCommand(`set-aside ${halt.index} --accept-risk`)}`,
       );
     });
 }
@@ -69,10 +69,10 @@ async function refuseIfOthersWait(api: Connection, answering: string): Promise<v
   );
   if (stands)
     throw new CommandError(
-      `${other.nodeId} is halted at entry ${index}, which has been applied before and cannot be set aside. ${typedCommand("check")} says which release to install`,
+      `${other.nodeId} is halted at entry ${index}, which has been applied before and cannot be quarantined. ${typedCommand("check")} says which release to install`,
     );
   throw new CommandError(
-    `${other.nodeId} waits at entry ${other.haltedAt}, but ${answering} has answered. Repeat this, or name the address of ${other.nodeId} with --url`,
+    `${other.nodeId} waits at entry ${other.haltedAt}, but ${answering} has responded. Retry, or name the address of ${other.nodeId} with --url`,
   );
 }
 
@@ -82,10 +82,10 @@ function describe({ index, release, error, obstacles, missing }: Halt): string {
     `Release ${release} cannot apply entry ${index}: ${error}`,
     "",
     ...(obstacles.length === 0
-      ? ["The nodes agree, and are about to set it aside by themselves."]
-      : ["The nodes do not set it aside by themselves, because", ...obstacles.map((why) => `  - ${why}`)]),
+      ? ["The nodes agree, and are about to quarantine it automatically."]
+      : ["The nodes do not quarantine it automatically, because", ...obstacles.map((why) => `  - ${why}`)]),
     "",
-    "The risk: a node may have applied this entry and later ones, and answered them. If you set the entry aside, its request",
+    "The risk: a node may have applied this entry and later ones, and acknowledged them. If you quarantine the entry, its request",
     "is refused after all, and the later ones may end differently. A customer may then hold a bet that the book does not have.",
     ...(missing.length > 0
       ? [`It is safer to start ${absent} first. If you cannot, make sure that ${absent} takes no requests.`]

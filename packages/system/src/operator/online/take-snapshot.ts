@@ -31,7 +31,7 @@ export async function takeSnapshot(
     );
   } catch (error) {
     if (!(error instanceof OutcomeUnknown)) throw error;
-    progress(`no answer yet; waiting until a node has written a snapshot up to entry ${applied} …`);
+    progress(`no response yet; waiting until a node has written a snapshot up to entry ${applied} …`);
     for (;;) {
       const figures = await api.ask((commands) => commands.clusterFigures());
       for (const { nodeId, snapshotIndex: index } of figures.nodes)

@@ -15,7 +15,7 @@ import { portHere } from "./entry-point.ts";
 
 const START = "Start the system: run quorumbook start in the book's folder, or start its service.";
 const LOOK_AGAIN =
-  "The system runs here, and may still be starting, so look again in a moment. If this lasts, quorumbook logs says why. Remove that cause, then stop the book, and start it.";
+  "The system runs here, and may still be starting, so check again in a moment. If this persists, quorumbook logs says why. Remove that cause, then stop the book, and start it.";
 
 /** The entry point here passes requests on to other machines, but those need a login. */
 export const OWN_NODE_SILENT: Item = { ...noNode("on this machine"), remedy: LOOK_AGAIN };
@@ -52,7 +52,7 @@ export function whySilent(url: URL, env: Shell["env"]): Item {
     : exitCode === exitCodes.config
       ? "a wrong setting"
       : "an error";
-  const text = `${item.text} The last start here ended with ${cause}, at ${minuteOf(at)}.`;
+  const text = `${item.text} The last start here failed with ${cause}, at ${minuteOf(at)}.`;
   const steps = isDamage ? stepsToRejoin(dataDir, env) : undefined;
   if (steps === undefined)
     return { ...item, text, remedy: `First remove the cause that is named below. ${START}`, details: lines };

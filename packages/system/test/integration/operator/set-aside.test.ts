@@ -107,7 +107,9 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   expect(String((await run("set-aside", `${index - 1}`, "--accept-risk")).error)).toContain(
     "has passed entry",
   );
-  expect((await run("set-aside", `${index}`, "--accept-risk")).out).toContain(`Entry ${index} is set aside`);
+  expect((await run("set-aside", `${index}`, "--accept-risk")).out).toContain(
+    `Entry ${index} is quarantined`,
+  );
   await expect.poll(async () => (await unlucky())?.json["code"], PATIENTLY).toBe("set_aside");
   await site.run("cluster", "resume", absent);
   // A request that has waited at the paused node may still add an entry, so the replay names this index.

@@ -1,3 +1,4 @@
+// @module-tag long
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { KeyedRows } from "../../src/kernel/base/columns/keyed-rows.ts";
@@ -30,4 +31,19 @@ test("keyed rows hold what a map holds, and a frozen copy stays what it was", ()
       }
     }),
   );
+});
+
+test.each([100, 16_384, 16_385, 40_000])("%i rows shrink and grow again behind a frozen copy", (count) => {
+  const rows = new KeyedRows(2);
+  // Every two keys have the same hash.
+  const keys = Array.from({ length: count }, (_, at) => 7 * (at >> 1) - 50 + (at % 2) * 2 ** 32);
+  const cells = keys.flatMap((key, at) => [key, at ** 3]);
+  rows.restore(cells.slice(0, 20));
+  for (const [at, key] of keys.entries()) if (rows.find(key) < 0) rows.set(rows.append(key), 1, at ** 3);
+  const [frozen, kept] = [rows.freeze(), count >> 2];
+  while (rows.size > kept) rows.removeLast();
+  expect(keys.filter((key, at) => rows.find(key) !== (at < kept ? at : -1))).toEqual([]);
+  expect(keys.slice(kept).filter((key) => rows.get(rows.append(key), 1) !== 0)).toEqual([]);
+  expect(keys.filter((key, at) => rows.find(key) !== at)).toEqual([]);
+  expect(frozen.cells(0, count).join()).toBe(cells.join());
 });

@@ -127,7 +127,7 @@ export class DaySums implements StoredTable {
   *rehash(): Steps {
     for (const [day, { lists, digest }] of this.#days) {
       digest.reset();
-      for (const rows of lists) rows.index();
+      for (const rows of lists) yield* rows.index();
       for (const list of [ACCOUNTS, STAKES])
         yield* eachRow(0, lists[list].size - 1, (place) =>
           digest.add(this.#hash(day, list, lists[list], place)),

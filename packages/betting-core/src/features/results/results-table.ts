@@ -198,7 +198,7 @@ export class ResultsTable implements StoredTable {
   *rehash(): Steps {
     this.digest.reset();
     for (const list of [...this.days()].flatMap((day) => this.#listsOf(day))) {
-      list.rows.index();
+      yield* list.rows.index();
       yield* eachRow(0, list.rows.size - 1, (place) => this.#weigh(list, place, 1));
     }
   }

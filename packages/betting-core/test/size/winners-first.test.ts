@@ -60,6 +60,11 @@ test("money that a queued correction will take back can be neither requested nor
   desk.accept("requestPayment", withdrawal("bob", balance - 4_000));
   const claims = [1, 2].map((paymentId) => desk.answer("claimPayment", { paymentId, by: "cashier" }));
   expect(claims).toEqual(["customer_in_debt", "accepted"]);
+  // A cashier that makes no claims is not shown these withdrawals.
+  const held = () =>
+    ["ann", "bob", "nobody"].filter((user) => desk.book.reviews.holdsPayoutsOf(userId(user)));
+  expect(held()).toEqual(["ann"]);
   payAll(desk);
+  expect(held()).toEqual(["ann"]);
   expect(["ann", "bob"].map((user) => desk.book.account(userId(user))!.balance)).toEqual([-1, 0]);
 });

@@ -136,14 +136,19 @@ export function waitingWithdrawal({ payments }: BookState, paymentId: number): P
   return paymentState === "requested" ? payment : { code: "payment_closed", paymentState };
 }
 
+/** What the account or its person will have once the queued corrections are applied, whichever is less. */
+export function moneyAfterCorrections(state: BookState, account: number): number {
+  const money = Math.min(state.balanceOf(account), moneyOfPerson(state, account));
+  return money - state.cashierHooks.owedToCorrections(state, account);
+}
+
 /** A cashier may take the claim of a restore, because it asks the provider before it sends. */
 function sendingRefusal(state: BookState, payment: PaymentRecord, by: Claimant): Rejection | undefined {
   const { account, claim } = payment;
   if (arePayoutsHeld(state)) return { code: "payouts_held" };
   if (isUnderReview(payment)) return { code: "review_required" };
   if (claim !== undefined && (claim.reference !== undefined || !isClaimOf(claim, by))) return CLAIMED;
-  const money = Math.min(state.balanceOf(account), moneyOfPerson(state, account));
-  if (money - state.cashierHooks.owedToCorrections(state, account) < state.payments.reviews.failedOf(account))
+  if (moneyAfterCorrections(state, account) < state.payments.reviews.failedOf(account))
     return { code: "customer_in_debt" };
   return state.cashierHooks.needsReview.some((hook) => hook(state, account))
     ? { code: "review_required" }

@@ -2,6 +2,8 @@
 
 import type { UserId } from "../../kernel/base/units.ts";
 import type { BookState } from "../../all-features/book-state.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { moneyAfterCorrections } from "../payments/claim-payment.ts";
 import { isSent } from "../payments/open-reviews.ts";
 import { type PaymentView, paymentView } from "../payments/payment-view.ts";
 import type { PaymentKind, PaymentRecord } from "../payments/payments-table.ts";
@@ -24,7 +26,10 @@ export interface BookReviews {
   withdrawal(paymentId: number): ReviewView | undefined;
   /** The 50 oldest credited deposits that have failed at the provider. */
   failedDeposits(): PaymentView[];
-  /** Whether all withdrawals of this customer wait for the review of a chargeback or a failed deposit. */
+  /**
+   * Whether all withdrawals of this customer wait for the review of a chargeback or a failed deposit. From version 8, they
+   * also wait during a debt, including one that a queued correction is about to leave.
+   */
   holdsPayoutsOf(userId: UserId): boolean;
   /** The largest withdrawal that needs no review at that time, whatever the balance is. Without the rule, it is `Infinity`. */
   mostWithoutReview(userId: UserId, at?: number): number;
@@ -48,7 +53,13 @@ export function reviewsOf(state: BookState): BookReviews {
       return payment?.profit === undefined ? undefined : reviewView(state, id, payment);
     },
     failedDeposits: () => oldest("deposit").map(([id, payment]) => paymentView(state, id, payment)),
-    holdsPayoutsOf: (userId) => hasLostItsDeposit(state, state.accounts.find(userId)),
+    holdsPayoutsOf(userId) {
+      const account = state.accounts.find(userId);
+      if (hasLostItsDeposit(state, account)) return true;
+      return (
+        account !== 0 && state.version >= SINCE.winnersFirst && moneyAfterCorrections(state, account) < 0
+      );
+    },
     mostWithoutReview: (userId, at = 0) =>
       mostWithoutReview(state, state.accounts.find(userId), Math.max(at, state.at)),
     weekProfit: (at = 0) => unreviewedOfWeek(state, Math.max(at, state.at)),

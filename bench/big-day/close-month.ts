@@ -1,8 +1,6 @@
 // Reads from one node all that `quorumbook close-month` reads: the summary, the journal, the bets and the open bets.
-import { waitFor } from "@quorumbook/test-support";
 import type { NodeProcess } from "../../packages/node-server/test/integration/support/cluster.ts";
 import { type Row, rowOf } from "../lib/report.ts";
-import { READY_MS } from "../years/nodes.ts";
 
 interface Counted {
   readonly progress: number;
@@ -16,16 +14,14 @@ export async function closeMonth(node: NodeProcess, at: number, betsMin: number)
   const [month, began] = [new Date(at).toISOString().slice(0, 7), performance.now()];
   const elapsed = (name: string): Row =>
     rowOf(`big_day.close.${name}`, "s", [(performance.now() - began) / 1_000]);
-  const read = (path: string): Promise<Counted> =>
-    waitFor(
-      "the month is counted",
-      async () => {
-        const page = (await node.read(`/api/admin/months/${month}${path}`, { as: "admin" }))
-          .body as unknown as Counted;
-        return page.progress === 1 ? page : undefined;
-      },
-      READY_MS,
-    );
+  // The node counts only during a request, so a pause between two would be measured too.
+  const read = async (path: string): Promise<Counted> => {
+    for (;;) {
+      const { status, body } = await node.read(`/api/admin/months/${month}${path}`, { as: "admin" });
+      if (status !== 200) throw new Error(`${path}: ${JSON.stringify(body)}`);
+      if (body["progress"] === 1) return body as unknown as Counted;
+    }
+  };
   const { index } = (await read("?timeZone=UTC")).close;
   const summary = elapsed("summary_s");
   const count = async (list: string, filter = ""): Promise<number> => {

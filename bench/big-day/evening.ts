@@ -50,6 +50,9 @@ const BETTORS_MAX = 10_000;
 const WARM_UP_MS = 8 * WINDOW_MS;
 const SETTLING_MS_MAX = 4 * 3_600_000;
 
+/** The longest turn of any node's event loop since the last `nodeRows`. */
+let longestTurnMs = 0;
+
 export async function playEvening(
   data: string,
   from: Milestone,
@@ -64,7 +67,7 @@ export async function playEvening(
         "s",
         nodes.map((node) => cpuUsOf([node]) / 1e6),
       ),
-      ...(await memoryRows("start", nodes)),
+      ...(await nodeRows("start", nodes)),
     ];
     process.stderr.write(table(started));
     const tokens = await signIn(cluster, from.accounts);
@@ -81,18 +84,17 @@ export async function playEvening(
       );
       crowd.slips.isNextDay = true;
       await phase("warm_up", nodes, crowd, () => kickOff(cluster));
-      await crowd.pausedFor(async () => figures.push(...(await settle(cluster, "others", OTHER_MATCHES))));
+      await crowd.pausedFor(async () =>
+        figures.push(...(await withoutBets("others", nodes, () => settle(cluster, "others", OTHER_MATCHES)))),
+      );
       await phase("warm_up", nodes, crowd, () => Promise.all([previewFinal(first), sleep(WARM_UP_MS)]));
       const paid = settle(cluster, "paid", [FINAL]);
       // The bets go on for as long as at the peak, whose windows these are compared with.
       const enough = sleep(minutes * 60_000, undefined, { ref: false });
       const settling = await phase("settling", nodes, crowd, () => Promise.race([paid, enough]));
       await crowd.stop();
-      figures.push(...(await paid), ...(await memoryRows("paid", nodes)));
-      figures.push(
-        ...(await closeMonth(first, cluster.now(), from.bets)),
-        ...(await memoryRows("close", nodes)),
-      );
+      figures.push(...(await withoutBets("paid", nodes, () => paid)));
+      figures.push(...(await withoutBets("close", nodes, () => closeMonth(first, cluster.now(), from.bets))));
       figures.push(rowOf("big_day.elections", "1", [(await termOf(nodes)) - firstTerm]));
       await commonDigestOf(nodes);
       checkMoney(await moneyOf(first), before.multiples.staked + crowd.stakedOnMultiples);
@@ -204,7 +206,7 @@ async function settle({ nodes, first }: Nodes, name: string, matches: readonly n
     const { paid, pending } = (await moneyOf(node)).multiples;
     if (paid > winners.paid) winners = { paid, seconds: seconds() };
     if (pending !== shown) process.stderr.write(`the multiples of ${(shown = pending)} markets wait\n`);
-    return pending === 0 && (await metricsOf(node))("quorumbook_book_unwritten_bets") === 0;
+    return pending === 0 && (await scrape(node))("quorumbook_book_unwritten_bets") === 0;
   };
   for (const node of nodes) await waitFor("all bets are paid", () => hasPaid(node), SETTLING_MS_MAX);
   if (winners.seconds === 0) throw new Error("no multiple has won");
@@ -246,22 +248,47 @@ async function phase(
     row("refused", "1", sum(windows.flatMap(({ refusals }) => Object.values(refusals)))),
     row("odds_changed", "1", sum(windows.map(({ refusals }) => refusals["odds_changed"] ?? 0))),
     row("elections", "1", (await termOf(nodes)) - term),
-    ...(await memoryRows(name, nodes)),
+    ...(await nodeRows(name, nodes)),
   ];
   // The evening is long, and a later phase may fail.
   if (name !== "warm_up") process.stderr.write(table(rows));
   return { windows, rows };
 }
 
-/** Both figures are those of the largest node: the most memory that it has had, and its heap now, with any garbage. */
-async function memoryRows(name: string, nodes: readonly NodeProcess[]): Promise<Row[]> {
-  const heaps = (await Promise.all(nodes.map(metricsOf))).map((metric) =>
-    metric("nodejs_heap_size_used_bytes"),
-  );
+/** Adds the elections and the nodes' figures to the rows of a phase without bets. */
+async function withoutBets(
+  name: string,
+  nodes: readonly NodeProcess[],
+  work: () => Promise<Row[]>,
+): Promise<Row[]> {
+  const term = await termOf(nodes);
+  const rows = [
+    ...(await work()),
+    rowOf(`big_day.${name}.elections`, "1", [(await termOf(nodes)) - term]),
+    ...(await nodeRows(name, nodes)),
+  ];
+  process.stderr.write(table(rows));
+  return rows;
+}
+
+/** Each scrape resets the node's longest turn, so this keeps it. */
+async function scrape(node: NodeProcess): ReturnType<typeof metricsOf> {
+  const metric = await metricsOf(node);
+  longestTurnMs = Math.max(longestTurnMs, 1_000 * metric("nodejs_eventloop_lag_max_seconds") || 0);
+  return metric;
+}
+
+/** Each figure is that of the worst node: its longest turn, the most memory that it has had, and its heap with any garbage. */
+async function nodeRows(name: string, nodes: readonly NodeProcess[]): Promise<Row[]> {
+  const heaps = (await Promise.all(nodes.map(scrape))).map((metric) => metric("nodejs_heap_size_used_bytes"));
   const kib = nodes.map(({ pid }) =>
     Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]),
   );
+  // A node begins to measure its turns at the first scrape.
+  const turns = longestTurnMs > 0 ? [rowOf(`big_day.${name}.longest_turn_ms`, "ms", [longestTurnMs])] : [];
+  longestTurnMs = 0;
   return [
+    ...turns,
     rowOf(`big_day.${name}.memory_mib`, "MiB", [Math.max(...kib) / 1_024]),
     rowOf(`big_day.${name}.heap_mib`, "MiB", [Math.max(...heaps) / MIB]),
   ];

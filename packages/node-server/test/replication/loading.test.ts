@@ -1,9 +1,10 @@
 // @module-tag long
+import { readFileSync } from "node:fs";
 import { freePort, newFolder, testFetch, waitFor } from "@quorumbook/test-support";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { newestBook } from "../../../betting-core/test/fixtures.ts";
 import { snapshotWithImages, stateOf } from "../../../betting-core/test/support/reload.ts";
-import { probedWhile } from "../../src/app/load-progress.ts";
+import { probedWhile, progressHeaders } from "../../src/app/load-progress.ts";
 import { BettingStateMachine } from "../../src/replication/book/betting-state-machine.ts";
 import { indexesJob, mayTrustIndexes } from "../../src/replication/book/indexes-job.ts";
 
@@ -27,7 +28,15 @@ test("a wrong stored index stops the node, and its next start rebuilds it and ta
   expect(mayTrustIndexes(dataDir)).toBe(true);
 });
 
-test("a loading node is live while it makes progress, and frees its port afterwards", async () => {
+test("a loading node passes the Kubernetes probes while it makes progress, and frees its port afterwards", async () => {
+  const manifest = readFileSync(
+    new URL("../../../../deploy/kubernetes/quorumbook.yaml", import.meta.url),
+    "utf8",
+  );
+  // The game node is the manifest's first container.
+  const paths = ["startup", "liveness", "readiness"].map(
+    (probe) => new RegExp(`${probe}Probe: .*?path: (/\\w+)`).exec(manifest)![1]!,
+  );
   const [machine, port, opening] = [
     new BettingStateMachine(),
     await freePort(),
@@ -41,10 +50,27 @@ test("a loading node is live while it makes progress, and frees its port afterwa
   const later = performance.now() + 301_000;
   const clock = vi.spyOn(performance, "now").mockReturnValue(later);
   onTestFinished(() => clock.mockRestore());
-  expect((await get("/healthz")).status).toBe(503);
+  const probe = () => Promise.all(paths.map(async (path) => (await get(path)).status));
+  expect(await probe()).toEqual([503, 503, 503]);
   machine.loadSteps++;
-  expect((await get("/healthz")).status).toBe(200);
+  expect(await probe()).toEqual([200, 200, 503]);
   opening.resolve("log");
   expect(await probed).toBe("log");
   await expect(get("/healthz")).rejects.toThrow("fetch failed");
+});
+
+test("a load yields to the event loop, and each turn sees new progress", async () => {
+  const [machine, seen] = [new BettingStateMachine(), [] as Record<string, string>[]];
+  const chunks = snapshotWithImages(newestBook()).encode();
+  // Each step uses up its time slice.
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => 10 * machine.loadSteps);
+  onTestFinished(() => clock.mockRestore());
+  let turn = setImmediate(function look() {
+    seen.push(progressHeaders(machine));
+    turn = setImmediate(look);
+  });
+  await machine.restore(chunks).finally(() => clearImmediate(turn));
+  expect(new Set(seen.map((headers) => headers["book-progress"])).size).toBe(machine.loadSteps);
+  expect(seen.at(-1)!["book-loading"]).toContain("is loading its book");
+  expect(progressHeaders(machine)).not.toHaveProperty("book-loading");
 });

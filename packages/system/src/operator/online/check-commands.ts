@@ -14,7 +14,7 @@ import { typedCommand } from "../../lib/typed-command.ts";
 import type { Shell } from "../shell.ts";
 import type { Connection } from "./connection.ts";
 import { dismissCommand } from "./dismiss-command.ts";
-import { loadingHere, OWN_NODE_SILENT, runsHere, whySilent } from "./why-silent.ts";
+import { OWN_NODE_SILENT, runsHere, whySilent, withLoadingNodes } from "./why-silent.ts";
 
 interface Check {
   readonly isWell: boolean;
@@ -64,11 +64,10 @@ export function checkCommands(program: Command, shell: Shell): void {
       const { api } = shell.of(command);
       const check = await checkOf(api, shell.env);
       // Only the user who runs the book may ask its launcher.
-      const loading = check.isWell ? [] : await loadingHere(api.url, shell.env).catch(() => []);
-      report(
-        command,
-        loading.length === 0 ? check : { ...check, ...sentItems([...loading, ...receivedItems(check)]) },
-      );
+      const items = check.isWell
+        ? undefined
+        : await withLoadingNodes(receivedItems(check), api.url, shell.env).catch(() => undefined);
+      report(command, { ...check, ...(items && sentItems(items)) });
     });
 
   dismissCommand(program, shell);

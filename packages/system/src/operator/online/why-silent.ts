@@ -24,17 +24,22 @@ export function runsHere(url: URL, env: Shell["env"]): boolean {
   return isHere(url, env) && isRunning(readDataDir(env));
 }
 
-/** Lists the nodes of this machine that are still loading their book, with their progress. */
-export async function loadingHere(url: URL, env: Shell["env"]): Promise<Item[]> {
-  if (!runsHere(url, env)) return [];
+/** Adds the nodes of this machine that are still loading their book, with their progress. Returns undefined if none is. */
+export async function withLoadingNodes(
+  found: readonly Item[],
+  url: URL,
+  env: Shell["env"],
+): Promise<Item[] | undefined> {
+  if (!runsHere(url, env)) return undefined;
+  const remedy = "Wait, and check again. A restart would begin the load from the start.";
   const items: Item[] = [];
   for (const { name, httpPort } of (await ControlClient.find(readDataDir(env))?.report())?.nodes ?? []) {
     const { activity } = await loadOf(`http://${HOST}:${httpPort}/readyz`);
-    const remedy = "Wait, and check again. A restart would begin the load from the start.";
     if (activity !== undefined)
       items.push({ ...OWN_NODE_SILENT, id: `loading:${name}`, text: `${name} ${activity}.`, remedy });
   }
-  return items;
+  if (items.length === 0) return undefined;
+  return [...items, ...found.map((item) => (item.remedy === LOOK_AGAIN ? { ...item, remedy } : item))];
 }
 
 export function whySilent(url: URL, env: Shell["env"]): Item {

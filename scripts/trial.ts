@@ -8,7 +8,7 @@ const [OF_SYSTEM, OF_RAFT] = ["test/trials", "packages/raft-store/test"];
 /** Each has a folder of its name, with a `main.ts`. */
 const TRIALS: readonly (readonly [name: string, home: string, does: string])[] = [
   ["season", OF_SYSTEM, "plays 380 real matches, and checks every cent"],
-  ["consistency", OF_SYSTEM, "compares every answer with the log, while nodes are killed and paused"],
+  ["consistency", OF_SYSTEM, "compares every response with the log, while nodes are killed and paused"],
   ["chaos", OF_SYSTEM, "does the same under real faults of network, disk and clock (root)"],
   ["hostile", OF_SYSTEM, "attacks a system while honest customers use it"],
   ["demo", OF_SYSTEM, "kills the demonstration's leader every minute"],
@@ -18,11 +18,11 @@ const TRIALS: readonly (readonly [name: string, home: string, does: string])[] =
   ["galera", OF_SYSTEM, "cuts the power of machines together with their databases (root)"],
   ["deployments", OF_SYSTEM, "runs what deploy/ describes (root)"],
   ["replay", OF_SYSTEM, "plays a feed's recorded history"],
-  ["fuzz", OF_RAFT, "gives Raft's nodes damaged files and messages"],
+  ["fuzz", OF_RAFT, "gives Raft's nodes corrupt files and messages"],
   ["torture", OF_RAFT, "kills Raft's processes, and fills their disks (root)"],
 ];
 
-const HELP = `A trial tests real processes, disks and sockets. It needs Linux, and some need root.
+const HELP = `These end-to-end and fault-injection tests use real processes, disks and sockets. They need Linux, and some need root.
 
 Usage: npm run trial -- NAME [OPTIONS]    with --help, it says what it checks and needs
 

@@ -13,26 +13,26 @@ import { stories } from "./story.ts";
 /** A search of so many minutes must reach every rare state. */
 const LONG_MINUTES = 30;
 
-const HELP = `Plays a whole installation in one process: machines, database, backup, feed, cashier, staff and customers.
-A life draws its kind, its faults and the operator's acts from a seed. A story is a short test in the same world.
+const HELP = `Simulates a whole installation in one process: machines, database, backup, feed, cashier, staff and customers.
+A random run ("life") draws its configuration, faults and operator actions from a seed. A scenario ("story") is scripted.
 
 Usage: npm run world -- [OPTIONS]
 
-  --seed N         the first seed (a fresh one for lives, 1 for stories)
-  --lives N        play so many lives (1)
-  --minutes N      begin new lives for so many minutes of CPU time; from ${LONG_MINUTES}, fail if a rare state is never reached
-  --rounds N       the rounds of faults and acts in a life (3)
-  --machines N     give each life so many machines, instead of drawing 1, 3 or 5
-  --stories WHICH  play "all" stories, the "main" ones, the "rest", or those with these words in their title (A|B)
-  --twice          play each twice, and fail unless all messages and their times are equal
-  --plant NAMES    put these known faults into the product first: "past", "invented", or names with commas
-  --score NAMES    plant them together, switch each off once a life has found it, and say how soon that was (${LONG_MINUTES} minutes)
+  --seed N         the first seed (a fresh one for random runs, 1 for scenarios)
+  --lives N        the number of random runs (1)
+  --minutes N      start new runs for this many minutes of CPU time; from ${LONG_MINUTES}, fail if a rare state is never reached
+  --rounds N       the rounds of faults and actions in a run (3)
+  --machines N     give each run this many machines, instead of drawing 1, 3 or 5
+  --stories WHICH  run "all" scenarios, the "main" ones, the "rest", or those with these words in their title (A|B)
+  --twice          run each twice, and fail unless all messages and their times are equal
+  --plant NAMES    put these known bugs into the product first: "past", "invented", or names with commas
+  --score NAMES    plant them together, switch each off once a run has found it, and say how soon that was (${LONG_MINUTES} minutes)
   --verbose        print the timeline as it happens, and not only after a failure
   --keep           keep the disks, which have the servers' logs
   --trace FILE     write every message into this file
-  --list           list the laws, faults, acts, rare states, faults to plant and stories
+  --list           list the invariants, faults, actions, rare states, bugs to plant and scenarios
 
-It ends with 0 if all have passed, or with --score if all faults were found. See docs/contributing/testing.md.`;
+It exits with 0 if all have passed, or with --score if all bugs were found. See docs/contributing/testing.md.`;
 
 type Options = ReadonlyMap<string, string>;
 
@@ -113,7 +113,7 @@ async function hunt(
   const blamed = await blame(outcome, plants, (names, until) => playOnce(script, names, until));
   progress.blameSeconds += cpuSeconds() - began;
   if (blamed === undefined) {
-    say(`No single planted fault explains that. Repeat it with: ${commandFor(script, options, plants)}\n`);
+    say(`No single planted bug explains that. Reproduce it with: ${commandFor(script, options, plants)}\n`);
     return false;
   }
   const {
@@ -241,8 +241,8 @@ function lists(): string {
     Laws: explained(LAWS),
     ...NAMES,
     "Rare states": COUNTERS,
-    "Past faults to plant": Object.keys(PAST),
-    "Invented faults to plant": Object.keys(INVENTED),
+    "Past bugs to plant": Object.keys(PAST),
+    "Invented bugs to plant": Object.keys(INVENTED),
     Stories: stories.map(({ title, isMain }) => (isMain ? `${title} (main)` : title)),
   })
     .map(([heading, lines]) => [heading, ...lines].join("\n  "))

@@ -7,17 +7,17 @@ import { Site } from "./site.ts";
 import { EXIT_HELP } from "../system/exit-help.ts";
 
 const HELP = `Kills all processes of a system under load, deletes its data, and restores it from its continuous backup.
-Then sites burn with their cashiers while money moves, and come back after their books were restored elsewhere.
+Then sites are destroyed with their cashiers while money moves, and come back after their books were restored elsewhere.
 
   npm run trial -- burn               starts a system of its own, with MinIO if that is installed, and otherwise with a folder
   npm run trial -- burn --rate N      bets a second (1000)
-  npm run trial -- burn --seconds N   how long they arrive before the leader changes; the fire comes some seconds later (8)
-  npm run trial -- burn --fires N     so many fires with payments (1)
+  npm run trial -- burn --seconds N   how long they arrive before the leader changes; the site is lost some seconds later (8)
+  npm run trial -- burn --fires N     the number of site losses with payments (1)
   npm run trial -- burn --seed N      the seed of the first of them (1)
-  npm run trial -- burn --payments    only those fires
+  npm run trial -- burn --payments    only those site losses
 
-It fails if more than the last two seconds are lost, an earlier receipt or login fails, or a restore undoes an ended key,
-an erasure, a new password or a self-exclusion of two seconds before its fire. Also
+It fails if more than the last two seconds are lost, an earlier receipt or login fails, or a restore undoes a revocation,
+an erasure, a new password or a self-exclusion of two seconds before the loss. Also
 if the provider's ledger shows a withdrawal paid twice, or differs from the book.
 ${EXIT_HELP}
 `;

@@ -22,21 +22,21 @@ import { findMissing, removeThrottles } from "./capabilities.ts";
 import { runChaos } from "./run-chaos.ts";
 import { EXIT_HELP } from "../system/exit-help.ts";
 
-const HELP = `Three game nodes, each in a network namespace with a disk and a clock of its own, an entry point, and people who bet,
-read and listen all the while; one fault after another is made, held, healed and recovered from. After each round,
-in which every fault had its turn, all answers and messages are checked.
+const HELP = `Three game nodes, each in a network namespace with a disk and a clock of its own, a gateway, and clients that bet,
+read and subscribe throughout. Faults are injected and healed one at a time. After each round of all faults,
+every response and message is checked.
 
   npm run chaos                          for two minutes
   npm run chaos -- --minutes N           for N, 0.5 say
   npm run chaos -- --faults a,b          only these; kill stands for kill-leader, kill-follower and kill-all
   npm run chaos -- --seed S              another order, other victims and durations (1)
-  npm run chaos -- --clients N           how many people (32)
-  npm run chaos -- --nginx               nginx as the entry point
+  npm run chaos -- --clients N           how many clients (32)
+  npm run chaos -- --nginx               nginx as the gateway
   npm run -s chaos -- --json             the report as one JSON document on standard output
 
-Most faults need Linux, root, iproute2, iptables, libfaketime and cgroup v1; faults that cannot be made are
+Most faults need Linux, root, iproute2, iptables, libfaketime and cgroup v1; faults that cannot be injected are
 listed. It checks: every acknowledged write there once, none that was refused, ledgers to the minor unit, real time
-against log index, reads of one's own writes, linearizable reads, each key once, streams that are the same on every
+against log index, reads of one's own writes, linearizable reads, each idempotency key once, streams that are the same on every
 node, the sum of all money, and digests. With the fault archive-damage the nodes archive all the time,
 and each must end with every file. Exits 1 if anything is off, or a node does not come back.
 ${EXIT_HELP}

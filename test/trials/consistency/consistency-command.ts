@@ -3,7 +3,7 @@ import { onSystem } from "../system/on-system.ts";
 import { type ConsistencyReport, runConsistency } from "./run-consistency.ts";
 import { EXIT_HELP } from "../system/exit-help.ts";
 
-const HELP = `Many clients write and read at random nodes and the entry point while nodes are killed and paused; all answers are checked.
+const HELP = `Many clients write and read at random nodes and the gateway while nodes are killed and paused; all responses are checked.
 
   npm run consistency                      against the running system, or a temporary one if none runs
   npm run consistency -- --seconds N       how long (60)
@@ -11,10 +11,10 @@ const HELP = `Many clients write and read at random nodes and the entry point wh
   npm run consistency -- --seed S          another run (1)
   npm run -s consistency -- --json         the report as one JSON document on standard output
 
-It checks real time against log index, reads of one's own writes, linearizable reads, each key once, refusals
+It checks real time against log index, reads of one's own writes, linearizable reads, each idempotency key once, refusals
 that did nothing and have the right facts, and streams that are the same on every node from any index. Subscribers
 follow the whole run through the client library, and must miss no event.
-If a check fails, it keeps all requests, answers and messages, and exits 1.
+If a check fails, it keeps all requests, responses and messages, and exits 1.
 ${EXIT_HELP}
 `;
 

@@ -3,7 +3,7 @@ import { onSystem } from "../system/on-system.ts";
 import { runHostile } from "./run-hostile.ts";
 import { EXIT_HELP } from "../system/exit-help.ts";
 
-const HELP = `Attacks a system in nine ways, at its entry point and at one node, while honest clients use it.
+const HELP = `Attacks a system in nine ways, at its gateway and at one node, while honest clients use it.
 
   npm run hostile                      against the running system, or a temporary one if none runs
   npm run hostile -- --seconds N       how long each attack lasts (8)

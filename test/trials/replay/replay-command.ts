@@ -8,14 +8,14 @@ import { readHistories } from "./read-history.ts";
 import { replay } from "./replay.ts";
 import { readTruth } from "./truth.ts";
 
-const HELP = `Plays recorded histories of feeds through a book in memory, on a set clock, and prints what became of the matches.
+const HELP = `Plays recorded histories of feeds through a book in memory, on a simulated clock, and prints what became of the matches.
 
 Usage: npm run replay -- HISTORY... [OPTIONS]
 
   HISTORY        a file of "quorumbook feed --record". All feeds of all files follow the same book
   --truth FILE   the real starts and scores; without it, the last word of the first feed counts as true
   --rules JSON   the book's rules, as in QUORUMBOOK_RULES
-  --every HOURS  ask this often, and whenever an answer changes (24). A history of up to two days keeps the feeds' own pace
+  --every HOURS  poll this often, and whenever a response changes (24). A history of up to two days keeps the feeds' own pace
   --verbose      print what the feeds say, and every match behind a figure
   --json         print the figures as JSON, each with its matches
 

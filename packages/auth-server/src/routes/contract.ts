@@ -90,7 +90,7 @@ export const REFRESH_ROUTES = {
 
 export const LOGOUT_ROUTES = {
   "POST /api/auth/logout": {
-    summary: "End this login",
+    summary: "Log out of this session",
     description: "Works without a valid token.",
     body: NoBody,
     answer: null,

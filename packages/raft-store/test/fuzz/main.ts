@@ -9,7 +9,7 @@ const HELP = `Corrupts network traffic and data files: noise, cuts, flipped bits
 no altered frame may be accepted, and no acknowledged entry may be lost silently.
 
   npm run trial -- fuzz                     20 000 tries, from seed 1
-  npm run trial -- fuzz --tries N           N streams; N/50 damaged data directories; N/100 junk connections to a live cluster
+  npm run trial -- fuzz --tries N           N streams; N/50 corrupt data directories; N/100 junk connections to a live cluster
   npm run trial -- fuzz --seed S            from another seed; "fresh" draws it
   npm run trial -- fuzz --only wire         or files, or sockets
 `;

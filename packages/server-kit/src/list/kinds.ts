@@ -496,7 +496,7 @@ export const KINDS = {
     level: "note",
     id: "accounts: no alarm",
     effect: "Customers would notice an outage before you do.",
-    manual: "operate/troubleshooting.md#alarms",
+    manual: "operate/troubleshooting.md#alerts-by-mail",
     isAdvice: true,
   },
 

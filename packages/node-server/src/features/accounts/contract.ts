@@ -16,7 +16,7 @@ import {
 
 export const ACCOUNT_ROUTES = {
   "GET /api/balance": {
-    summary: "Own balance",
+    summary: "Your balance",
     description:
       "A user's first request opens the account with the welcome gift. docs/reference/betting-rules.md " +
       "says what is `withdrawable`. If withdrawing all of that would need a review, `withoutReview` is the most that needs none.",
@@ -55,7 +55,7 @@ export const ACCOUNT_ROUTES = {
     secondPerson: null,
   },
   "GET /api/transactions": {
-    summary: "Own ledger, newest first",
+    summary: "Your ledger, newest first",
     description:
       "`seq` numbers the postings, and grows over all accounts. The rows of a new season have the " +
       "`cause` `welcome`, and may be negative. Their `season` is `start` where they level the " +
@@ -66,7 +66,7 @@ export const ACCOUNT_ROUTES = {
     scopes: ["bets", "read"],
   },
   "GET /api/limits": {
-    summary: "Own limits",
+    summary: "Your limits",
     description:
       "`remaining` is the tightest limit for a bet. Its `growsAt` says when more will be left, unless bets or results come first.",
     query: LimitsQuery,

@@ -37,7 +37,7 @@ export const BET_ROUTES = {
     secondPerson: "noStaff",
   },
   "GET /api/bets": {
-    summary: "Own bets, newest first",
+    summary: "Your bets, newest first",
     query: BetsQuery,
     answer: BetsPage,
     access: "user",
@@ -51,7 +51,7 @@ export const BET_ROUTES = {
     scopes: ["bets", "read"],
   },
   "GET /api/bets/:id": {
-    summary: "An own bet",
+    summary: "One of your bets",
     params: IdParams,
     query: ReadQuery,
     answer: BetDetailAnswer,

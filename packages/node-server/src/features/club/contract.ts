@@ -20,7 +20,7 @@ const ownRead = { access: "user", scopes: ["bets", "read"] } as const;
 export const CLUB_ROUTES = {
   "GET /api/table": {
     ...ownRead,
-    summary: "The club's table, the best first",
+    summary: "The club's leaderboard, best first",
     description:
       "It needs the rule `table`, and counts the UTC days with `from` ≤ day < `to`. `own` is the " +
       "caller's row. docs/guides/seasons.md says how `result` is counted.",
@@ -76,7 +76,7 @@ export const SEASON_ROUTES = {
   },
   "GET /api/standings": {
     ...ownRead,
-    summary: "The table of a season or a round, the best first",
+    summary: "The leaderboard of a season or a round, best first",
     description:
       "It needs the rule `table`. `own` is the caller's row. `seasonRank` is a member's rank in the season " +
       "after that round, and `moved` how far the member rose in it.",

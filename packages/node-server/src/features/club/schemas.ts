@@ -9,7 +9,7 @@ export const Standing = closed(standing);
 export const MovedStanding = closed({
   ...standing,
   seasonRank: orNull(Id),
-  moved: orNull(Type.Integer({ description: "The ranks that the member rose in the season's table" })),
+  moved: orNull(Type.Integer({ description: "The ranks that the member rose on the season's leaderboard" })),
 });
 
 export const SeasonNumber = Type.Integer({ minimum: 1, maximum: 999 });

@@ -38,7 +38,7 @@ export const FIRST_READ_ROUTES = {
     shared: true,
   },
   "GET /api/account": {
-    summary: "Own balance, limits and newest bets",
+    summary: "Your balance, limits and newest bets",
     description:
       "The fields are the responses of `GET /api/balance`, `GET /api/limits?remaining=true`, " +
       "`GET /api/bets` and `GET /api/multiples`. In a book that archives early, these two pages may end " +

@@ -34,7 +34,7 @@ export const openingRuleFields = {
     Type.Enum(["self", "cashier", "none"], { description: "Who moves money; absent is self" }),
   ),
   verifiedOnly: Type.Optional(Type.Boolean({ description: "Only verified customers pay and bet" })),
-  table: Type.Optional(Type.Boolean({ description: "Members see the club's table" })),
+  table: Type.Optional(Type.Boolean({ description: "Members see the club's leaderboard" })),
   refuseGuessedPrices: Type.Optional(
     Type.Boolean({ description: "The book takes no model that was guessed from results" }),
   ),
@@ -57,7 +57,7 @@ export const openingRuleFields = {
     Type.String({
       minLength: 1,
       maxLength: 64,
-      description: "Where the days of reports and the table's weeks begin, such as Europe/Rome",
+      description: "Where the days of reports and the leaderboard's weeks begin, such as Europe/Rome",
     }),
   ),
   showPicks: Type.Optional(

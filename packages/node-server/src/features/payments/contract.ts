@@ -32,7 +32,7 @@ const cashierWrite = {
 export const PAYMENT_ROUTES = {
   "GET /api/payments": {
     ...ownRead,
-    summary: "Own payments, newest first",
+    summary: "Your payments, newest first",
     description:
       "A customer has at most 10 waiting payments, and 50 requests in 24 hours. The customer's statement shows a " +
       "chargeback as a negative `deposit`, and a failed withdrawal as a positive `withdrawal`. Both have " +
@@ -42,7 +42,7 @@ export const PAYMENT_ROUTES = {
   },
   "GET /api/payments/:id": {
     ...ownRead,
-    summary: "An own payment",
+    summary: "One of your payments",
     params: IdParams,
     query: ReadQuery,
     answer: PaymentAnswer,
@@ -169,7 +169,7 @@ export const PAYMENT_ROUTES = {
     ...cashierWrite,
     scopes: [],
     staff: [],
-    summary: "Ends the claim of a restore or a person, because the provider lacks the withdrawal",
+    summary: "Releases the claim of a restore or a person, because the provider lacks the withdrawal",
     description: "A claim of a cashier's key, or one with the provider's reference, gets `payment_claimed`.",
     params: IdParams,
     body: closed({ reason: Text }),

@@ -80,7 +80,7 @@ export const POINTS_ROUTES = {
   },
   "GET /api/points/standings": {
     ...read,
-    summary: "The table of points of a season or a round, the best first",
+    summary: "The points leaderboard of a season or a round, best first",
     description:
       "It counts final results. `picks` counts a member's picks that have one, and `right` those that gave points. " +
       "`seasonRank` is the rank in the season after that round, and `moved` how far the member rose in it.",
@@ -96,7 +96,7 @@ export const POINTS_ROUTES = {
   "POST /api/admin/points/adjustments": {
     summary: "Gives or takes points in the present season, with a reason that all members see",
     description:
-      "It changes the points of all members that it names, or of none. Negative points are taken away, but no table shows less than 0. " +
+      "It changes the points of all members that it names, or of none. Negative points are taken away, but no leaderboard shows less than 0. " +
       "With `round`, they count for that round too. To undo an adjustment, send its opposite.",
     body: closed({
       members: Type.Array(

@@ -92,7 +92,7 @@ const standing = {
     Type.Number({ description: "The part of the points that the organiser has given or taken" }),
   ),
   roundsWon: Type.Optional(
-    Type.With(Count, { description: "Only in the table of a season that breaks ties by it" }),
+    Type.With(Count, { description: "Only on the leaderboard of a season that breaks ties by it" }),
   ),
 };
 export const PointsStanding = closed(standing);

@@ -12,8 +12,8 @@ export const tally = { result: Balance, staked: Count, bets: Count };
 
 export const RESULT_ROUTES = {
   "GET /api/results": {
-    summary: "Own results by week, newest first",
-    description: "It counts like the club's table, but needs no rule.",
+    summary: "Your results by week, newest first",
+    description: "It counts like the club's leaderboard, but needs no rule.",
     query: closed({
       weeks: Type.Optional(Type.Integer({ minimum: 1, maximum: WEEKS_MAX, default: WEEKS_MAX })),
       consistency: Consistency,
@@ -25,7 +25,7 @@ export const RESULT_ROUTES = {
   "GET /api/admin/results": {
     summary: "The house's result of decided bets, by day and match",
     description:
-      "It counts like the club's table, but needs no rule. It spans the UTC days with `from` ≤ day < " +
+      "It counts like the club's leaderboard, but needs no rule. It spans the UTC days with `from` ≤ day < " +
       "`to`: today by default, and 13 weeks at most.",
     query: closed(span),
     answer: closed({

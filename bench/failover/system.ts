@@ -108,6 +108,7 @@ class Customers {
     const waits = this.#kills.map(({ waitMs }) => waitMs);
     return {
       outage_median_ms: outages,
+      outage_p90_ms: [outages.toSorted((a, b) => a - b)[Math.ceil(0.9 * outages.length) - 1]!],
       outage_max_ms: [Math.max(...outages)],
       wait_median_ms: waits,
       wait_max_ms: [Math.max(...waits)],

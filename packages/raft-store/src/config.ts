@@ -25,8 +25,8 @@ export interface RaftTuning {
   readonly electionTimeoutMs?: number;
   /**
    * When all connections to the leader close (its process died), the first follower campaigns within this time. The
-   * others follow in turn, twice this time apart. It should cover the round trips and syncs of an election. Requires
-   * `preVote`. Default: 20.
+   * others follow in turn, twice this time apart. It should cover the round trips and syncs of an election. With 0,
+   * all followers campaign at once, and the PreVote picks one of them. Requires `preVote`. Default: 20.
    */
   readonly lostLeaderMs?: number;
   /** The limit on this process's pending commands. Further commands are refused as overloaded. Default: 32 MiB. */
@@ -136,6 +136,7 @@ export const DEFAULT_TUNING: ResolvedTuning = {
 
 const MAY_BE_ZERO: ReadonlySet<string> = new Set<keyof RaftTuning>([
   "aloneTickMs",
+  "lostLeaderMs",
   "lowSpaceBytes",
   "clockSkewMsMax",
   "snapshotAfterShare",
@@ -222,7 +223,8 @@ export function coreTuning(
   return {
     electionTicks,
     heartbeatTicks: Math.max(1, Math.floor(tuning.heartbeatMs / tuning.tickMs)),
-    lostLeaderTicks: Math.max(1, Math.floor(tuning.lostLeaderMs / tuning.tickMs)),
+    lostLeaderTicks:
+      tuning.lostLeaderMs === 0 ? 0 : Math.max(1, Math.floor(tuning.lostLeaderMs / tuning.tickMs)),
     appendBytesMax: tuning.appendBytesMax,
     inflightMessagesMax: tuning.pipelineMessagesMax,
     inflightBytesMax: tuning.pipelineBytesMax,

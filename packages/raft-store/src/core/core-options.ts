@@ -23,7 +23,7 @@ export interface CoreOptions {
   readonly heartbeatTicks: number;
   /**
    * When the leader's process dies, its followers campaign in turn. The first waits up to this many ticks; the others
-   * follow, twice this many ticks apart.
+   * follow, twice this many ticks apart. With 0, all campaign at once.
    */
   readonly lostLeaderTicks: number;
   /** Bound on one AppendEntries. At least one entry is always sent. */

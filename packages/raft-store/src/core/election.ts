@@ -27,7 +27,8 @@ function poll(state: RaftState, voter: NodeId): void {
 /**
  * Schedules an early campaign when the leader's process seems to have exited. All followers notice at once, so each
  * gets a time slot, in id order, and campaigns at a random point in it. By then the previous follower has won or cannot
- * win. A message from the leader cancels the campaign.
+ * win. A message from the leader cancels the campaign. With slots of zero length, all campaign now, and `yieldTo`
+ * decides between them.
  *
  * The leader may be alive if only the connections broke. PreVote makes that harmless: a majority still receives its
  * heartbeats and refuses. Without PreVote, followers wait for the normal time-out.
@@ -37,6 +38,11 @@ export function handleLeaderGone(state: RaftState, nodeId: NodeId): void {
   // The leader's lease depends on this node waiting.
   if (isPromised(state)) return;
   const { lostLeaderTicks, random } = state.options;
+  if (lostLeaderTicks === 0) {
+    if (state.promotable && state.fork === undefined) campaign(state);
+    else state.campaignAt = state.ticks;
+    return;
+  }
   const turn = state.voters.filter((voter) => voter !== nodeId && voter < state.nodeId).length;
   state.campaignAt = state.ticks + 1 + 2 * turn * lostLeaderTicks + below(random, lostLeaderTicks);
 }
@@ -86,7 +92,7 @@ export function protectsLeader(state: RaftState, message: PreVote | RequestVote)
   );
 }
 
-/** Thesis §9.6: replies whether we would vote for the sender. Term, vote and timer do not change. */
+/** Thesis §9.6: replies whether we would vote for the sender. Term, vote and role do not change. */
 export function handlePreVote(state: RaftState, from: NodeId, message: PreVote): void {
   const couldVote = message.term > state.currentTerm || mayVoteFor(state, from);
   const isBehind = !state.log.isUpToDate(message.lastLogIndex, message.lastLogTerm);
@@ -94,8 +100,20 @@ export function handlePreVote(state: RaftState, from: NodeId, message: PreVote):
   // A refusal carries our term. A server with a lower term must learn it, or it would campaign forever.
   const term = granted ? message.term : state.currentTerm;
   state.out.message(from, { type: "PreVoteReply", term, granted });
+  if (state.role !== "pre-candidate") return;
   // The sender may have ignored our own poll, while it still protected the leader. Then neither of us would win.
-  if (isBehind && state.role === "pre-candidate" && !state.votes.has(from)) poll(state, from);
+  if (isBehind && !state.votes.has(from)) poll(state, from);
+  if (granted && state.options.lostLeaderTicks === 0) yieldTo(state, from, message);
+}
+
+/**
+ * Two pre-candidates that grant each other's poll would split the vote. So the one with the older log gives up this round,
+ * or with equal logs the one with the higher id. It campaigns again soon, in case the other cannot win.
+ */
+function yieldTo(state: RaftState, rival: NodeId, { lastLogIndex, lastLogTerm }: PreVote): void {
+  const hasSameLog = lastLogIndex === state.log.lastIndex && lastLogTerm === state.log.lastTerm;
+  if (hasSameLog && state.nodeId < rival) return;
+  state.campaignAt ??= state.ticks + 1 + state.options.heartbeatTicks;
 }
 
 /**
@@ -121,13 +139,14 @@ export function handleRequestVote(state: RaftState, from: NodeId, message: Reque
  */
 function breakTie(state: RaftState, rival: NodeId): void {
   if (state.options.preVote && state.nodeId < rival)
-    state.campaignAt ??= state.ticks + 2 * state.options.lostLeaderTicks;
+    state.campaignAt ??= state.ticks + 2 * Math.max(1, state.options.lostLeaderTicks);
 }
 
 export function handlePreVoteReply(state: RaftState, from: NodeId, message: PreVoteReply): void {
   if (state.role !== "pre-candidate" || !message.granted || message.term !== state.currentTerm + 1) return;
   state.votes.set(from, true);
-  if (hasMajority(state)) startElection(state, false);
+  const hasYielded = state.campaignAt !== undefined;
+  if (hasMajority(state) && !hasYielded) startElection(state, false);
 }
 
 export function handleRequestVoteReply(state: RaftState, from: NodeId, message: RequestVoteReply): void {

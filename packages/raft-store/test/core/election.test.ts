@@ -396,3 +396,53 @@ test("without PreVote, a follower that loses its connection waits for the time-o
   group.tick("b", ELECTION_TICKS - 1);
   expect(group.core("b").status()).toMatchObject({ role: "follower", term: 1, leader: "a" });
 });
+
+/** The leader "a" has exited, and followers campaign without time slots. */
+function withoutLeader(behind?: string): CoreGroup {
+  const group = new CoreGroup({ lostLeaderTicks: 0 });
+  group.elect("a");
+  if (behind !== undefined) group.isolate(behind);
+  group.propose("a", 1);
+  group.settle();
+  group.heal();
+  group.crash("a");
+  return group;
+}
+
+test.each([undefined, "b", "c"])(
+  "without slots, one election and no tick replace the leader (behind: %s)",
+  (behind) => {
+    for (const order of ["bc", "cb"]) {
+      for (const isTogether of [true, false]) {
+        const group = withoutLeader(behind);
+        for (const id of order) {
+          reportGone(group, id, "a");
+          if (!isTogether) group.settle();
+        }
+        group.settle();
+        const { leader } = group.core("b").status();
+        expect(["b", "c"].filter((id) => id !== behind)).toContain(leader);
+        for (const id of order) expect(group.core(id).status()).toMatchObject({ term: 2, leader });
+      }
+    }
+  },
+);
+
+test("a pre-candidate that has yielded campaigns again if its rival does not win", () => {
+  const group = withoutLeader();
+  group.loses = ({ to, message }) => to === "b" && message.type === "PreVoteReply";
+  for (const id of ["b", "c"]) reportGone(group, id, "a");
+  group.settle();
+  expect(group.core("c").status()).toMatchObject({ role: "pre-candidate", term: 1 });
+  group.run(2);
+  expect(group.core("c").status()).toMatchObject({ role: "leader", term: 2 });
+});
+
+test("without slots, one broken connection deposes no leader", () => {
+  const group = new CoreGroup({ lostLeaderTicks: 0 });
+  group.elect("a");
+  reportGone(group, "b", "a");
+  expect(group.core("b").status().role).toBe("pre-candidate");
+  group.run(2);
+  for (const id of ["a", "b", "c"]) expect(group.core(id).status()).toMatchObject({ term: 1, leader: "a" });
+});

@@ -96,8 +96,9 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     members: Object.fromEntries(peers),
     join,
     begin: "all",
-    // An idle node spends its CPU time on waking up. A tick as long as `lostLeaderMs` delays no election.
+    // An idle node spends its CPU time on waking up. The election after a leader's exit waits for no tick.
     tickMs: 20,
+    lostLeaderMs: 0,
     aloneTickMs: 250,
     heartbeatMs: 100,
     lowSpaceBytes: LOW_SPACE_BYTES,

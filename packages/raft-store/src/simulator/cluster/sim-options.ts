@@ -17,6 +17,8 @@ export function drawTuning(plan: Plan, random: Random): ResolvedTuning {
     tickMs: plan.tickMs,
     heartbeatMs: 3 * plan.tickMs,
     electionTimeoutMs: (plan.mixed ? pick(random, [10, 15, 30]) : 15) * plan.tickMs,
+    // Runs with the shortest tick cover the election without time slots.
+    lostLeaderMs: plan.tickMs < 20 ? 0 : 20,
     timeoutMs: 2000,
     // A list can be corrected only while the term is 0, and only PreVote keeps it there.
     preVote: plan.start === "wrong-list" || plan.preVote !== differs(),

@@ -38,7 +38,7 @@ const REWRITES: readonly (readonly [RegExp, RegExp, string])[] = [
   ],
   [
     /\/betting-state-machine\.ts$/,
-    /this\.#replayEvents \+= applied\.events\.length;/,
+    /this\.#replayEvents \+= eventCountOf\(applied\);/,
     "$& simulated.observer?.applied(commands[place].type, applied.outcome.status, applied.replayed);",
   ],
   [

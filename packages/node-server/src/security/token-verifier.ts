@@ -123,6 +123,7 @@ export class TokenVerifier {
       run: async () => {
         this.#isStarted = true;
         await this.#reload();
+        await this.#warmUp();
         return awaitsKeys();
       },
     };
@@ -131,6 +132,17 @@ export class TokenVerifier {
   async #reload(): Promise<void> {
     await this.#keys.reload();
     this.#forgetWithdrawn();
+  }
+
+  /**
+   * The first check loads WebCrypto and imports its key, which takes about 10 ms. A follower would do that in the middle of
+   * a failover, when it gets its first bets. So this checks a token without a signature for each key.
+   */
+  async #warmUp(): Promise<void> {
+    for (const { kid, alg = "EdDSA" } of this.keys) {
+      const header = Buffer.from(JSON.stringify({ alg, kid })).toString("base64url");
+      await jwtVerify(`${header}..`, this.#keys).catch(() => undefined);
+    }
   }
 
   /** Empties the cache if a key that signed one of its tokens has left the published list. */
@@ -187,12 +199,12 @@ export class TokenVerifier {
   verify(token: string, beforeWork?: () => void): Identity | Promise<Identity> {
     const { programKeys } = this.#options;
     if (programKeys !== undefined && PROGRAM_KEY.test(token)) return programKeys.verify(token, beforeWork);
-    if (token.length > TOKEN_LENGTH_MAX || !COMPACT_JWS.test(token)) throw unauthenticated();
     const cached = this.#cached(token);
     if (cached !== undefined) {
       this.#refuseRevoked(cached);
       return cached;
     }
+    if (token.length > TOKEN_LENGTH_MAX || !COMPACT_JWS.test(token)) throw unauthenticated();
     beforeWork?.();
     return this.#verifyUncached(token);
   }

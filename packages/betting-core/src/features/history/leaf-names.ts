@@ -11,7 +11,7 @@
 import { ByteReader } from "../../kernel/base/bytes/byte-reader.ts";
 import { ByteWriter } from "../../kernel/base/bytes/byte-writer.ts";
 import { fieldsOf, listOf, optional, signed, text, word } from "../../kernel/base/bytes/layout.ts";
-import { HASH_BYTES, sha256 } from "../../kernel/base/hash/sha256.ts";
+import { HASH_BYTES, truncatedSha256 } from "../../kernel/base/hash/sha256.ts";
 import { SALT_BYTES } from "./leaf.ts";
 
 /** A market, as it was named when a stake was accepted. */
@@ -73,5 +73,5 @@ export function decodeNames(bytes: Uint8Array): readonly MarketNames[] {
 export function sealOf(salt: Uint8Array, namesHash: Uint8Array): Uint8Array {
   input.set(salt);
   input.set(namesHash, SALT_BYTES);
-  return sha256(input).slice(0, SALT_BYTES);
+  return truncatedSha256(input, SALT_BYTES);
 }

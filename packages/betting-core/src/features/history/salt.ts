@@ -2,7 +2,7 @@
 // would reveal the owner to anybody who tries all user ids.
 
 import { fromHex } from "../../kernel/base/hash/hex.ts";
-import { HASH_BYTES, sha256 } from "../../kernel/base/hash/sha256.ts";
+import { HASH_BYTES, truncatedSha256 } from "../../kernel/base/hash/sha256.ts";
 import type { HistoryTable } from "../../kernel/snapshot/history-table.ts";
 import { SALT_BYTES, withSalt } from "./leaf.ts";
 
@@ -29,5 +29,5 @@ export function saltAt({ salt }: HistoryTable, place: number): Uint8Array | unde
   }
   inputView.setUint32(HASH_BYTES, Math.floor(place / 0x1_0000_0000));
   inputView.setUint32(HASH_BYTES + 4, place % 0x1_0000_0000);
-  return sha256(input).slice(0, SALT_BYTES);
+  return truncatedSha256(input, SALT_BYTES);
 }

@@ -76,6 +76,8 @@ export interface DigestPoint {
 /** Every node notes its digest at each multiple of this index, so that busy nodes can be compared. */
 const DIGEST_EVERY = 1_000;
 
+const EVENTS_OF_A_BET = 4;
+
 /** Each process draws its own secret, so that bettors cannot craft keys or names that collide in the book's tables. */
 const SECRET = getRandomValues(new Uint32Array(4));
 
@@ -193,7 +195,7 @@ export class BettingStateMachine {
         isNotifying = true;
         notify?.(applied, place);
         isNotifying = false;
-        this.#replayEvents += applied.events.length;
+        this.#replayEvents += eventCountOf(applied);
         done = place + 1;
       });
     } catch (error) {
@@ -319,6 +321,13 @@ export class BettingStateMachine {
       yield chunk;
     }
   }
+}
+
+/** An accepted bet builds its events each time that they are read, which costs more than placing it. */
+function eventCountOf(applied: Applied): number {
+  const { outcome } = applied;
+  const isNewBet = outcome.status === "accepted" && outcome.type === "placeBet" && !applied.replayed;
+  return isNewBet ? EVENTS_OF_A_BET : applied.events.length;
 }
 
 /** The last multiple of {@link DIGEST_EVERY} before `index`. */

@@ -27,13 +27,18 @@ const INITIAL = Int32Array.from([
 
 /** Shared scratch space. That is safe because all functions here are synchronous. */
 const schedule = new Int32Array(64);
+const result = new Int32Array(HASH_WORDS);
 let padded = new Uint8Array(4 * BLOCK_BYTES);
 
 /** @returns 32 bytes */
 export function sha256(bytes: Uint8Array): Uint8Array {
-  const words = new Int32Array(HASH_WORDS);
-  hashBytes(bytes, words);
-  return bytesOf(words);
+  return truncatedSha256(bytes, HASH_BYTES);
+}
+
+/** Returns the first `length` bytes of the hash. */
+export function truncatedSha256(bytes: Uint8Array, length: number): Uint8Array {
+  hashBytes(bytes, result);
+  return leadingBytes(result, length);
 }
 
 /**
@@ -98,8 +103,12 @@ export function hashPair(prefix: number, left: HashWords, right: HashWords, into
 }
 
 export function bytesOf(words: HashWords): Uint8Array<ArrayBuffer> {
-  const bytes = new Uint8Array(HASH_BYTES);
-  for (let at = 0; at < HASH_BYTES; at++) bytes[at] = (words[at >>> 2] as number) >>> (24 - (at & 3) * 8);
+  return leadingBytes(words, HASH_BYTES);
+}
+
+function leadingBytes(words: HashWords, length: number): Uint8Array<ArrayBuffer> {
+  const bytes = new Uint8Array(length);
+  for (let at = 0; at < length; at++) bytes[at] = (words[at >>> 2] as number) >>> (24 - (at & 3) * 8);
   return bytes;
 }
 

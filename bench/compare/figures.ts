@@ -10,6 +10,7 @@ import { startChild } from "../lib/child.ts";
 import type { Answered } from "../lib/closed-loop.ts";
 import { cpuUsOf } from "../lib/cpu-time.ts";
 import { programOf } from "../lib/program-of.ts";
+import { startNats } from "../lib/start-nats.ts";
 import { startStore } from "../lib/start-store.ts";
 import { withBook } from "../lib/started-book.ts";
 import { betRequest, betsOn, OddsSeen } from "../load/bets.ts";
@@ -42,16 +43,34 @@ const core: Prepare = async ({ checkout }, _size, use) => {
   }
 };
 
-const singles: Prepare = ({ built }, { turnMs }, use) =>
-  withDoor(async (system) => {
-    const betWhile = await bettingAt(system);
-    return await use(() =>
-      rateOf("bets", [...system.cluster.nodes, system.door], () => {
-        const until = performance.now() + turnMs;
-        return betWhile(() => performance.now() < until);
-      }),
+const singlesWith =
+  (settings: Record<string, string>): Prepare =>
+  ({ built }, { turnMs }, use) =>
+    withDoor(
+      async (system) => {
+        const betWhile = await bettingAt(system);
+        return await use(() =>
+          rateOf("bets", [...system.cluster.nodes, system.door], () => {
+            const until = performance.now() + turnMs;
+            return betWhile(() => performance.now() < until);
+          }),
+        );
+      },
+      built,
+      settings,
     );
-  }, built);
+
+const nats: Prepare = async (release, size, use) => {
+  const folder = await mkdtemp(join(tmpdir(), "quorumbook-bench-nats-"));
+  const started = await startNats(folder, true);
+  try {
+    if (started === undefined) throw new Error("install nats-server, or name the other figures with --only");
+    return await singlesWith({ QUORUMBOOK_LOG: started.servers.url })(release, size, use);
+  } finally {
+    await started?.servers.stop();
+    await rm(folder, { recursive: true, force: true });
+  }
+};
 
 const visits: Prepare = ({ built }, { turnMs }, use) =>
   withBook(programOf("main", built), 1, async (book) => {
@@ -114,13 +133,14 @@ const restart: Prepare = ({ built }, { bets }, use) =>
 /** Each has its number of pairs that only warm up, and of pairs that count by default. */
 export const FIGURES = new Map<string, { prepare: Prepare; warming: number; pairs: number; swaps?: false }>([
   ["core", { prepare: core, warming: 3, pairs: 40 }],
-  ["singles", { prepare: singles, warming: 3, pairs: 8 }],
+  ["singles", { prepare: singlesWith({}), warming: 3, pairs: 8 }],
   // A book in one process gives up its compiled code if it rests for four seconds.
   ["visits", { prepare: visits, warming: 8, pairs: 8, swaps: false }],
   ["crowd", { prepare: crowd, warming: 1, pairs: 8 }],
   ["raft", { prepare: raft, warming: 1, pairs: 8 }],
   ["memory", { prepare: memory, warming: 0, pairs: 3 }],
   ["restart", { prepare: restart, warming: 1, pairs: 8 }],
+  ["nats", { prepare: nats, warming: 3, pairs: 8 }],
 ]);
 
 /** Returns a function that places singles through the entry point, and gives their number. A refusal ends the bench. */

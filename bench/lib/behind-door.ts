@@ -23,8 +23,9 @@ const NODE_SETTINGS = {
 export async function withDoor<Result>(
   work: (system: BehindDoor) => Promise<Result>,
   folder?: string,
+  settings: Readonly<Record<string, string>> = {},
 ): Promise<Result> {
-  const cluster = await TestCluster.start(NODE_SETTINGS, programOf("node", folder));
+  const cluster = await TestCluster.start({ ...NODE_SETTINGS, ...settings }, programOf("node", folder));
   try {
     return await withDoorTo(cluster.nodes, (door) => work({ cluster, door }), folder);
   } finally {

@@ -14,7 +14,12 @@ export const operators = {
       count === 0
         ? "Bets need every node that is running."
         : `The cluster tolerates ${count === 1 ? "one failure" : `${count} failures`}.`,
-    onNats: "One node is enough, because the NATS servers hold the log.",
+    nats: {
+      available: (servers: string, spare: number) =>
+        `One node is enough, because the NATS servers hold the log: ${servers}. ${spare === 0 ? "If another server fails, bets stop." : `Bets continue if ${spare} of them ${spare === 1 ? "fails" : "fail"}.`}`,
+      unavailable: "Without a quorum of the NATS servers, bets wait.",
+      deleted: "The NATS servers have lost the book’s stream, so nobody can bet.",
+    },
     noMajority: "Without a majority, bets wait.",
     laboratory: "See a failover in slow motion, in the laboratory",
     states: { down: "down", paused: "paused", starting: "starting", silent: "no answer" },

@@ -16,6 +16,9 @@ import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { problemText, strings } from "../strings/staff.ts";
 
+/** The socket does not report the NATS servers. */
+const NATS_POLL_MS = 5_000;
+
 export function ClusterPage() {
   useTitle(strings.cluster.title);
   const { value, problem, reload } = useAnswer(async () => {
@@ -24,7 +27,12 @@ export function ClusterPage() {
     return answer;
   }, []);
   const known = cluster.cluster.value;
-  const isOnNats = value?.stream !== undefined;
+  const nats = value?.stream;
+  const isOnNats = nats !== undefined;
+  useEffect(() => {
+    const timer = isOnNats ? setInterval(reload, NATS_POLL_MS) : undefined;
+    return () => clearInterval(timer);
+  }, [isOnNats]);
   const isOperator = may("GET /api/cluster/figures");
   useFigures(isOperator);
   const connection = streamState.value;
@@ -57,15 +65,15 @@ export function ClusterPage() {
       {isOperator && <DemoRoom />}
       {known &&
         (isOperator ? (
-          <ForOperators known={known} isOnNats={isOnNats} />
+          <ForOperators known={known} nats={nats} />
         ) : (
-          <ClusterPicture known={known} items={undefined} isOnNats={isOnNats} />
+          <ClusterPicture known={known} items={undefined} nats={nats} />
         ))}
       {!known && <p class="quiet">{strings.cluster.loading}</p>}
       {!known && problem && isOperator && <NeedsYou />}
       {isOperator && <CommitChart />}
       {isOperator && <DemoPanel />}
-      {isOperator && <AddLearnerForm />}
+      {isOperator && !isOnNats && <AddLearnerForm />}
       <Elections />
     </section>
   );
@@ -81,11 +89,11 @@ function useFigures(isOperator: boolean): void {
 }
 
 /** The list also knows what to do about a node that does not answer, so it is read again when one comes or goes. */
-function ForOperators({ known, isOnNats }: { known: Cluster; isOnNats: boolean }) {
-  const list = useList(known.nodes.map(({ reachable }) => reachable).join());
+function ForOperators({ known, nats }: { known: Cluster; nats: Cluster["stream"] }) {
+  const list = useList(JSON.stringify([known.nodes.map(({ reachable }) => reachable), nats]));
   return (
     <>
-      <ClusterPicture known={known} items={list.value?.items ?? []} isOnNats={isOnNats} />
+      <ClusterPicture known={known} items={list.value?.items ?? []} nats={nats} />
       <ListPanel list={list} />
     </>
   );

@@ -15,10 +15,10 @@ import { processOf } from "./process-actions.tsx";
 export function ClusterPicture({
   known,
   items,
-  isOnNats,
+  nats,
 }: {
   known: Cluster;
-  isOnNats: boolean;
+  nats: Cluster["stream"];
   items: readonly Item[] | undefined;
 }) {
   const words = strings.cluster;
@@ -31,6 +31,7 @@ export function ClusterPicture({
   const voters = nodes.flatMap(({ node }, position) => (node.role === "learner" ? [] : [position + 1]));
   const spare = voters.filter((place) => !isAway(place)).length - Math.floor(voters.length / 2) - 1;
   const leader = nodes.find(({ standing }) => standing === "leader")?.name;
+  const hasQuorum = nats === undefined ? spare >= 0 : nats.state === "available";
   const agreement = agreementOf(known.nodes);
   const stream = streamState.value;
   const viewer = known.nodeId ?? (stream.type === "live" ? stream.nodeId : undefined);
@@ -45,11 +46,11 @@ export function ClusterPicture({
     <div class="cluster-picture">
       <div class="ring-ground">
         <p
-          class={(spare < 0 && !isOnNats) || leader === undefined ? "ring-verdict bad" : "ring-verdict"}
+          class={!hasQuorum || leader === undefined ? "ring-verdict bad" : "ring-verdict"}
           data-testid="verdict"
         >
           <strong>{leader === undefined ? `${words.noLeader}.` : words.leads(leader, known.term)}</strong>{" "}
-          {isOnNats ? words.onNats : spare < 0 ? words.noMajority : words.spare(spare)}
+          {nats ? natsVerdict(nats) : hasQuorum ? words.spare(spare) : words.noMajority}
         </p>
         <a href="/lab/" target="_blank" rel="noreferrer">
           {words.laboratory}
@@ -66,6 +67,7 @@ export function ClusterPicture({
               isViewerLeader={viewer !== undefined && viewer === leader}
               agreement={agreement}
               isOperator={items !== undefined}
+              isOnNats={nats !== undefined}
               figures={figures?.find(({ nodeId }) => nodeId === node.nodeId)}
               remedy={items?.find((item) => silentNodeOf(item) === node.nodeId)?.remedy}
             />
@@ -92,4 +94,10 @@ export function ClusterPicture({
       </div>
     </div>
   );
+}
+
+function natsVerdict({ state, servers, spare }: NonNullable<Cluster["stream"]>): string {
+  const words = strings.cluster.nats;
+  if (state !== "available") return words[state];
+  return words.available(servers.map((server) => `${server.name} (${server.state})`).join(", "), spare);
 }

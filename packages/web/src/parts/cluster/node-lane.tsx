@@ -20,6 +20,8 @@ interface NodeLaneProps {
   readonly isViewerLeader: boolean;
   readonly agreement: Agreement | null;
   readonly isOperator: boolean;
+  /** NATS has no removals or transfers. */
+  readonly isOnNats: boolean;
   /** Only for operators, like `remedy`. */
   readonly figures: NodeFigures | undefined;
   /** What the list advises while the node does not answer. */
@@ -49,7 +51,9 @@ export function NodeLane(props: NodeLaneProps) {
       {isOperator && (
         <div class="node-actions">
           {process && <ProcessActions node={process} />}
-          <MemberActions node={node} mayLead={standing === "follower" && node.role === "follower"} />
+          {!props.isOnNats && (
+            <MemberActions node={node} mayLead={standing === "follower" && node.role === "follower"} />
+          )}
         </div>
       )}
       <Details {...props} />

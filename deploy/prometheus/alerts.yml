@@ -9,7 +9,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: The cluster has no leader; bets are refused with no_leader.
-          description: An election takes less than a second. Check that a majority of the nodes runs and is connected.
+          description: An election takes less than a second. Check that a majority of the nodes runs and is connected. On NATS, check its servers instead.
 
       - alert: QuorumbookNodeDown
         # Discovery in Kubernetes gives the pod's label instead of the job, and drops a pod that does not run.
@@ -17,7 +17,7 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: '{{ or $labels.instance "A game node" }} does not respond. In a cluster of three, one more failure stops all bets.'
+          summary: '{{ or $labels.instance "A game node" }} does not respond. In a cluster of three without NATS, one more failure stops all bets.'
 
       - alert: QuorumbookMemberSilent
         expr: quorumbook_raft_member_reachable == 0 and ignoring (member) quorumbook_raft_leader == 1
@@ -98,7 +98,7 @@ groups:
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: "{{ $value }} NATS servers are dead, lagging or damaged, so the next failure may stop all bets. quorumbook check names them."
+          summary: "{{ $value }} NATS servers are dead, lagging or damaged, so bets have stopped, or may stop at the next failure. quorumbook check names them."
 
       - alert: QuorumbookNatsLacksObjects
         expr: max(quorumbook_nats_missing_objects) > 0

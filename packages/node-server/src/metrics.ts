@@ -136,10 +136,10 @@ function addGauges(registry: Registry, measured: Measured): void {
     "quorumbook_nats_faulty_servers",
     "On NATS: the stream's replicas that are dead, lagging or damaged; all of them without a quorum",
     () => {
-      const { state, servers = [] } = log.streamReport?.() ?? {};
-      return servers.filter(
-        (server) => state !== "available" || !["leader", "current"].includes(server.state),
-      ).length;
+      const { state = "available", servers = [] } = log.streamReport?.() ?? {};
+      // A node that has started during the outage knows no server yet.
+      if (state !== "available") return Math.max(1, servers.length);
+      return servers.filter((server) => server.state !== "leader" && server.state !== "current").length;
     },
   );
   gauge(

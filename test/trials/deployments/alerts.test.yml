@@ -155,3 +155,14 @@ tests:
       - expr: count by (alertname) (ALERTS{alertname=~"QuorumbookBackup.*", alertstate="firing"})
         eval_time: 20m
         exp_samples: [{ labels: '{alertname="QuorumbookBackupHasStopped"}', value: 1 }]
+  - name: a NATS server restarts, and later dies
+    interval: 1m
+    input_series:
+      - { series: quorumbook_nats_faulty_servers, values: 0 1 1 0 0 1x5 }
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="QuorumbookNatsServerFails", alertstate="firing"})
+        eval_time: 2m
+        exp_samples: []
+      - expr: count(ALERTS{alertname="QuorumbookNatsServerFails", alertstate="firing"})
+        eval_time: 8m
+        exp_samples: [{ value: 1 }]

@@ -5,18 +5,21 @@ import type { StreamReport } from "../../replication/log/replicated-log.ts";
 
 const OF_OWN_RAFT: ReadonlySet<string> = new Set<Kind>(["two-voters", "lone-machine"]);
 const OF_NO_STREAM: ReadonlySet<string> = new Set<Kind>(["no-leader", "write-refused", "node-lags"]);
-const REPLACE = "run quorumbook snapshot, and only then start the server with an empty store_dir";
+const REPLACE =
+  "run quorumbook snapshot, see that quorumbook status reports no failed cut, and only then start the server with an empty store_dir";
+const SILENT_NODE = {
+  effect: "On NATS, customers can bet while any node runs.",
+  remedy:
+    "Start it. If it exits again, keep its folder, and read its log. If its disk is lost, start it with an empty folder. A node that you have removed leaves this list after a day.",
+  manual: "docs/operate/nats.md#operate",
+};
 
 export function withStream(items: readonly Item[], stream: StreamReport | undefined): readonly Item[] {
   if (stream === undefined) return items;
   const isDown = stream.state !== "available";
   const kept = items
     .filter(({ kind }) => !OF_OWN_RAFT.has(kind) && !(isDown && OF_NO_STREAM.has(kind)))
-    .map((item) =>
-      item.kind === "node-silent"
-        ? { ...item, effect: "On NATS, customers can bet while any node runs." }
-        : item,
-    );
+    .map((item) => (item.kind === "node-silent" ? { ...item, ...SILENT_NODE } : item));
   return [
     ...(isDown ? [unavailable(stream)] : stream.servers.flatMap((server) => ofServer(server, stream))),
     ...kept,
@@ -28,7 +31,7 @@ function unavailable({ state, servers }: StreamReport): Item {
     return itemOf(
       "nats-down",
       "The NATS servers have lost the book's stream.",
-      "Keep the nodes' folders. Bring the servers' data back, or restore a backup into a new stream.",
+      "Keep the nodes' folders, because they have the book. Bring the servers' data back, or stop the nodes, run quorumbook backup FILE --data NODE_FOLDER, and restore that file.",
     );
   const names = servers.length === 0 ? "" : ` (${servers.map(({ name }) => name).join(", ")})`;
   return itemOf(
@@ -49,7 +52,7 @@ function ofServer(
     state === "dead" &&
       itemOf(
         "nats-server",
-        `${server} does not answer. ${cost}`,
+        `${server} does not respond. ${cost}`,
         `Start it. If its data are lost, ${REPLACE}.`,
         name,
       ),

@@ -50,6 +50,12 @@ export interface LogStatus {
   readonly members: readonly LogMember[];
 }
 
+/** On NATS: this node had applied entries up to that time, which the stream lacks. */
+export interface StreamRollback {
+  readonly nodeId: string;
+  readonly lastAt: number;
+}
+
 /** The replicas of a stream on NATS, as one node last saw them. */
 export interface StreamReport {
   readonly state: "available" | "unavailable" | "deleted";
@@ -141,6 +147,8 @@ export type LogEvent =
 export interface ReplicatedLog extends LogAdministration {
   /** Only a log on NATS has this. */
   streamReport?(): StreamReport;
+  /** On NATS: a node has found the stream reverted, and recorded that in it before it exited. */
+  readonly rollback?: StreamRollback | undefined;
   /** Where `takeSnapshot` also uploads, this only writes into the node's folder. */
   takeLocalSnapshot?(): Promise<number>;
   /** How long an election may take after the leader fails, in milliseconds. Nodes stay ready during that time. */

@@ -18,6 +18,7 @@ import { describe, expect, type TestContext, test } from "vitest";
 import { withStream } from "../../../src/features/check/judge-stream.ts";
 import { BettingStateMachine } from "../../../src/replication/book/betting-state-machine.ts";
 import { BOOK_VERSIONS } from "../../../src/replication/book-versions.ts";
+import { HighWaterMark } from "../../../src/replication/log/nats/high-water-mark.ts";
 import { openNatsLog } from "../../../src/replication/log/nats/nats-log.ts";
 import { opening } from "../support/example-server.ts";
 import { hasNats, startNats } from "../support/nats.ts";
@@ -100,7 +101,20 @@ async function openBook({ onTestFinished, onTestFailed }: TestContext) {
     for (const name of names) await meanwhile?.(globSync(join(folder, name, "**/jetstream"))[0]!);
     for (const name of names) servers.startServer(name);
   }
-  return { servers, folder, warnings, first, startNode, restart };
+  /** Copies the servers' disks, and returns a function that reverts them. */
+  async function takeImage() {
+    await restart(servers.names, (store) => cpSync(store, `${store}.image`, { recursive: true }));
+    return async () => {
+      await restart(servers.names, (store) => {
+        rmSync(store, { recursive: true });
+        cpSync(`${store}.image`, store, { recursive: true });
+      });
+      await servers.healthy();
+    };
+  }
+  const says = (pattern: RegExp) =>
+    waitFor(`a node says ${pattern}`, () => pattern.test(warnings.join("\n")));
+  return { servers, folder, warnings, first, startNode, restart, takeImage, says };
 }
 
 function damage(store: string, seed: number, percent: number) {
@@ -110,6 +124,16 @@ function damage(store: string, seed: number, percent: number) {
   bytes[at]! ^= 1;
   if (seed % 3 === 2) rmSync(file);
   else writeFileSync(file, seed % 3 === 0 ? bytes.subarray(0, at) : bytes);
+}
+
+function removeOneMessage(store: string) {
+  const file = globSync(`${store}/*/streams/quorumbook_book/msgs/*.blk`)[0]!;
+  // Each record begins with its length, whose highest bit is a flag.
+  const bytes = readFileSync(file);
+  const after = (at: number) => at + (bytes.readUInt32LE(at) & 0x7fff_ffff);
+  let at = 0;
+  while (at < bytes.length / 2) at = after(at);
+  writeFileSync(file, Buffer.concat([bytes.subarray(0, at), bytes.subarray(after(at))]));
 }
 
 describe.skipIf(!hasNats)("NATS servers that lose data", { timeout: 300_000, concurrent: true }, () => {
@@ -154,7 +178,7 @@ describe.skipIf(!hasNats)("NATS servers that lose data", { timeout: 300_000, con
       for (const name of servers.names.filter((each) => each !== damaged)) {
         await restart([name], async (store) => {
           await waitFor(`check names ${name}`, () =>
-            first.faults().some(({ text }) => text.includes(`${name} does not answer`)),
+            first.faults().some(({ text }) => text.includes(`${name} does not respond`)),
           );
           await waitFor("the snapshot is stored", async () => {
             await first.log.takeSnapshot();
@@ -178,15 +202,7 @@ describe.skipIf(!hasNats)("NATS servers that lose data", { timeout: 300_000, con
   test("all have the same gap: a running node covers it, and check names a server", async (context) => {
     const { servers, first, startNode, restart } = await openBook(context);
     for (let count = 0; count < 30; count++) await first.bet(10);
-    await restart(servers.names, (store) => {
-      const file = globSync(`${store}/*/streams/quorumbook_book/msgs/*.blk`)[0]!;
-      // Each record begins with its length, whose highest bit is a flag.
-      const bytes = readFileSync(file);
-      const after = (at: number) => at + (bytes.readUInt32LE(at) & 0x7fff_ffff);
-      let at = 0;
-      while (at < bytes.length / 2) at = after(at);
-      writeFileSync(file, Buffer.concat([bytes.subarray(0, at), bytes.subarray(after(at))]));
-    });
+    await restart(servers.names, removeOneMessage);
     await waitFor("the gap is repaired", () =>
       first.log.streamReport().servers.some(({ wasDamaged }) => wasDamaged),
     );
@@ -196,24 +212,67 @@ describe.skipIf(!hasNats)("NATS servers that lose data", { timeout: 300_000, con
     expect(machine.book.digest()).toBe(first.machine.book.digest());
   });
 
-  test("all are reverted, and purged since: a node keeps its newer snapshot, and stops", async (context) => {
-    const { servers, folder, warnings, first, startNode, restart } = await openBook(context);
-    await restart(servers.names, (store) => cpSync(store, `${store}.image`, { recursive: true }));
-    await waitFor("a bet is taken", () => first.bet(10));
-    await first.log.takeLocalSnapshot();
+  test("two have a gap, and no node runs: a new node names it, and then reads the third", async (context) => {
+    const { servers, first, startNode, restart, says } = await openBook(context);
+    for (let count = 0; count < 30; count++) await first.bet(10);
     await first.drop();
-    const saved = readFileSync(join(folder, "first/book.snapshot"));
-    await restart(servers.names, (store) => {
-      rmSync(store, { recursive: true });
-      cpSync(`${store}.image`, store, { recursive: true });
-    });
+    const [sound = "", ...others] = servers.names;
+    await servers.kill(sound);
+    await restart(others, removeOneMessage);
+    const { log, machine } = await startNode("empty");
+    await says(/empty: messages (\d+) to \1 of the stream are missing/);
+    expect(log.status().ready).toBe(false);
+    servers.startServer(sound);
+    await waitFor("it has caught up", () => log.status().ready);
+    expect(machine.book.digest()).toBe(first.machine.book.digest());
+  });
+
+  test.for(["shorter", "longer", "purged"])(
+    "all are reverted, and the stream is now %s: a killed node refuses it, and tells the others",
+    async (state, context) => {
+      const { folder, first, startNode, takeImage, says } = await openBook(context);
+      await first.log.takeLocalSnapshot();
+      const saved = readFileSync(join(folder, "first/book.snapshot"));
+      const revert = await takeImage();
+      for (let count = 0; count < 20; count++) await waitFor("a bet is taken", () => first.bet(10));
+      await context.expect
+        .poll(() => new HighWaterMark(join(folder, "first")).stored?.index)
+        .toBe(first.machine.book.index);
+      await first.drop();
+      await revert();
+      const other = await startNode("other");
+      await other.log.submit(leadership("2"), WAIT_MS);
+      for (let count = 0; count < 60 && state !== "shorter"; count++) await other.bet(20);
+      if (state === "purged") await other.log.takeSnapshot();
+      expect(other.log.rollback).toBeUndefined();
+      await startNode("first");
+      await says(/first: fatal: the stream was reverted/);
+      expect(readFileSync(join(folder, "first/book.snapshot"))).toEqual(saved);
+      await context.expect.poll(() => other.log.rollback?.nodeId).toBe("first");
+      await other.log.takeSnapshot();
+      const { log } = await startNode("empty");
+      await log.barrier(WAIT_MS);
+      expect(log.rollback).toEqual(other.log.rollback);
+    },
+  );
+
+  test("all are reverted under an idle node: it saves the book, and stops", async (context) => {
+    const { first, takeImage, says } = await openBook(context);
+    const revert = await takeImage();
+    for (let count = 0; count < 40; count++) await waitFor("a bet is taken", () => first.bet(10));
+    const { index } = first.machine.book;
+    await revert();
+    await says(/first: fatal: the stream was reverted/);
+    expect(first.log.status().snapshotIndex).toBe(index);
+  });
+
+  test("all are wiped: a running node saves the book, and an empty one begins no other", async (context) => {
+    const { servers, first, startNode, restart, says } = await openBook(context);
+    await restart(servers.names, (store) => rmSync(store, { recursive: true }));
     await servers.healthy();
-    const other = await startNode("other");
-    await other.log.submit(leadership("2"), WAIT_MS);
-    for (let count = 0; count < 40; count++) await other.bet(20);
-    await other.log.takeSnapshot();
-    await startNode("first");
-    await waitFor("it stops", () => /first: fatal: .*reverted/.test(warnings.join("\n")));
-    expect(readFileSync(join(folder, "first/book.snapshot"))).toEqual(saved);
+    await startNode("empty");
+    await says(/empty: .* it is missing, but first has a book/);
+    await context.expect.poll(() => first.faults()[0]?.text).toContain("have lost the book's stream");
+    await context.expect.poll(() => first.log.status().snapshotIndex).toBe(first.machine.book.index);
   });
 });

@@ -113,11 +113,24 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     const fresh = await open("node4");
     await expect.poll(() => fresh.warnings.join()).toContain("the bucket quorumbook_book has a book");
     await asOperator((manager) => manager.streams.delete("OBJ_quorumbook_book"));
-    await fresh.log.submit(opening, 5_000);
+    await fresh.log.submit(opening, WAIT_MS);
     await fresh.log.close();
     const other = await open("node1");
     expect((await other.fatal).message).toContain("made at");
     await other.log.close();
+  });
+
+  it("begins no new book after a stream was deleted that had no snapshot yet", async () => {
+    const { log } = await open("node4");
+    await log.raiseVersion(BOOK_VERSIONS.max, WAIT_MS);
+    await waitFor("the bucket is marked", () =>
+      asOperator(async ({ streams }) => (await streams.info("OBJ_quorumbook_book")).state.messages === 2),
+    );
+    await log.close();
+    await asOperator(({ streams }) => streams.delete("quorumbook_book"));
+    const fresh = await open("node9");
+    await expect.poll(() => fresh.warnings.join()).toContain("the bucket quorumbook_book has a book");
+    await fresh.log.close();
   });
 
   it("refuses an in-memory stream, and one that expires messages", async () => {

@@ -57,6 +57,17 @@ export async function startServer(): Promise<void> {
   });
 }
 
+/** The settings of docs/operate/nats.md, for this one server. */
+export function manualSettings(): Record<string, string> {
+  return {
+    QUORUMBOOK_LOG: `nats://127.0.0.1:${port}`,
+    QUORUMBOOK_CLUSTER_ID: "book",
+    QUORUMBOOK_NATS_USER: "quorumbook",
+    QUORUMBOOK_NATS_PASSWORD: PASSWORD,
+    QUORUMBOOK_NATS_REPLICAS: "1",
+  };
+}
+
 export async function stopServer(): Promise<void> {
   await server?.stop("SIGKILL");
 }

@@ -56,5 +56,9 @@ test("it names silence, a deleted stream and an old version", () => {
   expect(["2.9.30", "2.10.26", "2.10.27"].map(oldVersionOf)).toEqual(["2.9.30", "2.10.26", undefined]);
   expect([health.report(10_000).state, health.report(10_001).state]).toEqual(["available", "unavailable"]);
   health.noteDeleted();
-  expect([health.report(1).state, health.hasLoss]).toEqual(["deleted", true]);
+  expect([health.report(1).state, health.report(10_001).state, health.hasLoss]).toEqual([
+    "available",
+    "deleted",
+    true,
+  ]);
 });

@@ -3,6 +3,8 @@ import { createReadStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import { writeDurably } from "@quorumbook/raft-store/platform";
 import { type Command, Option } from "commander";
+import type { Book } from "@quorumbook/betting-core";
+import { backupOfNatsFolder } from "@quorumbook/node-server/operations";
 import { verifyDataDir } from "@quorumbook/raft-store";
 import { checkEncrypted } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
@@ -157,6 +159,28 @@ async function backUpFolder(
   { index }: Options,
   { progress }: Output,
 ): Promise<WrittenBackup<Added>> {
+  const withArchive = async (book: Book): Promise<Added> => ({
+    archive:
+      book.archive.segments.length === 0
+        ? undefined
+        : await copyArchive(book, fromFolder(archiveIn(dataDir)), archiveBeside(file), progress),
+  });
+  const saved = await backupOfNatsFolder(dataDir);
+  if (saved !== undefined) {
+    const isWanted =
+      index === undefined
+        ? saved.index >= (saved.appliedIndex ?? Number.POSITIVE_INFINITY)
+        : saved.index === index;
+    if (isWanted)
+      return await writeBackup(saved.data, file, async (draft) =>
+        withArchive((await loadBackup(createReadStream(draft), archiveIn(dataDir))).book),
+      );
+    await saved.data[Symbol.asyncIterator]().return?.();
+    throw new CommandError(
+      `not_on_nats: ${dataDir} has only the snapshot of entry ${saved.index}, and its node had applied ${saved.appliedIndex ?? "an unknown number of"} entries. ` +
+        `Prefer the running cluster, another node's folder or a newer backup. To use this snapshot, add --index ${saved.index}`,
+    );
+  }
   refuseNatsFolder(dataDir);
   const { identity } = await verifyDataDir(dataDir);
   if (identity === undefined) throw new CommandError(`${dataDir} holds no node's data`);
@@ -165,10 +189,5 @@ async function backUpFolder(
     const why = replay.index > index ? "its snapshot is of" : "its log ends at";
     throw new CommandError(`${dataDir} cannot give the book at entry ${index}: ${why} entry ${replay.index}`);
   }
-  return await writeBackup(replay.backup(identity), file, async () => ({
-    archive:
-      replay.book.archive.segments.length === 0
-        ? undefined
-        : await copyArchive(replay.book, fromFolder(archiveIn(dataDir)), archiveBeside(file), progress),
-  }));
+  return await writeBackup(replay.backup(identity), file, () => withArchive(replay.book));
 }

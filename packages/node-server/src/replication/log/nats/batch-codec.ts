@@ -25,6 +25,8 @@ export interface BatchHead {
   readonly haltedAt?: number;
   /** An operator's verdict on an earlier entry. Only books from version 5 on have one, so no older program reads it. */
   readonly setsAside?: SetAside & { readonly index: number };
+  /** The stream was reverted: it lacks messages up to this time, which the sender had applied. */
+  readonly lostUntil?: number;
   /** The sender is still catching up. */
   readonly catchingUp?: true;
   /** The sender is shutting down. */

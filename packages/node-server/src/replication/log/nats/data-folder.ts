@@ -52,7 +52,8 @@ export class DataDamaged extends Error {
 export class DataFolder {
   readonly #path: string;
 
-  private constructor(path: string) {
+  /** For reading only. A node uses `open`. */
+  constructor(path: string) {
     this.#path = path;
   }
 

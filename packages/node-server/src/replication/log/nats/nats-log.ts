@@ -2,7 +2,7 @@
 // commands, and each game node reads it from its own position. See docs/operate/nats.md.
 import { randomBytes } from "node:crypto";
 import type { Command } from "@quorumbook/betting-core";
-import { encodeCommand } from "@quorumbook/betting-core/internal";
+import { encodeCommand, historyOf, positionIn } from "@quorumbook/betting-core/internal";
 import type { Job } from "@quorumbook/server-kit";
 import type { BettingStateMachine } from "../../book/betting-state-machine.ts";
 import type { Backup, CommittedEntry, MemberChange } from "../log-administration.ts";
@@ -13,11 +13,13 @@ import {
   type LogStatus,
   type ReplicatedLog,
   type StreamReport,
+  type StreamRollback,
 } from "../replicated-log.ts";
 import { ArchiveObjects } from "./archive-objects.ts";
 import { type BatchHead, encodeBatch } from "./batch-codec.ts";
 import { DataFolder } from "./data-folder.ts";
 import { EchoWatch } from "./echo-watch.ts";
+import { HighWaterMark } from "./high-water-mark.ts";
 import { IndexWaits } from "./index-waits.ts";
 import { membersOf } from "./members-of.ts";
 import type { NatsSettings } from "./nats-settings.ts";
@@ -26,7 +28,7 @@ import { EMPTY, EntryFailed, Replica, type ReplicaState, type StreamMessage } fr
 import { AWAY_MS, HEARTBEAT_MS } from "./roster.ts";
 import { BookStream } from "./stream.ts";
 import { StreamHealth } from "./stream-health.ts";
-import { StreamUnusable } from "./stream-unusable.ts";
+import { StreamReverted, StreamUnusable } from "./stream-unusable.ts";
 import type { StreamIdentity } from "./stream-identity.ts";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BOOK_VERSIONS } from "../../book-versions.ts";
@@ -52,8 +54,8 @@ const OUTAGE_MS_MAX = 12_000;
 const READY_TRY_MS = 2_000;
 /** How long a stopping node tries to announce that. */
 const LEAVE_MS = 500;
-/** A node asks for the state of the replicas at least this often. */
-const HEALTH_EVERY_MS = 3_000;
+/** A node also reports a rollback again at each start. */
+const ROLLBACK_TRIES = 3;
 
 /**
  * Opens the local data and starts to connect. Requests wait for the connection.
@@ -77,6 +79,7 @@ export class NatsLog implements ReplicatedLog {
   readonly #options: NatsLogOptions;
   readonly #machine: BettingStateMachine;
   readonly #folder: DataFolder;
+  readonly #mark: HighWaterMark;
   #replica: Replica;
   #history: string | undefined;
   readonly #presence = new Presence();
@@ -91,6 +94,8 @@ export class NatsLog implements ReplicatedLog {
   readonly #heartbeat: NodeJS.Timeout;
   #stream: BookStream | undefined;
   #ready = false;
+  /** The outbox is closed, because the node has failed or is about to. */
+  #isRefusing = false;
   #fatal: LogEvent | undefined;
   /** Local send times of the batches in flight, to compare with the servers' stamps. */
   readonly #sentAt = new Map<number, number>();
@@ -120,6 +125,7 @@ export class NatsLog implements ReplicatedLog {
     this.#options = options;
     this.#machine = machine;
     this.#folder = folder;
+    this.#mark = new HighWaterMark(folder.path);
     this.#aside = new SettingAside({
       ...options,
       session: this.#session,
@@ -141,6 +147,7 @@ export class NatsLog implements ReplicatedLog {
     const host: WatchHost = {
       machine,
       folder,
+      mark: this.#mark,
       replica: () => this.#replica,
       stream: () => this.#stream,
       leads: () => this.#leads,
@@ -309,6 +316,10 @@ export class NatsLog implements ReplicatedLog {
       : this.#snapshots.index;
   }
 
+  get rollback(): StreamRollback | undefined {
+    return this.#replica.rollback;
+  }
+
   streamReport(): StreamReport {
     return this.#health.report(performance.now());
   }
@@ -325,7 +336,7 @@ export class NatsLog implements ReplicatedLog {
     this.#outbox.close();
     if (this.#fatal === undefined) await this.#leave();
     await this.#stream?.close();
-    await this.#snapshots.settled();
+    await Promise.all([this.#snapshots.settled(), this.#mark.settled()]);
     this.#listeners.clear();
   }
 
@@ -347,6 +358,8 @@ export class NatsLog implements ReplicatedLog {
                   history: seeded,
                   send: (objects) => sendRestored(this.#folder, objects, seeded, onWarning),
                 },
+          nodeWithBook: () =>
+            this.#presence.all(performance.now()).find(({ appliedIndex }) => appliedIndex > 0)?.nodeId,
           onSign: (bytes) => this.#presence.note(bytes, performance.now()),
           onWarning,
           onConnection: () => this.#emit({ type: "changed" }),
@@ -364,9 +377,21 @@ export class NatsLog implements ReplicatedLog {
       await this.#aside.lookAhead(stream);
       await this.#aside.follow(stream);
     } catch (error) {
-      if (error instanceof StreamUnusable) await this.#saveBook();
+      if (error instanceof StreamUnusable) {
+        // No further command may go into that stream.
+        this.#isRefusing = true;
+        this.#outbox.close();
+        await Promise.all([this.#saveBook(), error instanceof StreamReverted && this.#reportRollback()]);
+      }
       if (!this.#stopping.signal.aborted) this.#fail(error);
     }
+  }
+
+  /** Nodes that know less cannot notice the rollback. This message makes them hold payouts, even if they start later. */
+  async #reportRollback(): Promise<void> {
+    const lostUntil = Math.max(this.#replica.at, this.#mark.stored?.at ?? 0);
+    for (let tries = 0; tries < ROLLBACK_TRIES; tries++)
+      if ((await this.#sendAlone({ lostUntil, leaving: true }, READY_TRY_MS)) === "stored") return;
   }
 
   /** The book in memory may be the only whole copy. */
@@ -388,9 +413,11 @@ export class NatsLog implements ReplicatedLog {
     await this.barrier(OUTAGE_MS_MAX);
   }
 
-  #watchHealth(stream: BookStream): void {
-    // The health reports a failure by itself, as the lack of an answer.
-    if (performance.now() - stream.askedAt > HEALTH_EVERY_MS) stream.extent().catch(() => undefined);
+  /** Stores how far this node has got, and the whole book if the servers lack a part of it. */
+  #saveProgress(): void {
+    const { position: seq, stamp: at } = this.#replica;
+    if (this.#serves && !this.#snapshots.isLoading)
+      this.#mark.advance({ seq, at, ...positionIn(historyOf(this.#machine.book)) });
     const hasLoss = this.#serves && (this.#health.hasLoss || this.#storeWatch.lacksSnapshot);
     if (hasLoss && !this.#isSavedSinceLoss) void this.#saveBook();
     this.#isSavedSinceLoss = hasLoss;
@@ -425,7 +452,7 @@ export class NatsLog implements ReplicatedLog {
   /** The node has caught up once one of its own messages comes back. */
   async #becomeReady(): Promise<void> {
     // After a failure the outbox refuses at once, and this loop would never yield.
-    while (!this.#ready && this.#fatal === undefined && !this.#stopping.signal.aborted) {
+    while (!this.#ready && !this.#isRefusing && !this.#stopping.signal.aborted) {
       try {
         await this.#outbox.pass(READY_TRY_MS);
         this.#ready = true;
@@ -476,8 +503,7 @@ export class NatsLog implements ReplicatedLog {
   }
 
   #onMessage(message: StreamMessage): void {
-    if (message.seq > this.#replica.position + 1 && this.#stream?.canBeCut === true)
-      throw new BehindTheCut("", { cause: message.seq });
+    if (message.seq > this.#replica.position + 1) throw new BehindTheCut("", { cause: message.seq });
     const taken = this.#take(message);
     if (taken === undefined) return;
     const { head, results, rosterChanged, differs } = taken;
@@ -517,13 +543,14 @@ export class NatsLog implements ReplicatedLog {
   }
 
   /** A message has come, whether it is applied or only looked at. */
-  #onHeard({ at }: StreamMessage, head: BatchHead | undefined): void {
+  #onHeard(message: StreamMessage, head: BatchHead | undefined): void {
     const isOwn = head?.session === this.#session;
+    if (!this.#ready) this.#mark.verify(message, isOwn);
     // This node's messages come after the backlog that it still reads.
     if (!this.#serves || isOwn) this.#echo.heard();
     if (!isOwn) return;
     const sentAt = this.#sentAt.get(head.seq);
-    if (sentAt !== undefined) this.#stream?.noteStamp(sentAt, at, Date.now());
+    if (sentAt !== undefined) this.#stream?.noteStamp(sentAt, message.at, Date.now());
     this.#sentAt.delete(head.seq);
   }
 
@@ -564,7 +591,7 @@ export class NatsLog implements ReplicatedLog {
     const due = this.#echo.due(performance.now());
     if (due === "reader") stream.readAnew();
     if (due === "server") stream.changeServer();
-    this.#watchHealth(stream);
+    this.#saveProgress();
     this.#sign();
     if (performance.now() - this.#outbox.sentAt < HEARTBEAT_MS) return;
     // A batch is still needed to take over from a silent leader, and to compare a new digest.
@@ -580,7 +607,7 @@ export class NatsLog implements ReplicatedLog {
 
   /** Sends a batch without commands, once, in a session of its own. */
   async #sendAlone(
-    says: Pick<BatchHead, "leaving" | "raisesTo" | "setsAside">,
+    says: Pick<BatchHead, "leaving" | "lostUntil" | "raisesTo" | "setsAside">,
     timeoutMs: number,
     behind?: number,
   ): Promise<Sent> {
@@ -595,6 +622,7 @@ export class NatsLog implements ReplicatedLog {
   #fail(error: unknown): void {
     if (this.#fatal !== undefined) return;
     this.#fatal = { type: "fatal", error: error instanceof Error ? error : new Error(String(error)) };
+    this.#isRefusing = true;
     this.#outbox.close();
     this.#emit(this.#fatal);
   }

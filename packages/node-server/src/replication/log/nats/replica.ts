@@ -5,7 +5,8 @@ import type { BettingStateMachine, DigestPoint, LogEntry } from "../../book/bett
 import { type BatchHead, BatchDamage, decodeBatch } from "./batch-codec.ts";
 import { Roster, type RosterRow } from "./roster.ts";
 import { type SessionRow, Sessions } from "./sessions.ts";
-import { StreamUnusable } from "./stream-unusable.ts";
+import { StreamReverted, StreamUnusable } from "./stream-unusable.ts";
+import type { StreamRollback } from "../replicated-log.ts";
 import { namingEntry } from "../../naming-entry.ts";
 import { BOOK_VERSIONS } from "../../book-versions.ts";
 import { type Failed, StreamVerdicts } from "./halt-watch.ts";
@@ -23,6 +24,7 @@ export interface ReplicaState {
   readonly at: number;
   /** The version that the log was raised to, if any. */
   readonly version?: number;
+  readonly rollback?: StreamRollback;
   readonly sessions: readonly SessionRow[];
   readonly roster: RosterRow;
 }
@@ -99,6 +101,7 @@ export class Replica {
   #index: number;
   #at: number;
   #version: number;
+  #rollback: StreamRollback | undefined;
   readonly #verdicts: StreamVerdicts;
   readonly #obeyed = new Set<number>();
   readonly recent = new RecentCommands((index) => this.#verdicts.at(index));
@@ -116,6 +119,7 @@ export class Replica {
     this.#stamp = state.stamp;
     this.#index = state.index;
     this.#at = state.at;
+    this.#rollback = state.rollback;
     this.#version = state.version ?? 1;
     machine.onVersion(this.#version);
   }
@@ -138,6 +142,11 @@ export class Replica {
     return this.#stamp ?? this.#at;
   }
 
+  /** Of all reports that the stream was reverted, the one whose node had got furthest. */
+  get rollback(): StreamRollback | undefined {
+    return this.#rollback;
+  }
+
   /**
    * Applies the next message.
    *
@@ -148,9 +157,7 @@ export class Replica {
   take({ seq, at, data }: StreamMessage): Taken | undefined {
     if (seq <= this.#position) {
       if (seq === this.#position && at !== (this.#stamp ?? at)) {
-        throw new StreamUnusable(
-          `message ${seq} of the stream is another one than this node has taken: it is another stream, or has lost its end`,
-        );
+        throw new StreamReverted(`its message ${seq} differs from the one that this node has applied`);
       }
       return undefined;
     }
@@ -174,6 +181,8 @@ export class Replica {
     const isNew = this.#sessions.note(head.session, head.seq, head.floor);
     const rosterChanged = isNew && this.roster.note(head);
     const differs = this.#compare(head);
+    if (head.lostUntil !== undefined && head.lostUntil > (this.#rollback?.lastAt ?? 0))
+      this.#rollback = { nodeId: head.nodeId, lastAt: head.lostUntil };
     if (head.raisesTo !== undefined) this.#raise(head.raisesTo);
     if (isNew) this.recent.add({ first: this.#index + 1, at: this.#at, version: this.#version, commands });
     const results = isNew ? commands.map((command) => this.#apply(command)) : undefined;
@@ -187,6 +196,7 @@ export class Replica {
       index: this.#index,
       at: this.#at,
       ...(this.#version > 1 && { version: this.#version }),
+      ...(this.#rollback && { rollback: this.#rollback }),
       sessions: this.#sessions.rows(),
       roster: this.roster.row(),
     };

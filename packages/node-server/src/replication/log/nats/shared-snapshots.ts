@@ -1,11 +1,14 @@
 // The snapshot in the object store. The stream is cut behind it, and a node whose data end before the cut starts from it.
 import { createReadStream } from "node:fs";
 import { join } from "node:path";
+import { Readable } from "node:stream";
 import { ARCHIVE_FOLDER, ArchiveFolder } from "../../../segments/archive-folder.ts";
 import { checkSnapshot, DataDamaged, type DataFolder } from "./data-folder.ts";
 import type { BookObjects } from "./object-store.ts";
 
 export const ARCHIVE_PREFIX = "archive/";
+/** This object shows that there was a book, if the stream is lost before the first snapshot. */
+const MARKER = "history";
 /** Each chunk waits for the servers' disks, so a restore sends several files at once. */
 const FILES_AT_ONCE = 8;
 const PROGRESS_MS = 10_000;
@@ -22,6 +25,15 @@ function prefixOf(history: string): string {
 
 function nameOf(history: string, position: number): string {
   return prefixOf(history) + String(position).padStart(16, "0");
+}
+
+/** This also creates the bucket early, because NATS cannot place three replicas while a server is down. */
+export async function markBucket(objects: BookObjects, history: string): Promise<void> {
+  if (!(await objects.has(MARKER))) await objects.put(MARKER, Readable.from([Buffer.from(`${history}\n`)]));
+}
+
+export async function hasBook(objects: BookObjects): Promise<boolean> {
+  return (await objects.list("snapshot/")).size > 0 || (await objects.has(MARKER));
 }
 
 /** Names the whole snapshots that reach the stream's message `next`, newest first. */

@@ -1,6 +1,24 @@
+import { basename } from "node:path";
 import { encodeBackup, logIndex, term, unixMillis } from "@quorumbook/raft-store";
 import type { Backup } from "../log-administration.ts";
-import type { OpenSnapshot } from "./data-folder.ts";
+import { DataFolder, type OpenSnapshot } from "./data-folder.ts";
+import { HighWaterMark } from "./high-water-mark.ts";
+
+/**
+ * The snapshot of a stopped node as a backup, or undefined if it has none.
+ * `appliedIndex` says how far the node had got at least. Releases before 0.7.0 do not record that.
+ */
+export async function backupOfNatsFolder(
+  dataDir: string,
+): Promise<(Backup & { readonly appliedIndex: number | undefined }) | undefined> {
+  const folder = new DataFolder(dataDir);
+  const identity = await folder.identity();
+  const snapshot = identity && (await folder.openSnapshot());
+  if (identity === undefined || snapshot === undefined) return undefined;
+  const clusterId = identity.name.replace(/^quorumbook_/, "");
+  const names = { clusterId, nodeId: basename(dataDir), history: identity.history ?? "" };
+  return { ...(await backupOf(snapshot, names)), appliedIndex: new HighWaterMark(dataDir).stored?.index };
+}
 
 /** A node's snapshot in the format of raft-store's backups, so that both engines restore it. It closes the snapshot. */
 export async function backupOf(

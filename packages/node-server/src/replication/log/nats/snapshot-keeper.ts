@@ -5,10 +5,11 @@ import type { BettingStateMachine } from "../../book/betting-state-machine.ts";
 import { checkSnapshot, DataDamaged, type DataFolder } from "./data-folder.ts";
 import { LogError } from "../replicated-log.ts";
 import type { StreamVerdicts } from "./halt-watch.ts";
+import type { HighWaterMark } from "./high-water-mark.ts";
 import { Replica, type ReplicaState } from "./replica.ts";
 import { fetchSnapshot, OBJECTS_FROM_VERSION, sendSnapshot } from "./shared-snapshots.ts";
 import type { BookStream } from "./stream.ts";
-import { StreamUnusable } from "./stream-unusable.ts";
+import { StreamReverted } from "./stream-unusable.ts";
 
 /** A snapshot is taken after this much of the stream, which takes some seconds to read. */
 const SNAPSHOT_EVERY_BYTES = 64 << 20;
@@ -17,6 +18,7 @@ const FETCH_PAUSE_MS = 1_000;
 export interface SnapshotHost {
   readonly machine: BettingStateMachine;
   readonly folder: DataFolder;
+  readonly mark: HighWaterMark;
   readonly replica: () => Replica;
   /** Undefined until the servers are connected. */
   readonly stream: () => BookStream | undefined;
@@ -41,6 +43,8 @@ export class SnapshotKeeper {
   #bytesSince = 0;
   /** The snapshot that is being written or loaded. There is one at a time. */
   #running: Promise<number> | undefined;
+  #sharing: Promise<number> | undefined;
+  #isLoading = false;
 
   constructor(host: SnapshotHost) {
     this.#host = host;
@@ -73,6 +77,11 @@ export class SnapshotKeeper {
     return this.#isStranded;
   }
 
+  /** Whether the machine may have a received book that the replica does not describe yet. */
+  get isLoading(): boolean {
+    return this.#isLoading;
+  }
+
   mayCut(stream: BookStream): boolean {
     return stream.canBeCut && this.#host.machine.logVersion >= OBJECTS_FROM_VERSION;
   }
@@ -91,15 +100,17 @@ export class SnapshotKeeper {
 
   /** @param shares whether the servers get it, and the stream is cut behind it */
   take(shares: boolean): Promise<number> {
-    this.#running ??= this.#write(shares).finally(() => {
-      this.#running = undefined;
+    if (!shares) return this.#running ?? this.#runNext(() => this.#write(false));
+    // The caller relies on the upload, so it cannot join a snapshot that stays local.
+    this.#sharing ??= this.#runNext(() => this.#write(true)).finally(() => {
+      this.#sharing = undefined;
     });
-    return this.#running;
+    return this.#sharing;
   }
 
   /** Gives the servers this node's snapshot, and deletes the messages before it. */
-  share(stream: BookStream): Promise<void> {
-    return this.#runNext(() => this.#share(stream));
+  async share(stream: BookStream): Promise<void> {
+    await this.#runNext(() => this.#share(stream));
   }
 
   /** Notes where the stream begins. Another node may have made the cut that failed here. */
@@ -111,7 +122,7 @@ export class SnapshotKeeper {
    * Tries to load a snapshot from the object store, and pauses if that fails.
    *
    * @param next the first message that the server has after this node's position
-   * @throws StreamUnusable if the snapshot lacks entries of this node's book
+   * @throws StreamReverted if the snapshot lacks entries of this node's book
    */
   async loadShared(stream: BookStream, signal: AbortSignal, next = 1): Promise<boolean> {
     const before = this.#host.replica();
@@ -122,16 +133,16 @@ export class SnapshotKeeper {
   }
 
   /** Loads this node's own snapshot again, into a machine that was reset. */
-  loadOwn(): Promise<void> {
-    return this.#runNext(() => this.#restore());
+  async loadOwn(): Promise<void> {
+    await this.#runNext(() => this.#restore());
   }
 
-  async #runNext(work: () => Promise<number>): Promise<void> {
+  async #runNext(work: () => Promise<number>): Promise<number> {
     while (this.#running !== undefined) await this.settled();
     this.#running = work().finally(() => {
       this.#running = undefined;
     });
-    await this.#running;
+    return await this.#running;
   }
 
   async settled(): Promise<void> {
@@ -171,8 +182,10 @@ export class SnapshotKeeper {
   }
 
   async #load({ objects, identity }: BookStream, next: number): Promise<number> {
-    const { folder, machine, replica, onWarning } = this.#host;
-    const own = historyOf(machine.book);
+    const { folder, machine, mark, replica, onWarning } = this.#host;
+    const known = [positionIn(historyOf(machine.book))];
+    // A later mark is compared with its message instead.
+    if (mark.stored !== undefined && mark.stored.seq < next) known.push(mark.stored);
     try {
       await fetchSnapshot(folder, objects, identity.history ?? "", next);
     } catch (error) {
@@ -188,15 +201,18 @@ export class SnapshotKeeper {
     }
     this.#isStranded = false;
     if (replica().index > this.#own.index && this.#host.maySnapshot()) await this.#write(false);
+    this.#isLoading = true;
     const state = await folder.adoptReceived(async (chunks) => {
       await machine.restore(chunks);
-      const { is } = comparePosition(historyOf(machine.book), positionIn(own), own.leaderships);
-      if (is === "contained" || is === "expired") return;
-      machine.reset();
-      throw new StreamUnusable(
-        `the snapshot on the NATS servers lacks entries that this node has, up to ${own.index}: the servers were reverted. Keep this node's folder`,
+      const history = historyOf(machine.book);
+      const lost = known.findLast((each) =>
+        ["ahead", "diverged"].includes(comparePosition(history, each).is),
       );
+      if (lost === undefined) return;
+      machine.reset();
+      throw new StreamReverted(`its snapshot lacks entry ${lost.index}, which this node has applied`);
     });
+    this.#isLoading = false;
     return this.#continueFrom(state);
   }
 

@@ -1,7 +1,7 @@
 // The cut stream is worth nothing without the snapshot in the object store. Every node checks that it is there. The leader
 // also reads it, replaces it if it is lost, repeats a cut that failed, and deletes abandoned uploads.
 import type { Job } from "@quorumbook/server-kit";
-import { isSound, OBJECTS_FROM_VERSION, storedSnapshots } from "./shared-snapshots.ts";
+import { isSound, markBucket, OBJECTS_FROM_VERSION, storedSnapshots } from "./shared-snapshots.ts";
 import type { SnapshotHost, SnapshotKeeper } from "./snapshot-keeper.ts";
 import type { BookStream } from "./stream.ts";
 
@@ -70,7 +70,10 @@ export class StoreWatch {
     // The stream and older snapshots may still have the rows that `forget` has deleted.
     const mustForget = this.#keeper.forgotten < machine.book.archive.forgotten;
     const isWanted = usesStore && leads() && now >= this.#dueAt.answer && (isAsked() || hasLoss());
-    if (!mustForget && !isWanted && now < this.#dueAt.check) return;
+    // A server that has lost its oldest file looks like a purge, except that no snapshot covers it.
+    const isPurged = usesStore && stream.first > Math.max(1, this.#first);
+    const mustSweep = leads() && now >= this.#dueAt.sweep && machine.logVersion >= OBJECTS_FROM_VERSION;
+    if (!mustForget && !isWanted && !isPurged && !mustSweep && now < this.#dueAt.check) return;
     if (mustForget) await this.#keeper.take(false);
     if (usesStore) {
       const { first } = await stream.extent();
@@ -83,7 +86,8 @@ export class StoreWatch {
         onWarning("the snapshot on the NATS servers is missing or damaged. The leader replaces it");
       if (leads()) await this.#repair(stream, this.#isMissing || isWanted, first);
     }
-    if (leads() && now >= this.#dueAt.sweep && machine.logVersion >= OBJECTS_FROM_VERSION) {
+    if (mustSweep) {
+      await markBucket(stream.objects, stream.identity.history ?? "");
       await stream.objects.sweep(stream.now());
       this.#dueAt.sweep = now + SWEEP_MS;
     }

@@ -82,11 +82,9 @@ export class StreamHealth {
         ...(version !== undefined && isTooOld(version) && { oldVersion: version }),
       } satisfies StreamReport["servers"][number];
     });
-    const state = this.#isDeleted
-      ? "deleted"
-      : now - this.#answeredAt > PATIENCE_MS
-        ? "unavailable"
-        : "available";
+    // A server with a new disk also denies the stream, until it has caught up.
+    const outage = this.#isDeleted ? "deleted" : "unavailable";
+    const state = now - this.#answeredAt > PATIENCE_MS ? outage : "available";
     const working = servers.filter((server) => server.state !== "dead" && server.state !== "lagging").length;
     const spare = state === "available" ? Math.max(0, working - (servers.length >> 1) - 1) : 0;
     return { state, spare, servers: servers.toSorted((one, other) => one.name.localeCompare(other.name)) };

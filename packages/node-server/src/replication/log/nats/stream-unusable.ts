@@ -5,3 +5,12 @@ export class StreamUnusable extends Error {
     this.name = "StreamUnusable";
   }
 }
+
+export const KEEP_FOLDER = `Keep this node's folder, and see "A deleted or reverted stream" in docs/operate/nats.md`;
+
+/** The stream lacks messages that this node has applied. */
+export class StreamReverted extends StreamUnusable {
+  constructor(evidence: string) {
+    super(`the stream was reverted: ${evidence}. ${KEEP_FOLDER}`);
+  }
+}

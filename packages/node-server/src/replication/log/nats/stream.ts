@@ -31,7 +31,9 @@ import { publishOutcome } from "./publish-outcome.ts";
 import type { StreamMessage } from "./replica.ts";
 import { describe, hasSettled, isAnother, isMade, originOf, type StreamIdentity } from "./stream-identity.ts";
 import { isTooOld, SERVER_VERSION_MIN, type StreamHealth } from "./stream-health.ts";
-import { StreamUnusable } from "./stream-unusable.ts";
+import { KEEP_FOLDER, StreamReverted, StreamUnusable } from "./stream-unusable.ts";
+import { HEARTBEAT_MS } from "./roster.ts";
+import { hasBook } from "./shared-snapshots.ts";
 import { randomBytes } from "node:crypto";
 import { BookObjects } from "./object-store.ts";
 
@@ -49,6 +51,8 @@ const SETTLE_MS = 1_000;
 const DELIVERY_HEARTBEAT_MS = 1_000;
 /** A reader that is silent for this long is replaced. */
 const SILENT_MS_MAX = 2_500;
+/** A reader asks for the state of the stream and its replicas this often. */
+const VERIFY_EVERY_MS = 3_000;
 /** For this long, a new stream leader may lack the newest messages. */
 const SHORT_MS_MAX = 20_000;
 /** A server that cannot find the stream for this long may be cut off. */
@@ -77,6 +81,8 @@ export interface StreamOptions {
     | { readonly history: string; readonly send: (objects: BookObjects) => Promise<void> }
     | undefined;
   readonly health: StreamHealth;
+  /** Names a running node that has a book, going by the signs of life. */
+  readonly nodeWithBook: () => string | undefined;
   /** Receives the signs of life of all nodes, this one included. */
   readonly onSign: (bytes: Uint8Array) => void;
   readonly onWarning: (message: string) => void;
@@ -99,8 +105,8 @@ export class BookStream {
    * changed.
    */
   readonly canBeCut: boolean;
-  /** When `extent` was last called, on the monotonic clock. */
-  askedAt = Number.NEGATIVE_INFINITY;
+  /** The first message, as of the last call of `extent`. */
+  first = 0;
   #maySign = true;
   #connected = true;
   #closing = false;
@@ -165,14 +171,16 @@ export class BookStream {
     const version = connection.info?.version;
     if (version !== undefined && isTooOld(version)) {
       options.onWarning(
-        `nats-server ${version} may leave a hole in the stream, or lose it in a crash: take ${SERVER_VERSION_MIN} or newer`,
+        `nats-server ${version} may leave a hole in the stream, or lose it in a crash: use ${SERVER_VERSION_MIN} or newer`,
       );
     }
     try {
       const manager = await jetstreamManager(connection, { checkAPI: false, timeout: ANSWER_MS_MAX });
       const { name, subject } = namesOf(clusterId);
       const objects = new BookObjects(jetstream(connection), manager, name, settings.replicas);
-      const create = (): Promise<string | undefined> => tryCreateStream(manager, objects, options);
+      const create = async (): Promise<string | undefined> =>
+        (await traceOfBook(connection, objects, options)) ??
+        (await tryCreateStream(manager, objects, options));
       const info = await find(connection, manager, name, create, options, signal);
       requireUsable(info, options);
       return new BookStream(connection, manager, subject, info, objects, options);
@@ -235,7 +243,6 @@ export class BookStream {
   async extent(): Promise<{ readonly first: number; readonly last: number; readonly lastAt: number }> {
     const { name, created } = this.identity;
     const { health } = this.#options;
-    this.askedAt = performance.now();
     const server = this.#connection.info;
     if (server !== undefined) health.noteVersion(server.server_name, server.version);
     const info = await this.#manager.streams.info(name).catch((error: unknown) => {
@@ -245,6 +252,7 @@ export class BookStream {
     const { state, cluster } = info;
     if (cluster?.replicas !== undefined && !cluster.leader) throw new Error("the stream has no leader");
     if (isAnother(this.identity, info)) throw wrongStreamError(name, created, info.created);
+    this.first = state.first_seq;
     health.noteInfo(info, performance.now());
     return { first: state.first_seq, last: state.last_seq, lastAt: Date.parse(state.last_ts) };
   }
@@ -265,21 +273,22 @@ export class BookStream {
   async read(position: () => number, take: Take): Promise<void> {
     while (!this.#closing) {
       try {
-        await this.#readOnce(position(), take);
+        await this.#readOnce(position, take);
       } catch (error) {
         if (error instanceof ReadingFailed && error.cause === ENOUGH) return;
         if (error instanceof ReadingFailed) throw error.cause;
         if (this.#connection.isClosed() && !this.#closing) throw error;
-        // No server answers: try again.
+        // There is no reader to keep the health up to date.
+        this.extent().catch(() => undefined);
       }
       await new Promise((resolve) => setTimeout(resolve, TRY_EVERY_MS));
     }
   }
 
-  async #readOnce(position: number, take: Take): Promise<void> {
+  async #readOnce(position: () => number, take: Take): Promise<void> {
     const consumer = await this.#client.consumers.get(this.identity.name, {
       deliver_policy: DeliverPolicy.StartSequence,
-      opt_start_seq: Math.max(1, position),
+      opt_start_seq: Math.max(1, position()),
       inactive_threshold: CONSUMER_IDLE_MS,
     });
     if (this.#closing) return;
@@ -288,7 +297,7 @@ export class BookStream {
       failure = new ReadingFailed(cause);
       reader.stop();
     };
-    let next = position + 1;
+    let next = position() + 1;
     let heardAt = performance.now();
     const reader = await consumer.consume({
       max_messages: DELIVER_AT_ONCE,
@@ -308,7 +317,9 @@ export class BookStream {
     });
     this.#reader = reader;
     // This check is not awaited, because a stream without a leader does not answer.
-    this.#requireSame(position).catch(fail);
+    const verify = (): void => void this.#requireSame(position()).catch(fail);
+    verify();
+    const verifying = setInterval(verify, VERIFY_EVERY_MS);
     // A new reader is faster than the client's own recovery.
     const watch = setInterval(() => {
       if (performance.now() - heardAt > SILENT_MS_MAX || !this.#connected) reader.stop();
@@ -318,6 +329,7 @@ export class BookStream {
     })();
     await reader.closed();
     clearInterval(watch);
+    clearInterval(verifying);
     this.#reader = undefined;
     consumer.delete().catch(() => undefined);
     if (failure !== undefined) throw failure;
@@ -333,17 +345,16 @@ export class BookStream {
 
   /** @throws StreamUnusable where another stream has taken its place, or it has lost its end */
   async #requireSame(position: number): Promise<void> {
-    const { name, created } = this.identity;
-    const info = await this.#manager.streams.info(name).catch(() => undefined);
-    if (info === undefined) return;
-    if (isAnother(this.identity, info)) throw wrongStreamError(name, created, info.created);
-    const { last_seq: end } = info.state;
+    const extent = await this.extent().catch((error: unknown) => {
+      // The health reports any other failure, as the lack of a response.
+      if (error instanceof StreamUnusable) throw error;
+      return undefined;
+    });
     const now = performance.now();
+    const end = extent?.last ?? position;
     this.#shortSince = end < position ? (this.#shortSince ?? now) : undefined;
     if (this.#shortSince === undefined || now - this.#shortSince < SHORT_MS_MAX) return;
-    throw new StreamUnusable(
-      `the stream ${name} ends at ${end}, and this node has taken all up to ${position}: the servers have lost some`,
-    );
+    throw new StreamReverted(`it ends at message ${end}, but this node has applied ${position}`);
   }
 
   /** Gives up the reader for a new one, which another server may deliver to. */
@@ -442,7 +453,7 @@ async function find(
       const isMissing = isNotFound(error);
       if (isMissing && expected !== undefined) {
         throw new StreamUnusable(
-          `this node's data are from the stream ${name}, which the servers do not have`,
+          `this node's data are from the stream ${name}, which the servers do not have. ${KEEP_FOLDER}`,
         );
       }
       const failure = isMissing ? await create() : String(error);
@@ -461,8 +472,33 @@ function isNotFound(error: unknown): boolean {
 
 function wrongStreamError(name: string, expected: string, found: string): StreamUnusable {
   return new StreamUnusable(
-    `this node's data are from the stream ${name} that was made at ${expected}; the one on the servers was made at ${found}`,
+    `this node's data are from the stream ${name} that was made at ${expected}; the one on the servers was made at ${found}. ${KEEP_FOLDER}`,
   );
+}
+
+/** Says what shows that a missing stream has had a book, or undefined if a new book may begin. */
+async function traceOfBook(
+  connection: NatsConnection,
+  objects: BookObjects,
+  { clusterId, seed, onSign, nodeWithBook }: StreamOptions,
+): Promise<string | undefined> {
+  if (seed !== undefined) return undefined;
+  const { name, subject } = namesOf(clusterId);
+  const signs = connection.subscribe(signsSubject(subject), {
+    callback: (error, message) => {
+      if (error === null) onSign(message.data);
+    },
+  });
+  const [isInBucket] = await Promise.all([
+    // The permissions of the first release do not reach the bucket, and such a book has none.
+    hasBook(objects).catch((error: unknown) => (/permission/i.test(String(error)) ? false : undefined)),
+    new Promise((resolve) => setTimeout(resolve, HEARTBEAT_MS)),
+  ]);
+  signs.unsubscribe();
+  const holder = isInBucket === true ? `the bucket ${name}` : nodeWithBook();
+  if (holder !== undefined)
+    return `it is missing, but ${holder} has a book. Restore a backup, or give a new book a new cluster id`;
+  return isInBucket === undefined ? `it is missing, and the bucket ${name} cannot be read` : undefined;
 }
 
 /** Creates the stream. @returns undefined, or why that failed, such as servers that are not up yet */
@@ -473,10 +509,6 @@ async function tryCreateStream(
 ): Promise<string | undefined> {
   const { name, subject } = namesOf(clusterId);
   try {
-    // The permissions of the first release do not reach the bucket, and such a book has none.
-    const left = seed === undefined ? await objects.list("snapshot/").catch(() => undefined) : undefined;
-    if (left !== undefined && left.size > 0)
-      return `it is missing, but the bucket ${name} has a book. Restore a backup, or give a new book a new cluster id`;
     await seed?.send(objects);
     await manager.streams.add({
       name,

@@ -1,6 +1,8 @@
 import type { File } from "./file-system.ts";
 
 const BUFFER_BYTES = 64 << 10;
+/** Each write also waits for a turn of the event loop, so a file gets this buffer from its first sync on. */
+const LARGE_BUFFER_BYTES = 1 << 20;
 /** A short sync delays the log's own syncs less. */
 const SYNC_EVERY_BYTES = 4 << 20;
 
@@ -10,7 +12,7 @@ const SYNC_EVERY_BYTES = 4 << 20;
  */
 export class BufferedWriter {
   readonly #file: File;
-  readonly #buffer = new Uint8Array(BUFFER_BYTES);
+  #buffer = new Uint8Array(BUFFER_BYTES);
   #filled = 0;
   #writtenBytes = 0;
   #syncedBytes = 0;
@@ -23,11 +25,11 @@ export class BufferedWriter {
   async add(parts: readonly Uint8Array[]): Promise<void> {
     for (const part of parts) {
       for (let from = 0; from < part.length; ) {
-        const taken = part.subarray(from, from + BUFFER_BYTES - this.#filled);
+        const taken = part.subarray(from, from + this.#buffer.length - this.#filled);
         this.#buffer.set(taken, this.#filled);
         this.#filled += taken.length;
         from += taken.length;
-        if (this.#filled === BUFFER_BYTES) await this.#write();
+        if (this.#filled === this.#buffer.length) await this.#write();
       }
     }
   }
@@ -44,6 +46,7 @@ export class BufferedWriter {
     this.#filled = 0;
     if (this.#writtenBytes - this.#syncedBytes < SYNC_EVERY_BYTES) return;
     await this.#file.dataSync();
+    if (this.#syncedBytes === 0) this.#buffer = new Uint8Array(LARGE_BUFFER_BYTES);
     this.#syncedBytes = this.#writtenBytes;
   }
 }

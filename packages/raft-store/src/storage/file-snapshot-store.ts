@@ -7,6 +7,8 @@ import type { SnapshotReceiver, SnapshotSource, SnapshotStore, StagedSnapshot } 
 import { StorageDamage } from "./storage-damage.ts";
 
 const READ_BYTES = 256 << 10;
+/** Each read waits for a turn of the event loop, so a large file continues with longer ones. */
+const LONG_READS = { from: 16 << 20, bytes: 1 << 20 };
 /** Bytes between syncs. A short sync delays the log's own syncs less. */
 const SYNC_EVERY_BYTES = 4 << 20;
 const TEMPORARY = ".tmp";
@@ -218,7 +220,7 @@ async function* chunksOf(file: File): AsyncIterable<Uint8Array> {
 
 /** A new buffer each time: the chunks given out are views of it. */
 async function chunkAt(file: File, at: number, size: number): Promise<Uint8Array> {
-  const into = new Uint8Array(Math.min(READ_BYTES, size - at));
+  const into = new Uint8Array(Math.min(at < LONG_READS.from ? READ_BYTES : LONG_READS.bytes, size - at));
   return into.subarray(0, await file.read(into, at));
 }
 

@@ -159,3 +159,25 @@ test("a refused snapshot is verified, and replaced if corrupt, even at the same 
   expect(events.at(-2)).toBe("taken 6");
   expect(sent).toHaveLength(3);
 });
+
+test.each([
+  [0, 1],
+  [16, 4],
+  [400, 8],
+])("after %i ms of other work, a turn encodes for %i ms", async (otherMs, encodingMs) => {
+  const { snapshots, runtime, events } = await snapshotsOn(new MemoryFileSystem());
+  const encode = async function* (): AsyncGenerator<Uint8Array> {
+    for (let piece = 0; piece < 24; piece++) {
+      runtime.nowMs++;
+      yield MEGABYTE.subarray(0, 64 << 10);
+    }
+  };
+  snapshots.take(snapshotMeta(1), () => ({ encode }));
+  let longestMs = 0;
+  while (events.length === 0) {
+    const began = (runtime.nowMs += otherMs);
+    await runtime.endTurn();
+    longestMs = Math.max(longestMs, runtime.nowMs - began);
+  }
+  expect([longestMs, events]).toEqual([encodingMs, ["taken 1"]]);
+});

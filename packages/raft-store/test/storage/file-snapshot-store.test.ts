@@ -141,3 +141,14 @@ describe("a snapshot store", () => {
     await expect(damaged.write(wrong)).rejects.toMatchObject({ code: "RAFT_STORAGE_CORRUPT" });
   });
 });
+
+test("a large snapshot takes few writes, and reads back whole", async () => {
+  const disk = new MemoryFileSystem();
+  const store = await storeIn(disk);
+  const texts = Array.from({ length: 300 }, (_, at) => String(100 + at).repeat(21_001));
+  let writes = 0;
+  disk.onWrite = () => void writes++;
+  await publish(store, 10, ...texts);
+  // Short writes, long writes, and syncs.
+  expect([writes, (await textOf(store)) === texts.join("")]).toEqual([64 + 15 + 5, true]);
+});

@@ -15,6 +15,11 @@ import type { StorageQueue } from "../disk/storage-queue.ts";
 
 /** Bytes of a snapshot encoded at once: some tenths of a millisecond of work. */
 const PIECE_BYTES = 64 << 10;
+/**
+ * A busy node has long turns, and one piece in each would take it minutes for a gigabyte. So encoding continues for this
+ * share of the time that other work has just taken, within both limits.
+ */
+const SLICE = { share: 1 / 4, msMax: 8, bytesMax: 1 << 20 };
 
 export interface SnapshotsHandler {
   send(to: NodeId, message: WireMessage): void;
@@ -264,7 +269,8 @@ export class Snapshots {
   /** Limits the encoding rate. A command needs several event-loop turns, so each turn must stay short. */
   async *#paced(chunks: AsyncIterable<Uint8Array>, bytesMax: number): AsyncIterable<Uint8Array> {
     const pacer = new Pacer(this.#bytesPerSecond);
-    let bytes = 0;
+    const { clock, scheduler } = this.#runtime;
+    let [bytes, sliceEndMs] = [0, 0];
     for await (const chunk of chunks) {
       if (this.#stopped) throw new Error("the node stops");
       this.#written += chunk.length;
@@ -272,7 +278,14 @@ export class Snapshots {
       yield chunk;
       bytes += chunk.length;
       if (bytes < PIECE_BYTES) continue;
-      await this.#pause(pacer.reserve(this.#runtime.clock.monotonicMs(), bytes));
+      const pausedMs = clock.monotonicMs();
+      if (pausedMs < sliceEndMs && bytes < SLICE.bytesMax) continue;
+      const waitMs = pacer.reserve(pausedMs, bytes);
+      await (waitMs > 0
+        ? this.#pause(waitMs)
+        : new Promise<void>((resolve) => void scheduler.endOfTurn(resolve)));
+      const resumedMs = clock.monotonicMs();
+      sliceEndMs = resumedMs + Math.min(SLICE.msMax, SLICE.share * (resumedMs - pausedMs - waitMs));
       bytes = 0;
     }
   }

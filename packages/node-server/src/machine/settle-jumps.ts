@@ -3,6 +3,11 @@ import { type Job, spanOf } from "@quorumbook/server-kit";
 import { isSame, type SteadyClock } from "./steady-clock.ts";
 
 const LOOK_EVERY_MS = 1_000;
+/**
+ * Asking the time service forks the process, which blocks it in proportion to its memory. The next question waits this
+ * many times as long, up to a limit.
+ */
+const REST = { factor: 50, msMax: 60_000 };
 
 /** Another voter. One that does not answer has no machine and no clock. */
 export interface Witness {
@@ -45,7 +50,14 @@ export async function settleJump({ clock, machine, witnesses, isSynchronized, sa
 }
 
 export function clockJob(jury: Jury): Job {
-  let toldMs = 0;
+  let [toldMs, restsUntil] = [0, 0];
+  const isSynchronized = async (): Promise<boolean> => {
+    const began = performance.now();
+    if (began < restsUntil) return false;
+    const asked = jury.isSynchronized();
+    restsUntil = began + Math.min(REST.msMax, REST.factor * (performance.now() - began));
+    return await asked;
+  };
   const run = async (): Promise<void> => {
     const { jumpMs } = jury.clock;
     if (!isSame(jumpMs, toldMs))
@@ -55,7 +67,7 @@ export function clockJob(jury: Jury): Job {
           : `The machine's clock has ${describeJump(jumpMs)}. Bets are refused until a time is confirmed. See quorumbook check.`,
       );
     toldMs = jumpMs;
-    await settleJump(jury);
+    await settleJump({ ...jury, isSynchronized });
   };
   return {
     name: "clock",

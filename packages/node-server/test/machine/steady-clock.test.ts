@@ -1,5 +1,5 @@
-import { describe, expect, it } from "vitest";
-import { settleJump, type Witness } from "../../src/machine/settle-jumps.ts";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { clockJob, settleJump, type Witness } from "../../src/machine/settle-jumps.ts";
 import { CORRECTION_MS_MAX, STEP_MS_MAX, SteadyClock } from "../../src/machine/steady-clock.ts";
 
 const START = 1_800_000_000_000;
@@ -157,4 +157,21 @@ describe("after a jump of an hour", () => {
     is.wall += HOUR;
     expect(state()).toEqual([HOUR, true]);
   });
+});
+
+it.each([
+  [5, 20],
+  [200, 2],
+])("a node whose fork takes %i ms asks the time service %i times in 20 s", async (forkMs, times) => {
+  let nowMs = 0;
+  const now = vi.spyOn(performance, "now").mockImplementation(() => nowMs);
+  onTestFinished(() => now.mockRestore());
+  const isSynchronized = vi.fn(async () => {
+    nowMs += forkMs;
+    return false;
+  });
+  const clock = { jumpMs: HOUR, addSleep: vi.fn() } as never;
+  const job = clockJob({ clock, machine: "a", witnesses: async () => [], isSynchronized, say: vi.fn() });
+  for (; nowMs < 20_000; nowMs += 1_000) await job.run(new AbortController().signal);
+  expect(isSynchronized).toHaveBeenCalledTimes(times);
 });

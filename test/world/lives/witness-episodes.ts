@@ -1,10 +1,7 @@
 // Rollbacks that a peer or the book witnesses, and not the backup.
-import type { Kind } from "@quorumbook/server-kit";
-import { listAt } from "../list/case.ts";
 import { burn, restore } from "../site/disasters.ts";
-import type { Machine } from "../site/machine.ts";
 import { expectAlarm, imageAll } from "../site/rollbacks.ts";
-import { pass, within } from "../wait.ts";
+import { pass } from "../wait.ts";
 import type { Scene } from "./scene.ts";
 
 export async function revertAccounts({ site, machine, dice }: Scene): Promise<void> {
@@ -14,7 +11,7 @@ export async function revertAccounts({ site, machine, dice }: Scene): Promise<vo
   if (dice.chance(0.5)) await machine.must(`keys end ${/Key (\d+)/.exec(created.output)?.[1]}`);
   await pass(dice.between(3, 6));
   database.file = dump;
-  await expectItem(machine, "accounts-reverted");
+  await expectAlarm(machine, "accounts-reverted");
   await pass(2);
   const allow = provider.expectNoPayouts("the user database was reverted");
   await site.ann.withdraw();
@@ -34,13 +31,8 @@ export async function outvoteOne({ site, machine, dice }: Scene): Promise<void> 
   revert();
   await expectAlarm(dice.pick(others), "behind-backup");
   machine.boot();
-  await expectItem(dice.pick(others), "node-fenced");
+  await expectAlarm(dice.pick(others), "node-fenced");
   for (const one of site.machines) one.cutPower();
   await restore(site);
   await site.grow(3);
-}
-
-function expectItem(machine: Machine, wanted: Kind): Promise<boolean> {
-  const isListed = async () => (await listAt(machine)).some(({ kind }) => kind === wanted);
-  return within(20, `check on ${machine.name} reports ${wanted}`, isListed, "no silent rollback");
 }

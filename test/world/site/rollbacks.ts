@@ -1,6 +1,6 @@
 // Disks that are reverted or copied, and what the runbook then tells the operator.
 import assert from "node:assert/strict";
-import type { Item } from "@quorumbook/server-kit";
+import type { Item, Kind } from "@quorumbook/server-kit";
 import { listAt } from "../list/case.ts";
 import { world } from "../runtime/world.ts";
 import { within } from "../wait.ts";
@@ -26,11 +26,7 @@ export function copyOf(site: Site, original: Machine): Machine {
   return copy;
 }
 
-export function expectAlarm(
-  machine: Machine,
-  kind: "behind-backup" | "history-forked",
-  seconds = 20,
-): Promise<Item> {
+export function expectAlarm(machine: Machine, kind: Kind, seconds = 20): Promise<Item> {
   const find = async (): Promise<Item> => {
     const items = await listAt(machine);
     return items.find((item) => item.kind === kind) ?? assert.fail(items.map(({ text }) => text).join("\n"));

@@ -189,6 +189,25 @@ story("rollback: an idle book that has not noticed a copy yet still takes bets a
 });
 
 story(
+  "rollback: after a copy ran while production was stopped, giving up its entries loses no bet",
+  async () => {
+    world.limits = { leaseMs: 15_000 };
+    const site = await Site.open({ machines: 1, hasDatabase: false });
+    const { first } = site;
+    await betAndStore(site);
+    await first.stop();
+    const copy = copyOf(site, first);
+    await copy.start();
+    await pass(STORED_WITHIN_SECONDS);
+    await copy.stop();
+    first.boot();
+    assert.match((await expectAlarm(first, "behind-backup")).remedy, /a copy ran/);
+    await acceptLoss(site, first);
+    await expectWhole(site);
+  },
+);
+
+story(
   "rollback: a claim waits for the backup, its retry too, and a report of sent money does not",
   async () => {
     const site = await Site.open({ machines: 1 });

@@ -113,7 +113,8 @@ export function createBackupParts(
   gateway.mayWrite = () => history.mayWrite;
   const whyFenced = watchFence(log);
   gateway.whyStale = () => whyFenced() ?? (history.isBehind ? history.hold : undefined);
-  history.otherLoss = () => forkLossFrom(machine.book, peers.reports);
+  history.otherLoss = () =>
+    forkLossFrom({ machine, clusterId: options.clusterId, peerReports: () => peers.reports });
   const lookout = new Lookout({
     log,
     bookId,

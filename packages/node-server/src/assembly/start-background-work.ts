@@ -6,6 +6,7 @@ import { hashingJob } from "../receipts/hash-history.ts";
 import { bookTimeJob } from "../replication/book/book-time.ts";
 import { dutiesJob } from "../features/duties/leader-duties.ts";
 import { indexesJob } from "../replication/book/indexes-job.ts";
+import { fenceRecorder } from "../replication/log/fenced-nodes.ts";
 import { LogError } from "../replication/log/replicated-log.ts";
 import { snapshotsJob } from "../replication/log/timely-snapshots.ts";
 import type { Services } from "../services.ts";
@@ -35,6 +36,7 @@ export function startBackgroundWork(
       logVersion: () => machine.logVersion,
       bookId: () => services.bookId,
       history,
+      recordFences: fenceRecorder(log, services),
       get restoreNote() {
         return history.state.accepted ?? options.restoreNote;
       },

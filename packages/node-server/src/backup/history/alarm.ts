@@ -34,7 +34,7 @@ function alarmItem(alarm: HistoryAlarm): Item {
     return itemOf(
       "behind-backup",
       alarmText(alarm),
-      `Its disks were reverted, or it is a copy. To keep those entries, stop it, and run ${restore} in a new folder. To discard them, run ${ACCEPT} on a server.`,
+      `Its disks were reverted, it is a copy, or a copy ran while it was stopped. To keep those entries, stop it, and run ${restore} in a new folder. To discard them, run ${ACCEPT} on a server.`,
     );
   const paused = pausesBackup(alarm) ? " This cluster is not backed up until you decide." : "";
   return itemOf(

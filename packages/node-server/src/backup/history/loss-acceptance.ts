@@ -1,6 +1,7 @@
 // An operator gives up the entries that this cluster lacks. The book then continues as after `recover`: it gets a new id,
 // notes a restore, and leaves a fencing marker that stops the old id's payouts. The old id's objects stay in the storage.
 import { randomBytes } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { LossAnswer } from "../../outage/brake-file.ts";
@@ -11,6 +12,9 @@ import { IDLE_SIGN_MS } from "../succession/signs-of-life.ts";
 
 /** A leader deletes its heartbeats long before there are this many, unless the storage forbids that. */
 const HEARTBEATS_READ_MAX = 128;
+/** How long the response waits for the leader to note the restore, so that the operator's next command sees it. */
+const NOTED_WAIT_MS = 2_000;
+const NOTED_POLL_MS = 50;
 
 type Sources = Pick<Services, "history" | "machine" | "succession" | "peerReports">;
 
@@ -32,7 +36,7 @@ export class LossAcceptance {
    * @throws ProblemError
    */
   async accept(from: string | undefined): Promise<LossAnswer> {
-    const { history } = this.#sources;
+    const { history, machine } = this.#sources;
     const { alarm, place, state } = history;
     const { bookId = "" } = state;
     if (from !== undefined && from === state.accepted?.from) return { bookId };
@@ -61,6 +65,8 @@ export class LossAcceptance {
     const loss = { from: bookId, bookId: randomBytes(8).toString("hex"), completeUntil };
     // Both entries are appended at once, so nothing comes between them.
     await Promise.all([history.beginLeadership(0), state.logAcceptance(loss)]);
+    for (let ms = 0; ms < NOTED_WAIT_MS && machine.book.name?.bookId !== loss.bookId; ms += NOTED_POLL_MS)
+      await sleep(NOTED_POLL_MS);
     return { bookId: loss.bookId };
   }
 

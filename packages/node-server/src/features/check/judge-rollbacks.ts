@@ -1,12 +1,14 @@
 // Rollbacks that the cluster finds without its backup: of the user database, and of the disks of most members.
 import { type AccountsRecord, type Item, itemOf, type Kind, minuteOf } from "@quorumbook/server-kit";
-import { isAccepted } from "../../replication/log/fenced-nodes.ts";
+import {
+  type Fence,
+  type FenceSources,
+  isAccepted,
+  unacceptedFences,
+} from "../../replication/log/fenced-nodes.ts";
 import { accountsRecordOf } from "../../security/accounts-witness.ts";
-import type { Services } from "../../services.ts";
 import type { ClusterAnswer } from "../cluster/schemas.ts";
 import { hasJoinedMachines, type Member, stepsToReplace } from "./lost-machines.ts";
-
-type Sources = Pick<Services, "machine" | "clusterId">;
 
 /** A fenced node causes these, and their advice would be wrong. */
 const CONSEQUENCES: ReadonlySet<string> = new Set<Kind>([
@@ -19,12 +21,14 @@ const CONSEQUENCES: ReadonlySet<string> = new Set<Kind>([
 /** Adds the rollbacks to the list, and takes out what only follows from them. */
 export function withRollbacks(
   items: readonly Item[],
-  { machine: { book }, clusterId }: Sources,
+  sources: FenceSources,
   cluster: ClusterAnswer,
   members: readonly Member[],
 ): Item[] {
-  const fenced = cluster.nodes.flatMap(({ nodeId, fork }) => {
-    if (fork === undefined) return [];
+  const { book } = sources.machine;
+  const reported = cluster.nodes.flatMap(({ nodeId, fork }): Fence[] => (fork ? [{ nodeId, ...fork }] : []));
+  const byNode = new Map([...reported, ...unacceptedFences(sources)].map((fence) => [fence.nodeId, fence]));
+  const fenced = [...byNode].map(([nodeId, fork]) => {
     const text = `${nodeId} has entries up to ${minuteOf(fork.lastAt)} that the leader ${fork.leader} lacked, so the other nodes' disks were reverted. It keeps its files, and serves nothing.`;
     const itemWith = (remedy: string): Item => itemOf("node-fenced", text, remedy, nodeId);
     if (!isAccepted(book, fork))
@@ -36,8 +40,12 @@ export function withRollbacks(
       ? { ...itemWith(`${accepted} by these steps.`), details: stepsToReplace(nodeId) }
       : itemWith(`${accepted}, as docs/operate/disaster-recovery.md says.`);
   });
-  const others = items.filter(({ kind }) => fenced.length === 0 || !CONSEQUENCES.has(kind));
-  return [...fenced, ...judgeAccounts(accountsRecordOf(book, clusterId)), ...others];
+  // The advice for a silent node is to replace it, which would destroy the entries.
+  const silences = new Set([...byNode.keys()].map((nodeId) => itemOf("node-silent", "", "", nodeId).id));
+  const others = items.filter(
+    ({ kind, id }) => !silences.has(id) && (reported.length === 0 || !CONSEQUENCES.has(kind)),
+  );
+  return [...fenced, ...judgeAccounts(accountsRecordOf(book, sources.clusterId)), ...others];
 }
 
 function judgeAccounts(record: AccountsRecord | undefined): Item[] {

@@ -38,6 +38,8 @@ export interface Duties {
   /** The `Book-Id`, once the log knows it. Without this function, the book gets no name. */
   readonly bookId?: () => string | undefined;
   readonly history?: Pick<HistoryWatch, "mayLead" | "needsLeadership" | "beginLeadership">;
+  /** Followers call it too, because only a node itself knows that its fence has ended. */
+  readonly recordFences?: () => Promise<void>;
   /** What a restore has left in this node's folder. */
   readonly restoreNote?: RestoreNote | undefined;
   /** Returns the time of a mark that an operator has lifted. */
@@ -65,6 +67,7 @@ export async function performDuties(duties: Duties): Promise<boolean> {
   if (needsName(duties)) return await giveName(duties);
   if (duties.hasEnded?.() === true) return false;
   if (history?.needsLeadership === true) await history.beginLeadership();
+  if (!hasFailed(duties.book(), "putRecord")) await duties.recordFences?.();
   const hasTicked = await tick(duties);
   return (await sendPrices(duties)) || hasTicked;
 }

@@ -2,7 +2,7 @@
 import type { PaymentView } from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { rejectionProblem } from "../../contract/rejection-problem.ts";
-import { unacceptedFork } from "../../replication/log/fenced-nodes.ts";
+import { unacceptedFences } from "../../replication/log/fenced-nodes.ts";
 import { accountsRecordOf } from "../../security/accounts-witness.ts";
 import type { Services } from "../../services.ts";
 
@@ -33,11 +33,14 @@ export function payoutHold(sources: Sources): PayoutHold | undefined {
 }
 
 /** Lost entries may have paid a withdrawal, and lost changes to the accounts may have redirected one. */
-function rollbackHold({ machine: { book }, clusterId, peerReports }: Sources): string | undefined {
+function rollbackHold(sources: Sources): string | undefined {
   const because = (reason: string): string =>
     `Payouts wait, because ${reason}. \`quorumbook check\` says what to do.`;
-  if (accountsRecordOf(book, clusterId)?.loss !== undefined) return because("the user database was reverted");
-  return unacceptedFork(book, peerReports()) && because("a node has entries that this book lacks");
+  if (accountsRecordOf(sources.machine.book, sources.clusterId)?.loss !== undefined)
+    return because("the user database was reverted");
+  return unacceptedFences(sources).length > 0
+    ? because("a node has entries that this book lacks")
+    : undefined;
 }
 
 /** Says why withdrawals wait, in an answer that offers none. */

@@ -5,6 +5,7 @@ import { assertNo } from "@quorumbook/test-support";
 import { sql } from "kysely";
 import { createConnection } from "mysql2/promise";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { RollbackWatch } from "../../src/backup/rollback-watch.ts";
 import { sqlSecondFactorRepository } from "../../src/second-factor/sql-second-factor-repository.ts";
 import { inTransaction } from "../../src/storage/guard.ts";
 import { migrate } from "../../src/storage/migrate.ts";
@@ -200,6 +201,26 @@ describe.skipIf(!existsSync(PROVIDER))(
         queries,
       );
       expect(rows).toEqual([]);
+    });
+
+    it("a server that lags does not look reverted", async () => {
+      const [current, lagging] = await openPair();
+      const admin = await createConnection(`mysql://root@${galera.addresses[1]}`);
+      onTestFinished(() => admin.end());
+      const { rows } = await sql<{ name: string }>`select database() as name`.execute(lagging.queries);
+      // The server applies no write of the others while it holds this lock.
+      await admin.query("flush tables with read lock");
+      await create(current, "ann");
+      const { position } = await new RollbackWatch(current).report({ baseline: 0 }, true);
+      expect(position?.change).toBeDefined();
+      expect((await admin.query(`select id from ${rows[0]!.name}.user_audit`))[0]).toEqual([]);
+      let hasAnswered = false;
+      const loss = new RollbackWatch(lagging).lossSince(position!).finally(() => (hasAnswered = true));
+      const isWaiting = async () =>
+        JSON.stringify((await admin.query("show processlist"))[0]).includes("user_audit");
+      await expect.poll(async () => hasAnswered || (await isWaiting())).toBe(true);
+      await admin.query("unlock tables");
+      expect(await loss).toBeUndefined();
     });
 
     it("check names a server that does not flush its commits, until it does", async () => {

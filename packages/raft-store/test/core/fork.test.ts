@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { UNNAMED } from "../../src/core/configuration.ts";
 import { LEADERSHIPS_MAX } from "../../src/core/leaderships.ts";
 import { nodeId } from "../../src/units.ts";
 import { CoreGroup, ELECTION_TICKS } from "./core-group.ts";
@@ -170,4 +171,53 @@ test("a term that is used twice before the cluster has begun fences nobody", () 
   run(group);
   for (const id of ["a", "b", "c"])
     expect([group.core(id).fork, group.commands(id).length]).toEqual([undefined, 1]);
+});
+
+describe("a member that has led a restored cluster is restored again", () => {
+  /** c has not started yet, so only b has the cluster's first command. */
+  function restoredTwice() {
+    let folder = 1;
+    const group = new CoreGroup({
+      beginsWithAll: true,
+      optionsOf: (id) => ({ incarnation: id === "a" ? `a${folder}` : id }),
+    });
+    const base = { index: 7, term: 3 };
+    const { configuration } = group.core("a").configurationAt(group.core("a").status().lastIndex);
+    const snapshot = {
+      ...base,
+      at: 0,
+      configuration: { ...configuration, history: UNNAMED },
+      configurationIndex: 0,
+    };
+    const restore = (id: string) => {
+      group.crash(id);
+      const hardState = { currentTerm: base.term, votedFor: null };
+      Object.assign(group.node(id).disk, { snapshot, base, hardState, entries: [] });
+      group.restart(id);
+    };
+    ["a", "b", "c"].forEach(restore);
+    group.crash("c");
+    group.elect("a");
+    commit(group, 1);
+    folder++;
+    ["a", "c"].forEach(restore);
+    return group;
+  }
+
+  test("nobody is fenced if the next leader has the command", () => {
+    const group = restoredTwice();
+    group.elect("b");
+    run(group);
+    for (const id of ["a", "b", "c"])
+      expect([group.core(id).fork, group.commands(id).length]).toEqual([undefined, 1]);
+  });
+
+  test("the only member with the command is fenced if the other two elect a leader", () => {
+    const group = restoredTwice();
+    stop(group, "b");
+    group.elect("a");
+    group.restart("b");
+    run(group);
+    expect([group.commands("a"), group.core("b").fork?.leader]).toEqual([[], "a"]);
+  });
 });

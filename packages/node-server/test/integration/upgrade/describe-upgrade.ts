@@ -4,6 +4,7 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { createBackupKey } from "@quorumbook/server-kit";
 import { unpackRelease } from "@quorumbook/test-support/released";
 import { assertNo, testFetch, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -56,6 +57,7 @@ export function describeUpgrade(release: Release): void {
 
 function upgradeTests({ file, runs, version }: Release): void {
   const folder = mkdtempSync(join(tmpdir(), "quorumbook-released-"));
+  const hasBackup = runs === LAST_TO_RAISE.runs;
   let released = "";
   const bets: { readonly user: string; readonly key: string; readonly body: object; readonly id: number }[] =
     [];
@@ -68,7 +70,11 @@ function upgradeTests({ file, runs, version }: Release): void {
   beforeAll(async () => {
     released =
       file === undefined ? join(unpackRelease(runs, folder), "node.js") : await releasedProgram(file, folder);
-    cluster = await TestCluster.start({ QUORUMBOOK_SOCKETS: "ws" }, released);
+    const backup = hasBackup && {
+      QUORUMBOOK_BACKUP_URL: mkdtempSync(join(folder, "backup-")),
+      QUORUMBOOK_BACKUP_KEY: (await createBackupKey()).publicKey,
+    };
+    cluster = await TestCluster.start({ QUORUMBOOK_SOCKETS: "ws", ...backup }, released);
     const game = {
       question: "Who wins?",
       category: "real",
@@ -122,6 +128,24 @@ function upgradeTests({ file, runs, version }: Release): void {
       expect(acknowledged, "a failed test has left bets undecided").toBe(betsSent);
       assertNo("lost or doubled write", () => expect(body["totalStaked"]).toBe(STAKE * acknowledged));
     }
+    if (hasBackup) await expectBackupWithoutAlarm();
+  }
+
+  /** A leader compares its log with the backup before it uploads, and must not take the other release's objects for a fork. */
+  async function expectBackupWithoutAlarm(): Promise<void> {
+    const since = performance.now();
+    const nodes = await waitFor("the backup has every bet, or a node has an alarm", async () => {
+      const waitedMs = performance.now() - since;
+      const views = await Promise.all(cluster.nodes.map((each) => each.cluster()));
+      const own = views.flatMap((view) => view.nodes.filter(({ nodeId }) => nodeId === view.nodeId));
+      return own.some(
+        ({ backup, historyAlarm }) =>
+          historyAlarm !== undefined || (backup?.ageMs.book ?? Infinity) < waitedMs,
+      )
+        ? own
+        : undefined;
+    });
+    expect(nodes.flatMap(({ historyAlarm, fork }) => historyAlarm ?? fork ?? [])).toEqual([]);
   }
 
   async function restart(one: NodeProcess, program: string): Promise<void> {

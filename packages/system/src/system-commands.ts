@@ -131,8 +131,7 @@ function part(name: string, program: Exclude<keyof Programs, "parts">, descripti
     description,
     run: async (words) => {
       const file = programs[program];
-      // A new process would lose the IPC channel of a process manager.
-      if (process.env["UV_THREADPOOL_SIZE"] === undefined && process.send === undefined) {
+      if (process.env["UV_THREADPOOL_SIZE"] === undefined && canReplaceProcess()) {
         replaceProcess([...process.execArgv, ...process.argv.slice(1)], { ...process.env, ...THREAD_POOL });
       }
       process.argv = [process.execPath, file, ...words];
@@ -140,4 +139,11 @@ function part(name: string, program: Exclude<keyof Programs, "parts">, descripti
       return Number(process.exitCode ?? 0);
     },
   };
+}
+
+/** Replacing it closes a process manager's IPC channel and inherited descriptors, and Node's permission model forbids it. */
+function canReplaceProcess(): boolean {
+  const settings = [...process.execArgv, ...Object.values(process.env)].join(" ");
+  const namesDescriptor = /\/(?:dev|proc\/\w+)\/fd\//.test(settings);
+  return process.send === undefined && !namesDescriptor && !Object.hasOwn(process, "permission");
 }

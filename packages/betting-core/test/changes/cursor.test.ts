@@ -1,4 +1,5 @@
 // @module-tag long
+import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { storedText } from "../../../../scripts/released/releases.ts";
@@ -132,6 +133,20 @@ test("cursors and ids from before the first leadership stay as they were, and su
   expect(raised.items().slice(0, -1)).toEqual(before);
   expect(raised.check(before.at(-1)!.cursor).is).toBe("valid");
   expectConvergence(new Site(["bet"]).play(["bet", "bet", "bet"], 2), site.play(["bet"], 3).name(NEW, now));
+});
+
+test("the ids and cursors that consumers of version 8 have stored keep their meaning", () => {
+  const site = new Site(["bet", "elect", "bet", "elect", "bet"]);
+  const items = site.items();
+  const stored = readFileSync(new URL("../golden/change-feed-v8.txt", import.meta.url), "utf8")
+    .trim()
+    .split("\n")
+    .map((line) => line.split(" "));
+  expect(items.map(({ item }) => item.id)).toEqual(stored.map(([id]) => id));
+  for (const [place, [, cursor]] of stored.entries()) {
+    const verdict = site.check(cursor!);
+    expect(verdict.is === "valid" && site.items(verdict.position)).toEqual(items.slice(place + 1));
+  }
 });
 
 test("ids and cursors outlast the list of leaderships", () => {

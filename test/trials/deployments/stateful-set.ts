@@ -81,7 +81,7 @@ async function removeMachine(
   await removed.loseDisk();
   await removed.start();
   // The id shows that the loss of the first disk had not ended the secret already.
-  await expectOutput(site, removed.host, `QUORUMBOOK_JOIN_SECRET ended when ${id} was removed`);
+  await expectOutput(site, removed.host, `QUORUMBOOK_JOIN_SECRET was revoked when ${id} was removed`);
   await assert.rejects(site.exec(removed.host, commandOf("kubectl", "init")), /has a book already/);
 
   await site.exec(member.host, `echo '${newJoinSecret(site)}' | ${commandOf("kubectl", "settings")}`);

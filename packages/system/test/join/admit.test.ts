@@ -249,7 +249,7 @@ describe("a replacement", () => {
 
   it("is refused for a living or unknown member, or a taken address, and keeps its token", async () => {
     const token = issue();
-    await expect(ask(token, { replaces: "node2" })).rejects.toThrow("node2 still answers");
+    await expect(ask(token, { replaces: "node2" })).rejects.toThrow("node2 still responds");
     await expect(ask(token, { replaces: "node7" })).rejects.toThrow("node3 at 10.0.0.3:8101");
     await expect(ask(token, { address: "10.0.0.3:8101" })).rejects.toThrow("--replace node3");
     await expect(ask(token, { address: "a,b=c:1" })).rejects.toThrow("must be an IP address");

@@ -296,11 +296,11 @@ test("the join secret outlasts a lost disk, and ends with any other removal or a
   await leave("b");
   await records.requireInForce("first");
   await leave("c");
-  await expect(records.requireInForce("first")).rejects.toThrow("ended when c was removed");
+  await expect(records.requireInForce("first")).rejects.toThrow("was revoked when c was removed");
   await use("second");
   await records.requireInForce("second");
   await endJoinSecret(a.cluster, "b");
-  await expect(records.requireInForce("second")).rejects.toThrow("ended when b was removed");
+  await expect(records.requireInForce("second")).rejects.toThrow("was revoked when b was removed");
 });
 
 test("the join secret admits nobody while a removal could not end it, or has not yet ended it", async () => {

@@ -24,7 +24,7 @@ export function afterRestoreLines({ book, at, completeUntil = at, dropped = [] }
     return [
       ...lines,
       `this book has not run at version ${SINCE.claims} (it is at ${version}), so it does not know of the restore: it suspends no market and holds no withdrawal. ` +
-        'Keep customers and cashiers away, and follow "A book before version 4" in docs/operate/disaster-recovery.md',
+        "Keep customers and cashiers away, and follow the steps in docs/reference/book-versions.md#version-3",
     ];
   lines.push("if that is more than a minute before it starts, its markets start suspended");
   return payments === "cashier"

@@ -90,6 +90,10 @@ it("the naive book agrees with every answer, cap, grade, payout, balance and deb
     "voidSale accepted",
     "recordFacts changes debts",
     "creditCustomer accepted",
+    "reverseCredit accepted",
+    "reverseCredit invalid_request",
+    "reverseCredit insufficient_balance",
+    "beginLeadership accepted",
     "writeOff changes debts",
   ];
   const seen = new Set<string>();

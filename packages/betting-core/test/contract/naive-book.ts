@@ -26,6 +26,8 @@ export class NaiveBook {
   readonly markets: NaiveMarket[] = [];
   readonly accounts = new Map<string, Account>();
   readonly #fixtures: { readonly delayMs: number; facts?: Facts }[] = [];
+  /** Credits and their reversals share one series of ids. */
+  readonly #credits: ({ readonly user: string; left: number } | undefined)[] = [];
   readonly #gift: bigint;
   #waiting: {
     slip: CommandOf<"placeBet" | "requestCashOut">;
@@ -124,6 +126,7 @@ export class NaiveBook {
       const markets = this.markets.filter(({ fixtureId }) => fixtureId === command.fixtureId);
       return this.#voidSpan(command, markets);
     }
+    if (command.type === "beginLeadership") return ACCEPTED;
     if (command.type === "putFixture") return this.#putFixture(command);
     return command.type === "expire" ? this.#tick() : this.#onAccount(command);
   }
@@ -143,6 +146,16 @@ export class NaiveBook {
       if (command.amount > this.#free()) return "house_underfunded";
       account.paidIn += BigInt(command.amount);
       this.#bankroll -= BigInt(command.amount);
+      this.#credits.push({ user, left: command.amount });
+    }
+    if (command.type === "reverseCredit") {
+      const credit = this.#credits[command.creditId - 1];
+      if (credit?.user !== user || command.amount > credit.left) return "invalid_request";
+      if (command.amount > (account.withdrawable ?? 0n)) return "insufficient_balance";
+      credit.left -= command.amount;
+      account.paidIn -= BigInt(command.amount);
+      this.#bankroll += BigInt(command.amount);
+      this.#credits.push(undefined);
     }
     if (command.type === "writeOff") {
       const debt = max(0n, -this.balance(user));

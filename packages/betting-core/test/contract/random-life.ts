@@ -227,6 +227,17 @@ export class RandomLife {
         amount: this.#random.pick([1, 700, 90_000_000]),
         reason,
       });
+    if (this.#desk.book.version >= SINCE.creditReversals && this.#chance(15)) {
+      const { items } = this.#desk.book.transactions(userId(user), { limit: 200 });
+      return command("reverseCredit", {
+        userId: user,
+        creditId: items.find((row) => row.credit)?.creditId ?? 1,
+        amount: this.#random.pick([1, 350, 700, 701]),
+        reason,
+      });
+    }
+    if (this.#desk.book.version >= SINCE.leaderships && this.#chance(3))
+      return command("beginLeadership", { id: String(this.#random.below(4)).repeat(16), term: 1 });
     if (this.#chance(10)) {
       return command("setTerms", {
         userId: user,

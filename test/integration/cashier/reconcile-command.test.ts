@@ -9,12 +9,19 @@ import { OLD, restored } from "../../../packages/node-server/test/reconciliation
 import { workbook } from "../../../packages/sources/test/workbook.ts";
 import { runProgram } from "../../../packages/system/test/operator/support/run-program.ts";
 
-async function desk(statement: string | Uint8Array) {
-  const { node, balances } = await restored();
+async function desk(statement: string | Uint8Array, isRestored = true) {
+  const { node, balances } = await restored({ isRestored });
   const home = await mkdtemp(join(tmpdir(), "quorumbook-statement-"));
   onTestFinished(() => rm(home, { recursive: true }));
   await writeFile(join(home, "statement"), statement);
+  /** Replaces the statement. `@4` stands for the pay reference of Bob's waiting deposit. */
+  const write = (text: string) =>
+    writeFile(
+      join(home, "statement"),
+      text.replaceAll("@4", node.node.services.machine.book.payment(4)!.payReference!),
+    );
   const env = {
+    XDG_CONFIG_HOME: home,
     QUORUMBOOK_URL: `http://127.0.0.1:${await node.port()}`,
     QUORUMBOOK_TOKEN: await node.token("admin", "admin"),
   };
@@ -26,7 +33,7 @@ async function desk(statement: string | Uint8Array) {
       stdin.mockRestore(),
     );
   }
-  return { reconcile, balances };
+  return { reconcile, balances, write };
 }
 
 it("a terminal shows the effect first, and money moves only after a yes", async () => {
@@ -36,13 +43,13 @@ it("a terminal shows the effect first, and money moves only after a yes", async 
   const declined = await reconcile([], "n");
   expect(declined.err).toMatch(/in-4 .* \+20\.00 +to confirm\n.*po-5 .* -80\.00 +to enter\n/);
   expect(declined.err).toContain(
-    "Customers will be credited 20.00, and debited 80.00.\nCustomer id:ann will owe 10.00.\nWithdrawals will go on.",
+    "Customers will be credited 20.00, and debited 80.00.\nCustomer id:ann will owe 10.00.\nWithdrawals will resume.",
   );
   expect([declined.error, balances()]).toMatchObject([
     { message: "cancelled; nothing was changed" },
     [7_000, 5_000],
   ]);
-  expect((await reconcile([], "y")).out).toMatch(/now owes 10\.00[^]*Withdrawals go on/);
+  expect((await reconcile([], "y")).out).toMatch(/now owes 10\.00[^]*Withdrawals are not on hold/);
   assertNo("lost or doubled write", () => expect(balances()).toEqual([-1_000, 7_000]));
 });
 
@@ -71,4 +78,34 @@ it("a script is not asked, and names the columns of a workbook in either order",
     json: [{ agreeing: 1, hold: null }],
   });
   assertNo("lost or doubled write", () => expect(balances()).toEqual([7_000, 7_050]));
+});
+
+it("a second equal transfer of one day exits with 3, until a file of the whole day has credited it", async () => {
+  const { reconcile, balances, write } = await desk("", false);
+  const exitCode = async (...flags: string[]) =>
+    ((await reconcile(flags)).error as { exitCode: number } | undefined)?.exitCode ?? 0;
+  const [header, row] = ["Day,Code,Narrative,Sum\n", "2027-08-14,FPI,@4,20.00\n"];
+  await write(header + row);
+  const [, kind] = /--incoming (\S+)/.exec((await reconcile([])).out)!;
+  expect(await exitCode("--incoming", kind!, "--remembered")).toBe(0);
+  expect([await exitCode("--incoming", kind!), await exitCode("--remembered", "--overlaps")]).toEqual([3, 0]);
+  await write(header + row + row);
+  expect(await exitCode("--remembered", "--overlaps")).toBe(3);
+  for (const _ of [1, 2]) expect(await exitCode("--remembered", "--credit", "3")).toBe(0);
+  expect([await exitCode("--remembered", "--overlaps"), await exitCode("--forget", "--overlaps")]).toEqual([
+    0, 3,
+  ]);
+  assertNo("lost or doubled write", () => expect(balances()).toEqual([7_000, 9_000]));
+});
+
+it("a script may rerun a file with the usual titles, and gets the further checks on request", async () => {
+  const { reconcile, balances, write } = await desk("", false);
+  await write("Date,Reference,Amount\n2020-08-14,Maksu @4,20.00\n");
+  expect([(await reconcile(["--bank"])).out, balances()]).toEqual([
+    expect.stringContaining("MAKSU (reference)"),
+    [7_000, 5_000],
+  ]);
+  for (const _ of [1, 2]) expect((await reconcile([])).error).toBeUndefined();
+  for (const { error } of [await reconcile([], "y"), await reconcile(["--remembered"])])
+    expect(error).toMatchObject({ exitCode: 3, message: expect.stringContaining("--overlaps") });
 });

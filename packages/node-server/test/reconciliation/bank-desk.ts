@@ -11,8 +11,8 @@ export const DAY = 86_400_000;
 export class BankDesk extends RestoredDesk {
   readonly #start = this.now;
 
-  constructor() {
-    super({ isRestored: false });
+  constructor(config = {}) {
+    super({ isRestored: false, config });
   }
 
   /** `@4` stands for the pay reference of payment 4, and `D2` for the day after tomorrow. */

@@ -1,5 +1,5 @@
 // @module-tag long
-// An account's history, cut anywhere into overlapping statements of four formats, and mixed with entries by hand.
+// An account's history, cut anywhere into overlapping statements of six formats, and mixed with entries by hand.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { budget } from "@quorumbook/test-support/budget";
@@ -9,6 +9,7 @@ import { BankDesk } from "./bank-desk.ts";
 /** The owners of the deposits 4, 5 and 6, each of 20.00. */
 const OWNERS: Record<number, string> = { 4: "bob", 5: "bob", 6: "ann" };
 const CODES = { transfer: "FPI", refund: "ZWR", pending: "OCZ", return: "FPO" };
+const WORDS = { transfer: "", refund: "Hyvitys ", pending: "Varaus ", return: "返金 " };
 
 const movements = fc.array(
   fc.record({
@@ -22,11 +23,22 @@ const movements = fc.array(
 );
 const steps = fc.array(
   fc.record({
-    how: fc.constantFrom("camt", "coded", "strict", "withIds", "enter", "confirm"),
+    how: fc.constantFrom(
+      "camt",
+      "coded",
+      "strict",
+      "withIds",
+      "worded",
+      "dated",
+      "enter",
+      "confirm",
+      "confirm",
+    ),
     from: fc.nat(11),
     length: fc.integer({ min: 1, max: 8 }),
     isNewestFirst: fc.boolean(),
     decides: fc.boolean(),
+    slips: fc.boolean(),
   }),
   { maxLength: 8 },
 );
@@ -63,6 +75,19 @@ const FORMATS = {
     row.text,
     `${row.euros}.00`,
   ]),
+  // No sign gives the direction, and the words are in no list.
+  worded: csv("Day,Narrative,Sum", ({ day, kind, text, euros }) => [
+    `D${day}`,
+    WORDS[kind] + text,
+    `${Math.abs(euros)}.00`,
+  ]),
+  // Only its empty date marks a pending row.
+  dated: csv("Date,Reference,Amount,Type", (row) => [
+    row.kind === "pending" ? "" : `D${row.day}`,
+    row.text,
+    `${row.euros}.00`,
+    typed(row)[0],
+  ]),
   strict: csv("Date,Reference,Amount,Balance,Type,Status", (row) => [
     `D${row.day}`,
     row.text,
@@ -84,7 +109,10 @@ test("every incoming transfer is credited once or shown to a person, and nothing
   const property = fc.asyncProperty(movements, steps, async (made, taken) => {
     const desk = new BankDesk();
     for (const id of [5, 6]) desk.request("deposit", OWNERS[id]!, 2_000);
-    const yes = await desk.yesTo("Day,Code,Narrative,Amount\nD0,FPI,@4,20.00\n");
+    const answers: Record<string, object> = {
+      coded: await desk.yesTo("Day,Code,Narrative,Amount\nD0,FPI,@4,20.00\n"),
+      worded: await desk.yesTo("Day,Narrative,Sum\nD0,@4,20.00\n"),
+    };
     let [day, balance] = [0, 500];
     const history = made.map(({ kind, deposit, hasReference, isNextDay, ...each }, at) => {
       const euros = kind === "return" ? -each.euros : each.euros;
@@ -110,23 +138,34 @@ test("every incoming transfer is credited once or shown to a person, and nothing
         (["kind", "day", "euros", "text"] as const).every((name) => each[name] === row[name]),
       );
 
-    for (const { how, from, length, isNewestFirst, decides } of [
+    for (const { how, from, length, isNewestFirst, decides, slips } of [
       ...taken,
-      { how: "camt", from: 0, length: 99, isNewestFirst: false, decides: true } as const,
+      { how: "camt", from: 0, length: 99, isNewestFirst: false, decides: true, slips: false } as const,
     ]) {
       const rows = history.slice(from % history.length).slice(0, length);
       if (how === "enter" || how === "confirm") {
         const row = rows[0]!;
         if (row.kind !== "transfer" || credited.has(row)) continue;
-        const fields = { amount: 100 * row.euros, reference: `by hand ${row.id}` };
-        const confirms = how === "confirm" && desk.book.payment(row.deposit)!.state === "requested";
-        if (confirms) desk.accept("confirmPayment", { paymentId: row.deposit, ...fields });
-        credited.set(row, confirms ? row.deposit : desk.credit({ userId: row.userId, ...fields }));
+        const fields = {
+          amount: 100 * row.euros,
+          reference: decides ? `by hand ${row.id}` : `csv-${row.id}0`,
+        };
+        // A cashier may pick Bob's other deposit.
+        const paymentId = slips && row.userId === "bob" ? 9 - row.deposit : row.deposit;
+        const confirms = how === "confirm" && desk.book.payment(paymentId)!.state === "requested";
+        if (confirms) desk.accept("confirmPayment", { paymentId, ...fields });
+        credited.set(row, confirms ? paymentId : desk.credit({ userId: row.userId, ...fields }));
         continue;
       }
       if (isNewestFirst) rows.reverse();
-      const { differences, assumed = [] } = await desk.run(FORMATS[how](rows), how === "coded" ? yes : {});
-      const shown = new Set([...differences, ...assumed].map(({ row }) => rows[row - 2]!));
+      const { differences, assumed = [] } = await desk.run(FORMATS[how](rows), answers[how]);
+      // Whoever exports whole days passes --overlaps, and does not look at the assumed rows.
+      const hasWholeDays = history.every(
+        (each) => rows.includes(each) || rows.every((row) => row.day !== each.day),
+      );
+      const shown = new Set(
+        [...differences, ...(hasWholeDays ? [] : assumed)].map(({ row }) => rows[row - 2]!),
+      );
       for (const difference of differences) {
         const row = rows[difference.row - 2]!;
         if (difference.earlier !== undefined) expect(row.kind, "only a transfer is offered").toBe("transfer");

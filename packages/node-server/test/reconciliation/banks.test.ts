@@ -15,8 +15,9 @@ const plain = under("Date,Reference,Amount,Balance");
 const withIds = under("Date,Transaction ID,Description,Money in,Money out");
 const described = under("Date,Reference,Description,Amount");
 const coded = under("Day,Code,Narrative,Sum");
+const RENT = "D0,SO,Rent,-900.00";
 const says = (words: string) => expect.stringContaining(words);
-const [USED, ASKS] = [says("used before"), says("Nobody has confirmed")];
+const [UNBOOKED, USED, ASKS] = [says("not booked"), says("used before"), says("Nobody has confirmed")];
 
 describe("a reference that is used again", () => {
   test("goes to a person, who sees the earlier credit and credits it once", async () => {
@@ -88,10 +89,9 @@ describe("a reference that is used again", () => {
   test("with the bank's ids, equal deposits and a second transfer in one file need no person", async () => {
     const desk = new BankDesk();
     desk.request("deposit", "bob", 2_000, "t-0");
-    expect((await desk.run(withIds("D0,t-1,@4,20.00,", "D0,t-2,@4,20.00,"))).results).toEqual([
-      "confirmed",
-      "entered",
-    ]);
+    expect(
+      (await desk.run(withIds("D0,t-0,@5,20.00,", "D0,t-1,@4,20.00,", "D0,t-2,@4,20.00,"))).results,
+    ).toEqual(["confirmed", "entered"]);
     const again = await desk.run(camt(entry(0, 20, "@4", { id: "t-2" })));
     expect([again.results, again.assumed]).toEqual([[], undefined]);
   });
@@ -104,10 +104,8 @@ describe("a reference that is used again", () => {
       entry(2, -1, "Fee"),
     ];
     await desk.run(coded("D1,FPI,@4,20.00"), await desk.yesTo(coded("D1,FPI,@4,20.00")));
-    expect(await desk.run(camt(before, transfer, after))).toMatchObject({
-      results: [],
-      assumed: [{ row: 3, paymentId: 4 }],
-    });
+    const { results, assumed } = await desk.run(camt(before, transfer, after));
+    expect([results, assumed]).toEqual([[], undefined]);
     for (const other of [before, after])
       expect((await desk.run(camt(other, transfer))).results).toEqual([USED]);
     expect((await desk.run(camt(before, transfer, entry(1, 20, "@4", { id: "a2" }), after))).results).toEqual(
@@ -192,14 +190,89 @@ describe("a reference that is used again", () => {
     expect([assumed, results, desk.balance()]).toEqual([[{ row: 2, paymentId: 4 }], [], 9_000]);
   });
 
-  test.each([plain("D0,@4,20.00,"), withIds("D0,t-1,@4,20.00,")])(
+  test.each([
+    plain("D0,@4,20.00,"),
+    plain("D9,@4,20.00,"),
+    withIds("D4,t-1,@4,20.00,"),
+    withIds(`D0,t-1,${OLD}-4,20.00,`),
+  ])(
     "a transfer with which a person has confirmed another deposit is not doubled by file %#",
     async (file) => {
       const desk = new BankDesk();
-      desk.request("deposit", "bob", 2_000, "by phone");
+      desk.request("deposit", "bob", 2_000, "t-7");
       expect((await desk.run(file)).results).toEqual([says("Payment 5")]);
     },
   );
+
+  test("with the bank's ids, a deposit that was confirmed five days earlier had its own transfer", async () => {
+    const desk = new BankDesk();
+    desk.request("deposit", "bob", 2_000, "t-0");
+    expect((await desk.run(withIds("D5,t-1,@4,20.00,"))).results).toEqual(["confirmed"]);
+  });
+
+  test.each([
+    [camt(entry(0, 20, "@4", { id: "a1" })), "2027-08-14/2000/pee3bfe7aa140/if55ff16f/1"],
+    [plain("D0,@4,20.00,70.00"), "2027-08-14/2000/pee3bfe7aa140/be60d2ea7/1"],
+    [plain("D0 09:15,@4,20.00,70.00"), "2027-08-14/2000/pee3bfe7aa140/b05100e48/1"],
+    [camt(entry(0, -30, "Ann", { id: "a1" })), "2027-08-14/-3000/t639eacf2a436/if55ff16f/1"],
+  ])("books store the derived reference of file %#, so it never changes", async (file, reference) => {
+    expect((await new BankDesk().file(file.replace("D0", "2027-08-14"))).rows).toMatchObject([{ reference }]);
+  });
+
+  test("version 7 books a first transfer under its text, where the previous release looks for it", async () => {
+    const desk = new BankDesk({ version: 7 });
+    desk.request("deposit", "ann", 750);
+    const file = plain("D0,@4,20.00,", "D0,@4,20.00,");
+    desk.credit((await desk.run(file)).differences[1]!);
+    expect([desk.book.payment(4)!.reference, (await desk.run(file)).results, desk.balance()]).toEqual([
+      desk.fill("@4"),
+      [],
+      9_000,
+    ]);
+    expect((await desk.run(camt(entry(0, 7.5, "@5")))).results).toEqual(["confirmed"]);
+  });
+
+  test("the time of day tells equal transfers apart", async () => {
+    const desk = new BankDesk();
+    const results = async (time: string) => (await desk.run(plain(`D0 ${time},@4,20.00,`))).results;
+    expect([await results("09:15"), await results("09:15"), await results("16:40")]).toEqual([
+      ["confirmed"],
+      [],
+      [USED],
+    ]);
+  });
+
+  test.each([
+    [plain(",@4,20.00,"), [UNBOOKED]],
+    [plain(`,${OLD}-4,20.00,`, "D0,x,0.00,"), [UNBOOKED]],
+    [plain(",@3,-30.00,"), [UNBOOKED]],
+    [plain(",@4,20.00,", "D0,@4,20.00,"), [UNBOOKED, "confirmed"]],
+    ["Value date,Booking date,Reference,Amount\nD0,,@4,20.00\n", [UNBOOKED]],
+    ["Fecha,ID,Description,Amount\nD0,in-2,@2,50.00\n,t-1,@4,20.00\n", [UNBOOKED]],
+    ["Date,Reference,Amount,Status\n,@4,20.00,completed\n", ["confirmed"]],
+    [`Date,ID,Amount,lastingId\n,t-1,20.00,${OLD}-4\n`, ["confirmed"]],
+    ["Reference,Amount\n@4,20.00\n", ["confirmed"]],
+    [withIds(",in-2,@2,50.00,"), []],
+  ])(
+    "an empty date marks a pending transfer, unless the file or the book says otherwise: %j",
+    async (file, results) => {
+      expect((await new BankDesk().run(file)).results).toEqual(results);
+    },
+  );
+
+  test("only the first row under a reference confirms, even if that one waits", async () => {
+    const { results } = await new BankDesk().run(camt(entry(0, 35, "@4"), entry(1, 20, "Hyvitys @4")));
+    expect(results).toEqual([says("another amount"), USED]);
+  });
+
+  test("an extract with the bank's ids is checked again, and leaves an assumed row to a person", async () => {
+    const desk = new BankDesk();
+    const extract = (file: string) => statementExtract(desk.services, { statement: desk.fill(file) });
+    const { body } = await extract(withIds("D0,t-1,@4,20.00,"));
+    desk.credit({ userId: "bob", amount: 2_000, reference: desk.fill("@4") });
+    expect((await desk.run(body.statement!, body)).results).toEqual([says("Payment 5")]);
+    expect((await extract(plain("D0,@4,20.00,"))).why).toContain("lacks 1");
+  });
 
   test.each([false, true])(
     "a second admin's extract credits once; entered by hand meanwhile: %s",
@@ -234,21 +307,25 @@ describe("an unknown layout", () => {
   ])("%j needs one answer, which holds for the next file", async (header, form) => {
     const desk = new BankDesk();
     desk.request("deposit", "ann", 750);
-    const file = (who: string, ref: string, sum: string) =>
-      under(header)(form.replace("WHO", who).replace("REF", ref).replaceAll("SUM", sum));
-    const first = await desk.run(file("Bob", "@4", "20.00"));
+    const row = (who: string, ref: string, sum: string) =>
+      form.replace("WHO", who).replace("REF", ref).replaceAll("SUM", sum);
+    desk.request("deposit", "cy", 100);
+    const rent = header === "" ? "D0,-9.00,*,,Rent\n" : "";
+    const first = await desk.run(under(header)(row("Bob", "@4", "20.00"), row("Cy", "@6", "1.00")) + rent);
     expect([first.results, first.file.kinds]).toMatchObject([
-      [ASKS],
-      [{ rows: 1, example: says("20.00"), isIncoming: false }],
+      [ASKS, ASKS],
+      [{ rows: 2, example: says("20.00"), isIncoming: false }],
     ]);
     const incoming = [first.file.kinds![0]!.id];
-    expect((await desk.run(file("Ann", "@5", "7.50"), { incoming })).differences).toMatchObject([
-      { userId: "ann", change: 750 },
-    ]);
+    expect((await desk.run(under(header)(row("Ann", "@5", "7.50")), { incoming })).differences).toMatchObject(
+      [{ userId: "ann", change: 750 }],
+    );
   });
 
   test.each([
-    ["D0,ZWROT,@4,20.00", "Nobody has confirmed"],
+    ["D0,ZWR,@4,20.00", "Nobody has confirmed"],
+    ["D0,FPI,Hyvitys/17 @4,20.00", "Nobody has confirmed"],
+    ["D0,FPI,@4返金,20.00", "Nobody has confirmed"],
     ["D0,,@4,20.00", "Nobody has confirmed"],
     ["D0,FPI,Rückbuchung @4,20.00", "a return"],
     ["D0,Dispute,@4,20.00", "marked"],
@@ -269,10 +346,7 @@ describe("an unknown layout", () => {
     const desk = new BankDesk();
     desk.request("deposit", "ann", 750);
     const good = "D0,FPI,@5,7.50";
-    const { results, file } = await desk.run(
-      coded(good, row, "D0,SO,Rent,-900.00"),
-      await desk.yesTo(coded(good)),
-    );
+    const { results, file } = await desk.run(coded(good, row, RENT), await desk.yesTo(coded(good)));
     expect([results, file.skipped, desk.balance()]).toEqual([["confirmed", says(why)], 1, 5_000]);
   });
 
@@ -293,12 +367,43 @@ describe("an unknown layout", () => {
     const rows = "abcdefgh"
       .split("")
       .map((name, at) => (desk.request("deposit", name, 100), `D0,Pan ${name},@${at + 5},1.00`));
-    expect((await desk.yesTo(coded(...rows.slice(1)))).incoming).toHaveLength(7);
-    const yes = await desk.yesTo(coded(...rows));
+    expect((await desk.yesTo(coded(RENT, ...rows.slice(1)))).incoming).toHaveLength(7);
+    const yes = await desk.yesTo(coded(RENT, ...rows));
     expect([yes.incoming.length, (await desk.run(coded("D0,Bob,@4,20.00"), yes)).results]).toEqual([
       1,
       ["confirmed"],
     ]);
+  });
+
+  test("the words around a reference are free text only if they vary, and the file shows directions", async () => {
+    const desk = new BankDesk();
+    const names = "abcdefghijklmnopqrst".split("");
+    for (const name of names) desk.request("deposit", name, 100);
+    const asked = async (texts: string[], more = [RENT], answers = {}) => {
+      const rows = texts.map((text, at) => `D0,FPI,${text} @${at + 5},1.00`);
+      const { kinds } = await desk.file(coded(...rows, ...more), answers);
+      return kinds!.map(({ example }) => /Narrative: (.*), Sum/.exec(example)?.[1]);
+    };
+    expect(await asked(["Lee", "Roe"])).toEqual(['anything, such as "LEE" "ROE"']);
+    expect(await asked(["Lee", "Roe"], [])).toEqual(["LEE (reference)", "ROE (reference)"]);
+    expect(await asked(["Lee", "Roe"], [], { meanings: { Narrative: "ignore" } })).toEqual([undefined]);
+    expect(await asked(["", "Hyvitys"])).toEqual(["(reference)", "HYVITYS (reference)"]);
+    expect(await asked(["Hyvitys", "Maksu 1", "maksu: 2", "MAKSU"])).toEqual([
+      "MAKSU (reference)",
+      "HYVITYS (reference)",
+    ]);
+    expect(await asked(names.map((name, at) => (at < 7 ? name : "")))).toEqual([says("anything")]);
+  });
+
+  test("an answer covers a reference however it is typed", async () => {
+    const desk = new BankDesk();
+    const typed = desk
+      .fill("@4")
+      .toLowerCase()
+      .replaceAll("1", "l")
+      .replaceAll(/.{3}\B/g, "$&-");
+    const yes = await desk.yesTo(coded("D0,FPI,@4,20.00"));
+    expect((await desk.run(coded(`D0,FPI,${typed},20.00`), yes)).results).toEqual(["confirmed"]);
   });
 
   test("what a person has booked agrees, and a return holds back its deposit", async () => {

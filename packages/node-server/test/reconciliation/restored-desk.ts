@@ -18,8 +18,8 @@ export class RestoredDesk extends Desk {
     peerReports: () => new Map(),
   } as unknown as Services;
 
-  constructor({ currency = { code: "EUR", exponent: 2 }, isRestored = true } = {}) {
-    super({ rules: { payments: "cashier", currency, welcome: { amount: 0, stakeFirst: true } } });
+  constructor({ currency = { code: "EUR", exponent: 2 }, isRestored = true, config = {} } = {}) {
+    super({ ...config, rules: { payments: "cashier", currency, welcome: { amount: 0, stakeFirst: true } } });
     this.name(OLD);
     this.request("deposit", "ann", 10_000, "in-1");
     this.request("deposit", "bob", 5_000, "in-2");

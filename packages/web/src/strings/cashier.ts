@@ -78,7 +78,7 @@ export const cashier = {
     mayBe: (id: number, amount: string, at: string, reference: string) =>
       `It may be payment ${id}: ${amount}, credited ${at} under ${reference}`,
     assumed: (rows: readonly number[]) =>
-      `Counted as credited already: row ${rows.slice(0, 20).join(", ")}${rows.length > 20 ? " and more" : ""}. An equal transfer would look the same, so export whole days, with an overlap.`,
+      `Counted as credited already: row ${rows.slice(0, 20).join(", ")}${rows.length > 20 ? " and more" : ""}. A further equal transfer would look the same. Make sure that this file has whole days, including those of the earlier credits.`,
     progress: (entered: number, all: number) => `Entered ${entered} of ${all} rows …`,
     notListed: (rows: number) => `${rows} more rows need no person, and are not listed.`,
   },
@@ -87,7 +87,7 @@ export const cashier = {
     notice: "This book was restored. See what it lacks, and what is left to do.",
     lacks: (from: string, until: string) => `The book lacks the time from ${from} to ${until}.`,
     held: "Withdrawals wait until the book has been compared with the provider.",
-    goOn: "Withdrawals go on.",
+    goOn: "Withdrawals are not on hold.",
     inDoubt: (count: number) =>
       `Withdrawals that the provider may have: ${count}. A cashier that claims asks it. Otherwise ask it yourself, and release each that it lacks.`,
     suspended: (count: number) => `Matches and markets that the restore suspended: ${count}.`,
@@ -105,7 +105,7 @@ export const cashier = {
       major: "Whole units, such as euros",
       minor: "Smallest units, such as cents",
     },
-    keepHeld: "Another file follows, so withdrawals go on waiting",
+    keepHeld: "Another file follows, so withdrawals stay on hold",
     readAs: (format: string) => `Read as ${format}.`,
     skipped: (rows: number) => `Rows that move no customer's money, such as fees: ${rows}.`,
     unclear: (names: string) => `Say what these columns hold: ${names}.`,
@@ -127,7 +127,7 @@ export const cashier = {
     },
     accept: "Go on as it is",
     acceptHint:
-      "Withdrawals go on, whatever the book still lacks. A payout that it has lost can then be withdrawn again.",
+      "Withdrawals resume, whatever the book still lacks. A payout that it has lost can then be withdrawn again.",
     resume: "Resume these markets",
     resumeHint: "Enter the results and prices of the missing time first. Customers may know them.",
     compared: (agreeing: number, differing: number) =>
@@ -138,8 +138,8 @@ export const cashier = {
       moves: (rise: string, fall: string) => `Customers will be credited ${rise}, and debited ${fall}.`,
       owes: (amount: string) => `will owe ${amount}`,
       verdicts: { entered: "To enter", confirmed: "To confirm", failed: "To fail", sent: "To note as sent" },
-      held: "Withdrawals will go on waiting.",
-      goOn: "Withdrawals will go on.",
+      held: "Withdrawals will stay on hold.",
+      goOn: "Withdrawals will resume.",
     },
     done: {
       moves: (rise: string, fall: string) => `Customers were credited ${rise}, and debited ${fall}.`,

@@ -91,8 +91,8 @@ export const inbox = {
   foreseenReason: "Placed when a goal could be foreseen, before the book knew of it",
   lateCard: (team: string) => `Bets between a red card for ${team} and its report`,
   lateCardReason: "Placed after a red card, before the book knew of it",
-  incident: (team: string, redCard?: boolean) => (redCard ? `a red card for ${team}` : `a goal of ${team}`),
-  takenBack: (incident: string) => `Bets priced with ${incident} that was taken back`,
+  incident: (team: string, redCard?: boolean) => (redCard ? `a red card for ${team}` : `a goal for ${team}`),
+  takenBack: (incident: string) => `Bets priced before ${incident} was taken back`,
   returned: (incident: string) => `Bets priced while ${incident} was missing`,
   reversalHint:
     "Check the real score first, because a feed can flicker. The button voids all bets and cash-outs of that time, whichever side they favour.",

@@ -350,7 +350,7 @@ test("after a recovery the desk compares the book with a statement, and an admin
   expect(await inAllLooks(admin)).toEqual([]);
   await press(admin, "Go on as it is");
   await send(admin, "Go on as it is", { reason });
-  await textOf(admin, "restore").toContain("Withdrawals go on.");
+  await textOf(admin, "restore").toContain("Withdrawals are not on hold.");
 
   const waiting = admin.getByTestId("waiting-payments").getByRole("row").filter({ hasText: "late-payer" });
   await waiting.getByText("Perhaps with the provider").waitFor();

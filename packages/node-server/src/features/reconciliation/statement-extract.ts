@@ -4,9 +4,8 @@ import { writeTable } from "@quorumbook/server-kit";
 import type { Static } from "typebox";
 import type { Services } from "../../services.ts";
 import { fileOf } from "./file-of.ts";
-import { planStatement } from "./plan-statement.ts";
+import { type Planned, planStatement } from "./plan-statement.ts";
 import type { ReconcileBody } from "./schemas.ts";
-import type { MovementRow } from "./statement/read-statement.ts";
 
 type Body = Static<typeof ReconcileBody>;
 
@@ -25,16 +24,20 @@ export async function statementExtract(
     (query) => archiveAccess.read(() => query(machine.book)),
   );
   const decimals = machine.book.rules().currency.exponent;
-  const cellsOf = ({ reference, kind, status, amount, userId, lastingId = "", original }: MovementRow) => [
+  const cellsOf = ({
+    row: { reference, kind, status, amount, userId, lastingId = "", original, typed },
+    payment,
+  }: Planned) => [
     reference,
     kind ?? "",
     status,
     { units: amount, decimals },
     userId ? `id:${userId}` : "",
-    lastingId,
+    // A row with a pay reference is checked again for entries by hand when it is approved.
+    (typed !== undefined && payment?.lastingId === lastingId && payment.payReference) || lastingId,
     original,
   ];
-  const rows = steps.filter(({ conflict }) => conflict === undefined).map(({ row }) => cellsOf(row));
+  const rows = steps.filter(({ conflict, row }) => conflict === undefined && !row.isAssumed).map(cellsOf);
   const leftOut = doubtful.length + steps.length - rows.length;
   const why = `The request in the inbox lacks ${leftOut} of the rows, which a person must decide. A preview of the whole file shows which.`;
   return {

@@ -12,6 +12,7 @@ type Compared = RouteAnswer<"POST /api/admin/payments/reconcile">;
 
 export interface BankOptions extends PreviewOptions {
   readonly incoming?: string[];
+  readonly bank?: true;
   readonly remembered?: true;
   readonly forget?: true;
 }
@@ -23,7 +24,7 @@ export async function withBankAnswers(
   options: BankOptions,
   preview: (body: Body) => Promise<Compared>,
 ): Promise<Body> {
-  const { incoming, remembered, forget, yes } = options;
+  const { bank, incoming = bank && [], remembered, forget, yes } = options;
   const body = { ...given, ...(incoming && { incoming }) };
   const mayAsk = process.stdin.isTTY && !yes;
   if (!mayAsk && !remembered && !forget) return body;

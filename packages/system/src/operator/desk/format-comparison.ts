@@ -49,7 +49,7 @@ export function comparisonLines(desk: Desk, compared: Compared, isPreview: boole
           `Counted as credited already: ${someOf(
             assumed.map(({ row, paymentId }) => `row ${row} as payment ${paymentId}`),
             20,
-          )}. An equal transfer would look the same, so export whole days, with an overlap.`,
+          )}. A further equal transfer would look the same.`,
         ]
       : []),
     `Movements that agreed: ${agreeing}. That the book lacked: ${differences.length - conflicts}. That need a person: ${conflicts}.`,

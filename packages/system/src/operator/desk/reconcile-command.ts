@@ -23,6 +23,7 @@ type Meaning = NonNullable<Body["meanings"]>[string];
 
 interface Options extends Pick<Body, "units" | "accept" | "keepHeld">, BankOptions {
   readonly credit?: number;
+  readonly overlaps?: true;
   readonly column?: Pick<Body, "columns" | "meanings">;
 }
 
@@ -81,6 +82,8 @@ export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell)
         "this kind of row is booked money that came in; may be repeated",
         (id, earlier: string[] | undefined) => [...(earlier ?? []), id],
       )
+      .option("--bank", "read it as a bank's statement, even if it has the usual titles")
+      .option("--overlaps", "the file has whole days, and repeats rows that are credited already")
       .option("--remembered", "use and update the remembered answers, as a terminal does")
       .option("--forget", "drop the remembered answers for this file's layout")
       .addOption(
@@ -145,7 +148,7 @@ async function reconcile(context: Context, file: string | undefined, options: Op
   if (file !== undefined && process.stdin.isTTY && !dryRun && !yes) {
     const preview = await send(body);
     const staysHeld = keepHeld === true || (isInDoubt(preview) && accept === undefined);
-    const hold = staysHeld ? "Withdrawals will go on waiting." : "Withdrawals will go on.";
+    const hold = staysHeld ? "Withdrawals will stay on hold." : "Withdrawals will resume.";
     const lines = [
       ...comparisonLines(desk, preview, true),
       ...(preview.restore?.comparedAt === null ? [hold] : []),
@@ -170,8 +173,9 @@ async function reconcile(context: Context, file: string | undefined, options: Op
     ...(dryRun ? ["Dry run: nothing was changed."] : []),
   ];
   output.answer(done, lines.join("\n"));
-  if (!isInDoubt(done) || accept !== undefined) return;
-  if ((done.file?.kinds?.length ?? 0) > 0 && body.incoming === undefined)
+  if (accept !== undefined) return;
+  if (!isInDoubt(done)) return isAfterRestore ? undefined : checkOverlap(done, options);
+  if ((done.file?.kinds?.length ?? 0) > 0 && !body.incoming?.length)
     throw new CommandError(
       "say which rows are incoming money: run this at a terminal without --yes, or add --incoming or --remembered",
       exitCodes.incomplete,
@@ -179,10 +183,23 @@ async function reconcile(context: Context, file: string | undefined, options: Op
   const unclear = done.file?.columns.find(({ meaning }) => meaning === null);
   throw new CommandError(
     unclear === undefined
-      ? `decide what needs a person with \`quorumbook payment\`, and run this again${isAfterRestore ? ". To go on as it is, add --accept REASON" : ""}`
+      ? `decide what needs a person with \`quorumbook payment\`, and run this again${isAfterRestore ? ". To continue anyway, add --accept REASON" : ""}`
       : printable([
           `say what each column holds, as in --column "${unclear.name}=MEANING". --help lists the meanings. Use ignore only if the column changes no payment`,
         ]),
+    exitCodes.incomplete,
+  );
+}
+
+/** Only the caller knows whether a row without an id is a repeated one. A released script may rerun a file, and still gets 0. */
+function checkOverlap(
+  { assumed, file }: RouteAnswer<"POST /api/admin/payments/reconcile">,
+  { overlaps, bank, remembered, yes }: Options,
+): void {
+  const isChecked = file?.kinds !== undefined || (bank ?? remembered ?? (process.stdin.isTTY && !yes));
+  if (assumed === undefined || overlaps || !isChecked) return;
+  throw new CommandError(
+    "the rows that count as credited already may be further transfers. Export whole days, including those of the earlier credits, and add --overlaps",
     exitCodes.incomplete,
   );
 }
@@ -196,7 +213,7 @@ async function statementIn(file: string): Promise<Body> {
 }
 
 function restoreLines(desk: Desk, { restore, hold }: Restore): string[] {
-  const payouts = hold ?? "Withdrawals go on.";
+  const payouts = hold ?? "Withdrawals are not on hold.";
   if (restore === null) return ["This book has noted no restore.", payouts];
   const {
     lacksFrom,

@@ -113,7 +113,7 @@ test("a restore to a time names what it drops, and the book waits for its compar
   });
   await writeFile(statement, rows.join("\n"));
   expect(await run("reconcile", statement)).toMatchObject({
-    out: expect.stringContaining("Withdrawals go on."),
+    out: expect.stringContaining("Withdrawals are not on hold."),
     error: undefined,
   });
   expect(

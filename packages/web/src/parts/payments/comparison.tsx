@@ -26,7 +26,7 @@ export function Comparison({ of, isPreview = false }: { of: Compared; isPreview?
         {tense.moves(formatMoney(sum(1)), formatMoney(sum(-1)))}
       </p>
       {warning !== null && <p class="caution long-reference">{warning}</p>}
-      {assumed && <p class="quiet">{cashier.bank.assumed(assumed.map(({ row }) => row))}</p>}
+      {assumed && <p class="caution">{cashier.bank.assumed(assumed.map(({ row }) => row))}</p>}
       {listed.length < differences.length && (
         <p class="quiet">{cashier.bank.notListed(differences.length - listed.length)}</p>
       )}

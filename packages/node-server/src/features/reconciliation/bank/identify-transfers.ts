@@ -2,7 +2,7 @@
 // it. So a transfer without the bank's id is booked under a reference that is derived from its row:
 //
 //   2027-08-14/5000/p1f3a9c0e22b7/b77c01d9e/1
-//   the day / the amount / a hash of its payment (p) or text (t) / a hash of the id (i) or balance (b) / its occurrence
+//   the day / the amount / a hash of its payment (p) or text (t) / a hash of the id (i) or stamp (b) / its occurrence
 //
 // Safety does not rest on that reference: only the first transfer of a deposit is ever credited without a person, and only
 // if no other credit could be the same money. The reference spares the person the rows of overlapping statements.
@@ -12,11 +12,13 @@ import { inSlices } from "@quorumbook/server-kit";
 import { dayReader } from "../../club/weeks.ts";
 import { DAY_MS } from "../../profit-by-day/days.ts";
 import type { MovementRow, Read, StatementFile } from "../statement/read-statement.ts";
-import { looksLikeId, type Transfer } from "../statement/transfer.ts";
+import { BOOKING_DAYS_MAX, type Transfer } from "../statement/transfer.ts";
 
 const DERIVED = /^([\w-]+\/-?\d+\/([pt][\da-f]{12}))\/([ib])[\da-f]{8}\/\d+$/;
 /** A deposit can be confirmed at most this long after its request. */
 const OPEN_MS_MAX = 90 * DAY_MS;
+/** An older book can still go back to a release that finds a transfer only under its text, and would credit it again. */
+const DERIVED_SINCE_VERSION = 8;
 const EARLIER_MAX = 10;
 const USED_BEFORE =
   "Its reference was used before. It is a further transfer, unless an earlier credit is the same one.";
@@ -36,7 +38,7 @@ interface Context {
   readonly dayOf: (at: number) => number;
   /** The references in the file, and the ids of the payments that its transfers account for. */
   readonly taken: Set<string | number | null>;
-  /** The payments and texts under which the file has a transfer that is credited, or will be. */
+  /** The payments and texts under which the file has a transfer that is credited, or came earlier. */
   readonly used: Set<string>;
 }
 
@@ -75,18 +77,18 @@ async function itemsOf({ rows }: StatementFile, { isBank }: Context, read: Read)
     // The extract that a second admin approves has derived references, and is checked again.
     const isDerived = DERIVED.test(reference);
     const transfer = isDerived
-      ? { day: undefined, isDayWhole: false, id: reference, balance: "", text: "" }
+      ? { day: undefined, isDayWhole: false, id: reference, stamp: "", text: "" }
       : row.transfer;
     if ("doubt" in row || transfer === undefined || row.status !== "done") continue;
     const named = lastingId === undefined ? undefined : await read((book) => book.findPayment({ lastingId }));
     const isIncoming = (row.kind ?? named?.kind ?? "deposit") === "deposit";
     if (!isBank && (!isIncoming || (named?.kind ?? "deposit") !== "deposit")) continue;
-    const { day, id, balance, text } = transfer;
+    const { day, id, stamp, text } = transfer;
     const stem = [
       day === undefined ? "undated" : new Date(day * DAY_MS).toISOString().slice(0, 10),
       isIncoming ? row.amount : -row.amount,
       lastingId === undefined ? `t${digest(text, 12)}` : `p${digest(lastingId, 12)}`,
-      id === "" ? `b${digest(balance, 8)}` : `i${digest(id, 8)}`,
+      id === "" ? `b${digest(stamp, 8)}` : `i${digest(id, 8)}`,
     ].join("/");
     counts.set(stem, (counts.get(stem) ?? 0) + 1);
     items.push({ row, transfer, named, derived: isDerived ? reference : `${stem}/${counts.get(stem)}` });
@@ -146,10 +148,9 @@ function decide(book: Book, item: Item, credits: readonly PaymentView[], context
   const { row, transfer, derived, named, booked } = item;
   const { isBank, isAfterRestore, dayOf, taken, used } = context;
   if (booked !== undefined) {
-    const isCertain =
-      booked.reference === derived
-        ? transfer.id !== "" || transfer.isDayWhole
-        : booked.reference === transfer.id && (transfer.day ?? 0) <= dayOf(booked.decidedAt!);
+    const isCertain = DERIVED.test(booked.reference!)
+      ? transfer.id !== "" || transfer.isDayWhole
+      : booked.reference === transfer.id && (transfer.day ?? 0) <= dayOf(booked.decidedAt!);
     const { kind } = booked;
     return {
       ...row,
@@ -174,7 +175,7 @@ function decide(book: Book, item: Item, credits: readonly PaymentView[], context
   // What two different rows share is a payer's text, although it looks like an id.
   const isIdShared = underId !== undefined && taken.has(underId.id) && derived.endsWith("/1");
   const hasOwnId = !isBank && transfer.id !== "" && !isIdShared;
-  const twin = earlier.find((credit) => isBank || !hadOwnTransfer(credit, item));
+  const twin = earlier.find((credit) => isBank || !hadOwnTransfer(credit, item, context));
   const isChecked = row.typed === "checked";
   const isUsed =
     !hasOwnId &&
@@ -184,8 +185,11 @@ function decide(book: Book, item: Item, credits: readonly PaymentView[], context
   const held =
     row.held ??
     (isUsed ? USED_BEFORE : twin && `Payment ${twin.id} has the same amount, and may be this transfer.`);
-  if (held === undefined) used.add(subject);
-  const keepsText = held === undefined && (isAfterRestore || !isChecked || transfer.day === undefined);
+  // A refund is never the first row under its reference, whatever the bank calls it.
+  used.add(subject);
+  const keepsText =
+    (held === undefined && (isAfterRestore || !isChecked || transfer.day === undefined)) ||
+    (book.version < DERIVED_SINCE_VERSION && !isBank && !isUsed);
   const likeliest = earlier.toSorted(
     (one, other) => Number(isSameSubject(other)) - Number(isSameSubject(one)),
   );
@@ -200,9 +204,17 @@ function decide(book: Book, item: Item, credits: readonly PaymentView[], context
   };
 }
 
-/** Another deposit that was confirmed under a bank's id had its own transfer. The plan judges the one that the row names. */
-function hadOwnTransfer({ id, steps, reference }: PaymentView, { named }: Item): boolean {
-  return steps.length > 1 && (id === named?.id || (looksLikeId(reference!) && !DERIVED.test(reference!)));
+/**
+ * A cashier can confirm the wrong one of two equal deposits, under any reference. So only its age shows that another
+ * deposit had its own transfer. The plan judges the deposit that the row names.
+ */
+function hadOwnTransfer(
+  { id, steps, decidedAt }: PaymentView,
+  { named, transfer }: Item,
+  { dayOf }: Context,
+): boolean {
+  const isOlder = dayOf(decidedAt!) + BOOKING_DAYS_MAX < (transfer.day ?? 0);
+  return steps.length > 1 && (id === named?.id || (transfer.id !== "" && isOlder));
 }
 
 /** Nobody can have used a pay reference before its deposit was requested. */

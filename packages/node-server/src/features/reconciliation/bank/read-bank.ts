@@ -19,7 +19,7 @@ import {
   type Read,
   type StatementFile,
 } from "../statement/read-statement.ts";
-import { BALANCE_TITLE, daysOf, NO_ID, warningIn } from "../statement/transfer.ts";
+import { daysOf, lacksDate, NO_ID, NOT_BOOKED, stampOf, warningIn } from "../statement/transfer.ts";
 import { directionOf, isDate, LASTING_ID, statusOf, typeOf } from "../statement/words.ts";
 import { bankColumnsOf, bankTableOf, isDecimal } from "./layout.ts";
 import { RowKinds } from "./row-kinds.ts";
@@ -71,19 +71,24 @@ export async function readBank(
   const lines: BankLine[] = [];
   for await (const line of inSlices(named))
     lines.push({ ...line, cells: partsOf(line.source.cells, chosen) });
-  const payers = new Map(referring.slice(0, SAMPLE_ROWS).map(({ userId, source }) => [userId, source.cells]));
-  const kinds = new RowKinds(header, chosen, texts, [...payers.values()], incoming);
+  const payers = new Map(
+    referring.slice(0, SAMPLE_ROWS).map((line) => [line.userId, withoutReference(line)]),
+  );
+  const conventions = conventionsOf({ header, chosen, above, lines }, currency, units);
+  const showsDirection = conventions.hasDirection || conventions.isSigned({}) || chosen.amount.length > 1;
+  const kinds = new RowKinds(header, chosen, texts, showsDirection ? [...payers.values()] : [], incoming);
   const reader: Reader = {
     header,
     // The kinds of row decide what the strict reading takes from types, statuses and signs.
     conventions: {
-      ...conventionsOf({ header, chosen, above, lines }, currency, units),
+      ...conventions,
       hasStatus: false,
       hasDirection: false,
       isSigned: () => true,
     },
     kinds: isCamt ? undefined : kinds,
     dayOf: daysOf(body, await read((book) => book.at)),
+    isUndated: lacksDate(body, header.keys),
     cut: endsAmidRow(text, separator, header, lines) ? body.at(-1) : undefined,
   };
   const all: (MovementRow | DoubtfulRow)[] = [];
@@ -118,6 +123,13 @@ function namedBy(book: Book, source: GridRow): Named {
   return { source, ...first, typed: "checked", payment: book.findPayment({ lastingId: first.lastingId }) };
 }
 
+/** What a row says besides its pay reference, however that was typed. */
+function withoutReference({ source: { cells }, payment }: Named): string[] {
+  const spaced = (payment?.payReference ?? "").split("").join("\\W*");
+  const typed = new RegExp(spaced.replaceAll("0", "[0O]").replaceAll("1", "[1IL]"), "gi");
+  return cells.map((cell) => cell.replaceAll(typed, "").trim());
+}
+
 function partsOf(cells: readonly string[], chosen: Chosen): Cells {
   const firstFilled = (places: readonly number[]) =>
     places.map((at) => cellOf(cells, at)).find((cell) => !isNothing(cell));
@@ -137,23 +149,25 @@ interface Reader {
   readonly conventions: Conventions;
   readonly kinds: RowKinds | undefined;
   readonly dayOf: ReturnType<typeof daysOf>;
+  readonly isUndated: ReturnType<typeof lacksDate>;
   /** The file ends in the middle of this row. */
   readonly cut: GridRow | undefined;
 }
 
 function bankRowOf(
   line: BankLine,
-  { header, conventions, kinds, dayOf, cut }: Reader,
+  { header, conventions, kinds, dayOf, isUndated, cut }: Reader,
 ): MovementRow | DoubtfulRow | undefined {
   const { source, cells, lastingId, userId, typed, payment } = line;
   const text = source.cells
     .filter((cell) => /\p{L}/u.test(cell) && !isDate(cell) && !isDecimal(cell))
     .join(" ");
-  const balance = cellOf(
-    source.cells,
-    header.keys.findIndex((key) => BALANCE_TITLE.test(key)),
-  );
-  const transfer = { ...dayOf(source), id: cells.reference.replace(NO_ID, ""), balance, text };
+  const transfer = {
+    ...dayOf(source),
+    id: cells.reference.replace(NO_ID, ""),
+    stamp: stampOf(source, header.keys),
+    text,
+  };
   const row = {
     row: source.number,
     reference: cells.reference,
@@ -173,16 +187,10 @@ function bankRowOf(
   if (reading === undefined) return undefined;
   if (typeof reading === "string") return { ...row, doubt: `${reading} ${quoted}` };
 
-  // A pending row comes again once it is booked, so it holds back no other row.
-  if (statusOf(cells.status) === "pending" || transfer.day === undefined)
+  if (statusOf(cells.status) === "pending" || transfer.day === undefined || isUndated(source))
     return reading.kind === "withdrawal" && typed === undefined
       ? undefined
-      : {
-          ...row,
-          reference: "",
-          lastingId: undefined,
-          doubt: `It is not booked yet, or has no date. ${quoted}`,
-        };
+      : { ...row, ...NOT_BOOKED, doubt: `${NOT_BOOKED.doubt} ${quoted}` };
   const warning = warningIn(source.cells);
   if (reading.kind === "withdrawal")
     return {
@@ -201,7 +209,7 @@ function bankRowOf(
     };
   const doubt = warning ?? (against && `It is marked "${against}".`);
   if (doubt !== undefined) return { ...row, doubt };
-  const kind = kinds?.add(source.number, source.cells);
+  const kind = kinds?.add(source.number, withoutReference(line));
   if (kind?.isIncoming === false)
     return {
       ...row,

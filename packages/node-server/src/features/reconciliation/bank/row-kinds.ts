@@ -1,5 +1,6 @@
 // No list of words says what every bank means by "FPI" or "Gutschrift". So rows that look alike form a kind, and a person
 // says once whether that kind is booked money coming in. A row with any other label is of a new kind, and waits.
+// The words around a pay reference are a label too, because some banks mark a refund only there.
 import { hash } from "node:crypto";
 import { columnNames } from "@quorumbook/server-kit";
 import type { RowKind } from "../schemas.ts";
@@ -22,6 +23,7 @@ export class RowKinds {
   readonly #header: Header;
   readonly #names: readonly string[];
   readonly #amounts: readonly number[];
+  readonly #texts: ReadonlySet<number>;
   readonly #incoming: ReadonlySet<string>;
   /** The columns of free text in this file. An id lists them too, so that an answer holds for files of any size. */
   readonly #free: readonly number[];
@@ -30,7 +32,10 @@ export class RowKinds {
   readonly #varying = new Map<number, string>();
   readonly #found = new Map<string, RowKind>();
 
-  /** @param payers one row of each customer whom the file names */
+  /**
+   * @param payers one row of each customer, to find the columns that differ for each. Pass none unless the file shows
+   *   which way money went, because a word may then be all that marks a refund.
+   */
   constructor(
     header: Header,
     chosen: Chosen,
@@ -41,17 +46,20 @@ export class RowKinds {
     this.#header = header;
     this.#names = columnNames(header.titles);
     this.#amounts = [...chosen.amount, ...chosen.credit];
+    this.#texts = texts;
     this.#incoming = new Set(incoming);
     const lists = new Set(incoming.map((id) => id.replace(/^\w*/, "")));
     this.#freeInAnswers = Array.from(lists, (list) => list.split("-").slice(1).map(Number));
     const telling = [...this.#amounts, ...chosen.type, ...chosen.status, ...chosen.direction];
     this.#free = header.keys.flatMap((key, at) => {
       if (telling.includes(at) || BALANCE_TITLE.test(key)) return [];
-      if (texts.has(at) || header.ignored.has(at) || at === chosen.reference[0] || OF_THE_PAYER.test(key))
+      if (header.ignored.has(at) || at === chosen.reference[0] || (!texts.has(at) && OF_THE_PAYER.test(key)))
         return at;
       const labels = [...new Set(payers.map((cells) => this.#labelOf(cells, at)))];
-      if (2 * labels.length <= payers.length || labels.length < (HARMLESS.test(key) ? 2 : PAYERS_MIN))
-        return [];
+      const mayBeNames = (texts.has(at) || HARMLESS.test(key)) && !labels.includes("");
+      const differs = 2 * labels.length > payers.length && labels.length >= (mayBeNames ? 2 : PAYERS_MIN);
+      // Where many payers add words of their own, a question for each would never end.
+      if (!differs && !(texts.has(at) && labels.length >= PAYERS_MIN)) return [];
       this.#varying.set(
         at,
         labels
@@ -93,6 +101,7 @@ export class RowKinds {
   #labelOf(cells: readonly string[], at: number): string {
     const cell = cellOf(cells, at);
     if (this.#amounts.includes(at)) return isNothing(cell) ? "" : "#";
+    if (this.#texts.has(at)) return wordsOf(cell);
     const isNumber =
       isDate(cell) || isDecimal(cell) || (/\d/.test(cell) && BALANCE_TITLE.test(this.#header.keys[at]!));
     return isNumber ? "#" : cell.replaceAll(/\S+/g, (word) => (/\d{4}/.test(word) ? "#" : word));
@@ -104,8 +113,16 @@ export class RowKinds {
         return `${name.slice(0, 40)}: anything, such as ${this.#varying.get(at)}`;
       const label = free.includes(at) ? "#" : this.#labelOf(cells, at);
       const isShown = this.#amounts.includes(at) ? label !== "" : label !== "#";
-      return isShown ? `${name.slice(0, 40)}: ${cellOf(cells, at).slice(0, 40) || "(empty)"}` : [];
+      const value = this.#texts.has(at)
+        ? `${label.slice(0, 200)} (reference)`.trim()
+        : cellOf(cells, at).slice(0, 40);
+      return isShown ? `${name.slice(0, 40)}: ${value || "(empty)"}` : [];
     });
     return shown.join(", ");
   }
+}
+
+/** Leaves out the ids, dates and punctuation, which differ for each transfer. */
+function wordsOf(text: string): string {
+  return (text.toUpperCase().match(/[\p{L}\p{M}\d]+/gu) ?? []).filter((word) => !/\d/.test(word)).join(" ");
 }

@@ -20,7 +20,7 @@ import { moneyOf } from "./money.ts";
 import { placesOfTexts } from "./naming.ts";
 import { amountOf, amountText, type Line, type Reading, readRow } from "./read-row.ts";
 import { areRowNumbers, isRunningBalance } from "./running-columns.ts";
-import { daysOf, type Transfer, transferReader, warningIn } from "./transfer.ts";
+import { daysOf, lacksDate, NOT_BOOKED, type Transfer, transferReader, warningIn } from "./transfer.ts";
 import { type Evidence, isUnclear } from "./unclear-columns.ts";
 
 /** So many rows are compared with the book to choose the columns. */
@@ -102,6 +102,8 @@ export async function readStatement(file: string, answers: Answers, read: Read):
   const changes = new Map<GridRow, number | undefined>();
   const texts = await read((book) => placesOfTexts(book, sample));
   const transferOf = transferReader(header, chosen, texts, daysOf(body, await read((book) => book.at)));
+  const isUndated = lacksDate(body, header.keys);
+  const hasDates = !body.every(isUndated);
   // A bank may put its remark in another column than the payer's text.
   const mayWarn = (at: number): boolean =>
     texts.has(at) || (header.known === undefined && !header.ignored.has(at));
@@ -125,7 +127,7 @@ export async function readStatement(file: string, answers: Answers, read: Read):
       original: cells.original,
       lastingId,
       userId,
-      ...((text !== "" || typed === "checked") && { transfer }),
+      ...((text !== "" || typed !== undefined) && { transfer }),
       ...(typed && { typed }),
       ...(isConverted && { isConverted }),
       ...(hasTextAsReference && { hasTextAsReference }),
@@ -134,8 +136,14 @@ export async function readStatement(file: string, answers: Answers, read: Read):
       rows.push({ ...named, doubt: reading });
       continue;
     }
+    const needsDate = typed === "checked" || (typed === "unchecked" && hasDates);
+    // A status says whether the row is booked, and so does a payment under its id.
+    if (needsDate && !conventions.hasStatus && payment?.reference !== id && isUndated(source)) {
+      rows.push({ ...named, ...NOT_BOOKED });
+      continue;
+    }
     const { kind, amount, status } = reading;
-    const mayBeIncoming = typed === "checked" && status === "done" && (kind ?? "deposit") === "deposit";
+    const mayBeIncoming = typed !== undefined && status === "done" && (kind ?? "deposit") === "deposit";
     const held = mayBeIncoming && warningIn(source.cells.filter((_, at) => mayWarn(at)));
     rows.push({ ...named, ...reading, ...(held && { held }) });
     if (kind !== undefined) changes.set(source, kind === "deposit" ? amount : -amount);

@@ -12,17 +12,43 @@ export interface Transfer {
   readonly day: number | undefined;
   /** The file has an earlier and a later day, so it has all transfers of this one. */
   readonly isDayWhole: boolean;
-  /** The bank's own id, the balance after the row, and what the payer typed. Each may be empty. */
+  /** The bank's own id, the row's time of day and balance, and what the payer typed. Each may be empty. */
   readonly id: string;
-  readonly balance: string;
+  readonly stamp: string;
   readonly text: string;
 }
 
 export const BALANCE_TITLE = /balance|saldo|solde|kontostand/;
+const BOOKING_DATE_TITLE = /^((book|booking|posting|posted|transaction)?date|(buchungs)?datum|buchungstag)$/;
 
-/** These words only ever send a row to a person. No row is confirmed because it lacks them. */
+export function stampOf({ cells }: GridRow, keys: Header["keys"]): string {
+  const times = cells.filter((cell) => /\d:\d\d/.test(cell) && isDate(cell));
+  return [
+    ...times.slice(0, 1),
+    cellOf(
+      cells,
+      keys.findIndex((key) => BALANCE_TITLE.test(key)),
+    ),
+  ].join();
+}
+
+/** Banks leave the booking date of a pending row empty, or write a word there. A file without dates has no such rows. */
+export function lacksDate(rows: readonly GridRow[], keys: Header["keys"]): (row: GridRow) => boolean {
+  const places = [keys.findIndex((key) => BOOKING_DATE_TITLE.test(key)), placeOfDates(rows)];
+  const place = places.find((at) => at >= 0);
+  return ({ cells }) => place !== undefined && !/\d/.test(cellOf(cells, place));
+}
+
+/** A pending row comes again once it is booked. It names no payment, so that it holds back no other row. */
+export const NOT_BOOKED = {
+  reference: "",
+  lastingId: undefined,
+  doubt: "It is not booked yet, or has no date.",
+};
+
+/** These words send a row to a person, whatever else speaks for it. */
 const NOT_A_DEPOSIT =
-  /(\b|_)(refund|revers[ae]|return|charge.?back|unpaid|storn[io]|retour|pending|vorgemerkt)|r(ü|ue)ck(bu|gabe|la|za|üb|ueb)|erstatt/i;
+  /(\b|_)(refund|revers[ae]|return|charge.?back|unpaid|storn[io]|retour|pending|vorgemerkt)|r(ü|ue)ck(bu|gabe|la|za|üb|ueb)|erstatt|rembours|reembols|rimbors|devolu[cç]|estorno|terug(be|bo|st)|zwrot/i;
 
 export function warningIn(cells: readonly string[]): string | undefined {
   const cell = cells.find((each) => NOT_A_DEPOSIT.test(each));
@@ -33,12 +59,12 @@ export function warningIn(cells: readonly string[]): string | undefined {
 export const NO_ID = /^(NOTPROVIDED|NONREF|N\/A|0+)$/i;
 
 /** An id has a digit and no blank. */
-export function looksLikeId(reference: string): boolean {
+function looksLikeId(reference: string): boolean {
   return !/^\D*$|\s/.test(reference);
 }
 
 /** A bank books a transfer at most so many days after a cashier could see it. */
-const BOOKING_DAYS_MAX = 4;
+export const BOOKING_DAYS_MAX = 4;
 
 /** For the strict reading, whose column of references may hold the bank's ids or the payers' texts. */
 export function transferReader(
@@ -48,7 +74,6 @@ export function transferReader(
   dayOf: ReturnType<typeof daysOf>,
 ) {
   const [place = -1] = chosen.reference;
-  const balanceAt = keys.findIndex((key) => BALANCE_TITLE.test(key));
   const mayHoldTexts = known === undefined && chosen.customer.length === 0 && !keys[place]?.endsWith("id");
   return (
     { cells: { reference }, hasTextAsReference, lastingId, typed, payment }: Line,
@@ -66,7 +91,7 @@ export function transferReader(
       ...dated,
       id: isText ? "" : reference,
       text: isText ? reference : "",
-      balance: cellOf(source.cells, balanceAt),
+      stamp: stampOf(source, keys),
     };
   };
 }
@@ -76,14 +101,7 @@ export function daysOf(
   rows: readonly GridRow[],
   now: number,
 ): (row: GridRow) => Pick<Transfer, "day" | "isDayWhole"> {
-  const sample = rows.slice(0, 50);
-  const hasDate = (cell = ""): boolean => isDate(cell) && findDate(cell) !== undefined;
-  const width = Math.max(0, ...sample.map(({ cells }) => cells.length));
-  const counts = Array.from(
-    { length: width },
-    (_, at) => sample.filter(({ cells }) => hasDate(cells[at])).length,
-  );
-  const place = counts.findIndex((count) => 2 * count > Math.max(...counts));
+  const place = placeOfDates(rows);
   const texts = [...new Set(rows.map(({ cells }) => cells[place] ?? ""))];
   const [dayFirst, monthFirst] = [false, true].map((isSwapped) => {
     const days = new Map(texts.map((text) => [text, dayIn(text, isSwapped)]));
@@ -96,6 +114,17 @@ export function daysOf(
     const day = days.get(cells[place] ?? "");
     return { day, isDayWhole: day !== undefined && valid[0]! < day && day < valid.at(-1)! };
   };
+}
+
+function placeOfDates(rows: readonly GridRow[]): number {
+  const sample = rows.slice(0, 50);
+  const hasDate = (cell = ""): boolean => isDate(cell) && findDate(cell) !== undefined;
+  const width = Math.max(0, ...sample.map(({ cells }) => cells.length));
+  const counts = Array.from(
+    { length: width },
+    (_, at) => sample.filter(({ cells }) => hasDate(cells[at])).length,
+  );
+  return counts.findIndex((count) => 2 * count > Math.max(...counts));
 }
 
 interface Dates {

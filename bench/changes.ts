@@ -4,10 +4,12 @@ import { once } from "node:events";
 import { waitFor } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
+import { webhookRow } from "./changes/webhooks.ts";
 import { sized } from "./lib/brief.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
 import { freshKey, makeBettors, openGames } from "./load/bettors.ts";
 import { type HttpLoad, loadOverHttp } from "./load/http-load.ts";
+import { metricsOf } from "./years/nodes.ts";
 
 /** Each bet is settled, so it gives two items. */
 const BETS = sized(500_000, 2_000);
@@ -37,7 +39,8 @@ export async function benchChanges(bets = BETS, rounds = ROUNDS): Promise<Row[]>
     } as const;
     await fill(leader, bets, { ...load, games: games.slice(0, 50) });
     const follow = async () => readAll(main, leader, await cluster.issuer.token("admin", "admin"));
-    const rows: Row[] = [];
+    const url = `http://127.0.0.1:${leader.httpPort}`;
+    const rows = [await webhookRow(main, url, await cluster.issuer.token("admin", "admin"))];
     for (const perSecond of RATES) {
       const p99 = async () => (await loadOverHttp({ ...load, measureMs: WINDOW_MS, perSecond })).p99;
       await p99();
@@ -86,7 +89,6 @@ async function fill(leader: NodeProcess, bets: number, load: Load): Promise<void
     placed += acceptedPerSecond * 2;
     process.stderr.write(`${Math.round(placed)} bets\n`);
   }
-  let settledAt = 0;
   for (const game of load.games) {
     for (const [step, body] of [
       ["close", {}],
@@ -98,14 +100,12 @@ async function fill(leader: NodeProcess, bets: number, load: Load): Promise<void
         body,
       });
       if (answer.status !== 200) throw new Error(`${step}: ${JSON.stringify(answer.body)}`);
-      settledAt = answer.commandIndex;
     }
   }
-  await waitFor("the results are written", async () => {
-    const { body } = await leader.ask("GET", "/api/admin/changes?cursor=now", { as: "admin" });
-    const [, index] = String(body["nextCursor"]).split("-");
-    return Number(index) >= settledAt;
-  });
+  await waitFor(
+    "the results are written",
+    async () => (await metricsOf(leader))("quorumbook_book_unwritten_bets") === 0,
+  );
 }
 
 /** Runs `quorumbook changes --once | wc -l`, so that the process which measures the bets reads none of it. */

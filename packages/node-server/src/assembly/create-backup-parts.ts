@@ -114,7 +114,7 @@ export function createBackupParts(
   const whyFenced = watchFence(log);
   gateway.whyStale = () => whyFenced() ?? (history.isBehind ? history.hold : undefined);
   history.otherLoss = () =>
-    forkLossFrom({ machine, clusterId: options.clusterId, peerReports: () => peers.reports });
+    forkLossFrom({ log, machine, clusterId: options.clusterId, peerReports: () => peers.reports });
   const lookout = new Lookout({
     log,
     bookId,

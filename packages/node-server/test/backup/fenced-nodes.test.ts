@@ -84,3 +84,12 @@ test("a record that the book refuses is sent only once", async () => {
   await leader.record();
   expect([leader.fenced(), machine.book.index]).toEqual([["c"], index + 1]);
 });
+
+test("a reverted NATS stream is a fence until the book gets a new id", () => {
+  const { machine, rename } = reported();
+  const log = { rollback: { nodeId: "c", lastAt: 1_000 } };
+  const sources = { machine, clusterId: "ours", peerReports: () => new Map(), log };
+  expect(unacceptedFences(sources)).toMatchObject([log.rollback]);
+  rename("b".repeat(16));
+  expect(unacceptedFences(sources)).toEqual([]);
+});

@@ -8,6 +8,7 @@ import {
 } from "../../replication/log/fenced-nodes.ts";
 import { accountsRecordOf } from "../../security/accounts-witness.ts";
 import type { ClusterAnswer } from "../cluster/schemas.ts";
+import { revertedStream } from "./judge-stream.ts";
 import { hasJoinedMachines, type Member, stepsToReplace } from "./lost-machines.ts";
 
 /** A fenced node causes these, and their advice would be wrong. */
@@ -29,6 +30,7 @@ export function withRollbacks(
   const reported = cluster.nodes.flatMap(({ nodeId, fork }): Fence[] => (fork ? [{ nodeId, ...fork }] : []));
   const byNode = new Map([...reported, ...unacceptedFences(sources)].map((fence) => [fence.nodeId, fence]));
   const fenced = [...byNode].map(([nodeId, fork]) => {
+    if (cluster.stream !== undefined) return revertedStream(fork);
     const text = `${nodeId} has entries up to ${minuteOf(fork.lastAt)} that the leader ${fork.leader} lacked, so the other nodes' disks were reverted. It keeps its files, and serves nothing.`;
     const itemWith = (remedy: string): Item => itemOf("node-fenced", text, remedy, nodeId);
     if (!isAccepted(book, fork))

@@ -1,7 +1,7 @@
 // On NATS the servers hold the log, and the nodes are only copies. So the servers get the advice about a quorum.
-import { type Item, itemOf, type Kind } from "@quorumbook/server-kit";
+import { type Item, itemOf, type Kind, minuteOf } from "@quorumbook/server-kit";
 import { SERVER_VERSION_MIN } from "../../replication/log/nats/stream-health.ts";
-import type { StreamReport } from "../../replication/log/replicated-log.ts";
+import type { StreamReport, StreamRollback } from "../../replication/log/replicated-log.ts";
 
 const OF_OWN_RAFT: ReadonlySet<string> = new Set<Kind>(["two-voters", "lone-machine"]);
 const OF_NO_STREAM: ReadonlySet<string> = new Set<Kind>(["no-leader", "write-refused", "node-lags"]);
@@ -24,6 +24,16 @@ export function withStream(items: readonly Item[], stream: StreamReport | undefi
     ...(isDown ? [unavailable(stream)] : stream.servers.flatMap((server) => ofServer(server, stream))),
     ...kept,
   ];
+}
+
+export function revertedStream({ nodeId, lastAt }: StreamRollback): Item {
+  const item = itemOf(
+    "node-fenced",
+    `The NATS servers were reverted: ${nodeId} had entries up to ${minuteOf(lastAt)} that the stream lacks.`,
+    `Keep the folder of ${nodeId}. To get its entries back, stop all nodes, and restore the continuous backup, or the file from quorumbook backup FILE --data NODE_FOLDER. To continue without them, run quorumbook accept-store --discard-missing-entries where a node runs, and start ${nodeId} with an empty folder.`,
+    nodeId,
+  );
+  return { ...item, manual: "docs/operate/nats.md#a-deleted-or-reverted-stream" };
 }
 
 function unavailable({ state, servers }: StreamReport): Item {

@@ -17,7 +17,7 @@ const FROZEN = "All payouts have stopped, because the book has a fault. `quorumb
 
 type Sources = Pick<
   Services,
-  "machine" | "isNamed" | "succession" | "storeHold" | "moneyFault" | "clusterId" | "peerReports"
+  "log" | "machine" | "isNamed" | "succession" | "storeHold" | "moneyFault" | "clusterId" | "peerReports"
 >;
 
 export function payoutHold(sources: Sources): PayoutHold | undefined {

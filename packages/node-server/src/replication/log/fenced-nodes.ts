@@ -17,6 +17,7 @@ export interface Fence extends Fork {
 export interface FenceSources {
   readonly machine: { readonly book: Book };
   readonly clusterId: string;
+  readonly log?: Pick<ReplicatedLog, "rollback">;
   readonly peerReports: () => ReadonlyMap<string, Pick<LogStatus, "fork">>;
 }
 
@@ -44,9 +45,12 @@ export function isAccepted(book: Book, { lastAt }: Fork): boolean {
 /** The fences that hold payouts: the logged ones, and those that other nodes have reported since. */
 export function unacceptedFences(sources: FenceSources): Fence[] {
   const fences = fencesIn(recordOf(sources));
-  for (const [nodeId, { fork }] of sources.peerReports())
-    if (fork !== undefined && !fences.some((known) => isDeepStrictEqual(known, { nodeId, ...fork })))
-      fences.push({ nodeId, ...fork });
+  const add = (fence: Fence): void => {
+    if (!fences.some((known) => isDeepStrictEqual(known, fence))) fences.push(fence);
+  };
+  for (const [nodeId, { fork }] of sources.peerReports()) if (fork !== undefined) add({ nodeId, ...fork });
+  // On NATS the stream has lacked the entries, and not a leader.
+  if (sources.log?.rollback !== undefined) add({ ...sources.log.rollback, leader: "", commitIndex: 0 });
   return fences.filter((fence) => !isAccepted(sources.machine.book, fence)).slice(0, FENCES_MAX);
 }
 

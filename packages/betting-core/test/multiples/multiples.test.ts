@@ -189,10 +189,10 @@ test("a builder follows the prices of its match, and a price from other prices i
   expect(preview(desk, { legs: [legOf(desk, [2, 1], [1, 1])] }).code).toBe("betting_closed");
 });
 
-// In version 8, the search for winners takes an eighth of a visit for each, and a ledger row counts as a second visit.
+// In version 8, the search for winners takes a quarter of a visit for each, and a ledger row counts as a second visit.
 test.each([
   [7, 1_024, 2],
-  [8, 381, 4],
+  [8, 250, 4],
 ])(
   "in version %i a tick ends %i multiples, and a restored book goes on from there",
   async (version, ended, ticks) => {

@@ -280,7 +280,7 @@ test("the anchor is the leg that raises the reserve least, then the one with the
 
 test.each([
   [7, 1],
-  [8, 25],
+  [8, 49],
 ])(
   "in version %i a tick visits at most 5 120 picks, games keep their turn through a restore, and a new result starts a game again",
   async (version, open) => {

@@ -9,11 +9,11 @@ import { busyDay } from "./busy-day.ts";
 const HOME_WIN = { state: "final", score: [1, 0] } as const;
 
 test("one tick pays the winners, and multiples that had lost get their grade last", () => {
-  const desk = busyDay(2_700);
+  const desk = busyDay(1_800);
   finish(desk, 2, 1, 0);
   desk.record(HOME_WIN);
   desk.tick(desk.now + 1_000);
-  const [winner, loser, lostBefore] = [2_692, 2_693, 2_700];
+  const [winner, loser, lostBefore] = [1_792, 1_793, 1_800];
   expect([winner, loser].map((id) => multiple(desk, id).status)).toEqual(["won", "open"]);
   while (hasPendingRows(desk.book)) desk.tick(desk.now);
   const ungraded = multiple(desk, lostBefore);
@@ -24,7 +24,7 @@ test("one tick pays the winners, and multiples that had lost get their grade las
 });
 
 test("a small market shares the tick with a large one, and a correction goes ahead of both", () => {
-  const desk = busyDay(6_300);
+  const desk = busyDay(3_600);
   const small = place(desk, 10, [
     [5, 2],
     [7, 1],
@@ -32,7 +32,7 @@ test("a small market shares the tick with a large one, and a correction goes ahe
   finish(desk, 2, 1, 0);
   for (const fixtureId of [1, 3]) desk.record(HOME_WIN, { fixtureId });
   desk.tick(desk.now);
-  expect([small, 6_292].map((id) => multiple(desk, id).status)).toEqual(["won", "open"]);
+  expect([small, 3_592].map((id) => multiple(desk, id).status)).toEqual(["won", "open"]);
   desk.record({ state: "final", score: [0, 1] }, { fixtureId: 3, reason });
   expect(desk.tick(desk.now).find(({ type }) => type === "multipleSettled")).toMatchObject({
     multipleId: small,

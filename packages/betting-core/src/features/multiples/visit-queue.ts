@@ -21,6 +21,8 @@ const VISITS_OF_SALE = 4;
 const VISITS_OF_POSTING = 1;
 const VISITS_OF_READ = 1 / 8;
 const VISITS_OF_SKIP = 1 / 128;
+/** Paying a winner also credits their pending singles, while the same tick writes the rows of others. */
+const WEIGHT_OF_WINNERS = 2;
 /** A game's turn has at least this many visits. */
 const TURN_MIN = 8;
 
@@ -62,13 +64,14 @@ function takeTurn(state: BookState, game: number, work: Work, visitsKept: number
   const { multipleGames, multiplesIndex } = state;
   const { loads, queued } = multipleGames.get(game)!;
   const { pass = PASS.correction, reserved = 0 } = queued!;
+  const weight = pass === PASS.winners ? WEIGHT_OF_WINNERS : 1;
   let { after } = queued!;
   for (const id of multiplesIndex.idsIn(game, after)) {
     // Final multiples do not count, so a tick does the same whether or not they have left memory.
     if (state.multiples.isFinal(id, state.at)) continue;
     if (work.visitsLeft <= visitsKept)
       return multipleGames.put(game, { loads, queued: { ...queued!, after } });
-    work.visitsLeft -= visitInPass(state, game, pass, id, work);
+    work.visitsLeft -= weight * visitInPass(state, game, pass, id, work);
     after = id;
   }
   if (pass === PASS.winners || pass === PASS.open)

@@ -74,6 +74,8 @@ it("the report of breaks has each one for as long as it holds", async () => {
   const until = day.time(48 * HOUR);
   await node.post("/api/admin/users/bob/break", { until, reason: "By telephone" }, SUPPORT);
   expect(await breaks()).toMatchObject({ items: [{ userId: "bob", by: "staff", until }], nextCursor: null });
+  // As in older releases, the cursor counts breaks and not accounts.
+  expect((await node.get("/api/admin/reports/breaks?cursor=1", SUPPORT)).body["items"]).toEqual([]);
   await day.pass(48 * HOUR);
   expect(await breaks()).toEqual({ items: [], nextCursor: null });
 });

@@ -2,7 +2,7 @@
 import type { Book } from "@quorumbook/betting-core";
 import type { App } from "../../app/app.ts";
 import { timeToWire } from "../../contract/times.ts";
-import { inSteps, patience } from "../../http/in-steps.ts";
+import { inSteps } from "../../http/in-steps.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
@@ -10,8 +10,9 @@ import { breakAnswer } from "../persons/routes.ts";
 import { CUSTOMER_REPORT_ROUTES, REFUSAL_DAYS_MAX } from "./contract.ts";
 import { largeWins } from "./large-wins.ts";
 
+/** Each page searches from the first account, so pages are long. */
 const BREAKS_A_PAGE = 1_000;
-const ACCOUNTS_PER_STEP = 1_024;
+const ACCOUNTS_PER_STEP = 8_192;
 
 export function reportRoutes(app: App, services: Services): void {
   const { machine } = services;
@@ -26,17 +27,17 @@ export function reportRoutes(app: App, services: Services): void {
   });
 }
 
-/** The cursor is the last account that was searched. A page ends early if its search takes too long. */
-function* breaksPage(book: Book, now: number, after: number) {
-  const [{ accounts }, isLate] = [book.totals(), patience()];
+/** The cursor counts breaks in every release, because the next page may come from another node. */
+function* breaksPage(book: Book, now: number, skipped: number) {
+  const [{ accounts }, end] = [book.totals(), skipped + BREAKS_A_PAGE];
   const items: ReturnType<typeof breakAnswer>[] = [];
-  let last = after;
-  while (last < accounts && items.length < BREAKS_A_PAGE) {
-    last++;
-    for (const each of book.persons.breaks(now, { first: last, last })) items.push(breakAnswer(each));
-    if (last % ACCOUNTS_PER_STEP !== 0) continue;
-    if (isLate()) break;
-    yield undefined;
+  let seen = 0;
+  for (let first = 1; first <= accounts; first += ACCOUNTS_PER_STEP) {
+    if (first > 1) yield undefined;
+    for (const each of book.persons.breaks(now, { first, last: first + ACCOUNTS_PER_STEP - 1 })) {
+      if (seen === end) return { items, nextCursor: String(end) };
+      if (seen++ >= skipped) items.push(breakAnswer(each));
+    }
   }
-  return { items, nextCursor: last < accounts ? String(last) : null };
+  return { items, nextCursor: null };
 }

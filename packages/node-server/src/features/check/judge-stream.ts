@@ -63,14 +63,14 @@ function ofServer(
       itemOf(
         "nats-server",
         `${server} does not respond. ${cost}`,
-        `Start it. If its data are lost, ${REPLACE}.`,
+        `Start it, or restart it if it is running. If its data are lost, ${REPLACE}.`,
         name,
       ),
     state === "lagging" &&
       itemOf(
         "nats-server",
         `${server} is behind the others. ${cost}`,
-        `Check its disk and its network. If it does not catch up, ${REPLACE}.`,
+        `Check its disk and its network, and restart it. If it still does not catch up, ${REPLACE}.`,
         name,
       ),
     state === "damaged" &&

@@ -35,10 +35,18 @@ const leadership = (digit: string): Command => ({
 
 async function openBook({ onTestFinished, onTestFailed }: TestContext) {
   const nats = await startNats();
-  onTestFinished(() => nats.stop());
   const { servers, folder } = nats;
+  let logs: string[] = [];
+  onTestFinished(() => {
+    logs = servers.names.map((name) => {
+      const lines =
+        readFileSync(join(folder, name, "server.log"), "utf8").match(/.*(WRN|ERR|FTL|panic|leader).*/g) ?? [];
+      return [name, ...lines.filter((line) => !/Healthcheck|route/i.test(line)).slice(-20)].join("\n");
+    });
+    return nats.stop();
+  });
   const warnings: string[] = [];
-  onTestFailed(({ task }) => console.log(task.name, [...new Set(warnings)]));
+  onTestFailed(({ task }) => console.log(task.name, [...new Set(warnings)], logs.join("\n")));
 
   async function startNode(nodeId: string) {
     const machine = new BettingStateMachine();
@@ -109,7 +117,6 @@ async function openBook({ onTestFinished, onTestFailed }: TestContext) {
         rmSync(store, { recursive: true });
         cpSync(`${store}.image`, store, { recursive: true });
       });
-      await servers.healthy();
     };
   }
   const says = (pattern: RegExp) =>
@@ -136,7 +143,7 @@ function removeOneMessage(store: string) {
   writeFileSync(file, Buffer.concat([bytes.subarray(0, at), bytes.subarray(after(at))]));
 }
 
-describe.skipIf(!hasNats)("NATS servers that lose data", { timeout: 300_000, concurrent: true }, () => {
+describe.skipIf(!hasNats)("NATS servers that lose data", { timeout: 450_000, concurrent: true }, () => {
   test.for(SEEDS)(
     "one is damaged, and the others are replaced as check advises: seed %i",
     async (seed, context) => {
@@ -158,23 +165,37 @@ describe.skipIf(!hasNats)("NATS servers that lose data", { timeout: 300_000, con
           if (id !== undefined) acknowledged.push([id, stake]);
         }
       })();
-      async function settle(step: string) {
+      /** About one restart in fifty leaves a server outside its group. `check` and the manual then advise another. */
+      async function settle(step: string, restarted: string, retries = 2): Promise<void> {
         warnings.push(step);
-        await servers.healthy();
-        const { length } = acknowledged;
-        await waitFor(`bets go on and check passes: ${step}`, () => {
-          warnings.push(...first.faults().map(({ text }) => text));
-          return acknowledged.length > length + 10 && first.faults().length === 0;
-        });
+        try {
+          await servers.healthy();
+          const { length } = acknowledged;
+          await waitFor(
+            `bets go on and check passes: ${step}`,
+            () => {
+              warnings.push(...first.faults().map(({ text }) => text));
+              // A replica is reported only after ten seconds, and the next fault must not come before that.
+              return acknowledged.length > length + 50 && first.faults().length === 0;
+            },
+            WAIT_MS,
+          );
+        } catch (error) {
+          if (retries === 0) throw error;
+          const advised = first.faults().find(({ remedy }) => remedy.includes("restart it"));
+          await restart([servers.names.find((name) => advised?.text.includes(name)) ?? restarted]);
+          await settle(`${step}, after a restart`, restarted, retries - 1);
+        }
       }
 
       await waitFor("bets are taken", () => acknowledged.length >= 40);
       await restart([damaged], (store) => damage(store, seed, percent));
-      await settle(`${damaged} is damaged`);
+      await settle(`${damaged} is damaged`, damaged);
       await second.drop();
-      await restart([(await servers.leader()) ?? damaged]);
+      const leader = (await servers.leader()) ?? damaged;
+      await restart([leader]);
       second = await startNode("second");
-      await settle("a node and the leading server were killed");
+      await settle("a node and the leading server were killed", leader);
       for (const name of servers.names.filter((each) => each !== damaged)) {
         await restart([name], async (store) => {
           await waitFor(`check names ${name}`, () =>
@@ -186,7 +207,7 @@ describe.skipIf(!hasNats)("NATS servers that lose data", { timeout: 300_000, con
           });
           rmSync(store, { recursive: true });
         });
-        await settle(`${name} has a new disk`);
+        await settle(`${name} has a new disk`, name);
       }
       stop.abort();
       await betting;
@@ -269,7 +290,6 @@ describe.skipIf(!hasNats)("NATS servers that lose data", { timeout: 300_000, con
   test("all are wiped: a running node saves the book, and an empty one begins no other", async (context) => {
     const { servers, first, startNode, restart, says } = await openBook(context);
     await restart(servers.names, (store) => rmSync(store, { recursive: true }));
-    await servers.healthy();
     await startNode("empty");
     await says(/empty: .* it is missing, but first has a book/);
     await context.expect.poll(() => first.faults()[0]?.text).toContain("have lost the book's stream");

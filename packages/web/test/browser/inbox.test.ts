@@ -197,6 +197,28 @@ test("a result whose bets have changed goes back to the first admin, and late be
   await expectBookBalance(tom, before);
 });
 
+test("the bets at a disallowed goal are voided from a phone", async () => {
+  const [match] = await importMatches(call, [inPlay("Wolverhampton Wanderers", "Ely")]);
+  const path = `/api/fixtures/${match.fixtureId}`;
+  const report = (score: number[]) => call("PUT", `${path}/live`, { phase: "firstHalf", minute: 20, score });
+  const before = await balanceOf(tom);
+  await report([0, 0]);
+  await report([1, 0]);
+  await call("POST", `${path}/resume`, { keepPrices: true });
+  await expect(bet(match)).rejects.toThrow("bet_waiting");
+  await expect.poll(() => balanceOf(tom)).toBe(before - 200);
+  await report([0, 0]);
+  await bob
+    .getByRole("heading", { name: "Bets priced before a goal for Wolverhampton Wanderers was taken back" })
+    .waitFor();
+  await bob.getByTestId("void-preview").getByText("tom").waitFor();
+  expect(await inAllLooks(bob)).toEqual([]);
+  await press(bob, "Void them");
+  await press(ann, "Approve and carry out");
+  await expectBookBalance(tom, before);
+  await bob.getByText("Nothing waits for you.").waitFor();
+});
+
 test("twenty payments fit one screen, and a cashier and an admin decide them without a mouse", async () => {
   const asBob = callAs(suite.system.origin, { ...suite.system.admin, username: "bob" });
   await bob.goto(BLANK);

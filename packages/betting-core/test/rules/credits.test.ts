@@ -187,3 +187,11 @@ test("a credit that the new season's reset is about to erase cannot be reversed"
     desk.answer("reverseCredit", reversal(250)),
   ]).toEqual([-250, "invalid_request"]);
 });
+
+test("a reversal takes the credit out of what can be withdrawn, and unlocks no welcome gift", () => {
+  const desk = credited({ rules: { welcome: { amount: GIFT, stakeFirst: true } } });
+  desk.accept("placeBet", desk.slip(1, 1, 100));
+  desk.accept("creditCustomer", credit(50));
+  desk.accept("reverseCredit", reversal(200));
+  expect(desk.book.account(ALICE)).toMatchObject({ balance: GIFT, withdrawable: 100 });
+});

@@ -19,6 +19,7 @@ import { BookNotes } from "../../src/backup/succession/notes.ts";
 import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
 import { BettingStateMachine } from "../../src/replication/book/betting-state-machine.ts";
 import { Deadline } from "../../src/replication/log/deadline.ts";
+import { beginComparison } from "../../src/security/accounts-witness.ts";
 import { MemoryPlace } from "../support/memory-place.ts";
 
 const [KEY, OTHER_KEY] = [receiptKeyFor("ours", "hush"), receiptKeyFor("ours", "other")];
@@ -96,7 +97,19 @@ async function start(
   }
   const beat = () =>
     notes.writeSign(1, { at: clock, index: entries.length, completeAt: { book: 0, accounts: 0 } }, key);
-  return { watch, log, copy, notes, hasServed, append, look, write, beat, image: () => [...entries] };
+  return {
+    machine,
+    watch,
+    log,
+    copy,
+    notes,
+    hasServed,
+    append,
+    look,
+    write,
+    beat,
+    image: () => [...entries],
+  };
 }
 
 /** A book that has written five entries since its image was taken. */
@@ -242,4 +255,33 @@ test("names and announcements have the format of their golden file", async () =>
     ...[...place.objects].flat(),
   ];
   expect(lines.join("\n")).toBe(readFileSync(new URL("../golden/positions-1.txt", import.meta.url), "utf8"));
+});
+
+test("alarms, accepted losses and the position of the accounts are stored as in their golden file", async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), "quorumbook-history-"));
+  onTestFinished(() => rmSync(dataDir, { recursive: true }));
+  const { machine, log, watch } = await start(new MemoryPlace(), [], { dataDir });
+  const [from, bookId] = [watch.state.bookId!, "b".repeat(16)];
+  const last = { leadership: "c".repeat(16), index: 9 };
+  const alarm = {
+    kind: "forked",
+    bookId,
+    index: 3,
+    missing: "6 log entries",
+    completeUntil: 2,
+    last,
+  } as const;
+  await watch.state.logAcceptance({ from, bookId, completeUntil: 1 });
+  await watch.state.raise(alarm);
+  await watch.state.logAlarm(alarm);
+  const sources = { machine, gateway: log, log: { ...log, now: () => 7 }, clusterId: "ours" };
+  const position = { baseline: 1, change: { id: 5, at: 6 }, revocation: { id: 3, at: 4 } };
+  await beginComparison(sources as never)!.conclude({ position, loss: "revocation" });
+  const lines = [
+    `history.json ${readFileSync(join(dataDir, "history.json"), "utf8")}`,
+    ...machine.book.clusterRecords().map(({ name, text }) => `${name} ${text}`),
+  ];
+  expect(lines.join("\n")).toBe(readFileSync(new URL("../golden/rollbacks-1.txt", import.meta.url), "utf8"));
+  const { state } = (await start(new MemoryPlace(), [], { dataDir })).watch;
+  expect([state.bookId, state.alarm]).toEqual([bookId, alarm]);
 });

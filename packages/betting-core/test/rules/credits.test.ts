@@ -188,10 +188,10 @@ test("a credit that the new season's reset is about to erase cannot be reversed"
   ]).toEqual([-250, "invalid_request"]);
 });
 
-test("a reversal takes the credit out of what can be withdrawn, and unlocks no welcome gift", () => {
-  const desk = credited({ rules: { welcome: { amount: GIFT, stakeFirst: true } } });
-  desk.accept("placeBet", desk.slip(1, 1, 100));
-  desk.accept("creditCustomer", credit(50));
+test("a credit does not refill a welcome gift that a chargeback has taken", () => {
+  const desk = opened({ rules: { welcome: { amount: GIFT, stakeFirst: true } } });
+  desk.accept("enterPayment", { userId: ALICE, kind: "chargeback", amount: 1_000, reference: "cb-1" });
+  desk.accept("creditCustomer", credit(250));
   desk.accept("reverseCredit", reversal(200));
-  expect(desk.book.account(ALICE)).toMatchObject({ balance: GIFT, withdrawable: 100 });
+  expect(desk.book.account(ALICE)).toMatchObject({ balance: GIFT - 950, withdrawable: 50 });
 });

@@ -45,7 +45,7 @@ mainStory("a machine that is cut off says so, keeps its own faults, and is not r
 });
 
 story(
-  "next to a living book, rotate-keys --now only warns, and an option overrides the refusal of recover",
+  "next to a living book, rotate-keys --now only warns, and options override the refusals of recover",
   async () => {
     const site = await Site.open();
     const [, , third] = site.three;
@@ -57,7 +57,9 @@ story(
     const { code, output } = await third.run("rotate-keys --now");
     assert.match(`${code} ${output}`, /^0 .*Warning: this machine is cut off/s);
     await third.stop();
-    await within(1, "recover ends", () => third.must(`${recoverCommand(third)} --ignore-signs-of-life`));
+    await within(1, "recover ends", () =>
+      third.must(`${recoverCommand(third)} --ignore-signs-of-life --discard-missing-entries`),
+    );
   },
 );
 

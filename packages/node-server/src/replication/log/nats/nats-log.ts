@@ -545,6 +545,7 @@ export class NatsLog implements ReplicatedLog {
   /** A message has come, whether it is applied or only looked at. */
   #onHeard(message: StreamMessage, head: BatchHead | undefined): void {
     const isOwn = head?.session === this.#session;
+    // A starting node looks ahead to its own first message, so this throws before it applies any of another history.
     if (!this.#ready) this.#mark.verify(message, isOwn);
     // This node's messages come after the backlog that it still reads.
     if (!this.#serves || isOwn) this.#echo.heard();

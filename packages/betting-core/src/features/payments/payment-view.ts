@@ -56,6 +56,8 @@ export interface PaymentsQuery extends PageQuery {
   readonly kind?: PaymentKind;
   /** Leaves out the withdrawals that nobody may send before their review. */
   readonly skipHeld?: boolean;
+  /** Leaves out the payments for which it returns true, so that they take no room in the page. */
+  readonly skip?: (payment: PaymentView) => boolean;
 }
 
 export function paymentView(book: BookState, id: number, payment: PaymentRecord): PaymentView {
@@ -111,7 +113,9 @@ export function paymentsPage(state: BookState, query: PaymentsQuery): Page<Payme
     if (query.skipHeld === true && isUnderReview(payment) && !isSent(payment)) return undefined;
     const reached = lastStepOf(payment).state;
     const fits = payment.kind === (query.kind ?? payment.kind) && reached === (query.state ?? reached);
-    return fits ? paymentView(state, id, payment) : undefined;
+    if (!fits) return undefined;
+    const shown = paymentView(state, id, payment);
+    return query.skip?.(shown) === true ? undefined : shown;
   };
   if (query.state === "requested") {
     const ids = payments.waiting(account)[Symbol.iterator]();

@@ -49,9 +49,13 @@ export function reportedHold(services: Sources): string | null {
   return hold === undefined || hold.cause === "rest" ? null : hold.detail;
 }
 
+export function isWaitingWithdrawal({ kind, state }: PaymentView): boolean {
+  return kind === "withdrawal" && state === "requested";
+}
+
 /** Whether a cashier that sees this payment could send money. Only that is worth a read of the store. */
-export function needsLease({ kind, state, claim }: PaymentView): boolean {
-  return kind === "withdrawal" && state === "requested" && claim?.reference === undefined;
+export function needsLease(payment: PaymentView): boolean {
+  return isWaitingWithdrawal(payment) && payment.claim?.reference === undefined;
 }
 
 /** Only a book with a cashier needs the lease. */
@@ -71,16 +75,14 @@ export async function requireNoHold(services: Sources): Promise<void> {
  * safe. A cashier that claims reads `GET /api/admin/payouts`.
  */
 export function isHiddenFromCashiers(services: Sources, payment: PaymentView): boolean {
-  if (payment.kind !== "withdrawal" || payment.state !== "requested") return false;
+  if (!isWaitingWithdrawal(payment)) return false;
   return !isForAnyCashier(services, payment) || payoutHold(services) !== undefined;
 }
 
 /** Whether only the hold decides if a cashier's key sees this payment. */
-export function isForAnyCashier(
-  { machine: { book } }: Sources,
-  { id, userId, kind, state, claim, underReview }: PaymentView,
-): boolean {
-  if (underReview || book.reviews.holdsPayoutsOf(userId)) return false;
+export function isForAnyCashier({ machine: { book } }: Sources, payment: PaymentView): boolean {
+  const { id, userId, claim, underReview } = payment;
+  if (!isWaitingWithdrawal(payment) || underReview) return false;
   const isByClaim = claim !== undefined || book.rules().payoutsByClaim === true;
-  return kind === "withdrawal" && state === "requested" && !isByClaim && !book.isPayoutFrozen(id);
+  return !isByClaim && !book.isPayoutFrozen(id) && !book.reviews.holdsPayoutsOf(userId);
 }

@@ -14,6 +14,7 @@ import { PAYMENT_ROUTES } from "./contract.ts";
 import {
   isForAnyCashier,
   isHiddenFromCashiers,
+  isWaitingWithdrawal,
   needsLease,
   payoutHold,
   renewLease,
@@ -42,9 +43,12 @@ export function paymentRoutes(app: App, services: Services): void {
     "POST /api/payments/:id/cancel": async ({ params }, { submit }) =>
       bookedAnswer(await submit("cancelPayment", { paymentId: params.id })),
     "GET /api/admin/payments"({ query: { state, kind, userId, payReference, ...page } }, call) {
+      const isCashier = claimantOf(call) === "cashier";
       const filter = {
-        // Otherwise they could fill the only page that an older cashier reads.
-        skipHeld: claimantOf(call) === "cashier",
+        // Otherwise hidden withdrawals could fill the only page that an older cashier reads.
+        skipHeld: isCashier,
+        skip: (each: PaymentView) =>
+          isCashier && isWaitingWithdrawal(each) && !isForAnyCashier(services, each),
         ...(state && { state }),
         ...(kind && { kind }),
         ...(userId && { userId: userId as UserId }),
@@ -111,15 +115,14 @@ export function paymentRoutes(app: App, services: Services): void {
     },
     "GET /api/admin/payouts"({ query }) {
       gateway.requireVersion(SINCE.claims);
-      const read = () => {
-        const page = machine.book.payments({
+      const read = () =>
+        machine.book.payments({
           state: "requested",
           kind: "withdrawal",
           skipHeld: true,
+          skip: ({ id }) => machine.book.isPayoutFrozen(id),
           ...pageQuery(query),
         });
-        return { ...page, items: page.items.filter(({ id }) => !machine.book.isPayoutFrozen(id)) };
-      };
       return withLease(read().items.some(needsLease), () => {
         const page = read();
         const hold = page.items.some(needsLease)

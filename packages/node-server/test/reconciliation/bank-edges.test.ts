@@ -1,7 +1,8 @@
 // @module-tag feature
 // The boundaries of the rules that identify a transfer, and that find a bank's columns.
 import { expect, test } from "vitest";
-import { camt, entry } from "../../../sources/test/statement-files.ts";
+import { camt, entry, statementBody } from "../../../sources/test/statement-files.ts";
+import { statementExtract } from "../../src/features/reconciliation/statement-extract.ts";
 import { BankDesk } from "./bank-desk.ts";
 
 const says = (words: string) => expect.stringContaining(words);
@@ -107,4 +108,63 @@ test("a payer's own reference is not taken for the bank's id", async () => {
   const yes = await desk.yesTo(file);
   await desk.run(file, yes);
   expect((await desk.run(file, yes)).assumed).toHaveLength(1);
+});
+
+test.each([
+  ["a refund", withIds("D0,t-1,Refund @4,20.00,")],
+  ["another amount", camt(entry(0, 25, "@4"))],
+  ["money that went out", camt(entry(0, -30, "@3"))],
+])("a second admin's extract leaves out %s", async (_, file) => {
+  const desk = new BankDesk();
+  const { body, why } = await statementExtract(
+    desk.services,
+    await statementBody(Buffer.from(desk.fill(file))),
+  );
+  expect([body.statement!.trim().split("\n").length, why]).toEqual([1, says("lacks 1")]);
+});
+
+test("a second admin's extract of a provider's statement confirms the deposit that waits", async () => {
+  const desk = new BankDesk();
+  const statement = `Reference,Type,Amount,lastingId\nt-1,deposit,20.00,${desk.book.payment(4)!.lastingId}\n`;
+  const { body } = await statementExtract(desk.services, { statement });
+  expect((await desk.run(body.statement!, body)).results).toEqual(["confirmed"]);
+});
+
+test.each(["failed", "pending"])("a %s attempt does not use up its pay reference", async (status) => {
+  const desk = new BankDesk();
+  await desk.run(
+    `Date,Reference,Type,Status,Amount\nD0,@4,deposit,${status},20.00\nD1,@4,deposit,paid,20.00\n`,
+  );
+  expect(desk.balance()).toBe(7_000);
+});
+
+test("a bank's row waits for an equal credit of any age, even if it has an id", async () => {
+  const desk = new BankDesk();
+  desk.request("deposit", "bob", 2_000, "by phone");
+  expect((await desk.run(camt(entry(9, 20, "@4", { id: "a1" })))).results).toEqual([says("Payment 5")]);
+});
+
+test("a known layout is read as a bank's if the caller says so, and then needs an answer", async () => {
+  const { results } = await new BankDesk().run(plain("D0,@4,20.00"), { incoming: [] });
+  expect(results).toEqual([says("Nobody has confirmed")]);
+});
+
+test("an undated row with a typed lasting id waits, if other rows have dates", async () => {
+  const desk = new BankDesk();
+  const row = (day: string, id: string, payment: number, sum: string) =>
+    `${day},${id},for ${desk.book.payment(payment)!.lastingId},${sum},`;
+  const { results } = await desk.run(withIds(row("D0", "in-2", 2, "50.00"), row("", "t-1", 4, "20.00")));
+  expect(results).toEqual([says("not booked")]);
+});
+
+test.each([
+  ["types", "Day,Type,Narrative,Credit,Debit", "D0,WORD,REF,1.00,"],
+  ["texts in a file without directions", "Day,Narrative,Sum", "D0,WORD REF,1.00"],
+])("%s need an answer each, even if they differ for every payer", async (_, header, form) => {
+  const desk = new BankDesk();
+  const rows = Array.from("abcdefghijkl", (letter, at) => {
+    desk.request("deposit", letter, 100);
+    return form.replace("WORD", `Xq${letter}`).replace("REF", `@${at + 5}`);
+  });
+  expect((await desk.yesTo([header, ...rows, ""].join("\n"))).incoming).toHaveLength(12);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { below, seededRandom } from "../../src/core/random.ts";
 import { logIndex, nodeId, term } from "../../src/units.ts";
 import { CoreGroup, diskWith, ELECTION_TICKS, groupFrom, LOST_LEADER_TICKS } from "./core-group.ts";
 
@@ -446,3 +447,35 @@ test("without slots, one broken connection deposes no leader", () => {
   group.run(2);
   for (const id of ["a", "b", "c"]) expect(group.core(id).status()).toMatchObject({ term: 1, leader: "a" });
 });
+
+test.each(["", "b", "ce"])(
+  "five voters replace the leader before the time-out, in any order of events (with slots: %j)",
+  (withSlots) => {
+    const followers = [..."bcdel"];
+    for (let seed = 1; seed <= 20; seed++) {
+      const random = seededRandom(seed);
+      const group = new CoreGroup({
+        ids: [..."abcde"],
+        learners: ["l"],
+        seed,
+        optionsOf: (id) => ({ lostLeaderTicks: withSlots.includes(id) ? 1 : 0 }),
+      });
+      group.elect("a");
+      group.isolate(...followers.filter(() => below(random, 3) === 0));
+      group.propose("a", 1);
+      group.settle();
+      group.isolate("a");
+      group.crash("a");
+      const unaware = new Set(followers);
+      const anyFollower = () => followers[below(random, followers.length)]!;
+      while (unaware.size > 0 || group.mail.length > 0) {
+        const [from, to] = [anyFollower(), anyFollower()];
+        if (from !== to) group.deliver((mail) => mail.from === from && mail.to === to);
+        else if (unaware.delete(to)) reportGone(group, to, "a");
+        else group.persist(to);
+      }
+      group.run(ELECTION_TICKS - 1);
+      expect(group.leader, `seed ${seed}`).toBeDefined();
+    }
+  },
+);

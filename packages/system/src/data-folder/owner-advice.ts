@@ -21,6 +21,11 @@ export function withOwnerAdvice(error: unknown, dataDir: string): unknown {
   );
 }
 
+/** Returns the advice for a server's last output, if that reports a permission error. */
+export function ownerAdviceAfter(output: string, dataDir: string): string | undefined {
+  return DENIED.test(output) ? ownerAdvice(dataDir) : undefined;
+}
+
 /** Names a file in this folder that belongs to another user, and the `chown` that helps. Windows has no such owners. */
 function ownerAdvice(folder: string, uid: number | undefined = ownUserId()): string | undefined {
   if (uid === undefined || uid === 0) return undefined;

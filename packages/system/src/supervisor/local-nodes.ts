@@ -1,6 +1,7 @@
 // The game nodes of this machine, and when one of them is started again.
 import { writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { exitCodes } from "../lib/exit-codes.ts";
+import { ownerAdviceAfter } from "../data-folder/owner-advice.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { type DataFolder } from "../data-folder/data-folder.ts";
 import type { Managed, ProcessEvents, ProcessExit } from "../processes/managed-process.ts";
@@ -124,8 +125,10 @@ export class LocalNodes {
       if (!stop.aborted && this.#nodes.includes(node)) this.start(node);
       return;
     }
+    const advice = ownerAdviceAfter(lastWords, folder.path);
     say(
       `${name} has failed ${FAILURES_MAX} times in a row, and stays down: ${lastWords}\n  its log: ${logFile}\n` +
+        (advice === undefined ? "" : `  ${advice}\n`) +
         `  Remove the cause, then run: ${typedCommand(`cluster restart ${name}`)}`,
     );
   }

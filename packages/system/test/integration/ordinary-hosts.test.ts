@@ -6,7 +6,7 @@ import { createServer } from "node:http";
 import { connect } from "node:net";
 import { QuorumbookClient } from "@quorumbook/client";
 import { createBackupKey } from "@quorumbook/server-kit";
-import { freePort, testFetch } from "@quorumbook/test-support";
+import { expectCrashes, freePort, testFetch } from "@quorumbook/test-support";
 import { newSystem, startSystem } from "@quorumbook/test-support/system";
 import { expect, onTestFinished, test } from "vitest";
 import {
@@ -87,10 +87,10 @@ test("with Node's proxy setting, only calls to the outside use the proxy", async
   await expect.poll(() => hosts).toEqual(new Set(["127.0.0.2", "127.0.0.3"]));
 });
 
-test.skipIf(process.getuid?.() !== 0)(
-  "after a start as root, the owner gets a chown that works",
-  async () => {
-    const system = await newSystem({ settings: SETTINGS });
+test.skipIf(process.getuid?.() !== 0).each(["1", "3"])(
+  "after a start as root, the owner gets a chown that works (nodes: %s)",
+  async (nodes) => {
+    const system = await newSystem({ settings: { ...SETTINGS, QUORUMBOOK_NODES: nodes } });
     const asRoot = system.quorumbook;
     // The user may read the checkout wherever it is, but write only its own files.
     const read = ["--inh-caps=+dac_read_search", "--ambient-caps=+dac_read_search"];
@@ -107,7 +107,14 @@ test.skipIf(process.getuid?.() !== 0)(
     await system.stop();
     execFileSync("sh", ["-c", `chown -R ${NOBODY} . && chown -R 0 node1/*`], { cwd: system.dataDir });
     system.quorumbook = asOwner;
-    const { output } = await system.run(["start"]);
+    if (nodes === "3") {
+      expectCrashes();
+      // The other two nodes serve, so the start succeeds.
+      await system.start();
+      await expect.poll(() => system.program.output).toContain("cluster restart node1");
+      await system.stop();
+    }
+    const { output } = nodes === "3" ? system.program : await system.run(["start"]);
     expect(output).toContain("belongs to root");
     expect(output).not.toContain("disk failed");
     execFileSync("sh", ["-c", /sudo (chown .*)/.exec(output)![1]!]);

@@ -2,7 +2,7 @@
 import { count } from "../counters.ts";
 import { STORED_WITHIN_SECONDS } from "../laws.ts";
 import { world } from "../runtime/world.ts";
-import { burn, restore } from "../site/disasters.ts";
+import { burn, restore, saveSettings } from "../site/disasters.ts";
 import { ACCEPT_LOSS, acceptLoss, copyOf, expectAlarm, imageAll } from "../site/rollbacks.ts";
 import { expectService } from "../site/settle.ts";
 import { pass } from "../wait.ts";
@@ -18,6 +18,7 @@ export async function revertOne({ site, machine, dice }: Scene): Promise<void> {
 
 /** A majority or all of the machines. The others stay down. */
 export async function revertMajority({ site, dice }: Scene): Promise<void> {
+  await saveSettings(site);
   const { machines, hasDatabase } = site;
   const reverted = dice.some(machines, dice.pick([machines.length, (machines.length >> 1) + 1]));
   const [revert, imagedAt] = [imageAll(reverted), world.now];

@@ -1,5 +1,5 @@
 // Rollbacks that a peer or the book witnesses, and not the backup.
-import { burn, restore } from "../site/disasters.ts";
+import { burn, restore, saveSettings } from "../site/disasters.ts";
 import { expectAlarm, imageAll } from "../site/rollbacks.ts";
 import { pass } from "../wait.ts";
 import type { Scene } from "./scene.ts";
@@ -21,6 +21,7 @@ export async function revertAccounts({ site, machine, dice }: Scene): Promise<vo
 }
 
 export async function outvoteOne({ site, machine, dice }: Scene): Promise<void> {
+  await saveSettings(site);
   const others = site.others(machine);
   const revert = imageAll(others);
   for (let left = dice.between(0, 2); left > 0; left--) await site.makeLeader(dice.pick(site.machines));

@@ -202,6 +202,7 @@ story(
     await copy.stop();
     first.boot();
     assert.match((await expectAlarm(first, "behind-backup")).remedy, /a copy ran/);
+    await first.refuses("accept-store", 1, /behind its backup/);
     await acceptLoss(site, first);
     await expectWhole(site);
   },

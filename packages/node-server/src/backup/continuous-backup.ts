@@ -15,8 +15,6 @@ export interface ContinuousBackupOptions extends Shipped, Pick<ShippedAccounts, 
   readonly place: Place;
   readonly keepMs: number;
   readonly bookId: () => string | undefined;
-  /** A book that has ended deletes nothing, because its successor shares the archive's files. */
-  readonly hasEnded?: () => boolean;
   /** Says why the place is not the book's store. */
   readonly storeFault?: () => string | undefined;
   readonly jobs: Jobs;

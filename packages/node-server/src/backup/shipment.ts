@@ -25,7 +25,9 @@ export interface Shipped {
   readonly secrets: Secrets;
   readonly publicKeys: readonly string[];
   /** Without it, objects get no position, and nothing is compared. */
-  readonly history?: Pick<HistoryWatch, "alarm" | "copyIn" | "mayUpload" | "startOver">;
+  readonly history?: Pick<HistoryWatch, "alarm" | "copyIn" | "mayUpload" | "needsLeadership" | "startOver">;
+  /** A fenced book logs no leadership. It deletes nothing, because its successor shares the archive's files. */
+  readonly hasEnded?: () => boolean;
 }
 
 /** Encrypting this many bytes holds up requests for a few milliseconds. */
@@ -204,7 +206,10 @@ export class Shipment {
     const history = this.copy.view?.history();
     if (history === undefined) return entries;
     const lastUnnamed = history.leaderships[0]?.after ?? 0;
-    const last = after < lastUnnamed ? lastUnnamed : Math.max(history.index, log.status().appliedIndex);
+    // An election's no-op waits for its leadership. Under the previous one, it would count for every copy of the cluster.
+    const isElecting = this.#from.history?.needsLeadership === true && this.#from.hasEnded?.() !== true;
+    const applied = isElecting ? history.index : Math.max(history.index, log.status().appliedIndex);
+    const last = after < lastUnnamed ? lastUnnamed : applied;
     return entries?.filter(({ index }) => index <= last);
   }
 

@@ -34,16 +34,25 @@ const OPEN = {
 } as Command;
 let clock = Date.now() + 3_600_000;
 
-type Entry = { index: number; at: number; version: number; command: Command };
+type Entry = { index: number; at: number; version: number; command?: Command };
 
 /** A cluster of one node that starts on a copy of this log. */
 async function start(
   place: MemoryPlace,
   image: readonly Entry[] = [],
-  { version = 8, key = KEY, retired = [] as (typeof KEY)[], dataDir = undefined as string | undefined } = {},
+  {
+    logsLeadership = true,
+    version = 8,
+    key = KEY,
+    retired = [] as (typeof KEY)[],
+    dataDir = undefined as string | undefined,
+  } = {},
 ) {
   const [machine, entries] = [new BettingStateMachine(), [] as Entry[]];
-  const append = (entry: Entry) => ({ index: entries.push(entry), applied: machine.apply(entry) });
+  const append = (entry: Entry) => ({
+    index: entries.push(entry),
+    applied: entry.command && machine.apply(entry as Required<Entry>),
+  });
   const log = {
     status: () => ({
       role: "leader",
@@ -81,7 +90,7 @@ async function start(
   const look = () => (watch.startOver(), watch.mayUpload(copy.id).catch(() => false));
   await look();
   await expect.poll(() => watch.mayLead() || watch.isBehind, { interval: 1 }).toBe(true);
-  if (watch.mayLead()) await watch.beginLeadership();
+  if (logsLeadership && watch.mayLead()) await watch.beginLeadership();
   const hasServed = watch.mayWrite;
   async function write(count = 1) {
     for (let left = count; left > 0; left--) await log.submit(TICK);
@@ -218,6 +227,20 @@ test.each([7, 8])(
     expect(list.mock.calls.length).toSatisfy((count: number) => count > 100 && count <= 150);
   },
 );
+
+test("a copy does not upload its election's no-op under the leadership that it shares with the original", async () => {
+  const { place, original } = await imaged();
+  const image = original.image();
+  const noop = { index: image.length + 1, at: image.at(-1)!.at, version: 8 };
+  const copy = await start(place, [...image, noop], { logsLeadership: false });
+  await copy.write(0);
+  await copy.watch.beginLeadership();
+  await copy.write();
+  await original.write();
+  await original.write();
+  expect(original.watch.alarm).toMatchObject({ kind: "forked", last: { index: copy.image().length } });
+  expect((await original.copy.endAfter(NO_SNAPSHOT)).index).toBe(original.image().length);
+});
 
 test("pruning keeps the newest announcement", async () => {
   const { place, original } = await imaged();

@@ -128,7 +128,7 @@ export class Hearing {
     this.#warning = obstacles;
     if (obstacles !== "")
       this.#host.warn(
-        `entry ${known.failure.index} is not set aside without an operator, because ${obstacles}`,
+        `entry ${known.failure.index} is not quarantined without an operator, because ${obstacles}`,
       );
   }
 

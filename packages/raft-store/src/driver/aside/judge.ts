@@ -42,7 +42,7 @@ export function obstaclesIn(known: Case): string[] {
       : `${member} runs another release, ${theirs.release}`;
   });
   if (known.membersChanged) obstacles.push("the members have changed since the entry was logged");
-  if (known.isOverLimit) obstacles.push("too many entries were set aside in the last hour");
+  if (known.isOverLimit) obstacles.push("too many entries were quarantined in the last hour");
   return obstacles;
 }
 

@@ -151,7 +151,7 @@ export class SnapshotKeeper {
 
   async #write(shares: boolean): Promise<number> {
     const { machine, replica, folder, onWarning } = this.#host;
-    if (!this.#host.maySnapshot()) throw new LogError("overloaded", "a failed entry is being set aside");
+    if (!this.#host.maySnapshot()) throw new LogError("overloaded", "a failed entry is being quarantined");
     // Both are taken in one turn, so no message is applied in between.
     const snapshot = machine.snapshot();
     const state = replica().state();

@@ -79,6 +79,7 @@ export function createBackupParts(
     retiredKeys,
     mayWrite: () => history.mayLead(),
     acceptedFrom: () => state.accepted?.from,
+    restoredAt: () => machine.book.restores().at(-1)?.lacksUntil,
     forkedWriter: () => history.alarm && history.writer,
     log,
     bookId,

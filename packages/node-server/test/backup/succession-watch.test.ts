@@ -240,6 +240,35 @@ test("a node skips the minute after a takeover only if another has waited out th
   expect([late.standing.hold, late.standing.takeoverWaitedOut]).toEqual([undefined, at]);
 });
 
+test("a node that joins a restored book before its takeover waits for that, and for the minute after it", async () => {
+  await running(A);
+  const at = Date.now();
+  const [leader, joined] = [node(B, restored(A)), node(B, { restoredAt: () => at })];
+  await leader.live();
+  await joined.look();
+  expect(joined.standing.hold).toContain("not yet taken over");
+  await leader.takeOver();
+  await joined.look();
+  expect(joined.standing.hold).toContain("60 more seconds");
+  pass(60_000);
+  await joined.look();
+  expect(joined.standing.hold).toBeUndefined();
+});
+
+test("a joined node that finds no note of the takeover pays once another has waited, or after ten minutes", async () => {
+  const at = Date.now();
+  const reports = [{ role: "leader", reachable: true, takeoverWaitedOut: at } as const];
+  const told = await running(B, { restoredAt: () => at, peers: () => reports });
+  expect(told.standing.hold).toBeUndefined();
+  reports.pop();
+  expect(told.standing.hold).toBeUndefined();
+  pass(599_999);
+  const alone = await running(B, { restoredAt: () => at });
+  expect(alone.standing.hold).toContain("not yet taken over");
+  pass(1);
+  expect(alone.standing.hold).toBeUndefined();
+});
+
 test("a new leader whose backup fails does not call it complete", async () => {
   const { notes } = await running(A);
   const at = Date.now();

@@ -31,6 +31,8 @@ export interface SuccessionWatchOptions extends SignsOptions, MarkOptions {
   readonly mayWrite?: () => boolean;
   /** Returns the id that the book had before an operator accepted a loss. */
   readonly acceptedFrom?: () => string | undefined;
+  /** Returns the time at which the book noted its last restore. */
+  readonly restoredAt?: () => number | undefined;
 }
 
 const LEASE_MS = 60_000;
@@ -88,6 +90,7 @@ export class SuccessionWatch {
   #lacksAnchor = false;
   #renewal: { readonly done: Promise<unknown>; isLate: boolean } | undefined;
   #hasAnswer = false;
+  #hasPeerWaited = false;
   #liftedUntil = 0;
   /** The time that is written in the note which has set `#paysFrom`. It is only a name, and no clock is compared with it. */
   #waitedFor: number | undefined;
@@ -163,7 +166,7 @@ export class SuccessionWatch {
       return `${fault}, so the node cannot tell whether another book has replaced this one. See quorumbook check. ${LIFT}`;
     if (!this.#hasLease)
       return `This node has not read the backup storage within the last minute, so it cannot tell whether another book has replaced this one. Repair the backup storage. ${LIFT}`;
-    if (this.#isTakingOver)
+    if (this.#awaitsTakeover)
       return `This restored book has not yet taken over its backup storage. Check that the backup storage accepts writes. ${LIFT}`;
     const leftMs = this.#waitLeftMs;
     if (leftMs <= 0) return undefined;
@@ -269,7 +272,8 @@ export class SuccessionWatch {
         withAnchor ? this.#anchorOf(notes) : undefined,
         notes.read("ended"),
       ]);
-      const readsBeginning = this.#own.awaitsLift(found) || this.#leased === undefined || this.#isTakingOver;
+      const readsBeginning =
+        this.#own.awaitsLift(found) || this.#leased === undefined || this.#awaitsTakeover;
       const began = readsBeginning ? await notes.read("began") : undefined;
       if (notes.id !== (this.#notes ?? notes).id) return;
       if (withAnchor) this.#lacksAnchor = anchor === undefined;
@@ -360,6 +364,18 @@ export class SuccessionWatch {
     return this.#origin !== undefined && this.#began === undefined;
   }
 
+  /**
+   * A node that has joined since the restore has no origin, but must wait like the others. It may never find the note of
+   * the takeover, as after a move of the backup, so another node's report also ends its wait.
+   */
+  get #awaitsTakeover(): boolean {
+    if (this.#origin !== undefined || this.#began !== undefined) return this.#isTakingOver;
+    const { log, peers, restoredAt } = this.#options;
+    if (log.now() - (restoredAt?.() ?? Number.NEGATIVE_INFINITY) >= SETTLED_MS) return false;
+    this.#hasPeerWaited ||= peers().some((peer) => peer.takeoverWaitedOut !== undefined);
+    return !this.#hasPeerWaited;
+  }
+
   get #waitLeftMs(): number {
     const now = performance.now();
     if (
@@ -371,7 +387,7 @@ export class SuccessionWatch {
   }
 
   get #lacksOnlyLease(): boolean {
-    if (this.isSilent || this.#isTakingOver || this.#waitLeftMs > 0) return false;
+    if (this.isSilent || this.#awaitsTakeover || this.#waitLeftMs > 0) return false;
     return !this.isContested && !this.#hasLease;
   }
 
@@ -401,7 +417,7 @@ export class SuccessionWatch {
   #fullReadMs(): number {
     // The job has paused after its failure, and only a read can end that failure.
     if (this.#readFails) return 0;
-    if (this.#leaseAgeMs === Infinity || this.#isTroubled || this.#isTakingOver) return RETRY_MS;
+    if (this.#leaseAgeMs === Infinity || this.#isTroubled || this.#awaitsTakeover) return RETRY_MS;
     if (this.isContested && this.#own.needsNoWarrant) return 0;
     if (msSince(this.#anchored) >= FULL_READ_MS) return 0;
     const { keepsOldRhythm, peers } = this.#options;

@@ -22,8 +22,7 @@ export async function webhookRow(main: string, url: string, token: string): Prom
   const receiver = createServer((request, response) => {
     void json(request).then((body) => {
       batches.push({ at: performance.now(), items: (body as { data: unknown[] }).data.length });
-      if (batches.length === BATCHES) sender.kill();
-      else setTimeout(() => response.end(), RESPONSE_MS);
+      return batches.length === BATCHES ? sender.kill() : setTimeout(() => response.end(), RESPONSE_MS);
     });
   });
   await once(receiver.listen(0, "127.0.0.1"), "listening");

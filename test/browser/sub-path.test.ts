@@ -9,7 +9,10 @@ import { startSystem } from "../../packages/web/test/browser/support/system.ts";
 test("only under a sub-path does the page ask for a host name of its own", async () => {
   const { origin } = await startSystem({ nodes: 1 });
   const proxy = createServer(({ url = "", headers }, response) => {
-    if (!url.startsWith("/bets/")) return void response.writeHead(404).end();
+    if (!url.startsWith("/bets/")) {
+      response.writeHead(404).end();
+      return;
+    }
     get(origin + url.slice("/bets".length), { headers }, (upstream) =>
       upstream.pipe(response.writeHead(upstream.statusCode!, upstream.headers)),
     ).on("error", () => response.destroy());

@@ -91,7 +91,7 @@ it("a second equal transfer of one day exits with 3, until a file of the whole d
   expect([await exitCode("--incoming", kind!), await exitCode("--remembered", "--overlaps")]).toEqual([3, 0]);
   await write(header + row + row);
   expect(await exitCode("--remembered", "--overlaps")).toBe(3);
-  for (const _ of [1, 2]) expect(await exitCode("--remembered", "--credit", "3")).toBe(0);
+  for (let run = 0; run < 2; run++) expect(await exitCode("--remembered", "--credit", "3")).toBe(0);
   expect([await exitCode("--remembered", "--overlaps"), await exitCode("--forget", "--overlaps")]).toEqual([
     0, 3,
   ]);
@@ -105,7 +105,7 @@ it("a script may rerun a file with the usual titles, and gets the further checks
     expect.stringContaining("MAKSU (reference)"),
     [7_000, 5_000],
   ]);
-  for (const _ of [1, 2]) expect((await reconcile([])).error).toBeUndefined();
+  for (let run = 0; run < 2; run++) expect((await reconcile([])).error).toBeUndefined();
   for (const { error } of [await reconcile([], "y"), await reconcile(["--remembered"])])
     expect(error).toMatchObject({ exitCode: 3, message: expect.stringContaining("--overlaps") });
 });

@@ -25,14 +25,15 @@ test.each([
     desk.now++;
   }
   if (bets > 1_002) expect(desk.refusal("voidFixtureBets", span)).toMatchObject({ path: "from" });
-  let from: number | undefined = span.from;
+  const starts: (number | undefined)[] = [span.from];
   for (const count of slices) {
+    const from = starts.at(-1)!;
     const { voided, nextFrom } = desk.accept("voidFixtureBets", { ...span, from, inSlices: true });
     expect([voided, desk.book.audit().items[0]?.before]).toMatchObject([
       count,
       { until: nextFrom ?? span.until },
     ]);
-    from = nextFrom;
+    starts.push(nextFrom);
   }
-  expect([from, desk.bet(1).status, desk.bet(bets).status]).toEqual([undefined, "open", "open"]);
+  expect([starts.at(-1), desk.bet(1).status, desk.bet(bets).status]).toEqual([undefined, "open", "open"]);
 });

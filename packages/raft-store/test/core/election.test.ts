@@ -451,11 +451,11 @@ test("without slots, one broken connection deposes no leader", () => {
 test.each(["", "b", "ce"])(
   "five voters replace the leader before the time-out, in any order of events (with slots: %j)",
   (withSlots) => {
-    const followers = [..."bcdel"];
+    const followers = ["b", "c", "d", "e", "l"];
     for (let seed = 1; seed <= 20; seed++) {
       const random = seededRandom(seed);
       const group = new CoreGroup({
-        ids: [..."abcde"],
+        ids: ["a", "b", "c", "d", "e"],
         learners: ["l"],
         seed,
         optionsOf: (id) => ({ lostLeaderTicks: withSlots.includes(id) ? 1 : 0 }),

@@ -263,7 +263,7 @@ describe.skipIf(!hasNats)("NATS servers that lose data", { timeout: 450_000, con
       await revert();
       const other = await startNode("other");
       await other.log.submit(leadership("2"), WAIT_MS);
-      for (let count = 0; count < 60 && state !== "shorter"; count++) await other.bet(20);
+      if (state !== "shorter") for (let count = 0; count < 60; count++) await other.bet(20);
       if (state === "purged") await other.log.takeSnapshot();
       expect(other.log.rollback).toBeUndefined();
       await startNode("first");

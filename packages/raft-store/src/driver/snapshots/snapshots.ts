@@ -283,7 +283,9 @@ export class Snapshots {
       const waitMs = pacer.reserve(pausedMs, bytes);
       await (waitMs > 0
         ? this.#pause(waitMs)
-        : new Promise<void>((resolve) => void scheduler.endOfTurn(resolve)));
+        : new Promise<void>((resolve) => {
+            scheduler.endOfTurn(resolve);
+          }));
       const resumedMs = clock.monotonicMs();
       sliceEndMs = resumedMs + Math.min(SLICE.msMax, SLICE.share * (resumedMs - pausedMs - waitMs));
       bytes = 0;

@@ -30,7 +30,7 @@ async function idleSite(options?: SiteOptions) {
 test("restore refuses an idle book that lives", async () => {
   const { time, takeover } = await idleSite();
   await expect(time.during(takingAddress({ ...takeover, replaces: false }, async () => 0))).rejects.toThrow(
-    "lives",
+    "is still running",
   );
 });
 

@@ -3,6 +3,7 @@ import { createReadStream } from "node:fs";
 import { link, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { restoreBackup } from "@quorumbook/raft-store";
+import { v8PoolFlags } from "@quorumbook/server-kit";
 import { freePorts, waitFor } from "@quorumbook/test-support";
 import { ARCHIVE_FOLDER } from "@quorumbook/node-server/archive";
 import { NodeProcess, type Reply } from "../../packages/node-server/test/integration/support/cluster.ts";
@@ -127,6 +128,7 @@ export class Nodes {
     };
     const node = new NodeProcess(nodeId, httpPort, env, this.issuer);
     node.clockOffMs = this.#clockOffMs;
+    node.nodeFlags = v8PoolFlags();
     this.#all.push(node);
     return node;
   }

@@ -87,6 +87,7 @@ export {
 export { routeHint } from "./route-hint.ts";
 export { bypassProxy, usesProxy } from "./proxy.ts";
 export { FOLDER_THREADS, HASH_THREADS, reserveLogThreads, THREAD_POOL } from "./thread-budget.ts";
+export { v8PoolFlags } from "./v8-pool.ts";
 export { limitLookups } from "./limit-lookups.ts";
 export { describeList } from "./list/describe-list.ts";
 export { Finding } from "./list/finding.ts";

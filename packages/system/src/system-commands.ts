@@ -1,6 +1,6 @@
 import { pathToFileURL } from "node:url";
 import { replaceProcess } from "@quorumbook/raft-store/platform";
-import { THREAD_POOL } from "@quorumbook/server-kit";
+import { THREAD_POOL, v8PoolFlags } from "@quorumbook/server-kit";
 import { readPlacement } from "./config/placement.ts";
 import { type Programs, programs } from "./processes/programs.ts";
 
@@ -132,7 +132,8 @@ function part(name: string, program: Exclude<keyof Programs, "parts">, descripti
     run: async (words) => {
       const file = programs[program];
       if (process.env["UV_THREADPOOL_SIZE"] === undefined && canReplaceProcess()) {
-        replaceProcess([...process.execArgv, ...process.argv.slice(1)], { ...process.env, ...THREAD_POOL });
+        const args = [...v8PoolFlags(), ...process.execArgv, ...process.argv.slice(1)];
+        replaceProcess(args, { ...process.env, ...THREAD_POOL });
       }
       process.argv = [process.execPath, file, ...words];
       await import(pathToFileURL(file).href);

@@ -6,7 +6,7 @@ import { exitCodes } from "../lib/exit-codes.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
 import { keepContainerOpen } from "./open-container.ts";
 import { adviceAfter, restartPauseMs, type ProcessExit, type ProcessSpec } from "./managed-process.ts";
-import { THREAD_POOL } from "@quorumbook/server-kit";
+import { THREAD_POOL, v8PoolFlags } from "@quorumbook/server-kit";
 import { THRIFTY_ALLOCATOR } from "./memory.ts";
 import { FAILURES_FORGOTTEN_MS, FAILURES_MAX, waitForRoom } from "./restart-limit.ts";
 
@@ -56,7 +56,8 @@ export class OneProcess {
   async prepare(isSmall: boolean): Promise<void> {
     if (this.#crashes === undefined) {
       this.#folder.release();
-      this.#replace(isSmall ? SMALL : {}, this.#call.words, 0);
+      const tuning = isSmall ? SMALL : {};
+      this.#replace({ ...tuning, flags: [...v8PoolFlags(), ...(tuning.flags ?? [])] }, this.#call.words, 0);
       this.#folder.lock();
     } else if (this.#crashes > 0) {
       await sleep(restartPauseMs(this.#crashes));

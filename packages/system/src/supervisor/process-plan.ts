@@ -8,7 +8,7 @@ import type { AuthCommand } from "./create-admin.ts";
 import { type Marker, RECEIPT_KEY_FILE, SECRETS_FILE } from "../data-folder/data-folder.ts";
 import type { ProcessSpec } from "../processes/managed-process.ts";
 import { memberOf, membersEver, membersOf } from "../data-folder/members.ts";
-import { THREAD_POOL } from "@quorumbook/server-kit";
+import { THREAD_POOL, v8PoolFlags } from "@quorumbook/server-kit";
 import { THRIFTY_ALLOCATOR } from "../processes/memory.ts";
 import { isPlainStart } from "../config/plain-start.ts";
 import { HOST, type Ports } from "../config/ports.ts";
@@ -123,7 +123,7 @@ export function planProcesses(
   const isRotated = existsSync(receiptKey) && /^retired: /m.test(readFileSync(receiptKey, "utf8"));
   const planNode = (i: number, known: Marker): NodeSpec => ({
     name: `node${i}`,
-    args: [...childFlags, run.node, "--name-damage"],
+    args: [...v8PoolFlags(), ...childFlags, run.node, "--name-damage"],
     env: {
       ...(existsSync(receiptKey) && { QUORUMBOOK_RECEIPT_KEY: receiptKey }),
       ...nodeShared,

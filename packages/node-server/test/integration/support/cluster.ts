@@ -49,6 +49,7 @@ export class NodeProcess {
   clockOffMs = 0;
   /** The file that its next start runs. */
   program = PRESENT_PROGRAM;
+  nodeFlags: readonly string[] = [];
 
   constructor(nodeId: string, httpPort: number, env: Readonly<Record<string, string>>, issuer: TokenIssuer) {
     this.nodeId = nodeId;
@@ -63,7 +64,7 @@ export class NodeProcess {
     const flags = this.clockOffMs === 0 ? [] : [`--import=data:text/javascript,${encodeURIComponent(clock)}`];
     const options = { env: this.#env, name: this.nodeId, isShared: true };
     this.#earlierOutput = this.output;
-    this.#running = new Program([process.execPath, ...flags, this.program], options);
+    this.#running = new Program([process.execPath, ...this.nodeFlags, ...flags, this.program], options);
   }
 
   /** Of all its starts. */

@@ -1,7 +1,7 @@
 // `compare`: this checkout against another release, in alternating pairs.
 import { CommandError } from "@quorumbook/system/command";
 import { FIGURES } from "./compare/figures.ts";
-import { ratioRows, takePairs } from "./compare/pairs.ts";
+import { type Pair, ratioRows, takePairs } from "./compare/pairs.ts";
 import { ownRelease, withRelease } from "./compare/release.ts";
 import { sized } from "./lib/brief.ts";
 import { type Row, table } from "./lib/report.ts";
@@ -10,6 +10,8 @@ interface CompareOptions {
   /** A revision, or the folder of a checkout. */
   readonly against?: string;
   readonly only?: readonly string[];
+  /** Both sides start afresh this often, and take turns at starting first. */
+  readonly rounds?: number;
   readonly pairs?: number;
   readonly seconds?: number;
   readonly pages?: number;
@@ -21,6 +23,7 @@ export async function benchCompare(options: CompareOptions): Promise<Row[]> {
   const {
     against = sized(undefined, "."),
     only = sized(names, ["singles", "raft"]),
+    rounds = 1,
     pairs = sized(undefined, 1),
     seconds = sized(3, 0.3),
     pages = 2_000,
@@ -36,11 +39,20 @@ export async function benchCompare(options: CompareOptions): Promise<Row[]> {
     const rows: Row[] = [];
     for (const name of only) {
       const figure = FIGURES.get(name)!;
-      const measured = await figure.prepare(own, size, (ours) =>
-        figure.prepare(other, size, (theirs) =>
-          takePairs(ours, theirs, figure.warming, pairs ?? figure.pairs, figure.swaps),
-        ),
-      );
+      const measured: Pair[] = [];
+      for (let round = 0; round < rounds; round++) {
+        const isOwnFirst = round % 2 === 0;
+        const taken = await figure.prepare(isOwnFirst ? own : other, size, (first) =>
+          figure.prepare(isOwnFirst ? other : own, size, (second) =>
+            takePairs(first, second, figure.warming, pairs ?? figure.pairs, figure.swaps),
+          ),
+        );
+        const ordered = isOwnFirst
+          ? taken
+          : taken.map(({ ours, theirs }) => ({ ours: theirs, theirs: ours }));
+        if (rounds > 1) process.stderr.write(table(ratioRows(`${name}.round_${round + 1}`, ordered)));
+        measured.push(...ordered);
+      }
       const found = ratioRows(`compare.${name}`, measured);
       // A later figure may fail, or take long.
       if (only.length > 1) process.stderr.write(`${table(found)}\n`);

@@ -72,7 +72,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- visit --only PART    one (one process) or three (three nodes)
   npm run bench -- tail --only PART,…   some of snapshot,settlement,catchup; --rate N is the bets a second
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
-  npm run bench -- http --rounds N      the number of rounds (also for changes, door, machines, raft, visit and years)
+  npm run bench -- http --rounds N      the number of rounds (also for changes, compare, door, machines, raft, visit and years)
   npm run bench -- years --years N --bets-a-day N   default: 10 years of 100000, which takes hours and 110 GB
   npm run bench -- years --data DIR     keeps the book there, or measures the one that is there
   npm run bench -- years --only PART,…  some of restart,curves,cluster,rate,archiving

@@ -26,7 +26,7 @@ export const ROOM_ROUTES = {
       }),
     }),
     access: "user",
-    scopes: [],
+    scopes: ["read"],
   },
   "POST /api/room/refill": {
     summary: "Gives a room's guest who is broke some play money",

@@ -155,7 +155,7 @@ test("links lead to a competition and a slip, and a page that failed to load rec
   // The browser stays online, as it does with a weak signal.
   await guest.route("**/*", (route) => route.abort());
   await guest.getByRole("link", { name: "Settings" }).click();
-  await guest.getByText("This page could not be loaded.").waitFor();
+  await guest.getByText("This page could not be loaded.", { exact: true }).waitFor();
   await guest.unrouteAll({ behavior: "wait" });
   await guest.getByLabel("Odds format").waitFor();
 });

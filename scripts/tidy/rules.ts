@@ -10,6 +10,7 @@ import { namedPaths } from "./named-paths.ts";
 import { noDiary } from "./no-diary.ts";
 import type { Fault, ProjectFile, Rule } from "./project-file.ts";
 import { finishedTexts } from "./finished-texts.ts";
+import { tableHeaders } from "./table-headers.ts";
 import { testedExamples } from "./tested-examples.ts";
 import { twoKindsOfFile } from "./two-kinds-of-file.ts";
 
@@ -24,6 +25,7 @@ export const rules: readonly Rule[] = [
   deadFiles,
   finishedTexts,
   noDiary,
+  tableHeaders,
   namedPaths,
   testedExamples,
   fileNames,

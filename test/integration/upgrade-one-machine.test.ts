@@ -116,7 +116,9 @@ describe.each([
   }
 
   async function bookVersion(): Promise<number> {
-    return Number(/the book is at version (\d+)/.exec(await asAdmin(["status"]))?.[1]);
+    // On a busy machine, an election may be under way.
+    const status = await waitFor("a node leads", () => asAdmin(["status"]));
+    return Number(/the book is at version (\d+)/.exec(status)?.[1]);
   }
 
   test("starts with the new release, and its book keeps its version", async () => {

@@ -45,6 +45,11 @@ export type Episode = keyof typeof EPISODES;
 async function loseMajority({ site, machine, dice }: Scene): Promise<void> {
   cut([machine], site.others(machine));
   await pass(dice.between(10, 10_000) / 1_000);
+  if (dice.chance(0.8)) {
+    // The crowd may be waiting at the survivor, so Ann places a bet that only the others and the backup have.
+    await expectService(site, OUTAGE_SECONDS_MAX, site.others(machine), "one fault is no outage");
+    await pass(STORED_WITHIN_SECONDS + 1);
+  }
   await recover(site, machine);
   count("a survivor is recovered");
   if (dice.chance(0.5)) await settle(site);

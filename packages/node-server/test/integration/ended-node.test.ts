@@ -53,7 +53,7 @@ test("an ended book says why it takes no write, and no admin can lift that", asy
   const digest = book.digest();
   const refused = await bet();
   expectProblem(refused, 503, "book_ended");
-  expect(refused.body["detail"]).toContain("the book bbbbbbbbbbbbbbbb has the address");
+  expect(refused.body["detail"]).toContain("the book bbbbbbbbbbbbbbbb has taken over its backup storage");
   expectProblem(await book.post(LIFT, {}, { as: "admin" }), 403, "forbidden");
   expect([book.digest(), (await book.get("/api/balance", { as: "7" })).status]).toEqual([digest, 200]);
 

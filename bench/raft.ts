@@ -2,6 +2,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { waitFor } from "@quorumbook/test-support";
 import { sized } from "./lib/brief.ts";
 import { type Child, startChild } from "./lib/child.ts";
 import {
@@ -148,7 +149,7 @@ async function startNatsPeer(folder: string, stops: (() => Promise<void>)[]): Pr
   if (nats === undefined) return undefined;
   const { servers, synced } = nats;
   stops.push(() => servers.stop());
-  await makeStream(servers.addresses);
+  await waitFor("all NATS servers take the stream", () => makeStream(servers.addresses).then(() => true));
   const rounds = Array.from({ length: NATS_CONNECTIONS }, () => servers.addresses).flat();
   const connections = await Promise.all(rounds.map((address) => NatsPuts.open(address, COMMAND_BYTES)));
   stops.unshift(async () => {

@@ -10,15 +10,18 @@ const REPLICAS = 3;
 /** Creates the stream, and drops earlier messages. */
 export async function makeStream(servers: readonly string[]): Promise<void> {
   const connection = await connect({ servers: [...servers] });
-  const manager = await jetstreamManager(connection);
-  await manager.streams.add({
-    name: STREAM,
-    subjects: [SUBJECT],
-    retention: RetentionPolicy.Limits,
-    storage: StorageType.File,
-    num_replicas: REPLICAS,
-  });
-  await connection.close();
+  try {
+    const manager = await jetstreamManager(connection);
+    await manager.streams.add({
+      name: STREAM,
+      subjects: [SUBJECT],
+      retention: RetentionPolicy.Limits,
+      storage: StorageType.File,
+      num_replicas: REPLICAS,
+    });
+  } finally {
+    await connection.close();
+  }
 }
 
 export class NatsPuts {

@@ -127,6 +127,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       onPasskeysAsked: () => guards.tighten({ staffPasskeys: true }, "auth-server"),
       book: () => (log.status().ready ? machine.book : undefined),
       lacksLeader: () => log.status().leader === undefined,
+      isBehindBackup: () => (history.isBehind || history.mayWrite ? history.isBehind : undefined),
       standing() {
         const id = bookId();
         return id !== undefined && succession.hasLooked ? { bookId: id, hasEnded: hasEnded() } : undefined;

@@ -38,6 +38,16 @@ async function claimAt({ url }: Machine, id: number, body = {}): Promise<() => P
   };
 }
 
+/** Waits for the nodes' next report to the auth server. */
+async function expectNoSignUp({ url }: Machine): Promise<void> {
+  await pass(3);
+  const body = JSON.stringify({ username: "latecomer", password: "a long enough password" });
+  const init = { method: "POST", headers: { "content-type": "application/json" }, body };
+  const { status, text } = await ask(`${url}/api/auth/register`, init);
+  assert.equal(status, 503);
+  assert.match(text, /behind its backup/);
+}
+
 async function expectWhole(site: Site): Promise<void> {
   await settle(site);
   await site.audit();
@@ -59,9 +69,11 @@ mainStory(
     revert();
     await first.says(/behind its backup.* lacks \d+ log entries, written from 2027/);
     assert.match((await expectAlarm(first, "behind-backup")).remedy, /quorumbook restore/);
+    await expectNoSignUp(first);
     const mend = spoil("store", store.volume, "fails");
     await first.restart();
     assert.equal((await ask(`${first.url}/api/games`)).status, 503);
+    await expectNoSignUp(first);
     mend();
     await site.ann.tryBetAt(first);
     await first.stop();
@@ -84,6 +96,7 @@ story(
     const { bookId } = site.ann.client.http.history;
     revertAll();
     for (const machine of site.three) await expectAlarm(machine, "behind-backup");
+    for (const machine of site.three) await expectNoSignUp(machine);
     await acceptLoss(site, second, imagedAt);
     assert.notEqual(site.ann.client.http.history.bookId, bookId);
     assert.ok((await listAt(first)).some(({ kind }) => kind === "unreconciled"));

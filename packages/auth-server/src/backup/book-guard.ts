@@ -24,6 +24,8 @@ const Report = Type.Object({
   customers: Type.Optional(Type.Array(Type.String({ maxLength: 64 }), { maxItems: 100 })),
   bookId: Type.Optional(Type.String({ pattern: "^[0-9a-f]{16}$" })),
   hasEnded: Type.Optional(Type.Boolean()),
+  /** It is missing until the cluster has compared itself with its backup. */
+  isBehindBackup: Type.Optional(Type.Boolean()),
   lacksLeader: Type.Optional(Type.Boolean()),
   guards: Type.Optional(ReportedGuards),
   accounts: Type.Optional(Type.Object({ seen: Position, isLeader: Type.Boolean() })),
@@ -53,6 +55,8 @@ export class BookGuard {
   /** The book's first customer, once book and accounts have agreed. From then on, no report can stop this process. */
   #agreedOn: string | undefined;
   #livesUntil = 0;
+  #behindUntil = 0;
+  #servesUntil = 0;
 
   constructor(options: BookGuardOptions) {
     this.#options = options;
@@ -63,6 +67,12 @@ export class BookGuard {
   /** Whether a node has just reported a book that can take bets. */
   get isBookAlive(): boolean {
     return performance.now() < this.#livesUntil;
+  }
+
+  /** A stale copy of the nodes may report here too, and must not stop a cluster that serves. */
+  get #isBehindBackup(): boolean {
+    const now = performance.now();
+    return now < this.#behindUntil && now >= this.#servesUntil;
   }
 
   /** Only accounts without a customer wait for the book. So logins do not depend on the nodes. */
@@ -88,7 +98,14 @@ export class BookGuard {
   async admit(request: FastifyRequest): Promise<void> {
     await this.standing.admit(request);
     const { method, routeOptions } = request;
-    const isHarmless = method === "GET" || method === "HEAD" || routeOptions.url === "/api/auth/logout";
+    const isRead = method === "GET" || method === "HEAD";
+    // No backup would get the change, so a restore would undo it, and bring a revoked key back.
+    if (this.#isBehindBackup && !isRead && routeOptions.config.declared?.evenIfEnded !== true) {
+      const detail =
+        "This cluster is behind its backup, so accounts cannot be changed until the operator has repaired it.";
+      throw new ProblemError({ code: "overloaded", detail, retryAfter: 10 });
+    }
+    const isHarmless = isRead || routeOptions.url === "/api/auth/logout";
     if (isHarmless && !bearerOf(request).startsWith("qbk_")) return;
     if (!(await this.rollback.isLocked())) return;
     const detail =
@@ -105,7 +122,11 @@ export class BookGuard {
     app.post(
       "/internal/book",
       { schema: { hide: true, body: Report } },
-      async ({ body: { customers, guards: reported, lacksLeader, accounts, ...standing } }) => {
+      async ({
+        body: { customers, guards: reported, lacksLeader, isBehindBackup, accounts, ...standing },
+      }) => {
+        if (isBehindBackup === true) this.#behindUntil = performance.now() + LIVES_ON_MS;
+        if (isBehindBackup === false) this.#servesUntil = performance.now() + LIVES_ON_MS;
         // The first report releases the writes that wait for it, so the comparison comes first.
         let compared: Awaited<ReturnType<RollbackWatch["report"]>> | undefined;
         try {

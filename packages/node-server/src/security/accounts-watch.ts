@@ -1,5 +1,5 @@
 // The node tells auth-server who the book's first customers are. auth-server can then notice that it has lost them.
-// It says whether the book has ended, because the accounts then take no change either.
+// It says whether the book has ended or is behind its backup, because the accounts then take no change either.
 // It passes the guards on, and learns whether the settings of auth-server ask for passkeys.
 // The leader also reports the members, so that the signing keys are rotated when one has left.
 import type { Book } from "@quorumbook/betting-core";
@@ -21,6 +21,8 @@ export interface AccountsWatchOptions {
   /** Returns the book's standing, once this node has looked for a mark. */
   readonly standing: () => { readonly bookId: string; readonly hasEnded: boolean } | undefined;
   readonly lacksLeader?: () => boolean;
+  /** Returns undefined until the cluster has compared itself with its backup. */
+  readonly isBehindBackup?: () => boolean | undefined;
   readonly beginComparison?: () => AccountsComparison | undefined;
   readonly post: PostToAuth;
   readonly onPasskeysAsked?: () => Promise<void>;
@@ -65,6 +67,7 @@ export class AccountsWatch {
   async report(): Promise<boolean> {
     const standing = this.#options.standing();
     const book = standing && this.#options.book();
+    const isBehindBackup = this.#options.isBehindBackup?.();
     if (book !== undefined) {
       const guards = book.guards();
       const comparison = standing?.hasEnded === true ? undefined : this.#options.beginComparison?.();
@@ -72,12 +75,15 @@ export class AccountsWatch {
         {
           customers: firstCustomersOf(book, CUSTOMERS_MAX),
           ...standing,
+          ...(isBehindBackup !== undefined && { isBehindBackup }),
           ...(this.#options.lacksLeader?.() === true && { lacksLeader: true }),
           ...(book.index > 0 && { guards }),
         },
         comparison,
       );
     } else if (standing?.hasEnded === true) await this.#ask(standing);
+    else if (standing !== undefined && isBehindBackup === true)
+      await this.#ask({ ...standing, isBehindBackup });
     return book !== undefined;
   }
 

@@ -137,7 +137,7 @@ async function live(customers: number, meter: Meter): Promise<Map<string, number
 
 test("at three times the size, no entry, query or load reads much more in one step", async () => {
   const meter = new Meter();
-  const [small, large] = [await live(2_200, meter), await live(6_600, meter)];
+  const [small, large] = [await live(3_300, meter), await live(9_900, meter)];
   const grown = [...large].filter(([name, reads]) => reads > 1.5 * small.get(name)! + 50);
   expect(grown.map(([name, reads]) => `${name} ${small.get(name)} → ${reads}`)).toEqual([]);
 });

@@ -16,7 +16,7 @@ export function noteRoutes(app: App, { accounts, notes }: Services): void {
       return { items: (await notes.of(id)).map(noteAnswer) };
     },
 
-    "POST /api/auth/users/:id/notes": async (request, reply) => {
+    "POST /api/auth/users/:id/notes": async (request) => {
       const id = parseUserId(request.params.id);
       const text = request.body.text
         .toWellFormed()
@@ -30,7 +30,7 @@ export function noteRoutes(app: App, { accounts, notes }: Services): void {
           code: "invalid_request",
           detail: `A customer can have ${NOTES_MAX} notes at most.`,
         });
-      return reply.code(201).send(noteAnswer(note));
+      return noteAnswer(note);
     },
   });
 }

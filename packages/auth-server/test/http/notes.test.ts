@@ -3,7 +3,9 @@ import { expect, it } from "vitest";
 import { testServer } from "../fixtures.ts";
 
 it("support finds a customer by their address and keeps notes, which they cannot read and an erasure deletes", async () => {
-  const server = await testServer();
+  const warnings: string[] = [];
+  const stream = { write: (line: string) => void warnings.push(line) };
+  const server = await testServer({ logger: { level: "warn", stream } });
   const [admin, sam, ann] = [
     await server.join("eve", "admin"),
     await server.join("sam", "support"),
@@ -37,6 +39,7 @@ it("support finds a customer by their address and keeps notes, which they cannot
   const statuses = [];
   for (const text of texts) statuses.push(await add(text));
   expect(statuses).toEqual([201, 201, 201, 400, 400]);
+  expect(warnings).toEqual([]);
   expect(await notes()).toMatchObject([
     { id: 2, by: sam.id, text: "<b>Two</b>\nlines" },
     { id: 1, text: "She called." },

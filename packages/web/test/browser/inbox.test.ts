@@ -214,7 +214,10 @@ test("the bets at a disallowed goal are voided from a phone", async () => {
   await bob.getByTestId("void-preview").getByText("tom").waitFor();
   expect(await inAllLooks(bob)).toEqual([]);
   await press(bob, "Void them");
-  await press(ann, "Approve and carry out");
+  await Promise.all([
+    ann.getByText("Approved and carried out.").waitFor(),
+    press(ann, "Approve and carry out"),
+  ]);
   await expectBookBalance(tom, before);
   await bob.getByText("Nothing waits for you.").waitFor();
 });

@@ -38,6 +38,8 @@ export function* segmentBlocks(
 ): Generator<Uint8Array | undefined, void, undefined> {
   const { archive, history } = state;
   const { floor } = archive;
+  // A generator begins at its first step, and the segment may have been stored since it was planned.
+  if (floor.number >= plan.extent.number) return;
   // The entry that stores the segment would otherwise have to hash these leaves in one go.
   while (history.hashed < leavesToHash(state, plan.extent)) {
     hashHistory(state, LEAVES_PER_STEP);

@@ -72,7 +72,9 @@ async function live(customers: number, meter: Meter): Promise<Map<string, number
   const tick = () => {
     do {
       // After a bet, a tick has a budget that the small book uses up too.
-      desk.place(openGame, 1 + (book.totals().bets % 2), 10);
+      // Customers take turns, because a bet reads its customer's own rows, and the large book needs more ticks.
+      const { bets } = book.totals();
+      desk.place(openGame, 1 + (bets % 2), 10, `customer-${bets % customers}`);
       desk.log(command("expire", { actor: "system" }));
     } while (book.tickDue(unixMillis(desk.now)));
   };

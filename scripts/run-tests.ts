@@ -11,7 +11,7 @@ import { CommandError, projectRoot, runCommand } from "@quorumbook/system/comman
 import { EXIT_NO_SECOND_TRY } from "@quorumbook/test-support";
 import { budgetedFiles } from "./run-tests/budgeted-files.ts";
 import { judgeRun, type RunReport, type Verdict } from "./run-tests/judge-run.ts";
-import { notePassed, passedEarlier } from "./run-tests/passed-files.ts";
+import { notePassed, passedEarlier, withoutPassed } from "./run-tests/passed-files.ts";
 import { filesOfSlice, sliceOfCommit, SLICES } from "./run-tests/rotation.ts";
 import { isLinux, isTag, taggedFiles, TAGS, testFiles } from "./run-tests/tags.ts";
 import { isInstalled, optionalTests, type TestGroup, testGroups } from "./run-tests/test-groups.ts";
@@ -99,7 +99,6 @@ async function runGroup(
   const folder = mkdtempSync(join(tmpdir(), "quorumbook-tests-"));
   try {
     const reportFile = join(folder, "report.json");
-    const own = filtersOf(passedOn);
     const isPlain = !thorough && passedOn.length === 0;
     const child = spawn(
       process.execPath,
@@ -110,9 +109,8 @@ async function runGroup(
         ...(isPlain ? PLAIN_OUTPUT : ["--reporter=default"]),
         `--reporter=${join(import.meta.dirname, "run-tests/reporter.ts")}`,
         `--outputFile=${reportFile}`,
-        ...passedEarlier(project).map((file) => `--exclude=${file}`),
         "--passWithNoTests",
-        ...own,
+        ...withoutPassed(filtersOf(passedOn), passedEarlier(project)),
       ],
       {
         cwd: projectRoot,

@@ -8,6 +8,7 @@ import { projectRoot } from "@quorumbook/system/command";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { budgetedFiles } from "../run-tests/budgeted-files.ts";
 import { type Failure, type FileReport, judgeRun } from "../run-tests/judge-run.ts";
+import { withoutPassed } from "../run-tests/passed-files.ts";
 import { filesOfSlice, SLICES } from "../run-tests/rotation.ts";
 import { TAGS, testFiles } from "../run-tests/tags.ts";
 import { isInstalled } from "../run-tests/test-groups.ts";
@@ -147,4 +148,10 @@ describe("looking for a program", () => {
       rmSync(folder, { recursive: true, force: true });
     }
   });
+});
+
+it("a second try names only the files that have not passed, and never widens to all files", () => {
+  const [one, other] = ["one.test.ts", "other.test.ts"];
+  expect(withoutPassed([one, other], [one])).toEqual([`--exclude=${one}`, other]);
+  expect(withoutPassed([one], [one])).toEqual([`--exclude=${one}`, one]);
 });

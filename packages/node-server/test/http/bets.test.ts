@@ -99,7 +99,10 @@ describe("a bet", () => {
     });
     const other = await node.post("/api/bets", { ...body, stake: 201 }, { as: "cat", key });
     expectProblem(other, 409, "idempotency_conflict");
-    expect(other.body["detail"]).toContain(`placed bet ${(first.body["bet"] as { id: number }).id},`);
+    // A refusal reads no archive file, so it names the bet only while that is in memory.
+    const betId = (first.body["bet"] as { id: number }).id;
+    const isArchived = node.node.services.machine.book.archive.segments.some(({ bets }) => bets >= betId);
+    expect(other.body["detail"]).toContain(isArchived ? "was used before" : `placed bet ${betId},`);
   });
 
   it("keeps its first refusal under its key", async () => {

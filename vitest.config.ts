@@ -91,8 +91,8 @@ export default defineConfig({
             "packages/betting-core/test/club/seasons.test.ts",
             // The second pass replaces `apply`, and with it the checks of its arguments.
             "packages/betting-core/test/bookmaker/mistakes.test.ts",
-            // The second pass archives without an entry, so a stored book would replay to another digest.
-            "packages/betting-core/test/bookmaker/{file,storage}.test.ts",
+            // The second pass archives without an entry, so a stored book would replay to another digest. A `Bookmaker` never archives.
+            "packages/betting-core/test/bookmaker/{any-log,file,large-records,storage}.test.ts",
             // A pick keeps its grade once its game is archived, and these correct results.
             "**/test/multiples/**",
             "**/golden/**",

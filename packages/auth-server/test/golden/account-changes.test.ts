@@ -1,4 +1,5 @@
 // @module-tag compatibility
+// @module-tag long
 // account-changes-1.jsonl.gz has the changes that `change` makes to the released copy. It never changes.
 import { createReadStream, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,5 @@
 // @module-tag compatibility
+// @module-tag long
 import { createReadStream, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -2,6 +2,7 @@ export type { RaftTuning } from "./config.ts";
 export type { Role } from "./core/role.ts";
 export type { Backup } from "./driver/snapshots/backup.ts";
 export type { Answerer } from "./driver/messages/questions.ts";
+export type { LeaderLoss } from "./core/leader-loss.ts";
 export type { RaftEvent, RaftListener } from "./driver/raft-events.ts";
 export {
   RAFT_ERROR_CODES,

@@ -60,5 +60,5 @@ it.each([
     await new Promise((resolve) => setTimeout(resolve, 1_000));
     return (await leader.cluster()).nodes[0]?.lastIndex === before;
   });
-  expect(leader.outputSinceStart).toMatch(/this clock is \d+ ms (?:ahead of|behind)/);
+  await expect.poll(() => leader.outputSinceStart).toMatch(/this clock is \d+ ms (?:ahead of|behind)/);
 });

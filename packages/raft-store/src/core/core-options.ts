@@ -33,7 +33,7 @@ export interface CoreOptions {
   readonly inflightBytesMax: number;
   /** Above this many uncommitted bytes the leader refuses proposals as `overloaded`. */
   readonly uncommittedBytesMax: number;
-  /** A leader whose oldest write is unfinished for this many ticks steps down: its disk is stalled. */
+  /** A leader whose oldest write is unfinished for this many ticks steps down, if another voter's disk is faster. */
   readonly stallTicks: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;

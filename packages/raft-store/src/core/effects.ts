@@ -2,6 +2,7 @@
 import type { LogIndex, NodeId, Term, UnixMillis } from "../units.ts";
 import type { Configuration } from "./configuration.ts";
 import type { EntryList, HardState, SnapshotMeta, LogPart } from "./entry.ts";
+import type { LeaderLoss } from "./leader-loss.ts";
 import type { Message, Proposal } from "./messages.ts";
 import type { Role } from "./role.ts";
 import type { StateDigest } from "./state-digest.ts";
@@ -178,7 +179,13 @@ export type MembershipOutcome =
 /** Past-tense facts for the log, the metrics and the trace. */
 export type CoreEvent =
   | { readonly type: "RoleChanged"; readonly role: Role; readonly term: Term }
-  | { readonly type: "LeaderChanged"; readonly leader: NodeId | null; readonly term: Term }
+  | {
+      readonly type: "LeaderChanged";
+      readonly leader: NodeId | null;
+      readonly term: Term;
+      /** If the node had a leader before: why that has ended, and how long it had received nothing from it. */
+      readonly loss?: { readonly reason: LeaderLoss; readonly silentTicks: number };
+    }
   | { readonly type: "ConfigurationChanged"; readonly index: LogIndex; readonly configuration: Configuration }
   | {
       readonly type: "SnapshotRefused";

@@ -150,6 +150,7 @@ export function handlePreVoteReply(state: RaftState, from: NodeId, message: PreV
 }
 
 export function handleRequestVoteReply(state: RaftState, from: NodeId, message: RequestVoteReply): void {
+  if (state.role === "pre-candidate" && message.granted) state.patience.noteLateVote(state.ticks);
   if (state.role !== "candidate" || !message.granted) return;
   state.votes.set(from, true);
   if (hasMajority(state)) becomeLeader(state);

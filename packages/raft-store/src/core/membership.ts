@@ -8,7 +8,7 @@ import { appendConfiguration } from "./own-entry.ts";
 import type { Progress } from "./progress.ts";
 import { majority } from "./quorum.ts";
 import type { RaftState } from "./raft-state.ts";
-import { becomeFollower } from "./roles.ts";
+import { resign } from "./roles.ts";
 import { isStranded } from "./stranded-members.ts";
 
 type RefusedReason = Extract<MembershipOutcome, { outcome: "refused" }>["reason"];
@@ -48,7 +48,7 @@ export function dropRemovedMembers(state: RaftState): void {
   if (state.promotable) return;
   const successor = mostCaughtUp(state);
   if (successor !== undefined) state.out.message(successor, { type: "TimeoutNow", term: state.currentTerm });
-  becomeFollower(state, state.currentTerm, null);
+  resign(state, "removed");
 }
 
 /** The responsive voter with the highest match index, excluding this node and stranded ones. */

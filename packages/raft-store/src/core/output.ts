@@ -21,6 +21,8 @@ interface PendingOp {
   /** The last index that this operation and those before it make durable; lowered when a suffix is truncated later. */
   lastIndex: LogIndex;
   readonly issuedAt: number;
+  /** On a leader: the tick by which another voter had synced the same entries. */
+  copiedAt: number | undefined;
 }
 
 export class Output {
@@ -103,9 +105,14 @@ export class Output {
     return this.#hardState === undefined && this.#hardStateOp <= this.#completedOp;
   }
 
-  /** The tick at which the oldest unfinished write was issued. */
-  get oldestPendingSince(): number | undefined {
-    return this.#pending[0]?.issuedAt;
+  /** The oldest unfinished write. */
+  get oldestPending(): Readonly<PendingOp> | undefined {
+    return this.#pending[0];
+  }
+
+  /** Records that another voter has synced the log up to `index`. */
+  noteCopied(index: number, tick: number): void {
+    for (const op of this.#pending) if (op.lastIndex <= index) op.copiedAt ??= tick;
   }
 
   /** Records that all operations up to `opId` are durable, and releases the messages of `term` that waited for them. */
@@ -176,7 +183,7 @@ export class Output {
     const entries = new EntryRuns(this.#runs);
     if (!hardState && !snapshot && truncateFrom === undefined && entries.length === 0) return undefined;
     const opId = ++this.#opId;
-    this.#pending.push({ opId, lastIndex, issuedAt: tick });
+    this.#pending.push({ opId, lastIndex, issuedAt: tick, copiedAt: undefined });
     if (hardState) this.#hardStateOp = opId;
     this.#hardState = undefined;
     this.#snapshot = undefined;

@@ -20,6 +20,7 @@ import type { Entry, EntryList, SnapshotMeta } from "./entry.ts";
 import { checkAppend, type CommitRecord, commitRecordOf, type Fork } from "./fork.ts";
 import { installSnapshot, handleSnapshotTaken } from "./install-snapshot.ts";
 import { checkState, checkStep, type CoreView } from "./invariants.ts";
+import { leaderLossOf } from "./leader-loss.ts";
 import { leaseEnd } from "./lease.ts";
 import { handleSpace } from "./low-space.ts";
 import { compactUnversionedStart, needsVersionSnapshot, raiseMachineVersion } from "./machine-version.ts";
@@ -88,6 +89,9 @@ export class RaftCore {
   step(input: Input): Effects {
     const state = this.#state;
     const before = this.view();
+    const silentTicks = state.role === "follower" ? state.electionElapsed : 0;
+    const wasDisconnected = state.campaignAt !== undefined;
+    state.resignedFor = undefined;
     state.monotonicMs = "monotonicMs" in input ? input.monotonicMs : undefined;
     const restore = this.#handle(input);
     this.#advanceLeader();
@@ -103,7 +107,13 @@ export class RaftCore {
       after.leader !== before.leader ||
       (after.leader !== null && after.currentTerm !== before.currentTerm)
     ) {
-      state.out.event({ type: "LeaderChanged", leader: after.leader, term: after.currentTerm });
+      const reason = leaderLossOf(state, input, { silentTicks, wasDisconnected });
+      state.out.event({
+        type: "LeaderChanged",
+        leader: after.leader,
+        term: after.currentTerm,
+        ...(before.leader !== null && { loss: { reason, silentTicks } }),
+      });
     }
     return state.out.finish(state.currentTerm, state.log.lastIndex, state.ticks, committed, restore);
   }

@@ -13,6 +13,7 @@ import {
 import type { CoreOptions, RecoveredState } from "./core-options.ts";
 import type { SnapshotMeta } from "./entry.ts";
 import type { CommitRecord, Fork } from "./fork.ts";
+import type { LeaderLoss } from "./leader-loss.ts";
 import { type Leadership, withLeadership } from "./leaderships.ts";
 import type { SentRound } from "./lease.ts";
 import { FIRST_MACHINE_VERSION } from "./machine-version-codec.ts";
@@ -22,6 +23,7 @@ import { below } from "./random.ts";
 import { RaftLog } from "./raft-log.ts";
 import type { Role } from "./role.ts";
 import type { SeenSeqs } from "./seen-seqs.ts";
+import { ElectionPatience } from "./slow-disks.ts";
 
 /** A configuration and the index of its entry. Index 0 is the bootstrap configuration. */
 export interface IndexedConfiguration {
@@ -63,6 +65,8 @@ export class RaftState {
   // Volatile state.
   role: Role = "follower";
   leader: NodeId | null = null;
+  /** Set during the step in which this node resigns. */
+  resignedFor: LeaderLoss | undefined;
   commitIndex: LogIndex;
   /** The last index delivered in `Effects.committed` or `Effects.restore`. */
   deliveredIndex: LogIndex;
@@ -78,6 +82,7 @@ export class RaftState {
   electionTimeout: number;
   /** The tick of an early campaign, set when the leader's process seems to have exited, or a vote may be split. */
   campaignAt: number | undefined;
+  readonly patience: ElectionPatience;
 
   /** The tick until which this node's vote is promised, in any term. */
   promisedUntil: number;
@@ -125,6 +130,7 @@ export class RaftState {
 
   constructor(options: CoreOptions, recovered: RecoveredState) {
     this.options = options;
+    this.patience = new ElectionPatience(options);
     this.keepsOldFormats = options.keepsOldFormats === true;
     this.currentTerm = checkedTerm(recovered.hardState.currentTerm);
     this.votedFor = recovered.hardState.votedFor;

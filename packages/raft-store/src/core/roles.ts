@@ -2,6 +2,7 @@
 import { assertInvariant } from "../errors.ts";
 import type { LogIndex, NodeId, Term } from "../units.ts";
 import type { Entry, EntryList } from "./entry.ts";
+import type { LeaderLoss } from "./leader-loss.ts";
 import { FOUNDING_ID, withLeadership } from "./leaderships.ts";
 import { encodeMachineVersion, FIRST_MACHINE_VERSION } from "./machine-version-codec.ts";
 import { Progress } from "./progress.ts";
@@ -22,6 +23,12 @@ export function becomeFollower(state: RaftState, term: Term, leader: NodeId | nu
   state.leader = leader;
 }
 
+/** A leader steps down by its own decision, within its term. */
+export function resign(state: RaftState, reason: LeaderLoss): void {
+  becomeFollower(state, state.currentTerm, null);
+  state.resignedFor = reason;
+}
+
 /** Thesis §9.6: polls the voters first, so that a partitioned server does not keep raising its term. */
 export function becomePreCandidate(state: RaftState): void {
   leaveRole(state);
@@ -38,6 +45,7 @@ export function becomeCandidate(state: RaftState, transfer: boolean): void {
   state.role = "candidate";
   state.leader = null;
   state.transferCandidacy = transfer;
+  state.patience.beginCandidacy(state.ticks);
 }
 
 /** §5.3, §8: starts with an entry of its own term, without which nothing can be committed. */

@@ -5,15 +5,21 @@ import { majority } from "./quorum.ts";
 import type { RaftState } from "./raft-state.ts";
 import { expireForwardedReads } from "./read-index.ts";
 import { heartbeat } from "./replication.ts";
-import { becomeFollower } from "./roles.ts";
+import { resign } from "./roles.ts";
+import { hasSlowerDisk } from "./slow-disks.ts";
 import { expireTransfer } from "./transfer.ts";
 
 export function tick(state: RaftState): void {
   state.ticks++;
   state.electionElapsed++;
+  const awaitsSlowVotes = state.patience.holdsTimer(state);
   if (state.role === "leader") return tickLeader(state);
   expireForwardedReads(state);
   if (state.fork !== undefined) return;
+  if (awaitsSlowVotes) {
+    state.electionElapsed = 0;
+    return;
+  }
   // Campaigning means voting for itself, which the promise forbids.
   if (isPromised(state)) return;
   const isDueEarly = state.campaignAt !== undefined && state.ticks >= state.campaignAt;
@@ -29,21 +35,13 @@ export function tick(state: RaftState): void {
 }
 
 function tickLeader(state: RaftState): void {
-  if (diskStalled(state) || lostQuorum(state)) {
-    becomeFollower(state, state.currentTerm, null);
-    return;
-  }
+  if (hasSlowerDisk(state)) return resign(state, "slow-disk");
+  if (lostQuorum(state)) return resign(state, "no-quorum");
   expireTransfer(state);
   state.heartbeatElapsed++;
   if (state.heartbeatElapsed < state.options.heartbeatTicks) return;
   state.heartbeatElapsed = 0;
   heartbeat(state);
-}
-
-/** A leader with a stalled disk still sends heartbeats, so it must step down by itself. */
-function diskStalled(state: RaftState): boolean {
-  const since = state.out.oldestPendingSince;
-  return since !== undefined && state.ticks - since > state.options.stallTicks;
 }
 
 /** CheckQuorum (thesis §6.2): a leader steps down after an election time-out without replies from a majority. */

@@ -1,13 +1,20 @@
 import type { Member } from "../core/configuration.ts";
 import type { CoreEvent } from "../core/effects.ts";
 import type { Fork } from "../core/fork.ts";
+import type { LeaderLoss } from "../core/leader-loss.ts";
 import type { Role } from "../core/role.ts";
 import type { LogIndex, NodeId, Term } from "../units.ts";
 
 /** The events that a node emits. */
 export type RaftEvent =
   | { readonly type: "role"; readonly role: Role; readonly term: Term }
-  | { readonly type: "leader"; readonly leader: NodeId | null; readonly term: Term }
+  | {
+      readonly type: "leader";
+      readonly leader: NodeId | null;
+      readonly term: Term;
+      /** If the node had a leader before: why that has ended, and how long it had received nothing from it. */
+      readonly loss?: { readonly reason: LeaderLoss; readonly silentMs: number };
+    }
   | { readonly type: "membership"; readonly index: LogIndex; readonly members: readonly Member[] }
   /** The node has applied all entries that were committed at its start. Emitted once. */
   | { readonly type: "ready"; readonly index: LogIndex }
@@ -27,20 +34,25 @@ export type RaftEvent =
 export type RaftListener = (event: RaftEvent) => void;
 
 const REASONS = {
-  "stale-term": "its sender does not lead any more",
-  "behind-commit": "this node has already committed that entry",
-  done: "has ended: this node has stepped down",
   expired: "has timed out: this node still leads",
   impossible: "is not possible: it needs another voter that answers",
 };
 
-/** Converts a core event to a public one. */
-export function raftEventOf(event: Exclude<CoreEvent, { type: "DigestsTied" }>): RaftEvent {
+/** Converts a core event to a public one. What needs nobody's attention has none. */
+export function raftEventOf(
+  event: Exclude<CoreEvent, { type: "DigestsTied" }>,
+  { tickMs, isClosing }: { readonly tickMs: number; readonly isClosing: boolean },
+): RaftEvent | undefined {
   switch (event.type) {
     case "RoleChanged":
       return { type: "role", role: event.role, term: event.term };
     case "LeaderChanged":
-      return { type: "leader", leader: event.leader, term: event.term };
+      return {
+        type: "leader",
+        leader: event.leader,
+        term: event.term,
+        ...(event.loss && { loss: { reason: event.loss.reason, silentMs: event.loss.silentTicks * tickMs } }),
+      };
     case "ConfigurationChanged":
       return { type: "membership", index: event.index, members: event.configuration.members };
     case "ForkFound":
@@ -48,11 +60,10 @@ export function raftEventOf(event: Exclude<CoreEvent, { type: "DigestsTied" }>):
     case "LogRegressed":
       return { type: "warning", message: regressedText(event.nodeId, event.matchIndex) };
     case "SnapshotRefused":
-      return {
-        type: "warning",
-        message: `the snapshot at entry ${event.index} is ignored: ${REASONS[event.reason]}`,
-      };
+      return undefined;
     case "TransferEnded":
+      // When a whole cluster stops, nobody is left to take over.
+      if (event.reason === "done" || isClosing) return undefined;
       return {
         type: "warning",
         message: `the transfer of leadership to ${event.to} ${REASONS[event.reason]}`,

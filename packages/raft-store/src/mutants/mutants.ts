@@ -344,6 +344,12 @@ const found = {
   "promotion-unbound": [["core/membership", "bindVoters(state, cluster, voters(next))", "cluster"]],
   /** The leader's digest is written, whatever the majority has. */
   "leaders-digest-written": [["core/state-digest", "&& hasOlderProgram(state)", ""]],
+  /** An election times out while its votes are being synced. */
+  "slow-votes-not-awaited": [["core/tick", "if (awaitsSlowVotes) {", "if (false) {"]],
+  /** A leader with a stalled disk resigns, although no other disk is faster. */
+  "shared-stall-deposes": [["core/slow-disks", "SLOWER_TIMES * copyTicks", "0"]],
+  /** A leader stays, although only its own disk is slow. */
+  "slow-leader-stays": [["core/tick", "if (hasSlowerDisk(state))", "if (false)"]],
   /** A node starts the log with the machine version of its own options. */
   "own-initial-version": [["driver/commands/replica", "entry.data.length > 0 &&", "false &&"]],
 } satisfies Readonly<Record<string, readonly Replacement[]>>;

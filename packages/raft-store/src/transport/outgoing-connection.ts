@@ -5,7 +5,7 @@ import { type HandshakeSession, dialerHandshake } from "./handshake-session.ts";
 import { PROTOCOL_VERSION_MIN } from "./handshake.ts";
 import type { TcpLink } from "./tcp-link.ts";
 import type { ResolvedTcpOptions } from "./tcp-options.ts";
-import type { TransportHandler } from "./transport.ts";
+import { CLOSING, type TransportHandler } from "./transport.ts";
 
 /**
  * Maintains the outgoing connection to a peer, and redials with exponential back-off. If one address fails, it tries
@@ -27,6 +27,7 @@ export class OutgoingConnection {
   #redialMs: number;
   #redial: Timer | undefined;
   #lastWarning = "";
+  #hangUps = 0;
   #dropping = false;
 
   constructor(
@@ -146,6 +147,7 @@ export class OutgoingConnection {
     this.#ready = true;
     this.#redialMs = this.#options.redialMsMin;
     this.#lastWarning = "";
+    this.#hangUps = 0;
     this.#handler.onConnected(this.#peer);
   }
 
@@ -169,13 +171,16 @@ export class OutgoingConnection {
   }
 
   /** An absent peer is normal. A certificate error needs a warning. */
-  #onTlsError(error: Error): void {
-    if (!("syscall" in error)) this.#warn(`no TLS connection to ${this.#peer}: ${error.message}`);
+  #onTlsError(error: NodeJS.ErrnoException): void {
+    if ("syscall" in error) return;
+    // A peer that stops hangs up once. One without TLS does so every time.
+    if (error.code !== "ECONNRESET" || ++this.#hangUps > 2)
+      this.#warn(`no TLS connection to ${this.#peer}: ${error.message}`);
   }
 
   /** Suppresses repeats of the same warning. */
   #warn(message: string): void {
-    if (message === this.#lastWarning) return;
+    if (message === this.#lastWarning || message.endsWith(CLOSING)) return;
     this.#lastWarning = message;
     this.#handler.onWarning(message);
   }

@@ -18,6 +18,7 @@ export interface TlsCredentials {
 }
 
 export interface LinkHandler {
+  onTimedOut(address: string): void;
   /** @param certifies whether the other end has shown a certificate for that id, or none is needed */
   onSocket(socket: Socket, certifies: (id: string) => boolean): void;
   /** A TLS handshake has failed. */
@@ -76,8 +77,12 @@ export class TcpLink {
       const names = namesOf(socket.getPeerX509Certificate());
       handler.onSocket(socket, (id) => names.includes(id));
     });
-    server.on("tlsClientError", (error, socket) => {
-      handler.onRefused(`${originOf(socket).address}: no TLS connection: ${error.message}`);
+    server.on("tlsClientError", (error: NodeJS.ErrnoException, socket) => {
+      const { address } = originOf(socket);
+      // A caller hangs up when it is killed, or while this node is paused.
+      const hasHungUp = (error.code === "ECONNRESET" || error.code === "EPIPE") && !socket.authorizationError;
+      if (error.code === "ERR_TLS_HANDSHAKE_TIMEOUT") handler.onTimedOut(address);
+      else if (!hasHungUp) handler.onRefused(`${address}: no TLS connection: ${error.message}`);
       // After a time-out of the handshake, Node.js leaves the socket open.
       socket.destroy();
     });

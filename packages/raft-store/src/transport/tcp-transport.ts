@@ -15,11 +15,13 @@ import {
   resolveTcpOptions,
   type TcpTransportOptions,
 } from "./tcp-options.ts";
-import type { PeerIdentity, Transport, TransportHandler } from "./transport.ts";
+import { CLOSING, type PeerIdentity, type Transport, type TransportHandler } from "./transport.ts";
 import { HandshakeSlots, originOf } from "./handshake-slots.ts";
 
 /** Several refused peers take turns, so it is not enough to remember the last refusal. */
 const REFUSALS_KEPT = 64;
+/** A busy or paused peer misses a handshake or two. So many time-outs without any success are worth a warning. */
+const TIMEOUTS_IN_A_ROW = 6;
 
 interface Caller {
   readonly socket: FramedSocket;
@@ -46,6 +48,7 @@ export class TcpTransport implements Transport {
   readonly #process = randomBytes(12).toString("base64url");
   #peers: ReadonlyMap<NodeId, readonly string[]> = new Map();
   readonly #refusals = new Set<string>();
+  #timeouts = 0;
   readonly #graces = new Set<Timer>();
 
   /** @throws RaftError `RAFT_CONFIG_INVALID` if there are TLS credentials and they are not this node's */
@@ -95,6 +98,7 @@ export class TcpTransport implements Transport {
     const server = this.#link.createServer(this.#slots, {
       onSocket: (socket, certifies) => this.#onSocket(socket, certifies),
       onRefused: (reason) => this.#warnOnce(reason),
+      onTimedOut: (address) => this.#onTimedOut(address),
     });
     this.#server = server;
     await new Promise<void>((resolve, reject) => {
@@ -140,9 +144,9 @@ export class TcpTransport implements Transport {
   async close(): Promise<void> {
     this.#handler = undefined;
     for (const timer of this.#graces) timer.cancel();
-    for (const connection of this.#outgoing.values()) connection.close("this node is closing");
+    for (const connection of this.#outgoing.values()) connection.close(CLOSING);
     const callers = [...this.#incoming.values()].map(({ socket }) => socket);
-    for (const socket of [...callers, ...this.#unauthenticated]) socket.close("this node is closing");
+    for (const socket of [...callers, ...this.#unauthenticated]) socket.close(CLOSING);
     const server = this.#server;
     if (server?.listening === true) await new Promise<void>((resolve) => void server.close(() => resolve()));
   }
@@ -206,7 +210,7 @@ export class TcpTransport implements Transport {
         `the second, at ${peer.address}, is refused; end it, and give it a new id and an empty directory`
       );
     }
-    return this.#handler === undefined ? "this node is closing" : this.#handler.admit(peer);
+    return this.#handler === undefined ? CLOSING : this.#handler.admit(peer);
   }
 
   #onSocket(socket: Socket, certifies: (id: string) => boolean): void {
@@ -261,7 +265,9 @@ export class TcpTransport implements Transport {
     });
     // A caller must finish its handshake in time, even if it keeps sending.
     const deadline = this.#runtime.scheduler.after(silenceMsMax, () => {
-      if (peer === undefined) framed.close("malformed: the handshake timed out");
+      if (peer !== undefined) return;
+      framed.close("the handshake timed out");
+      this.#onTimedOut(origin.address);
     });
     this.#unauthenticated.add(framed);
   }
@@ -275,15 +281,21 @@ export class TcpTransport implements Transport {
     this.#incoming.set(nodeId, caller);
     // If this peer is refused later, that is news again.
     this.#refusals.clear();
+    this.#timeouts = 0;
     before?.socket.close("the peer has dialled again");
     this.#dialPeers();
     // The peer is evidently up, so skip the back-off.
     this.#outgoing.get(nodeId)?.dialNow();
   }
 
+  #onTimedOut(address: string): void {
+    if (++this.#timeouts >= TIMEOUTS_IN_A_ROW)
+      this.#warnOnce(`${address}: the handshake timed out repeatedly`);
+  }
+
   /** Suppresses repeats, because a refused peer keeps retrying. */
   #warnOnce(refusal: string): void {
-    if (this.#refusals.has(refusal)) return;
+    if (this.#refusals.has(refusal) || refusal.endsWith(CLOSING)) return;
     if (this.#refusals.size === REFUSALS_KEPT) this.#refusals.clear();
     this.#refusals.add(refusal);
     this.#handler?.onWarning(refusal);

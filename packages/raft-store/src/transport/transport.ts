@@ -59,3 +59,6 @@ export interface TransportHandler {
   /** Something an operator should read: a refused peer, a malformed frame, frames dropped. */
   onWarning(message: string): void;
 }
+
+/** A node that stops refuses its peers with this reason, which is worth no warning. */
+export const CLOSING = "this node is closing";

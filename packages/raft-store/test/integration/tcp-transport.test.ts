@@ -212,10 +212,15 @@ describe("the TCP transport", () => {
     expect(patient.warnings[0]).toContain("longer than the 4096 allowed");
 
     const one = await end(a, await freeAddress(), { silenceMsMax: 100 });
-    await stranger(one.transport.address(), (socket) => {
-      const chatter = setInterval(() => socket.write(encodeFrameHeader(FrameKind.ping, [])), 10);
-      socket.once("close", () => clearInterval(chatter));
-    });
+    const dawdle = () =>
+      stranger(one.transport.address(), (socket) => {
+        const chatter = setInterval(() => socket.write(encodeFrameHeader(FrameKind.ping, [])), 10);
+        socket.once("close", () => clearInterval(chatter));
+      });
+    // One time-out also happens to a member on a busy machine.
+    await dawdle();
+    expect(one.warnings).toEqual([]);
+    for (let count = 0; count < 5; count++) await dawdle();
     expect(one.warnings[0]).toMatch(/^127\.0\.0\.1: .*the handshake timed out/);
   });
 

@@ -32,6 +32,16 @@ test("a follower whose disk was full catches up in time", async () => {
   expect((await simulate(2270)).failure).toBeUndefined();
 });
 
+test.each<Focus>(["slow-disks", "slow-leader"])(
+  "a cluster keeps serving with the focus %s",
+  async (focus) => {
+    for (let seed = 1; seed <= budget(4, 60, 2); seed++) {
+      const { failure } = await simulate(seed, { change: { focus } });
+      expect(failure, `npm run sim -- --seed ${seed} --focus ${focus}`).toBeUndefined();
+    }
+  },
+);
+
 test.each<[Mutant, Focus]>([
   ["ack-before-sync", "conflicts"],
   ["truncate-on-shorter-append", "conflicts"],

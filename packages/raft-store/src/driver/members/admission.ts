@@ -1,7 +1,7 @@
 import { type Configuration, voters } from "../../core/configuration.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { type Identity, writeIdentity } from "../../storage/identity.ts";
-import type { PeerIdentity } from "../../transport/transport.ts";
+import { CLOSING, type PeerIdentity } from "../../transport/transport.ts";
 import type { NodeId } from "../../units.ts";
 
 /**
@@ -36,7 +36,7 @@ export class Admission {
    * fails.
    */
   async admit(peer: PeerIdentity, latest: Configuration): Promise<string | undefined> {
-    if (this.#closed) return "this node is closing";
+    if (this.#closed) return CLOSING;
     const mismatch = this.#epochMismatch(peer) ?? this.#firstListMismatch(peer);
     if (mismatch !== undefined) return mismatch;
     const known = this.#knownIncarnation(peer.nodeId);

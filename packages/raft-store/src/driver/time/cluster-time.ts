@@ -40,12 +40,12 @@ export class ClusterTime {
   }
 
   /** This clock minus the median; 0 without reports or without a bound. */
-  offsetMs(ownMs: number, monotonicMs: number, voters: Iterable<NodeId>): number {
+  offsetMs(ownMs: number, monotonicMs: number, voters: Iterable<NodeId>, ageMsMax = REPORT_TTL_MS): number {
     if (this.#skewMsMax === 0) return 0;
     const clocks = [ownMs];
     for (const voter of voters) {
       const sample = this.#samples.get(voter);
-      if (sample !== undefined && monotonicMs - sample.atMs < REPORT_TTL_MS)
+      if (sample !== undefined && monotonicMs - sample.atMs < ageMsMax)
         clocks.push(sample.offsetMs + monotonicMs);
     }
     clocks.sort((a, b) => a - b);

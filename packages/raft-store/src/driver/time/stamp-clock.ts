@@ -7,6 +7,8 @@ import { ClusterTime } from "./cluster-time.ts";
 const REPORT_MS = 1000;
 /** How often the correction is recomputed. It is cached, because every message needs the time. */
 const CHECK_MS = 100;
+/** A clock is reported as ahead after so many checks in a row. Its stamps are corrected at once. */
+const AHEAD_CHECKS = 3;
 
 export interface StampClockHandler {
   /** The other voters. */
@@ -26,7 +28,8 @@ export class StampClock {
   /** The cached correction to the local clock, and both clocks' readings when it was computed. */
   #shift = { checkedMs: Number.NEGATIVE_INFINITY, baseMs: 0, shiftMs: 0 };
   #reportedMs = Number.NEGATIVE_INFINITY;
-  #isOff = false;
+  #aheadChecks = 0;
+  #hasWarned = false;
 
   /** @param skewMsMax the tolerated clock skew; 0 disables the correction */
   constructor(clock: Clock, skewMsMax: number, handler: StampClockHandler) {
@@ -67,17 +70,36 @@ export class StampClock {
   tick(): void {
     const nowMs = this.#clock.monotonicMs();
     if (this.#skewMsMax === 0 || nowMs - this.#reportedMs < REPORT_MS) return;
+    const hasStalled = nowMs - this.#reportedMs > 1.5 * REPORT_MS;
     this.#reportedMs = nowMs;
     for (const member of this.#handler.reachable()) this.sendReport(member);
+    this.#checkSkew(nowMs, hasStalled);
+  }
+
+  /**
+   * A report that has waited, as during a pause of this process, makes this clock look ahead. So only recent reports count,
+   * and only while the process runs on time. No delay can make the clock look behind.
+   */
+  #checkSkew(nowMs: number, hasStalled: boolean): void {
     const offsetMs = this.offsetMs;
-    const isOff = Math.abs(offsetMs) > this.#skewMsMax;
-    if (isOff && !this.#isOff) {
-      const which = offsetMs > 0 ? "ahead of" : "behind";
-      this.#handler.warn(
-        `this clock is ${Math.abs(Math.round(offsetMs))} ms ${which} the others': entries are stamped with the cluster's time. Correct this clock`,
-      );
+    if (Math.abs(offsetMs) <= this.#skewMsMax) {
+      this.#aheadChecks = 0;
+      this.#hasWarned = false;
+      return;
     }
-    this.#isOff = isOff;
+    const recentMs = this.#time.offsetMs(
+      this.#clock.wallMs(),
+      nowMs,
+      this.#handler.voters(),
+      1.5 * REPORT_MS,
+    );
+    if (!hasStalled && recentMs > this.#skewMsMax) this.#aheadChecks += 1;
+    if (this.#hasWarned || (offsetMs > 0 && this.#aheadChecks < AHEAD_CHECKS)) return;
+    this.#hasWarned = true;
+    const which = offsetMs > 0 ? "ahead of" : "behind";
+    this.#handler.warn(
+      `this clock is ${Math.abs(Math.round(offsetMs))} ms ${which} the others': entries are stamped with the cluster's time. Correct this clock`,
+    );
   }
 
   #report(): WireMessage {

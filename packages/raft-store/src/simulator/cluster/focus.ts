@@ -17,6 +17,7 @@ const QUICK = {
   disk: HEALTHY_DISK,
 } satisfies Partial<Plan>;
 const IDLE = { ...QUICK, clients: 1, thinkMs: 300, burstMax: 1 };
+const CALM = { ...IDLE, troubledMs: 2000, preVote: true, snapshotAfterBytes: 1 << 20, weights: only() };
 const UNRELIABLE = {
   ...HEALTHY_LINK,
   latencyMsMax: 8,
@@ -40,7 +41,9 @@ export type Focus =
   | "members"
   | "leases"
   | "restarts"
-  | "disks";
+  | "disks"
+  | "slow-disks"
+  | "slow-leader";
 
 export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
   /** Votes arrive terms later. */
@@ -135,6 +138,10 @@ export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
   restarts: { ...IDLE, calmMs: 700, leaseReads: true, mixed: true, preVote: true, weights: only("move-all") },
   /** Disks are lost, damaged and short of room. */
   disks: { ...IDLE, thinkMs: 60, aimAtLeader: 0, weights: only("wipe", "rot", "disk-low", "older-disk") },
+  /** All nodes share a disk whose syncs outlast the election time-out. */
+  "slow-disks": { ...CALM, slowDisks: "all" },
+  /** Only the leader's disk is slow. */
+  "slow-leader": { ...CALM, slowDisks: "leader" },
 };
 
 /** Every focus, by name. */

@@ -111,6 +111,8 @@ export interface Plan {
    * protocol. With a `wrong-list`, one node has other first members until its list is corrected.
    */
   readonly start: "all" | "majority" | "upgrade" | "wrong-list";
+  /** After the faults are healed, these disks become slow, and the cluster must still serve. */
+  readonly slowDisks?: "all" | "leader";
 }
 
 export function drawPlan(random: Random): Plan {

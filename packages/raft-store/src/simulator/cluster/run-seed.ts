@@ -12,10 +12,11 @@ import { Observer } from "./observer.ts";
 import { Operator } from "./operator.ts";
 import { drawPlan, type Plan } from "./plan.ts";
 import { changedPlan, type FaultClass, faultsOf, type PlanChange } from "./plan-change.ts";
-import { recover } from "./recovery.ts";
+import { recover, type RecoveryContext } from "./recovery.ts";
 import { SimDisk } from "./sim-disk.ts";
 import { SimNetwork } from "./sim-network.ts";
 import { SimNode, type SimProcess } from "./sim-node.ts";
+import { checkSlowDisks } from "./slow-disks.ts";
 import { Tempo } from "./tempo.ts";
 import { Trace } from "./trace.ts";
 import { quiescent, VirtualTime } from "./virtual-time.ts";
@@ -104,7 +105,7 @@ class Run {
     this.#nemesis.heal();
     this.#operator.stop();
     this.#workload.stop();
-    const processes = await recover({
+    const context: RecoveryContext = {
       plan: this.#plan,
       fleet: this.#fleet,
       time: this.#time,
@@ -112,7 +113,12 @@ class Run {
       history: this.#history,
       observer: this.#observer,
       until: (timeMs, done) => this.#until(timeMs, done),
-    });
+    };
+    if (this.#plan.slowDisks !== undefined) {
+      await recover(context);
+      await checkSlowDisks(context, seededRandom(derivedSeed(this.#seed, 6)));
+    }
+    const processes = await recover(context);
     this.#trace.tally(processes.length === 0 ? "left without a majority" : "healed");
     this.#checkHistory(processes);
     if (this.#subject !== undefined) await this.#checkSubject(this.#subject, processes);

@@ -18,9 +18,8 @@ if (!existsSync(main)) {
       "In a checkout, use npm start.",
   );
 }
-const { isParentGone, passSignalsOn, pinnedNode, raise, renameFileSync, runScript } = await import(
-  new URL("../dist/platform.js", import.meta.url).href
-);
+const { isParentGone, passSignalsOn, pinnedNode, raise, renameFileSync, runScript, survivesHangUp } =
+  await import(new URL("../dist/platform.js", import.meta.url).href);
 const pinned = pinnedNode();
 endWithParent();
 if (isNewEnough(process.versions.node)) await import(pathToFileURL(main).href);
@@ -38,7 +37,7 @@ function endWithParent() {
   }, PARENT_CHECK_MS);
   watch.unref();
   // Under nohup, a hang-up ends npm and its shell, but must not end this command.
-  if (!process.stdout.isTTY && !process.stderr.isTTY) process.on("SIGHUP", () => clearInterval(watch));
+  if (survivesHangUp()) process.on("SIGHUP", () => clearInterval(watch));
 }
 
 /** node:sqlite and type stripping came with these versions. */

@@ -21,7 +21,7 @@ const changeSources = { name: "change-sources", load: (path) => changed.get(path
 const plugins = changed.size === 0 ? [] : [changeSources];
 if (pluginFile) plugins.push((await import(pathToFileURL(join(root, pluginFile)).href)).plugin);
 
-await bundlePrograms(join(folder, "dist"), plugins);
+await bundlePrograms(join(folder, "dist"), plugins, { sourcemap: plugins.length === 0 });
 for (const part of ["package.json", "bin"]) cpSync(join(root, part), join(folder, part), { recursive: true });
 // On Windows, only a junction needs no privilege.
 symlinkSync(join(root, "deploy"), join(folder, "deploy"), "junction");

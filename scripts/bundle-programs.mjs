@@ -49,7 +49,7 @@ const onlyLongPasswords = {
 };
 
 /** Writes the programs, and the files that they read, into the folder `dist`. Returns rolldown's output. */
-export async function bundlePrograms(dist, plugins = []) {
+export async function bundlePrograms(dist, plugins = [], { sourcemap = false } = {}) {
   const built = await build({
     ...shared,
     input: Object.fromEntries(Object.entries(programs).map(([name, path]) => [name, inRoot(path)])),
@@ -63,6 +63,8 @@ export async function bundlePrograms(dist, plugins = []) {
       // V8 keeps the text of each file in memory, with two bytes a character if one of them is not ASCII.
       charset: "ascii",
       comments: false,
+      sourcemap: sourcemap && "hidden",
+      sourcemapExcludeSources: true,
       entryFileNames: "[name].js",
       chunkFileNames: "[name]-[hash].js",
     },

@@ -1,15 +1,27 @@
-// `npm start` and `npm run demo`. They run the bundled programs, which are built once for each state of the source.
-// From source, each of the system's processes would load two thousand files. `npm run quorumbook` does that.
+// The command `quorumbook` in a checkout. It runs the bundled programs, which are built once for each state of the source.
+// From source, each of the system's processes would load two thousand files.
 import { utimes } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { cacheCompiledCode } from "@quorumbook/system/command";
-import { builtProgram } from "@quorumbook/test-support/programs";
+import { cacheCompiledCode, projectRoot } from "@quorumbook/system/command";
+import { builtProgram, currentProgram } from "@quorumbook/test-support/programs";
 
 const HOUR_MS = 3_600_000;
 
 cacheCompiledCode();
-const main = builtProgram("main");
-// A build that seems unused for a day is removed, and this one must stay for the servers that restart.
-setInterval(() => utimes(dirname(dirname(main)), new Date(), new Date(), () => undefined), HOUR_MS).unref();
-await import(pathToFileURL(main).href);
+const main = bundledMain();
+if (main !== undefined) {
+  // A build that seems unused for a day is removed, and this one must stay for the servers that restart.
+  const keep = (): void => utimes(dirname(dirname(main)), new Date(), new Date(), () => undefined);
+  keep();
+  setInterval(keep, HOUR_MS).unref();
+}
+await import(pathToFileURL(main ?? join(projectRoot, "packages/system/src/main.ts")).href);
+
+function bundledMain(): string | undefined {
+  // A unit must not name a file in a cache.
+  if (process.argv[2] === "service") return undefined;
+  // One command loads the source sooner than it builds the bundle, and its user may not own the checkout.
+  const isOneCommand = /^(?:quorumbook|cluster)$/.test(process.env["npm_lifecycle_event"] ?? "");
+  return isOneCommand ? currentProgram("main") : builtProgram("main");
+}

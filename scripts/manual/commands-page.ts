@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { projectRoot } from "@quorumbook/system/command";
-import { createProgram, partCommands, systemCommands } from "@quorumbook/system/operator";
+import { createProgram, groupedCommands, partCommands, systemCommands } from "@quorumbook/system/operator";
 import { slugOf } from "./dead-links.ts";
 import { code, codeBlock, paragraphs } from "./markdown.ts";
 
@@ -18,12 +18,12 @@ const SIGN_IN = /^To sign in as (an? \w+), .*\n.*QUORUMBOOK_URL\.$/gm;
 
 export async function commandsPage(): Promise<string> {
   const program = createProgram({}, process.stdout, process.stderr);
-  const groups = Map.groupBy(program.commands, (command) => command.helpGroup().replace(/:$/, ""));
-  const index = [...groups].map(([group, commands]) => {
+  const groups = groupedCommands(program);
+  const index = groups.map(([group, commands]) => {
     const links = commands.map((each) => `[${code(each.name())}](#${slugOf(`quorumbook ${each.name()}`)})`);
     return `- ${group}: ${links.join(", ")}`;
   });
-  const sections = [...groups].flatMap(([group, commands]) => [
+  const sections = groups.flatMap(([group, commands]) => [
     Promise.resolve(`## ${group}`),
     ...commands.flatMap((command) => sectionsOf(command, [command.name()])),
   ]);
@@ -31,7 +31,7 @@ export async function commandsPage(): Promise<string> {
   const shared = sharedOptions(texts);
   return paragraphs([
     "# Commands",
-    "This is what each command prints for `--help`, except that [shared options](#shared-options) are described once. In a checkout, `npm run quorumbook --` stands for `quorumbook`.",
+    "This is what each command prints for `--help`, except that [shared options](#shared-options) are described once. In a checkout, `npm run -s quorumbook --` stands for `quorumbook`.",
     index.join("\n"),
     "## Shared options",
     [...shared].join("\n"),

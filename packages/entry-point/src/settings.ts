@@ -90,7 +90,7 @@ export const VARIABLES: Variables = [
 
 const optional = optionalFrom(VARIABLES);
 
-export const GATEWAY_HELP = `The gateway: passes each request to auth-server or to a game node that is ready.
+export const GATEWAY_HELP = `The gateway: passes each request to auth-server or to a ready game node.
 
 Settings (environment):
 ${variablesHelp(VARIABLES)}

@@ -66,6 +66,7 @@ export {
 } from "./backup-key.ts";
 export { askTimeService, isSynchronized } from "./time-service.ts";
 export { type LogOutput, standardLogOutput } from "./log-output.ts";
+export { editDistance } from "./edit-distance.ts";
 export { describeUnknown, judgeSettings, KNOWN_SETTINGS, unknownSettings } from "./known-settings.ts";
 export {
   EXIT_DAMAGED,

@@ -1,6 +1,7 @@
 // The names of all settings. A misspelt one would be ignored, and its default is often the unsafe side.
 import type { Environment } from "./config-readers.ts";
 import { type Item, itemOf } from "./list/item.ts";
+import { editDistance } from "./edit-distance.ts";
 
 const PREFIX = "QUORUMBOOK_";
 
@@ -41,7 +42,7 @@ export interface UnknownSetting {
 export function unknownSettings(env: Environment): UnknownSetting[] {
   return Object.entries(env).flatMap(([name, value = ""]) => {
     const [first = "", ...rest] = name.toUpperCase().split("_");
-    const isOurs = rest.length > 0 && distance(`${first}_`, PREFIX) <= 2;
+    const isOurs = rest.length > 0 && editDistance(`${first}_`, PREFIX) <= 2;
     if (!isOurs || value === "" || KNOWN_SETTINGS.includes(name)) return [];
     if (OF_KUBERNETES.test(name) || (name.endsWith("_PORT") && /^(?:tcp|udp|sctp):\/\//.test(value)))
       return [];
@@ -71,24 +72,8 @@ export function judgeSettings(env: Environment): Item[] {
 function nearest(typed: string): string | undefined {
   const [best] = KNOWN_SETTINGS.map((name) => ({
     name,
-    edits: distance(typed, name.replace(PREFIX, "")),
+    edits: editDistance(typed, name.replace(PREFIX, "")),
   })).toSorted((a, b) => a.edits - b.edits);
   const editsMax = typed.length < 8 ? 1 : typed.length < 14 ? 2 : 3;
   return best !== undefined && best.edits <= editsMax ? best.name : undefined;
-}
-
-/** How many letters must be added, dropped, changed or swapped with their neighbour. */
-function distance(a: string, b: string): number {
-  let [before, above]: [number[], number[]] = [[], Array.from({ length: b.length + 1 }, (_, at) => at)];
-  for (let i = 1; i <= a.length; i++) {
-    const row = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const changed = (above[j - 1] ?? 0) + Number(a[i - 1] !== b[j - 1]);
-      const swapped =
-        i > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1] ? (before[j - 2] ?? 0) + 1 : changed;
-      row.push(Math.min((above[j] ?? 0) + 1, (row[j - 1] ?? 0) + 1, changed, swapped));
-    }
-    [before, above] = [above, row];
-  }
-  return above[b.length] ?? 0;
 }

@@ -12,9 +12,9 @@ export type Variables = readonly Variable[];
 const LINE_LENGTH = 120;
 
 /** The lines of `--help`: each name, with its meaning and default in a second column. */
-export function variablesHelp(variables: Variables): string {
+export function variablesHelp(variables: Variables, columns = process.stdout.columns || LINE_LENGTH): string {
   const indent = Math.max(...variables.map(([name]) => name.length)) + 4;
-  const line = new RegExp(`\\S.{0,${LINE_LENGTH - indent - 1}}(?<!default:)(?= |$)|\\S+`, "g");
+  const line = new RegExp(`\\S.{0,${Math.max(20, columns - indent - 1)}}(?<!default:)(?= |$)|\\S+`, "g");
   return variables
     .map(([name, fallback, means]) => {
       const note = fallback === undefined ? " (required)" : fallback === "" ? "" : ` (default: ${fallback})`;

@@ -1,17 +1,23 @@
 // The command `quorumbook`.
+import { survivesHangUp } from "@quorumbook/raft-store/platform";
 import { bypassProxy } from "@quorumbook/server-kit";
 import { loadEnvFile } from "./config/env-file.ts";
 import { readDataDir } from "./config/settings.ts";
 import { withOwnerAdvice } from "./data-folder/owner-advice.ts";
 import { endSoon } from "./lib/end-soon.ts";
-import { runCommand } from "./lib/run-command.ts";
-import { survivesHangUp } from "./lib/stop-signals.ts";
+import { explained, runCommand } from "./lib/run-command.ts";
+import { withSourceLines } from "./lib/source-lines.ts";
 import { loadSettings } from "./cluster-machine/settings/load-settings.ts";
 import { AWAIT_PERSON, awaitPerson, keepContainerOpen } from "./processes/open-container.ts";
 import { partCommands, systemCommands } from "./system-commands.ts";
 
-const [name, ...words] = process.argv.slice(2);
-const command = [...systemCommands, ...partCommands].find((one) => one.name === name);
+const standalone = new Map([...systemCommands, ...partCommands].map((one) => [one.name, one]));
+
+// Only a command's own parser knows its help.
+if (process.argv[2] === "help" && standalone.has(process.argv[3] ?? ""))
+  process.argv = [...process.argv.toSpliced(2, 1), "--help"];
+const [name = "", ...words] = process.argv.slice(2);
+const command = standalone.get(name);
 
 async function run(): Promise<number> {
   if (name === "start" && words[0] === AWAIT_PERSON) return await awaitPerson().then(() => Number(words[1]));
@@ -29,9 +35,16 @@ async function run(): Promise<number> {
   return Number(process.exitCode ?? 0);
 }
 
+// A closed pipe, as after `| head`, is not a failure.
+for (const stream of [process.stdout, process.stderr]) {
+  stream.on("error", (error: NodeJS.ErrnoException) => {
+    if (error.code !== "EPIPE" && stream.listenerCount("error") === 1) throw error;
+  });
+}
 if (survivesHangUp()) process.on("SIGHUP", () => undefined);
 await runCommand("quorumbook", () =>
   run().catch((error: unknown) => {
+    if (error instanceof Error && !explained(error)) error.stack &&= withSourceLines(error.stack);
     throw withOwnerAdvice(error, readDataDir(process.env));
   }),
 );

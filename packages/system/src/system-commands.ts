@@ -3,30 +3,35 @@ import { replaceProcess } from "@quorumbook/raft-store/platform";
 import { THREAD_POOL, v8PoolFlags } from "@quorumbook/server-kit";
 import { readPlacement } from "./config/placement.ts";
 import { type Programs, programs } from "./processes/programs.ts";
+import { withTypedCommands } from "./lib/typed-command.ts";
 
 /**
- * A command that runs the system, or a part of it, on this machine. It parses its own arguments, and has its own
- * `--help`.
+ * A command that runs the system, or a part of it, on this machine. It loads its own parser, which also
+ * writes its help, and none of the other commands.
  */
 export interface SystemCommand {
   readonly name: string;
-  readonly usage: string;
   readonly description: string;
+  /** For suggestions after a typo. */
+  readonly subcommands?: readonly string[];
   /** @returns the exit code */
   run(words: readonly string[]): Promise<number>;
 }
 
 /** A closed pipe, as after `| head`, must not end a command that has half set up a machine. */
 function toOutput(text: string): void {
-  if (process.stdout.listenerCount("error") === 0) process.stdout.on("error", () => process.stdout.destroy());
-  process.stdout.write(text);
+  if (!process.stdout.listeners("error").includes(closeOutput)) process.stdout.on("error", closeOutput);
+  process.stdout.write(withTypedCommands(text));
+}
+
+function closeOutput(): void {
+  process.stdout.destroy();
 }
 
 // Each loads its code when it runs: `start` stays in memory for as long as the system does.
 export const systemCommands: readonly SystemCommand[] = [
   {
     name: "demo",
-    usage: "[--rounds N] [--speed N]",
     description: "show a live Saturday with simulated matches, in a temporary book",
     run: async (words) => {
       const { demoCommand } = await import("./demo/demo-command.ts");
@@ -35,7 +40,6 @@ export const systemCommands: readonly SystemCommand[] = [
   },
   {
     name: "init",
-    usage: "[--help]",
     description: "set up a book for a club or an operator interactively",
     run: async (words) => {
       const { initCommand } = await import("./init/init-command.ts");
@@ -51,7 +55,6 @@ export const systemCommands: readonly SystemCommand[] = [
   },
   {
     name: "join-token",
-    usage: "[--minutes N]",
     description: "print a token with which one more machine can join this one's cluster",
     run: async (words) => {
       const { tokenCommand } = await import("./cluster-machine/join/token-command.ts");
@@ -61,7 +64,6 @@ export const systemCommands: readonly SystemCommand[] = [
   },
   {
     name: "join",
-    usage: "[--replace NAME] [--address ADDRESS]",
     description: "make this machine a member of a cluster, using a token on standard input",
     run: async (words) => {
       const { joinCommand } = await import("./cluster-machine/join/join-command.ts");
@@ -70,7 +72,6 @@ export const systemCommands: readonly SystemCommand[] = [
   },
   {
     name: "start",
-    usage: "[--domain NAME] [--host ADDRESS] [--fresh] [--demo] [--nginx] [--nats] [--separate]",
     description: "run game nodes, accounts, web page and gateway; Ctrl-C stops them",
     run: async (words) => {
       const { startCommand } = await import("./start/start-command.ts");
@@ -79,8 +80,8 @@ export const systemCommands: readonly SystemCommand[] = [
   },
   {
     name: "settings",
-    usage: "[show|set|unset|release|save]",
     description: "show the settings, or change them on every machine",
+    subcommands: ["show", "set", "unset", "release", "save"],
     run: async (words) => {
       const { settingsCommand } = await import("./cluster-machine/settings/settings-command.ts");
       return settingsCommand(words, process.env, { input: process.stdin, write: toOutput });
@@ -88,7 +89,6 @@ export const systemCommands: readonly SystemCommand[] = [
   },
   {
     name: "rotate-secrets",
-    usage: "[--stolen NAME] [--log-out]",
     description: "replace the book's certificates, keys and secrets on every machine, while it runs",
     run: async (words) => {
       const { rotateCommand } = await import("./cluster-machine/secrets/rotate-command.ts");
@@ -97,8 +97,7 @@ export const systemCommands: readonly SystemCommand[] = [
   },
   {
     name: "service",
-    usage: "[--help]",
-    description: "print a systemd unit that starts it with the machine",
+    description: "print a systemd unit that starts the book at boot",
     run: async (words) => {
       const { serviceCommand } = await import("./start/service-command.ts");
       return serviceCommand(words, process.env, (text) => process.stdout.write(text));
@@ -106,8 +105,8 @@ export const systemCommands: readonly SystemCommand[] = [
   },
   {
     name: "cluster",
-    usage: "status|kill|pause|resume|restart|join|shrink",
-    description: "show its nodes, break and repair them, add one",
+    description: "list the nodes; kill, pause, restart or add one",
+    subcommands: ["kill", "pause", "restart", "shrink"],
     run: async (words) => {
       const { clusterCommand } = await import("./control/cluster-command.ts");
       const out = (text: string): unknown => process.stdout.write(text);
@@ -127,7 +126,6 @@ export const partCommands: readonly SystemCommand[] = [
 function part(name: string, program: Exclude<keyof Programs, "parts">, description: string): SystemCommand {
   return {
     name,
-    usage: "[--help]",
     description,
     run: async (words) => {
       const file = programs[program];

@@ -50,6 +50,12 @@ export function builtProgram(name: ProgramName): string {
   return join(present, "dist", `${name}.js`);
 }
 
+/** The same file, but only if it is already built from the present source. */
+export function currentProgram(name: ProgramName): string | undefined {
+  const file = join(BUILDS, hashOfInputs("[]", undefined), "dist", `${name}.js`);
+  return existsSync(file) ? file : undefined;
+}
+
 /** Builds the page if its sources have changed. */
 export async function buildPage(): Promise<void> {
   // Under the NODE_ENV of tests, that would be a development build.

@@ -30,6 +30,7 @@ export {
   receiveSignals,
   signalChild,
   signalProcess,
+  survivesHangUp,
 } from "./signals.ts";
 export { startTimeOf } from "./start-time.mjs";
 export { storageActivity } from "./storage-activity.ts";

@@ -2,10 +2,11 @@
 // SIGHUP, SIGSTOP and SIGCONT (libuv: `uv__kill` in src/win/process.c). Only the console raises SIGINT and SIGHUP
 // (libuv's docs/src/signal.rst). So a parent writes a signal's name to the standard input of its child there.
 import type { ChildProcess } from "node:child_process";
+import { isatty } from "node:tty";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { exists } from "./start-time.mjs";
-import { isWindows } from "./system.mjs";
+import { isWindows, SYSTEM } from "./system.mjs";
 
 /** Whether a process can be paused, and a program of others can be told to reload or to stop in order. */
 export const hasSignals: boolean = !isWindows;
@@ -60,6 +61,14 @@ export function passSignalsOn(child: ChildProcess): void {
       if (!isStopping) child.kill(signal);
     });
   }
+}
+
+/**
+ * Whether the process may run under `nohup`. Node resets the signals that `nohup` has told it to ignore, so this looks
+ * at what `nohup` redirects: both outputs, and on Linux also the input.
+ */
+export function survivesHangUp(): boolean {
+  return !(SYSTEM === "linux" ? [0, 1, 2] : [1, 2]).some((descriptor) => isatty(descriptor));
 }
 
 /** @param parent an earlier `process.ppid`. That changes when the parent ends, except on Windows */

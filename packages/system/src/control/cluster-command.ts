@@ -1,6 +1,6 @@
 import { CommandError } from "../lib/command-error.ts";
 import { ownCommand, parseOptions } from "../lib/options.ts";
-import { table } from "../lib/table.ts";
+import { fittedTable } from "../lib/table.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
 import { ControlClient } from "./control-client.ts";
@@ -8,6 +8,8 @@ import { leaderOf, type NodeStatus } from "./node-status.ts";
 import { readDataDir } from "../config/settings.ts";
 import { shrink } from "./shrink-command.ts";
 import { type NodeAction, nodeActions } from "../supervisor/supervisor.ts";
+import { shownHelp } from "../lib/help/shown-help.ts";
+import { suggestCommand } from "../lib/help/suggest-command.ts";
 
 const command = () =>
   ownCommand("cluster", typedCommand("cluster COMMAND"))
@@ -48,10 +50,11 @@ export async function clusterCommand(
   const options = parseOptions(parser, argv, out);
   if (options === undefined) return 0;
   const [verb, ...targets] = parser.args;
-  if (verb === undefined) throw new CommandError(`a command is missing\n${COMMANDS}`);
+  if (verb === undefined) throw new CommandError(`a command is missing\n${shownHelp(COMMANDS)}`);
   const action = nodeActions.find((one) => one === verb);
-  if (verb !== "status" && verb !== "join" && verb !== "shrink" && action === undefined)
-    throw new CommandError(`unknown command "${verb}"; see --help`);
+  const verbs = ["status", "join", "shrink", ...nodeActions];
+  if (!verbs.includes(verb))
+    throw new CommandError(`unknown command "${verb}"; see --help ${suggestCommand(verb, verbs)}`.trim());
   if (action === undefined && targets.length > 0) {
     throw new CommandError(`too many arguments: ${parser.args.join(" ")}; see --help`);
   }
@@ -132,5 +135,5 @@ export function statusTable(statuses: readonly NodeStatus[]): string {
     one.digest === null ? "–" : `${one.digest.index}:${one.digest.value.slice(0, 12)}`,
     `http://127.0.0.1:${one.httpPort}`,
   ]);
-  return `${table([["node", "process", "role", "term", "commit", "applied", "digest", "address"], ...rows])}\n`;
+  return `${fittedTable([["node", "process", "role", "term", "commit", "applied", "digest", "address"], ...rows])}\n`;
 }

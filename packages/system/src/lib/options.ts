@@ -1,6 +1,7 @@
 import { Command, CommanderError } from "commander";
 import { CommandError } from "./command-error.ts";
 import { typedCommand } from "./typed-command.ts";
+import { shownHelp } from "./help/shown-help.ts";
 
 /** What a command was given: the text of each `--name value`, and `"true"` for each switch. */
 export type Options = ReadonlyMap<string, string>;
@@ -25,7 +26,9 @@ export function parseOptions(
   write: (text: string) => unknown,
 ): Options | undefined {
   try {
-    command.exitOverride().configureOutput({ writeOut: write, outputError: () => undefined });
+    command
+      .exitOverride()
+      .configureOutput({ writeOut: (help) => write(shownHelp(help)), outputError: () => undefined });
     refuseMissingValues(command, argv);
     command.parse(argv, { from: "user" });
   } catch (cause) {

@@ -3,6 +3,7 @@
 import { CommandError } from "./command-error.ts";
 import { exitCodes } from "./exit-codes.ts";
 import { cacheCompiledCode } from "./program-files.ts";
+import { withTypedCommands } from "./typed-command.ts";
 
 /** What to do about a file that the system refuses, by the code of its error. */
 const ADVICE: readonly (readonly [RegExp, string])[] = [
@@ -22,8 +23,8 @@ export async function runCommand(name: string, main: () => Promise<number>): Pro
     process.exitCode = await main();
   } catch (error) {
     const known = explained(error);
-    const text = known?.message ?? (error instanceof Error ? error.stack : String(error));
-    process.stderr.write(`${name}: ${text}\n`);
+    const text = known?.message ?? String(error instanceof Error ? error.stack : error);
+    process.stderr.write(`${name}: ${withTypedCommands(text)}\n`);
     process.exitCode = known?.exitCode ?? exitCodes.failed;
   }
 }

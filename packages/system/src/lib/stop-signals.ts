@@ -1,8 +1,4 @@
-// Node resets the signals that `nohup` has told it to ignore. So a command finds out by its output, which `nohup` redirects.
-
-export function survivesHangUp(): boolean {
-  return !process.stdout.isTTY && !process.stderr.isTTY;
-}
+import { survivesHangUp } from "@quorumbook/raft-store/platform";
 
 /** The signals that stop a command. */
 export function stopSignals(): NodeJS.Signals[] {

@@ -152,7 +152,7 @@ export function dataCommands(program: Command, shell: Shell): void {
         ),
     )
     .action(async (folder: string, options: { readonly from: number; readonly to: number }, command) => {
-      const { output } = shell.of(command);
+      const { verbatim: output } = shell.of(command);
       refuseNatsFolder(folder);
       const readCommand = commandReader(folder);
       for await (const { index, term, at, type, data, setAside } of readLog(folder, { from: options.from })) {

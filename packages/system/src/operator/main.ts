@@ -4,6 +4,8 @@ import { explained } from "../lib/run-command.ts";
 import { isUserError } from "./lib/is-user-error.ts";
 import { exitCodeOf } from "./lib/exit-code-of.ts";
 import { createProgram } from "./program.ts";
+import { withSourceLines } from "../lib/source-lines.ts";
+import { withTypedCommands } from "../lib/typed-command.ts";
 
 // A closed pipe (`quorumbook log … | head`) is not a failure. A full disk is.
 process.stdout.on("error", (error: NodeJS.ErrnoException) => {
@@ -21,7 +23,10 @@ function report(thrown: unknown): number {
   const error = thrown instanceof DamagedFile ? explained(thrown) : thrown;
   // Commander has printed the message. Its exit code is 0 after --help, and 1 for bad arguments.
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
-  const words = error instanceof Error && !isUserError(error) ? error.stack : messageOf(error);
+  const words =
+    error instanceof Error && !isUserError(error)
+      ? withSourceLines(String(error.stack))
+      : withTypedCommands(messageOf(error));
   process.stderr.write(`quorumbook: ${words}\n`);
   return exitCodeOf(error);
 }

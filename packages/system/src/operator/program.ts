@@ -25,12 +25,14 @@ import { checkCommands } from "./online/check-commands.ts";
 import { clusterCommands } from "./online/cluster-commands.ts";
 import { setAsideCommand } from "./online/set-aside-command.ts";
 import { membersCommands } from "./online/members-commands.ts";
-import { partCommands, type SystemCommand, systemCommands } from "../system-commands.ts";
+import { partCommands, systemCommands } from "../system-commands.ts";
 import { closeMonthCommand } from "./report/close-month.ts";
 import { reportCommand } from "./report/report-command.ts";
 import { createShell } from "./shell.ts";
 import { logsCommand } from "./logs-command.ts";
-import { shortenHelp } from "./shorten-help.ts";
+import { overviewOf } from "../lib/help/overview.ts";
+import { shownHelp } from "../lib/help/shown-help.ts";
+import { suggestCommand } from "../lib/help/suggest-command.ts";
 import { VERSION } from "@quorumbook/node-server/operations";
 import { backupCommand } from "./backup/backup-command.ts";
 import { backupKeyCommand } from "./backup/backup-key.ts";
@@ -38,33 +40,34 @@ import { bugCommands } from "./bugs/bug-commands.ts";
 import { freezeCommands } from "./desk/freeze-commands.ts";
 import { guardsCommand } from "./desk/guards-command.ts";
 
+type Screen = NodeJS.WritableStream & { readonly columns?: number };
+
 /** The whole command line. Parsing rejects with a CommanderError for bad arguments, or with a command's own error. */
 export function createProgram(
   env: Readonly<Record<string, string | undefined>>,
-  out: NodeJS.WritableStream,
-  err: NodeJS.WritableStream,
+  out: Screen,
+  err: Screen,
 ): Command {
   const program = new Command("quorumbook")
-    .description(
-      "Runs Quorumbook and its match days, operates a cluster, and reads the data of stopped nodes.",
-    )
     .version(VERSION, "-V, --version", "print the release")
     .enablePositionalOptions()
     .exitOverride()
-    .configureOutput({ writeOut: (text) => out.write(text), writeErr: (text) => err.write(text) })
+    .configureOutput({
+      writeOut: (text) => out.write(shownHelp(text, env, out)),
+      writeErr: (text) => err.write(shownHelp(text, env, err)),
+    })
+    .configureHelp({ minWidthToWrap: 30 })
     .showHelpAfterError("(add --help for usage)");
-  program.commandsGroup("Run the whole system on this machine:");
-  listed(program, systemCommands);
+  // main.ts runs these, and shows their help.
+  for (const { name, description } of [...systemCommands, ...partCommands])
+    program.command(name).description(description);
   const shell = createShell(env, out, err);
   const onDesk = onDeskOf(shell);
-  program.commandsGroup("Sign in to a running book:");
   loginCommands(program, shell);
-  program.commandsGroup("Run a match day:");
   fixtureCommands(program, shell);
   feedCommands(program, shell);
   gameCommands(program, onDesk);
   approveCommand(program, onDesk);
-  program.commandsGroup("Support customers and keep the books:");
   customerCommands(program, onDesk);
   multipleCommands(program, onDesk);
   receiptCommand(program, shell);
@@ -78,7 +81,6 @@ export function createProgram(
   riskCommand(program, onDesk);
   keyCommands(program, onDesk);
   changesCommand(program, shell, out);
-  program.commandsGroup("Operate a running cluster:");
   clusterCommands(program, shell);
   checkCommands(program, shell);
   logsCommand(program, shell);
@@ -90,20 +92,35 @@ export function createProgram(
   backupKeyCommand(program, shell);
   membersCommands(program, shell);
   archiveCommands(program, shell, onDesk);
-  program.commandsGroup("Read, verify and restore the data of a stopped node:");
   dataCommands(program, shell);
   replayCommand(program, shell);
-  program.commandsGroup("Manage accounts and keys, where auth-server runs:");
   accountCommands(program, shell);
   moveAccountsCommand(program, shell);
-  program.commandsGroup("Run one part of a system, with settings from the environment:");
-  listed(program, partCommands);
-  shortenHelp(program);
+  program.helpInformation = () => overviewOf(program);
+  // Commander's own `help` ignores a subcommand, and its suggestions leave them out.
+  program
+    .command("help [command...]", { hidden: true })
+    .allowUnknownOption()
+    .action((words: readonly string[]) => findCommand(program, words).help());
+  program.on("command:*", ([word = ""]: readonly string[]) => refuseUnknown(program, word));
   return program;
 }
 
-/** Lists commands that parse their own arguments. main.ts runs them. */
-function listed(program: Command, commands: readonly SystemCommand[]): void {
-  for (const { name, usage, description } of commands)
-    program.command(name).usage(usage).description(description);
+function findCommand(parent: Command, [word, ...rest]: readonly string[]): Command {
+  if (word === undefined || word.startsWith("-") || parent.commands.length === 0) return parent;
+  const found = parent.commands.find((one) => [one.name(), ...one.aliases()].includes(word));
+  if (found !== undefined) return findCommand(found, rest);
+  return parent.parent === null ? refuseUnknown(parent, word) : parent;
+}
+
+function refuseUnknown(program: Command, word: string): never {
+  const known = [
+    ...program.commands.flatMap((one) => [
+      one.name(),
+      ...one.commands.map((sub) => `${one.name()} ${sub.name()}`),
+    ]),
+    ...systemCommands.flatMap(({ name, subcommands = [] }) => subcommands.map((sub) => `${name} ${sub}`)),
+  ];
+  const message = `error: unknown command '${word}'\n${suggestCommand(word, known)}`;
+  return program.error(message.trim(), { code: "commander.unknownCommand" });
 }

@@ -7,6 +7,7 @@ import { Connection } from "./online/connection.ts";
 import { credentialsFrom } from "./online/credentials.ts";
 import { DEFAULT_URL, entryPointFrom } from "./online/entry-point.ts";
 import { repairConnection } from "./online/repair-connection.ts";
+import { withTypedCommands } from "../lib/typed-command.ts";
 
 export interface Shell {
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -18,8 +19,8 @@ export interface Shell {
   local(command: Command): Command;
   /** Resolves a path from the folder in which the user typed the command. */
   readonly readPath: (text: string) => string;
-  /** The output and the cluster for a command's action. */
-  of(command: Command): { readonly output: Output; readonly api: Connection };
+  /** The output and the cluster for a command's action. `output` adapts advised commands, so users' text goes to `verbatim`. */
+  of(command: Command): { readonly output: Output; readonly verbatim: Output; readonly api: Connection };
 }
 
 export function createShell(
@@ -52,7 +53,8 @@ export function createShell(
     of: (command) => {
       const { json, url } = command.opts<{ readonly json?: true; readonly url?: URL }>();
       return {
-        output: outputTo(out, progress, json === true),
+        output: outputTo(out, progress, json === true, (text) => withTypedCommands(text, env)),
+        verbatim: outputTo(out, progress, json === true),
         // Lazy, so that a bad QUORUMBOOK_URL does not stop local commands.
         get api() {
           // A password goes only to an address that the user has named.

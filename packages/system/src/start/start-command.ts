@@ -21,7 +21,8 @@ import { endSoon } from "../lib/end-soon.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { SignalReceived, stopSignals } from "../lib/stop-signals.ts";
 import { ownCommand, parseOptions } from "../lib/options.ts";
-import { typedCommand } from "../lib/typed-command.ts";
+import { withSourceLines } from "../lib/source-lines.ts";
+import { typedCommand, withTypedCommands } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
 import { launcherLog, type Say } from "../processes/launcher-log.ts";
 import { type OnLogged, warningsTo } from "../logs/warnings.ts";
@@ -512,5 +513,6 @@ function printBanner(
 
 function print(line: string): void {
   if (process.stdout.writableLength > UNREAD_BYTES_MAX) return;
-  process.stdout.write(line.startsWith("\n") ? `${line}\n` : `quorumbook: ${line}\n`);
+  const shown = withTypedCommands(withSourceLines(line));
+  process.stdout.write(line.startsWith("\n") ? `${shown}\n` : `quorumbook: ${shown}\n`);
 }

@@ -16,11 +16,17 @@ import { withHeld } from "./held-settings.ts";
 import { GUARDS, HOLDABLE, OF_THE_STORE } from "./holdable.ts";
 import { readChanges, type Terminal } from "./read-changes.ts";
 import { shownValue } from "./secret-parts.ts";
+import { ownCommand, parseOptions } from "../../lib/options.ts";
 
-const HELP = `Shows the settings, and changes them on every machine. Run it in the book's folder, on any member.
+const command = () =>
+  ownCommand("settings", typedCommand("settings [COMMAND]"))
+    .description(
+      "Shows the settings, and changes them on every machine. Run it in the book's folder, on any member.",
+    )
+    .addHelpText("after", COMMANDS);
 
-Usage: ${typedCommand("settings [COMMAND]")}
-
+const COMMANDS = `
+Commands:
   show [--all]        list each setting and where its value comes from (the default); --all adds those that are not set
   set NAME=VALUE ...  try the values on every machine, and then apply them on one machine after another
   set NAME ...        the same, with one line of standard input for each value; use this for passwords
@@ -28,8 +34,7 @@ Usage: ${typedCommand("settings [COMMAND]")}
   release NAME ...    let each machine's own ${ENV_FILE} decide again
   save FILE           write the current settings, with their passwords, into a new file for a restore
 
-A name may leave out QUORUMBOOK_. A machine that is down takes a change when it returns.
-`;
+A name may leave out QUORUMBOOK_. A machine that is down takes a change when it returns.`;
 
 /** @param env this machine's own settings. @returns the exit code */
 export async function settingsCommand(
@@ -39,7 +44,7 @@ export async function settingsCommand(
 ): Promise<number> {
   const say = (line: string): void => void terminal.write(`${line}\n`);
   const [verb = "show", ...words] = argv[0] === "--all" ? ["show", ...argv] : argv;
-  if (argv.includes("--help") || argv.includes("-h")) terminal.write(HELP);
+  if (argv.includes("--help") || argv.includes("-h")) parseOptions(command(), ["--help"], terminal.write);
   else if (verb === "show" && words.every((word) => word === "--all"))
     say(await listing(env, words.length > 0));
   else if (verb === "save" && words.length === 1) say(await save(env, String(words[0])));

@@ -34,7 +34,7 @@ export function onDeskOf(shell: Shell): OnDesk {
 }
 
 export async function contextOf(shell: Shell, command: Command): Promise<Context> {
-  const { api, output } = shell.of(command);
+  const { api, verbatim: output } = shell.of(command);
   const { approval = [] } = command.opts<{ approval?: string[] }>();
   const desk = await Desk.open({ api, approvals: approval, warn: output.progress });
   return { desk, output, env: shell.env };
@@ -65,6 +65,7 @@ export async function confirm(
   output: Output,
   { dryRun, yes }: PreviewOptions,
   preview: { readonly json: unknown; readonly words: string },
+  question = "Go ahead?",
 ): Promise<boolean> {
   if (dryRun) {
     output.answer(preview.json, `${preview.words}\nDry run: nothing was changed.`);
@@ -72,7 +73,7 @@ export async function confirm(
   }
   output.progress(preview.words);
   if (yes || !process.stdin.isTTY) return true;
-  if (/^y(es)?$/i.test(await askTerminal("Go ahead? [y/N] "))) return true;
+  if (/^y(es)?$/i.test(await askTerminal(`${question} [y/N] `))) return true;
   throw new CommandError(CANCELLED);
 }
 

@@ -5,13 +5,19 @@ export interface Output {
   readonly progress: (line: string) => void;
 }
 
-export function outputTo(out: NodeJS.WritableStream, progress: NodeJS.WritableStream, json: boolean): Output {
+/** @param reword changes the text for people, and never the JSON */
+export function outputTo(
+  out: NodeJS.WritableStream,
+  progress: NodeJS.WritableStream,
+  json: boolean,
+  reword = (text: string) => text,
+): Output {
   return {
     answer: (value, words) => {
-      out.write(json ? `${JSON.stringify(value)}\n` : `${words.trimEnd()}\n`);
+      out.write(json ? `${JSON.stringify(value)}\n` : `${reword(words).trimEnd()}\n`);
     },
     progress: (line) => {
-      progress.write(`${line}\n`);
+      progress.write(`${reword(line)}\n`);
     },
   };
 }

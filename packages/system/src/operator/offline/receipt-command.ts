@@ -53,7 +53,7 @@ export function receiptCommand(program: Command, shell: Shell): void {
         const verdict = await verifyReceipt<"bet" | "multiple">(receipt, signer);
         if (!verdict.valid) throw new CommandError(`${file}: ${FAULTS[verdict.fault]}`, exitCodes.damaged);
         const checkpoint = { origin: verdict.checkpoint.origin, size: verdict.checkpoint.size };
-        shell.of(command).output.answer({ ...verdict, checkpoint }, printable(describe(verdict)));
+        shell.of(command).verbatim.answer({ ...verdict, checkpoint }, printable(describe(verdict)));
       },
     );
 }

@@ -32,7 +32,7 @@ export function replayCommand(program: Command, shell: Shell): void {
         ...(margin !== undefined && { margin }),
         ...(virtualStake !== undefined && { virtualStake }),
       });
-      shell.of(command).output.answer(result, formatWhatIf(result, book.rules().currency.exponent));
+      shell.of(command).verbatim.answer(result, formatWhatIf(result, book.rules().currency.exponent));
     });
 }
 

@@ -1,5 +1,5 @@
 import type { Cluster } from "@quorumbook/client";
-import { table } from "../../lib/table.ts";
+import { fittedTable } from "../../lib/table.ts";
 
 /** The cluster as a table, and one sentence on its health. */
 export function formatCluster(view: Cluster, addresses: ReadonlyMap<string, string> = new Map()): string {
@@ -26,7 +26,7 @@ function tableOf(view: Cluster, addresses: ReadonlyMap<string, string>): string 
   ]);
   const head = ["node", "role", "reachable", "last", "commit", "applied", "lag", "digest", "release"];
   if (addresses.size > 0) head.push("address");
-  return table([head, ...rows]);
+  return fittedTable([head, ...rows]);
 }
 
 function versionLines({ bookVersion, nodes }: Cluster): string[] {

@@ -8,6 +8,7 @@ import type { Shell } from "../shell.ts";
 import { type Close, sheetOf, whenCounted, writeMonthFiles } from "./month-files.ts";
 import { LOCALE, ownLocale, readTimeZone } from "./report-options.ts";
 import { dayReader } from "./sum-ledger.ts";
+import { withTypedCommands } from "../../lib/typed-command.ts";
 
 const HELP = `
 It changes nothing in the book. It prints the close, and writes four files:
@@ -76,7 +77,9 @@ function inWords({ desk }: Context, close: Close, folder: string): string {
     "",
     `Owed to customers: ${desk.money(closing.owedToCustomers)}. Open stakes: ${desk.money(closing.openStakes)}. Result of settled bets: ${desk.money(result)}.`,
     `The files are in ${folder}.`,
-    `To get them again: quorumbook close-month ${month} --time-zone ${timeZone} --index ${index}`,
+    withTypedCommands(
+      `To get them again: quorumbook close-month ${month} --time-zone ${timeZone} --index ${index}`,
+    ),
   ].join("\n");
 }
 

@@ -114,7 +114,7 @@ export function reportCommand(program: Command, shell: Shell): void {
           `The records begin at ${json.recordsFrom}. Older ones were deleted: only their balances count.`,
         );
       if (out !== undefined) writeDisposableSync(out, csv, { inPlace: "w" });
-      context.output.answer(json, out === undefined ? csv : `Wrote ${out}, up to log index ${json.index}.`);
+      context.verbatim.answer(json, out === undefined ? csv : `Wrote ${out}, up to log index ${json.index}.`);
     });
 }
 

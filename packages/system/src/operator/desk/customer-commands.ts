@@ -161,7 +161,7 @@ async function listBets(
     (commands, cursor) => commands.customerBets(id, { status, to, cursor }),
     limit,
   );
-  output.answer({ items }, betsWords(desk, items));
+  output.answer({ items }, await betsWords(desk, items));
 }
 
 async function listTransactions(
@@ -296,7 +296,7 @@ async function erase({ desk, output }: Context, name: string, options: PreviewOp
 
 async function showBet({ desk, output }: Context, id: number): Promise<void> {
   const bet = await desk.ask((commands) => commands.customerBet(id));
-  output.answer(bet, betsWords(desk, [bet]));
+  output.answer(bet, await betsWords(desk, [bet]));
 }
 
 async function voidSale(
@@ -308,7 +308,7 @@ async function voidSale(
   const bet = await desk.ask((commands, key) =>
     commands.call("POST /api/admin/bets/:id/void-sale", { params: { id }, body }, key),
   );
-  output.answer(bet, betsWords(desk, [bet]));
+  output.answer(bet, await betsWords(desk, [bet]));
 }
 
 async function voidBet(
@@ -323,5 +323,5 @@ async function voidBet(
     ...(force && { force }),
   };
   const bet = await desk.ask((commands, key) => commands.correctBet(id, correction, key));
-  output.answer(bet, betsWords(desk, [bet]));
+  output.answer(bet, await betsWords(desk, [bet]));
 }

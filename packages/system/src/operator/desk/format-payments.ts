@@ -3,6 +3,7 @@ import type { Payment, RouteAnswer } from "@quorumbook/client";
 import { table } from "../../lib/table.ts";
 import type { Desk } from "./desk.ts";
 import { printable } from "./format-report.ts";
+import { namesOf } from "./names-of.ts";
 
 const HEADER = [
   "payment",
@@ -45,12 +46,13 @@ export async function withDestinations(desk: Desk, payments: readonly Payment[])
   return shown;
 }
 
-export function paymentsWords(desk: Desk, payments: readonly ShownPayment[]): string {
+export async function paymentsWords(desk: Desk, payments: readonly ShownPayment[]): Promise<string> {
+  const nameOf = await namesOf(desk, payments);
   const last = payments.some(destinationWords) ? ["destination"] : [];
   const rows = payments.map((payment) => [
     String(payment.id),
     payment.requestedAt,
-    `id:${payment.userId}`,
+    nameOf(payment.userId),
     payment.kind,
     desk.money(payment.amount),
     payment.state,

@@ -3,6 +3,7 @@ import type { PreviewRow, Remark, Report } from "@quorumbook/sources";
 import { table } from "../../lib/table.ts";
 import { refusalOf } from "../online/refused.ts";
 import type { Desk } from "./desk.ts";
+import { withTypedCommands } from "../../lib/typed-command.ts";
 
 /** Of matches that stay as they are or are skipped, a preview shows so many. `--json` has all. */
 const QUIET_ROWS_SHOWN = 10;
@@ -14,9 +15,9 @@ const AMOUNTS = [
 ] as const;
 
 const ADVICE: Readonly<Record<string, string>> = {
-  extra_time: 'Enter it with "quorumbook score"',
+  extra_time: withTypedCommands('Enter it with "quorumbook score"'),
   sport_unknown: "Name it with --sport",
-  competition_unknown: 'See "quorumbook competition --help"',
+  competition_unknown: withTypedCommands('See "quorumbook competition --help"'),
 };
 
 /** The table comes first. What needs a decision comes last, next to the question. */

@@ -1,7 +1,7 @@
 // `quorumbook freezes` and `unfreeze`: see docs/operate/halts.md.
 import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
-import { typedCommand } from "../../lib/typed-command.ts";
+import { typedCommand, withTypedCommands } from "../../lib/typed-command.ts";
 import { readCount } from "../lib/readers.ts";
 import { type Context, type OnDesk, withApproval } from "./desk-command.ts";
 import { printable } from "./format-report.ts";
@@ -19,7 +19,7 @@ export function freezeCommands(program: Command, onDesk: OnDesk): void {
 
 async function list({ desk, output }: Context): Promise<void> {
   const answer = await desk.ask((commands) => commands.call("GET /api/admin/freezes", { query: {} }));
-  const lines = answer.items.map(({ id, at, text }) => `${id}  ${at}  ${text}`);
+  const lines = answer.items.map(({ id, at, text }) => withTypedCommands(`${id}  ${at}  ${text}`));
   output.answer(answer, lines.length > 0 ? printable(lines) : "Nothing is frozen.");
 }
 

@@ -1,13 +1,16 @@
 // `quorumbook game …`: what a trader does to one game or market.
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
+import { DEPTHS } from "@quorumbook/betting-core/internal";
 import type { Answer, Game, NewTimes, WithdrawalPreview } from "@quorumbook/client";
 import { readCount } from "../lib/readers.ts";
 import { type Context, type OnDesk, PUBLIC_REASON, withApproval, withPreview } from "./desk-command.ts";
 import type { Request } from "./desk.ts";
 import { settleGame } from "./settle-game.ts";
 import { readAmount, readDeduction, readOdds, readTime } from "./typed-values.ts";
-import { betsWords, formatGames, formatWithdrawal } from "./words.ts";
+import { betsWords, formatGameList, formatGames, formatWithdrawal } from "./words.ts";
 import { voidBets } from "./void-bets.ts";
+import { newGame, type OpenOptions } from "./new-game.ts";
+import { outcomeKeys } from "./outcome-keys.ts";
 
 const STATUS_CHANGES = [
   ["suspend", "pause betting"],
@@ -18,11 +21,60 @@ const REASON = ["--reason <text>", "kept in the audit log"] as const;
 const SHOWN_REASON = ["--reason <text>", "shown to bettors and kept in the audit log"] as const;
 const FORCE = ["--force", "even if the house can then lose more than the reserve"] as const;
 
-export function gameCommands(program: Command, onDesk: OnDesk): void {
-  const game = program.command("game").description("price, stop, settle and correct one game or market");
-  const command = (name: string, description: string): Command =>
-    game.command(name).description(description).argument("<game>", "its number", readCount);
+const EXAMPLES = `
+Examples:
+  quorumbook game open "Will it rain?" Yes No
+  quorumbook game list
+  quorumbook game settle 1 Yes --close
+  quorumbook game settle 1 No --reason "Wrong result"`;
 
+export function gameCommands(program: Command, onDesk: OnDesk): void {
+  const game = program
+    .command("game")
+    .description("open, list, price and settle games and markets")
+    .addHelpText("after", EXAMPLES);
+  const command = (name: string, description: string): Command =>
+    game.command(name).description(description).argument("<game>", "its number, from game list", readCount);
+
+  onDesk(
+    withApproval(game.command("open"))
+      .description("open a game for betting")
+      .argument("<question>", 'in quotes, such as "Will it rain?"')
+      .argument("<outcomes...>", "two or more, such as Yes No")
+      .option("--closes-at <time>", "when betting ends, such as 2027-08-14T14:00Z", readTime)
+      .addOption(
+        new Option(
+          "--depth <bettors>",
+          "how many will bet: with more, each stake moves the odds less",
+        ).choices(DEPTHS),
+      )
+      .addHelpText(
+        "after",
+        "\nIt is priced as on the page: play money gets odds that move visibly, and real\nmoney gets the book's default pricing.",
+      ),
+    async (context, question: string, outcomes: readonly string[], options: OpenOptions) => {
+      const body = await newGame(context.desk, question, outcomes, options);
+      await showGame(context, (commands, key) => commands.createGame(body, key));
+    },
+  );
+  onDesk(
+    game
+      .command("list")
+      .description("list games, newest first")
+      .argument("[words...]", "only games whose question has these words")
+      .addOption(
+        new Option("--status <status>", "only games with this status").choices([
+          "open",
+          "suspended",
+          "closed",
+          "settled",
+          "voided",
+        ]),
+      )
+      .option("--all", "also the markets of fixtures")
+      .option("--limit <count>", "how many", readCount, 50),
+    listGames,
+  );
   onDesk(command("show", "show outcomes, odds and stakes"), (context, id: number) =>
     showGame(context, (commands) => commands.game(id)),
   );
@@ -74,8 +126,9 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     reschedule,
   );
   onDesk(
-    withApproval(withPreview(command("settle", "settle a closed game, correct its result, or undo a void")))
-      .argument("[winners...]", "outcomes such as opt1")
+    withApproval(withPreview(command("settle", "pay the winners, correct the result, or undo a void")))
+      .argument("[winners...]", "the winning outcome's label or key, such as Yes or opt1")
+      .option("--close", "close betting first; a terminal offers that")
       .option("--push", "return all stakes")
       .option("--grades <grades...>", "one for each outcome: won, lost, void, halfWon, halfLost or 1/2")
       .option(...PUBLIC_REASON)
@@ -87,7 +140,7 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
       command("withdraw", "take an outcome out and return its stakes; a runner leaves its whole race"),
     )
       .option("--dry-run", "show the bets and the deduction, and change nothing")
-      .argument("<outcome>", "such as opt3")
+      .argument("<outcome>", "its label, or its key such as opt3")
       .option(
         "--deduction <percent>",
         "deduction from earlier bets' winnings: 5 to 90, or rule4",
@@ -129,9 +182,23 @@ async function showGame({ desk, output }: Context, request: Request<Game>): Prom
     output.progress("Warning: at these odds a bettor can win for sure.");
 }
 
+async function listGames(
+  { desk, output }: Context,
+  words: readonly string[],
+  { status, all, limit }: { status?: string; all?: true; limit: number },
+): Promise<void> {
+  const q = words.join(" ").trim();
+  const filter = { ...(status && { status }), ...(q && { q }), ...(!all && { standalone: true }) };
+  const found = await desk.list((commands, cursor) => commands.games({ ...filter, cursor }), limit + 1);
+  const items = found.slice(0, limit);
+  const none = `No games found.${all ? "" : " To include the markets of fixtures, add --all."}`;
+  output.answer({ items }, found.length === 0 ? none : formatGameList(desk, items));
+  if (found.length > limit) output.progress(`These are the newest ${limit}. For more, raise --limit.`);
+}
+
 async function listBets({ desk, output }: Context, id: number, { limit }: { limit: number }): Promise<void> {
   const items = await desk.list((commands, cursor) => commands.gameBets(id, { cursor }), limit);
-  output.answer({ items }, betsWords(desk, items));
+  output.answer({ items }, await betsWords(desk, items));
 }
 
 function setPrices(
@@ -156,7 +223,7 @@ function reschedule(context: Context, id: number, { startsAt, closesAt, reason }
 async function withdraw(
   context: Context,
   id: number,
-  outcome: string,
+  typed: string,
   {
     reason,
     publicReason,
@@ -166,6 +233,7 @@ async function withdraw(
   }: { reason: string; publicReason?: string; force?: boolean; deduction?: number | "rule4"; dryRun?: true },
 ): Promise<void> {
   const { desk, output } = context;
+  const [outcome = typed] = outcomeKeys(await desk.ask((commands) => commands.game(id)), [typed]);
   const body = {
     outcome,
     reason,

@@ -18,6 +18,7 @@ import type { Desk } from "./desk.ts";
 import { findFixture } from "./find-fixture.ts";
 import { printable } from "./format-report.ts";
 import { fellAtOf, readFell } from "./goal-times.ts";
+import { namesOf } from "./names-of.ts";
 
 /** No book has taken anything in this span. */
 const NO_TIME = { from: new Date(0).toISOString(), until: new Date(1).toISOString() };
@@ -74,7 +75,8 @@ async function voidLateBets({ desk, output }: Context, ref: string, options: Opt
     return output.answer(preview, "Nothing was taken late, because bets waited until the report had come.");
   if (positions.length === 0)
     return output.answer(preview, `Nothing was taken from ${span.from} until ${span.until}.`);
-  if (!(await confirm(output, options, { json: preview, words: formatPositions(desk, preview) }))) return;
+  if (!(await confirm(output, options, { json: preview, words: await formatPositions(desk, preview) })))
+    return;
   const { card, publicReason = options.reversal && AT_FALSE_STATE, force } = options;
   const usual = options.reversal
     ? AT_FALSE_STATE
@@ -157,12 +159,16 @@ function spanOf({ allGoals = [], cards = [], waits = [] }: Fixture, { goal, card
   return { from: new Date(accepted).toISOString(), until: new Date(reportedAt + 1).toISOString() };
 }
 
-function formatPositions(desk: Desk, { positions = [], refunded, excess, hasMore }: VoidedBets): string {
+async function formatPositions(
+  desk: Desk,
+  { positions = [], refunded, excess, hasMore }: VoidedBets,
+): Promise<string> {
+  const nameOf = await namesOf(desk, positions);
   const rows = positions.map(({ kind, betId, multipleId, at, userId, gameId, outcome, stake, price }) => [
     kind,
     String(betId ?? multipleId ?? ""),
     at,
-    userId,
+    nameOf(userId),
     `${gameId} ${outcome}`,
     desk.money(stake),
     price === undefined ? "" : desk.money(price),

@@ -35,13 +35,13 @@ const PHASES = ["firstHalf", "halfTime", "secondHalf", "ended", "playing", "brea
 const STOPPAGES = ["penalty", "review", "none"] as const;
 const LIVE_EXAMPLE = `
 What you leave out stays, and the minute runs on.
-  quorumbook live cup-1 0-0                    kick-off
-  quorumbook live cup-1 1-0                    a goal
-  quorumbook live cup-1 2-0 --fell 12s         a goal scored 12 seconds ago
-  quorumbook live cup-1 --red-cards 0-1        an away player is sent off
-  quorumbook live cup-1 --stoppage penalty     no bets until the score changes
-  quorumbook live cup-1 --stoppage none        the penalty is missed
-  quorumbook live cup-1 --added 3              the board shows 3 minutes
+  quorumbook live cup-1 0-0                    # kick-off
+  quorumbook live cup-1 1-0                    # a goal
+  quorumbook live cup-1 2-0 --fell 12s         # a goal scored 12 seconds ago
+  quorumbook live cup-1 --red-cards 0-1        # an away player is sent off
+  quorumbook live cup-1 --stoppage penalty     # no bets until the score changes
+  quorumbook live cup-1 --stoppage none        # the penalty is missed
+  quorumbook live cup-1 --added 3              # the board shows 3 minutes
   quorumbook live cup-1 --phase halfTime
   quorumbook live cup-1 --phase secondHalf`;
 const MODEL_EXAMPLE = `

@@ -8,13 +8,15 @@ import { userIdOf } from "./user-id-of.ts";
 import { type Context, type OnDesk, withApproval } from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
 import { readAmount } from "./typed-values.ts";
+import { namesOf } from "./names-of.ts";
+import { withTypedCommands } from "../../lib/typed-command.ts";
 
 type Shown = Multiple & { readonly userId: string };
 
 export function multipleCommands(program: Command, onDesk: OnDesk): void {
   const multiple = program
     .command("multiple")
-    .description("look up or void an accumulator, and move their fund");
+    .description("look up or void an accumulator, and manage the accumulator fund");
   const about = (name: string, description: string): Command =>
     multiple.command(name).description(description).argument("<multiple>", "its number", readCount);
   onDesk(
@@ -65,14 +67,14 @@ async function list(
       commands.call("GET /api/admin/multiples", { query: { ...filter, ...(cursor !== null && { cursor }) } }),
     limit,
   );
-  output.answer({ items }, items.length === 0 ? "No accumulators found." : listWords(desk, items));
+  output.answer({ items }, items.length === 0 ? "No accumulators found." : await listWords(desk, items));
 }
 
 async function show({ desk, output }: Context, id: number): Promise<void> {
   const multiple = await desk.ask((commands) =>
     commands.call("GET /api/admin/multiples/:id", { params: { id }, query: {} }),
   );
-  output.answer(multiple, multipleWords(desk, multiple));
+  output.answer(multiple, await multipleWords(desk, multiple));
 }
 
 interface VoidOptions {
@@ -91,7 +93,7 @@ async function voidMultiple(
   const { multiple } = await desk.ask((commands, key) =>
     commands.call(`POST /api/admin/multiples/:id/${action}`, { params: { id }, body }, key),
   );
-  output.answer(multiple, multipleWords(desk, multiple));
+  output.answer(multiple, await multipleWords(desk, multiple));
 }
 
 async function fund(
@@ -123,8 +125,9 @@ async function fund(
     parts.push(table([["game", "dearest result", "reserved"], ...rows]));
   }
   if (customers.length > 0) {
+    const nameOf = await namesOf(desk, customers);
     const rows = customers.map(({ userId, open, potentialPayout }) => [
-      userId,
+      nameOf(userId),
       String(open),
       desk.money(potentialPayout),
     ]);
@@ -135,7 +138,7 @@ async function fund(
 
 function fundWords(desk: Desk, { multiples }: Book): string {
   if (multiples === undefined)
-    return "Accumulators need version 3 of the book. Run: quorumbook raise-version 3";
+    return withTypedCommands("Accumulators need version 3 of the book. Run: quorumbook raise-version 3");
   return table([
     ...(["fund", "reserved", "free", "staked", "paid"] as const).map((name) => [
       name,
@@ -146,7 +149,8 @@ function fundWords(desk: Desk, { multiples }: Book): string {
   ]);
 }
 
-function listWords(desk: Desk, multiples: readonly Shown[]): string {
+async function listWords(desk: Desk, multiples: readonly Shown[]): Promise<string> {
+  const nameOf = await namesOf(desk, multiples);
   return table([
     ["multiple", "placed", "legs", "lines", "cost", "could win", "status", "paid", "customer"],
     ...multiples.map(({ id, placedAt, legs, lines, cost, potentialPayout, status, payout, userId }) => [
@@ -158,12 +162,12 @@ function listWords(desk: Desk, multiples: readonly Shown[]): string {
       desk.money(potentialPayout),
       status,
       payout === null ? "" : desk.money(payout),
-      userId,
+      nameOf(userId),
     ]),
   ]);
 }
 
-function multipleWords(desk: Desk, multiple: Shown): string {
+async function multipleWords(desk: Desk, multiple: Shown): Promise<string> {
   const { legs, stake, folds, corrections = [] } = multiple;
   const rows = legs.flatMap(({ picks, odds, place }, leg) =>
     [
@@ -178,7 +182,7 @@ function multipleWords(desk: Desk, multiple: Shown): string {
     ]),
   );
   return [
-    listWords(desk, [multiple]),
+    await listWords(desk, [multiple]),
     table([["leg", "game", "outcome", "odds", "grade"], ...rows]),
     `Each line has a stake of ${desk.money(stake)}. Legs in a line: ${folds.join(", ")}.`,
     ...corrections.map(({ at, amount, reason }) =>

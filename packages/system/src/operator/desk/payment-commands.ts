@@ -102,14 +102,14 @@ async function list({ desk, output }: Context, { state, kind, customer, limit }:
     limit,
   );
   const items = await withDestinations(desk, found);
-  output.answer({ items }, items.length === 0 ? "No payments found." : paymentsWords(desk, items));
+  output.answer({ items }, items.length === 0 ? "No payments found." : await paymentsWords(desk, items));
 }
 
 async function find({ desk, output }: Context, words: string[]): Promise<void> {
   const query = { payReference: words.join(" ") };
   const found = await desk.ask((commands) => commands.call("GET /api/admin/payments", { query }));
   const items = await withDestinations(desk, found.items);
-  output.answer({ items }, paymentsWords(desk, items));
+  output.answer({ items }, await paymentsWords(desk, items));
 }
 
 async function confirm(
@@ -163,7 +163,10 @@ async function enter(
     const reported = await desk.ask((commands, key) =>
       commands.call("POST /api/admin/payments/report", { body: { ...body, status: "done" } }, key),
     );
-    return output.answer(reported, paymentsWords(desk, reported.payment === null ? [] : [reported.payment]));
+    return output.answer(
+      reported,
+      await paymentsWords(desk, reported.payment === null ? [] : [reported.payment]),
+    );
   }
   const done = await desk.ask((commands, key) => commands.call("POST /api/admin/payments", { body }, key));
   const { decidedAt } = done.payment;
@@ -180,5 +183,5 @@ async function show(
 ): Promise<void> {
   const shown = await withDestinations(desk, [done.payment]);
   const balance = done.balance === undefined ? "" : `\nBalance: ${desk.money(done.balance)}.`;
-  output.answer({ ...done, payment: shown[0] }, paymentsWords(desk, shown) + balance);
+  output.answer({ ...done, payment: shown[0] }, (await paymentsWords(desk, shown)) + balance);
 }

@@ -14,6 +14,7 @@ import { table } from "../../lib/table.ts";
 import { confirm, type Context, type OnDesk, type PreviewOptions, withPreview } from "./desk-command.ts";
 import { printable } from "./format-report.ts";
 import { type FileFlags, withBytes, withFileFlags, withListing } from "./input-file.ts";
+import { withTypedCommands } from "../../lib/typed-command.ts";
 
 type Options = PreviewOptions & FileFlags & { readonly sport: Sport };
 
@@ -73,7 +74,7 @@ async function giveRatings(
       ? []
       : [
           `These teams have matches to come, and are not in the file: ${someOf(missing)}.`,
-          'If the file has another name for one, join the two with "quorumbook team".',
+          withTypedCommands('If the file has another name for one, join the two with "quorumbook team".'),
         ]),
     `Preview: ${ratings.length} rated`,
   ]);

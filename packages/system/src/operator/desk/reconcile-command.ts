@@ -16,6 +16,7 @@ import { confirm, type Context, type OnDesk, withApproval, withPreview } from ".
 import type { Desk } from "./desk.ts";
 import { comparisonLines, isInDoubt } from "./format-comparison.ts";
 import { printable } from "./format-report.ts";
+import { withTypedCommands } from "../../lib/typed-command.ts";
 
 type Body = RouteRequest<"POST /api/admin/payments/reconcile">["body"];
 type Restore = RouteAnswer<"GET /api/admin/restore">;
@@ -234,11 +235,15 @@ function restoreLines(desk: Desk, { restore, hold }: Restore): string[] {
     );
   if (dropped.some(({ kind }) => kind !== "result"))
     lines.push(
-      "Set each exclusion again with quorumbook customer break. Only the customer can set a limit again. Until then, stop their bets with: quorumbook customer terms NAME --stake-max 0 --reason TEXT",
+      withTypedCommands(
+        "Set each exclusion again with quorumbook customer break. Only the customer can set a limit again. Until then, stop their bets with: quorumbook customer terms NAME --stake-max 0 --reason TEXT",
+      ),
     );
   if (suspended > 0)
     lines.push(
-      `It suspended the markets of ${suspended} matches and games. Enter the results of that time, then run: quorumbook resume --after-restore`,
+      withTypedCommands(
+        `It suspended the markets of ${suspended} matches and games. Enter the results of that time, then run: quorumbook resume --after-restore`,
+      ),
     );
   if (inDoubtCount > 0)
     lines.push(

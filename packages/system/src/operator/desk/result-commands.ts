@@ -4,6 +4,7 @@ import { CommandError } from "../../lib/command-error.ts";
 import { table } from "../../lib/table.ts";
 import { readCount } from "../lib/readers.ts";
 import type { Context, OnDesk } from "./desk-command.ts";
+import { namesOf } from "./names-of.ts";
 
 const FROM = ["--from <day>", "the first UTC day, such as 2027-08-14"] as const;
 const TO = ["--to <day>", "the day after the last one"] as const;
@@ -118,16 +119,6 @@ async function findRound(desk: Context["desk"], season: number, typed: string): 
   if (found.length === 1) return found[0].id;
   const ids = found.map(({ id, competition }) => `${id} (${competition})`).join(", ");
   throw new CommandError(`several competitions have a round "${typed}". Give one of these ids: ${ids}`);
-}
-
-async function namesOf(desk: Context["desk"], rows: readonly { readonly userId: string }[]) {
-  const names = new Map<string, string>();
-  for (let at = 0; at < rows.length; at += 50) {
-    const ids = rows.slice(at, at + 50).map(({ userId }) => userId);
-    for (const { id, username } of (await desk.ask((commands) => commands.usersById(ids))).items)
-      names.set(id, username);
-  }
-  return (userId: string): string => names.get(userId) ?? `id:${userId}`;
 }
 
 function spanOf({ from, to }: Span): Span {

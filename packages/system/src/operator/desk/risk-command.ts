@@ -5,8 +5,11 @@ import { table } from "../../lib/table.ts";
 import { readCount } from "../lib/readers.ts";
 import type { Context, OnDesk } from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
+import { withTypedCommands } from "../../lib/typed-command.ts";
 
-const OFF = `The rule risk is off. Turn it on with: quorumbook rules set '{"risk": {}}' --reason TEXT`;
+const OFF = withTypedCommands(
+  `The rule risk is off. Turn it on with: quorumbook rules set '{"risk": {}}' --reason TEXT`,
+);
 
 export function riskCommand(program: Command, onDesk: OnDesk): void {
   onDesk(

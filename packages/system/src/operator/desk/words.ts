@@ -3,6 +3,7 @@ import type { BetListing, Facts, Fixture, Game, WithdrawalPreview, SettlePreview
 import { lackingInWords } from "@quorumbook/sources";
 import { table } from "../../lib/table.ts";
 import type { Desk } from "./desk.ts";
+import { namesOf } from "./names-of.ts";
 
 export function formatFacts({
   state,
@@ -114,8 +115,37 @@ export function formatGames(desk: Desk, games: readonly Game[]): string {
   return table(rows);
 }
 
-export function betsWords(desk: Desk, bets: readonly (BetListing & { readonly userId?: string })[]): string {
+export function formatGameList(desk: Desk, games: readonly Game[]): string {
+  const rows = games.map(({ id, status, totalStaked, question, outcomes, grades }) => [
+    String(id),
+    status,
+    desk.money(totalStaked),
+    status === "settled" && grades ? `${question} (${formatResult(outcomes, grades)})` : question,
+  ]);
+  return table([["game", "status", "staked", "question"], ...rows]);
+}
+
+/** Names the outcomes that pay anything, such as `Yes wins`. */
+export function formatResult(outcomes: Game["outcomes"], grades: readonly string[]): string {
+  if (grades.every((grade) => grade === "void")) return "all stakes are refunded";
+  const verbs: Readonly<Record<string, string>> = {
+    won: "wins",
+    void: "is void",
+    halfWon: "wins half",
+    halfLost: "loses half",
+  };
+  const paying = grades.flatMap((grade, at) =>
+    grade === "lost" ? [] : `${outcomes[at]?.label} ${verbs[grade] ?? `wins a dead heat at ${grade}`}`,
+  );
+  return paying.join(", ") || "no outcome wins";
+}
+
+export async function betsWords(
+  desk: Desk,
+  bets: readonly (BetListing & { readonly userId?: string })[],
+): Promise<string> {
   if (bets.length === 0) return "No bets found.";
+  const nameOf = await namesOf(desk, bets);
   const customer = bets.some(({ userId }) => userId !== undefined) ? "customer" : "";
   const sender = bets.some(({ keyId }) => keyId !== undefined) ? "placed by" : "";
   return table([
@@ -129,7 +159,7 @@ export function betsWords(desk: Desk, bets: readonly (BetListing & { readonly us
       bet.deduction ? `${bet.odds} less ${bet.deduction}%` : String(bet.odds),
       bet.replacedBy === undefined ? (bet.grade ?? bet.status) : `replaced by ${bet.replacedBy}`,
       bet.payout === null ? "" : desk.money(bet.payout),
-      bet.userId ?? "",
+      bet.userId === undefined ? "" : nameOf(bet.userId),
       bet.keyId === undefined ? "" : `key ${bet.keyId}`,
     ]),
   ]);

@@ -3,6 +3,7 @@ import { NETWORK_FAILED, NOT_UNDERSTOOD, type Problem, readApproval } from "@quo
 import { refusalInWords } from "@quorumbook/server-kit/text";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
+import { withCommandsForRoutes } from "./commands-for-routes.ts";
 
 /** The detail of a problem ends with these words if the request ran into its time limit. */
 export const TIMED_OUT = "the request timed out";
@@ -39,7 +40,10 @@ export function refusalOf({ status, code, detail, facts }: Problem): Refused {
     const advice = `This account has a passkey. A job needs a key in QUORUMBOOK_TOKEN. To sign in, run: ${typedCommand("login")}`;
     return new Refused(status, code, advice);
   }
-  const words = [refusalInWords({ detail, errors: facts["errors"] }), adviceFor(code, detail, facts)];
+  const words = [
+    refusalInWords({ detail: withCommandsForRoutes(detail), errors: facts["errors"] }),
+    adviceFor(code, detail, facts),
+  ];
   return new Refused(status, code, words.join(" ").trim());
 }
 
@@ -55,6 +59,7 @@ function adviceFor(code: string, detail: string, { approval, role, scope }: Prob
     return "Run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.";
   if (code === "forbidden" && role === "bettor" && scope === undefined)
     return `Where staff need a passkey, add one on your account page, and run: ${typedCommand("login")}`;
-  if (code === "already_settled") return "To correct the result, add --reason.";
+  if (code === "already_settled" && !detail.includes("/resettle"))
+    return "To correct the result, add --reason.";
   return "";
 }

@@ -1,8 +1,7 @@
 // With play money, the form for a new game asks who will bet, and sets the reserve by that.
-import { type Depth, DEPTHS } from "@quorumbook/betting-core/internal";
+import { type Depth, DEPTHS, type House, proposedDepth, reserveFor } from "@quorumbook/betting-core/internal";
 import { useState } from "preact/hooks";
 import { commands, rules } from "../../client.ts";
-import { type House, proposedDepth, reserveFor } from "../../input/game-depth.ts";
 import { may } from "../../may.ts";
 import { isRoom, neverHadCashier } from "../../site.ts";
 import { runGame as words } from "../../strings/run-game.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { proposedDepth, reserveFor } from "../../src/input/game-depth.ts";
+import { proposedDepth, reserveFor } from "../../src/markets/game-depth.ts";
 
 const HOUSE = { unit: 100, defaultLimit: 200_000, freeMoney: 100_000_000, activeCustomers: 300 };
 

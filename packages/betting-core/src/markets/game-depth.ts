@@ -1,5 +1,5 @@
 // How deep the moving odds of a new game are, unless the admin chooses.
-import { type Depth, reserveOfDepth } from "@quorumbook/betting-core/internal";
+import { type Depth, reserveOfDepth } from "./moving-pricing.ts";
 
 export interface House {
   /** How many minor units make a whole one. */

@@ -1,0 +1,49 @@
+// `quorumbook game open` prices a game as the page's form does.
+import {
+  type Depth,
+  type House,
+  movingPricing,
+  proposedDepth,
+  reserveFor,
+} from "@quorumbook/betting-core/internal";
+import type { NewGame } from "@quorumbook/client";
+import type { Desk } from "./desk.ts";
+
+export interface OpenOptions {
+  readonly closesAt?: string;
+  readonly depth?: Depth;
+}
+
+export async function newGame(
+  desk: Desk,
+  question: string,
+  outcomes: readonly string[],
+  { closesAt, depth }: OpenOptions,
+): Promise<NewGame> {
+  const game: NewGame = { question, category: "real", outcomes, ...(closesAt && { closesAt }) };
+  const { payments, hadCashier, currency, pricing } = await desk.ask((commands) => commands.rules());
+  // Real money keeps the book's default pricing.
+  if (depth === undefined && (payments === "cashier" || hadCashier)) return game;
+  const house = {
+    ...(await figuresOf(desk)),
+    unit: 10 ** currency.exponent,
+    defaultLimit: pricing.marginMax ?? pricing.margin,
+  };
+  const reserve = reserveFor(house, depth ?? proposedDepth(house, outcomes.length), outcomes.length);
+  return { ...game, pricing: movingPricing(reserve) };
+}
+
+/** A trader or an API key may not read all of these, and then gets the smallest reserve. */
+async function figuresOf({ commands }: Desk): Promise<Omit<House, "unit" | "defaultLimit">> {
+  const [book, today, site] = await Promise.all([
+    commands.book(),
+    commands.call("GET /api/admin/today", { query: {} }),
+    commands.call("GET /api/auth/site", {}),
+  ]);
+  const room = site.ok && site.value.room ? await commands.call("GET /api/room", { query: {} }) : undefined;
+  return {
+    freeMoney: book.ok ? book.value.house : undefined,
+    activeCustomers: Math.max(0, ...(today.ok ? today.value.days : []).map(({ customers }) => customers)),
+    ...(room?.ok && { guests: room.value.guests.length }),
+  };
+}

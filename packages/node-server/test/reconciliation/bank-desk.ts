@@ -10,6 +10,8 @@ export const DAY = 86_400_000;
 
 export class BankDesk extends RestoredDesk {
   readonly #start = this.now;
+  /** The book whose pay references customers have used. */
+  #issuer = this.book;
 
   constructor(config = {}) {
     super({ isRestored: false, config });
@@ -19,7 +21,14 @@ export class BankDesk extends RestoredDesk {
   fill(text: string): string {
     return text
       .replaceAll(/\bD(\d+)\b/g, (_, days) => new Date(this.#start + days * DAY).toISOString().slice(0, 10))
-      .replaceAll(/@(\d+)/g, (_, id) => this.book.payment(Number(id))!.payReference!);
+      .replaceAll(/@(\d+)/g, (_, id) => this.#issuer.payment(Number(id))!.payReference!);
+  }
+
+  /** Makes this book the restored backup of a later one. */
+  restoreInPlaceOf(lost: BankDesk): this {
+    this.#issuer = lost.book;
+    this.name("f".repeat(16));
+    return this;
   }
 
   async file(text: string, answers = {}) {

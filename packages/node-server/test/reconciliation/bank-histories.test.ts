@@ -42,6 +42,8 @@ const steps = fc.array(
   }),
   { maxLength: 8 },
 );
+/** The backup has so many of the steps. At -1 it also lacks the requests of the deposits 5 and 6. */
+const backups = fc.constantFrom(-1, -1, -1, 0, 1, 2, 4);
 
 interface Row {
   readonly kind: keyof typeof CODES;
@@ -104,11 +106,15 @@ const FORMATS = {
   ]),
 };
 
-test("every incoming transfer is credited once or shown to a person, and nothing else is credited", async () => {
+test.each([
+  ["on ordinary days", fc.constant(undefined)],
+  ["across a restore", backups],
+])("%s, a transfer is credited once or shown, and nothing else is credited", async (_, kept) => {
   const seen = { automatic: 0, byPerson: 0, agreeing: 0 };
-  const property = fc.asyncProperty(movements, steps, async (made, taken) => {
+  const property = fc.asyncProperty(movements, steps, kept, async (made, taken, backup) => {
     const desk = new BankDesk();
-    for (const id of [5, 6]) desk.request("deposit", OWNERS[id]!, 2_000);
+    const issuer = backup === -1 ? new BankDesk() : desk;
+    for (const id of [5, 6]) issuer.request("deposit", OWNERS[id]!, 2_000);
     const answers: Record<string, object> = {
       coded: await desk.yesTo("Day,Code,Narrative,Amount\nD0,FPI,@4,20.00\n"),
       worded: await desk.yesTo("Day,Narrative,Sum\nD0,@4,20.00\n"),
@@ -138,10 +144,11 @@ test("every incoming transfer is credited once or shown to a person, and nothing
         (["kind", "day", "euros", "text"] as const).every((name) => each[name] === row[name]),
       );
 
-    for (const { how, from, length, isNewestFirst, decides, slips } of [
+    for (const [at, { how, from, length, isNewestFirst, decides, slips }] of [
       ...taken,
       { how: "camt", from: 0, length: 99, isNewestFirst: false, decides: true, slips: false } as const,
-    ]) {
+    ].entries()) {
+      if (backup !== undefined && at === Math.max(0, backup)) desk.restoreInPlaceOf(issuer);
       const rows = history.slice(from % history.length).slice(0, length);
       if (how === "enter" || how === "confirm") {
         const row = rows[0]!;
@@ -152,7 +159,7 @@ test("every incoming transfer is credited once or shown to a person, and nothing
         };
         // A cashier may pick Bob's other deposit.
         const paymentId = slips && row.userId === "bob" ? 9 - row.deposit : row.deposit;
-        const confirms = how === "confirm" && desk.book.payment(paymentId)!.state === "requested";
+        const confirms = how === "confirm" && desk.book.payment(paymentId)?.state === "requested";
         if (confirms) desk.accept("confirmPayment", { paymentId, ...fields });
         credited.set(row, confirms ? paymentId : desk.credit({ userId: row.userId, ...fields }));
         continue;
@@ -163,9 +170,17 @@ test("every incoming transfer is credited once or shown to a person, and nothing
       const hasWholeDays = history.every(
         (each) => rows.includes(each) || rows.every((row) => row.day !== each.day),
       );
+      // After a restore, the strict reading books a transfer under its text, which does not say its day.
+      const isRestored = desk.book.restores().length > 0;
       const shown = new Set(
-        [...differences, ...(hasWholeDays ? [] : assumed)].map(({ row }) => rows[row - 2]!),
+        [...differences, ...(hasWholeDays && !isRestored ? [] : assumed)].map(({ row }) => rows[row - 2]!),
       );
+      if (isRestored)
+        for (const row of rows.filter(({ kind }) => kind === "return"))
+          expect(
+            shown.has(row) || equalsOf(row).some((each) => credited.has(each)),
+            "no outgoing row is dropped",
+          ).toBe(true);
       for (const difference of differences) {
         const row = rows[difference.row - 2]!;
         if (difference.earlier !== undefined) expect(row.kind, "only a transfer is offered").toBe("transfer");
@@ -173,7 +188,9 @@ test("every incoming transfer is credited once or shown to a person, and nothing
         const byPerson = decides && difference.earlier?.length === 0;
         if (!difference.change && !byPerson) continue;
         const owed = [row, ...equalsOf(row)].find((each) => !credited.has(each));
-        expect(owed?.kind, `row ${difference.row} is a transfer that was not credited yet`).toBe("transfer");
+        // The strict reading takes money that went out under a lost reference for a lost payout, and debits it.
+        const isDebit = backup === -1 && (difference.change ?? 0) < 0;
+        expect(owed?.kind, `row ${difference.row} was not booked yet`).toBe(isDebit ? "return" : "transfer");
         credited.set(owed!, byPerson ? desk.credit(difference) : difference.paymentId!);
         seen[byPerson ? "byPerson" : "automatic"]++;
       }

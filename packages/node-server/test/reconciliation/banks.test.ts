@@ -204,6 +204,18 @@ describe("a reference that is used again", () => {
     },
   );
 
+  test("a second equal deposit that waits is credited by the overlap that its message advises", async () => {
+    const desk = new BankDesk();
+    desk.request("deposit", "bob", 2_000);
+    const [first, second] = ["D0,t-0,@4,20.00,", "D1,t-1,@5,20.00,"];
+    await desk.run(withIds(first));
+    expect((await desk.run(withIds(second))).results).toEqual([says("five days of overlap")]);
+    expect([(await desk.run(withIds(first, second))).results, desk.balance()]).toEqual([
+      ["confirmed"],
+      9_000,
+    ]);
+  });
+
   test("with the bank's ids, a deposit that was confirmed five days earlier had its own transfer", async () => {
     const desk = new BankDesk();
     desk.request("deposit", "bob", 2_000, "t-0");
@@ -440,13 +452,13 @@ describe("an unknown layout", () => {
     expect([warning, desk.balance()]).toEqual([says("units"), 5_000]);
   });
 
-  test("after a restore the reading is strict, and recognises what a statement has booked", async () => {
+  test("after a restore the strict reading comes first, and recognises what a statement has booked", async () => {
     const desk = new BankDesk();
-    const [file, xml] = [coded("D0,FPI,@4,20.00"), camt(entry(0, 20, "@4", { id: "a1" }))];
-    const yes = await desk.yesTo(file);
+    const xml = camt(entry(0, 20, "@4", { id: "a1" }));
     await desk.run(xml);
     desk.name("f".repeat(16));
-    await expect(desk.run(file, yes)).rejects.toThrow("no header");
+    for (const file of [xml, withIds("D0,in-2,Hello,50.00,")])
+      expect((await desk.file(file, { incoming: [] })).kinds).toBeUndefined();
     expect(await desk.run(xml)).toMatchObject({ agreeing: 1, results: [], warning: null });
   });
 

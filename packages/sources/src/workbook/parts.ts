@@ -3,7 +3,6 @@ import { checkCells, InputError } from "@quorumbook/server-kit/text";
 import { Unzip, UnzipInflate, unzipSync } from "fflate";
 import { decode, Parser } from "saxen";
 import { checkDepth, checkSize } from "../files/limits.ts";
-import { unknownFile } from "../files/unknown-file.ts";
 
 const PARTS_MAX = 2000;
 /** Deflate packs at most a thousand bytes into one, so one step unpacks to 8 MB at most. */
@@ -20,7 +19,10 @@ export function unpackParts(bytes: Uint8Array): Map<string, string> {
   });
   if (names.includes("content.xml"))
     throw new InputError("this is an OpenDocument file. Save it as .xlsx or CSV");
-  if (!names.includes("xl/workbook.xml")) throw unknownFile("a zip archive, but not an .xlsx workbook");
+  if (!names.includes("xl/workbook.xml"))
+    throw new InputError(
+      "this is a zip archive, but not an .xlsx workbook. Unpack it, and use the files in it one at a time",
+    );
   const parts = new Map<string, string>();
   const wanted = new Set(names.filter((name) => /^xl\/.*\.(xml|rels)$/i.test(name)));
   let [unpacked, elements] = [0, 0];

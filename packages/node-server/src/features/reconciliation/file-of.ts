@@ -25,10 +25,7 @@ export async function fileOf(
     const text = answers.encoding === undefined ? file : await unpacked(file);
     refuseOtherStatement(text);
     const isAfterRestore = machine.book.restores().at(-1)?.comparedAt === null;
-    return await identifyTransfers(
-      await (isAfterRestore ? readStatement : readAnyLayout)(text, answers, read),
-      read,
-    );
+    return await identifyTransfers(await readAnyLayout(text, answers, read, isAfterRestore), read);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     // Whoever is naming the columns needs to see them.
@@ -51,16 +48,25 @@ export async function fileOf(
   }
 }
 
-/** The strict reading comes first, unless the caller has said that this is a bank's statement. */
-async function readAnyLayout(text: string, answers: Answers, read: Read): Promise<StatementFile> {
-  if (answers.incoming !== undefined || text.startsWith(CAMT_TITLE))
-    return (await readBank(text, answers, read)) ?? (await readStatement(text, answers, read));
+/**
+ * The strict reading comes first, unless the caller has said that this is a bank's statement. After a restore it always
+ * comes first, because only it enters lost payouts.
+ */
+async function readAnyLayout(
+  text: string,
+  answers: Answers,
+  read: Read,
+  isAfterRestore: boolean,
+): Promise<StatementFile> {
+  const asBank = () => readBank(text, answers, read, isAfterRestore);
+  if (!isAfterRestore && (answers.incoming !== undefined || text.startsWith(CAMT_TITLE)))
+    return (await asBank()) ?? (await readStatement(text, answers, read));
   const strict = await readStatement(text, answers, read).catch((error: unknown) => {
     if (error instanceof HeaderNotFound) return error;
     throw error;
   });
-  if (!(strict instanceof HeaderNotFound) && isUnderstood(strict)) return strict;
-  const ofBank = await readBank(text, answers, read).catch((error: unknown) => {
+  if (!(strict instanceof HeaderNotFound) && isUnderstood(strict, isAfterRestore)) return strict;
+  const ofBank = await asBank().catch((error: unknown) => {
     if (!(error instanceof InputError) || strict instanceof HeaderNotFound) throw error;
     return undefined;
   });
@@ -69,11 +75,12 @@ async function readAnyLayout(text: string, answers: Answers, read: Read): Promis
   return file;
 }
 
-/** A file from which the strict reading can enter anything keeps that reading. */
-function isUnderstood({ columns, rows }: StatementFile): boolean {
+/** A file from which the strict reading can enter anything keeps that reading. So does one that could end a restore. */
+function isUnderstood({ columns, rows }: StatementFile, isAfterRestore: boolean): boolean {
   const isUsable = (row: StatementFile["rows"][number]): boolean =>
     !("doubt" in row) && (row.lastingId ?? row.userId) !== undefined;
-  return columns.every(({ meaning }) => meaning !== null) && rows.some(isUsable);
+  const mayAgree = isAfterRestore && rows.every((row) => !("doubt" in row));
+  return columns.every(({ meaning }) => meaning !== null) && (mayAgree || rows.some(isUsable));
 }
 
 async function unpacked(base64: string): Promise<string> {

@@ -49,7 +49,7 @@ export async function planStatement(file: StatementFile, bookNow: () => Book, re
   const statement = statementOf(bookNow, file.rows);
   const context = {
     statement,
-    gap: await read((book) => gapOf(book, file.rows)),
+    gap: await read((book) => gapOf(book, file)),
     isForeign: await read((book) => hasOtherReferences(book, rows)),
     settled: await takenBackAlready(rows, read),
     byReference: Map.groupBy(rows, ({ reference }) => reference),
@@ -146,16 +146,16 @@ function statementOf(book: () => Book, rows: StatementFile["rows"]): Statement {
 }
 
 /** A statement that has the book's last payment begins early enough, is of this book, and is not an old one. */
-function gapOf(book: Book, rows: StatementFile["rows"]): string | undefined {
+function gapOf(book: Book, { rows, kinds }: StatementFile): string | undefined {
   const last = lastPaymentBefore(book);
   if (last === undefined) return undefined;
-  if (
-    rows.some(
-      ({ reference, lastingId }) =>
-        reference === last.reference || (lastingId !== undefined && lastingId === last.lastingId),
-    )
-  )
-    return undefined;
+  const isLast = ({ reference, lastingId }: StatementFile["rows"][number]): boolean =>
+    reference === last.reference ||
+    (lastingId !== undefined &&
+      lastingId === last.lastingId &&
+      // A customer can use a pay reference again, so a bank's row may be a later payment.
+      (kinds === undefined || book.findPayment({ reference }) === undefined));
+  if (rows.some(isLast)) return undefined;
   const day = new Date(last.requestedAt).toISOString().slice(0, 10);
   return `The statement lacks payment ${last.id} (${last.reference}), the last one that the book has from before the restore. Export it from ${day} until now.`;
 }

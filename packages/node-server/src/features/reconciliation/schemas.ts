@@ -78,7 +78,8 @@ export const ReconcileBody = closed({
       {
         maxItems: 200,
         description:
-          "Reads the file as a bank's statement, in which these of `file.kinds` are booked money that came in",
+          "Reads the file as a bank's statement, in which these of `file.kinds` are booked money that came in. " +
+          "After a restore, this applies only to a file that the strict reading does not understand",
       },
     ),
   ),

@@ -37,7 +37,9 @@ export async function withBankAnswers(
     context.output.progress("The answers for this layout are forgotten.");
   }
   const known = forget ? undefined : knownLayouts(context).find((layout) => layout.key === key);
-  if (first.restore?.comparedAt === null || (known ?? first.file?.kinds) === undefined) return body;
+  // After a restore, remembered answers must not change a file that the strict reading understands.
+  if (first.file?.kinds === undefined && (known === undefined || first.restore?.comparedAt === null))
+    return body;
 
   const meanings = body.meanings ?? known?.meanings ?? {};
   const kinds = { ...known?.kinds, ...Object.fromEntries(incoming?.map((id) => [id, true]) ?? []) };

@@ -28,7 +28,8 @@ export function previewStatement({ bytes, kinds: given, ...answers }: StatementI
     const known = layouts.load().find((layout) => layout.key === key);
     const kinds = given ?? known?.kinds ?? {};
     const meanings = Object.keys(answers.meanings).length > 0 ? answers.meanings : (known?.meanings ?? {});
-    if (first.restore?.comparedAt === null) return { body: plain, compared: first, kinds };
+    if (first.restore?.comparedAt === null && first.file?.kinds === undefined)
+      return { body: plain, compared: first, kinds };
     layouts.save(withLayout(layouts.load(), { key, kinds, meanings }));
     if (Object.keys(kinds).length === 0) return { body: plain, compared: first, kinds };
     const body: Body = { ...plain, meanings, incoming: incomingOf(kinds) };

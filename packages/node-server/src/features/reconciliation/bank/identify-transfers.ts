@@ -7,7 +7,7 @@
 // Safety does not rest on that reference: only the first transfer of a deposit is ever credited without a person, and only
 // if no other credit could be the same money. The reference spares the person the rows of overlapping statements.
 import { hash } from "node:crypto";
-import type { Book, PaymentView, UserId } from "@quorumbook/betting-core";
+import type { Book, PaymentView, RestoreView, UserId } from "@quorumbook/betting-core";
 import { inSlices } from "@quorumbook/server-kit";
 import { dayReader } from "../../club/weeks.ts";
 import { DAY_MS } from "../../profit-by-day/days.ts";
@@ -22,6 +22,8 @@ const DERIVED_SINCE_VERSION = 8;
 const EARLIER_MAX = 10;
 const USED_BEFORE =
   "Its reference was used before. It is a further transfer, unless an earlier credit is the same one.";
+const OVERLAP_ADVICE =
+  "If an earlier statement credited that payment, export five days of overlap, so that one file has both transfers.";
 
 interface Item {
   readonly row: MovementRow;
@@ -29,6 +31,9 @@ interface Item {
   readonly derived: string;
   /** The payment that its text names. */
   readonly named: PaymentView | undefined;
+  /** Whose deposit it names, and the earliest time of its request. Both are also known if a restore has lost it. */
+  readonly userId: UserId | undefined;
+  readonly requestedAt: number;
   booked?: PaymentView;
 }
 
@@ -40,6 +45,7 @@ interface Context {
   readonly taken: Set<string | number | null>;
   /** The payments and texts under which the file has a transfer that is credited, or came earlier. */
   readonly used: Set<string>;
+  readonly restores: readonly RestoreView[];
 }
 
 export async function identifyTransfers(file: StatementFile, read: Read): Promise<StatementFile> {
@@ -49,14 +55,15 @@ export async function identifyTransfers(file: StatementFile, read: Read): Promis
     dayOf: dayReader(book.rules().timeZone),
     taken: new Set(file.rows.flatMap(({ transfer, reference }) => (transfer ? [] : reference))),
     used: new Set(),
+    restores: book.restores(),
   }));
   const items = await itemsOf(file, context, read);
   const decided = new Map<StatementFile["rows"][number], MovementRow>();
   for await (const item of inSlices(items))
     await read((book) => take(item, byReference(book, item, context), context));
-  for await (const [userId, own] of inSlices(Map.groupBy(items, ({ named }) => named?.userId))) {
+  for await (const [userId, own] of inSlices(Map.groupBy(items, ({ userId }) => userId))) {
     const open = own.filter(({ booked }) => booked === undefined);
-    const since = open.reduce((first, { named }) => Math.min(first, named?.requestedAt ?? first), Infinity);
+    const since = open.reduce((first, { requestedAt }) => Math.min(first, requestedAt), Infinity);
     const all = userId === undefined || open.length === 0 ? [] : await depositsOf(userId, since, read);
     const credits = all.filter(
       ({ reference, id }) => !context.taken.has(reference) && !context.taken.has(id),
@@ -69,7 +76,7 @@ export async function identifyTransfers(file: StatementFile, read: Read): Promis
 }
 
 /** Oldest first. The strict reading keeps its own rules for money that goes out. */
-async function itemsOf({ rows }: StatementFile, { isBank }: Context, read: Read): Promise<Item[]> {
+async function itemsOf({ rows }: StatementFile, { isBank, restores }: Context, read: Read): Promise<Item[]> {
   const counts = new Map<string, number>();
   const items: Item[] = [];
   for await (const row of inSlices(rows)) {
@@ -91,9 +98,28 @@ async function itemsOf({ rows }: StatementFile, { isBank }: Context, read: Read)
       id === "" ? `b${digest(stamp, 8)}` : `i${digest(id, 8)}`,
     ].join("/");
     counts.set(stem, (counts.get(stem) ?? 0) + 1);
-    items.push({ row, transfer, named, derived: isDerived ? reference : `${stem}/${counts.get(stem)}` });
+    const loss = lossOf(lastingId, named, restores);
+    items.push({
+      row,
+      transfer,
+      named,
+      userId: named?.userId ?? (loss && (row.userId as UserId | undefined)),
+      requestedAt: loss?.lacksFrom ?? named?.requestedAt ?? Infinity,
+      derived: isDerived ? reference : `${stem}/${counts.get(stem)}`,
+    });
   }
   return items.sort((one, other) => (one.transfer.day ?? 0) - (other.transfer.day ?? 0));
+}
+
+/** The restore that lost the payment with this lasting id, whether or not it has been entered again since. */
+function lossOf(
+  lastingId: string | undefined,
+  payment: PaymentView | undefined,
+  restores: Context["restores"],
+): RestoreView | undefined {
+  if (lastingId === undefined) return undefined;
+  const next = restores[restores.findIndex(({ bookId }) => lastingId.startsWith(bookId)) + 1];
+  return next !== undefined && next.index < (payment?.steps[0]?.index ?? Infinity) ? next : undefined;
 }
 
 function digest(text: string, length: number): string {
@@ -169,7 +195,7 @@ function decide(book: Book, item: Item, credits: readonly PaymentView[], context
   const earlier = credits.filter(
     (credit) =>
       !taken.has(credit.id) &&
-      (credit.id === named?.id || (mayBe(credit, item) && !isOfAnother(book, credit, subject, row))),
+      (credit.id === named?.id || (mayBe(credit, item) && !isOfAnother(book, credit, item, context))),
   );
   const underId = isBank || transfer.id === "" ? undefined : book.findPayment({ reference: transfer.id });
   // What two different rows share is a payer's text, although it looks like an id.
@@ -184,11 +210,13 @@ function decide(book: Book, item: Item, credits: readonly PaymentView[], context
       (isChecked && (named?.state === "confirmed" || used.has(subject) || credits.some(isSameSubject))));
   const held =
     row.held ??
-    (isUsed ? USED_BEFORE : twin && `Payment ${twin.id} has the same amount, and may be this transfer.`);
+    (isUsed
+      ? USED_BEFORE
+      : twin && `Payment ${twin.id} has the same amount, and may be this transfer. ${OVERLAP_ADVICE}`);
   // A refund is never the first row under its reference, whatever the bank calls it.
   used.add(subject);
   const keepsText =
-    (held === undefined && (isAfterRestore || !isChecked || transfer.day === undefined)) ||
+    (held === undefined && ((isAfterRestore && !isBank) || !isChecked || transfer.day === undefined)) ||
     (book.version < DERIVED_SINCE_VERSION && !isBank && !isUsed);
   const likeliest = earlier.toSorted(
     (one, other) => Number(isSameSubject(other)) - Number(isSameSubject(one)),
@@ -218,19 +246,21 @@ function hadOwnTransfer(
 }
 
 /** Nobody can have used a pay reference before its deposit was requested. */
-function mayBe({ amount, decidedAt }: PaymentView, { row, named }: Item): boolean {
-  return amount === row.amount && decidedAt! >= named!.requestedAt;
+function mayBe({ amount, decidedAt }: PaymentView, { row, requestedAt }: Item): boolean {
+  return amount === row.amount && decidedAt! >= requestedAt;
 }
 
-/** The credit's reference shows that it came under another pay reference. */
+/** The credit came under another pay reference: its reference shows that, or it was recovered under its own lasting id. */
 function isOfAnother(
   book: Book,
-  { reference }: PaymentView,
-  subject: string,
-  { lastingId }: MovementRow,
+  credit: PaymentView,
+  { row: { lastingId }, derived }: Item,
+  { restores }: Context,
 ): boolean {
+  if (lossOf(credit.lastingId, credit, restores) !== undefined) return true;
+  const { reference } = credit;
   const other = partsOf(reference).subject;
-  if (other !== undefined) return other.startsWith("p") && other !== subject;
+  if (other !== undefined) return other.startsWith("p") && other !== partsOf(derived).subject;
   return book.readPayReferences(reference!).some((each) => each.lastingId !== lastingId);
 }
 

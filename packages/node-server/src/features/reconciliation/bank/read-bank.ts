@@ -1,5 +1,6 @@
 // Reads an ordinary bank's statement by the pay references in its rows. It only ever confirms a deposit of the requested
 // amount. Other money that came in goes to a person, and so does money going out that may be a customer's.
+// After a restore it also enters lost deposits, and skips no row, because any of them may be a lost payout.
 import type { Book, PaymentView } from "@quorumbook/betting-core";
 import { columnNames, decodeText, type GridRow, inSlices } from "@quorumbook/server-kit";
 import { waitingWithdrawals } from "../restore-answer.ts";
@@ -9,7 +10,7 @@ import type { Cells } from "../statement/known-exports.ts";
 import { cellOf, type Chosen } from "../statement/lines.ts";
 import { isNothing } from "../statement/money.ts";
 import { placesOfTexts } from "../statement/naming.ts";
-import { type Conventions, type Line, readRow } from "../statement/read-row.ts";
+import { amountOf, amountText, type Conventions, type Line, readRow } from "../statement/read-row.ts";
 import {
   type DoubtfulRow,
   endsAmidRow,
@@ -38,6 +39,7 @@ export async function readBank(
   file: string,
   answers: Answers,
   read: Read,
+  isAfterRestore: boolean,
 ): Promise<StatementFile | undefined> {
   const text = decodeText(file);
   const table = await bankTableOf(text, answers);
@@ -77,7 +79,13 @@ export async function readBank(
   const conventions = conventionsOf({ header, chosen, above, lines }, currency, units);
   const showsDirection = conventions.hasDirection || conventions.isSigned({}) || chosen.amount.length > 1;
   const kinds = new RowKinds(header, chosen, texts, showsDirection ? [...payers.values()] : [], incoming);
+  const showsUnits =
+    answers.units !== undefined ||
+    currency.exponent === 0 ||
+    lines.some(({ cells }) => isDecimal(amountText(cells)));
   const reader: Reader = {
+    isAfterRestore,
+    entersLost: isAfterRestore && showsDirection && showsUnits,
     header,
     // The kinds of row decide what the strict reading takes from types, statuses and signs.
     conventions: {
@@ -99,14 +107,27 @@ export async function readBank(
     all.push(row);
     if ("amount" in row && hasOtherUnits(row.amount, line.payment?.amount ?? 0, currency.exponent)) misread++;
   }
-  const rows = withoutOwnSpending(all, await recentAmounts(read));
+  const rows = isAfterRestore ? all : withoutOwnSpending(all, await recentAmounts(read));
+  const comparable = referring.filter(({ payment }) => payment !== undefined);
   return {
     ...about,
-    rows,
+    rows: isAfterRestore ? [...movementsAbove(above, chosen, conventions), ...rows] : rows,
     skipped: body.length - rows.length,
     kinds: kinds.all,
-    doubt: 2 * misread > referring.length ? MISREAD : undefined,
+    doubt: 2 * misread > comparable.length ? MISREAD : undefined,
   };
+}
+
+/** Some banks list pending transfers first. Without a date, these stand above the row at which the table begins. */
+function movementsAbove(above: readonly GridRow[], chosen: Chosen, { decimals }: Conventions): DoubtfulRow[] {
+  return above
+    .filter(({ cells }) => (amountOf(partsOf(cells, chosen), decimals) ?? 0) !== 0)
+    .map(({ number }) => ({
+      row: number,
+      reference: "",
+      original: "",
+      doubt: "It stands above the table, but has an amount. It may be a pending payout.",
+    }));
 }
 
 /** The cells are joined, because some banks break a text into several columns. */
@@ -145,6 +166,9 @@ function columnsOf({ titles }: Header, chosen: Chosen, cells: readonly string[])
 }
 
 interface Reader {
+  readonly isAfterRestore: boolean;
+  /** A lost payment has no request to compare a row with, so the file itself must show the direction and the units. */
+  readonly entersLost: boolean;
   readonly header: Header;
   readonly conventions: Conventions;
   readonly kinds: RowKinds | undefined;
@@ -156,7 +180,7 @@ interface Reader {
 
 function bankRowOf(
   line: BankLine,
-  { header, conventions, kinds, dayOf, isUndated, cut }: Reader,
+  { isAfterRestore, entersLost, header, conventions, kinds, dayOf, isUndated, cut }: Reader,
 ): MovementRow | DoubtfulRow | undefined {
   const { source, cells, lastingId, userId, typed, payment } = line;
   const text = source.cells
@@ -184,22 +208,34 @@ function bankRowOf(
     { ...line, typed: undefined, payment: undefined, cells: { ...cells, reference: "-", type: "" } },
     conventions,
   );
-  if (reading === undefined) return undefined;
+  if (reading === undefined)
+    return isAfterRestore
+      ? { ...row, doubt: `No amount was found in it, so it may be a payout. ${quoted}` }
+      : undefined;
   if (typeof reading === "string") return { ...row, doubt: `${reading} ${quoted}` };
 
   if (statusOf(cells.status) === "pending" || transfer.day === undefined || isUndated(source))
-    return reading.kind === "withdrawal" && typed === undefined
+    return reading.kind === "withdrawal" && typed === undefined && !isAfterRestore
       ? undefined
-      : { ...row, ...NOT_BOOKED, doubt: `${NOT_BOOKED.doubt} ${quoted}` };
+      : {
+          ...row,
+          ...NOT_BOOKED,
+          // Only this row shows that a lost payment is a payout, so it holds back money that comes in under its reference.
+          ...(reading.kind === "withdrawal" && payment === undefined && { lastingId }),
+          doubt: `${NOT_BOOKED.doubt} ${quoted}`,
+        };
   const warning = warningIn(source.cells);
   if (reading.kind === "withdrawal")
     return {
       ...row,
       ...reading,
-      ...(((typed ?? warning) !== undefined || LASTING_ID.test(text)) && { held: goingOut(text) }),
+      ...((isAfterRestore || (typed ?? warning) !== undefined || LASTING_ID.test(text)) && {
+        held: goingOut(text),
+      }),
     };
   const against = source.cells.find(speaksAgainst);
-  if (payment?.kind !== "deposit")
+  const isDeposit = payment === undefined ? entersLost && typed === "checked" : payment.kind === "deposit";
+  if (!isDeposit)
     return {
       ...row,
       ...reading,
@@ -215,7 +251,10 @@ function bankRowOf(
       ...row,
       doubt: `Nobody has confirmed that rows like row ${kind.row} are booked money that came in.`,
     };
-  const differs = reading.amount !== payment.amount && `Deposit ${payment.id} is for another amount.`;
+  const differs =
+    payment !== undefined &&
+    reading.amount !== payment.amount &&
+    `Deposit ${payment.id} is for another amount.`;
   return { ...row, ...reading, ...(differs && { held: differs }) };
 }
 
@@ -228,10 +267,12 @@ function speaksAgainst(cell: string): boolean {
   );
 }
 
-function whyUnnamed({ typed, payment }: Line): string {
+function whyUnnamed({ typed, payment, userId }: Line): string {
   if (typed === "several") return "It has the references of several payments.";
   if (payment !== undefined)
     return `It came in under the reference of ${payment.kind} ${payment.id}, which may have been returned.`;
+  if (typed === "checked")
+    return `It names a payment of customer id:${userId} that a restore has lost. Check its amount, and which way the money went.`;
   return "It names no deposit that the book has. Its pay reference may be missing, cut or mistyped.";
 }
 

@@ -7,6 +7,7 @@ import { GuestAnswers } from "./guest-answers.ts";
 import { clientOf, directClientOf, forwardedHeaders, requestIdOf } from "./headers.ts";
 import { NodePool } from "./node-pool.ts";
 import { asksForPayouts, laneOf, type Outgoing } from "./outgoing.ts";
+import { fileLimitWatch } from "./port/file-limit.ts";
 import { incomingOf } from "./port/node-exchange.ts";
 import { Port } from "./port/port.ts";
 import { headReader } from "./port/read-head.ts";
@@ -67,6 +68,7 @@ export class Gateway {
         passUpgrade({ incoming: request, client, head, headers, forwardedFor: from.address }, this.#pool);
       },
     });
+    if (warn !== undefined) this.#port.onConnection(fileLimitWatch(warn));
   }
 
   /** Listens, once every server was asked whether it is ready. */

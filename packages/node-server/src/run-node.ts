@@ -61,7 +61,16 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
     },
     openLog: (machine, answer) =>
       probedWhile(
-        openLog({ ...config, answer, wallClock: clock?.now, onWarning: warn }, machine),
+        openLog(
+          {
+            ...config,
+            answer,
+            wallClock: clock?.now,
+            onWarning: warn,
+            onEvent: (facts, message) => logger.info(facts, message),
+          },
+          machine,
+        ),
         machine,
         config.host,
         config.httpPort,

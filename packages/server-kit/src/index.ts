@@ -140,6 +140,7 @@ export { type Job, Jobs } from "./jobs.ts";
 export { JobStates } from "./job-states.ts";
 export { backoffMs } from "./backoff.ts";
 export { Caller, CallError, directCaller } from "./caller.ts";
+export { LogLimit } from "./log-limit.ts";
 export { readRoom, ROOM, SIMULATED_PREFIX } from "./room.ts";
 export { readTrial, TRIAL } from "./trial.ts";
 export {

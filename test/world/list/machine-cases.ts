@@ -63,6 +63,19 @@ export const MACHINE_CASES = {
   "two-voters": { site: TWO, says: /join-token/, cause: (site) => () => site.addMachine() },
   "disk-full": fullDisk,
   "disk-fails": fullDisk,
+  "disk-slow": {
+    says: /what else uses this disk/,
+    async cause({ first, ann }) {
+      const { slowness } = first.disk;
+      first.disk.slowness = 20_000;
+      await ann.bet();
+      return async () => {
+        first.disk.slowness = slowness;
+        await pass(30);
+        await ann.bet();
+      };
+    },
+  },
   "no-database": hangingDatabase,
   "accounts-unchecked": hangingDatabase,
   "entry-stands": halted,

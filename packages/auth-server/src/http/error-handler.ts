@@ -1,5 +1,5 @@
 // Turns every error into problem+json. It names the client's mistakes and hides internal failures.
-import { routeHint } from "@quorumbook/server-kit";
+import { LogLimit, routeHint } from "@quorumbook/server-kit";
 import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
 import { SiteEndedError } from "../storage/ended/site-ended-error.ts";
 import { StoreError } from "../errors.ts";
@@ -37,10 +37,24 @@ const BODY_FAULTS: ReadonlySet<string> = new Set<Refusal["code"]>([
 /** The other servers call these routes several times a second, also while the database is down. */
 const PROBES = /^\/(?:readyz$|internal\/)/;
 const PROBE_QUIET_MS = 60_000;
+const REQUEST_ID_LENGTH_MAX = 128;
 
 /** @param onFatal called for failures that must end the process */
 export function errorHandler(onFatal: (error: Error) => void) {
   let quietUntil = 0;
+  let refusals: LogLimit | undefined;
+  const logRefusal = (request: FastifyRequest, code: string): void => {
+    const { caller, method } = request;
+    if (!caller || method === "GET" || method === "HEAD") return;
+    const { log } = request.server;
+    refusals ??= new LogLimit((count) =>
+      log.info(`${count} more refused writes of the last minute were not logged`),
+    );
+    const user = String(caller.user.id);
+    const requestId = request.headers["x-request-id"]?.slice(0, REQUEST_ID_LENGTH_MAX);
+    if (refusals.allows(user))
+      log.info({ method, route: request.routeOptions.url, code, requestId, user }, "a write was refused");
+  };
   const isNews = ({ code }: StoreError, { routeOptions }: FastifyRequest): boolean => {
     if (code === "STORE_FAILED" || !PROBES.test(routeOptions?.url ?? "")) return true;
     if (performance.now() < quietUntil) return false;
@@ -49,6 +63,7 @@ export function errorHandler(onFatal: (error: Error) => void) {
   };
   return (error: FastifyError | Error, request: FastifyRequest, reply: FastifyReply): FastifyReply => {
     const refusal = refusalOf(error);
+    logRefusal(request, refusal.code);
     if (refusal.code === "internal_error" || (error instanceof StoreError && isNews(error, request))) {
       request.log.error(
         { err: error, method: request.method, route: request.routeOptions?.url },

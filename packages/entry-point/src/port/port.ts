@@ -74,6 +74,10 @@ export class Port {
     server.on("connection", (socket) => this.#plain.add(new PlainConnection(socket, port)));
   }
 
+  onConnection(listener: () => void): void {
+    this.#server.on("connection", listener);
+  }
+
   async listen(host: string, port: number): Promise<void> {
     await once(this.#server.listen(port, host), "listening");
   }

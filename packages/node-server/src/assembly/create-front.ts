@@ -25,6 +25,7 @@ export function createFront(
   { app, requestLog, broadcaster, metrics }: Parts,
 ): Front {
   const now = (): number => services.log.now();
+  const onRefused = requestLog.refusedOnSocket.bind(requestLog);
   const gate = createSocketGate(services);
   const front =
     uws === undefined
@@ -39,6 +40,7 @@ export function createFront(
         broadcaster,
         now,
         onError: (error) => logger.error({ err: error }, "a WebSocket request failed"),
+        onRefused,
         onClosing: metrics.onSocketClosing,
       }),
   );

@@ -57,6 +57,7 @@ export class ShortWay {
       identity: null,
       idempotencyKey: null,
       approved: null,
+      refusedWith: null,
       deadline: new Deadline(),
     };
     return this.#run(exchange, route, new ShortReply(request, this.#app.log));

@@ -24,6 +24,7 @@ export function problemHeaders(refusal: Refusal): readonly string[] {
 /** Sets the status and headers of a refusal, and returns its body. */
 export function refuse(reply: RouteReply, refusal: Refusal): string {
   const body = problemBody(refusal);
+  reply.request.refusedWith = refusal.code;
   setHeaders(reply.code(body.status), problemHeaders(refusal));
   return JSON.stringify(body);
 }

@@ -14,6 +14,8 @@ export interface RequestState {
   idempotencyKey: string | null;
   /** The request of another admin that this one carries out. */
   approved: Approved | null;
+  /** The code with which it was refused, for the log. */
+  refusedWith: string | null;
   /** All waits of the request share this deadline. */
   deadline: Deadline;
 }

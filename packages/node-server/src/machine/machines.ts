@@ -8,6 +8,7 @@ import {
   Finding,
   freeBytesIn,
   type Item,
+  itemOf,
   type Jobs,
   NO_ACCOUNTS,
   receivedItems,
@@ -70,7 +71,7 @@ export interface OwnMachine {
 
 export interface MachinesOptions {
   readonly own: OwnMachine | undefined;
-  readonly log: Pick<ReplicatedLog, "ask" | "status" | "now">;
+  readonly log: Pick<ReplicatedLog, "ask" | "status" | "now" | "slowSyncMs">;
   readonly gateway: Pick<CommandGateway, "rehearse">;
   readonly urls: () => ReadonlyMap<string, URL>;
   readonly hasBackup: boolean;
@@ -139,9 +140,18 @@ export class Machines {
     return [
       ...ofPage,
       ...ofWrite,
+      ...this.#slowDisk(),
       ...jobs.findings(),
       ...(isFindings(answer) ? receivedItems(answer) : [NO_ACCOUNTS, ACCOUNTS_UNCHECKED]),
     ];
+  }
+
+  #slowDisk(): Item[] {
+    const { own, log } = this.#options;
+    if (own === undefined || log.slowSyncMs === undefined) return [];
+    const text = `The disk of ${own.dataDir} is slow: a write took ${log.slowSyncMs} ms to sync.`;
+    const remedy = "Find out what else uses this disk, or move the book's folder to a faster one.";
+    return [itemOf("disk-slow", text, remedy, log.status().nodeId)];
   }
 
   /** @param confirmedMs if the machine's clock has jumped to this time, the node takes it */

@@ -23,6 +23,13 @@ const REPAIRS: ReadonlySet<string> = new Set([
   "GET /api/rules",
 ]);
 
+/** Monitoring repeats these reads all day. Every other use of the key is logged by default. */
+const HEALTH_CHECKS: ReadonlySet<string> = new Set([
+  "GET /repairz",
+  "GET /api/cluster/check",
+  "GET /api/cluster/figures",
+]);
+
 /** They can read the whole book from its folder, so the check shows them all that it shows an admin. */
 export const MACHINE_OWNER: Identity = {
   userId: userId("quorumbook:machine"),
@@ -50,7 +57,7 @@ function takesKey(reply: RouteReply, { brakeKey }: Keyed): boolean {
   if (headers["x-forwarded-for"] !== undefined) return false;
   // Hashes are compared, so the time that it takes says nothing about the key.
   if (hash("sha256", String(headers.authorization)) !== hash("sha256", `Bearer ${brakeKey}`)) return false;
-  const level = method === "GET" ? "info" : "warn";
+  const level = HEALTH_CHECKS.has(routeOf(reply)) ? "debug" : "info";
   reply.log[level]({ route: routeOf(reply) }, `audit: the machine's key was used for ${method} ${url}`);
   return true;
 }

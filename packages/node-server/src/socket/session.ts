@@ -37,6 +37,8 @@ export interface SessionContext {
   /** Milliseconds since 1970. */
   readonly now: () => number;
   readonly onError: (error: unknown) => void;
+  /** Called when a bet of a signed-in user is refused. */
+  readonly onRefused?: (user: string, requestId: string, code: string) => void;
   /** Called with the close code when the node closes a connection. */
   readonly onClosing?: (code: number) => void;
 }

@@ -83,6 +83,7 @@ export class SocketBets {
         { body: { gameId } },
         this.#context.services,
       );
+      this.#context.onRefused?.(actor, requestId, refusal.code);
       const text = betRejectedText(requestId, refusal, commandIndex);
       this.#outbox.send(replayed ? asReplay(text) : text);
       return;
@@ -104,6 +105,8 @@ export class SocketBets {
 
   /** Refuses a bet that did not reach the book. */
   reject(requestId: string, refusal: Refusal): void {
+    const user = this.#personal.identity?.userId;
+    if (user !== undefined) this.#context.onRefused?.(user, requestId, refusal.code);
     this.#outbox.send(betRejectedText(requestId, refusal));
   }
 }

@@ -2,7 +2,7 @@
 import type { Input } from "./effects.ts";
 import type { RaftState } from "./raft-state.ts";
 
-/** Why a node no longer follows its leader, or no longer leads. */
+/** Why a leadership has ended, as one node saw it. */
 export type LeaderLoss =
   /** All connections to the leader have closed. */
   | "disconnected"
@@ -18,7 +18,7 @@ export type LeaderLoss =
   | "no-quorum"
   /** This node led, and its disk was much slower than another voter's. */
   | "slow-disk"
-  /** This node led, and is no longer a voter. */
+  /** This node led, and was removed as a voter. */
   | "removed";
 
 /** The timers of a node before a step, which a change of role resets. */

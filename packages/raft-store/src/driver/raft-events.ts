@@ -24,7 +24,12 @@ export type RaftEvent =
   /** This node's machine was replaced by the leader's, as of `index`. */
   | { readonly type: "snapshot-restored"; readonly index: LogIndex }
   /** Entries, or a term and vote, were written to disk and synced; `ms` is the time from request to completion. */
-  | { readonly type: "persisted"; readonly ms: number }
+  | {
+      readonly type: "persisted";
+      readonly ms: number;
+      /** The part of `ms` during which this process ran. A pause says nothing about the disk. */
+      readonly runningMs?: number;
+    }
   /** A message for the operator. */
   | { readonly type: "warning"; readonly message: string }
   /** The node has stopped permanently. The process should end. */

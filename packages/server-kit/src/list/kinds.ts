@@ -420,6 +420,12 @@ export const KINDS = {
   },
 
   // Notes.
+  "disk-slow": {
+    level: "note",
+    id: "disk: * is slow",
+    effect: "Bets are slow if the quorum needs this disk.",
+    manual: "operate/sizing.md#disk",
+  },
   "feed-waits": {
     level: "note",
     id: "feeds: * waits",

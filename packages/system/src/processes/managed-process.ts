@@ -51,6 +51,8 @@ export interface ProcessEvents {
   said(line: string): void;
   /** It gets each line of the log. */
   readonly logged?: OnLogged | undefined;
+  /** Whether the whole system is stopping. */
+  isStopping?(): boolean;
   /** It is asked after a crash. If it says no, the process stays down. */
   mayRestart?(exit: ProcessExit, livedMs: number): boolean;
 }
@@ -237,11 +239,16 @@ export class ManagedProcess {
       return;
     }
     const waitMs = restartPauseMs(this.#crashesInARow);
-    this.#events.said(
-      `${this.spec.name} crashed (${how}); restarting in ${waitMs} ms; its log: ${this.spec.logFile}`,
-    );
+    const { name, logFile } = this.spec;
+    // A process manager such as pm2 signals all processes at once, so a server may stop just before its launcher does.
+    const hasStopped = code === exitCodes.ok;
+    if (!hasStopped)
+      this.#events.said(`${name} crashed (${how}); restarting in ${waitMs} ms; its log: ${logFile}`);
     this.#setState("waiting");
     this.#restartTimer = setTimeout(() => {
+      if (this.#events.isStopping?.() === true) return;
+      if (hasStopped)
+        this.#events.said(`${name} stopped unexpectedly (${how}); restarting; its log: ${logFile}`);
       this.#restarts += 1;
       this.start();
     }, waitMs);

@@ -25,6 +25,7 @@ import { withSourceLines } from "../lib/source-lines.ts";
 import { typedCommand, withTypedCommands } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
 import { launcherLog, type Say } from "../processes/launcher-log.ts";
+import { failoversTo } from "../logs/failovers.ts";
 import { type OnLogged, warningsTo } from "../logs/warnings.ts";
 import { findNats, requireNats } from "../nats/find-nats.ts";
 import { requireNginx } from "../nginx/nginx.ts";
@@ -276,7 +277,11 @@ async function runSystem(
   const clockWaitSeconds = clockWaitOf(env);
   const machine = await clusterMachineOf(settings, folder, env);
   const jobs = new Jobs("The launcher", (line) => say(line, "warn"));
-  const logged = warningsTo(print);
+  const [warnings, failovers] = [warningsTo(print), failoversTo(print)];
+  const logged: OnLogged = (part, text) => {
+    warnings(part, text);
+    if (!stop.aborted) failovers(part, text);
+  };
   // A wrong feed is refused before anything starts.
   await feedsOf(env, together !== undefined, machine, jobs, logged);
   await stopOrphans(folder.path, say);

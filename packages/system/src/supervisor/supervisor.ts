@@ -3,7 +3,7 @@ import { CANNOT_PAUSE, hasSignals, writeDisposableSync } from "@quorumbook/raft-
 import { CommandError } from "../lib/command-error.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
-import type { Say } from "../processes/launcher-log.ts";
+import { launcherLog, type Say } from "../processes/launcher-log.ts";
 import type { OnLogged } from "../logs/warnings.ts";
 import { LeftOutWatch } from "../nats/left-out.ts";
 import { type AdminCredentials, createAdmin } from "./create-admin.ts";
@@ -56,6 +56,13 @@ export interface SystemReport {
 export const nodeActions = ["kill", "pause", "resume", "restart"] as const;
 export type NodeAction = (typeof nodeActions)[number];
 
+const DONE: Record<NodeAction, string> = {
+  kill: "killed",
+  pause: "paused",
+  resume: "resumed",
+  restart: "restarted",
+};
+
 /** How long `restart` waits for the node to become ready. */
 const RESTART_READY_MS = 15_000;
 const OTHERS_START_MS = 1_000;
@@ -103,7 +110,12 @@ export class Supervisor {
     this.#log = say;
     const stop = this.#stop.signal;
     const warn = (line: string): void => say(line, "warn");
-    const events = { changed: () => this.#tryToPublish(), said: warn, logged };
+    const events = {
+      changed: () => this.#tryToPublish(),
+      said: warn,
+      logged,
+      isStopping: () => stop.aborted,
+    };
     const manage = (
       spec: ProcessSpec,
       part?: keyof Parts,
@@ -292,10 +304,13 @@ export class Supervisor {
     }
     if (this.#stopping) throw new CommandError("the system is stopping");
     const previous = this.#pending.get(node) ?? Promise.resolve();
-    const next = previous.then(
-      () => this.#perform(action, node),
-      () => this.#perform(action, node),
-    );
+    const perform = (): Promise<void> => {
+      // The caller gets the outcome, so the terminal needs no line. The log's line must come before the consequences.
+      if (action === "restart" || node.state === "up" || node.state === "paused")
+        launcherLog(this.#folder.path)(`${node.spec.name} is ${DONE[action]} on request`);
+      return this.#perform(action, node);
+    };
+    const next = previous.then(perform, perform);
     this.#pending.set(node, next);
     await next;
     return this.#describe(action, node);

@@ -4,6 +4,7 @@ import { newFolder } from "@quorumbook/test-support";
 import { Command } from "commander";
 import { PassThrough } from "node:stream";
 import { expect, test } from "vitest";
+import { failoversTo } from "../../src/logs/failovers.ts";
 import { warningsTo } from "../../src/logs/warnings.ts";
 import { logsCommand } from "../../src/operator/logs-command.ts";
 import { createShell } from "../../src/operator/shell.ts";
@@ -61,6 +62,19 @@ test("the terminal gets warnings without their repeats, and a bounded number in 
   now = 600_000;
   log("entry 1", 50);
   expect(shown).toEqual(["error auth: entry 1"]);
+});
+
+test("the terminal gets one line for a failover, from a node that knows its cause", () => {
+  const shown: string[] = [];
+  const logged = failoversTo((line) => shown.push(line.slice(31)));
+  const leads = (part: string, term: number, cause?: string) =>
+    logged(part, JSON.stringify({ level: 30, time: 1, event: "leader", term, cause, msg: `term ${term}` }));
+  leads("node1", 4);
+  leads("node2", 4, "silent");
+  leads("node1", 5);
+  leads("node2", 5, "silent");
+  leads("node3", 5, "silent");
+  expect(shown).toEqual(["node2: term 5"]);
 });
 
 test("each new line of a child is read once and whole, also across a rotation", () => {

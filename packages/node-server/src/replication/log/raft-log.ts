@@ -23,7 +23,9 @@ import {
   type LogStatus,
   type ReplicatedLog,
 } from "./replicated-log.ts";
+import { ClusterEvents, type OnClusterEvent } from "./cluster-events.ts";
 import { committedEntryOf } from "./committed-entry.ts";
+import { SlowSyncs } from "./slow-syncs.ts";
 
 export interface RaftLogOptions {
   readonly nodeId: string;
@@ -42,6 +44,7 @@ export interface RaftLogOptions {
   readonly join: boolean;
   /** Called with each warning that an operator should read. */
   readonly onWarning: (message: string) => void;
+  readonly onEvent?: OnClusterEvent | undefined;
   readonly answer?: AnswerPeer | undefined;
   readonly wallClock?: (() => number) | undefined;
 }
@@ -88,7 +91,7 @@ const LOW_SPACE_BYTES = 64 << 20;
  * @throws RaftError where the data cannot be used, or are another cluster's
  */
 export async function openRaftLog(options: RaftLogOptions, machine: BettingStateMachine): Promise<RaftLog> {
-  const { nodeId, clusterId, clusterSecret, raftTls, dataDir, peers, join, onWarning } = options;
+  const { nodeId, clusterId, clusterSecret, raftTls, dataDir, peers, join } = options;
   const store = await RaftStore.open<LoggedCommand, Applied>({
     clusterId,
     nodeId,
@@ -127,7 +130,7 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     otherSecret: options.clusterSecretOther,
     ...(raftTls === undefined ? {} : { tls: raftTls }),
   });
-  return new RaftLog(store, onWarning);
+  return new RaftLog(store, options);
 }
 
 /** An election takes less time than this. */
@@ -137,12 +140,17 @@ export class RaftLog implements ReplicatedLog {
   readonly outageMsMax = OUTAGE_MS_MAX;
   readonly #store: RaftStore<LoggedCommand, Applied>;
   readonly #listeners = new Set<(event: LogEvent) => void>();
+  readonly #syncs: SlowSyncs;
   /** The fatal event is stored, so that a listener that subscribes later still gets it. */
   #fatal: LogEvent | undefined;
 
-  constructor(store: RaftStore<LoggedCommand, Applied>, onWarning: (message: string) => void) {
+  constructor(store: RaftStore<LoggedCommand, Applied>, options: RaftLogOptions) {
+    const { onWarning, onEvent } = options;
     this.#store = store;
+    this.#syncs = new SlowSyncs(options);
+    const events = onEvent && new ClusterEvents(store.status(), onEvent);
     store.on((event) => {
+      events?.note(event);
       switch (event.type) {
         case "role":
         case "leader":
@@ -152,6 +160,7 @@ export class RaftLog implements ReplicatedLog {
           this.#emit({ type: "changed" });
           break;
         case "persisted":
+          this.#syncs.note(event.runningMs ?? event.ms);
           this.#emit(event);
           break;
         case "fatal":
@@ -169,6 +178,10 @@ export class RaftLog implements ReplicatedLog {
           event satisfies never;
       }
     });
+  }
+
+  get slowSyncMs(): number | undefined {
+    return this.#syncs.slowMs;
   }
 
   #emit(event: LogEvent): void {
@@ -320,9 +333,7 @@ export class RaftLog implements ReplicatedLog {
   }
 
   async close(): Promise<void> {
-    // A lone voter has nobody to hand over to, and the attempt would be logged as a warning.
-    const { members, nodeId } = this.#store.status();
-    await this.#store.close({ transfer: members.some((member) => member.voter && member.nodeId !== nodeId) });
+    await this.#store.close({ transfer: true });
     this.#listeners.clear();
   }
 }

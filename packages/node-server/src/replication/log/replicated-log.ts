@@ -151,6 +151,8 @@ export interface ReplicatedLog extends LogAdministration {
   readonly rollback?: StreamRollback | undefined;
   /** Where `takeSnapshot` also uploads, this only writes into the node's folder. */
   takeLocalSnapshot?(): Promise<number>;
+  /** While this node's disk is slow: how long its last write took, in milliseconds. */
+  readonly slowSyncMs?: number | undefined;
   /** How long an election may take after the leader fails, in milliseconds. Nodes stay ready during that time. */
   readonly outageMsMax: number;
 

@@ -4,6 +4,7 @@ import { chownSync } from "node:fs";
 import { execFileSync } from "node:child_process";
 import { createServer } from "node:http";
 import { connect } from "node:net";
+import { fileURLToPath } from "node:url";
 import { QuorumbookClient } from "@quorumbook/client";
 import { createBackupKey } from "@quorumbook/server-kit";
 import { expectCrashes, freePort, testFetch } from "@quorumbook/test-support";
@@ -25,6 +26,15 @@ test("without a terminal it survives a hang-up, and names the signal that stops 
   expect((await testFetch(`${system.origin}/api/games`)).status).toBe(200);
   await system.stop();
   expect(system.program.output).toContain("stopping … (received SIGTERM)");
+});
+
+test.each([
+  ["", "false"],
+  ["nohup", "true"],
+])("at a terminal, whether `%s COMMAND 2>&1 | tee` survives a hang-up is %s", (prefix, survives) => {
+  const question = `require('${fileURLToPath(import.meta.resolve("@quorumbook/raft-store/platform"))}').survivesHangUp()`;
+  const line = `${prefix} "${process.execPath}" -p "${question}" 2>&1 | tee`;
+  expect(execFileSync("script", ["-qc", line, "/dev/null"], { encoding: "utf8" })).toContain(survives);
 });
 
 test("no recorded client's bet misses the fast path, and a metric counts one that does", async () => {

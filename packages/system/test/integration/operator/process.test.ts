@@ -1,11 +1,13 @@
 // Behaviour that needs a real process: exit codes, failing streams, the working directory.
-import { closeSync, openSync } from "node:fs";
+import { closeSync, openSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { newFolder, Program, runToEnd } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { beforeAll, describe, expect, it } from "vitest";
 import { projectRoot } from "../../../src/lib/program-files.ts";
+import { withSourceLines } from "../../../src/lib/source-lines.ts";
 
 const COMMAND_LINE = [process.execPath, builtProgram("main")];
 
@@ -52,14 +54,35 @@ describe("the exit code", () => {
     expect(code).toBe(1);
   });
 
-  it("reports no failure if the output pipe is closed", async () => {
-    const help = new Program([...COMMAND_LINE, "--help"]);
-    help.child.stdout?.destroy();
-    expect(await help.ended).toBe(0);
-  });
+  it.each(["help", "cluster", "init"])(
+    "of %s reports no failure if the output pipe is closed",
+    async (name) => {
+      const help = new Program([...COMMAND_LINE, name, "--help"]);
+      help.child.stdout?.destroy();
+      expect(await help.ended).toBe(0);
+    },
+  );
+});
+
+it.each(["init", "settings", "game-node"])("help %s is its --help", async (name) => {
+  const own = await runToEnd([...COMMAND_LINE, name, "--help"]);
+  expect(own.out).toContain("Options:");
+  expect(await runToEnd([...COMMAND_LINE, "help", name])).toEqual(own);
 });
 
 describe("the command in a checkout", () => {
+  it("names the source line of a place in its bundle", () => {
+    const placeIn = (file: string): string => {
+      const lines = readFileSync(file, "utf8").split("\n");
+      const at = lines.findIndex((line) => line.trim() === "bypassProxy();");
+      return `:${at + 1}:${lines[at]!.search(/\S/) + 1}`;
+    };
+    const [bundle, source] = [builtProgram("main"), join(projectRoot, "packages/system/src/main.ts")];
+    expect(withSourceLines(`at run (${pathToFileURL(bundle).href}${placeIn(bundle)})`)).toBe(
+      `at run (${source}${placeIn(source)})`,
+    );
+  });
+
   it("resolves paths from the caller's folder", async () => {
     const command = join(folder, "quorumbook");
     const script = `npm run -s --prefix ${projectRoot} quorumbook -- "$@"`;

@@ -92,7 +92,7 @@ export default defineConfig({
             // The second pass replaces `apply`, and with it the checks of its arguments.
             "packages/betting-core/test/bookmaker/mistakes.test.ts",
             // The second pass archives without an entry, so a stored book would replay to another digest. A `Bookmaker` never archives.
-            "packages/betting-core/test/bookmaker/{any-log,file,large-records,replicated,storage}.test.ts",
+            "packages/betting-core/test/bookmaker/{any-log,concurrent-bets,file,large-records,play-money,replicated,storage}.test.ts",
             // This expects entries to leave the digest alone.
             "packages/betting-core/test/restores/log-position.test.ts",
             // A pick keeps its grade once its game is archived, and these correct results.

@@ -185,7 +185,7 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
       printed[page] = (await run(process.execPath, ["example.ts"], options)).stdout;
     }
     expect(printed).toEqual({
-      "docs/guides/chat-game.md": "cat 1500\nann 500\nbob -2000\n",
+      "docs/guides/chat-game.md": "cat 1500\nann 500\nbob -2000\n2000\n[]\n",
       "docs/reference/match-model.md": expect.stringContaining("[ [ 17400, 20900 ] ]"),
       "packages/betting-core/README.md": expect.stringMatching(
         /^6100\n.*accepted.*true\ntrue\n1250\n.*halfWon/s,

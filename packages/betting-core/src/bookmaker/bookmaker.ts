@@ -4,12 +4,14 @@ import type { CommandOf, CommandType } from "../all-features/commands.ts";
 import { decodeCommand, encodeCommand } from "../all-features/declared.ts";
 import type { Outcome } from "../all-features/outcomes.ts";
 import type { Book } from "../book.ts";
+import { isRecord } from "../kernel/base/arguments.ts";
 import type { RejectedOutcome } from "../kernel/base/rejected.ts";
 import type { UnixMillis } from "../kernel/base/units.ts";
 import { allOf } from "./all-of.ts";
 import { BookClock, type ClockOptions } from "./book-clock.ts";
 import { type BookmakerEvent, customerAccount, eventsOf } from "./events.ts";
 import { explainRefusal } from "./explain-refusal.ts";
+import { type CustomerHistory, historyOf } from "./history.ts";
 import type { Journal, JournalEntry } from "./journal.ts";
 import { Listeners } from "./listeners.ts";
 import { fixtureNamed, matchOf } from "./matches.ts";
@@ -40,6 +42,7 @@ import type {
 } from "./question-values.ts";
 import { type Context, type Plan, resultOf, transactionOf } from "./plan.ts";
 import type { BookChanges } from "./plans/changes.ts";
+import { currentSeason, seasonTick } from "./plans/play-money.ts";
 import { findGame, gameIn, namesQuestion, questionOf } from "./questions.ts";
 import { quoteOf } from "./quote.ts";
 import { bytesOfSnapshot } from "./snapshot-bytes.ts";
@@ -111,7 +114,44 @@ export class Bookmaker {
     return this.#run(plans.closeBetting, order);
   }
 
-  /** Pays money into a customer's account. */
+  /** Moves the end of the betting on a question without a result, and reopens it if it has closed. With null, it stays open until `closeBetting`. */
+  extendBetting(order: {
+    readonly question: QuestionName;
+    readonly closesAt: Date | string | null;
+  }): Question {
+    return this.#run(plans.extendBetting, order);
+  }
+
+  /**
+   * Tops a customer's money up to the book's `allowanceCents`, once in 24 hours. Open stakes count as their money.
+   * `amountCents` is what they got. If that is 0, the allowance stays due.
+   *
+   * @example
+   * const book = openBookmaker({ playMoney: true, allowanceCents: 1000 });
+   * console.log(book.claimAllowance({ customer: "ann" }).amountCents); // 1000
+   */
+  claimAllowance(
+    order: Pick<MoneyOrder, "customer" | "key">,
+  ): CustomerAccount & { readonly amountCents: number } {
+    return this.#run(plans.claimAllowance, order);
+  }
+
+  /**
+   * Starts the season with this number, in a book with `playMoney` and no open bets. Every balance becomes the welcome gift,
+   * or without one the allowance. A retry with the same number changes nothing.
+   *
+   * @returns the number of the current season
+   */
+  startSeason(order: { readonly season: number }): number {
+    return this.#run(plans.startSeason, order);
+  }
+
+  /** The number of the current season. A book begins in season 1. */
+  season(): number {
+    return currentSeason(this.core);
+  }
+
+  /** Pays money into a customer's account. A book that has taken a deposit cannot have seasons. */
   deposit(order: MoneyOrder): CustomerAccount {
     return this.#run(plans.deposit, order);
   }
@@ -188,8 +228,8 @@ export class Bookmaker {
     return this.#run(plans.settle, result);
   }
 
-  /** Returns the stakes on a question that has no result yet. */
-  callOff(order: { readonly question: QuestionName }): Question;
+  /** Returns the stakes on a question. After a result it needs a `reason`, and takes the payouts back. */
+  callOff(order: { readonly question: QuestionName; readonly reason?: string }): Question;
   /**
    * Returns the stakes on a match that is not played. A combined bet goes on without it. After a result it needs a `reason`.
    * If a side has retired, name the `winner`, so that the bets on the winner are paid.
@@ -240,9 +280,17 @@ export class Bookmaker {
     return this.#run(plans.upgrade, version);
   }
 
-  /** Shows a customer's money. Somebody who has done nothing yet has none. */
+  /** Shows a customer's money. A newcomer's welcome gift shows only in `availableCents`. */
   account(customer: string): CustomerAccount {
     return customerAccount(this.core, read.customer(customer, "account: customer"), this.#now());
+  }
+
+  /** Lists the movements of a customer's money, newest first. `limit` is 50 by default, and at most 200. */
+  history(
+    customer: string,
+    page?: { readonly limit?: number; readonly cursor?: number | null | undefined },
+  ): CustomerHistory {
+    return historyOf(this.core, customer, page);
   }
 
   /** Shows the house's money. */
@@ -282,9 +330,21 @@ export class Bookmaker {
     return [...this.core.userIds()].sort();
   }
 
-  /** Ranks the customers by their profit. A customer appears once one of their bets is decided. */
-  leaderboard(): LeaderboardRow[] {
-    return this.core.results.table().map(({ rank, userId, result, staked, bets }) => ({
+  /** Ranks the customers by their profit, over all time or in one `season`. A customer appears once one of their bets is decided. */
+  leaderboard(query?: { readonly season?: number }): LeaderboardRow[] {
+    const { core } = this;
+    // A program may use this method as a callback, so other arguments are ignored.
+    const season = read.optional(read.count)(
+      isRecord(query) ? query["season"] : undefined,
+      "leaderboard: season",
+    );
+    const current = currentSeason(core);
+    if (season !== undefined && season > current)
+      throw new RangeError(
+        `leaderboard: there is no season ${season} yet. The book is in season ${current}.`,
+      );
+    const table = season === undefined || current === 1 ? core.results.table() : core.club.table(season);
+    return table.map(({ rank, userId, result, staked, bets }) => ({
       rank: rank!,
       customer: userId,
       profitCents: result,
@@ -347,12 +407,24 @@ export class Bookmaker {
     const plan = planOf(context, argument);
     const transaction = transactionOf(plan, context);
     if (transaction === undefined) return resultOf(plan, context);
-    const executed = this.#execute(transaction, context.now);
+    // A crash may have interrupted the start of a season.
+    this.#finishSeason(context.now);
+    const executed = this.#write(transaction, context.now);
+    this.#finishSeason(context.now);
+    return resultOf(plan, context, executed);
+  }
+
+  #finishSeason(at: UnixMillis): void {
+    for (let tick = seasonTick(this.#core); tick; tick = seasonTick(this.#core)) this.#write(tick, at);
+  }
+
+  #write(transaction: Transaction, at: UnixMillis): Executed {
+    const executed = this.#execute(transaction, at);
     if (!this.#listeners.isEmpty) {
-      const events = eventsOf(context.book, executed.events.flat(), context.now);
+      const events = eventsOf(this.#core, executed.events.flat(), at);
       this.#listeners.tell(events, this.#journal?.stored?.() ?? Promise.resolve());
     }
-    return resultOf(plan, context, executed);
+    return executed;
   }
 
   #execute(transaction: Transaction, at: UnixMillis): Executed {

@@ -1,7 +1,9 @@
 // Tells a program what an act has changed, in the words and units of `Bookmaker`.
 
 import type { BookEvent } from "../all-features/events.ts";
+import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
+import { balanceOrWelcome } from "../kernel/accounts/open-account.ts";
 import { present } from "../kernel/base/present.ts";
 import type { GameId, UnixMillis, UserId } from "../kernel/base/units.ts";
 import type { BetsSettled } from "../kernel/events.ts";
@@ -93,6 +95,7 @@ export function customerAccount(book: Book, customer: UserId, now: UnixMillis): 
   return {
     customer,
     balanceCents: account?.balance ?? 0,
+    availableCents: Math.max(0, account?.balance ?? balanceOrWelcome(stateOf.get(book)!, 0)),
     withdrawableCents: account?.withdrawable ?? 0,
     openStakeCents: account?.openStake ?? 0,
   };

@@ -1,12 +1,13 @@
 // Refusals whose advice depends on the command and on the book's state.
 
 import type { Command } from "../all-features/commands.ts";
+import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
 import type { Rejection } from "../kernel/base/rejections.ts";
 import { type KeyUse, useOfKey } from "../queries/use-of-key.ts";
 import { type BookClock, mayComeFromTime } from "./book-clock.ts";
 import { movedByOwnStake } from "./quote.ts";
-import { ADD_BANKROLL, Refusal } from "./refusal.ts";
+import { ADD_BANKROLL, Refusal, setAllowance, setRules } from "./refusal.ts";
 
 export function explainRefusal(
   book: Book,
@@ -18,7 +19,9 @@ export function explainRefusal(
     return new Refusal(rejection, conflictMessage(useOfKey(book, command)));
   const refusal =
     (command?.type === "placeBet" ? movedByOwnStake(book, command, rejection) : undefined) ??
-    new Refusal(rejection);
+    new Refusal(rejection, playMoneyMessage(book, rejection));
+  if (rejection.code === "wrong_status" && command?.type === "voidGame")
+    refusal.message += " To cancel the result and return the stakes, call callOff({ question, reason }).";
   if (rejection.code === "stake_above_cap" && command !== undefined)
     refusal.message += capAdvice(book, command);
   return mayComeFromTime(rejection) ? clock.explain(refusal) : refusal;
@@ -36,6 +39,25 @@ function conflictMessage(use: KeyUse | undefined): string | undefined {
     return `The first call with this key (${type}) had other values and was accepted. It stands, and this call did nothing.`;
   const id = betId === undefined ? `multiple-${multipleId}` : `single-${betId}`;
   return `This key has already placed the bet ${id}, with other values. That bet stands: see findBet("${id}").`;
+}
+
+/** A book for play money takes no deposit, and a book that has taken one can never have seasons. */
+function playMoneyMessage(book: Book, rejection: Rejection): string | undefined {
+  const { rules, counters } = stateOf.get(book)!;
+  if (rejection.code === "not_play_money")
+    return counters.deposits > 0 || rules?.payments === "none"
+      ? "This needs play money, but the book has taken a deposit. Open a new book with playMoney: true, and give it allowanceCents for top-ups."
+      : `This needs play money. To end deposits and withdrawals in this book, call ${setRules('payments: "none"')}.`;
+  if (rules?.payments !== "none") return undefined;
+  const advice =
+    rules.allowance === undefined
+      ? `To let customers claim a daily allowance, call ${setAllowance()}.`
+      : `To top their money up to ${rules.allowance.amount} cents, call claimAllowance({ customer }) when it is due.`;
+  if (rejection.code === "payments_off")
+    return `This book has play money, so customers cannot deposit or withdraw. ${advice}`;
+  return rejection.code === "insufficient_balance"
+    ? `The customer has only ${rejection.balance} cents. ${advice}`
+    : undefined;
 }
 
 function capAdvice(book: Book, command: Command): string {

@@ -3,23 +3,23 @@
 import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
 import type { BookmakerOptions } from "./plain-values.ts";
-import { ADD_BANKROLL } from "./refusal.ts";
+import { ADD_BANKROLL, setAllowance, setRules } from "./refusal.ts";
 
 /** @returns one warning for each option, with the call that has the wanted effect */
 export function ignoredOptions(book: Book, options: BookmakerOptions): string[] {
   const { counters, audit } = stateOf.get(book)!;
-  const { welcome, pricing } = book.rules();
+  const { welcome, pricing, payments, allowance } = book.rules();
   const warnings: string[] = [];
-  const compare = (
-    name: keyof BookmakerOptions,
-    stored: number,
-    call: (wanted: number) => string | false,
+  const compare = <Name extends keyof BookmakerOptions>(
+    name: Name,
+    stored: number | boolean,
+    call: (wanted: NonNullable<BookmakerOptions[Name]>) => string | false,
   ): void => {
     const wanted = options[name];
-    if (typeof wanted !== "number" || wanted === stored) return;
+    if (wanted === undefined || wanted === stored) return;
     const advice = call(wanted);
     warnings.push(
-      `The option ${name}: ${wanted} was ignored, because it applies only to a new book. This book has ${stored}. ${advice === false ? "Leave the option out." : `To change that, call ${advice}.`}`,
+      `The option ${name}: ${String(wanted)} was ignored, because it applies only to a new book. This book has ${stored}. ${advice === false ? "Leave the option out." : `To change that, call ${advice}.`}`,
     );
   };
   const bankroll = counters.openingBankroll;
@@ -34,13 +34,11 @@ export function ignoredOptions(book: Book, options: BookmakerOptions): string[] 
   compare("welcomeCents", welcome.amount, (wanted) =>
     setRules(`welcome: { amount: ${wanted}, stakeFirst: ${welcome.stakeFirst} }`),
   );
+  compare("playMoney", payments === "none", (wanted) => wanted && setRules('payments: "none"'));
+  compare("allowanceCents", allowance?.amount ?? 0, (wanted) => setAllowance(`amount: ${wanted}`));
   compare("marketRiskCents", pricing.marginMax ?? pricing.margin, (wanted) =>
     setRules(`pricing: { marginMax: ${wanted} }`),
   );
   compare("version", book.version, (wanted) => wanted > book.version && `upgrade(${wanted})`);
   return warnings;
-}
-
-function setRules(change: string): string {
-  return `apply({ type: "setRules", actor: "system", ${change}, reason })`;
 }

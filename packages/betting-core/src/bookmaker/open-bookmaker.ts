@@ -43,7 +43,14 @@ export function openingCommand(given: {
   readonly bankrollCents: MinorUnits;
   readonly welcomeCents: MinorUnits;
   readonly marketRiskCents: MinorUnits | undefined;
+  readonly playMoney: boolean;
+  readonly allowanceCents: MinorUnits | undefined;
 }): OpenBook {
+  const { playMoney, allowanceCents } = given;
+  if (allowanceCents !== undefined && !playMoney)
+    throw new RangeError(
+      "allowanceCents needs playMoney: true, or customers could withdraw their allowance.",
+    );
   return {
     type: "openBook",
     actor: SYSTEM,
@@ -52,7 +59,11 @@ export function openingCommand(given: {
     welcomeBalance: given.welcomeCents,
     fund: trusted<MinorUnits>(Math.min(Math.floor(given.bankrollCents / 10), AMOUNT_MAX)),
     refuseUnsafePricing: false,
-    rules: { pricing: present("marginMax", given.marketRiskCents) },
+    rules: {
+      pricing: present("marginMax", given.marketRiskCents),
+      ...(playMoney && { payments: "none" }),
+      ...(allowanceCents !== undefined && { allowance: { amount: allowanceCents, everyDays: 1 } }),
+    },
   };
 }
 
@@ -93,6 +104,11 @@ export function optionReaders() {
     bankrollCents: (value: unknown = BANKROLL_CENTS, name: string) =>
       read.cents(value, name, 1, BANKROLL_MAX),
     welcomeCents: (value: unknown = 0, name: string) => read.cents(value, name, 0),
+    playMoney(value: unknown = false, name: string): boolean {
+      if (typeof value !== "boolean") throw wrong(name, "true or false", value);
+      return value;
+    },
+    allowanceCents: read.optional(read.cents),
     marketRiskCents: read.optional(read.cents),
     version: read.optional(read.version),
     clock,

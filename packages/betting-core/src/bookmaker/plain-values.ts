@@ -24,6 +24,10 @@ export interface BookmakerOptions extends LoadOptions {
   readonly bankrollCents?: number;
   /** The house gives each new customer this much to bet with. The default is 0. */
   readonly welcomeCents?: number;
+  /** The book takes no deposits or withdrawals, and can have seasons and an allowance. The default is false. */
+  readonly playMoney?: boolean;
+  /** With `playMoney`: once in 24 hours, `claimAllowance` tops a customer's money up to this amount. */
+  readonly allowanceCents?: number;
   /** The house loses at most this much on one market, so it limits the stakes. The default is 200 000. */
   readonly marketRiskCents?: number;
   /** The version of the rules, which the book keeps until `upgrade`. The default is the newest. */
@@ -225,6 +229,8 @@ export interface Ticket {
 export interface CustomerAccount {
   readonly customer: string;
   readonly balanceCents: number;
+  /** What the customer can stake now: their balance, or the welcome gift that a newcomer gets with their first bet. */
+  readonly availableCents: number;
   /** The balance without a welcome gift that is not yet free. */
   readonly withdrawableCents: number;
   /** The stakes of their open bets. */

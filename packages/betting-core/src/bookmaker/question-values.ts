@@ -53,6 +53,8 @@ export interface Question {
   readonly text: string;
   /** A question is `open` while it takes bets. */
   readonly status: "open" | "closed" | "settled" | "calledOff";
+  /** The question was called off after its result. It stays `settled`, but no answer has won, and all stakes went back. */
+  readonly isRefunded?: true;
   readonly closesAt: Date | null;
   readonly answers: readonly {
     readonly pick: string;

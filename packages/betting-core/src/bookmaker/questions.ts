@@ -143,6 +143,7 @@ export function questionOf(game: GameView, now: number): Question {
     id: questionIdOf(game.id),
     text: game.question,
     status: status === "settled" ? status : status === "voided" ? "calledOff" : takesBets ? "open" : "closed",
+    ...(game.push && { isRefunded: true }),
     closesAt: closesAt === undefined ? null : dateOf(closesAt),
     answers: game.outcomes.map(({ key, label, odds, staked }) => ({
       pick: label,

@@ -41,6 +41,14 @@ export function refusedAgain(rejection: Rejection): Refusal {
 
 export const ADD_BANKROLL = 'apply({ type: "addBankroll", actor: "system", amount, reason })';
 
+export function setRules(change: string): string {
+  return `apply({ type: "setRules", actor: "system", ${change}, reason })`;
+}
+
+export function setAllowance(amount = "amount"): string {
+  return setRules(`payments: "none", allowance: { ${amount}, everyDays: 1 }`);
+}
+
 type Sentences = { readonly [Code in RejectionCode]?: (rejection: RejectionOf<Code>) => string };
 
 /** The refusals that the named methods can meet. */
@@ -89,6 +97,12 @@ const SENTENCES: Sentences = {
     currentPrice === null
       ? "The bet has no price now."
       : `The price is now ${currentPrice} cents. Nothing was sold. Sell again with that price and a new key.`,
+  no_allowance: () =>
+    `This book has no allowance. To add one, which ends deposits and withdrawals, call ${setAllowance()}.`,
+  allowance_not_due: ({ dueAt }) => `The customer's next allowance is due at ${dateOf(dueAt).toJSON()}.`,
+  bets_open: () => "Some bets are still open. Call settle or callOff for their questions and matches first.",
+  season_changing: () =>
+    "The balances of the new season are being set. Bet again in a moment, with a new key.",
   invalid_request: ({ path, message }) => `${path}: ${message}`,
 };
 

@@ -19,6 +19,8 @@ export interface MoneyOrder extends CustomerOrder {
 export interface CustomerAccount {
   readonly customer: string;
   readonly balanceCents: number;
+  /** What the customer can stake now: their balance, or the welcome gift that a newcomer gets with their first bet. */
+  readonly availableCents: number;
   /** The balance without a welcome gift that is not yet free. */
   readonly withdrawableCents: number;
   /** The stakes of their open bets. */

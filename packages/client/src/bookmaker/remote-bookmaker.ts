@@ -130,9 +130,14 @@ export class RemoteBookmaker {
     return this.#moveMoney("withdraw", order);
   }
 
-  /** Shows a customer's money. Somebody who has done nothing yet has none. */
+  /** Shows a customer's money. A newcomer's welcome gift shows only in `availableCents`. */
   async account(customer: string): Promise<CustomerAccount> {
-    return accountOf(customer, await this.#balanceOf("account", customer));
+    const money = await this.#balanceOf("account", customer);
+    if (money !== undefined) return accountOf(customer, money);
+    return {
+      ...accountOf(customer, money),
+      availableCents: valueOf(await this.#admin.rules()).welcome.amount,
+    };
   }
 
   /** Resolves to undefined if there is no such question. */
@@ -272,7 +277,13 @@ function unread(what: string): (cause: unknown) => never {
 
 function accountOf(customer: string, money: Balance | undefined): CustomerAccount {
   const { balance = 0, withdrawable = balance, openStake = 0 } = money ?? {};
-  return { customer, balanceCents: balance, withdrawableCents: withdrawable, openStakeCents: openStake };
+  return {
+    customer,
+    balanceCents: balance,
+    availableCents: Math.max(0, balance),
+    withdrawableCents: withdrawable,
+    openStakeCents: openStake,
+  };
 }
 
 function idOf(question: QuestionName): string {

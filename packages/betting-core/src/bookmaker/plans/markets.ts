@@ -6,7 +6,7 @@ import type { FixtureView } from "../../features/matches/views.ts";
 import { present } from "../../kernel/base/present.ts";
 import type { Facts } from "../../kernel/base/refusal-details.ts";
 import { isRefusal } from "../../kernel/base/rejected.ts";
-import { type GameId, SYSTEM } from "../../kernel/base/units.ts";
+import { type GameId, SYSTEM, trusted, type UnixMillis } from "../../kernel/base/units.ts";
 import type { GameView } from "../../kernel/views.ts";
 import { finalFacts, namedWinner } from "../match-facts.ts";
 import { fixtureNamed, matchOf, offerCommand } from "../matches.ts";
@@ -25,7 +25,7 @@ import {
   verdictOf,
 } from "../questions.ts";
 import { Refusal } from "../refusal.ts";
-import { NO_START } from "../times.ts";
+import { moment, NO_START } from "../times.ts";
 
 import * as read from "../readers.ts";
 
@@ -50,6 +50,23 @@ export function closeBetting({ book }: Context, order: object): Plan<Match | Que
   }
   const { match } = read.argumentOf("closeBetting", order, { match: read.id });
   return { ...onMatch(match, []), starts: fixtureNamed(book, match).startsAt > book.at ? match : undefined };
+}
+
+export function extendBetting({ book }: Context, order: object): Plan<Question> {
+  const { question, closesAt } = read.argumentOf("extendBetting", order, {
+    question: read.id,
+    closesAt: (value, name) => (value === null ? undefined : trusted<UnixMillis>(moment(value, name))),
+  });
+  const gameId = gameNamed(book, question).id;
+  return onQuestion(gameId, [
+    {
+      type: "rescheduleGame",
+      actor: SYSTEM,
+      gameId,
+      ...present("closesAt", closesAt),
+      reason: "Betting was extended",
+    },
+  ]);
 }
 
 export function settle(
@@ -78,8 +95,13 @@ export function settle(
 
 export function callOff({ book }: Context, order: object): Plan<Match | Question> {
   if (namesQuestion(order)) {
-    const gameId = gameIn(book, "callOff", order).id;
-    return onQuestion(gameId, [{ type: "voidGame", actor: SYSTEM, gameId }]);
+    const { question, reason } = read.argumentOf("callOff", order, { question: read.id, reason: readReason });
+    const { id: gameId, status } = gameNamed(book, question);
+    return onQuestion(gameId, [
+      status === "settled" && reason !== undefined
+        ? { type: "resettleGame", actor: SYSTEM, gameId, push: true, reason }
+        : { type: "voidGame", actor: SYSTEM, gameId, ...present("reason", reason) },
+    ]);
   }
   const readers = { match: read.id, winner: read.optional(read.text), reason: readReason };
   const { match, winner, reason } = read.argumentOf("callOff", order, readers);

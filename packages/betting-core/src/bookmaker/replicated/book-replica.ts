@@ -3,6 +3,7 @@
 import type { Book } from "../../book.ts";
 import { BookClock, type ClockOptions } from "../book-clock.ts";
 import { type Context, type Plan, resultOf, transactionOf } from "../plan.ts";
+import { seasonTick } from "../plans/play-money.ts";
 import { Refusal } from "../refusal.ts";
 import { BookStorageError } from "../storage/book-storage.ts";
 import type { Executed } from "../transaction.ts";
@@ -24,6 +25,7 @@ export class BookReplica {
   /** Skipped calls are rebuilt one at a time, or they would collide again. */
   #rebuilding: Promise<unknown> = Promise.resolve();
   readonly #writes = new Set<Promise<unknown>>();
+  #seasonTicks: Promise<void> | undefined;
   #isClosed = false;
   #failure: unknown;
 
@@ -105,15 +107,22 @@ export class BookReplica {
     const plan = planner(before);
     const transaction = transactionOf(plan, before);
     if (transaction === undefined) return Promise.resolve(resultOf(plan, before));
+    // The node that started a season may have died before it was finished.
+    if (seasonTick(before.book) !== undefined) return this.#finishSeason().then(() => this.#attempt(planner));
     const { dependsOn: subject } = plan;
     const precondition =
       subject === undefined ? undefined : { subject, state: stateOfSubject(before.book, subject) };
     const submit = (): Promise<unknown> =>
       this.submit({ transaction, precondition }, (executed) => {
         const { book } = this.#machine;
-        return executed === undefined
-          ? SKIPPED
-          : resultOf(plan, { book, now: book.at, clock: before.clock }, executed);
+        if (executed === undefined) return SKIPPED;
+        const result = resultOf(plan, { book, now: book.at, clock: before.clock }, executed);
+        if (seasonTick(book) === undefined) return result;
+        // The call is committed, so it succeeds even if a tick fails. The next write then sends the rest.
+        return this.#finishSeason().then(
+          () => result,
+          () => result,
+        );
       });
     const { version } = transaction;
     if (version === before.book.version || version <= this.#log.status().machineVersion) return submit();
@@ -121,6 +130,18 @@ export class BookReplica {
     return this.#log
       .raiseMachineVersion(version)
       .then(submit, (error: Error) => Promise.reject(this.#storageError(error)));
+  }
+
+  /** Concurrent calls share one series of ticks. */
+  #finishSeason(): Promise<void> {
+    return (this.#seasonTicks ??= Promise.resolve().then(async () => {
+      try {
+        for (let tick = seasonTick(this.#machine.book); tick; tick = seasonTick(this.#machine.book))
+          await this.submit({ transaction: tick, precondition: undefined }, () => undefined);
+      } finally {
+        this.#seasonTicks = undefined;
+      }
+    }));
   }
 
   #context(): Context {

@@ -61,6 +61,11 @@ const METHODS = [
   "apply",
   "changes",
   "upgrade",
+  "extendBetting",
+  "claimAllowance",
+  "startSeason",
+  "season",
+  "history",
 ] as const satisfies readonly (keyof Bookmaker)[];
 
 /**
@@ -84,7 +89,7 @@ export type StoredBookmaker = {
   /** Decides a match, and pays its bets. */
   settle(result: DetailedResult): Promise<SettledMatch>;
   /** Returns all stakes on a question. */
-  callOff(order: { readonly question: QuestionName }): Promise<Question>;
+  callOff(order: { readonly question: QuestionName; readonly reason?: string }): Promise<Question>;
   /** Calls a match off. */
   callOff(order: {
     readonly match: MatchName;

@@ -211,11 +211,16 @@ export interface Ticket {
   }[];
   /** The customer has paid this much, for all lines together. */
   readonly stakeCents: number;
-  /** The bet pays this much if all picks win, stake included. In a pool, this and the odds are estimates. */
+  /** The payout as agreed when the bet was placed, stake included. In an open pool, this and the odds follow the stakes. */
   readonly potentialPayoutCents: number;
+  /**
+   * What the bet pays now if its open picks win, after decided legs, deductions and cash-outs. Show this to
+   * the customer. In a pool it is an estimate until betting closes. It is null once the bet has ended.
+   */
+  readonly potentialReturnCents: number | null;
   /** Once a part is sold, only this much of the stake follows the result. */
   readonly stakeLeftCents?: number;
-  /** That stake pays this much if all picks win. */
+  /** The payout that was agreed for that stake. */
   readonly potentialPayoutLeftCents?: number;
   readonly status: BetStatus;
   /** This is null while the bet is open. It includes the prices of parts that were sold. */

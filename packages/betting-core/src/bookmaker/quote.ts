@@ -1,8 +1,8 @@
 // What a stake would get, before anybody has placed it.
 
 import type { Book } from "../book.ts";
+import { potentialReturnOf } from "../features/due/potential-return.ts";
 import { LABEL_MAX } from "../kernel/base/bytes/layout.ts";
-import { payoutOf } from "../kernel/base/money.ts";
 import type { Rejection, RejectionCode } from "../kernel/base/rejections.ts";
 import {
   type GameId,
@@ -16,8 +16,7 @@ import {
   type UnixMillis,
 } from "../kernel/base/units.ts";
 import type { PlaceBet } from "../kernel/bets/numbered-bet.ts";
-import { dividendOf } from "../kernel/pricing/tote.ts";
-import type { GameView } from "../kernel/views.ts";
+import { poolOf } from "../queries/pool-of.ts";
 import { outcomeNamed } from "./matches.ts";
 import { answerNamed, namesQuestion, recordNamed } from "./questions.ts";
 import { Refusal } from "./refusal.ts";
@@ -52,21 +51,11 @@ export function quoteOf(
     return preview.rejection;
   const odds = book.oddsOfStake(gameId, stake)![outcomePosition(outcome)];
   if (odds === null || odds === undefined) return { code: "outcome_not_offered", outcome };
-  const game = book.game(gameId)!;
-  if (game.pricing.strategy !== "tote")
-    return { odds: odds / ODDS_SCALE, potentialPayoutCents: payoutOf(stake, odds) };
+  const pool = poolOf(book, bet, stake);
   return {
-    odds: null,
-    potentialPayoutCents: payoutOf(stake, dividendAfter(game, outcomePosition(outcome), stake)),
+    odds: pool === undefined ? odds / ODDS_SCALE : null,
+    potentialPayoutCents: potentialReturnOf({ stake, odds, pool }),
   };
-}
-
-/** What a pool would pay on this outcome if the stake were its last. */
-function dividendAfter({ outcomes, pricing, totalStaked }: GameView, position: number, stake: number): Odds {
-  const staked = outcomes.map((outcome, at) => outcome.staked + (at === position ? stake : 0));
-  const text = { pricing, virtual: [], totalVirtual: 0 };
-  const market = { text, staked, liabilities: staked, totalStaked: totalStaked + stake };
-  return trusted(dividendOf(market, [position], position));
 }
 
 function pickedIn(book: Book, order: object): { gameId: GameId; outcome: OutcomeKey; stake: MinorUnits } {

@@ -13,8 +13,11 @@ import {
   type UnixMillis,
 } from "../kernel/base/units.ts";
 import type { Book } from "../book.ts";
+import { potentialReturnOf } from "../features/due/potential-return.ts";
 import type { MultipleView } from "../features/multiples/views.ts";
+import { poolDividendOf } from "../kernel/pricing/tote.ts";
 import type { BetDetailView } from "../kernel/views.ts";
+import { poolOf } from "../queries/pool-of.ts";
 import { marketName } from "./matches.ts";
 import type { Ticket } from "./plain-values.ts";
 import { questionIdOf } from "./questions.ts";
@@ -58,15 +61,19 @@ export function ticketOf(book: Book, bet: BetDetailView | MultipleView, now: Uni
     isSingle
       ? book.cashOutPrice(bet.id, bet.userId, now)
       : book.multiples.cashOutPrice(bet.id, bet.userId, now);
-  const sale = bet.status === "open" ? priceOf() : undefined;
+  const isOpen = bet.status === "open";
+  const sale = isOpen ? priceOf() : undefined;
+  const pool = isOpen && isSingle ? poolOf(book, bet) : undefined;
+  const potentialReturnCents = isOpen ? potentialReturnOf({ ...bet, pool }) : null;
   return {
     id: `${isSingle ? "single" : "multiple"}-${bet.id}`,
     customer: bet.userId,
     picks: isSingle
-      ? [pickOf(book, bet, bet.odds)]
+      ? [pickOf(book, bet, pool === undefined ? bet.odds : poolDividendOf(pool))]
       : bet.legs.flatMap(({ picks, odds }) => picks.map((pick) => pickOf(book, pick, odds))),
     stakeCents: isSingle ? bet.stake : bet.cost,
-    potentialPayoutCents: bet.potentialPayout,
+    potentialPayoutCents: pool === undefined ? bet.potentialPayout : potentialReturnCents!,
+    potentialReturnCents,
     ...(bet.stakeLeft !== undefined && { stakeLeftCents: bet.stakeLeft * linesOf(bet) }),
     ...present("potentialPayoutLeftCents", bet.potentialPayoutLeft),
     status: bet.status,

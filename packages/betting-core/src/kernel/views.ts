@@ -116,7 +116,7 @@ export interface CashOutView {
 export interface PartsSold {
   /** This much of the stake follows the result. For a multiple, that is of each line. */
   readonly stakeLeft?: MinorUnits;
-  /** That stake pays this much if it wins. */
+  /** The payout that was agreed for that stake. */
   readonly potentialPayoutLeft?: MinorUnits;
   /** Oldest first. */
   readonly cashOuts?: readonly CashOutView[];
@@ -130,7 +130,7 @@ export interface BetView extends PartsSold {
   readonly outcome: OutcomeKey;
   readonly stake: MinorUnits;
   readonly odds: Odds;
-  /** This was agreed at acceptance: floor(stake × odds). In a pool it is an estimate. */
+  /** This was agreed at acceptance: floor(stake × odds). A pool ignores it. `potentialReturnOf` says what the bet pays now. */
   readonly potentialPayout: MinorUnits;
   readonly status: BetStatus;
   /** The payout is null while the bet is open, the stake when void, 0 when lost, and the price when cashed out. */

@@ -1,5 +1,12 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { type BookmakerEvent, checkBook, oddsFromDecimal, openBookmaker, Refusal } from "../../src/index.ts";
+import {
+  type BookmakerEvent,
+  checkBook,
+  oddsFromDecimal,
+  openBookmaker,
+  Refusal,
+  type Ticket,
+} from "../../src/index.ts";
 import { DAY, HOUR, START } from "../fixtures.ts";
 
 const RAIN = { text: "Rain?", answers: ["Yes", "No"], odds: "moving" } as const;
@@ -36,7 +43,11 @@ test("a bet is told as its odds, its ticket and its balance, as they stood after
 test("a program that only listens knows every question, match, bet and balance", async () => {
   const { book, heard } = listenedTo();
   const known = new Map<string, unknown>();
-  const withoutPrice = ({ salePriceCents: _, ...bet }: { salePriceCents: unknown }) => bet;
+  // Other bets move a cash-out's price and an open pool's estimates, and only the event `odds` reports that.
+  const withoutPrice = ({ salePriceCents: _, ...bet }: Ticket) =>
+    bet.status === "open" && bet.picks[0]!.question === pool.id
+      ? { ...bet, picks: [{ ...bet.picks[0], odds: 0 }], potentialPayoutCents: 0, potentialReturnCents: 0 }
+      : bet;
   const follow = async (lastResults: string[]): Promise<void> => {
     const events = await heard();
     for (const event of events) {
@@ -137,11 +148,29 @@ test.each([0, 1_000, 5_000])(
     if (others > 0) book.bet({ customer: "ann", question, pick: "No", stakeCents: others });
     const order = { question, pick: "Yes", stakeCents: 1_000 };
     const quote = book.quote(order);
-    const { id } = book.bet({ ...order, customer: "ben" });
+    const { id, ...ticket } = book.bet({ ...order, customer: "ben" });
+    expect(ticket).toMatchObject({
+      picks: [{ odds: 1 + others / 1_000 }],
+      potentialPayoutCents: quote.potentialPayoutCents,
+      potentialReturnCents: quote.potentialPayoutCents,
+    });
     book.settle({ question, answer: "Yes" });
     expect(book.findBet(id)?.payoutCents).toBe(quote.potentialPayoutCents);
   },
 );
+
+test("a void leg lowers a ticket's potential return, and leaves its agreed payout", () => {
+  const book = openBookmaker({ welcomeCents: 10_000 });
+  const picks = ["a", "b"].map((id) => ({
+    match: book.offerMatch({ id, home: `${id}1`, away: `${id}2`, odds: ODDS }),
+    pick: "home",
+  }));
+  const double = book.combine({ customer: "ann", picks, stakeCents: 1_000 });
+  book.callOff({ match: "a" });
+  expect(book.findBet(double)).toMatchObject({ potentialPayoutCents: 4_000, potentialReturnCents: 2_000 });
+  book.settle({ match: "b", score: [1, 0] });
+  expect(book.findBet(double)).toMatchObject({ payoutCents: 2_000, potentialReturnCents: null });
+});
 
 test("a quote is refused like the bet, and a pool has no odds", () => {
   const book = openBookmaker();

@@ -131,8 +131,13 @@ export interface Ticket {
     readonly odds: number;
   }[];
   readonly stakeCents: number;
-  /** The bet pays this much if it wins, stake included. In a pool, this and the odds are estimates. */
+  /** The payout as agreed when the bet was placed, stake included. In an open pool, this and the odds follow the stakes. */
   readonly potentialPayoutCents: number;
+  /**
+   * What the bet pays now if it wins, after deductions and partial cash-outs. Show this to
+   * the customer. In a pool it is an estimate until betting closes. It is null once the bet has ended.
+   */
+  readonly potentialReturnCents: number | null;
   readonly status: BetStatus;
   /** This is null while the bet is open. */
   readonly payoutCents: number | null;

@@ -1,5 +1,5 @@
 // Translates between questions and the server's games, with the terms of betting-core's `openBookmaker`.
-import type { Bet, Game, NewGame, Rules } from "../types.ts";
+import type { Bet, BetListing, Game, NewGame, Rules } from "../types.ts";
 import type { Payout, Question, QuestionOffer, Ticket } from "./plain-values.ts";
 import { refusal } from "./refusal.ts";
 
@@ -72,14 +72,19 @@ export function questionOf(game: Game): Question {
   };
 }
 
-export function ticketOf(bet: Bet, game: Game, customer: string): Ticket {
+/** @param now the bet as it was last read. The response to a new bet does not say what its pool pays. */
+export function ticketOf(bet: Bet, game: Game, customer: string, now: Partial<BetListing> = bet): Ticket {
+  const { dividend, potentialReturn = bet.potentialPayoutLeft ?? bet.potentialPayout } = now;
   const { label } = game.outcomes.find(({ key }) => key === bet.outcome)!;
   return {
     id: `single-${bet.id}`,
     customer,
-    picks: [{ question: `question-${game.id}`, market: game.question, pick: label, odds: bet.odds }],
+    picks: [
+      { question: `question-${game.id}`, market: game.question, pick: label, odds: dividend ?? bet.odds },
+    ],
     stakeCents: bet.stake,
-    potentialPayoutCents: bet.potentialPayout,
+    potentialPayoutCents: dividend === undefined ? bet.potentialPayout : potentialReturn,
+    potentialReturnCents: bet.status === "open" ? potentialReturn : null,
     status: bet.status,
     payoutCents: bet.payout,
     placedAt: new Date(bet.placedAt),

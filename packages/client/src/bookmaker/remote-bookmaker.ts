@@ -87,7 +87,10 @@ export class RemoteBookmaker {
       ...(odds !== undefined && tolerance ? { minOdds: leastOdds(odds, tolerance) } : {}),
     } as const;
     const { bet } = await written((key) => own.placeBet(request, key), order.key);
-    return ticketOf(bet, game, customer);
+    if (game.pool === undefined) return ticketOf(bet, game, customer);
+    // The bet stands even if this read fails. An error would invite the caller to place it again.
+    const read = await own.call("GET /api/bets/:id", { params: { id: bet.id }, query: FRESH });
+    return ticketOf(bet, game, customer, read.ok ? read.value : bet);
   }
 
   /** Ends all betting on a question. */

@@ -83,7 +83,7 @@ export class PersonalStream {
     let pages = 0;
     do {
       const page = book.bets({ userId, status: "open", limit: 200, ...(cursor === null ? {} : { cursor }) });
-      openBets.push(...page.items.map(betDetailAnswer));
+      openBets.push(...page.items.map((bet) => betDetailAnswer(bet, book)));
       cursor = page.nextCursor;
     } while (cursor !== null && ++pages < OPEN_BETS_PAGES_MAX);
     const { balance = 0, openStake = 0, seq = 0 } = book.account(userId) ?? {};

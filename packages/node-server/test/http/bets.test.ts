@@ -363,6 +363,8 @@ describe("selling a bet", () => {
     expectProblem(await node.get(`/api/bets/${id}/cash-out`, { as: "zoe" }), 409, "betting_closed");
     const pool = await node.openGame(["Home", "Away"], { pricing: { strategy: "tote", commissionBp: 0 } });
     const share = await placed(pool, "zoe");
+    const { body } = await node.get(`/api/bets/${share.id}`, { as: "zoe" });
+    expect(body).toMatchObject({ dividend: 1, potentialReturn: body["stake"] });
     expectProblem(await node.get(`/api/bets/${share.id}/cash-out`, { as: "zoe" }), 422, "no_cash_out");
   });
 });

@@ -443,6 +443,19 @@ describe("a game's lifecycle", () => {
     );
   });
 
+  it.each([
+    [{}, undefined],
+    [{ margin: 100_000 }, ["arbitrage"]],
+    [{ virtualStake: 10_000, commissionBp: 500, margin: 1_000 }, ["arbitrage"]],
+    [{ strategy: "ratio/post", margin: 1_000_000 }, ["arbitrage"]],
+    [{ strategy: "lmsr", margin: 100_000 }, undefined],
+    [{ strategy: "tote" }, undefined],
+  ])("opens a game priced as %j with the warnings %j", async (pricing, warnings) => {
+    const game = { question: "Rain?", category: "real", outcomes: ["Yes", "No"], pricing };
+    const { status, body } = await node.post("/api/games", game, admin);
+    expect([status, body["warnings"]]).toEqual([201, warnings]);
+  });
+
   it("explains terms that let bettors win for sure, with bets that do it", async () => {
     const id = await node.openGame(["a", "b"], { pricing: { commissionBp: 500, margin: 5_000 } });
     const { body } = await node.get(`/api/admin/games/${id}/exposure`, admin);

@@ -1,6 +1,6 @@
 // @module-tag feature
 import { type Receipt, verifyReceipt } from "@quorumbook/betting-core";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { MultipleBookedAnswer } from "../../src/features/multiples/schemas.ts";
 import { MatchDay, RESULT } from "../support/match-day.ts";
 import { conforms, expectProblem, freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";
@@ -104,6 +104,20 @@ describe("a multiple", () => {
       status: 201,
       body: { multiple: { legs } },
     });
+  });
+
+  it("says in a preview that the fund is empty, until it has money", async () => {
+    const fresh = await startMemoryNode({ rules: {} });
+    onTestFinished(() => fresh.close());
+    const own = new MatchDay(fresh);
+    const leg = async () => ({
+      picks: [pick((await own.open({ participants: [freshKey(), freshKey()], markets })).result)],
+    });
+    const slip = { legs: [await leg(), await leg()] };
+    const preview = async () => (await fresh.post("/api/multiples/preview", slip, { as: "ann" })).body;
+    expect(await preview()).toMatchObject({ cap: 0, fundEmpty: true });
+    await own.admin("POST", "/api/admin/multiples/fund", { amount: 1_000, reason });
+    expect(await preview()).not.toHaveProperty("fundEmpty");
   });
 
   it("has a preview without stake and odds, and shows its load", async () => {

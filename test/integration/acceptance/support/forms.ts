@@ -46,6 +46,8 @@ export const game = object(
     grades: list(grade),
     drawnByHouse: oneOf(true),
     strategy: text(),
+    pool: object({ commissionBp: count, tick: id }),
+    warnings: list(text()),
     fixtureId: id,
     type: text(),
     line: number(-100),
@@ -78,7 +80,10 @@ const betExtras = {
   corrections: list(object({ at: time, amount: money, reason: orNull(text()) })),
 };
 export const bet = object(betFields, betExtras);
-export const betDetail = object({ ...betFields, question: text(), label: text(), gameStatus }, betExtras);
+export const betDetail = object(
+  { ...betFields, question: text(), label: text(), gameStatus },
+  { ...betExtras, potentialReturn: count, dividend: number(1) },
+);
 export const betGame = object({ id, version: count, outcomes: list(outcome) });
 export const cashOutQuote = object({ price: count, version: count }, { inParts: boolean });
 export const placed = object({ bet, balance: money, seq: count, game: betGame });
@@ -105,7 +110,11 @@ export const multiple = object(
       ),
     ),
   },
-  { userId: text(), corrections: list(object({ at: time, amount: money, reason: orNull(text()) })) },
+  {
+    userId: text(),
+    potentialReturn: count,
+    corrections: list(object({ at: time, amount: money, reason: orNull(text()) })),
+  },
 );
 
 export const balance = object({

@@ -30,6 +30,29 @@ export const tote: PricingStrategy = {
   },
 };
 
+/** A pool, as the bets on one of its outcomes see it. */
+export interface Pool {
+  readonly commissionBp: number;
+  /** The dividend is rounded down to a multiple of this, in ten-thousandths. */
+  readonly tick: number;
+  /** The stakes on that outcome, and on all outcomes, in minor units. */
+  readonly staked: number;
+  readonly totalStaked: number;
+}
+
+interface PoolStakes extends Pick<Market, "staked" | "totalStaked"> {
+  readonly text: { readonly pricing: Pick<Pool, "commissionBp" | "tick"> };
+}
+
+/** The odds that a pool pays if betting ends now and the outcome wins alone, in ten-thousandths. 0 if nobody has backed it. */
+export function poolDividendOf(pool: Pool): number {
+  return dividendOf(
+    { text: { pricing: pool }, staked: [pool.staked], totalStaked: pool.totalStaked },
+    [0],
+    0,
+  );
+}
+
 /**
  * What a stake on a winner pays if betting ends like this, in ten-thousandths: rounded down to the tick (the breakage is
  * the house's), at least the stake. In a dead heat the winners get their stakes back first, and what is left is divided
@@ -38,7 +61,7 @@ export const tote: PricingStrategy = {
  * @param winners positions of all that have won
  */
 export function dividendOf(
-  { text, staked, totalStaked }: Market,
+  { text, staked, totalStaked }: PoolStakes,
   winners: readonly number[],
   winner: number,
 ): number {

@@ -1,12 +1,16 @@
 // A bet as its owner sees it.
-import type {
-  AcceptedOutcome,
-  BetDetailView,
-  BetView,
-  PartsSold,
-  Book,
-  WaitingBetView,
+import {
+  type AcceptedOutcome,
+  type BetDetailView,
+  type BetView,
+  type PartsSold,
+  type Book,
+  ODDS_SCALE,
+  poolDividendOf,
+  potentialReturnOf,
+  type WaitingBetView,
 } from "@quorumbook/betting-core";
+import { poolOf } from "@quorumbook/betting-core/internal";
 import { oddsToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { betGameAnswer } from "../games/game-answer.ts";
@@ -61,8 +65,16 @@ export function placedAnswer({ bet, balance, seq }: AcceptedOutcome<"placeBet">,
   return { bet: betAnswer(bet), balance, seq, game: betGameAnswer(game) };
 }
 
-export function betDetailAnswer(bet: BetDetailView): BetDetailAnswer {
-  return { ...betAnswer(bet), question: bet.question, label: bet.label, gameStatus: bet.gameStatus };
+export function betDetailAnswer(bet: BetDetailView, book: Book): BetDetailAnswer {
+  const answer = { ...betAnswer(bet), question: bet.question, label: bet.label, gameStatus: bet.gameStatus };
+  if (bet.status !== "open") return answer;
+  const pool = poolOf(book, bet);
+  if (pool === undefined && bet.deduction === undefined) return answer;
+  return {
+    ...answer,
+    potentialReturn: potentialReturnOf({ ...bet, pool }),
+    ...(pool && { dividend: poolDividendOf(pool) / ODDS_SCALE }),
+  };
 }
 
 export function waitingAnswer({

@@ -50,13 +50,15 @@ export function betRoutes(app: App, services: Services): void {
       return { bet: betAnswer(bet), balance, seq, game: betGameAnswer(game) };
     },
     "GET /api/bets": ({ query }, { actor }) =>
-      pageAnswer(machine.book.bets({ userId: actor, ...betsQuery(query) }), betDetailAnswer),
+      pageAnswer(machine.book.bets({ userId: actor, ...betsQuery(query) }), (bet) =>
+        betDetailAnswer(bet, machine.book),
+      ),
     "GET /api/bets/refused": (_request, { actor }) => refusedBetsAnswer(services, actor),
     "GET /api/bets/:id"({ params }, { actor }) {
       const bet = machine.book.bet(betId(params.id));
       // Another user's bet gets the same answer as a missing one, so ids cannot be probed.
       if (bet?.userId !== actor) throw betNotFound(params.id);
-      return betDetailAnswer(bet);
+      return betDetailAnswer(bet, machine.book);
     },
     "GET /api/bets/:id/cash-out"({ params, query }, { actor }) {
       const quote = machine.book.cashOutPrice(
@@ -85,14 +87,14 @@ export function betRoutes(app: App, services: Services): void {
       });
       const bet = machine.book.bet(id);
       if (bet === undefined) throw refused(notFound);
-      return betDetailAnswer(bet);
+      return betDetailAnswer(bet, machine.book);
     },
     async "POST /api/admin/bets/:id/void-sale"({ params, body }, { submit }) {
       const id = betId(params.id);
       await submit("voidSale", { betId: id, ...body }).catch(aboutNoSale(`Bet ${id}`));
       const bet = machine.book.bet(id);
       if (bet === undefined) throw betNotFound(id);
-      return betDetailAnswer(bet);
+      return betDetailAnswer(bet, machine.book);
     },
   });
 }

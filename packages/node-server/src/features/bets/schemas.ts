@@ -69,7 +69,9 @@ export const partsSoldFields = {
   stakeLeft: Type.Optional(
     Type.With(Count, { description: "After partial cash-outs: the stake that follows the result" }),
   ),
-  potentialPayoutLeft: Type.Optional(Type.With(Count, { description: "What `stakeLeft` pays if it wins" })),
+  potentialPayoutLeft: Type.Optional(
+    Type.With(Count, { description: "The part of `potentialPayout` that was agreed for `stakeLeft`" }),
+  ),
   cashOuts: Type.Optional(
     Type.Array(closed({ at: Time, stake: Amount, price: Count }), {
       description: "The parts that were cashed out, oldest first. `payout` includes their prices",
@@ -97,7 +99,10 @@ const betAnswerFields = {
   outcome: OutcomeKey,
   stake: Amount,
   odds: Odds,
-  potentialPayout: Count,
+  potentialPayout: Type.With(Count, {
+    description:
+      "`stake` times `odds` at placement. It never changes, and a pool's payout ignores it and the odds",
+  }),
   status: BetStatus,
   payout: orNull(Count),
   placedAt: Time,
@@ -122,6 +127,18 @@ export const betDetailFields = {
   question: Type.String(),
   label: Type.String(),
   gameStatus: GameStatus,
+  potentialReturn: Type.Optional(
+    Type.With(Count, {
+      description:
+        "What an open bet in a pool, or with a deduction, pays now if it wins. Show it in place of `potentialPayout` and `potentialPayoutLeft`",
+    }),
+  ),
+  dividend: Type.Optional(
+    Type.Number({
+      minimum: 1,
+      description: "The odds that an open bet's pool pays now. They are an estimate until betting closes",
+    }),
+  ),
 };
 export const BetDetailAnswer = closed(betDetailFields);
 export type BetDetailAnswer = Type.Static<typeof BetDetailAnswer>;

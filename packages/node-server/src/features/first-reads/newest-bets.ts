@@ -9,7 +9,7 @@ type Query = Pick<BetsQuery, "limit" | "status">;
 
 export function newestBets(book: Book, userId: UserId) {
   const pagesOf = (ofSingles: Query, ofMultiples: Query = ofSingles) => ({
-    bets: pageAnswer(book.bets({ userId, ...ofSingles }), betDetailAnswer),
+    bets: pageAnswer(book.bets({ userId, ...ofSingles }), (bet) => betDetailAnswer(bet, book)),
     multiples: pageAnswer(book.multiples.list({ userId, ...ofMultiples }), multipleAnswer),
   });
   const recent = recentCounts(book, userId);

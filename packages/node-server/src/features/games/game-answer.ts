@@ -34,6 +34,7 @@ function marketFields(game: GameView) {
   const { pricing, fixtureId, type, line, period, places } = game;
   const { priceVersion, pricesValidUntil, pricedBy, pricesOutOfDate } = game;
   return {
+    ...(pricing.strategy === "tote" && { pool: { commissionBp: pricing.commissionBp, tick: pricing.tick } }),
     ...(pricing.stakeMin !== undefined && { stakeMin: pricing.stakeMin }),
     ...(fixtureId !== undefined && { fixtureId }),
     ...(type !== undefined && { type }),

@@ -71,7 +71,10 @@ export function gameRoutes(app: App, services: Services): void {
         applied = await gateway.submit(spelling, deadline);
       }
       const id = accepted(reply, applied).gameId;
-      const warnings = body.pricing?.odds === undefined ? [] : [...machine.book.pricingWarnings(id)];
+      const warnings = [...machine.book.pricingWarnings(id)];
+      // The book's quick test knows only pairs of bets. A longer series can win at a smaller reserve.
+      if (warnings.length === 0 && arbitrageAnswer(machine.book.game(id)!)?.example)
+        warnings.push("arbitrage");
       return { ...gameNow(services, id), ...(warnings.length > 0 && { warnings }) };
     },
     "POST /api/games/:id/suspend": changeBy("suspendGame"),

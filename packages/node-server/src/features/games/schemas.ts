@@ -195,6 +195,16 @@ export const GameAnswer = closed({
   closedAt: Type.Optional(Time),
   settledAt: Type.Optional(Time),
   strategy: Type.Optional(Strategy),
+  pool: Type.Optional(
+    closed(
+      { commissionBp: Count, tick: Count },
+      {
+        description:
+          "The terms of a pool, with `tick` in ten-thousandths. Its `odds` count a virtual stake, and only serve the odds lock. " +
+          "It pays `totalStaked` less the commission, divided by the winner's `staked`, rounded down to the tick, and at least 1",
+      },
+    ),
+  ),
   stakeMin: Type.Optional(Amount),
   fixtureId: Type.Optional(Id),
   type: Type.Optional(MarketType),

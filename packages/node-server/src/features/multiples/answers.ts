@@ -1,5 +1,5 @@
 // Multiples as clients see them.
-import type { MultipleView } from "@quorumbook/betting-core";
+import { type MultipleView, potentialReturnOf } from "@quorumbook/betting-core";
 import type { Static } from "typebox";
 import { oddsToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";
@@ -9,6 +9,8 @@ import type { CustomerMultipleAnswer, MultipleAnswer } from "./schemas.ts";
 export function multipleAnswer(multiple: MultipleView): Static<typeof MultipleAnswer> {
   const { id, stake, folds, lines, cost, potentialPayout, status, payout, index } = multiple;
   const { placedAt, settledAt, legs, keyId, corrections } = multiple;
+  const agreed = multiple.potentialPayoutLeft ?? potentialPayout;
+  const potentialReturn = status === "open" ? potentialReturnOf(multiple) : agreed;
   return {
     id,
     stake,
@@ -16,6 +18,7 @@ export function multipleAnswer(multiple: MultipleView): Static<typeof MultipleAn
     lines,
     cost,
     potentialPayout,
+    ...(potentialReturn !== agreed && { potentialReturn }),
     status,
     payout,
     index,

@@ -6,6 +6,7 @@ import {
   minorUnits,
   type MultipleView,
   type Odds,
+  potentialReturnOf,
   type Slip,
   type SlipLeg,
   type UserId,
@@ -68,7 +69,15 @@ export function multipleRoutes(app: App, services: Services): void {
   const previewOf = (slip: Slip, customer: UserId, actor: UserId) => {
     countBuilders(slip, actor, 1);
     const preview = orThrow(machine.book.multiples.preview(customer, slip, logTime(services)));
-    return { ...preview, legs: legsAnswer(preview.legs, oddsToWire) };
+    const legs = preview.legs.map((leg) => ({ ...leg, picks: [{}] }));
+    const smallest = { stake: 1, folds: slip.folds ?? [legs.length], legs };
+    const isFundEmpty =
+      preview.cap === 0 && machine.book.multiples.totals().free < potentialReturnOf(smallest);
+    return {
+      ...preview,
+      ...(isFundEmpty && { fundEmpty: true as const }),
+      legs: legsAnswer(preview.legs, oddsToWire),
+    };
   };
   const receiptOf = async ({ id }: MultipleView) => (await notary.multipleReceipt(id))!;
   let restsUntil = 0;

@@ -50,6 +50,11 @@ export const MultiplePreviewAnswer = closed({
   legs: legsWith(Odds),
   lines: Count,
   cap: Count,
+  fundEmpty: Type.Optional(
+    Type.Literal(true, {
+      description: "`cap` is 0, and the house's fund for accumulators cannot cover the smallest stake",
+    }),
+  ),
   cost: Type.Optional(Count),
   potentialPayout: Type.Optional(orNull(Count)),
 });
@@ -69,7 +74,15 @@ const multipleFields = {
   folds: Folds,
   lines: Count,
   cost: Type.With(Amount, { description: "The stake times the lines" }),
-  potentialPayout: Count,
+  potentialPayout: Type.With(Count, {
+    description: "What all legs would pay as winners, at placement. It never changes",
+  }),
+  potentialReturn: Type.Optional(
+    Type.With(Count, {
+      description:
+        "What it pays now if its open picks win. An open multiple has it once a result or a deduction has changed that. Show it in place of `potentialPayout` and `potentialPayoutLeft`",
+    }),
+  ),
   status: BetStatus,
   payout: orNull(Count),
   placedAt: Time,

@@ -153,13 +153,17 @@ async function listWords(desk: Desk, multiples: readonly Shown[]): Promise<strin
   const nameOf = await namesOf(desk, multiples);
   return table([
     ["multiple", "placed", "legs", "lines", "cost", "could win", "status", "paid", "customer"],
-    ...multiples.map(({ id, placedAt, legs, lines, cost, potentialPayout, status, payout, userId }) => [
+    ...multiples.map(({ id, placedAt, legs, lines, cost, status, payout, userId, ...returns }) => [
       String(id),
       placedAt,
       String(legs.length),
       String(lines),
       desk.money(cost),
-      desk.money(potentialPayout),
+      desk.money(
+        returns.potentialReturn ??
+          (status === "open" ? returns.potentialPayoutLeft : undefined) ??
+          returns.potentialPayout,
+      ),
       status,
       payout === null ? "" : desk.money(payout),
       nameOf(userId),

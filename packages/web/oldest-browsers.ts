@@ -5,14 +5,24 @@ import type { CompatData, Identifier } from "@mdn/browser-compat-data/types";
 import type { Plugin } from "vite";
 
 const OLDEST = [
-  ["safari", 16],
+  ["safari", 15.4],
   ["firefox", 115],
 ] as const;
 
 export const TARGETS = ["es2022", ...OLDEST.map(([browser, version]) => `${browser}${version}`)];
 
 /** `src/old-browsers.ts` supplies these. */
-const SUPPLIED = new Set(["Map.groupBy", "toWellFormed"]);
+const SUPPLIED = new Set([
+  "Map.groupBy",
+  "toWellFormed",
+  "AbortSignal.timeout",
+  "toSorted",
+  "toReversed",
+  "toSpliced",
+  "with",
+]);
+/** The page offers notifications only where `canNotify` or `canPush` holds. */
+const OPTIONAL = new Set(["getSubscription", "unsubscribe", "showNotification"]);
 /** Arrays have methods of the same names, so only their owner shows that these are too new. */
 const ITERATOR_HELPER =
   /\.(keys|values|entries)\(\)\.(map|filter|flatMap|find|some|every|reduce|forEach|take|drop)\(/g;
@@ -63,7 +73,8 @@ export function tooNewIn(code: string, program = code, readsFiles = false): stri
   );
   return [
     ...[...new Set(names)].filter(
-      (name) => TOO_NEW.has(name) && !SUPPLIED.has(name) && !isGuarded(name) && !isOwn(name),
+      (name) =>
+        TOO_NEW.has(name) && !SUPPLIED.has(name) && !OPTIONAL.has(name) && !isGuarded(name) && !isOwn(name),
     ),
     ...(code.match(ITERATOR_HELPER) ?? []),
     ...(readsFiles ? [] : (code.match(LOOKBEHIND) ?? [])),
@@ -83,7 +94,7 @@ export function checkOldestBrowsers(): Plugin {
       });
       if (faults.length > 0)
         this.error(
-          `Safari 16 or Firefox 115 cannot run this. Avoid it, or supply it in old-browsers.ts:\n${faults.join("\n")}`,
+          `Safari 15.4 or Firefox 115 cannot run this. Avoid it, or supply it in old-browsers.ts:\n${faults.join("\n")}`,
         );
     },
   };

@@ -17,7 +17,7 @@ test("it takes what is supplied, old or guarded", () => {
   expect(tooNewIn("Map.groupBy(a,b);Object.values(a).map(b);a.checkVisibility?.()")).toEqual([]);
 });
 
-test("the whole client runs there too, without what the page supplies", async () => {
+test("the whole client runs on iOS 16, without what the page supplies", async () => {
   const entry = fileURLToPath(new URL("../../client/src/index.ts", import.meta.url));
   const built = await build({
     configFile: false,
@@ -34,11 +34,29 @@ test("the whole client runs there too, without what the page supplies", async ()
   expect(code).not.toMatch(/groupBy|toWellFormed/);
 });
 
-test("the supplied Map.groupBy groups as the standard's does", async () => {
-  const group = () => [...Map.groupBy(new Set(["a", "bb", "c", "d"]), (word, at) => word.length + at)];
-  const [expected, own] = [group(), Object.getOwnPropertyDescriptor(Map, "groupBy")];
-  onTestFinished(() => void Object.defineProperty(Map, "groupBy", own ?? {}));
-  Reflect.deleteProperty(Map, "groupBy");
+test("the supplied functions work as the standard's do", async () => {
+  const numbers = Object.freeze([3, 10, 2]);
+  const use = () => [
+    [...Map.groupBy(new Set(["a", "bb", "c", "d"]), (word, at) => word.length + at)],
+    [
+      numbers.toSorted((a, b) => a - b),
+      numbers.toReversed(),
+      numbers.toSpliced(1),
+      numbers.toSpliced(1, 1, 7, 8),
+    ],
+    [numbers.with(0, 5), numbers.with(-1, 5), Object.keys(Array.prototype)],
+  ];
+  const expected = use();
+  const remove = (owner: object, name: string): void => {
+    const own = Object.getOwnPropertyDescriptor(owner, name);
+    onTestFinished(() => void Object.defineProperty(owner, name, own ?? {}));
+    Reflect.deleteProperty(owner, name);
+  };
+  remove(Map, "groupBy");
+  remove(AbortSignal, "timeout");
+  for (const name of ["toSorted", "toReversed", "toSpliced", "with"]) remove(Array.prototype, name);
   await import(new URL("../src/old-browsers.ts", import.meta.url).href);
-  expect(group()).toEqual(expected);
+  expect(use()).toEqual(expected);
+  const signal = AbortSignal.timeout(1);
+  await expect.poll(() => signal.reason as unknown).toMatchObject({ name: "TimeoutError" });
 });

@@ -1,6 +1,9 @@
 // Notifications of the device. Phones show them only through a service worker, which does nothing else here.
 
-export const canNotify = "Notification" in globalThis && "serviceWorker" in navigator;
+export const canNotify =
+  "Notification" in globalThis &&
+  "serviceWorker" in navigator &&
+  "showNotification" in ServiceWorkerRegistration.prototype;
 
 /** Asks the person for permission. @returns whether notifications can be shown now */
 export async function allowNotifications(): Promise<boolean> {

@@ -28,7 +28,9 @@ export function drawTable({ club, title, state, rows }: Table): HTMLCanvasElemen
   ) => {
     pen.fillStyle = fill;
     pen.beginPath();
-    pen.roundRect(...shape);
+    // iOS 15 gets square corners.
+    if (typeof pen.roundRect === "function") pen.roundRect(...shape);
+    else pen.rect(shape[0], shape[1], shape[2], shape[3]);
     pen.fill();
   };
   const write = (

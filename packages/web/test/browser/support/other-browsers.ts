@@ -19,7 +19,7 @@ export function translatePage(): void {
   });
 }
 
-/** Removes what iOS 16 or Firefox 115 lack. */
+/** Removes what iOS 15.4 or Firefox 115 lack. */
 export function removeNewFeatures(): void {
   const missing: [object, ...string[]][] = [
     [Promise, "withResolvers", "try"],
@@ -27,7 +27,9 @@ export function removeNewFeatures(): void {
     [Map, "groupBy"],
     [Array, "fromAsync"],
     [Intl, "Segmenter", "DurationFormat"],
-    [AbortSignal, "any"],
+    [AbortSignal, "any", "timeout"],
+    [Array.prototype, "toSorted", "toReversed", "toSpliced", "with"],
+    [HTMLFormElement.prototype, "requestSubmit"],
     [URL, "canParse", "parse"],
     [String.prototype, "isWellFormed", "toWellFormed"],
     [Set.prototype, "union", "difference", "intersection"],

@@ -609,7 +609,10 @@ export const de: typeof strings = {
       waits: "wartet",
     },
     bets: "Wetten",
-    counts: { bets: "Testwetten", lost: "davon verloren", doubled: "doppelt", paused: "Pause" },
+    placed: (count) => (count === 1 ? "Wette" : "Wetten"),
+    checked: (count) => (count === 1 ? "Wette geprüft" : "Wetten geprüft"),
+    outOf: (count) => `von ${count}`,
+    counts: { lost: "fehlen", doubled: "doppelt", paused: "Failover" },
   },
   welcome: {
     title: (name) => `Mitspielen bei ${name}`,

@@ -603,7 +603,10 @@ export const es: typeof strings = {
       waits: "espera",
     },
     bets: "apuestas",
-    counts: { bets: "simuladas", lost: "de ellas perdidas", doubled: "duplicadas", paused: "de pausa" },
+    placed: (count) => (count === 1 ? "apuesta" : "apuestas"),
+    checked: (count) => (count === 1 ? "verificada" : "verificadas"),
+    outOf: (count) => `de ${count}`,
+    counts: { lost: "faltan", doubled: "duplicadas", paused: "de pausa" },
   },
   welcome: {
     title: (name) => `Juega con ${name}`,

@@ -605,7 +605,10 @@ export const it: typeof strings = {
       waits: "attende",
     },
     bets: "giocate",
-    counts: { bets: "giocate simulate", lost: "di cui perse", doubled: "doppie", paused: "di pausa" },
+    placed: (count) => (count === 1 ? "giocata" : "giocate"),
+    checked: (count) => (count === 1 ? "verificata" : "verificate"),
+    outOf: (count) => `su ${count}`,
+    counts: { lost: "mancanti", doubled: "doppie", paused: "di pausa" },
   },
   welcome: {
     title: (name) => `Gioca con ${name}`,

@@ -114,7 +114,7 @@ export function App() {
           <DemoStrip demo={demo} />
         </div>
       )}
-      {route.page === "game" && !isNarrow.value && <Playground />}
+      {route.page === "game" && <Playground />}
       <div
         class={
           withSlip

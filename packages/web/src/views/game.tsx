@@ -15,12 +15,12 @@ import { BreakBanner } from "../parts/day/break-banner.tsx";
 import { isNarrow } from "../parts/frame/screen-width.ts";
 import { Answers } from "../parts/games/answers.tsx";
 import { Description } from "../parts/games/description.tsx";
-import { GameControls, Playground } from "../parts/games/for-staff.tsx";
+import { GameControls } from "../parts/games/for-staff.tsx";
 import { LatestStakes } from "../parts/games/latest-stakes.tsx";
 import { standingStakes } from "../betting/standing-stakes.ts";
 import { Moves } from "../parts/games/moves.tsx";
-import { OwnWin } from "../parts/games/own-win.tsx";
 import { useDetails } from "../parts/games/use-details.ts";
+import { profitOn, Verdict } from "../parts/games/verdict.tsx";
 import { Meter } from "../parts/graphics/meter.tsx";
 import { layoutOf, MarketNotes } from "../parts/match/market.tsx";
 import { Stopped, TitleBoard } from "../parts/match/match-board.tsx";
@@ -67,7 +67,7 @@ function Game({ latest }: { latest: LiveGame }) {
       </TitleBoard>
       <BreakBanner />
       <MatchLagNotice fixtureId={game.fixtureId} />
-      <OwnWin gameId={game.id} />
+      {hasEnded && profitOn(game.id) !== undefined && <Verdict gameId={game.id} />}
       <div class={followsStakes ? "card panel question" : "card panel market"}>
         {followsStakes && game.status === "settled" && game.winner !== undefined && (
           <p class="banner">
@@ -85,7 +85,7 @@ function Game({ latest }: { latest: LiveGame }) {
           <p class="hint">{gameWords.drawIgnoresStakes}</p>
         )}
         {details && <Description parts={details.description} />}
-        {followsStakes && !hasEnded ? (
+        {followsStakes ? (
           <Moves game={game} latest={stakes} />
         ) : (
           stakes.length > 0 && (
@@ -96,9 +96,8 @@ function Game({ latest }: { latest: LiveGame }) {
         )}
       </div>
       <OwnBets gameIds={[game.id]} />
-      {/* A wider screen has these next to the page and above it. */}
+      {/* A wider screen has these next to the page. */}
       {isNarrow.value && <GameControls gameId={game.id} />}
-      {isNarrow.value && <Playground />}
       {!followsStakes && <OddsHistory gameId={game.id} />}
       <Totals game={game} staked={staked} total={total} />
     </article>

@@ -22,10 +22,12 @@ import {
   stakeField,
   type Watched,
 } from "./support/browser.ts";
+import { illegibleTexts, showLargeCounts } from "./support/legible.ts";
 import { type Call, callAs } from "./support/rest.ts";
+import { countInSight } from "./support/sight.ts";
 import { step } from "./support/suite.ts";
 
-const LAPTOP = { viewport: { width: 1280, height: 860 } };
+const LAPTOP = { viewport: { width: 1366, height: 700 } };
 const LONG = { timeout: 600_000 };
 
 let system: System;
@@ -79,13 +81,14 @@ async function look(name: string, page: Page): Promise<void> {
     );
   }
   expect.soft(await violations(page), name).toEqual([]);
+  expect.soft(await illegibleTexts(page), name).toEqual([]);
   expect
     .soft(await page.evaluate(() => document.documentElement.scrollWidth), name)
     .toBeLessThanOrEqual(page.viewportSize()!.width);
 }
 
 test(
-  "a newcomer gets from the empty book to a payout in 16 presses and fields, and a killed leader loses nothing",
+  "a newcomer gets from the empty book to a payout in 17 presses and fields, and a killed leader loses nothing",
   LONG,
   async () => {
     const [admin, ann] = [await open(LAPTOP), await open(PHONE)];
@@ -105,6 +108,7 @@ test(
       await act(admin.getByLabel("Password", { exact: true }), password);
       await act(button(admin, "Sign in"));
       await act(button(admin, "Fill in an example"));
+      expect(await countInSight(admin, ".new-game [type=submit]")).toBe(1);
       await look("new-game", admin);
       await act(button(admin, "Open for betting"));
       await admin.getByText("The first bet will move these odds.").waitFor();
@@ -122,6 +126,7 @@ test(
         await act(ann.getByTestId("outcome-1-opt1"));
         await act(stakeField(ann), "10");
         await ann.getByTestId("returns").getByText("18.80").waitFor();
+        await ann.getByText("Your stake lowers the odds of Yes from 1.94 to 1.88.").waitFor();
         await look("phone-slip", ann);
         await act(placeButton(ann));
         await ann.getByText("Bet 1 placed").waitFor();
@@ -132,14 +137,28 @@ test(
     );
 
     await step("the strip kills the leader, brings it back, and creates no account", async () => {
+      const counts = () =>
+        admin
+          .locator(".demo-counts :is(dt, dd)")
+          .allTextContents()
+          .then((all) => all.slice(0, 6).join(" "));
+      await expect.poll(counts).toBe("bet placed 1 missing – duplicated –");
+      for (const { viewport } of [PHONE, LAPTOP]) {
+        await admin.setViewportSize(viewport);
+        await expect.poll(() => countInSight(admin, ".strip .button, .answer .outcome")).toBe(3);
+      }
       await killLeader(admin);
+      await expect.poll(counts).toBe("of 1 bet checked 1 missing 0 duplicated 0");
       await look("first-bet", admin);
       await untilAllAnswer();
       expect((await call<{ items: unknown[] }>("GET", "/api/auth/users")).items).toHaveLength(2);
     });
 
-    await step("the admin presses the winner, and the bet is paid", async () => {
-      await act(button(admin.getByTestId("run-game"), "Yes"));
+    await step("the admin chooses the winner, and the bet is paid", async () => {
+      await act(button(admin, "Close betting and choose the winner"));
+      await admin.getByRole("dialog").waitFor();
+      expect(await call("GET", "/api/games/1")).toMatchObject({ status: "closed" });
+      await act(admin.getByRole("radio", { name: "Yes" }));
       await admin.getByTestId("settle-preview").getByText("18.80").waitFor();
       await look("settle", admin);
       await act(button(admin, "Settle now"));
@@ -147,8 +166,30 @@ test(
       await ann.reload();
       await ann.getByTestId("game-results").getByText("Winner: Yes").waitFor();
       await look("phone-paid", ann);
+      await ann.goto("/games/1");
+      await ann.getByTestId("verdict").getByText("You won 8.80").waitFor();
+      await ann
+        .locator(".moves-chart")
+        .getByText(/\d:\d\d/)
+        .first()
+        .waitFor();
+      await look("won-phone", ann);
     });
-    expect(acts).toBeLessThanOrEqual(16);
+
+    await step("six-digit counts are legible, and the check would notice if they were not", async () => {
+      await showLargeCounts(admin, await call("GET", "/api/demo/playground"));
+      await look("large-counts", admin);
+      const spoil = (text: string, style: object) =>
+        admin
+          .getByText(text, { exact: true })
+          .evaluate((one, wanted) => void Object.assign(one.style, wanted), style);
+      await spoil("missing", { width: "20px", overflow: "hidden" });
+      await spoil("duplicated", { marginTop: "-20px" });
+      expect(await illegibleTexts(admin)).toEqual(
+        expect.arrayContaining(['1366 px: "missing" is clipped', '360 px: "0" overlaps "duplicated"']),
+      );
+    });
+    expect(acts).toBeLessThanOrEqual(17);
   },
 );
 

@@ -11,9 +11,9 @@ test("an admin opens a game for a room, and can only add to its description afte
   const { admin } = suite;
   await admin.goto("/");
   await admin.getByRole("button", { name: "Fill in an example" }).click();
+  await admin.getByText("More options").click();
   expect(await admin.getByLabel("A few people The house can lose 100.00.").isChecked()).toBe(true);
   await admin.getByLabel("A room The house can lose 1,000.00.").check();
-  await admin.getByText("More options").click();
   await admin.getByLabel("How will it be decided?").fill("By the <b>airport</b>’s gauge.");
   await admin.getByRole("button", { name: "Open for betting" }).click();
   await admin.getByTestId("description").getByText("By the <b>airport</b>’s gauge.").waitFor();
@@ -64,13 +64,34 @@ test("nothing gives a virtual game's winner away before its race has ended", asy
     return texts;
   });
   const { winner } = await suite.call<Game>("POST", `/api/games/${gameId}/draw`, {});
-  await ann.getByTestId("own-win").getByText("You won").waitFor();
+  // The favourite pays less than the two stakes.
+  await ann
+    .getByTestId("verdict")
+    .getByText(winner === "opt1" ? "You lost" : "You won")
+    .waitFor();
 
   const texts = await during.jsonValue();
   expect(texts.some((text) => text.includes("And they are off"))).toBe(true);
-  expect(texts.filter((text) => /wins|Won|Lost|Winner/.test(text) || !text.includes("80.00"))).toEqual([]);
+  expect(
+    texts.filter((text) => /wins|You won|You lost|Won|Lost|Winner/.test(text) || !text.includes("80.00")),
+  ).toEqual([]);
   await ann.getByText(`Won: ${winner === "opt1" ? "Turbo" : "Comet"}`).waitFor();
   expect(await ann.getByTestId(`chance-${gameId}-opt1`).count()).toBe(0);
+});
+
+test("a browser from before iOS 15.4 is told that it is too old, even if it cannot run the script", async () => {
+  const [current, old, older] = [await suite.open(), await suite.open(BLANK), await suite.open(BLANK)];
+  await old.addInitScript(() => Reflect.deleteProperty(globalThis, "structuredClone"));
+  await older.route("**/*.js", (route) => route.abort());
+  await older.route("**/*.css", async (route) => {
+    const body = (await (await route.fetch()).text()).replaceAll("accent-color", "unknown-property");
+    await route.fulfill({ body, contentType: "text/css" });
+  });
+  for (const page of [old, older]) {
+    await page.goto("/");
+    await expect.poll(() => page.locator("body").innerText()).toMatch(/^This browser is too old.*later\.$/);
+  }
+  expect(await current.getByText("too old").isVisible()).toBe(false);
 });
 
 test("a phone shows the bet while it is cashed out, and the desk does not take its hedge for a stake", async () => {

@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { violations } from "./support/axe.ts";
 import {
   bet,
+  BLANK,
   launchChromium,
   openPage,
   PHONE,
@@ -14,6 +15,8 @@ import {
   stakeField,
   untilConnection,
 } from "./support/browser.ts";
+import { illegibleTexts } from "./support/legible.ts";
+import { removeNewFeatures } from "./support/other-browsers.ts";
 
 const NAMES = ["Zoë K", "Bartholomew the Extraordinary", "小明", "<b>Ada</b>", "Omar"];
 const SNAILS = "Turbo Comet Slowcoach Rocket Shelly Gary Dash Pebble Sprout Mercury Noodle Flash".split(" ");
@@ -38,7 +41,9 @@ async function look(page: Page, name: string): Promise<void> {
     );
   });
   expect.soft(overflow, name).toBe(0);
-  if (!name.endsWith("race")) expect.soft(await violations(page), name).toEqual([]);
+  if (name.endsWith("race")) return;
+  expect.soft(await violations(page), name).toEqual([]);
+  expect.soft(await illegibleTexts(page, new RegExp([...NAMES, ...SNAILS].join("|"))), name).toEqual([]);
 }
 
 async function openGame(
@@ -58,7 +63,9 @@ async function openGame(
   await host.getByRole("heading", { name: question }).waitFor();
 }
 
-async function settle(host: Page): Promise<void> {
+async function settle(host: Page, winner: string): Promise<void> {
+  await press(host, "Close betting and choose the winner");
+  await host.getByRole("radio", { name: winner, exact: true }).check();
   await host.getByRole("dialog").locator("[type=submit]").click();
   await host.getByRole("region", { name: "Leaderboard" }).waitFor();
 }
@@ -84,7 +91,9 @@ test("five phones play three games through a killed leader, and their balances m
 
   const guests = [];
   for (const name of NAMES) {
-    const guest = await openPage(browser, new URL(link), link, { ...PHONE, ...STILL });
+    const guest = await openPage(browser, new URL(link), BLANK, { ...PHONE, ...STILL });
+    if (name === "Omar") await guest.page.addInitScript(removeNewFeatures);
+    await guest.page.goto(link);
     await guest.page.getByLabel("Nickname").fill(name);
     if (guests.push(guest) === 1) await look(guest.page, "phone-join");
     await press(guest.page, "Join");
@@ -107,10 +116,9 @@ test("five phones play three games through a killed leader, and their balances m
   for (const [at, phone] of phones.slice(1).entries())
     await bet(phone, 1, at % 2 ? "opt1" : "opt2", phone === omar ? "100" : "25");
   await allPlaced();
-  await host.getByText("5 bets").waitFor();
+  await host.getByTestId("bet-count").getByText("5 bets").waitFor();
   await look(host, "odds");
-  await press(host, "No");
-  await settle(host);
+  await settle(host, "No");
   await host.getByRole("region", { name: "Biggest winners" }).getByText("Zoë K").waitFor();
   await zoe
     .getByTestId("verdict")
@@ -134,7 +142,7 @@ test("five phones play three games through a killed leader, and their balances m
   await zoe.getByTestId("outcome-2-opt1").waitFor();
   await look(zoe, "phone-twelve");
   await press(host, "Call simulated customers");
-  await host.getByTestId("strip-bets").getByText(/[1-9]/).waitFor();
+  await host.getByText(/bets checked/).waitFor();
   await press(host, "Kill the leader");
   await Promise.all(phones.map((phone, at) => bet(phone, 2, `opt${at + 1}`, "5")));
   await allPlaced();
@@ -143,7 +151,7 @@ test("five phones play three games through a killed leader, and their balances m
   await look(host, "twelve");
   for (const page of [host, zoe]) await page.emulateMedia({ reducedMotion: "no-preference" });
   await Promise.all([
-    press(host, "Draw the winner"),
+    press(host, "Close betting and draw the winner"),
     ...[host, zoe].map((page) => page.locator(".race-lane").nth(11).waitFor()),
   ]);
   await Promise.all([look(host, "race"), look(zoe, "phone-race")]);
@@ -154,7 +162,7 @@ test("five phones play three games through a killed leader, and their balances m
   await zoe.getByTestId("outcome-3-opt1").click();
   await zoe.getByTestId("outcome-3-opt2").click();
   await stakeField(zoe).fill("7");
-  await host.getByText("4 bets").waitFor();
+  await host.getByTestId("bet-count").getByText("4 bets").waitFor();
   // The host opens a further game early. Only the phone with an unfinished slip stays behind.
   await host.goto("/admin/games");
   await host.getByText("New game").click();
@@ -167,9 +175,7 @@ test("five phones play three games through a killed leader, and their balances m
   await zoe.getByTestId("outcome-4-opt1").waitFor();
   await host.goto("/");
   await host.getByRole("link", { name: /Heads or tails/ }).click();
-  await press(host, "Choose the winner");
-  await host.getByRole("radio", { name: "Tails" }).check();
-  await settle(host);
+  await settle(host, "Tails");
 
   const rows = host.getByRole("region", { name: "Leaderboard" }).getByRole("listitem");
   const cents = (text: string): number => Number(text.replace("−", "-").replaceAll(/[^\d-]/g, ""));

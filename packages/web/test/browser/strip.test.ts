@@ -5,6 +5,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { inAllLooks, inFourLooks } from "./support/axe.ts";
 import { DESKTOP, PHONE, placeButton, stakeField } from "./support/browser.ts";
+import { illegibleTexts, showLargeCounts } from "./support/legible.ts";
 import { noonZone } from "./support/matches.ts";
 import { countInSight } from "./support/sight.ts";
 import { startSuite } from "./support/suite.ts";
@@ -16,6 +17,7 @@ const count = async (name: string) =>
   Number((await guest.getByTestId(`strip-${name}`).textContent())?.replace(/\D/g, ""));
 
 async function expectEveryBetOnce(): Promise<void> {
+  await guest.getByText("bets checked").waitFor();
   const faults = { lost: await count("lost"), doubled: await count("doubled") };
   assertNo("lost or doubled write", () => expect(faults).toEqual({ lost: 0, doubled: 0 }));
 }
@@ -42,6 +44,12 @@ test("9 matches are in sight under the strip of a phone, and 13 on a desktop", a
   await expect.poll(() => countInSight(guest, ".demo-counts > div")).toBe(4);
   await guest.setViewportSize(DESKTOP.viewport);
   await expect.poll(inSight).toBeGreaterThanOrEqual(13);
+});
+
+test("no text of the first screen is clipped or overlaps, even with six-digit counts", async () => {
+  await visit();
+  await showLargeCounts(guest, await suite.call("GET", "/api/demo"));
+  expect(await illegibleTexts(guest)).toEqual([]);
 });
 
 test("a guest kills the leader with one press, sees no bet lost, and bets without a form", async () => {

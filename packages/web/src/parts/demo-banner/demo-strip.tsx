@@ -4,6 +4,7 @@ import type { DemoState } from "@quorumbook/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { notices, serverClock } from "../../client.ts";
 import { formatCount } from "../../text/number.ts";
+import type { BetCheck } from "../../stores/bet-check.ts";
 import type { DemoStore } from "../../stores/demo.ts";
 import { hindranceOf, type LogPicture, nextPicture, votersOf } from "../../stores/log-picture.ts";
 import { strings } from "../../strings.ts";
@@ -16,12 +17,20 @@ interface Shown {
   readonly log: LogPicture;
 }
 
-/** @param hasPicture false on a page that draws the nodes itself */
-export function DemoStrip({ demo, hasPicture = true }: { demo: DemoStore; hasPicture?: boolean }) {
+interface Props {
+  readonly demo: DemoStore;
+  /** For an admin, who may read everybody's bets. Simulated customers check their own. */
+  readonly check?: BetCheck | undefined;
+  /** False on a page that draws the nodes itself. */
+  readonly hasPicture?: boolean;
+}
+
+export function DemoStrip({ demo, check, hasPicture = true }: Props) {
   const words = strings.strip;
   const [isStill, setStill] = useState(false);
   const [isKilling, setKilling] = useState(false);
   const latest = useDemoState(demo);
+  useEffect(() => demo.state.subscribe((state) => state && check?.follow(state)), []);
   const held = useRef(latest);
   if (!isStill) held.current = latest;
   const shown = held.current;
@@ -31,6 +40,7 @@ export function DemoStrip({ demo, hasPicture = true }: { demo: DemoStore; hasPic
   const kill = async (): Promise<void> => {
     setStill(false);
     setKilling(true);
+    await check?.remember();
     if (!(await demo.killLeader())) notices.show("plain", words.notKilled);
     setKilling(false);
   };
@@ -77,7 +87,7 @@ export function DemoStrip({ demo, hasPicture = true }: { demo: DemoStore; hasPic
           </button>
         </div>
         {hasPicture && <NodePicture state={shown.state} log={shown.log} />}
-        <Counts {...shown} />
+        <Counts {...shown} check={check} />
       </div>
     </section>
   );
@@ -101,8 +111,13 @@ function useDemoState(demo: DemoStore): Shown | null {
   return shown;
 }
 
-function Counts({ state: { load }, log }: Shown) {
+function Counts({ state: { load }, log, check }: Shown & Pick<Props, "check">) {
   const words = strings.strip;
+  // Both checks may have seen the same bet, so their figures are not added.
+  const figure = (name: "checked" | "lost" | "doubled") =>
+    Math.max(load[name], check?.figures.value[name] ?? 0);
+  const checked = figure("checked");
+  const placed = Math.max(checked, load.accepted, ...Object.values(log.reached));
   // While bets still wait, the pause counts on.
   const pause = log.pause && (log.pause.ms ?? Math.max(0, serverClock.exact() - log.pause.since));
   const count = (id: keyof typeof words.counts, text: string, kind?: string) => (
@@ -113,12 +128,24 @@ function Counts({ state: { load }, log }: Shown) {
       </dd>
     </div>
   );
+  const faults = (name: "lost" | "doubled") =>
+    figure(name) > 0
+      ? count(name, formatCount(figure(name)), "broken")
+      : count(name, checked > 0 ? "0" : "–", "safe");
   return (
     <>
       <dl class="demo-counts">
-        {count("bets", formatCount(load.accepted))}
-        {count("lost", formatCount(load.lost), load.lost === 0 ? "safe" : "broken")}
-        {count("doubled", formatCount(load.doubled), load.doubled === 0 ? "safe" : "broken")}
+        <div>
+          <dt>
+            {checked > 0 && <span class="out-of">{words.outOf(formatCount(placed))} </span>}
+            {checked > 0 ? words.checked(placed) : words.placed(placed)}
+          </dt>
+          <dd class="number" data-testid="strip-bets">
+            {formatCount(checked || placed)}
+          </dd>
+        </div>
+        {faults("lost")}
+        {faults("doubled")}
         {count("paused", typeof pause === "number" ? `${formatCount(Math.round(pause))} ms` : "–", "pause")}
       </dl>
       <p class="visually-hidden" role="status">

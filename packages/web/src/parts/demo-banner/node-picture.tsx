@@ -8,7 +8,7 @@ import type { IconName } from "../graphics/icons.ts";
 
 /** Pixels: where the wires and the nodes begin, a node's size, and the distance of lanes and of columns. */
 const SIZES = {
-  small: { from: 32, left: 66, width: 132, height: 26, lane: 32, step: 8, pad: 6 },
+  small: { from: 32, left: 62, width: 140, height: 26, lane: 32, step: 8, pad: 6 },
   large: { from: 58, left: 140, width: 160, height: 32, lane: 42, step: 15, pad: 11 },
 };
 const SMALL_BELOW = 560;

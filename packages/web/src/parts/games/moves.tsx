@@ -6,7 +6,7 @@ import { serverClock } from "../../client.ts";
 import { favouritesOf } from "../../matches/favourites.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { gameWords as words } from "../../strings/games.ts";
-import { formatClock } from "../../text/time.ts";
+import { formatClock, formatDay, formatTimeOfDay, startOfDay } from "../../text/time.ts";
 import { PointsTable, priceText, useHistory } from "../match/odds-history.tsx";
 import { colourOf } from "./answers.tsx";
 import { LatestStakes } from "./latest-stakes.tsx";
@@ -30,7 +30,7 @@ export function Moves({ game, latest }: { game: LiveGame; latest: GameDetails["l
     odds: game.outcomes.map(({ odds }) => odds),
   };
   const isRead = read.slice(-2).some(({ odds }) => String(odds) === String(now.odds));
-  const points = (isRead ? read : [...read, now]).filter(
+  const points = (isRead || game.status !== "open" ? read : [...read, now]).filter(
     ({ odds }, at, all) => String(odds) !== String(all[at - 1]?.odds),
   );
   const labels = game.outcomes.map(({ label }) => label);
@@ -96,11 +96,22 @@ function Chart({ labels, points }: Props) {
         ))}
       </small>
       <small class="spread">
-        <span>{words.opening}</span>
-        <span>{words.now}</span>
+        {timesOf(points).map((time, at) => (
+          <span key={at}>{time}</span>
+        ))}
       </small>
     </div>
   );
+}
+
+/** The times of the first, middle and last step. Times with their days are longer, so only two of them fit. */
+function timesOf(points: readonly OddsPoint[]): string[] {
+  const times = points.map(({ at }) => Date.parse(at));
+  const [first = 0, last = 0] = [times[0], times.at(-1)];
+  if (first < startOfDay(serverClock.exact()))
+    return [first, last].map((at) => `${formatDay(at)}, ${formatTimeOfDay(at)}`);
+  const middle = times.length > 2 ? [times[times.length >> 1]!] : [];
+  return [first, ...middle, last].map(formatClock);
 }
 
 /** Each move names the answer whose odds fell most, which is the one that was backed. */

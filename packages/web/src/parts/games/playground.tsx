@@ -1,6 +1,7 @@
 // After a plain start, the admin can kill the leader and call simulated customers. The launcher decides who may.
 import { useState } from "preact/hooks";
-import { notices, playground } from "../../client.ts";
+import { commands, notices, playground, wait } from "../../client.ts";
+import { BetCheck } from "../../stores/bet-check.ts";
 import { runGame as words } from "../../strings/run-game.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { Icon } from "../graphics/icon.tsx";
@@ -8,12 +9,22 @@ import { DemoStrip } from "../demo-banner/demo-strip.tsx";
 
 /** Fewer nodes have no majority without their leader. */
 const NODES_MIN = 3;
+const PAGE_SIZE = 200;
+const READ_EVERY_MS = 2_000;
+
+const check = new BetCheck(
+  (cursor) =>
+    commands.call("GET /api/admin/bets", {
+      query: { limit: PAGE_SIZE, consistency: "linearizable", ...(cursor !== null && { cursor }) },
+    }),
+  () => wait(READ_EVERY_MS),
+);
 
 /** It follows the playground even while it is hidden, because the crowd's button needs that too. */
 export function PlaygroundStrip(props: { hasPicture?: boolean }) {
   return (
     <div class="playground" hidden={(playground.state.value?.nodes.length ?? 0) < NODES_MIN}>
-      <DemoStrip demo={playground} {...props} />
+      <DemoStrip demo={playground} check={check} {...props} />
     </div>
   );
 }

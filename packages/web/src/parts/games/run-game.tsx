@@ -20,21 +20,20 @@ import { DescribeButton } from "./describe-game.tsx";
 import { NewGameButton } from "./new-game.tsx";
 import { CrowdButton } from "./playground.tsx";
 
-/** On a room's big screen, more buttons than this would crowd out the odds. */
-const ROOM_BUTTONS_MAX = 3;
-
 export function RunGame({ gameId }: { gameId: number }) {
   const game = games.find(gameId)?.value;
   // A match's facts settle its markets.
   if (!game || game.fixtureId !== undefined) return null;
   const hasOneWinner = (game.places ?? 1) === 1;
   const isSuspended = game.status === "suspended";
-  const Result = game.category === "virtual" ? VirtualResult : Winners;
+  const Result = game.category === "virtual" ? VirtualResult : ChooseWinner;
+  // While people can bet, the prices are the main buttons. A room's big screen has none.
+  const isMain = game.status === "closed" || (isRoom.value && !isSuspended);
   return (
     <section class="card panel run-game" lang="en" data-testid="run-game">
       <h2>{words.title}</h2>
       {isSuspended && <GameActions game={game} only="resume" />}
-      {!isUndecided(game) ? <NewGameButton /> : hasOneWinner && <Result game={game} isMain={!isSuspended} />}
+      {!isUndecided(game) ? <NewGameButton /> : hasOneWinner && <Result game={game} isMain={isMain} />}
       {isOnOffer(game) && game.strategy !== "quoted" && <CrowdButton gameId={gameId} />}
       <div class="other-actions">
         <GameActions
@@ -52,51 +51,30 @@ export function RunGame({ gameId }: { gameId: number }) {
 
 interface ResultProps {
   readonly game: LiveGame;
-  /** Ending the game is the main action, unless it is suspended. */
   readonly isMain: boolean;
 }
 
-function Winners({ game, isMain }: ResultProps) {
-  const [winner, setWinner] = useState<string | null>(null);
+function ChooseWinner({ game, isMain }: ResultProps) {
+  const [isChoosing, setChoosing] = useState(false);
   const [problem, setProblem] = useState<Problem | null>(null);
-  // Once the winner is known, nobody may bet while the admin reads the preview.
-  const choose = async (key: string): Promise<void> => {
+  // Others may see the admin's screen, so betting closes before it shows a winner.
+  const choose = async (): Promise<void> => {
     if (isOnOffer(game)) {
       const closed = await commands.changeStatus(game.id, "close", "");
       if (!closed.ok) return setProblem(closed.problem);
       games.put(closed.value);
     }
     setProblem(null);
-    setWinner(key);
+    setChoosing(true);
   };
-  const isFolded = isRoom.value && game.outcomes.length > ROOM_BUTTONS_MAX;
-  const choices = isFolded
-    ? [{ key: "", label: words.chooseWinner }]
-    : game.outcomes.filter(({ withdrawn }) => !withdrawn);
   return (
     <div class="run-step">
-      {!isFolded && <h3>{words.whoWon}</h3>}
-      <div class="button-row winners-row">
-        {choices.map(({ key, label }) => (
-          <button
-            key={key}
-            type="button"
-            class={isMain ? "button primary" : "button"}
-            onClick={() => void choose(key)}
-          >
-            <span class="cut">{label}</span>
-          </button>
-        ))}
-      </div>
-      {isOnOffer(game) && <p class="hint">{words.closesFirst}</p>}
+      <button type="button" class={isMain ? "button primary" : "button"} onClick={() => void choose()}>
+        {isOnOffer(game) ? words.closeAndChoose : words.chooseWinner}
+      </button>
       <Trouble of={problem} />
-      {winner !== null && (
-        <SettleDialog
-          game={game}
-          action="settle"
-          {...(!isFolded && { winner })}
-          onClose={() => setWinner(null)}
-        />
+      {isChoosing && (
+        <SettleDialog game={game} action="settle" expectsWinner onClose={() => setChoosing(false)} />
       )}
     </div>
   );
@@ -119,11 +97,11 @@ function VirtualResult({ game, isMain }: ResultProps) {
     );
   if (problem?.code !== "not_found") return null;
   const mayDraw = neverHadCashier.value && (rules.value?.version ?? 0) >= SINCE.houseDraws;
-  if (!mayDraw || game.strategy === "quoted") return <Winners game={game} isMain={isMain} />;
+  if (!mayDraw || game.strategy === "quoted") return <ChooseWinner game={game} isMain={isMain} />;
   return (
     <form class="run-step" onSubmit={onSubmit}>
       <BusyButton type="submit" class={isMain ? "button primary" : "button"} isBusy={isBusy}>
-        {words.draw}
+        {isOnOffer(game) ? words.closeAndDraw : words.draw}
       </BusyButton>
       <p class="hint">{words.drawHint}</p>
       <Trouble of={trouble} />

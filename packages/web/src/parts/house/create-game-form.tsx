@@ -10,7 +10,6 @@ import { readTerms, sureWinUnder, type Terms, type TermsFault } from "../../inpu
 import { formatMoney } from "../../text/money.ts";
 import { editablePercent } from "../../input/typed-figures.ts";
 import { router } from "../../routing.ts";
-import { isRoom } from "../../site.ts";
 import { runGame } from "../../strings/run-game.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
@@ -97,7 +96,6 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
     if (question.value === example.question && outcomes.value === example.answers) fillExample();
   };
 
-  const depthChoice = depth && preset && !ownReserve.value && <DepthChoice {...depth} />;
   return (
     <form
       ref={form}
@@ -106,7 +104,7 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
       lang="en"
       onSubmit={(event) => void submit(event)}
     >
-      <div class="button-row">
+      <div class="button-row example">
         <button type="button" class="button small" onClick={fillExample}>
           {runGame.example}
         </button>
@@ -182,10 +180,9 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
           </label>
         ))}
       </fieldset>
-      {!isRoom.value && depthChoice}
       <details>
         <summary>{runGame.options}</summary>
-        {isRoom.value && depthChoice}
+        {depth && preset && !ownReserve.value && <DepthChoice {...depth} />}
         {takesDescriptions() && <DescriptionField label={runGame.description} />}
         <div class="form-pair">
           <TimeInput name="startsAt" label={strings.admin.startsAt} />

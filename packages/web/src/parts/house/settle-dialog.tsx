@@ -7,8 +7,8 @@ import { formText } from "../../input/form-text.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatCount } from "../../text/number.ts";
 import type { LiveGame } from "../../stores/games.ts";
+import { runGame } from "../../strings/run-game.ts";
 import { strings } from "../../strings/staff.ts";
-import { resultText } from "../../virtual/result-text.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Choice } from "../controls/field.tsx";
 import { Segmented } from "../controls/segmented.tsx";
@@ -28,20 +28,21 @@ const GRADES = { ...strings.desk.grades, ...Object.fromEntries(PARTS.map((part) 
 export function SettleDialog({
   game,
   action,
-  winner,
+  expectsWinner = false,
   onClose,
 }: {
   game: LiveGame;
   action: "settle" | "resettle" | "unvoid";
-  /** The key of a winner that is chosen already. The dialog then only shows its preview. */
-  winner?: string;
+  /** The rarer kinds of result wait behind a link. */
+  expectsWinner?: boolean;
   onClose: () => void;
 }) {
   const hasPlaces = (game.places ?? 1) > 1;
   const kinds: Kind[] = [...(hasPlaces ? [] : ["winner" as const]), "winners", "push", "grades"];
   const [kind, setKind] = useState<Kind>(hasPlaces ? "winners" : "winner");
+  const [showsKinds, setShowsKinds] = useState(!expectsWinner);
   const [form, setForm] = useState(new FormData());
-  const verdict = winner !== undefined ? { winner } : verdictOf(kind, form, game);
+  const verdict = verdictOf(kind, form, game);
   const isFirst = action === "settle";
   const {
     value: preview,
@@ -85,26 +86,27 @@ export function SettleDialog({
       }}
       onClose={onClose}
     >
-      {winner !== undefined ? (
+      {showsKinds && (
+        <Segmented
+          label={words.result}
+          value={kind}
+          choices={kinds.map((value) => ({
+            value,
+            text: hasPlaces && value === "winners" ? words.placed : words.results[value],
+          }))}
+          onChange={(chosen) => {
+            if (chosen !== kind) setForm(new FormData());
+            setKind(chosen);
+          }}
+        />
+      )}
+      <Outcomes key={kind} game={game} kind={kind} />
+      {!showsKinds && (
         <p>
-          <b>{resultText({ outcomes: game.outcomes, winner })}</b>
+          <button type="button" class="link" onClick={() => setShowsKinds(true)}>
+            {runGame.otherResult}
+          </button>
         </p>
-      ) : (
-        <>
-          <Segmented
-            label={words.result}
-            value={kind}
-            choices={kinds.map((value) => ({
-              value,
-              text: hasPlaces && value === "winners" ? words.placed : words.results[value],
-            }))}
-            onChange={(chosen) => {
-              if (chosen !== kind) setForm(new FormData());
-              setKind(chosen);
-            }}
-          />
-          <Outcomes key={kind} game={game} kind={kind} />
-        </>
       )}
       {verdict && (preview ? <PreviewFacts game={game} preview={preview} /> : <Pending problem={problem} />)}
     </ActionDialog>

@@ -1,7 +1,7 @@
 // What a guest sees: the host's game, then what it has won or lost them, and the leaderboard.
 import { effect } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { account, bets, commands, games, slip } from "../../client.ts";
+import { account, commands, games, slip } from "../../client.ts";
 import { CONTENT_ID } from "../../router.ts";
 import { isOnOffer, type LiveGame } from "../../stores/games.ts";
 import { entryId } from "../../stores/slip.ts";
@@ -17,6 +17,7 @@ import { ConnectionNotice } from "../frame/connection-notice.tsx";
 import { Answers } from "../games/answers.tsx";
 import { Description } from "../games/description.tsx";
 import { useDetails } from "../games/use-details.ts";
+import { profitOn, Verdict, verdictOn } from "../games/verdict.tsx";
 import { SlipPanel } from "../slip/slip-panel.tsx";
 import { hasEnded, OtherGames, useFollowHost } from "./follow-host.tsx";
 import { GameHeading } from "./game-heading.tsx";
@@ -64,7 +65,7 @@ function Lobby() {
   useRoomBoard(undefined, READ_EVERY_MS);
   useFollowHost(undefined);
   return (
-    <section class="room-verdict">
+    <section class="game-verdict">
       <h1>{words.youAreIn}</h1>
       <p>{words.waitForGame}</p>
     </section>
@@ -93,15 +94,10 @@ function Game({ latest }: { latest: LiveGame }) {
         {!isOver && details && <Description parts={details.description} />}
       </section>
       {isOver && (
-        <section
-          class={(profitOn(game.id) ?? 0) > 0 ? "room-verdict won" : "room-verdict"}
-          role="status"
-          data-testid="verdict"
-        >
-          <h2>{verdictOn(game.id)}</h2>
+        <Verdict gameId={game.id}>
           {board?.own && <b>{words.rank(board.own.rank, board.ranked)}</b>}
           <p>{words.waitForGame}</p>
-        </section>
+        </Verdict>
       )}
       <SlipPanel />
       {isOver && board && (
@@ -126,19 +122,6 @@ function LastResult({ before }: { before: number }) {
       {profitOn(before - 1) !== undefined && `${words.earlierGame} ${verdictOn(before - 1)}`}
     </p>
   );
-}
-
-/** Undefined without a bet, and until all are decided. */
-function profitOn(gameId: number): number | undefined {
-  const own = bets.all.value.filter((bet) => bet.gameId === gameId);
-  if (own.length === 0 || own.some(({ payout }) => payout === null)) return undefined;
-  return own.reduce((sum, { payout, stake }) => sum + (payout ?? 0) - stake, 0);
-}
-
-function verdictOn(gameId: number): string {
-  const profit = profitOn(gameId);
-  if (profit === undefined) return bets.all.value.some((bet) => bet.gameId === gameId) ? "…" : words.noBet;
-  return profit === 0 ? words.even : words[profit > 0 ? "won" : "lost"](formatMoney(Math.abs(profit)));
 }
 
 function Refill() {

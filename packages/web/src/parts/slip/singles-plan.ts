@@ -38,16 +38,18 @@ export function singlesPlan(picks: readonly CheckedPick[], isPricing: boolean): 
     picks.every((other) => other === pick || other.game !== pick.game || !isRival(other, pick, picks)),
   );
   const returns = best.reduce((sum, pick) => sum + returnOf(pick), 0);
+  const lowered = picks.flatMap(loweredOddsOf);
   return {
     ...terms,
     lines,
     cost: hasStakes ? stakesOn(picks) : null,
     sentence: lines > 1 ? [words.betCount(lines), words.eachAlone] : undefined,
-    warnings: picks.flatMap(warningOf),
+    warnings: lowered.filter(({ isMarked }) => isMarked).map(({ text }) => text),
     hints: [
-      ...(picks.some(({ game, entry }) => stakeMovesOdds(game) && !oddsOfStake(entry))
+      ...(picks.some(({ game }) => stakeMovesOdds(game)) && lowered.length === 0
         ? [words.stakeMovesOdds]
         : []),
+      ...lowered.filter(({ isMarked }) => !isMarked).map(({ text }) => text),
       ...(hasStakes ? leastOddsHint(picks) : []),
       ...(picks.some(({ game }) => isPool(game)) ? [words.pool] : []),
     ],
@@ -98,10 +100,12 @@ function returnOf({ entry, odds }: CheckedPick): number {
   return potentialReturn(stakeOf(entry) ?? 0, odds);
 }
 
-function warningOf({ entry, outcome }: CheckedPick): string[] {
+/** Says why the slip has lower odds than the button that was pressed. */
+function loweredOddsOf({ entry, outcome }: CheckedPick): { text: string; isMarked: boolean }[] {
   const [shown, got] = [outcome.odds, oddsOfStake(entry)];
-  if (!shown || !got || got - 1 >= MARKED_BELOW * (shown - 1)) return [];
-  return [strings.slip.lowersOdds(outcome.label, oddsText(shown), oddsText(got))];
+  if (!shown || !got || got > shown || oddsText(got) === oddsText(shown)) return [];
+  const text = strings.slip.lowersOdds(outcome.label, oddsText(shown), oddsText(got));
+  return [{ text, isMarked: got - 1 < MARKED_BELOW * (shown - 1) }];
 }
 
 function leastOddsHint(picks: readonly CheckedPick[]): string[] {

@@ -1,5 +1,6 @@
 // The pages of docs/reference, which are made from the source.
 import { commandsPage } from "./commands-page.ts";
+import { conditionsPage } from "./conditions-page.ts";
 import { accountRoutes, bookRoutes } from "./declared-routes.ts";
 import { errorsPage } from "./errors-page.ts";
 import { recordedExamples } from "./examples.ts";
@@ -53,6 +54,7 @@ export async function referencePages(): Promise<Map<string, string>> {
     ),
     "commands.md": commands,
     "settings.md": settingsPage(),
+    "conditions.md": conditionsPage(),
     "errors.md": errorsPage(),
   };
   return new Map(

@@ -110,6 +110,7 @@ export const TOPICS = {
   "reference/commands": "CLI reference, list of all commands, flags, options",
   "reference/compatibility":
     "backwards compatibility, breaking changes, API stability, versioning, semver, deprecation",
+  "reference/conditions": "table of conditions, server states, refused actions",
   "reference/draws": "provably fair, random number generator, RNG, virtual games, lottery",
   "reference/errors": "list of API error codes, HTTP status",
   "reference/liability": "exposure, bulk void, preview a settlement",

@@ -95,7 +95,7 @@ async function site() {
     });
     const url = `http://127.0.0.1:${await node.listen("127.0.0.1", 0)}`;
     const stop = stopperOf(() => node.close());
-    await waitFor(() => node.services.machine.opened && node.services.isNamed());
+    await waitFor(() => node.services.permissions.allows("write"));
     return {
       url,
       stop,

@@ -140,7 +140,7 @@ export const PAST: Readonly<Record<string, Plant>> = {
   "endless-start": plant("system/src/supervisor/wait-for-start", /!system\.canFallBack/, "$& || PLANTED"),
   "second-minute": plant(
     "node-server/src/backup/succession/succession-watch",
-    /return isRecent && this.#waitLeftMs <= 0/,
+    /return isRecent && this.waitLeftMs <= 0/,
     "$& && !PLANTED",
     "no false alarm",
   ),
@@ -276,9 +276,9 @@ export const INVENTED: Readonly<Record<string, Plant>> = {
     "advice suffices",
   ),
   "no-hold": plant(
-    "node-server/src/backup/succession/succession-watch",
-    /const fault = this\.#options\.store\?\.fault;/,
-    "$& if ((fault !== undefined || !this.#hasLease || this.#isTakingOver || this.#waitLeftMs > 0) && PLANTED) return undefined;",
+    "server-kit/src/conditions",
+    /situation\.isLifted\?\.\(\) === true/,
+    "($& || PLANTED)",
     "held payouts",
   ),
   "no-rotation": plant(

@@ -116,7 +116,7 @@ export async function buildApp(options: AppOptions): Promise<Server> {
   );
   guard?.addTo(app);
   operationsRoutes(app, services, options.jobs);
-  nodeReportRoutes(app, services, guard?.rollback);
+  nodeReportRoutes(app, services, guard);
   guestsRoute(app, services);
   findingsRoute(app, services, config, options.jobs);
   if (database !== undefined) backupRoutes(app, config, database, guard);

@@ -24,7 +24,7 @@ import { brakeAccess, newBrakeKey } from "./outage/brake.ts";
 import { PeerReporter } from "./peer-reports.ts";
 import { peerUrls } from "./peer-urls.ts";
 import { Notary, originOf } from "./receipts/notary.ts";
-import { gapCommand } from "./replication/book/restore-note.ts";
+import { watchFence } from "./replication/log/fenced-nodes.ts";
 import { ReadinessWatch } from "./replication/log/readiness.ts";
 import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
 import { AccessLog } from "./security/access-log.ts";
@@ -59,7 +59,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   const { logger, onFatal, dataDir } = options;
   let started: Services | undefined;
   const replica = await openReplica(options, () => started);
-  const { machine, log, gateway, archive, archiveAccess, jobs, failures } = replica;
+  const { machine, log, gateway, permissions, archive, archiveAccess, jobs, failures } = replica;
   // This machine's clock may be wrong, and tokens would then expire too early or too late.
   const now = (): number => log.now();
   const onRevoked = (users: readonly string[]): void => {
@@ -78,14 +78,8 @@ export async function createGameNode<Log extends ReplicatedLog>(
   });
   const { tokens, programKeys, post } = credentials;
   const bookId = (): string | undefined => replica.historyState.bookId;
-  const isNamed = (): boolean => {
-    const { name } = machine.book;
-    if (name === undefined) return true;
-    return name.bookId === bookId() && gapCommand(machine.book, succession.gapFrom) === undefined;
-  };
-  gateway.isNamed = isNamed;
   const urls = () => peerUrls(options.peerUrls, log.status());
-  const peers = new PeerReporter(urls, log);
+  const peers: PeerReporter = new PeerReporter(urls, log, () => succession.notePeerReports());
   const hasBackup = options.backup?.place !== undefined;
   const postToAuth = post ?? authLink(new URL("/internal/", options.jwksUrl));
   const machines = new Machines({
@@ -100,25 +94,22 @@ export async function createGameNode<Log extends ReplicatedLog>(
   });
   const readiness = new ReadinessWatch({
     log,
-    opened: () =>
-      machine.opened &&
-      isNamed() &&
-      succession.hasLooked &&
-      (history.mayRead || hasEnded()) &&
-      !tokens.awaitsKeys,
-    isBehindBackup: () => history.isBehind,
-    isRebuilding: () => machine.isRebuilding,
+    permissions,
+    hasTokenKeys: () => !tokens.awaitsKeys,
     onChange: (now) => logger.info({ readiness: now }, "readiness changed"),
   });
   const origin = options.receiptOrigin ?? originOf(options.clusterId);
   let keys: NodeKeys = options;
-  const { secrets, succession, history, claims, lookout, backup, store, storeKeeper, hasEnded } =
-    createBackupParts(options, replica, {
+  const { secrets, succession, history, claims, lookout, backup, store, storeKeeper } = createBackupParts(
+    options,
+    replica,
+    {
       origin,
       peers,
       credentials,
       keys: () => keys,
-    });
+    },
+  );
   const accountsWatch =
     post &&
     new AccountsWatch({
@@ -127,10 +118,12 @@ export async function createGameNode<Log extends ReplicatedLog>(
       onPasskeysAsked: () => guards.tighten({ staffPasskeys: true }, "auth-server"),
       book: () => (log.status().ready ? machine.book : undefined),
       lacksLeader: () => log.status().leader === undefined,
-      isBehindBackup: () => (history.isBehind || history.mayWrite ? history.isBehind : undefined),
+      isBehindBackup: () => (history.isBehind || history.hasJoined ? history.isBehind : undefined),
       standing() {
         const id = bookId();
-        return id !== undefined && succession.hasLooked ? { bookId: id, hasEnded: hasEnded() } : undefined;
+        return id !== undefined && succession.hasLooked
+          ? { bookId: id, hasEnded: permissions.has("fenced") }
+          : undefined;
       },
       members() {
         const { role, members } = log.status();
@@ -155,7 +148,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     log,
     book: () => machine.book,
     isRebuilding: () => machine.isRebuilding,
-    hasEnded: () => hasEnded() || !history.mayWrite,
+    permissions,
     onFault: (text) => logger.error(text),
   });
   const services: Services = {
@@ -163,7 +156,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     get bookId() {
       return bookId();
     },
-    isNamed,
+    permissions,
     machine,
     log,
     gateway,
@@ -203,7 +196,8 @@ export async function createGameNode<Log extends ReplicatedLog>(
     history,
     claims,
     storeKeeper,
-    storeHold: () => history.hold ?? succession.hold,
+    isAheadOfLeader: watchFence(log),
+    clock: options.ownMachine?.clock,
     moneyFault: () => moneyWatch.fault,
     rates: new RateLimiter(
       options.rateLimit,
@@ -225,7 +219,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   log.subscribe((event) => {
     if (event.type === "fatal") onFatal(event.error);
   });
-  const stopBackgroundWork = startBackgroundWork(options, services, { broadcaster, moneyWatch, hasEnded });
+  const stopBackgroundWork = startBackgroundWork(options, services, { broadcaster, moneyWatch });
 
   return {
     app,

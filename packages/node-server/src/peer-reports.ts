@@ -25,6 +25,7 @@ export function encodeReports(status: NodeAnswer, figures: FiguresReport): Uint8
 export class PeerReporter {
   readonly #log: Pick<ReplicatedLog, "ask" | "status">;
   readonly #urls: () => ReadonlyMap<string, URL>;
+  readonly #onReport: () => void;
   readonly #reports = new Map<string, NodeAnswer>();
   readonly #figures = new Map<string, { readonly report: FiguresReport; readonly at: number }>();
   readonly job: Job = {
@@ -39,8 +40,14 @@ export class PeerReporter {
   /**
    * @param urls returns the base URL of each other node
    * @param log asks the members over its own connections
+   * @param onReport is called when a node has reported
    */
-  constructor(urls: () => ReadonlyMap<string, URL>, log: Pick<ReplicatedLog, "ask" | "status">) {
+  constructor(
+    urls: () => ReadonlyMap<string, URL>,
+    log: Pick<ReplicatedLog, "ask" | "status">,
+    onReport: () => void = () => undefined,
+  ) {
+    this.#onReport = onReport;
     this.#log = log;
     this.#urls = urls;
   }
@@ -85,8 +92,10 @@ export class PeerReporter {
       ? { ...(report && { release: report.version }), ...answers[0] }
       : undefined;
     if (report?.nodeId === nodeId) this.#figures.set(nodeId, { report, at: performance.now() });
-    if (said?.nodeId === nodeId) this.#reports.set(nodeId, said);
-    else if (before !== undefined)
+    if (said?.nodeId === nodeId) {
+      this.#reports.set(nodeId, said);
+      this.#onReport();
+    } else if (before !== undefined)
       this.#reports.set(nodeId, { ...before, role: "unknown", reachable: false });
   }
 

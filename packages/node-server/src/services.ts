@@ -17,6 +17,7 @@ import type { PeerReports } from "./features/cluster/cluster-answer.ts";
 import type { ClusterFiguresAnswer, FiguresReport, NodeAnswer } from "./features/cluster/schemas.ts";
 import type { NodeGuards } from "./features/guards/node-guards.ts";
 import type { Machines } from "./machine/machines.ts";
+import type { Permissions } from "./permissions/permissions.ts";
 import type { Notary } from "./receipts/notary.ts";
 import type { BettingStateMachine } from "./replication/book/betting-state-machine.ts";
 import type { CommandGateway } from "./replication/book/command-gateway.ts";
@@ -34,8 +35,7 @@ import type { TokenVerifier } from "./security/token-verifier.ts";
 export interface Services {
   /** This id names the book's history; a restored or new book has another. It is undefined until the node knows it. */
   readonly bookId: string | undefined;
-  /** It is false from a restore until the book has noted it. The node takes no write in that moment. */
-  readonly isNamed: () => boolean;
+  readonly permissions: Permissions;
   readonly machine: BettingStateMachine;
   readonly log: ReplicatedLog;
   readonly gateway: CommandGateway;
@@ -81,8 +81,9 @@ export interface Services {
   readonly lookout: Lookout;
   /** A trial restore has none. */
   readonly storeKeeper: StoreKeeper | undefined;
-  /** Says why a book with a cashier may offer no payout now, because another book may have replaced it. */
-  readonly storeHold: () => string | undefined;
+  /** Whether this node has committed entries that its leader lacks. */
+  readonly isAheadOfLeader: () => boolean;
+  readonly clock: { readonly isInDoubt: boolean } | undefined;
   /** Says which sums differed when this node last counted the money. */
   readonly moneyFault: () => string | undefined;
   readonly rates: RateLimiter;

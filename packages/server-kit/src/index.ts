@@ -22,6 +22,17 @@ export {
   required,
 } from "./config-readers.ts";
 export { ACCESS_LIFETIME_MAX, SHARED_VARIABLES, SOCKETS_OF_ADDRESS_MAX } from "./shared-variables.ts";
+export {
+  type Action,
+  ACTIONS,
+  type Condition,
+  type ConditionOf,
+  MEANINGS,
+  refusalOf,
+  type Rule,
+  RULES,
+  type Situation,
+} from "./conditions.ts";
 export { drain } from "./drain.ts";
 export { type Variables, variablesHelp } from "./variables.ts";
 export { type FieldError, fieldErrors, textToTyped } from "./field-errors.ts";

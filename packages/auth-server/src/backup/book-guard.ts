@@ -1,10 +1,11 @@
 // Compares the accounts with the book. Game nodes report its first customers, its guards, and whether it has ended, at a path
 // that the entry point hides.
-import { ConfigError } from "@quorumbook/server-kit";
+import { type ConditionOf, ConfigError, refusalOf } from "@quorumbook/server-kit";
 import type { FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import type { AuthConfig } from "../config.ts";
 import { isUnavailable, StoreError } from "../errors.ts";
+import { SiteEndedError } from "../storage/ended/site-ended-error.ts";
 import { SiteStanding } from "../storage/ended/site-standing.ts";
 import { type AccountGuards, ReportedGuards } from "../guards/account-guards.ts";
 import { bearerOf } from "../http/authenticate.ts";
@@ -36,6 +37,23 @@ const LIVES_ON_MS = 6_000;
 
 /** Nodes and probes need these while the server waits for the book. */
 const ALWAYS_SERVED = new Set(["/internal/book", "/healthz", "/metrics"]);
+
+type AuthAction = "signIn" | "accounts" | "apiKey";
+type AuthCondition = ConditionOf<AuthAction>;
+
+const unavailable = (detail: string): Error =>
+  new ProblemError({ code: "overloaded", detail, retryAfter: 10 });
+
+const REFUSALS: Readonly<Record<AuthCondition, () => Error>> = {
+  fenced: () => new SiteEndedError(),
+  // No backup would get the change, so a restore would undo it, and bring a revoked key back.
+  behindBackup: () =>
+    unavailable(
+      "This cluster is behind its backup, so accounts cannot be changed until the operator has repaired it.",
+    ),
+  revocationLost: () =>
+    unavailable("The user database was reverted, so accounts are locked until the operator has repaired it."),
+};
 
 export interface BookGuardOptions {
   readonly config: Pick<AuthConfig, "dataDir" | "databaseUrl" | "awaitsBook">;
@@ -96,21 +114,25 @@ export class BookGuard {
 
   /** Every way to a token or to a change is a write, and passes here, as does every API key. @throws SiteEndedError, ProblemError */
   async admit(request: FastifyRequest): Promise<void> {
-    await this.standing.admit(request);
-    const { method, routeOptions } = request;
-    const isRead = method === "GET" || method === "HEAD";
-    // No backup would get the change, so a restore would undo it, and bring a revoked key back.
-    if (this.#isBehindBackup && !isRead && routeOptions.config.declared?.evenIfEnded !== true) {
-      const detail =
-        "This cluster is behind its backup, so accounts cannot be changed until the operator has repaired it.";
-      throw new ProblemError({ code: "overloaded", detail, retryAfter: 10 });
-    }
-    const isHarmless = isRead || routeOptions.url === "/api/auth/logout";
-    if (isHarmless && !bearerOf(request).startsWith("qbk_")) return;
-    if (!(await this.rollback.isLocked())) return;
-    const detail =
-      "The user database was reverted, so accounts are locked until the operator has repaired it.";
-    throw new ProblemError({ code: "overloaded", detail, retryAfter: 10 });
+    const action = actionOf(request);
+    if (action === undefined) return;
+    if (action === "accounts") await this.standing.awaitFirstReport();
+    const condition = await this.refusal(action);
+    if (condition !== undefined) throw REFUSALS[condition]();
+  }
+
+  /** Asks the table of conditions. @throws StoreError */
+  async refusal(action: AuthAction): Promise<AuthCondition | undefined> {
+    const ask = (revocationLost: boolean): AuthCondition | undefined => {
+      const holds: Record<AuthCondition, boolean> = {
+        fenced: this.standing.hasEnded,
+        behindBackup: this.#isBehindBackup,
+        revocationLost,
+      };
+      return refusalOf(action, { has: (condition) => holds[condition] });
+    };
+    // The database may be down, so it is read only if nothing else refuses.
+    return ask(false) ?? ask(await this.rollback.isLocked());
   }
 
   addTo(app: Server): void {
@@ -194,4 +216,13 @@ export class BookGuard {
         "with: quorumbook restore ADDRESS --accounts --key FILE. If there is no copy, run: quorumbook accept-lost-accounts",
     );
   }
+}
+
+/** Reading with an access token and signing out are always allowed. */
+function actionOf(request: FastifyRequest): AuthAction | undefined {
+  const { method, routeOptions } = request;
+  const isRead = method === "GET" || method === "HEAD";
+  if (!isRead && routeOptions.config.declared?.evenIfEnded !== true) return "accounts";
+  if (!isRead && routeOptions.url !== "/api/auth/logout") return "signIn";
+  return bearerOf(request).startsWith("qbk_") ? "apiKey" : undefined;
 }

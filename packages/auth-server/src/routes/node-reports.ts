@@ -1,7 +1,7 @@
 // What game nodes report: uses of keys, and events for the audit log. They also ask who is staff, who is
 // disabled, and who has signed up. The entry point hides these paths.
 import { Type } from "typebox";
-import type { RollbackWatch } from "../backup/rollback-watch.ts";
+import type { BookGuard } from "../backup/book-guard.ts";
 import { deviceName } from "../http/device-name.ts";
 import type { Server } from "../http/fastify-types.ts";
 import { ProblemError, UNAUTHENTICATED } from "../http/problem.ts";
@@ -37,10 +37,10 @@ const NodeEvent = Type.Object({
 export function nodeReportRoutes(
   app: Server,
   { accounts, accessTokens, audit, programKeys }: Services,
-  rollback?: RollbackWatch,
+  guard?: BookGuard,
 ): void {
   app.post("/internal/keys/check", { schema: { hide: true, body: KeyUses } }, async ({ body: { keys } }) => {
-    if ((await rollback?.isLocked()) === true) return { valid: [], ended: [], isLocked: true };
+    if ((await guard?.refusal("apiKey")) !== undefined) return { valid: [], ended: [], isLocked: true };
     const now = accounts.clock();
     for (const { keyHash, uses } of keys) if (uses > 0) await programKeys.addUses(keyHash, uses, now);
     const hashes = keys.map(({ keyHash }) => keyHash);

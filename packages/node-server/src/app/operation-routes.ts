@@ -17,11 +17,17 @@ export function operationRoutes(app: App, services: Services): void {
   app.get("/readyz", { config }, (_request, reply) => {
     const status = services.readiness();
     if (isJoining(services.log.status())) reply.header("book-joining", "1");
-    const { log, machine } = services;
+    const { log, machine, permissions } = services;
     // A node that has caught up and waits for something else makes no progress, although it applies entries.
     const isCatchingUp = !log.status().ready || machine.isRebuilding || machine.loadedBytes !== undefined;
     if (isCatchingUp) reply.headers(progressHeaders(machine));
-    reply.code(status === "ready" ? 200 : 503).send({ status, reason: services.gateway.whyStale() });
+    // A rebuild ends by itself, so only what needs a person is given as a reason.
+    const condition = permissions.refusal("read");
+    const reason =
+      condition === undefined || condition === "rebuilding"
+        ? undefined
+        : permissions.explain(condition).detail;
+    reply.code(status === "ready" ? 200 : 503).send({ status, reason });
   });
 
   // A command on this machine learns here whether the node takes its key.

@@ -16,6 +16,7 @@ import type { NodeFiles } from "./node-files.ts";
 import type { PeerFiles } from "./peer-files.ts";
 import { fileNameOf, numberInName, type SegmentName } from "../segments/segment-file.ts";
 import { SharedCopies } from "./shared-copies.ts";
+import type { Permissions } from "../permissions/permissions.ts";
 
 /** The archivist reads the book for this long in one turn. Then requests get as much time. */
 const SLICE_MS = 4;
@@ -44,8 +45,7 @@ export interface ArchivistOptions {
   readonly book: () => Book;
   readonly files: NodeFiles;
   readonly peers: PeerFiles;
-  /** Whether this node may log commands yet. */
-  readonly mayWrite?: () => boolean;
+  readonly permissions: Permissions;
   /** Without a policy, this node writes no segments. */
   readonly policy?: ArchivePolicy | undefined;
   readonly pace?: Partial<ArchivistPace> | undefined;
@@ -119,7 +119,7 @@ export class Archivist {
   }
 
   async #writeNext(): Promise<boolean> {
-    const { log, book, files, policy } = this.#options;
+    const { log, book, files, policy, permissions } = this.#options;
     const source = book();
     const draft =
       policy === undefined || log.sharedFiles?.acceptsFiles === false
@@ -128,7 +128,14 @@ export class Archivist {
     if (draft?.number !== this.#due?.number)
       this.#due = draft && { number: draft.number, since: performance.now() };
     const { nodeId, ready, role } = log.status();
-    if (draft === undefined || !ready || role === "learner" || this.#options.mayWrite?.() === false)
+    if (
+      draft === undefined ||
+      !ready ||
+      role === "learner" ||
+      permissions.refusal("write") === "unopened" ||
+      permissions.has("behindBackup") ||
+      permissions.has("unjoined")
+    )
       return false;
     if (draft.plan === this.#reported?.plan && !this.#isLongAgo(this.#reported.at)) return false;
     await this.#requireRoom();

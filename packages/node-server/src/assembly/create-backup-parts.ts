@@ -14,7 +14,7 @@ import { Lookout } from "../backup/succession/lookout.ts";
 import { SuccessionWatch } from "../backup/succession/succession-watch.ts";
 import type { PeerReporter } from "../peer-reports.ts";
 import { publicKeyIn, receiptKeyFile } from "../receipts/receipt-key.ts";
-import { forkLossFrom, watchFence } from "../replication/log/fenced-nodes.ts";
+import { forkLossFrom } from "../replication/log/fenced-nodes.ts";
 import { accountsRecordOf } from "../security/accounts-witness.ts";
 import type { Credentials } from "../security/credentials.ts";
 import type { Replica } from "./open-replica.ts";
@@ -38,12 +38,11 @@ interface BackupParts {
   readonly backup: ContinuousBackup | undefined;
   readonly store: KnownStore;
   readonly storeKeeper: StoreKeeper | undefined;
-  readonly hasEnded: () => boolean;
 }
 
 export function createBackupParts(
   options: GameNodeOptions,
-  { machine, log, gateway, files, jobs, historyState: state }: Replica,
+  { machine, log, gateway, permissions, files, jobs, historyState: state }: Replica,
   { origin, keys, peers, credentials }: Sources,
 ): BackupParts {
   const onWarning = (message: string): void => options.logger.warn(message);
@@ -59,7 +58,7 @@ export function createBackupParts(
     options.fetchAccounts ?? credentials.fetchFromAuth,
   );
   const livingBookId = (): string | undefined =>
-    log.status().ready && succession.hasLooked && history.mayWrite && !hasEnded() ? bookId() : undefined;
+    log.status().ready && permissions.allows("jobs") ? bookId() : undefined;
   const record = loggedStore({ machine, gateway, clusterId: options.clusterId, livingBookId });
   const store: KnownStore = new KnownStore({
     place: options.backup?.place,
@@ -77,7 +76,7 @@ export function createBackupParts(
       return keys().receiptKey;
     },
     retiredKeys,
-    mayWrite: () => history.mayLead(),
+    permissions,
     acceptedFrom: () => state.accepted?.from,
     restoredAt: () => machine.book.restores().at(-1)?.lacksUntil,
     forkedWriter: () => history.alarm && history.writer,
@@ -92,17 +91,13 @@ export function createBackupParts(
     peers: () => [...peers.reports.values()],
     onWarning,
   });
-  const hasEnded = (): boolean => succession.ended !== undefined;
-  gateway.whyEnded = () => {
-    if (hasEnded()) succession.noteRefusedWrite();
-    return succession.ended;
-  };
   const place = succession.isTrial ? undefined : store.place;
   const placeAt = succession.isTrial ? undefined : options.backup?.placeAt;
   folderTurns.keepThreadFor(place?.address);
   const history: HistoryWatch = new HistoryWatch({
     state,
     machine,
+    permissions,
     log,
     place,
     receiptKey: () => keys().receiptKey,
@@ -110,10 +105,7 @@ export function createBackupParts(
     peers: () => peers.reports,
     onAlarm: (message) => options.logger.error(message),
   });
-  const claims = new ClaimGuard(history, log, () => succession.liftedUntil !== undefined);
-  gateway.mayWrite = () => history.mayWrite;
-  const whyFenced = watchFence(log);
-  gateway.whyStale = () => whyFenced() ?? (history.isBehind ? history.hold : undefined);
+  const claims = new ClaimGuard(history, log, permissions);
   history.otherLoss = () =>
     forkLossFrom({ log, machine, clusterId: options.clusterId, peerReports: () => peers.reports });
   const lookout = new Lookout({
@@ -148,7 +140,7 @@ export function createBackupParts(
       secrets,
       bookId,
       history,
-      hasEnded,
+      permissions,
       jobs,
     });
   if (backup !== undefined)
@@ -160,5 +152,5 @@ export function createBackupParts(
       },
       onRestored: () => undefined,
     });
-  return { secrets, succession, lookout, history, claims, backup, store, storeKeeper, hasEnded };
+  return { secrets, succession, lookout, history, claims, backup, store, storeKeeper };
 }

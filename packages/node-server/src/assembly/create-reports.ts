@@ -24,7 +24,7 @@ interface Sources {
 }
 
 export function createReports(
-  { log, machine, gateway, archive, appliedAgoMs }: Replica,
+  { log, machine, gateway, permissions, archive, appliedAgoMs }: Replica,
   { peers, backup, store, history, succession, accountsWatch, connections }: Sources,
 ): Pick<Services, "ownReport" | "peerReports" | "ownFigures" | "clusterFigures"> {
   const commits = new CommitTimes(() => performance.now());
@@ -43,10 +43,10 @@ export function createReports(
       // A book that is behind does not name all files yet.
       ...(log.status().ready && { filesMissing: archive?.archivist.missing.length ?? 0 }),
       // The followers of an older book wait for this field before they serve.
-      ...(backup?.report && history.mayLead() && { backup: backup.report }),
+      ...(backup?.report && permissions.allows("announce") && { backup: backup.report }),
       ...(history.state.alarm && { historyAlarm: history.state.alarm }),
       ...(store.report && { store: store.report }),
-      ...successionReport(succession, machine.book, accountsWatch?.withoutUser ?? 0),
+      ...successionReport(succession, permissions, accountsWatch?.withoutUser ?? 0),
     }),
     peerReports: () => peers.reports,
     ownFigures: figuresNow,

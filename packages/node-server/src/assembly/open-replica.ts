@@ -10,6 +10,7 @@ import { answerPeer } from "../archive/peer-files.ts";
 import { HistoryState } from "../backup/history/history-state.ts";
 import { FailureKeeper } from "../failures/kept-failures.ts";
 import { asksForReports, encodeReports } from "../peer-reports.ts";
+import { Permissions } from "../permissions/permissions.ts";
 import { BettingStateMachine } from "../replication/book/betting-state-machine.ts";
 import { CommandGateway } from "../replication/book/command-gateway.ts";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
@@ -17,7 +18,7 @@ import type { Services } from "../services.ts";
 import type { GameNodeOptions } from "./options.ts";
 
 export interface Replica<Log extends ReplicatedLog = ReplicatedLog>
-  extends Pick<Services, "machine" | "gateway" | "archive" | "archiveAccess" | "refusals"> {
+  extends Pick<Services, "machine" | "gateway" | "permissions" | "archive" | "archiveAccess" | "refusals"> {
   readonly log: Log;
   readonly files: NodeFiles | undefined;
   readonly failures: FailureKeeper | undefined;
@@ -72,7 +73,7 @@ export async function openReplica<Log extends ReplicatedLog>(
     return await answerPeer(files, machine.book, asked);
   });
   const historyState = new HistoryState({ machine, log, clusterId: options.clusterId, dataDir, onWarning });
-  const mayWrite = (): boolean => services()?.history.mayWrite === true;
+  const permissions = new Permissions(services);
   const archive =
     files &&
     (await NodeArchive.open({
@@ -80,21 +81,20 @@ export async function openReplica<Log extends ReplicatedLog>(
       log,
       book: () => machine.book,
       files,
-      mayWrite,
+      permissions,
       onWarning,
     }));
   const jobs = new Jobs("The node", onWarning);
   const archiveJobs = archive?.archivist.jobs ?? [];
   jobs.start(...archiveJobs, ...(log.jobs ?? []));
   const archiveAccess = new ArchiveAccess(log, machine, archive?.peers);
-  const gateway = new CommandGateway(log, machine, archiveAccess);
-  const steadyClock = options.ownMachine?.clock;
-  gateway.isTimeInDoubt = () => steadyClock?.isInDoubt === true;
+  const gateway = new CommandGateway(log, machine, permissions, archiveAccess);
   const appliedAgoMs = (): number => performance.now() - appliedAt;
   return {
     machine,
     log,
     gateway,
+    permissions,
     archive,
     archiveAccess,
     refusals,

@@ -18,14 +18,13 @@ import type { GameNodeOptions } from "./options.ts";
 interface Parts {
   readonly broadcaster: Broadcaster;
   readonly moneyWatch: MoneyWatch;
-  readonly hasEnded: () => boolean;
 }
 
 /** @returns a function that stops all of it */
 export function startBackgroundWork(
   options: GameNodeOptions,
   services: Services,
-  { broadcaster, moneyWatch, hasEnded }: Parts,
+  { broadcaster, moneyWatch }: Parts,
 ): () => void {
   const { logger, onFatal } = options;
   const { log, machine, gateway, succession, history, machines, jobs } = services;
@@ -44,7 +43,7 @@ export function startBackgroundWork(
       bankroll: options.bankroll,
       fund: options.fund ?? 0,
       rules: options.rules ?? {},
-      hasEnded,
+      permissions: services.permissions,
     }),
     onFatal,
   );

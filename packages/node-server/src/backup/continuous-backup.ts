@@ -5,7 +5,6 @@ import type { Job, Jobs } from "@quorumbook/server-kit";
 import type { BackupAnswer } from "../features/cluster/schemas.ts";
 import { AccountsShipment, type ShippedAccounts } from "./accounts-shipment.ts";
 import { BookCopy } from "./book-copy.ts";
-import { pausesBackup } from "./history/alarm.ts";
 import { leads } from "./history/history-watch.ts";
 import type { Place } from "./places/port.ts";
 import { prune } from "./prune.ts";
@@ -247,7 +246,7 @@ export class ContinuousBackup {
   }
 
   async #sendChanges(): Promise<void> {
-    if (pausesBackup(this.#options.history?.alarm)) return;
+    if (!this.#options.permissions.allows("upload")) return;
     await this.#currentAccounts()?.sendChanges(async () => {
       const shipment = await this.#currentShipment();
       if (shipment === undefined) throw new Error("this node may not write to the backup now");
@@ -287,10 +286,9 @@ export class ContinuousBackup {
   }
 
   async #prune({ copy }: Shipment): Promise<void> {
-    if (performance.now() < this.#restsUntil.pruning || this.#options.hasEnded?.() === true) return;
-    const { log, book, keepMs, history, accountsRecord } = this.#options;
-    // The other history of a fork needs the objects that both share.
-    if (history?.alarm !== undefined) return;
+    const { log, book, keepMs, permissions, accountsRecord } = this.#options;
+    // A successor, or the other history of a fork, needs the objects that it shares with this book.
+    if (performance.now() < this.#restsUntil.pruning || !permissions.allows("prune")) return;
     await prune(copy, book().archive.segments, log.now() - keepMs, log.now(), accountsRecord?.()?.revertedAt);
     await copy.place.sweep(Date.now() - ABANDONED_MS);
     this.#restsUntil.pruning = performance.now() + PRUNE_MS;

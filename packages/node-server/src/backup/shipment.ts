@@ -16,6 +16,7 @@ import {
 import { encodeEntries } from "./entries-codec.ts";
 import type { HistoryWatch } from "./history/history-watch.ts";
 import type { Secrets } from "./secrets.ts";
+import type { Permissions } from "../permissions/permissions.ts";
 
 export interface Shipped {
   readonly log: ReplicatedLog;
@@ -25,9 +26,8 @@ export interface Shipped {
   readonly secrets: Secrets;
   readonly publicKeys: readonly string[];
   /** Without it, objects get no position, and nothing is compared. */
-  readonly history?: Pick<HistoryWatch, "alarm" | "copyIn" | "mayUpload" | "needsLeadership" | "startOver">;
-  /** A fenced book logs no leadership. It deletes nothing, because its successor shares the archive's files. */
-  readonly hasEnded?: () => boolean;
+  readonly history?: Pick<HistoryWatch, "copyIn" | "mayUpload" | "needsLeadership" | "startOver">;
+  readonly permissions: Permissions;
 }
 
 /** Encrypting this many bytes holds up requests for a few milliseconds. */
@@ -207,7 +207,8 @@ export class Shipment {
     if (history === undefined) return entries;
     const lastUnnamed = history.leaderships[0]?.after ?? 0;
     // An election's no-op waits for its leadership. Under the previous one, it would count for every copy of the cluster.
-    const isElecting = this.#from.history?.needsLeadership === true && this.#from.hasEnded?.() !== true;
+    // A fenced book logs no leadership.
+    const isElecting = this.#from.history?.needsLeadership === true && !this.#from.permissions.has("fenced");
     const applied = isElecting ? history.index : Math.max(history.index, log.status().appliedIndex);
     const last = after < lastUnnamed ? lastUnnamed : applied;
     return entries?.filter(({ index }) => index <= last);

@@ -16,7 +16,14 @@ const REFUSALS: Readonly<Record<NoSocket, Refusal>> = {
 };
 
 /** Admits programs and pages of the node's own origin or an allowed one, within the limits of their address. */
-export function createSocketGate({ rates, addressOf, gateway, log, apiOrigins = [] }: Services): SocketGate {
+export function createSocketGate({
+  rates,
+  addressOf,
+  gateway,
+  permissions,
+  log,
+  apiOrigins = [],
+}: Services): SocketGate {
   const dress = (refusal: Refusal): HandshakeAnswer => {
     const body = problemBody(refusal);
     const headers = [...problemHeaders(refusal), ...SECURITY_HEADERS, "book-index", String(gateway.index)];
@@ -26,8 +33,9 @@ export function createSocketGate({ rates, addressOf, gateway, log, apiOrigins = 
     admit({ peer, forwardedFor, origin, host }) {
       if (!originAllowed(origin, host) && !apiOrigins.includes(origin ?? "")) return dress(FOREIGN_ORIGIN);
       try {
-        if (log.status().halt?.stands === true || gateway.whyStale() !== undefined)
-          gateway.requireWholeBook();
+        // A socket can wait for a rebuild, unless that waits for an operator.
+        if (permissions.refusal("read") !== "rebuilding" || log.status().halt?.stands === true)
+          permissions.require("read");
         return rates.openSocket(addressOf(peer, forwardedFor));
       } catch (error) {
         if (error instanceof ProblemError) return dress(error.refusal);

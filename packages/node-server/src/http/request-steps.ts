@@ -88,7 +88,7 @@ export function prepare(request: RouteRequest, services: Services): Promise<void
   const minIndex = readMinIndex(request);
   const linearizable = (request.query as { consistency?: string }).consistency === "linearizable";
   const { gateway } = services;
-  if (!worksWithoutBook(request, services)) gateway.requireWholeBook();
+  if (!worksWithoutBook(request, services)) services.permissions.require("read");
   const behind = minIndex > gateway.index;
   if (behind || linearizable) return wait(request, services, minIndex, linearizable);
   return admitCaller(request, services);

@@ -15,7 +15,8 @@ export function lossRoute(app: App, services: Services): void {
   app.post(LOSS_PATH, { config: { internal: true }, schema }, async (request, reply): Promise<LossAnswer> => {
     requireBrakeKey(reply, services);
     await services.gateway.barrier(request.deadline);
-    services.gateway.requireLivingBook();
+    // Any other refusal comes later, because a retry must get its first response.
+    if (services.permissions.has("fenced")) services.permissions.require("discard");
     const { from } = request.body;
     const answer = await acceptance.accept(from).catch((error: Error) => {
       if (error instanceof ProblemError) throw error;

@@ -6,13 +6,15 @@ import { type AcceptedStore, STORE_PATH } from "./brake-file.ts";
 import { requireBrakeKey } from "../security/machine-owner.ts";
 
 /** The entry point passes no request to this path. A repeat is safe. */
-export function storeRoute(app: App, { brakeKey, gateway, history, storeKeeper }: Services): void {
+export function storeRoute(app: App, { brakeKey, gateway, permissions, storeKeeper }: Services): void {
   const options = { config: { internal: true }, schema: { hide: true } };
   app.post(STORE_PATH, options, async (request, reply): Promise<AcceptedStore> => {
     requireBrakeKey(reply, { brakeKey });
     await gateway.barrier(request.deadline);
-    gateway.requireLivingBook();
-    if (history.isBehind) throw new ProblemError({ code: "invalid_request", detail: `${history.hold}` });
+    // A retry would not help here, so it is no 503.
+    if (permissions.refusal("manage") === "behindBackup")
+      throw new ProblemError({ code: "invalid_request", detail: permissions.explain("behindBackup").detail });
+    permissions.require("manage");
     const answer = (await storeKeeper?.accept().catch(({ message }: Error) => {
       throw new ProblemError({ code: "overloaded", detail: `It has failed: ${message}.` });
     })) ?? { refusal: "This book has no continuous backup." };

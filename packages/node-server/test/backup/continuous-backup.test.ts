@@ -17,6 +17,7 @@ import { prune } from "../../src/backup/prune.ts";
 import { Secrets } from "../../src/backup/secrets.ts";
 import { Shipment } from "../../src/backup/shipment.ts";
 import { testJobs } from "../support/test-jobs.ts";
+import { permissionsOf } from "../support/permissions.ts";
 
 const HOUR = 3_600_000;
 const key = await createBackupKey();
@@ -56,7 +57,14 @@ function source() {
     status,
     entry,
     log,
-    from: { log: log as never, book: () => book, files: undefined, secrets, publicKeys },
+    from: {
+      log: log as never,
+      book: () => book,
+      files: undefined,
+      permissions: permissionsOf(),
+      secrets,
+      publicKeys,
+    },
   };
 }
 

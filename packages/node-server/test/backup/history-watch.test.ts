@@ -21,6 +21,7 @@ import { BettingStateMachine } from "../../src/replication/book/betting-state-ma
 import { Deadline } from "../../src/replication/log/deadline.ts";
 import { beginComparison } from "../../src/security/accounts-witness.ts";
 import { MemoryPlace } from "../support/memory-place.ts";
+import { permissionsOf } from "../support/permissions.ts";
 
 const [KEY, OTHER_KEY] = [receiptKeyFor("ours", "hush"), receiptKeyFor("ours", "other")];
 const publicKeys = [(await createBackupKey()).publicKey];
@@ -69,10 +70,11 @@ async function start(
   };
   image.forEach(append);
   if (image.length === 0) await log.submit(OPEN);
-  const shared = { machine, log: log as never };
+  const permissions = permissionsOf(() => ({ history: watch }));
+  const shared = { machine, permissions, log: log as never };
   const state = new HistoryState({ ...shared, clusterId: "ours", dataDir, onWarning: expect.unreachable });
   const retiredKeys = () => retired.map((one) => createPublicKey(one));
-  const watch = new HistoryWatch({
+  const watch: HistoryWatch = new HistoryWatch({
     ...shared,
     state,
     place,
@@ -89,9 +91,10 @@ async function start(
   );
   const look = () => (watch.startOver(), watch.mayUpload(copy.id).catch(() => false));
   await look();
-  await expect.poll(() => watch.mayLead() || watch.isBehind, { interval: 1 }).toBe(true);
-  if (logsLeadership && watch.mayLead()) await watch.beginLeadership();
-  const hasServed = watch.mayWrite;
+  await expect.poll(() => (watch.advanceStart(), watch.isCompared), { interval: 1 }).toBe(true);
+  if (logsLeadership && permissions.allows("duties")) await watch.beginLeadership();
+  watch.advanceStart();
+  const hasServed = permissions.allows("write");
   async function write(count = 1) {
     for (let left = count; left > 0; left--) await log.submit(TICK);
     const from = {
@@ -110,6 +113,7 @@ async function start(
     machine,
     watch,
     log,
+    permissions,
     copy,
     notes,
     hasServed,
@@ -139,8 +143,9 @@ test.each([4, 7, 8])(
     const { place, original, image } = await imaged({ version });
     await original.beat();
     const names = [...place.objects.keys()];
-    const { watch, hasServed } = await start(place, image, { version, dataDir });
-    expect([hasServed, watch.hold]).toEqual([false, expect.stringMatching(/behind.* 5 log entries/)]);
+    const { permissions, hasServed } = await start(place, image, { version, dataDir });
+    expect(hasServed).toBe(false);
+    expect(() => permissions.require("payout")).toThrow(/behind.* 5 log entries/);
     expect([...place.objects.keys()]).toEqual(names);
     expect((await start(new MemoryPlace(), image, { version, dataDir })).hasServed).toBe(false);
   },
@@ -205,7 +210,11 @@ test.each([
 
 test("a claim notices the clone of a running process, which has the same leadership", async () => {
   const { place, original } = await imaged();
-  const guard = new ClaimGuard(original.watch, original.log, () => true);
+  const guard = new ClaimGuard(
+    original.watch,
+    original.log,
+    permissionsOf(() => ({ history: original.watch, succession: { liftedUntil: 1 } })),
+  );
   await guard.confirm(new Deadline());
   await original.write(2);
   const index = original.image().length - 1;

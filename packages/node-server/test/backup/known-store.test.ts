@@ -13,6 +13,7 @@ import { endBook } from "../../src/backup/succession/rivals.ts";
 import { SuccessionWatch } from "../../src/backup/succession/succession-watch.ts";
 import { MemoryPlace } from "../support/memory-place.ts";
 import { SITE_KEY } from "../support/simulated-site.ts";
+import { holdOf, permissionsOf } from "../support/permissions.ts";
 
 const ID = "a".repeat(16);
 const bytes = () => Readable.from([Buffer.of(1)]);
@@ -90,6 +91,7 @@ test("the backup starts over at a folder that has kept its note, but lost the la
 test("payouts wait for an emptied store until a person accepts it, and the lost one then counts no more", async () => {
   const { old, settle, a } = await newBook();
   const watch = new SuccessionWatch({
+    permissions: permissionsOf(),
     ...a,
     place: a.store.place,
     bookId: () => ID,
@@ -103,12 +105,12 @@ test("payouts wait for an emptied store until a person accepts it, and the lost 
   const pays = async () => {
     await settle();
     for (const step of ["look", "signLife", "look"] as const) await watch[step](notes).catch(() => undefined);
-    return watch.hold === undefined;
+    return holdOf(watch) === undefined;
   };
   expect(await pays()).toBe(true);
   const objects = [...old.objects];
   old.objects.clear();
-  expect([await pays(), watch.isResting]).toEqual([false, false]);
+  expect([await pays(), holdOf(watch)]).toEqual([false, expect.stringContaining("storage lacks")]);
   expect([await a.keeper.accept(), await a.keeper.accept()]).toMatchObject([
     { isNew: true },
     { isNew: false },

@@ -14,6 +14,7 @@ import { endBook, liftMark, livingAmong, rivalsIn, silenceOf } from "../../src/b
 import { MemoryPlace } from "../support/memory-place.ts";
 import { SITE_KEY, simulatedSite, simulateTime } from "../support/simulated-site.ts";
 import { testJobs } from "../support/test-jobs.ts";
+import { holdOf, permissionsOf } from "../support/permissions.ts";
 
 const [A, B] = ["a", "b"].map((letter) => letter.repeat(16)) as [string, string];
 const [MINUTE, HOUR, DAY] = [60_000, 3_600_000, 86_400_000];
@@ -96,6 +97,7 @@ async function idleBackup(place: MemoryPlace, role: () => string): Promise<Conti
   );
   const book = createBook();
   const backup = new ContinuousBackup({
+    permissions: permissionsOf(),
     log: log as never,
     book: () => book,
     files: undefined,
@@ -125,7 +127,7 @@ test("an idle book of three machines makes at most 2 500 reads and 2 500 writes 
   // A cashier that asks the leader for an unsent withdrawal all day never finds a lapsed lease, and so causes no read.
   const holds = new Set<string | undefined>();
   const { reads, writes } = await place.counted(() =>
-    time.pass(DAY, () => holds.add(nodes[0]!.standing.hold)),
+    time.pass(DAY, () => holds.add(holdOf(nodes[0]!.standing))),
   );
   expect([...holds]).toEqual([undefined]);
   expect(reads).toBeLessThanOrEqual(2_500);
@@ -155,13 +157,15 @@ test("an idle node lets its lease lapse, which is no fault, and reads the mark b
   const place = new CountingPlace();
   const site = simulatedSite(place, A);
   await time.pass(3 * MINUTE);
-  const rest = { hold: expect.any(String), isResting: true };
-  expect(site.nodes.map(({ standing }) => standing)).toMatchObject([rest, rest, rest]);
+  const rest = { hold: expect.any(String), lease: "idle" };
+  expect(site.nodes.map(({ standing }) => ({ hold: holdOf(standing), lease: standing.lease }))).toMatchObject(
+    [rest, rest, rest],
+  );
   expect(await site.pays()).toBe(true);
   expect((await place.counted(() => site.pays())).reads).toBe(0);
   await time.pass(MINUTE);
   place.isDown = true;
-  expect([await site.pays(), site.nodes[1]!.standing.isResting]).toEqual([false, false]);
+  expect([await site.pays(), site.nodes[1]!.standing.lease]).toEqual([false, "lost"]);
   place.isDown = false;
   await time.pass(2_000);
   expect(await site.pays()).toBe(true);
@@ -175,7 +179,7 @@ test("a store that does not answer keeps a payout waiting for three seconds, and
   vi.spyOn(place, "get").mockReturnValue(new Promise(() => undefined));
   vi.spyOn(place, "put").mockReturnValue(new Promise(() => undefined));
   const { standing } = site.nodes[0]!;
-  expect([await time.during(site.pays()), standing.isResting]).toEqual([false, false]);
+  expect([await time.during(site.pays()), standing.lease]).toEqual([false, "lost"]);
   await time.pass(2 * MINUTE);
   expect(standing.signFailure).toBe("the backup storage does not respond");
 });

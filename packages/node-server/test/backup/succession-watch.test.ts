@@ -12,6 +12,7 @@ import {
 } from "../../src/backup/succession/succession-watch.ts";
 import { receiptKeyFile, receiptKeyFor } from "../../src/receipts/receipt-key.ts";
 import { MemoryPlace } from "../support/memory-place.ts";
+import { holdOf, permissionsOf } from "../support/permissions.ts";
 
 const [A, B, C] = ["a", "b", "c"].map((letter) => letter.repeat(16)) as [string, string, string];
 const key = receiptKeyFor("ours", "hush");
@@ -36,6 +37,7 @@ function folder(origin?: object): string {
 function node(id: string, more: Partial<SuccessionWatchOptions> = {}, aheadMs = 0) {
   const notes = new BookNotes(place, id);
   const standing = new SuccessionWatch({
+    permissions: permissionsOf(),
     log: {
       status: () => ({ role: "leader", ready: true, term: 1, commitIndex: 7 }) as never,
       now: () => Date.now() + aheadMs,
@@ -71,48 +73,50 @@ const restored = (from: string) => ({ dataDir: folder({ from }) });
 test("a book pays for one minute after it has read the store, and never without a read", async () => {
   const a = node(A);
   await a.look();
-  expect(a.standing.hold).toContain("has not read the backup storage");
+  expect(holdOf(a.standing)).toContain("has not read the backup storage");
   await a.live();
   place.isDown = true;
   pass(59_999);
   await a.look();
-  expect(a.standing.hold).toBeUndefined();
+  expect(holdOf(a.standing)).toBeUndefined();
   pass(1);
-  expect(a.standing.hold).toContain("quorumbook lift-hold");
+  expect(holdOf(a.standing)).toContain("quorumbook lift-hold");
   place.isDown = false;
   await a.look();
-  expect(a.standing.hold).toBeUndefined();
+  expect(holdOf(a.standing)).toBeUndefined();
 });
 
 test("a starting node holds its payouts, and blames the store only if that fails or gives no lease for long", async () => {
   const [a, b] = [node(A), node(B)];
-  expect(a.standing).toMatchObject({ isStarting: true, hold: expect.any(String) });
+  expect([a.standing.lease, holdOf(a.standing)]).toEqual(["pending", expect.any(String)]);
   await a.look();
   pass(14_999);
-  expect(a.standing).toMatchObject({ isStarting: true, hold: expect.any(String) });
+  expect([a.standing.lease, holdOf(a.standing)]).toEqual(["pending", expect.any(String)]);
   pass(1);
-  expect(a.standing.isStarting).toBe(false);
+  expect(a.standing.lease).toBe("lost");
   place.isDown = true;
   await b.look();
-  expect(b.standing.isStarting).toBe(false);
+  expect(b.standing.lease).toBe("lost");
 });
 
 test("the sleep of a machine counts for that minute, and so does a slow read", async () => {
   const a = await running(A);
   vi.setSystemTime(Date.now() + 60_000);
-  expect(a.standing.hold).toBeDefined();
+  expect(holdOf(a.standing)).toBeDefined();
   const slow = a.look();
   pass(60_000);
   await slow;
-  expect(a.standing.hold).toBeDefined();
+  expect(holdOf(a.standing)).toBeDefined();
 });
 
 test("a book without a backup holds nothing, and a trial pays nothing", () => {
-  expect(node(A, { place: undefined }).standing).toMatchObject({ hold: undefined, hasLooked: true });
+  const alone = node(A, { place: undefined }).standing;
+  expect([holdOf(alone), alone.hasLooked]).toEqual([undefined, true]);
   for (const trial of [{ isTrial: true }, { dataDir: folder({ isTrial: true }) }]) {
     const { standing } = node(B, trial);
     standing.lift(60_000);
-    expect(standing).toMatchObject({ isSilent: true, hold: expect.stringContaining("trial") });
+    expect(holdOf(standing)).toContain("trial");
+    expect(permissionsOf(() => ({ succession: standing })).allows("notify")).toBe(false);
   }
 });
 
@@ -123,7 +127,7 @@ test.each([-86_400_000, 0, 86_400_000])(
     const b = await running(B, restored(A), aheadMs);
     const payers = new Set<string>();
     for (let second = 0; second <= 60; second++) {
-      payers.add([a, b].flatMap(({ standing, notes }) => (standing.hold ? [] : notes.id)).join());
+      payers.add([a, b].flatMap(({ standing, notes }) => (holdOf(standing) ? [] : notes.id)).join());
       pass(1_000);
       await b.live();
     }
@@ -138,10 +142,10 @@ test("a restored book pays nothing before it has left its mark, and does not wai
   const origin = restored(A);
   const b = node(B, origin);
   await b.live();
-  expect(b.standing.hold).toContain("not yet taken over its backup storage");
+  expect(holdOf(b.standing)).toContain("not yet taken over its backup storage");
   await b.takeOver();
   pass(600_000);
-  expect((await running(B, origin)).standing.hold).toBeUndefined();
+  expect(holdOf((await running(B, origin)).standing)).toBeUndefined();
 });
 
 test("a restore ends every book of its line, and leaves a stranger's alone", async () => {
@@ -200,12 +204,15 @@ test("a book stays ended without the store and without the mark, until that is l
   const again = node(A, { dataDir });
   await again.look();
   again.standing.lift(60_000);
-  expect(again.standing.hold).toContain("This book was fenced");
+  expect(holdOf(again.standing)).toContain("This book was fenced");
   place.isDown = false;
   await liftMark(a, { at: Date.now(), replaced: [B] });
   await place.remove([`books/${A}.ended`]);
   await a.look();
-  expect(a.standing).toMatchObject({ ended: undefined, hold: expect.stringContaining("60 more seconds") });
+  expect([a.standing.ended, holdOf(a.standing)]).toEqual([
+    undefined,
+    expect.stringContaining("60 more seconds"),
+  ]);
   await endBook(a, { at: 5 });
   await a.look();
   await place.remove([`books/${A}.ended`]);
@@ -220,10 +227,11 @@ test("an admin's lift ends by itself, and holds on the other nodes too", () => {
   }).standing;
   first.lift(120_000);
   first.lift(1);
+  second.notePeerReports();
   pass(119_999);
-  expect([first.hold, second.hold]).toEqual([undefined, undefined]);
+  expect([holdOf(first), holdOf(second)]).toEqual([undefined, undefined]);
   pass(1);
-  expect([first.hold, second.hold]).not.toContain(undefined);
+  expect([holdOf(first), holdOf(second)]).not.toContain(undefined);
 });
 
 test("a node skips the minute after a takeover only if another has waited out that same takeover", async () => {
@@ -232,12 +240,13 @@ test("a node skips the minute after a takeover only if another has waited out th
   let takeoverWaitedOut = at - 1;
   const late = node(A, { peers: () => [{ role: "leader", reachable: true, takeoverWaitedOut }] });
   await late.look();
-  expect(late.standing.hold).toContain("60 more seconds");
+  expect(holdOf(late.standing)).toContain("60 more seconds");
   late.standing.lift(1);
   expect(late.standing.takeoverWaitedOut).toBeUndefined();
   pass(1);
   takeoverWaitedOut = at;
-  expect([late.standing.hold, late.standing.takeoverWaitedOut]).toEqual([undefined, at]);
+  late.standing.notePeerReports();
+  expect([holdOf(late.standing), late.standing.takeoverWaitedOut]).toEqual([undefined, at]);
 });
 
 test("a node that joins a restored book before its takeover waits for that, and for the minute after it", async () => {
@@ -246,27 +255,27 @@ test("a node that joins a restored book before its takeover waits for that, and 
   const [leader, joined] = [node(B, restored(A)), node(B, { restoredAt: () => at })];
   await leader.live();
   await joined.look();
-  expect(joined.standing.hold).toContain("not yet taken over");
+  expect(holdOf(joined.standing)).toContain("not yet taken over");
   await leader.takeOver();
   await joined.look();
-  expect(joined.standing.hold).toContain("60 more seconds");
+  expect(holdOf(joined.standing)).toContain("60 more seconds");
   pass(60_000);
   await joined.look();
-  expect(joined.standing.hold).toBeUndefined();
+  expect(holdOf(joined.standing)).toBeUndefined();
 });
 
 test("a joined node that finds no note of the takeover pays once another has waited, or after ten minutes", async () => {
   const at = Date.now();
   const reports = [{ role: "leader", reachable: true, takeoverWaitedOut: at } as const];
   const told = await running(B, { restoredAt: () => at, peers: () => reports });
-  expect(told.standing.hold).toBeUndefined();
+  expect(holdOf(told.standing)).toBeUndefined();
   reports.pop();
-  expect(told.standing.hold).toBeUndefined();
+  expect(holdOf(told.standing)).toBeUndefined();
   pass(599_999);
   const alone = await running(B, { restoredAt: () => at });
-  expect(alone.standing.hold).toContain("not yet taken over");
+  expect(holdOf(alone.standing)).toContain("not yet taken over");
   pass(1);
-  expect(alone.standing.hold).toBeUndefined();
+  expect(holdOf(alone.standing)).toBeUndefined();
 });
 
 test("a new leader whose backup fails does not call it complete", async () => {
@@ -311,7 +320,7 @@ describe("a book with an off-site key", () => {
   const guarded = { publicKeys: [offSite.publicKey] };
   const stateOf = async ({ standing, look }: ReturnType<typeof node>) => {
     await look();
-    return standing.ended ? "ended" : standing.hold?.includes("lift-mark") ? "pays nothing" : "runs";
+    return standing.ended ? "ended" : holdOf(standing)?.includes("lift-mark") ? "pays nothing" : "runs";
   };
 
   test("only stops its payouts for a mark without that key's warrant", async () => {

@@ -82,6 +82,7 @@ describe("a drawn game", () => {
     expectProblem(await reveal(id, other), 409, "reveal_too_late");
     const time = Date.parse(REVEAL_BY) + 1;
     const duties = {
+      permissions: node.node.services.permissions,
       log: node.log,
       book: () => node.node.services.machine.book,
       logVersion: () => 2,

@@ -109,7 +109,7 @@ it.each([4, 5])(
     const watch = new MoneyWatch({
       log,
       book: () => machine.book,
-      hasEnded: () => false,
+      permissions: node.node.services.permissions,
       isRebuilding: () => false,
       onFault,
     });

@@ -38,6 +38,7 @@ async function after(ms: number, path: string) {
   node.advance(ms);
   const { machine } = node.node.services;
   const duties = {
+    permissions: node.node.services.permissions,
     log: node.log,
     book: () => machine.book,
     logVersion: () => machine.logVersion,

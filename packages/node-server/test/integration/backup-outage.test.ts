@@ -14,6 +14,7 @@ import { ContinuousBackup } from "../../src/backup/continuous-backup.ts";
 import { decodeEntries } from "../../src/backup/entries-codec.ts";
 import type { Place } from "../../src/backup/places/port.ts";
 import { testJobs } from "../support/test-jobs.ts";
+import { permissionsOf } from "../support/permissions.ts";
 
 const realSleep = timers.setTimeout;
 
@@ -127,6 +128,7 @@ test.each([
     const [place, log, book, warnings] = [new MemoryPlace(), busyLog(), createBook(), [] as string[]];
     const copy = new BookCopy(place, "0123456789abcdef");
     const backup = new ContinuousBackup({
+      permissions: permissionsOf(),
       place,
       log: log as never,
       book: () => book,
@@ -186,6 +188,7 @@ test("once entries arrive again, the other jobs do not wait out their long pause
   const [place, book] = [new MemoryPlace(), createBook()];
   const accounts = vi.fn(async () => ({ data: ReadableStream.from([ACCOUNTS]), tag: undefined }));
   const backup = new ContinuousBackup({
+    permissions: permissionsOf(),
     place,
     log: {
       ...busyLog(),

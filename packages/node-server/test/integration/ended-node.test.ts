@@ -3,6 +3,7 @@ import { assertNo } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { BookNotes } from "../../src/backup/succession/notes.ts";
 import { endBook, liftMark } from "../../src/backup/succession/rivals.ts";
+import { payoutHold } from "../../src/features/payments/payout-hold.ts";
 import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
 import { expectProblem, startMemoryNode } from "../support/memory-node.ts";
 import { MemoryPlace } from "../support/memory-place.ts";
@@ -36,7 +37,7 @@ test("an ended book says why it takes no write, and no admin can lift that", asy
     book.post("/api/bets", { gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" }, { as: "7" });
 
   // A store out of reach holds payouts, and no bet. The node reports that once a read has failed.
-  expect(services.storeHold()).toContain("has not read the backup storage");
+  expect(payoutHold(services)).toContain("has not read the backup storage");
   const read = services.succession.look(new BookNotes(place, services.bookId!));
   await expect(read).rejects.toThrow("cannot be reached");
   expect(services.ownReport().storeHold).toContain("has not read the backup storage");
@@ -44,7 +45,7 @@ test("an ended book says why it takes no write, and no admin can lift that", asy
   expectProblem(await book.post(LIFT, {}, { as: "7" }), 403, "forbidden");
   expectProblem(await book.post(LIFT, { minutes: 1_441 }, { as: "admin" }), 400, "invalid_request");
   expect((await book.post(LIFT, {}, { as: "admin" })).body).toEqual({ until: "2026-11-22T13:00:00.000Z" });
-  expect(services.storeHold()).toBeUndefined();
+  expect(payoutHold(services)).toBeUndefined();
 
   place.isDown = false;
   const own = { notes: new BookNotes(place, services.bookId!), key: receiptKeyFor("memory", "hush") };
@@ -78,8 +79,8 @@ test("a book whose mark an operator lifts pays nothing before it knows what its 
     await services.succession.look(own.notes);
     await liftMark(own, { at: at + 1, replaced: [OLD], hasGap: true });
     await services.succession.look(own.notes);
-    expect(services.isNamed()).toBe(false);
-    await expect.poll(() => services.isNamed()).toBe(true);
+    expect(services.permissions.allows("write")).toBe(false);
+    await expect.poll(() => services.permissions.allows("write")).toBe(true);
   }
 
   await endAndLift(NOW - 5_000);
@@ -97,7 +98,7 @@ test("a book whose mark an operator lifts pays nothing before it knows what its 
   });
   await services.succession.look(own.notes);
   assertNo("lost or doubled write", () => expect(balanceOf("ann")).toBe(0));
-  expect([services.isNamed(), services.machine.book.name?.bookId]).toEqual([true, id]);
+  expect([services.permissions.allows("write"), services.machine.book.name?.bookId]).toEqual([true, id]);
 
   await endAndLift(NOW - 1_000);
   expect(services.machine.book.holdsPayouts).toBe(true);

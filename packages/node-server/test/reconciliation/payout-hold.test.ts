@@ -6,53 +6,53 @@ import {
   isForAnyCashier,
   isHiddenFromCashiers,
   needsLease,
-  payoutHold,
   reportedHold,
   requireNoHold,
 } from "../../src/features/payments/payout-hold.ts";
 import type { Services } from "../../src/services.ts";
+import { permissionsOf } from "../support/permissions.ts";
 
 function start({
   holdsPayouts = false,
   isNamed = true,
   fault = "",
   store = "",
-  isResting = false,
+  lease = "valid",
   isFrozen = false,
   rules = {},
 } = {}) {
   const renewLease = vi.fn();
   const book = {
     holdsPayouts,
+    name: { bookId: "old" },
     clusterRecords: () => [],
     reviews: { holdsPayoutsOf: () => false },
     isPayoutFrozen: (id?: number) => isFrozen || id === 13,
     rules: () => ({ payments: "cashier", ...rules }),
   };
-  const services = {
-    machine: { book },
-    isNamed: () => isNamed,
+  const parts = {
+    machine: { book, opened: true },
+    bookId: isNamed ? "old" : "new",
     moneyFault: () => fault || undefined,
-    storeHold: () => store || undefined,
-    peerReports: () => new Map(),
-    succession: { isResting, renewLease },
-  } as unknown as Services;
+    succession: { storageFault: store || undefined, lease, renewLease },
+  };
+  const services = { ...parts, permissions: permissionsOf(() => parts) } as unknown as Services;
   return { services, renewLease };
 }
 
 const payout = (more = {}) => ({ id: 1, kind: "withdrawal", state: "requested", ...more }) as PaymentView;
 
 it.each<[object, string]>([
-  [{ holdsPayouts: true }, "restore"],
-  [{ isNamed: false }, "restore"],
-  [{ fault: "A cent is missing" }, "freeze"],
-  [{ isFrozen: true }, "freeze"],
-  [{ store: "It is away" }, "store"],
-  [{ store: "It is away", isResting: true }, "rest"],
+  [{ holdsPayouts: true }, "unreconciled"],
+  [{ isNamed: false }, "restoreUnnoted"],
+  [{ fault: "A cent is missing" }, "moneyDiffers"],
+  [{ isFrozen: true }, "payoutsFrozen"],
+  [{ store: "It is away" }, "storageMissing"],
+  [{ lease: "idle" }, "leaseIdle"],
 ])("with %j, payouts wait for the cause %s", async (state, cause) => {
   const { services } = start(state);
-  expect(payoutHold(services)?.cause).toBe(cause);
-  expect(reportedHold(services)).toEqual(cause === "rest" ? null : expect.any(String));
+  expect(services.permissions.refusal("payout")).toBe(cause);
+  expect(reportedHold(services)).toEqual(cause === "leaseIdle" ? null : expect.any(String));
   expect(isHiddenFromCashiers(services, payout())).toBe(true);
   await expect(requireNoHold(services)).rejects.toMatchObject({ refusal: { code: "payouts_held" } });
 });

@@ -4,6 +4,7 @@ import { Desk } from "../../../betting-core/test/contract/desk.ts";
 import type { Answers } from "../../src/features/reconciliation/statement/header.ts";
 import { readStatement } from "../../src/features/reconciliation/statement/read-statement.ts";
 import type { Services } from "../../src/services.ts";
+import { permissionsOf } from "../support/permissions.ts";
 
 export const OLD = "0123456789abcdef";
 
@@ -12,10 +13,10 @@ export class RestoredDesk extends Desk {
     machine: { book: this.book },
     archiveAccess: { read: async (query: () => unknown) => query() },
     gateway: { submit: async (command: Command) => this.apply(command) },
-    isNamed: () => true,
-    moneyFault: () => undefined,
-    storeHold: () => undefined,
-    peerReports: () => new Map(),
+    permissions: permissionsOf(() => ({
+      machine: { book: this.book, opened: true },
+      bookId: this.book.name?.bookId,
+    })),
   } as unknown as Services;
 
   constructor({ currency = { code: "EUR", exponent: 2 }, isRestored = true, config = {} } = {}) {

@@ -6,6 +6,7 @@ import { CommandGateway } from "../../src/replication/book/command-gateway.ts";
 import { Deadline } from "../../src/replication/log/deadline.ts";
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
 import { performDuties } from "../../src/features/duties/leader-duties.ts";
+import { permissionsOf } from "../support/permissions.ts";
 
 const ann = userId("ann");
 let log: MemoryLog;
@@ -14,9 +15,14 @@ let gateway: CommandGateway;
 beforeEach(async () => {
   const machine = new BettingStateMachine();
   log = new MemoryLog(machine, Date.now);
-  gateway = new CommandGateway(log, machine);
+  gateway = new CommandGateway(
+    log,
+    machine,
+    permissionsOf(() => ({ machine })),
+  );
   const book = () => machine.book;
   await performDuties({
+    permissions: permissionsOf(),
     log,
     book,
     logVersion: () => 1,

@@ -12,6 +12,7 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { BettingStateMachine } from "../../src/replication/book/betting-state-machine.ts";
 import { performDuties } from "../../src/features/duties/leader-duties.ts";
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
+import { permissionsOf } from "../support/permissions.ts";
 
 const START = Date.parse("2026-11-22T12:00:00Z");
 const MINUTE = 60_000;
@@ -28,6 +29,7 @@ beforeEach(() => {
 
 const perform = (): Promise<boolean> =>
   performDuties({
+    permissions: permissionsOf(),
     log,
     book: () => machine.book,
     logVersion: () => machine.logVersion,

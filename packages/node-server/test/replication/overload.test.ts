@@ -5,6 +5,7 @@ import { Admission, SLOW_MS, WAITING_AT_FIRST, WAITING_MAX } from "../../src/rep
 import { CommandGateway } from "../../src/replication/book/command-gateway.ts";
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
 import type { Committed } from "../../src/replication/log/replicated-log.ts";
+import { permissionsOf } from "../support/permissions.ts";
 
 const bet: CommandOf<"placeBet"> = {
   type: "placeBet",
@@ -30,7 +31,11 @@ beforeEach(async () => {
     welcomeBalance: minorUnits(10_000),
     refuseUnsafePricing: false,
   });
-  gateway = new CommandGateway(log, machine);
+  gateway = new CommandGateway(
+    log,
+    machine,
+    permissionsOf(() => ({ machine })),
+  );
   answers = [];
   const submit = log.submit.bind(log);
   vi.spyOn(log, "submit").mockImplementation(

@@ -3,6 +3,7 @@ import { BettingStateMachine } from "../../src/replication/book/betting-state-ma
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
 import { type Readiness, ReadinessWatch } from "../../src/replication/log/readiness.ts";
 import { LogError } from "../../src/replication/log/replicated-log.ts";
+import { permissionsOf } from "../support/permissions.ts";
 
 let log: MemoryLog;
 let opened: boolean;
@@ -14,7 +15,12 @@ beforeEach(() => {
   log = new MemoryLog(new BettingStateMachine(), Date.now);
   opened = true;
   told = [];
-  watch = new ReadinessWatch({ log, opened: () => opened, onChange: (now) => told.push(now) });
+  watch = new ReadinessWatch({
+    log,
+    permissions: permissionsOf(() => ({ machine: { opened, book: {} } })),
+    hasTokenKeys: () => true,
+    onChange: (now) => told.push(now),
+  });
 });
 afterEach(() => {
   watch.stop();

@@ -198,6 +198,7 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     async catchUp() {
       const { machine } = node.services;
       const duties = {
+        permissions: node.services.permissions,
         log: node.log,
         book: () => machine.book,
         logVersion: () => machine.logVersion,

@@ -10,6 +10,7 @@ import {
 } from "../../src/backup/succession/succession-watch.ts";
 import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
 import { testJobs } from "./test-jobs.ts";
+import { holdOf, permissionsOf } from "./permissions.ts";
 
 export const SITE_KEY = receiptKeyFor("ours", "hush");
 
@@ -80,6 +81,7 @@ export function simulatedSite(
     const record = token === undefined ? undefined : { bookId: id, address: "", token, left: [] };
     const known = new KnownStore({ place, record: () => record, onChanged: () => standing.startOver() });
     const standing: SuccessionWatch = new SuccessionWatch({
+      permissions: permissionsOf(),
       log: { status: status as never, now: () => Date.now() - log.behindMs },
       bookId: () => id,
       receiptKey: SITE_KEY,
@@ -115,7 +117,7 @@ export function simulatedSite(
     /** Whether any node would offer a payout to a cashier that asks now. */
     async pays(): Promise<boolean> {
       await Promise.all(nodes.map(({ standing }) => standing.renewLease()));
-      return nodes.some(({ standing }) => standing.hold === undefined);
+      return nodes.some(({ standing }) => holdOf(standing) === undefined);
     },
   };
 }

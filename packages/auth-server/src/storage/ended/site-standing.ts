@@ -1,8 +1,6 @@
-// Whether this site has ended, as its game nodes report it. An ended site refuses every write whose route does not say otherwise.
+// Whether this site has ended, as its game nodes report it.
 import { setTimeout as pause } from "node:timers/promises";
-import type { FastifyRequest } from "fastify";
 import { endedBookIn, keepEnded } from "./ended-file.ts";
-import { SiteEndedError } from "./site-ended-error.ts";
 
 /** Nodes report every two seconds, and learn of a mark one after the other. So a report counts for this long. */
 const HEARD_MS = 6_000;
@@ -54,15 +52,16 @@ export class SiteStanding {
     await this.#kept;
   }
 
-  /** @throws SiteEndedError */
-  async admit({ method, routeOptions }: FastifyRequest): Promise<void> {
-    if (method === "GET" || method === "HEAD" || routeOptions.config.declared?.evenIfEnded === true) return;
+  get hasEnded(): boolean {
+    return this.#endedBook !== undefined;
+  }
+
+  async awaitFirstReport(): Promise<void> {
     if (
       this.#living === undefined &&
       this.#endedBook === undefined &&
       performance.now() < this.#startedAt + STARTING_MS
     )
       await Promise.race([this.#firstReport.promise, pause(FIRST_REPORT_MS, undefined, { ref: false })]);
-    if (this.#endedBook !== undefined) throw new SiteEndedError();
   }
 }

@@ -3,11 +3,6 @@ import type { HistoryAlarm } from "../../features/cluster/schemas.ts";
 
 const ACCEPT = "quorumbook accept-store --discard-missing-entries";
 
-/** Without distinct positions in their names, the objects of two histories would spoil each other. */
-export function pausesBackup(alarm: HistoryAlarm | undefined): boolean {
-  return alarm !== undefined && (alarm.kind === "behind" || alarm.last === undefined);
-}
-
 export function alarmText({ kind, missing }: HistoryAlarm): string {
   return kind === "behind"
     ? `This cluster is behind its backup, so it serves no customers. It lacks ${missing}.`
@@ -23,12 +18,19 @@ const CONSEQUENCES: ReadonlySet<string> = new Set<Kind>([
 ]);
 
 /** Adds the alarm to the health report. A fenced cluster has nothing left to decide. */
-export function withAlarm(items: readonly Item[], alarm: HistoryAlarm | undefined): readonly Item[] {
+export function withAlarm(
+  items: readonly Item[],
+  alarm: HistoryAlarm | undefined,
+  isBackupPaused: boolean,
+): readonly Item[] {
   if (alarm === undefined || items.some(({ kind }) => kind === "ended")) return items;
-  return [alarmItem(alarm), ...items.filter(({ kind }) => !pausesBackup(alarm) || !CONSEQUENCES.has(kind))];
+  return [
+    alarmItem(alarm, isBackupPaused),
+    ...items.filter(({ kind }) => !isBackupPaused || !CONSEQUENCES.has(kind)),
+  ];
 }
 
-function alarmItem(alarm: HistoryAlarm): Item {
+function alarmItem(alarm: HistoryAlarm, isBackupPaused: boolean): Item {
   const restore = "quorumbook restore BACKUP_URL --key FILE";
   if (alarm.kind === "behind")
     return itemOf(
@@ -36,7 +38,7 @@ function alarmItem(alarm: HistoryAlarm): Item {
       alarmText(alarm),
       `Its disks were reverted, it is a copy, or a copy ran while it was stopped. To keep those entries, stop it, and run ${restore} in a new folder. To discard them, run ${ACCEPT} on a server.`,
     );
-  const paused = pausesBackup(alarm) ? " This cluster is not backed up until you decide." : "";
+  const paused = isBackupPaused ? " This cluster is not backed up until you decide." : "";
   return itemOf(
     "history-forked",
     alarmText(alarm) + paused,

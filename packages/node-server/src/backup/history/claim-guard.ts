@@ -2,6 +2,7 @@
 // checks that for itself, so it does not matter which one the cashier asks, or whether the leader changes meanwhile.
 import { setTimeout as sleep } from "node:timers/promises";
 import { ProblemError } from "../../contract/problem-codes.ts";
+import type { Permissions } from "../../permissions/permissions.ts";
 import type { Deadline } from "../../replication/log/deadline.ts";
 import type { ReplicatedLog } from "../../replication/log/replicated-log.ts";
 import { type BookCopy, NO_SNAPSHOT, type Position } from "../book-copy.ts";
@@ -24,15 +25,14 @@ const UNCONFIRMED = {
 export class ClaimGuard {
   readonly #watch: HistoryWatch;
   readonly #log: Pick<ReplicatedLog, "barrier">;
-  readonly #isLifted: () => boolean;
+  readonly #permissions: Permissions;
   /** A restore of this book was last seen to reach this entry. Later claims list only what follows. */
   #stored: (Position & { readonly bookId: string }) | undefined;
 
-  /** @param isLifted whether an admin has allowed payouts without the storage */
-  constructor(watch: HistoryWatch, log: Pick<ReplicatedLog, "barrier">, isLifted: () => boolean) {
+  constructor(watch: HistoryWatch, log: Pick<ReplicatedLog, "barrier">, permissions: Permissions) {
     this.#watch = watch;
     this.#log = log;
-    this.#isLifted = isLifted;
+    this.#permissions = permissions;
   }
 
   /** The storage may have lost objects. */
@@ -50,9 +50,8 @@ export class ClaimGuard {
       sleep(deadline.within(WAIT_MS), false, { signal: over.signal }),
     ]).catch(() => false);
     over.abort();
-    const { hold } = this.#watch;
-    if (hold !== undefined) throw new ProblemError({ code: "payouts_held", detail: hold });
-    if (!isConfirmed && !this.#isLifted()) throw new ProblemError(UNCONFIRMED);
+    if (this.#watch.alarm !== undefined) throw new ProblemError(this.#permissions.explain("forked"));
+    if (!isConfirmed && !this.#permissions.isLifted()) throw new ProblemError(UNCONFIRMED);
   }
 
   async #run(copy: BookCopy, index: number, signal: AbortSignal): Promise<boolean> {

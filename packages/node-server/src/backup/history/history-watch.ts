@@ -4,13 +4,14 @@ import { type KeyObject, randomBytes } from "node:crypto";
 import { SYSTEM } from "@quorumbook/betting-core";
 import { type LogPosition, positionIn, SINCE } from "@quorumbook/betting-core/internal";
 import type { HistoryAlarm, NodeAnswer } from "../../features/cluster/schemas.ts";
+import type { Permissions } from "../../permissions/permissions.ts";
 import type { BettingStateMachine } from "../../replication/book/betting-state-machine.ts";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
 import type { LogStatus, ReplicatedLog } from "../../replication/log/replicated-log.ts";
 import { BookCopy, isPartOf, type Position } from "../book-copy.ts";
 import type { Place } from "../places/port.ts";
 import { BookNotes } from "../succession/notes.ts";
-import { alarmText, pausesBackup } from "./alarm.ts";
+import { alarmText } from "./alarm.ts";
 import { judgeHistory } from "./decisions.ts";
 import type { HistoryState } from "./history-state.ts";
 import { missingEntries, survey } from "./survey.ts";
@@ -29,6 +30,7 @@ export interface HistoryWatchOptions {
   readonly state: HistoryState;
   readonly machine: BettingStateMachine;
   readonly log: ReplicatedLog;
+  readonly permissions: Permissions;
   readonly place: Place | undefined;
   readonly receiptKey: () => KeyObject;
   readonly retiredKeys: () => readonly KeyObject[];
@@ -63,6 +65,12 @@ export class HistoryWatch {
     this.#isDurable = options.log.committedAfter !== undefined;
     this.#hasServed = !this.#isDurable;
     this.place = this.#isDurable ? options.place : undefined;
+    options.machine.listen({
+      onApplied: ({ command }) => {
+        if (!this.#hasServed && command.type === "beginLeadership") queueMicrotask(() => this.advanceStart());
+      },
+      onRestored: () => undefined,
+    });
   }
 
   /** This node's alarm, or that of another member. Every request asks for it. */
@@ -79,19 +87,13 @@ export class HistoryWatch {
     return this.alarm?.kind === "behind";
   }
 
-  /** Says why no payout may start. Nothing overrides it. */
-  get hold(): string | undefined {
-    const { alarm } = this;
-    return alarm && `${alarmText(alarm)} Run quorumbook check on a server.`;
-  }
-
   /** A process that has just started may run on a reverted disk, so it must not add to the previous leadership. */
-  get mayWrite(): boolean {
-    return !this.isBehind && (this.#hasServed ||= this.#hasJoined());
+  get hasJoined(): boolean {
+    return this.#hasServed;
   }
 
-  get mayRead(): boolean {
-    return this.mayWrite || (!this.isBehind && this.#hasWaitedForLeader);
+  get hasWaitedForLeader(): boolean {
+    return performance.now() > (this.#caughtUpAt ?? Number.POSITIVE_INFINITY) + LEADER_WAIT_MS;
   }
 
   /** Names the leader in its heartbeats while two clusters may be writing them. */
@@ -99,23 +101,34 @@ export class HistoryWatch {
     return `${this.#options.log.status().term}-${positionIn(this.state.history).leadership}`;
   }
 
-  /** Whether a leader may log anything. In a starting cluster, the call begins the comparison. */
-  mayLead(): boolean {
-    if (this.isBehind) return false;
+  /** Whether the comparison at the start is over, or was given up. A follower learns that by joining. */
+  get isCompared(): boolean {
     if (this.#hasServed) return true;
     const status = this.#options.log.status();
     if (!leads(status)) return false;
     if (this.place === undefined || this.alarm !== undefined) return true;
-    if (this.#start.term !== status.term)
-      this.#start = {
-        term: status.term,
-        triesLeft: START_TRIES,
-        givesUpAt: performance.now() + START_WAIT_MS,
-      };
-    if (this.#start.triesLeft <= 0 || performance.now() > this.#start.givesUpAt) return true;
-    // The backup's jobs meet the same failure, and report it.
-    this.#verify().catch(() => undefined);
-    return false;
+    const { term, triesLeft, givesUpAt } = this.#start;
+    return term === status.term && (triesLeft <= 0 || performance.now() > givesUpAt);
+  }
+
+  /** A starting leader begins the comparison here, and any starting node joins once it may. Call it regularly. */
+  advanceStart(): void {
+    if (this.#hasServed || this.isBehind) return;
+    const { log, machine } = this.#options;
+    const status = log.status();
+    if (leads(status) && !this.isCompared) {
+      if (this.#start.term !== status.term)
+        this.#start = {
+          term: status.term,
+          triesLeft: START_TRIES,
+          givesUpAt: performance.now() + START_WAIT_MS,
+        };
+      // The backup's jobs meet the same failure, and report it.
+      this.#verify().catch(() => undefined);
+    }
+    if (!status.ready || status.leader === undefined || !machine.opened) return;
+    this.#caughtUpAt ??= performance.now();
+    this.#hasServed = this.#mayJoin(status, status.leader);
   }
 
   get needsLeadership(): boolean {
@@ -143,8 +156,9 @@ export class HistoryWatch {
     // A leadership may have begun meanwhile.
     if (this.#verified !== this.#tenure) await this.#verify();
     if (this.#verified !== this.#tenure || bookId !== this.state.bookId) return false;
-    const { alarm } = this;
-    return alarm === undefined || (this.state.isAlarmLogged && !pausesBackup(alarm));
+    return (
+      this.#options.permissions.allows("upload") && (this.alarm === undefined || this.state.isAlarmLogged)
+    );
   }
 
   /** The storage is back or is another one, or this leader is about to stop. */
@@ -212,24 +226,17 @@ export class HistoryWatch {
     return !book.freezes().some(({ command }) => command === "beginLeadership");
   }
 
-  get #hasWaitedForLeader(): boolean {
-    return performance.now() > (this.#caughtUpAt ?? Number.POSITIVE_INFINITY) + LEADER_WAIT_MS;
-  }
-
-  #hasJoined(): boolean {
-    const { log, machine, peers } = this.#options;
-    const { ready, role, leader, term } = log.status();
-    if (!ready || leader === undefined || !machine.opened) return false;
-    this.#caughtUpAt ??= performance.now();
-    if (role === "leader") return this.mayLead() && !this.needsLeadership;
+  #mayJoin({ role, term }: LogStatus, leader: string): boolean {
+    const { peers } = this.#options;
+    if (role === "leader") return this.isCompared && !this.needsLeadership;
     if (this.#logsLeaderships) return this.state.history.leaderships.at(-1)?.term === term;
     // An older book logs nothing, but its leader reports on the backup only after the comparison.
-    return this.place === undefined || peers().get(leader)?.backup !== undefined || this.#hasWaitedForLeader;
+    return this.place === undefined || peers().get(leader)?.backup !== undefined || this.hasWaitedForLeader;
   }
 
   get #mustLogAlarm(): boolean {
     if (this.alarm === undefined || this.state.isAlarmLogged) return false;
-    return this.mayWrite && this.#options.machine.version >= SINCE.clusterRecords;
+    return this.#hasServed && !this.isBehind && this.#options.machine.version >= SINCE.clusterRecords;
   }
 
   get #isLookDue(): boolean {

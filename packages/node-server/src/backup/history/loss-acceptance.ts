@@ -16,7 +16,7 @@ const HEARTBEATS_READ_MAX = 128;
 const NOTED_WAIT_MS = 2_000;
 const NOTED_POLL_MS = 50;
 
-type Sources = Pick<Services, "history" | "machine" | "succession" | "peerReports">;
+type Sources = Pick<Services, "history" | "machine" | "permissions" | "peerReports">;
 
 export class LossAcceptance {
   readonly #sources: Sources;
@@ -71,8 +71,9 @@ export class LossAcceptance {
   }
 
   #requireAcceptable(): void {
-    const { machine, succession, peerReports } = this.#sources;
-    if (succession.isContested) throw refusal(`${succession.hold}.`);
+    const { machine, permissions, peerReports } = this.#sources;
+    const condition = permissions.refusal("discard");
+    if (condition !== undefined) throw refusal(`${permissions.explain(condition).detail}.`);
     const hasOlderNode = [...peerReports().values()].some(
       ({ reachable, bookVersionMax = 0 }) => reachable && bookVersionMax < SINCE.leaderships,
     );

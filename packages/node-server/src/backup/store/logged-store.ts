@@ -10,7 +10,7 @@ interface Sources {
   readonly machine: BettingStateMachine;
   readonly gateway: CommandGateway;
   readonly clusterId: string;
-  /** Returns undefined while the node is behind, or the book has ended. */
+  /** Returns undefined unless the node has caught up, and its jobs may write. */
   readonly livingBookId: () => string | undefined;
 }
 
@@ -30,10 +30,7 @@ export function loggedStore({
   };
   return {
     read,
-    writableAs: () =>
-      machine.opened && !machine.isRebuilding && machine.version >= SINCE.knownStore && gateway.isNamed()
-        ? livingBookId()
-        : undefined,
+    writableAs: () => (machine.version >= SINCE.knownStore ? livingBookId() : undefined),
     async replace(last, next) {
       if (read() === last) {
         // This write drops the records from before a restore, and the check still names their settings.

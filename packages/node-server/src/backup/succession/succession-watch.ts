@@ -6,6 +6,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Job } from "@quorumbook/server-kit";
 import type { NodeAnswer } from "../../features/cluster/schemas.ts";
+import type { Permissions } from "../../permissions/permissions.ts";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
 import type { Place } from "../places/port.ts";
 import type { KnownStore } from "../store/known-store.ts";
@@ -27,8 +28,7 @@ export interface SuccessionWatchOptions extends SignsOptions, MarkOptions {
   readonly peers: () => readonly PeerReport[];
   readonly onWarning: (message: string) => void;
   readonly watchMs?: number;
-  /** A cluster that may be behind its backup writes nothing there. */
-  readonly mayWrite?: () => boolean;
+  readonly permissions: Pick<Permissions, "allows">;
   /** Returns the id that the book had before an operator accepted a loss. */
   readonly acceptedFrom?: () => string | undefined;
   /** Returns the time at which the book noted its last restore. */
@@ -56,10 +56,6 @@ interface Moment {
   readonly at: number;
   readonly wallAt: number;
 }
-
-const LIFT = "If no other site runs this book, an admin can resume payouts with: quorumbook lift-hold";
-const STOPPED =
-  "A fencing marker in the backup storage says that another book has replaced this one, as after quorumbook recover. If so, stop this site. If not, somebody has this book's keys: replace them, and see: quorumbook lift-mark --help";
 
 export class SuccessionWatch {
   readonly isTrial: boolean;
@@ -121,11 +117,6 @@ export class SuccessionWatch {
     return this.#place !== undefined && this.#isTakingOver;
   }
 
-  /** Such a book sends no message to anybody. */
-  get isSilent(): boolean {
-    return this.isTrial || this.#mark !== undefined;
-  }
-
   /** A mark has stopped the payouts, and not ended the book. Even a book without a cashier must report that. */
   get isContested(): boolean {
     return this.#own.stop !== undefined;
@@ -144,49 +135,57 @@ export class SuccessionWatch {
       : undefined;
   }
 
-  /** Whether payouts are held only because nobody has needed the lease. That is no fault, and `renewLease` ends it. */
-  get isResting(): boolean {
-    return this.#lacksOnlyLease && this.#leased !== undefined && !this.#isTroubled;
+  /** Says why the storage is not the book's. */
+  get storageFault(): string | undefined {
+    return this.#place && this.#options.store?.fault;
   }
 
-  /** Whether payouts are held only because the node has just started. The store needs no repair then. */
-  get isStarting(): boolean {
-    if (!this.#lacksOnlyLease || this.#readFails || this.#options.store?.fault !== undefined) return false;
-    return performance.now() < (this.#firstAskedAt ?? Infinity) + FIRST_LEASE_MS;
+  /**
+   * The lease on payouts at this moment. It is `idle` if nobody has needed it, and `pending` if the node has just started.
+   * Only `lost` is a fault.
+   */
+  get lease(): "valid" | "idle" | "pending" | "lost" {
+    if (this.#place === undefined || this.#hasLease) return "valid";
+    if (this.#leased !== undefined && !this.#isTroubled) return "idle";
+    if (this.#readFails || this.storageFault !== undefined) return "lost";
+    return performance.now() < (this.#firstAskedAt ?? Infinity) + FIRST_LEASE_MS ? "pending" : "lost";
   }
 
-  /** Says why no payout may be offered now, and what to do. */
-  get hold(): string | undefined {
-    if (this.isTrial) return "This is a trial restore, which pays nothing.";
-    if (this.#mark !== undefined) return this.ended;
-    if (this.isContested) return STOPPED;
-    if (this.#place === undefined || this.liftedUntil !== undefined) return undefined;
-    const fault = this.#options.store?.fault;
-    if (fault !== undefined)
-      return `${fault}, so the node cannot tell whether another book has replaced this one. See quorumbook check. ${LIFT}`;
-    if (!this.#hasLease)
-      return `This node has not read the backup storage within the last minute, so it cannot tell whether another book has replaced this one. Repair the backup storage. ${LIFT}`;
-    if (this.#awaitsTakeover)
-      return `This restored book has not yet taken over its backup storage. Check that the backup storage accepts writes. ${LIFT}`;
-    const leftMs = this.#waitLeftMs;
-    if (leftMs <= 0) return undefined;
-    return `This book has just replaced another, which may pay for ${Math.ceil(leftMs / 1000)} more seconds. Wait. ${LIFT}`;
+  /**
+   * A node that has joined since the restore has no origin, but must wait like the others. It may never find the note of
+   * the takeover, as after a move of the backup, so another node's report also ends its wait.
+   */
+  get awaitsTakeover(): boolean {
+    if (this.#place === undefined) return false;
+    if (this.#origin !== undefined || this.#began !== undefined) return this.#isTakingOver;
+    const { log, restoredAt } = this.#options;
+    return !this.#hasPeerWaited && log.now() - (restoredAt?.() ?? Number.NEGATIVE_INFINITY) < SETTLED_MS;
+  }
+
+  /** The book that this one has replaced may pay for this long. */
+  get waitLeftMs(): number {
+    return this.#paysFrom - performance.now();
   }
 
   /** Names a recent takeover by its time, once the minute after it is over. A node that starts later need not wait again. */
   get takeoverWaitedOut(): number | undefined {
     const isRecent = performance.now() < this.#paysFrom + SETTLED_MS;
-    return isRecent && this.#waitLeftMs <= 0 ? this.#waitedFor : undefined;
+    return isRecent && this.waitLeftMs <= 0 ? this.#waitedFor : undefined;
   }
 
   /** An admin has lifted the hold up to this time, at any node. */
   get liftedUntil(): number | undefined {
-    const { peers, log } = this.#options;
-    this.#liftedUntil = Math.max(
-      this.#liftedUntil,
-      ...peers().map(({ holdLiftedUntil = 0 }) => holdLiftedUntil),
-    );
-    return this.#liftedUntil > log.now() ? this.#liftedUntil : undefined;
+    return this.#liftedUntil > this.#options.log.now() ? this.#liftedUntil : undefined;
+  }
+
+  /** Takes over the lifts of other nodes, and the waits that they have completed. Both outlast the node that reported them. */
+  notePeerReports(): void {
+    for (const { holdLiftedUntil = 0, takeoverWaitedOut } of this.#options.peers()) {
+      this.#liftedUntil = Math.max(this.#liftedUntil, holdLiftedUntil);
+      if (takeoverWaitedOut === undefined) continue;
+      if (this.#origin === undefined && this.awaitsTakeover) this.#hasPeerWaited = true;
+      if (takeoverWaitedOut === this.#waitedFor) this.#paysFrom = Math.min(this.#paysFrom, performance.now());
+    }
   }
 
   /** A lift never shortens an earlier one. @returns its end */
@@ -195,11 +194,11 @@ export class SuccessionWatch {
     return (this.#liftedUntil = Math.max(this.liftedUntil ?? 0, until));
   }
 
-  /** Call it before a payout is offered, and then ask `hold`. It reads the store if the lease is nearly over. */
+  /** Call it before a payout is offered, and then ask the table. It reads the store if the lease is nearly over. */
   async renewLease(): Promise<void> {
     const notes = this.#notes;
     // A troubled node reads every second anyway.
-    if (notes === undefined || this.isSilent || this.#isTroubled) return;
+    if (notes === undefined || this.#mark !== undefined || this.#isTroubled) return;
     if (this.#leaseAgeMs < LEASE_MS - BUSY_READ_MS) return;
     const renewal = (this.#renewal ??= {
       done: this.look(notes)
@@ -272,13 +271,13 @@ export class SuccessionWatch {
         withAnchor ? this.#anchorOf(notes) : undefined,
         notes.read("ended"),
       ]);
-      const readsBeginning =
-        this.#own.awaitsLift(found) || this.#leased === undefined || this.#awaitsTakeover;
+      const readsBeginning = this.#own.awaitsLift(found) || this.#leased === undefined || this.awaitsTakeover;
       const began = readsBeginning ? await notes.read("began") : undefined;
       if (notes.id !== (this.#notes ?? notes).id) return;
       if (withAnchor) this.#lacksAnchor = anchor === undefined;
       const kept = this.#own.take(notes.id, found, began);
       this.#noteBeginning(this.#own.began);
+      this.notePeerReports();
       this.#noteMark();
       await kept;
       const token = await this.#options.store?.require(this.#lacksAnchor ? 0 : undefined);
@@ -298,7 +297,7 @@ export class SuccessionWatch {
   /** Writes a sign of life, if this node leads and one is due. */
   async signLife(notes: BookNotes): Promise<void> {
     if (!this.#leads) this.#signs = undefined;
-    if (!this.#leads || !this.#hasAnswer || this.#options.mayWrite?.() === false) return;
+    if (!this.#leads || !this.#hasAnswer || !this.#options.permissions.allows("announce")) return;
     if (this.#signs?.term !== this.#options.log.status().term) this.#signs = new SignsOfLife(this.#options);
     this.#noteGrowth();
     const present = { grewAt: this.#grewAt, lacksAnchor: this.#lacksAnchor, end: this.#end() };
@@ -310,8 +309,8 @@ export class SuccessionWatch {
   async takeOver(notes: BookNotes, signal?: AbortSignal): Promise<void> {
     // The book's own sign comes first, so that of two restored books at least one sees the other.
     if (!this.#leads || !this.#isTakingOver || this.#mark !== undefined || !this.#hasLease) return;
-    const { log, receiptKey, publicKeys, watchMs, mayWrite, acceptedFrom } = this.#options;
-    if (mayWrite?.() === false) return;
+    const { log, receiptKey, publicKeys, watchMs, permissions, acceptedFrom } = this.#options;
+    if (!permissions.allows("announce")) return;
     const { from, key = receiptKey, replaced = [], marks = {}, silentAfter } = this.#origin ?? {};
     const line = new Map(Object.keys(marks).map((id) => [id, key]));
     const rivals = await rivalsIn(notes.place, [key, receiptKey], {
@@ -364,33 +363,6 @@ export class SuccessionWatch {
     return this.#origin !== undefined && this.#began === undefined;
   }
 
-  /**
-   * A node that has joined since the restore has no origin, but must wait like the others. It may never find the note of
-   * the takeover, as after a move of the backup, so another node's report also ends its wait.
-   */
-  get #awaitsTakeover(): boolean {
-    if (this.#origin !== undefined || this.#began !== undefined) return this.#isTakingOver;
-    const { log, peers, restoredAt } = this.#options;
-    if (log.now() - (restoredAt?.() ?? Number.NEGATIVE_INFINITY) >= SETTLED_MS) return false;
-    this.#hasPeerWaited ||= peers().some((peer) => peer.takeoverWaitedOut !== undefined);
-    return !this.#hasPeerWaited;
-  }
-
-  get #waitLeftMs(): number {
-    const now = performance.now();
-    if (
-      now < this.#paysFrom &&
-      this.#options.peers().some((peer) => peer.takeoverWaitedOut === this.#waitedFor)
-    )
-      this.#paysFrom = now;
-    return this.#paysFrom - now;
-  }
-
-  get #lacksOnlyLease(): boolean {
-    if (this.isSilent || this.#awaitsTakeover || this.#waitLeftMs > 0) return false;
-    return !this.isContested && !this.#hasLease;
-  }
-
   get #hasLease(): boolean {
     return this.#leaseAgeMs < LEASE_MS;
   }
@@ -417,7 +389,7 @@ export class SuccessionWatch {
   #fullReadMs(): number {
     // The job has paused after its failure, and only a read can end that failure.
     if (this.#readFails) return 0;
-    if (this.#leaseAgeMs === Infinity || this.#isTroubled || this.#awaitsTakeover) return RETRY_MS;
+    if (this.#leaseAgeMs === Infinity || this.#isTroubled || this.awaitsTakeover) return RETRY_MS;
     if (this.isContested && this.#own.needsNoWarrant) return 0;
     if (msSince(this.#anchored) >= FULL_READ_MS) return 0;
     const { keepsOldRhythm, peers } = this.#options;

@@ -29,7 +29,7 @@ const WAITING_MAX = 256;
 const PENDING_WAIT_MS = 1_000;
 
 export function changeRoutes(app: App, services: Services): void {
-  const { gateway, machine } = services;
+  const { permissions, machine } = services;
   let waiting = 0;
 
   /** Returns once the book has applied another entry, or with false when the time is up. */
@@ -50,13 +50,13 @@ export function changeRoutes(app: App, services: Services): void {
     ) {
       const { bookId } = services;
       // A node that has not applied the note of a restore yet could not tell an old cursor where to go on.
-      if (bookId === undefined || !machine.opened || !services.isNamed())
-        throw new ProblemError(LOG_REFUSALS.no_leader);
+      permissions.require("feed");
+      if (bookId === undefined) throw new ProblemError(LOG_REFUSALS.no_leader);
       const isPending = (): boolean => consistency === "linearizable" && hasPendingRows(machine.book);
       const leftMs = (): number =>
         Math.max(wait * 1_000, isPending() ? PENDING_WAIT_MS : 0) - deadline.elapsedMs;
       const read = (after: Position) => {
-        gateway.requireWholeBook();
+        permissions.require("read");
         readAt(reply, services);
         return { ...listChanges(machine.book, after, limit), isPending: isPending() };
       };
@@ -80,7 +80,7 @@ export function changeRoutes(app: App, services: Services): void {
 
 /** @throws ProblemError `cursor_outdated`, `no_leader` or `invalid_request` */
 async function positionOf(
-  { gateway, machine }: Services,
+  { gateway, permissions, machine }: Services,
   presentId: string,
   cursor: string | undefined,
   deadline: Deadline,
@@ -91,7 +91,7 @@ async function positionOf(
   if (verdict.is !== "valid") {
     // A node that merely lags must not make a consumer drop anything.
     await gateway.barrier(deadline);
-    gateway.requireWholeBook();
+    permissions.require("read");
     verdict = checkCursor(machine.book, presentId, cursor);
   }
   if (verdict.is === "valid") return verdict.position;

@@ -76,7 +76,8 @@ export async function gatherList(
     cluster,
     members,
   );
-  const listed = withoutConsequences(withAlarm(explained, services.history.alarm), {
+  const isBackupPaused = !services.permissions.allows("upload");
+  const listed = withoutConsequences(withAlarm(explained, services.history.alarm, isBackupPaused), {
     cluster,
     sighting,
   });

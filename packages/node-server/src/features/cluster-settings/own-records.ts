@@ -17,11 +17,14 @@ const Write = Type.Object({
 const isWrite = compileGuard(Write).accepts;
 
 /** The read is linearizable, so a machine that was removed or is cut off gets nothing. @throws ProblemError */
-export async function readRecords({ gateway, machine, clusterId }: Services, deadline: Deadline) {
+export async function readRecords(
+  { gateway, permissions, machine, clusterId }: Services,
+  deadline: Deadline,
+) {
   // A halted node would let the barrier run out, and its launcher may have new secrets to take.
-  gateway.requireWholeBook();
+  permissions.require("read");
   await gateway.barrier(deadline);
-  gateway.requireWholeBook();
+  permissions.require("read");
   gateway.requireVersion(SINCE.clusterRecords);
   return machine.book.clusterRecords().filter(({ cluster }) => cluster === clusterId);
 }

@@ -1,6 +1,7 @@
 // The cluster as this node sees it.
-import type { Book } from "@quorumbook/betting-core";
+import { type Condition, refusalOf } from "@quorumbook/server-kit";
 import type { SuccessionWatch } from "../../backup/succession/succession-watch.ts";
+import type { Permissions } from "../../permissions/permissions.ts";
 import type { BettingStateMachine } from "../../replication/book/betting-state-machine.ts";
 import type { LogMember, LogStatus, ReplicatedLog } from "../../replication/log/replicated-log.ts";
 import type { Services } from "../../services.ts";
@@ -36,18 +37,33 @@ export function ownReport(
   };
 }
 
+/** `storeHold` names these. The other reasons to hold payouts are no faults, or have their own item in `check`. */
+const STORAGE_HOLDS: ReadonlySet<Condition> = new Set([
+  "fenced",
+  "trial",
+  "contested",
+  "storageMissing",
+  "leaseLost",
+  "takeoverPending",
+  "takeoverRecent",
+] as const);
+
 /** Each field is absent while all is well, because nodes of release 0.2.0 discard a report with unknown fields. */
 export function successionReport(
   succession: SuccessionWatch,
-  book: Book,
+  permissions: Permissions,
   withoutUser: number,
 ): Partial<NodeAnswer> {
-  const { ended, hold, signFailure, liftedUntil, takeoverWaitedOut, isTrial } = succession;
-  const hasCashier = book.index > 0 && book.rules().payments === "cashier";
-  const isFault = !succession.isResting && !succession.isStarting;
+  const { ended, signFailure, liftedUntil, takeoverWaitedOut, isTrial } = succession;
+  const hold = refusalOf("payout", {
+    has: (condition) => STORAGE_HOLDS.has(condition) && permissions.has(condition),
+    // Even a book without a cashier must report that somebody else has its keys.
+    hasCashier: () => permissions.hasCashier() || permissions.has("contested"),
+    isLifted: () => permissions.isLifted(),
+  });
   return {
     ...(ended !== undefined && { ended }),
-    ...(hold !== undefined && (hasCashier || succession.isContested) && isFault && { storeHold: hold }),
+    ...(hold !== undefined && { storeHold: permissions.explain(hold).detail }),
     ...(signFailure !== undefined && { signFailure }),
     ...(liftedUntil !== undefined && { holdLiftedUntil: liftedUntil }),
     ...(takeoverWaitedOut !== undefined && { takeoverWaitedOut }),

@@ -44,8 +44,7 @@ export function clusterRoutes(app: App, services: Services): void {
       return answer(reply);
     },
     async "POST /api/cluster/version"({ body }, { deadline, reply }) {
-      services.gateway.requireLivingBook();
-      if (services.history.isBehind) services.gateway.requireWholeBook();
+      services.permissions.require("manage");
       await withRefusals(log.raiseVersion(body.version, deadline.within(REQUEST_WAIT_MS))).catch(
         (error: unknown) => {
           throw namingOlderNodes(error, services, body.version);
@@ -68,10 +67,10 @@ export function clusterRoutes(app: App, services: Services): void {
       return { nodeId: log.status().nodeId, index };
     },
     "POST /api/admin/payout-hold/lift"({ body: { minutes = LIFT_MINUTES } }, { actor, reply }) {
-      const { succession } = services;
-      if (succession.isSilent) throw new ProblemError({ code: "forbidden", detail: `${succession.hold}` });
-      const { hold } = services.history;
-      if (hold !== undefined) throw new ProblemError({ code: "forbidden", detail: hold });
+      const { succession, permissions } = services;
+      const condition = permissions.refusal("lift");
+      if (condition !== undefined)
+        throw new ProblemError({ code: "forbidden", detail: permissions.explain(condition).detail });
       const until = new Date(succession.lift(minutes * 60_000)).toISOString();
       reply.log.warn({ actor, until }, "an admin has lifted the hold on payouts");
       return { until };

@@ -13,6 +13,7 @@ import {
 import { hasPendingRows, SINCE } from "@quorumbook/betting-core/internal";
 import type { Job } from "@quorumbook/server-kit";
 import type { HistoryWatch } from "../../backup/history/history-watch.ts";
+import type { Permissions } from "../../permissions/permissions.ts";
 import { roundsToOpen } from "../points/open-rounds.ts";
 import { BOOK_VERSIONS } from "../../replication/book-versions.ts";
 import { gapCommand, nameBookCommand, type RestoreNote } from "../../replication/book/restore-note.ts";
@@ -37,7 +38,7 @@ export interface Duties {
   readonly logVersion: () => number;
   /** The `Book-Id`, once the log knows it. Without this function, the book gets no name. */
   readonly bookId?: () => string | undefined;
-  readonly history?: Pick<HistoryWatch, "mayLead" | "needsLeadership" | "beginLeadership">;
+  readonly history?: Pick<HistoryWatch, "advanceStart" | "needsLeadership" | "beginLeadership">;
   /** Followers call it too, because only a node itself knows that its fence has ended. */
   readonly recordFences?: () => Promise<void>;
   /** What a restore has left in this node's folder. */
@@ -50,8 +51,7 @@ export interface Duties {
   readonly bankroll: number;
   /** The part of the bankroll that starts in the fund of multiples. */
   readonly fund?: number;
-  /** A book that another has replaced logs nothing more. */
-  readonly hasEnded?: () => boolean;
+  readonly permissions: Permissions;
 }
 
 /**
@@ -61,11 +61,12 @@ export interface Duties {
  * @throws LogError if the log takes none now
  */
 export async function performDuties(duties: Duties): Promise<boolean> {
-  const { history } = duties;
-  if (history?.mayLead() === false) return false;
+  const { history, permissions } = duties;
+  history?.advanceStart();
+  if (!permissions.allows("announce")) return false;
   // Nothing may come before the entry that notes a restore.
   if (needsName(duties)) return await giveName(duties);
-  if (duties.hasEnded?.() === true) return false;
+  if (!permissions.allows("duties")) return false;
   if (history?.needsLeadership === true) await history.beginLeadership();
   if (!hasFailed(duties.book(), "putRecord")) await duties.recordFences?.();
   const hasTicked = await tick(duties);

@@ -3,6 +3,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { type Book, SYSTEM } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Job } from "@quorumbook/server-kit";
+import type { Permissions } from "../../permissions/permissions.ts";
 import type { ReplicatedLog } from "../../replication/log/replicated-log.ts";
 import { moneyFaultText } from "./freeze-answers.ts";
 
@@ -14,8 +15,7 @@ const COMMIT_WAIT_MS = 4_000;
 export interface Watched {
   readonly log: Pick<ReplicatedLog, "status" | "submit">;
   readonly book: () => Book;
-  /** A book that another has replaced logs nothing more. */
-  readonly hasEnded: () => boolean;
+  readonly permissions: Permissions;
   /** The book is in its past while it is rebuilt. */
   readonly isRebuilding: () => boolean;
   readonly onFault: (message: string) => void;
@@ -64,11 +64,17 @@ export class MoneyWatch {
 
   /** Tells the book, so that every node stops payouts, also one that has not counted yet. The next look tries again. */
   async #stopPayouts(reason: string): Promise<void> {
-    const { log, book, hasEnded } = this.#watched;
+    const { log, book, permissions } = this.#watched;
     const isKnown = book()
       .freezes()
       .some(({ command }) => command === "stopPayouts");
-    if (isKnown || book().version < SINCE.settingAside || hasEnded()) return;
+    if (
+      isKnown ||
+      book().version < SINCE.settingAside ||
+      !permissions.allows("duties") ||
+      permissions.has("unjoined")
+    )
+      return;
     await log.submit({ type: "stopPayouts", actor: SYSTEM, reason }, COMMIT_WAIT_MS);
   }
 }

@@ -19,14 +19,15 @@ export function newsRoutes(app: App, services: Services): void {
           code: "forbidden",
           detail: "A trader may not read the news of single customers.",
         });
+      const condition = services.permissions.refusal("notify");
       // Until then a restored book looks like the one that was lost.
-      if (!services.isNamed())
+      if (condition === "restoreUnnoted")
         throw new ProblemError({
           code: "overloaded",
           detail: "The book is starting. Try again.",
           retryAfter: 1,
         });
-      if (services.succession.isSilent)
+      if (condition !== undefined)
         throw new ProblemError({
           code: "book_ended",
           detail: "This book was replaced, or it is a trial. It has no news.",

@@ -1,52 +1,25 @@
-// The one place that decides whether a payout may start. Lists, the socket, claims and entered withdrawals all ask here.
+// Which withdrawals a cashier may see and pay. Lists, the socket, claims and entered withdrawals all ask here.
 import type { PaymentView } from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
-import { rejectionProblem } from "../../contract/rejection-problem.ts";
-import { unacceptedFences } from "../../replication/log/fenced-nodes.ts";
-import { accountsRecordOf } from "../../security/accounts-witness.ts";
 import type { Services } from "../../services.ts";
 
-export interface PayoutHold {
-  /** With `rest`, nothing is wrong: an idle node has let its lease lapse. */
-  readonly cause: "restore" | "store" | "rest" | "freeze" | "rollback";
-  /** Why withdrawals wait, and what ends that. */
-  readonly detail: string;
+type Sources = Pick<Services, "machine" | "permissions" | "succession">;
+
+/** Says why withdrawals wait, and what ends that. */
+export function payoutHold({ permissions }: Sources): string | undefined {
+  const condition = permissions.refusal("payout");
+  // Noting a restore takes a moment, and payouts then wait for the reconciliation.
+  return condition && permissions.explain(condition === "restoreUnnoted" ? "unreconciled" : condition).detail;
 }
 
-const FROZEN = "All payouts have stopped, because the book has a fault. `quorumbook check` says which.";
-
-type Sources = Pick<
-  Services,
-  "log" | "machine" | "isNamed" | "succession" | "storeHold" | "moneyFault" | "clusterId" | "peerReports"
->;
-
-export function payoutHold(sources: Sources): PayoutHold | undefined {
-  const { machine, isNamed, succession, storeHold, moneyFault } = sources;
-  const { book } = machine;
-  if (book.holdsPayouts || !isNamed())
-    return { cause: "restore", detail: rejectionProblem({ code: "payouts_held" }).detail };
-  if (moneyFault() !== undefined || book.isPayoutFrozen()) return { cause: "freeze", detail: FROZEN };
-  const rollback = rollbackHold(sources);
-  if (rollback !== undefined) return { cause: "rollback", detail: rollback };
-  const detail = book.rules().payments === "cashier" ? storeHold() : undefined;
-  return detail === undefined ? undefined : { cause: succession.isResting ? "rest" : "store", detail };
-}
-
-/** Lost entries may have paid a withdrawal, and lost changes to the accounts may have redirected one. */
-function rollbackHold(sources: Sources): string | undefined {
-  const because = (reason: string): string =>
-    `Payouts wait, because ${reason}. \`quorumbook check\` says what to do.`;
-  if (accountsRecordOf(sources.machine.book, sources.clusterId)?.loss !== undefined)
-    return because("the user database was reverted");
-  return unacceptedFences(sources).length > 0
-    ? because("a node has entries that this book lacks")
-    : undefined;
+/** Whether nothing is wrong, and payouts only wait for `renewLease`. */
+export function lacksOnlyLease({ permissions }: Sources): boolean {
+  return permissions.refusal("payout") === "leaseIdle";
 }
 
 /** Says why withdrawals wait, in an answer that offers none. */
 export function reportedHold(services: Sources): string | null {
-  const hold = payoutHold(services);
-  return hold === undefined || hold.cause === "rest" ? null : hold.detail;
+  return lacksOnlyLease(services) ? null : (payoutHold(services) ?? null);
 }
 
 export function isWaitingWithdrawal({ kind, state }: PaymentView): boolean {
@@ -67,7 +40,7 @@ export async function renewLease({ machine, succession }: Sources): Promise<void
 export async function requireNoHold(services: Sources): Promise<void> {
   await renewLease(services);
   const hold = payoutHold(services);
-  if (hold !== undefined) throw new ProblemError({ code: "payouts_held", detail: hold.detail });
+  if (hold !== undefined) throw new ProblemError({ code: "payouts_held", detail: hold });
 }
 
 /**
@@ -76,7 +49,7 @@ export async function requireNoHold(services: Sources): Promise<void> {
  */
 export function isHiddenFromCashiers(services: Sources, payment: PaymentView): boolean {
   if (!isWaitingWithdrawal(payment)) return false;
-  return !isForAnyCashier(services, payment) || payoutHold(services) !== undefined;
+  return !isForAnyCashier(services, payment) || !services.permissions.allows("payout");
 }
 
 /** Whether only the hold decides if a cashier's key sees this payment. */

@@ -15,6 +15,7 @@ import {
   isForAnyCashier,
   isHiddenFromCashiers,
   isWaitingWithdrawal,
+  lacksOnlyLease,
   needsLease,
   payoutHold,
   renewLease,
@@ -29,7 +30,7 @@ export function paymentRoutes(app: App, services: Services): void {
     claimantOf(call) === "person" || !isHiddenFromCashiers(services, payment);
   /** A read stays synchronous, unless it must wait for the store. */
   const withLease = <Answer>(isNeeded: boolean, read: () => Answer): Answer | Promise<Answer> =>
-    isNeeded && payoutHold(services)?.cause === "rest" ? renewLease(services).then(read) : read();
+    isNeeded && lacksOnlyLease(services) ? renewLease(services).then(read) : read();
   const isOffer = (call: Call, payment: PaymentView | undefined): boolean =>
     claimantOf(call) === "cashier" && payment !== undefined && isForAnyCashier(services, payment);
   serve(app, services, PAYMENT_ROUTES, {
@@ -125,9 +126,7 @@ export function paymentRoutes(app: App, services: Services): void {
         });
       return withLease(read().items.some(needsLease), () => {
         const page = read();
-        const hold = page.items.some(needsLease)
-          ? (payoutHold(services)?.detail ?? null)
-          : reportedHold(services);
+        const hold = page.items.some(needsLease) ? (payoutHold(services) ?? null) : reportedHold(services);
         const restore = machine.book.restores().at(-1);
         const restoredAt = restore === undefined ? null : timeToWire(restore.lacksUntil);
         if (hold !== null) return { items: [], nextCursor: null, hold, restoredAt };

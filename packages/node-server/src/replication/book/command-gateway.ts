@@ -13,9 +13,10 @@ import { encodeCommand } from "@quorumbook/betting-core/internal";
 import { ArchiveAccess } from "./archive-access.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { rejectionProblem } from "../../contract/rejection-problem.ts";
+import type { Permissions } from "../../permissions/permissions.ts";
 import { Admission } from "../log/admission.ts";
 import { Deadline, REQUEST_WAIT_MS } from "../log/deadline.ts";
-import { LOG_REFUSALS, logRefusalOf } from "../log/log-refusals.ts";
+import { HALTED, LOG_REFUSALS, logRefusalOf } from "../log/log-refusals.ts";
 import { LogError, type LogErrorCode, type ReplicatedLog } from "../log/replicated-log.ts";
 import type { BettingStateMachine } from "./betting-state-machine.ts";
 
@@ -39,41 +40,26 @@ const PRICED_BY_TIME: ReadonlySet<CommandType> = new Set([
   "cashOutMultiple",
 ]);
 
-const TIME_IN_DOUBT = {
-  code: "overloaded",
-  detail:
-    "The server's clock has jumped, and it is not known yet which time is right; nothing was changed. Try again.",
-  retryAfter: 1,
-} as const;
-
-const HALTED = {
-  code: "overloaded",
-  detail: "The book is recovering from a fault; nothing was changed. Try again.",
-  retryAfter: 1,
-} as const;
-
 export class CommandGateway {
   readonly #log: ReplicatedLog;
   readonly #machine: BettingStateMachine;
+  readonly #permissions: Permissions;
   readonly #archive: ArchiveAccess;
   readonly #opening = new Map<UserId, Promise<void>>();
   /** Called with each command's wait in seconds, and with how it ended. */
   onSettled: (seconds: number, outcome: "applied" | LogErrorCode) => void = () => undefined;
   /** Called with the wait of each applied command, in milliseconds. */
   onCommitted: (ms: number) => void = () => undefined;
-  /** A restored book takes no command before it has noted the restore. */
-  isNamed: () => boolean = () => true;
-  /** A node that has just started takes none before its leader has compared the log with the backup. */
-  mayWrite: () => boolean = () => true;
-  /** Says why nobody may be answered from the book, if it is behind its backup. */
-  whyStale: () => string | undefined = () => undefined;
-  isTimeInDoubt: () => boolean = () => false;
-  /** Says why the book takes no more commands, if it has ended. */
-  whyEnded: () => string | undefined = () => undefined;
   readonly #admission = new Admission();
   #reached = 0;
 
-  constructor(log: ReplicatedLog, machine: BettingStateMachine, archive = new ArchiveAccess(log, machine)) {
+  constructor(
+    log: ReplicatedLog,
+    machine: BettingStateMachine,
+    permissions: Permissions,
+    archive = new ArchiveAccess(log, machine),
+  ) {
+    this.#permissions = permissions;
     this.#archive = archive;
     this.#log = log;
     this.#machine = machine;
@@ -99,7 +85,7 @@ export class CommandGateway {
     deadline = new Deadline(),
     recallsLeft = RECALLS_MAX,
   ): Promise<Applied<Type>> {
-    this.#requireWritableBook();
+    this.#permissions.require(PRICED_BY_TIME.has(command.type) ? "bet" : "write");
     const waitMs = deadline.within(REQUEST_WAIT_MS);
     // With no time left, refuse safely instead of causing an unknown outcome.
     if (waitMs === 0) throw new ProblemError(LOG_REFUSALS.no_leader);
@@ -107,7 +93,6 @@ export class CommandGateway {
       this.requireVersion(versionNeeded(command));
       assertReadable(command);
     }
-    if (PRICED_BY_TIME.has(command.type) && this.isTimeInDoubt()) throw new ProblemError(TIME_IN_DOUBT);
     if (!this.#admission.enter()) throw new ProblemError(LOG_REFUSALS.overloaded);
     const began = performance.now();
     let end: "applied" | LogErrorCode | undefined = "applied";
@@ -139,20 +124,13 @@ export class CommandGateway {
 
   /** Goes a command's way to the leader and a majority, but appends nothing. @throws ProblemError as `submit` would */
   async rehearse(): Promise<void> {
-    this.#requireWritableBook();
+    this.#permissions.require("write");
     if (this.#log.status().halt !== undefined) throw new ProblemError(HALTED);
     try {
       await (this.#log.keepsUp?.(BARRIER_WAIT_MS) ?? this.#log.barrier(BARRIER_WAIT_MS));
     } catch (error) {
       throw logRefusalOf(error);
     }
-  }
-
-  #requireWritableBook(): void {
-    this.requireLivingBook();
-    this.requireWholeBook();
-    if (!this.#machine.opened || !this.isNamed() || !this.mayWrite())
-      throw new ProblemError(LOG_REFUSALS.no_leader);
   }
 
   /** A later entry has failed in the same turn, and the caller will read the book to make its answer. */
@@ -162,19 +140,6 @@ export class CommandGateway {
       .catch((cause: unknown) => {
         throw new ProblemError(LOG_REFUSALS.outcome_unknown, { cause });
       });
-  }
-
-  /** @throws ProblemError `book_ended` */
-  requireLivingBook(): void {
-    const ended = this.whyEnded();
-    if (ended !== undefined) throw new ProblemError({ code: "book_ended", detail: ended, retryAfter: 10 });
-  }
-
-  /** @throws ProblemError `overloaded` while the book is rebuilt after a failed entry, or is behind its backup */
-  requireWholeBook(): void {
-    if (this.#machine.isRebuilding) throw new ProblemError(HALTED);
-    const detail = this.whyStale();
-    if (detail !== undefined) throw new ProblemError({ code: "overloaded", detail, retryAfter: 10 });
   }
 
   /**

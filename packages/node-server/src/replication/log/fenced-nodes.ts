@@ -25,16 +25,13 @@ const RECORD = "fences";
 /** One fence suffices to hold payouts, and one acceptance ends all of them. */
 const FENCES_MAX = 16;
 
-const FENCED =
-  "This node serves nothing, because it has entries that its leader lacks. `quorumbook check` says what to do.";
-
-/** Returns a function that says why this node must not serve. Every request asks, which `status` is too slow for. */
-export function watchFence(log: Pick<ReplicatedLog, "status" | "subscribe">): () => string | undefined {
+/** Returns a function that says whether this node has fenced itself. Every request asks, which `status` is too slow for. */
+export function watchFence(log: Pick<ReplicatedLog, "status" | "subscribe">): () => boolean {
   let { fork } = log.status();
   log.subscribe(({ type }) => {
     if (type === "changed") ({ fork } = log.status());
   });
-  return () => fork && FENCED;
+  return () => fork !== undefined;
 }
 
 /** Accepting a loss notes a restore. One that the fenced node knows too cannot be later than its last entry. */

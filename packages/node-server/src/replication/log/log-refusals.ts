@@ -59,3 +59,9 @@ export const LOG_REFUSALS: Record<LogErrorCode, Refusal> = {
 export function logRefusalOf(error: unknown): unknown {
   return error instanceof LogError ? new ProblemError(LOG_REFUSALS[error.code], { cause: error }) : error;
 }
+
+export const HALTED = {
+  code: "overloaded",
+  detail: "The book is recovering from a fault; nothing was changed. Try again.",
+  retryAfter: 1,
+} as const;

@@ -1,5 +1,6 @@
 // Whether this node can serve requests. A node that is cut off cannot see that locally. So it keeps asking the leader
 // for read points, and is ready while a recent one is applied.
+import type { Permissions } from "../../permissions/permissions.ts";
 import { LogError, type ReplicatedLog } from "./replicated-log.ts";
 
 export type Readiness =
@@ -21,10 +22,8 @@ const ANSWER_MS_MAX = 1_000;
 
 export interface ReadinessOptions {
   readonly log: ReplicatedLog;
-  /** Whether the book has been opened, and the node has what it needs to serve it. */
-  readonly opened: () => boolean;
-  readonly isRebuilding?: () => boolean;
-  readonly isBehindBackup?: () => boolean;
+  readonly permissions: Permissions;
+  readonly hasTokenKeys: () => boolean;
   readonly onChange: (readiness: Readiness) => void;
 }
 
@@ -42,12 +41,13 @@ export class ReadinessWatch {
   }
 
   get readiness(): Readiness {
-    const { log, opened } = this.#options;
+    const { log, permissions, hasTokenKeys } = this.#options;
     if (this.#stopped) return "stopping";
-    const { ready, leader, halt, fork } = log.status();
-    if ((halt ?? fork) !== undefined || this.#options.isBehindBackup?.() === true) return "halted";
-    if (this.#options.isRebuilding?.() === true) return "behind";
-    if (!opened() || !ready) return "starting";
+    const { ready, leader, halt } = log.status();
+    const refusal = permissions.refusal("ready");
+    if (halt !== undefined || refusal === "aheadOfLeader" || refusal === "behindBackup") return "halted";
+    if (refusal === "rebuilding") return "behind";
+    if (refusal !== undefined || !ready || !hasTokenKeys()) return "starting";
     // Before the first check, only the log's own status is known.
     if (!this.#watching || performance.now() - this.#currentAt < log.outageMsMax) return "ready";
     return leader === undefined ? "cut-off" : "behind";

@@ -14,7 +14,7 @@ async function idleNode() {
   const { services } = book.node.node;
   const { jobs } = services;
   const port = await book.node.port();
-  await expect.poll(() => services.storeHold()).toBeUndefined();
+  await expect.poll(() => services.permissions.refusal("payout")).toBeUndefined();
   // From here on, only a request makes the node read.
   await jobs.stop(jobs.started.filter(({ name }) => name === "succession" || name === "signs-of-life"));
   const get = vi.spyOn(place, "get");

@@ -106,10 +106,10 @@ it("a node that cannot tell whether its book was replaced starts no payout, but 
   const { node, admin, cashier } = await cashierNode();
   const entered = { userId: "ann", kind: "withdrawal", amount: 1, reference: "cash" };
   await cashier("payments", entered);
-  Object.assign(node.node.services, { storeHold: () => "The store is down." });
+  Object.defineProperty(node.node.services.succession, "storageFault", { value: "The store is down" });
   const held = await cashier("payouts");
   expectShown(held, []);
-  expect(held.body).toMatchObject({ hold: "The store is down.", restoredAt: null });
+  expect(held.body).toMatchObject({ hold: expect.stringContaining("The store is down"), restoredAt: null });
   expectShown(await cashier(WAITING), [4]);
   expect(idsOf(await admin(WAITING))).toEqual([3, 4]);
   expectProblem(await cashier("payments/3/claim", {}), 409, "payouts_held");

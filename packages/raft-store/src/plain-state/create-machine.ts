@@ -2,13 +2,15 @@ import { wrong } from "../check-arguments.ts";
 import { LazyResult, lazyVariants } from "../driver/commands/lazy-result.ts";
 import type { AppliedEntry, StateMachine } from "../state-machine.ts";
 import { copyPlain } from "./copy-plain.ts";
+import { namingMissingKeys } from "./missing-keys.ts";
 import { decodeState, encodeState } from "./state-codec.ts";
 
 /** All that a first state machine needs. */
 export interface MachineDefinition<State extends object, Command, Result> {
   /**
    * The state before the first command, of which each machine gets a copy. A state may hold plain objects, arrays, maps,
-   * sets, dates, bytes and all primitives but symbols.
+   * sets, dates, bytes and all primitives but symbols. A snapshot replaces all of it, so a later release adds a field
+   * inside `apply`, with `state.field ??= …`.
    */
   readonly initial: State;
   /**
@@ -40,10 +42,21 @@ export function createMachine<State extends object, Command, Result>(
   if (typeof initial !== "object" || initial === null)
     throw wrong("initial", "an object that apply can change, such as { count: 0 }", initial);
   let state = decodeState(encodeState(initial)) as State;
+  const initialKeys = Symbol.iterator in initial ? [] : Object.keys(initial);
+  const run = (entry: AppliedEntry<Command>): Result => {
+    try {
+      return definition.apply(state, entry);
+    } catch (error) {
+      throw namingMissingKeys(
+        error,
+        initialKeys.filter((key) => !Object.hasOwn(state, key)),
+      );
+    }
+  };
   // A caller reads the result after later commands of the same batch, which may change the part of the state that it is.
-  const apply = (entry: AppliedEntry<Command>): Result => copyPlain(definition.apply(state, entry));
+  const apply = (entry: AppliedEntry<Command>): Result => copyPlain(run(entry));
   lazyVariants.set(apply, (entry) => {
-    const result = definition.apply(state, entry);
+    const result = run(entry);
     // The driver must see a promise, to reject it.
     return typeof result !== "object" || result instanceof Promise
       ? result

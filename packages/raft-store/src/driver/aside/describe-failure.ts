@@ -1,5 +1,6 @@
 import type { SetAside } from "../../core/verdict.ts";
 import { RaftError } from "../../errors.ts";
+import { MISSING_KEYS_NOTE } from "../../plain-state/missing-keys.ts";
 import type { SetAsideOptions } from "../../set-aside.ts";
 
 /** Reports and verdicts must stay small. */
@@ -26,7 +27,7 @@ export function describeFailure(
   if (subject === undefined || subject.length > SUBJECT_LENGTH_MAX) return undefined;
   return {
     release: options.release,
-    error: String(error).replace(NAMING_ENTRY, "").slice(0, ERROR_LENGTH_MAX),
+    error: String(error).replace(NAMING_ENTRY, "").replace(MISSING_KEYS_NOTE, "").slice(0, ERROR_LENGTH_MAX),
     subject: JSON.parse(subject) as unknown,
   };
 }

@@ -1,5 +1,6 @@
 import type { CoreOptions } from "./core/core-options.ts";
 import { RaftError } from "./errors.ts";
+import type { StateMachine } from "./state-machine.ts";
 
 /**
  * Tuning options. Durations are in milliseconds, sizes in bytes.
@@ -143,8 +144,14 @@ const MAY_BE_ZERO: ReadonlySet<string> = new Set<keyof RaftTuning>([
 ]);
 
 /** @throws RaftError `RAFT_CONFIG_INVALID` */
-export function resolveTuning(tuning: RaftTuning): ResolvedTuning {
-  const given = Object.entries(tuning).filter(([, value]) => value !== undefined);
+export function resolveTuning(
+  tuning: RaftTuning,
+  policy?: StateMachine<unknown, unknown>["snapshotPolicy"],
+): ResolvedTuning {
+  const ofMachine = { snapshotAfterBytes: policy?.afterBytes, snapshotAfterShare: policy?.afterShare };
+  const given = [...Object.entries(ofMachine), ...Object.entries(tuning)].filter(
+    ([, value]) => value !== undefined,
+  );
   const resolved: ResolvedTuning = { ...DEFAULT_TUNING, ...Object.fromEntries(given) };
   for (const [name, value] of Object.entries(resolved)) {
     if (value === 0 && MAY_BE_ZERO.has(name)) continue;

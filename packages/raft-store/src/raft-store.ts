@@ -10,6 +10,7 @@ import { asStorageError, isNoSpace } from "./driver/disk/failures.ts";
 import { RaftError, type RaftErrorCode } from "./errors.ts";
 import { messagePack } from "./message-pack.ts";
 import { nodeRuntime } from "./node-runtime.ts";
+import { printUnhandled } from "./print-unhandled.ts";
 import { RaftNode } from "./raft-node.ts";
 import type { RaftStoreOptions } from "./raft-store-options.ts";
 import { checkedVersion, resolveMachineVersions } from "./machine-version-options.ts";
@@ -26,6 +27,8 @@ import { logIndex, type LogIndex, nodeId, type NodeId, type Term, type UnixMilli
 import { type LoggedEntry, loggedEntry } from "./logged-entry.ts";
 
 const CHECK_EVERY_MS = 60_000;
+/** A new member must copy the whole state, which takes longer than any other call. */
+const REPLACE_TIMEOUT_MS = 60_000;
 
 /** A command that is committed, and applied on this node. */
 export interface SubmitResult<Result> {
@@ -54,7 +57,7 @@ export interface WaitOptions {
  * @example
  * let sum = 0;
  * const store = await RaftStore.open<number, number>({
- *   clusterId: "example", nodeId: "a", dataDir: "sum/a", members: { a: "127.0.0.1:7000" },
+ *   clusterId: "example", nodeId: "a", dataDir: "sum/a", members: { a: "127.0.0.1:7000" }, begin: "all",
  *   machine: {
  *     apply: ({ command }) => (sum += command),
  *     snapshot: (copy = sum) => ({ async *encode() { yield Buffer.from(`${copy}`); } }),
@@ -74,6 +77,7 @@ export class RaftStore<Command, Result> {
   readonly #timeoutMs: number;
   readonly #commandBytesMax: number;
   readonly #named: NamedListeners;
+  readonly #snapshotsBeforeBackup: boolean;
   #closed: Promise<void> | undefined;
 
   private constructor(
@@ -82,6 +86,7 @@ export class RaftStore<Command, Result> {
     codec: CommandCodec<Command>,
     owned: { readonly lock: DirectoryLock; readonly transport: TcpTransport },
     tuning: ResolvedTuning,
+    snapshotsBeforeBackup: boolean,
   ) {
     if (!(node instanceof RaftNode))
       throw new TypeError("a store has no public constructor: write await RaftStore.open(options)");
@@ -93,6 +98,10 @@ export class RaftStore<Command, Result> {
     this.#transport = owned.transport;
     this.#timeoutMs = tuning.timeoutMs;
     this.#commandBytesMax = commandSizeLimit(tuning);
+    this.#snapshotsBeforeBackup = snapshotsBeforeBackup;
+    // The caller of `open` subscribes first, so that warnings from the start go to its handlers.
+    const { scheduler, clock } = nodeRuntime;
+    scheduler.endOfTurn(() => node.onUnhandled(printUnhandled(id, () => clock.monotonicMs())));
   }
 
   /**
@@ -105,7 +114,8 @@ export class RaftStore<Command, Result> {
     given: RaftStoreOptions<Command, Result>,
   ): Promise<RaftStore<Command, Result>> {
     const options = checkedOptions(given);
-    const tuning = resolveTuning(options);
+    const { snapshotPolicy } = options.machine;
+    const tuning = resolveTuning(options, snapshotPolicy);
     const id = checkedId(options.nodeId);
     const named = configuration(
       Object.entries(options.members).map(([member, address]) => ({
@@ -187,7 +197,14 @@ export class RaftStore<Command, Result> {
       });
       await node.start();
       node.checkDisk(options.checkEveryMs ?? CHECK_EVERY_MS);
-      return new RaftStore(id, node, codec, { lock, transport }, tuning);
+      return new RaftStore(
+        id,
+        node,
+        codec,
+        { lock, transport },
+        tuning,
+        snapshotPolicy?.beforeBackup === true,
+      );
     } catch (error) {
       if (node === undefined) await data?.log.close();
       else await node.close();
@@ -298,18 +315,14 @@ export class RaftStore<Command, Result> {
    *   `RAFT_NOT_LEADER`, `RAFT_NO_LEADER`, `RAFT_TIMEOUT` (nothing has changed); `RAFT_OUTCOME_UNKNOWN`
    */
   async addLearner(member: string, address: string, options: WaitOptions = {}): Promise<LogIndex> {
-    try {
-      parseAddress(address);
-    } catch (cause) {
-      throw new RaftError("RAFT_MEMBERSHIP_INVALID", (cause as Error).message, { cause });
-    }
+    checkMemberAddress(address);
     return this.#administer({ type: "add-learner", nodeId: memberId(member), address }, options);
   }
 
   /**
    * Promotes a learner to voter. Works on any node; resolves once the change is committed.
    *
-   * @throws RaftError as `addLearner`; `RAFT_NOT_CAUGHT_UP` while the learner lacks more than a thousand entries
+   * @throws RaftError as `addLearner`; `RAFT_NOT_CAUGHT_UP` until the learner has applied the log
    */
   async promote(member: string, options: WaitOptions = {}): Promise<LogIndex> {
     return this.#administer({ type: "promote", nodeId: memberId(member) }, options);
@@ -323,6 +336,29 @@ export class RaftStore<Command, Result> {
    */
   async removeMember(member: string, options: WaitOptions = {}): Promise<LogIndex> {
     return this.#administer({ type: "remove", nodeId: memberId(member) }, options);
+  }
+
+  /**
+   * Replaces the voter `old` by `newcomer`, which must have been started with `join`. The newcomer is added as a learner,
+   * and the voters stay as they are until it has applied the log. Then a dead `old` is removed before the promotion, and
+   * a live one after it.
+   *
+   * The call continues through a failover. After an error, the steps so far stand: make the same call again, on any
+   * member that stays. It gives up at the first attempt that fails after `timeoutMs`, by default a minute.
+   *
+   * @param address where the newcomer's transport listens, `host:port`
+   * @throws RaftError `RAFT_MEMBERSHIP_INVALID` if `old` is not a voter; `RAFT_NOT_CAUGHT_UP` if the newcomer is down or
+   *   still behind; as `addLearner` and `readBarrier` otherwise
+   */
+  async replaceMember(
+    old: string,
+    newcomer: string,
+    address: string,
+    options: WaitOptions = {},
+  ): Promise<void> {
+    const replacement = { old: memberId(old), newcomer: memberId(newcomer), address };
+    checkMemberAddress(address);
+    await this.#node.replaceMember(replacement, timeoutOf(options) ?? REPLACE_TIMEOUT_MS);
   }
 
   /**
@@ -377,8 +413,13 @@ export class RaftStore<Command, Result> {
     return this.#node.now();
   }
 
-  /** This node's latest snapshot as a stream of bytes, for keeping elsewhere; undefined if there is none yet. */
-  backup(): Promise<Backup | undefined> {
+  /**
+   * This node's latest snapshot as a stream of bytes, for keeping elsewhere; undefined if there is none yet. For a current
+   * one, call `takeSnapshot` first, unless the machine's `snapshotPolicy` does that.
+   */
+  async backup(): Promise<Backup | undefined> {
+    // A node with a full disk must still give what it has. The failed snapshot is reported as a warning.
+    if (this.#snapshotsBeforeBackup) await this.takeSnapshot().catch(() => undefined);
     return this.#node.backup();
   }
 
@@ -478,6 +519,7 @@ export class RaftStore<Command, Result> {
   /**
    * Subscribes to one type of event. The handler of `fatal` gets the error, and every other one gets the event. A handler
    * of `fatal` or `ready` is also called if that has happened already. What it throws is an uncaught exception.
+   * Without a handler, `warning` and `fatal` are printed to standard error.
    *
    * @returns a function that unsubscribes
    */
@@ -529,6 +571,14 @@ function assertReadable(codec: CommandCodec<unknown>, data: Uint8Array): void {
  */
 function frameBytesMax({ inFlightBytesMax, appendBytesMax, commandBytesMax }: ResolvedTuning): number {
   return Math.max(FRAME_BYTES_MAX, inFlightBytesMax + appendBytesMax + commandBytesMax);
+}
+
+function checkMemberAddress(address: string): void {
+  try {
+    parseAddress(address);
+  } catch (cause) {
+    throw new RaftError("RAFT_MEMBERSHIP_INVALID", (cause as Error).message, { cause });
+  }
 }
 
 function checkAdvertised(address: string): void {

@@ -59,6 +59,15 @@ export interface StateMachine<Command, Result> {
    * `digestEveryEntries` entries, and one that differs from the majority stops.
    */
   digest?(): Uint8Array | string;
+  /** When this machine wants snapshots. A library that supplies a machine sets it, and the store's own options win. */
+  readonly snapshotPolicy?: {
+    /** The default of the option `snapshotAfterBytes`. */
+    readonly afterBytes?: number;
+    /** The default of the option `snapshotAfterShare`. */
+    readonly afterShare?: number;
+    /** `backup` takes a snapshot first. If that fails, it returns the latest one. */
+    readonly beforeBackup?: boolean;
+  };
 }
 
 /** The state of a machine at one moment. Later commands do not change it. */

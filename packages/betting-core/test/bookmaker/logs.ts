@@ -33,6 +33,7 @@ export function collectWarnings(): string[] {
   const note = (message: unknown) => void warnings.push(String(message));
   const spies = [
     vi.spyOn(console, "warn").mockImplementation(note),
+    vi.spyOn(console, "error").mockImplementation(note),
     vi.spyOn(process, "emitWarning").mockImplementation(note),
   ];
   onTestFinished(() => spies.forEach((spy) => spy.mockRestore()));
@@ -66,7 +67,7 @@ export async function newCluster(size = 3) {
   };
   const openAll = (options?: Options) =>
     Promise.all(Array.from({ length: size }, (_, at) => open(at, options)));
-  return { open, openAll, stores };
+  return { open, openAll, stores, members, folder };
 }
 
 /** Each call goes to the next of the books. */

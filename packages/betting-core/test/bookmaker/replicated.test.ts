@@ -1,8 +1,10 @@
 // @module-tag long
 // What only a replicated book has: other nodes, other clocks, other releases and unknown outcomes.
-import { readFileSync } from "node:fs";
-import { describe, expect, test, vi } from "vitest";
-import { RaftError } from "@quorumbook/raft-store";
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { freeAddress, newFolder } from "@quorumbook/test-support";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { RaftError, restoreBackup } from "@quorumbook/raft-store";
 import { BookMachine } from "../../src/bookmaker/replicated/book-machine.ts";
 import { decodeEntry, encodeEntry } from "../../src/bookmaker/replicated/log-entry.ts";
 import { BOOK_VERSION, openBookmaker, userId } from "../../src/index.ts";
@@ -72,14 +74,75 @@ describe("a replicated book", { timeout: 120_000 }, () => {
     expect(warnings).toEqual([expect.stringContaining("welcomeCents: 999 was ignored")]);
   });
 
-  test("that began with a backup tells a node that lacks it what to do", async () => {
+  test("that began with a backup replaces a dead member by one that lacks the backup", async () => {
     const old = openBookmaker();
     old.deposit(DEPOSIT);
-    const [{ open }, from] = [await newCluster(), await old.save()];
+    const [{ open, stores, members }, from] = [await newCluster(), await old.save()];
     await Promise.all([0, 1].map((at) => open(at, { from })));
-    await expect(open(2)).rejects.toThrow('the same bytes in "from"');
-    expect((await (await open(2, { from })).account("ann")).balanceCents).toBe(5000);
+    const n3 = await freeAddress();
+    const [book] = await Promise.all([
+      open(3, {}, { join: true, members: { ...members, n3 } }),
+      stores[0]!.replaceMember("n2", "n3", n3),
+    ]);
+    await stores[1]!.close({ transfer: true });
+    expect((await book.deposit(DEPOSIT)).balanceCents).toBe(10_000);
   });
+
+  test("says why the others refuse a node", async () => {
+    const [{ open, stores }, warnings] = [await newCluster(), collectWarnings()];
+    await Promise.all([0, 1].map((at) => open(at, {}, { secret: "right" })));
+    const opening = open(2, {}, { secret: "wrong", timeoutMs: 100 });
+    await expect.poll(() => warnings.join("\n")).toMatch(/raft-store n2: .*secret/);
+    await expect.poll(() => warnings.join()).toContain("waiting for its cluster");
+    expect(warnings.join()).not.toContain("majority");
+    stores[2]!.replaceSecret("right");
+    await expect(opening).resolves.toBeDefined();
+  });
+
+  test('with begin: "all", two nodes that lost their folders open no second book', async () => {
+    const [{ open, stores, folder }, warnings] = [await newCluster(), collectWarnings()];
+    const [book] = await Promise.all([0, 1, 2].map((at) => open(at, {}, { begin: "all" })));
+    await book!.deposit(DEPOSIT);
+    await Promise.all(stores.map((store) => store.close()));
+    for (const at of [1, 2]) rmSync(join(folder, `${at}`), { recursive: true });
+
+    const openings = Promise.allSettled([0, 1, 2].map((at) => open(at, {}, { begin: "all" })));
+    await expect.poll(() => warnings.join("\n")).toMatch(/raft-store n[12]: .*data directory/);
+    await expect(stores[1]!.readBarrier({ timeoutMs: 3000 })).rejects.toMatchObject({ retry: "safe" });
+    expect(stores[1]!.status().waitsFor).toEqual(["n0"]);
+    await Promise.all(stores.map((store) => store.close()));
+    expect((await openings).map(({ status }) => status)).not.toContain("fulfilled");
+  });
+
+  test.each([
+    ["takes a snapshot after 4 MiB of log", {}, true],
+    ["leaves snapshots to the store's own option", { snapshotAfterBytes: 64 << 20 }, false],
+  ])("%s", async (_what, tuning, isTaken) => {
+    const { open, stores } = await newCluster(1);
+    const snapshots = vi.spyOn(BookMachine.prototype, "snapshot");
+    onTestFinished(() => snapshots.mockRestore());
+    const book = await open(0, {}, tuning);
+    // An open book skips these entries.
+    for (let entry = 0; entry < 9; entry++) await stores[0]!.submit({ backup: "x".repeat(1 << 19) });
+    await book.deposit(DEPOSIT);
+    expect(snapshots).toHaveBeenCalledTimes(Number(isTaken));
+  });
+
+  test("gives a current backup at any time", async () => {
+    const { open, stores, members } = await newCluster(1);
+    const book = await open(0);
+    await Array.fromAsync((await stores[0]!.backup())!.data);
+    await book.deposit(DEPOSIT);
+    const restored = { clusterId: "restored", nodeId: "n0", dataDir: newFolder(), members };
+    await restoreBackup({ ...restored, source: (await stores[0]!.backup())!.data });
+    await book.close();
+    expect((await (await open(0, {}, restored)).account("ann")).balanceCents).toBe(5000);
+  });
+});
+
+test("a first member that lacks the backup with which its log begins is told what to do", () => {
+  const machine = new BookMachine({}, undefined);
+  expect(() => machine.apply({ command: { backup: "other" }, at: NOON })).toThrow('the same bytes in "from"');
 });
 
 test("a recorded log keeps its bytes, and replays to the same money", () => {

@@ -5,7 +5,6 @@ import { acknowledge } from "./append-entries.ts";
 import { commitTo } from "./commitment.ts";
 import type { Input } from "./effects.ts";
 import { checkSnapshot } from "./fork.ts";
-import { compactUnversionedStart } from "./machine-version.ts";
 import { dropConfigurationsBefore, resetConfiguration } from "./membership-log.ts";
 import type { RaftState } from "./raft-state.ts";
 import { savePrevPositions } from "./replication.ts";
@@ -75,7 +74,6 @@ export function handleSnapshotTaken(
   });
   state.snapshot = snapshot;
   savePrevPositions(state, compactThrough);
-  compactUnversionedStart(state);
   state.log.compact(compactThrough);
   state.readableAfter = Math.max(state.readableAfter, readableAfter) as LogIndex;
   dropConfigurationsBefore(state, snapshot.configurationIndex);

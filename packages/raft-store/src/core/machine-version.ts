@@ -34,13 +34,6 @@ export function needsVersionSnapshot(state: RaftState): boolean {
   );
 }
 
-/** Once there is a snapshot, a member without entries receives that, and not a log that names no version. */
-export function compactUnversionedStart(state: RaftState): void {
-  if (state.snapshot === undefined || !startsUnversioned(state)) return;
-  state.log.compact(FIRST_INDEX);
-  state.readableAfter = FIRST_INDEX;
-}
-
 function startsUnversioned({ log }: RaftState): boolean {
   const first = log.entryAt(FIRST_INDEX);
   return first?.type === "noop" && first.data.length === 0;

@@ -14,7 +14,7 @@ import { isStranded } from "./stranded-members.ts";
 type RefusedReason = Extract<MembershipOutcome, { outcome: "refused" }>["reason"];
 
 /** A learner can be promoted when it is at most this many entries behind. The rest arrive with the change. */
-const CAUGHT_UP_ENTRIES = 1000;
+export const CAUGHT_UP_ENTRIES = 1000;
 
 /** Appends the configuration that results from `change`, or reports why it is refused. */
 export function changeMembership(

@@ -23,7 +23,7 @@ import { checkState, checkStep, type CoreView } from "./invariants.ts";
 import { leaderLossOf } from "./leader-loss.ts";
 import { leaseEnd } from "./lease.ts";
 import { handleSpace } from "./low-space.ts";
-import { compactUnversionedStart, needsVersionSnapshot, raiseMachineVersion } from "./machine-version.ts";
+import { needsVersionSnapshot, raiseMachineVersion } from "./machine-version.ts";
 import { changeMembership, dropRemovedMembers } from "./membership.ts";
 import type { Message } from "./messages.ts";
 import { handleForward, handleForwardRejected, propose } from "./propose.ts";
@@ -77,7 +77,6 @@ export class RaftCore {
   /** @throws RaftInvariantError if the recovered state is inconsistent */
   constructor(options: CoreOptions, recovered: RecoveredState) {
     this.#state = new RaftState(options, recovered);
-    compactUnversionedStart(this.#state);
     checkState(this.view());
   }
 

@@ -140,7 +140,7 @@ function replicateTo(state: RaftState, follower: NodeId, progress: Progress): vo
 
 function mayAppend(state: RaftState, follower: NodeId, progress: Progress): boolean {
   if (progress.state === "snapshot") return false;
-  if (progress.nextIndex <= state.log.base.index) {
+  if (progress.nextIndex <= state.log.base.index || startsFromSnapshot(state, progress)) {
     // Compacted entries are fetched only for a follower that is alive.
     if (progress.active) requestFromStorage(state, follower, progress);
     return false;
@@ -149,6 +149,14 @@ function mayAppend(state: RaftState, follower: NodeId, progress: Progress): bool
   return (
     hasWindow(state, progress) && (progress.state === "probe" || progress.nextIndex <= state.log.lastIndex)
   );
+}
+
+/**
+ * A member without entries gets the snapshot, even while the whole log is there. The first entries may need more than the
+ * log has: the version that the first release left out, or data with which the first members' machines began.
+ */
+function startsFromSnapshot(state: RaftState, progress: Progress): boolean {
+  return progress.nextIndex === 1 && state.snapshot !== undefined;
 }
 
 /** Whether flow control allows another append. */
@@ -162,7 +170,7 @@ function hasWindow({ options }: RaftState, progress: Progress): boolean {
 
 /** The follower's next entries are not in memory. Requests them from disk, or a snapshot if they are deleted (§7). */
 function requestFromStorage(state: RaftState, follower: NodeId, progress: Progress): void {
-  if (progress.nextIndex > state.readableAfter) {
+  if (progress.nextIndex > state.readableAfter && !startsFromSnapshot(state, progress)) {
     if (progress.awaitsEntries || !hasWindow(state, progress)) return;
     progress.awaitsEntries = true;
     state.out.entriesNeeded({ to: follower, after: (progress.nextIndex - 1) as LogIndex });

@@ -12,6 +12,9 @@ export class Listeners {
   readonly #earlyWarnings: RaftEvent[] = [];
   #fatal: RaftEvent | undefined;
   #ready: RaftEvent | undefined;
+  #fallback: RaftListener | undefined;
+  /** What no listener has taken before the fallback was set. */
+  #unhandled: RaftEvent[] = [];
 
   constructor(scheduler: Scheduler) {
     this.#scheduler = scheduler;
@@ -23,11 +26,17 @@ export class Listeners {
    */
   add(listener: RaftListener, only?: RaftEvent["type"]): () => void {
     this.#listeners.set(listener, only);
+    this.#unhandled = this.#unhandled.filter(({ type }) => !takes(only, type));
     const missed = takes(only, "warning") ? this.#earlyWarnings.splice(0) : [];
     if (this.#fatal !== undefined && takes(only, "fatal")) missed.push(this.#fatal);
     if (this.#ready !== undefined && only === "ready") missed.push(this.#ready);
     for (const event of missed) this.#scheduler.endOfTurn(() => listener(event));
     return () => this.#listeners.delete(listener);
+  }
+
+  onUnhandled(fallback: RaftListener): void {
+    this.#fallback = fallback;
+    for (const event of this.#unhandled.splice(0)) fallback(event);
   }
 
   emit(event: RaftEvent): void {
@@ -41,6 +50,10 @@ export class Listeners {
     }
     if (!isTaken && event.type === "warning" && this.#earlyWarnings.length < EARLY_WARNINGS_MAX)
       this.#earlyWarnings.push(event);
+    if (isTaken || (event.type !== "warning" && event.type !== "fatal")) return;
+    if (this.#fallback !== undefined) this.#fallback(event);
+    else if (event.type === "fatal" || this.#unhandled.length < EARLY_WARNINGS_MAX)
+      this.#unhandled.push(event);
   }
 
   readonly warn = (message: string): void => this.emit({ type: "warning", message });

@@ -51,8 +51,9 @@ export interface Party {
  *
  * 4: runs of entries, cluster entries, promises for leases, reports of digests.
  * 5: leaderships in probes.
+ * 6: every node replies to an AppliedCheck, so silence means that it is down.
  */
-export const PROTOCOL_VERSION = 5;
+export const PROTOCOL_VERSION = 6;
 /** The oldest version that this program still speaks. */
 export const PROTOCOL_VERSION_MIN = 3;
 

@@ -10,6 +10,7 @@ import type {
   AdministrationOutcome,
   AdministrationRequest,
 } from "./administration-messages.ts";
+import type { AppliedCheck, AppliedCheckReply } from "./applied-messages.ts";
 import type { ClockReport } from "./clock-message.ts";
 import type { HaltReport } from "./halt-message.ts";
 import { isUpgraded, PROTOCOL_VERSION_MIN } from "./handshake.ts";
@@ -26,6 +27,8 @@ export type WireMessage =
   | SnapshotAck
   | Administer
   | AdministerReply
+  | AppliedCheck
+  | AppliedCheckReply
   | ClockReport
   | Question
   | Answer
@@ -53,6 +56,8 @@ const TYPE = {
   Question: 20,
   Answer: 21,
   HaltReport: 22,
+  AppliedCheck: 24,
+  AppliedCheckReply: 25,
 } as const satisfies Record<WireMessage["type"], number>;
 
 /** An AppendEntries with runs. */
@@ -152,6 +157,13 @@ export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_M
         ),
       );
       w.u64s(message.index);
+      break;
+    case "AppliedCheck":
+      w.u64s(message.session, message.request, message.index);
+      break;
+    case "AppliedCheckReply":
+      w.u64s(message.session, message.request);
+      w.flag(message.hasApplied);
       break;
     case "ClockReport":
       w.u64s(message.wallMs);
@@ -349,6 +361,10 @@ function readMessage(r: WireReader): WireMessage {
         outcome: r.oneOf(OUTCOMES),
         index: r.index(),
       };
+    case TYPE.AppliedCheck:
+      return { type: "AppliedCheck", session: r.u64(), request: r.u64(), index: r.index() };
+    case TYPE.AppliedCheckReply:
+      return { type: "AppliedCheckReply", session: r.u64(), request: r.u64(), hasApplied: r.flag() };
     case TYPE.ClockReport:
       return { type: "ClockReport", wallMs: r.u64() };
     case TYPE.HaltReport:

@@ -22,6 +22,7 @@ const PATIENCE_MS = 20_000;
 export interface WorldOptions {
   readonly voters?: number;
   readonly snapshotAfterBytes?: number;
+  readonly trailingLogBytes?: number;
   readonly perHourMax?: number;
   readonly fromVersion?: number;
   readonly keepsVote?: boolean;
@@ -33,6 +34,8 @@ export interface Host {
   release: number;
   /** The network loses its reports about failed entries. */
   losesReports?: boolean;
+  /** The newest protocol version that it speaks, if that is an older one. */
+  protocol?: number | undefined;
   runtime?: SimRuntime | undefined;
   /** The process, once it has opened its data. */
   up?: { readonly raft: RaftNode; readonly machine: BuggyMachine } | undefined;
@@ -91,11 +94,16 @@ export class World {
     return [...this.told].flatMap(([index, { isSetAside }]) => (isSetAside ? index : []));
   }
 
+  /** Starts a host that is not a member yet. */
+  startNewcomer(release = 1, protocol?: number): Host {
+    const host = Object.assign(this.#addHost(), { release, protocol });
+    this.start(host);
+    return host;
+  }
+
   /** Starts a host, and asks the leader to add it as a learner. */
   join(release = 1): { readonly host: Host; readonly added: Promise<unknown> } {
-    const host = this.#addHost();
-    host.release = release;
-    this.start(host);
+    const host = this.startNewcomer(release);
     const change = { type: "add-learner", nodeId: host.id, address: addressOf(host) } as const;
     return { host, added: raftOf(this.leader).administer(change, PATIENCE_MS) };
   }
@@ -223,7 +231,7 @@ export class World {
       electionTimeoutMs: 300,
       snapshotAfterBytes,
       snapshotAfterShare: 0,
-      trailingLogBytes: 512,
+      trailingLogBytes: this.#options.trailingLogBytes ?? 512,
       segmentBytes: 16 << 10,
       appendBytesMax: 500,
       digestEveryEntries: 100,
@@ -254,7 +262,7 @@ export class World {
     );
     const { incarnation, epoch, firstList } = data.identity;
     const identity = { nodeId: host.id, incarnation, epoch, firstList, address: addressOf(host) };
-    const transport = this.network.transport(identity, runtime);
+    const transport = this.network.transport(identity, runtime, host.protocol);
     const raft = new RaftNode({
       ...common,
       addresses: new Map(this.hosts.map((each) => [each.id, addressOf(each)])),
@@ -317,6 +325,6 @@ function isReport(frame: readonly Uint8Array[]): boolean {
   return decodeMessage(Buffer.concat(frame)).type === "HaltReport";
 }
 
-function addressOf({ id }: Host): string {
+export function addressOf({ id }: Host): string {
   return `${id}:1`;
 }

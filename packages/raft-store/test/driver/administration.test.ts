@@ -20,6 +20,7 @@ function administration(leader: NodeId | null) {
     leader: () => host.knows,
     leads: () => host.knows === A,
     lists: (node: NodeId) => node === A || node === B,
+    checkLearner: () => undefined,
     wallNow: () => unixMillis(1),
     step: (input: Input) => void inputs.push(input),
     send: (to: NodeId, message: Administer | AdministerReply) => {

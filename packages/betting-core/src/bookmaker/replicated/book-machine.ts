@@ -13,6 +13,11 @@ import { type LogEntry, stateOfSubject } from "./log-entry.ts";
 import type { BookMachineOptions } from "./replicated-log.ts";
 
 export class BookMachine {
+  /**
+   * A restart replays at most 4 MiB of log, or an eighth of the book's size. A byte of log takes several times as long to
+   * replay as a byte of snapshot to load. Snapshots in turn cost about eight bytes for each byte of log, at any size.
+   */
+  readonly snapshotPolicy = { afterBytes: 4_194_304, afterShare: 0.125, beforeBackup: true };
   readonly listeners: Listeners = new Listeners();
   /** A snapshot from the leader replaces it. */
   book: Book;

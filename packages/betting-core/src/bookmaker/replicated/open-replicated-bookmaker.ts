@@ -30,7 +30,7 @@ const OPENING_ATTEMPTS_MAX = 10;
  * node, and reads are linearizable. The amounts, `version` and `from` apply only to a new cluster.
  *
  * @param options `log` opens the store: `(book) => RaftStore.open({ ...book, clusterId, nodeId, dataDir, members })`.
- * `from` takes the bytes of `save`, and must be the same on every node
+ * `from` takes the bytes of `save`, and must be the same on all first members
  * @throws BookStorageError; the errors of `log`; TypeError or RangeError that names the option
  */
 export async function openReplicatedBookmaker(
@@ -97,13 +97,21 @@ export async function openReplicatedBookmaker(
   };
 }
 
-/** Nodes are started one after another, so this has no deadline. It warns once when the log's own has passed. */
+/**
+ * Nodes are started one after another, so this has no deadline. It warns once when the log's own has passed. The book does not
+ * subscribe to the log's warnings, so they reach the program's handler, or else standard error.
+ */
 function untilReady(log: ReplicatedLog): Promise<unknown> {
   return new Promise((resolve, reject) => {
     log.once("ready", resolve);
     log.once("fatal", reject);
     log.readBarrier().catch((error: Error & { readonly code?: string }) => {
       if (error.code === "RAFT_SHUTDOWN") reject(error.cause instanceof Error ? error.cause : error);
+      // A node that is refused sees no leader either, although a majority runs.
+      else if (error.message.startsWith("no leader"))
+        warn(
+          "The book is waiting for its cluster. Start the other members, and add this node if it is new. If they refuse it, a warning of the store says why.",
+        );
       else warn(`The book is waiting for its cluster: ${error.message}`);
     });
   });

@@ -16,6 +16,12 @@ export interface BookMachineOptions {
     restore(chunks: AsyncIterable<Uint8Array>): Promise<void>;
     /** Equal books have equal digests. */
     digest(): string;
+    /** When the book wants snapshots, unless the store's own options say otherwise. */
+    readonly snapshotPolicy?: {
+      readonly afterBytes: number;
+      readonly afterShare: number;
+      readonly beforeBackup: boolean;
+    };
   };
   readonly codec: {
     /** Turns a command into the bytes of a log entry. */

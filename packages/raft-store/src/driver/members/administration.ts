@@ -9,6 +9,7 @@ import type {
 } from "../../transport/administration-messages.ts";
 import { logIndex, type LogIndex, type NodeId, type Term, type UnixMillis } from "../../units.ts";
 import { Deadlines } from "../time/deadlines.ts";
+import type { AppliedState } from "./applied-checks.ts";
 
 /** The parts of the node that `Administration` uses. */
 export interface AdministrationHost {
@@ -19,6 +20,8 @@ export interface AdministrationHost {
   leads(): boolean;
   /** Whether the latest configuration has this node. */
   lists(node: NodeId): boolean;
+  /** Asks a learner whether it has applied all that is committed. Returns undefined for any other node. */
+  checkLearner(node: NodeId): Promise<AppliedState> | undefined;
   wallNow(): UnixMillis;
   step(input: Input): void;
   /** False if there is no connection to `to`: nothing was sent. */
@@ -53,7 +56,7 @@ const ERRORS: Readonly<Record<Exclude<AdministrationOutcome, "done">, readonly [
   invalid: ["RAFT_MEMBERSHIP_INVALID", "the present members do not allow this change"],
   "not-caught-up": [
     "RAFT_NOT_CAUGHT_UP",
-    "too few of the resulting voters respond, none of them applies the log, or the learner is too far behind",
+    "too few of the resulting voters respond, none of them applies the log, or the learner has not applied it yet",
   ],
   transferring: ["RAFT_TRANSFERRING", "leadership is being handed over"],
   "transfer-failed": ["RAFT_TRANSFER_FAILED", "the member asked to lead did not take over"],
@@ -200,6 +203,15 @@ export class Administration {
   #executeAsLeader(operation: AdministrationRequest, answer: Answer): void {
     if (!this.#host.leads()) return answer("not-leader");
     if (operation.type === "transfer") return this.#startTransfer(operation.to, answer);
+    const check = operation.type === "promote" ? this.#host.checkLearner(operation.nodeId) : undefined;
+    if (check === undefined) return this.#propose(operation, answer);
+    // The core makes all its own checks afterwards. They are the only ones for a learner that is too old to be asked.
+    return void check.then((state) =>
+      state === "applied" || state === "too-old" ? this.#propose(operation, answer) : answer("not-caught-up"),
+    );
+  }
+
+  #propose(operation: Exclude<AdministrationRequest, { type: "transfer" }>, answer: Answer): void {
     const id = this.#nextChange++;
     this.#proposed.set(id, answer);
     const now = this.#host.wallNow();

@@ -3,6 +3,7 @@ import { isVoter, memberOf } from "../../core/configuration.ts";
 import { majority } from "../../core/quorum.ts";
 import type { Random } from "../../core/random.ts";
 import { RaftError } from "../../errors.ts";
+import type { RaftNode } from "../../raft-node.ts";
 import type { AdministrationRequest } from "../../transport/administration-messages.ts";
 import { between, chance, pick } from "./chance.ts";
 import type { Fleet } from "./fleet.ts";
@@ -126,11 +127,26 @@ export class Operator {
       const fresh = this.#fleet.add();
       fresh.start();
       this.#trace.note(this.#time.now, "operator", "replaces", victim.id, fresh.id);
-      if (!(await this.#join(fresh))) return;
-      if (!(await this.#retryUntilDone({ type: "remove", nodeId: victim.id }))) return;
+      if (!(await this.#replaceBy(victim, fresh))) return;
       this.#trace.tally("member replaced");
       this.#fleet.retire(victim);
     });
+  }
+
+  /** Each retry goes to any node, which continues the replacement. Returns false if the run ends first. */
+  async #replaceBy(victim: SimNode, fresh: SimNode): Promise<boolean> {
+    const replacement = { old: victim.id, newcomer: fresh.id, address: fresh.address };
+    while (!this.#stopped) {
+      const outcome = await this.#call(this.#someNode(), "replace", (raft) =>
+        raft.replaceMember(replacement, REQUEST_TIMEOUT_MS),
+      );
+      if (outcome === "done") return true;
+      // The victim is not a voter.
+      if (outcome === "RAFT_MEMBERSHIP_INVALID")
+        return (await this.#join(fresh)) && this.#retryUntilDone({ type: "remove", nodeId: victim.id });
+      await this.#wait(between(this.#random, 50, 400));
+    }
+    return false;
   }
 
   /** Learner first, voter once it has caught up (thesis §4.2.1). False: the run ended meanwhile. */
@@ -173,10 +189,18 @@ export class Operator {
       : member?.voter === (operation.type === "promote");
   }
 
-  async #ask(node: SimNode, operation: AdministrationRequest): Promise<string> {
-    const { process } = node;
+  #ask(node: SimNode, operation: AdministrationRequest): Promise<string> {
+    return this.#call(node, operation.type, (raft) => raft.administer(operation, REQUEST_TIMEOUT_MS));
+  }
+
+  async #call(
+    node: SimNode | undefined,
+    name: string,
+    call: (raft: RaftNode) => Promise<unknown>,
+  ): Promise<string> {
+    const process = node?.process;
     if (process === undefined) return "nobody";
-    const asked = process.raft.administer(operation, REQUEST_TIMEOUT_MS).then(
+    const asked = call(process.raft).then(
       () => "done",
       (error: unknown) => {
         if (error instanceof RaftError) return error.code;
@@ -184,8 +208,8 @@ export class Operator {
       },
     );
     const outcome = await Promise.race([asked, process.ended.then(() => "ended")]);
-    this.#trace.note(this.#time.now, "wish", operation.type, outcome);
-    this.#trace.tally(outcome === "done" ? `${operation.type} done` : `${operation.type} refused`);
+    this.#trace.note(this.#time.now, "wish", name, outcome);
+    this.#trace.tally(outcome === "done" ? `${name} done` : `${name} refused`);
     return outcome;
   }
 

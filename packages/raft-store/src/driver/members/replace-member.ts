@@ -1,0 +1,108 @@
+// Replaces a voter by three ordinary membership changes. Each step follows from the committed members alone, so any node
+// can continue a replacement that another has begun.
+import { type Configuration, isVoter, memberOf } from "../../core/configuration.ts";
+import { RaftError } from "../../errors.ts";
+import type { Runtime } from "../../runtime.ts";
+import type { AdministrationRequest } from "../../transport/administration-messages.ts";
+import { logIndex, type LogIndex, type NodeId } from "../../units.ts";
+import type { AppliedState } from "./applied-checks.ts";
+
+const RETRY_MS = 100;
+/** A request to a leader that has died gets no reply, so it must not take all the time of the call. */
+const STEP_MS = 3000;
+
+export interface Replacement {
+  readonly old: NodeId;
+  readonly newcomer: NodeId;
+  readonly address: string;
+}
+
+interface ReplacementHost {
+  readonly runtime: Runtime;
+  /** The latest members that this node knows to be committed. */
+  committed(): Configuration;
+  readBarrier(timeoutMs: number): Promise<LogIndex>;
+  check(member: NodeId, index: LogIndex): Promise<AppliedState>;
+  administer(change: AdministrationRequest, timeoutMs: number): Promise<unknown>;
+}
+
+/** Takes steps until the replacement is complete. At the deadline, it throws the error of the last attempt. */
+export async function replaceMember(
+  host: ReplacementHost,
+  replacement: Replacement,
+  timeoutMs: number,
+): Promise<void> {
+  const { clock, scheduler } = host.runtime;
+  const deadlineMs = clock.monotonicMs() + timeoutMs;
+  for (;;) {
+    try {
+      if (await takeStep(host, replacement, Math.min(STEP_MS, timeoutMs))) return;
+    } catch (error) {
+      if (!(error instanceof RaftError) || error.retry === "no" || error.code === "RAFT_SHUTDOWN")
+        throw error;
+      // If this node is the one that was removed, it gets no more read barriers.
+      if (error.code === "RAFT_NO_LEADER" && isComplete(host.committed(), replacement)) return;
+      if (clock.monotonicMs() >= deadlineMs) throw error;
+      await new Promise<void>((resolve) => {
+        scheduler.after(RETRY_MS, resolve);
+      });
+    }
+  }
+}
+
+/** @returns whether the replacement is complete */
+async function takeStep(
+  host: ReplacementHost,
+  replacement: Replacement,
+  timeoutMs: number,
+): Promise<boolean> {
+  const index = await host.readBarrier(timeoutMs);
+  const members = host.committed();
+  if (isComplete(members, replacement)) return true;
+  const change = await nextChange(host, replacement, members, index);
+  await host.administer(change, timeoutMs).catch((cause: RaftError) => {
+    // The change was valid a moment ago, so an earlier attempt or another caller has changed the members.
+    throw cause.code === "RAFT_MEMBERSHIP_INVALID"
+      ? new RaftError("RAFT_CONFIG_IN_PROGRESS", "the members are changing: try again", { cause })
+      : cause;
+  });
+  return change.type === "remove" && isVoter(members, replacement.newcomer);
+}
+
+function isComplete(members: Configuration, { old, newcomer }: Replacement): boolean {
+  return isVoter(members, newcomer) && memberOf(members, old) === undefined;
+}
+
+async function nextChange(
+  host: ReplacementHost,
+  { old, newcomer, address }: Replacement,
+  members: Configuration,
+  commitIndex: LogIndex,
+): Promise<AdministrationRequest> {
+  const [leaving, joining] = [memberOf(members, old), memberOf(members, newcomer)];
+  if (old === newcomer) throw invalid(`${old} cannot replace itself: a new data directory needs a new id`);
+  if (leaving?.voter === false) throw invalid(`${old} is a learner: use addLearner and removeMember`);
+  if (joining === undefined) {
+    if (leaving !== undefined) return { type: "add-learner", nodeId: newcomer, address };
+    const ids = members.members.map(({ nodeId }) => nodeId).join(", ");
+    throw invalid(`${old} is not among the members ${ids}: to add a voter, use addLearner and promote`);
+  }
+  // This check may wait for a time-out, so it comes first, and the newcomer's is fresh.
+  const isOldDown = leaving !== undefined && (await host.check(old, logIndex(0))) === "silent";
+  const state = await host.check(newcomer, commitIndex);
+  if (state === "silent" || state === "behind")
+    throw new RaftError(
+      "RAFT_NOT_CAUGHT_UP",
+      `${newcomer} ${state === "silent" ? `does not respond at ${joining.address}` : "has not applied the log yet"}. ` +
+        `Check its output, and call replaceMember again to continue, or removeMember("${newcomer}") to give up`,
+    );
+  // With a dead voter among four, the quorum would depend on the newcomer. A live one adds safety until the end.
+  // Only the promotion tests a newcomer that is too old to be asked, so nobody is removed before that.
+  return joining.voter || (isOldDown && state === "applied")
+    ? { type: "remove", nodeId: old }
+    : { type: "promote", nodeId: newcomer };
+}
+
+function invalid(message: string): RaftError {
+  return new RaftError("RAFT_MEMBERSHIP_INVALID", message);
+}

@@ -6,6 +6,7 @@ import { until } from "../lib/until.ts";
 import { ControlClient } from "./control-client.ts";
 import { leaderOf, type NodeStatus } from "./node-status.ts";
 import { readDataDir } from "../config/settings.ts";
+import { commandFor, findBook } from "../data-folder/find-book.ts";
 import { shrink } from "./shrink-command.ts";
 import { type NodeAction, nodeActions } from "../supervisor/supervisor.ts";
 import { shownHelp } from "../lib/help/shown-help.ts";
@@ -16,6 +17,7 @@ const command = () =>
     .description("Shows, breaks and repairs the nodes of the system that runs on this machine.")
     .arguments("[command] [nodes...]")
     .option("--json", "print one JSON document")
+    .option("--data <folder>", "the data folder of another book, such as a room or a demo")
     .option("--voter", "for join: the new node votes")
     .option("--backup <place>", "for shrink: a folder, s3://bucket/prefix or none; a terminal asks for it")
     .addHelpText("after", COMMANDS);
@@ -34,7 +36,7 @@ restart does not check for a quorum. If one of three nodes is down and you resta
 of them is back.
 
 NODE is a node id (node1, node2, …), a NATS server (nats1, …), "leader", or "all" for all game nodes.
-The system is found by its data folder, QUORUMBOOK_DATA (./data unless set).`;
+The system is found by its data folder, QUORUMBOOK_DATA (./data unless set). Where there is no such book, status shows a running room or demo.`;
 
 /** How long to wait for an election when the target is `leader`. */
 const LEADER_MS = 15_000;
@@ -59,7 +61,13 @@ export async function clusterCommand(
     throw new CommandError(`too many arguments: ${parser.args.join(" ")}; see --help`);
   }
 
-  const dataDir = readDataDir(env);
+  const named = options.get("data");
+  if (verb === "shrink" && named !== undefined)
+    throw new CommandError(
+      "shrink changes the settings of the book in this folder, so it does not take --data",
+    );
+  const request = { named, words: ["cluster", ...argv].join(" "), onlyReads: verb === "status" };
+  const dataDir = verb === "shrink" ? readDataDir(env) : findBook(request, env, (line) => tell(`${line}\n`));
   const control = ControlClient.find(dataDir);
   if (control === undefined) {
     throw new CommandError(
@@ -81,7 +89,14 @@ export async function clusterCommand(
     return 0;
   }
   if (targets.length === 0) throw new CommandError(`${verb} which node? Give its id, "leader" or "all"`);
-  const message = (await actOn(control, action, targets)).join("\n");
+  const said = (await actOn(control, action, targets)).join("\n");
+  // The advice on how to restart a node must lead to the same book.
+  const message =
+    named === undefined
+      ? said
+      : said.replaceAll(/(?<= with: ).* (restart \S+)$/gm, (_, rest: string) =>
+          commandFor(dataDir, `cluster ${rest}`),
+        );
   if (options.has("json")) out(`${JSON.stringify({ message })}\n`);
   else tell(`${message}\n`);
   return 0;

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import {
   type Answer,
   BET_WAITING,
+  type BetPlaced,
   type Decision,
   type DemoFigures,
   leavesOutcomeOpen,
@@ -24,6 +25,7 @@ const WAITING_MS = 1_100;
 const WINDOW_MS = 1_000;
 const KINDS = ["bets", "multiples"] as const;
 type Kind = (typeof KINDS)[number];
+type Placed = Partial<BetPlaced> & { readonly multiple?: { readonly id: number } };
 
 export interface Bettor {
   readonly client: QuorumbookClient;
@@ -92,14 +94,14 @@ export class Bettors {
     if (paid.type !== "accepted") throw new Error(paid.problem.detail);
   }
 
-  async place({ client, answered }: Bettor, kind: Kind, body: object): Promise<void> {
+  async place({ client, answered }: Bettor, kind: Kind, body: object): Promise<Decision<Placed>> {
     const key = newKey();
     const began = performance.now();
     let [wasUnknown, hasWaited] = [false, false];
     this.#counts.inFlight += 1;
     const decision = await this.#decide(
       () =>
-        client.http.post<{ bet?: { id: number }; multiple?: { id: number } }>(`/api/${kind}`, {
+        client.http.post<Placed>(`/api/${kind}`, {
           body,
           key,
           retries: 0,
@@ -112,17 +114,18 @@ export class Bettors {
       },
     );
     this.#counts.inFlight -= 1;
-    if (decision.type === "undecided") return;
+    if (decision.type === "undecided") return decision;
     if (wasUnknown) this.#counts.resolved += 1;
     if (decision.type === "refused") {
       this.#counts.refused += 1;
-      return;
+      return decision;
     }
     const now = performance.now();
     this.#forgetOldAnswers();
     this.#answers.push({ at: now, ms: hasWaited ? undefined : now - began });
     this.#counts.accepted += 1;
     answered[kind].add((decision.value.bet ?? decision.value.multiple)?.id ?? 0);
+    return decision;
   }
 
   #forgetOldAnswers(): void {

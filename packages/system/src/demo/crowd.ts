@@ -21,8 +21,12 @@ export interface CrowdPlan {
   nextBet(): Promise<BetOrder | MultipleRequest | undefined | "stop">;
 }
 
+interface Placing extends Pick<Bettors, "check"> {
+  place(...bet: Parameters<Bettors["place"]>): Promise<unknown>;
+}
+
 export class Crowd {
-  readonly #bettors: Pick<Bettors, "place" | "check">;
+  readonly #bettors: Placing;
   readonly #options: Options;
   /** They are registered at the first start, and serve all later ones. */
   readonly #customers: Bettor[] = [];
@@ -31,7 +35,7 @@ export class Crowd {
   #starting: Promise<void> = Promise.resolve();
   #plan: CrowdPlan | undefined;
 
-  constructor(bettors: Pick<Bettors, "place" | "check">, options: Options) {
+  constructor(bettors: Placing, options: Options) {
     this.#bettors = bettors;
     this.#options = options;
   }
@@ -78,7 +82,7 @@ export class Crowd {
 
   async #betAndCheck(customer: Bettor): Promise<void> {
     const { checkEvery, pauseMs, wait, closed } = this.#options;
-    const pending: Promise<void>[] = [];
+    const pending: Promise<unknown>[] = [];
     for (let turn = 0; turn < checkEvery && this.isRunning; turn++) {
       const plan = this.#plan;
       const bet = await plan?.nextBet();

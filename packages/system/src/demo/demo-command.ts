@@ -6,17 +6,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { serveControl } from "../control/control-server.ts";
 import type { AdminCredentials } from "../supervisor/create-admin.ts";
-import { DataFolder } from "../data-folder/data-folder.ts";
-import { HOST, portsFrom, requireFreePorts, waitForPorts } from "../config/ports.ts";
-import { planProcesses } from "../supervisor/process-plan.ts";
+import { commandFor, DEMO_FOLDER_PREFIX } from "../data-folder/find-book.ts";
+import { HOST, portsFrom } from "../config/ports.ts";
+import { failoversTo } from "../logs/failovers.ts";
 import type { Programs } from "../processes/programs.ts";
-import { DEFAULT_NODES, readSettings } from "../config/settings.ts";
-import { Supervisor } from "../supervisor/supervisor.ts";
+import { readSettings } from "../config/settings.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { stopSignals } from "../lib/stop-signals.ts";
 import { ownCommand, parseOptions, wholeNumber } from "../lib/options.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { Demonstration, type SeasonOptions } from "./demonstration.ts";
+import { prepareTemporaryBook, temporaryEnv } from "./temporary-book.ts";
 
 const command = () =>
   ownCommand("demo")
@@ -36,8 +36,6 @@ Ctrl-C stops it. ${typedCommand("start")} runs a book of your own.`,
     );
 
 const BANKROLL = 100_000_000;
-/** No other setting reaches the demonstration, so it cannot touch a real book, database or mail server. */
-const KEPT_SETTINGS = new Set(["QUORUMBOOK_SOCKETS", "QUORUMBOOK_LOG_LEVEL"]);
 
 /** Runs until it is told to stop. Returns the exit code. */
 export async function demoCommand(
@@ -53,18 +51,15 @@ export async function demoCommand(
   const season = { rounds: upTo(38, "rounds"), speed: upTo(30, "speed") };
   const stop = new AbortController();
   for (const signal of stopSignals()) process.on(signal, () => stop.abort());
-  const isKept = (name: string) => KEPT_SETTINGS.has(name) || !/^QUORUMBOOK_|^DATABASE_URL$/.test(name);
   const demoEnv = {
-    ...Object.fromEntries(Object.entries(env).filter(([name]) => isKept(name))),
+    ...temporaryEnv(env),
     QUORUMBOOK_ADMIN: env["QUORUMBOOK_ADMIN"] || `admin:${randomBytes(9).toString("base64url")}`,
     QUORUMBOOK_BANKROLL: String(BANKROLL),
     QUORUMBOOK_FUND: String(BANKROLL / 5),
     QUORUMBOOK_RULES: JSON.stringify({ oddsLadder: true }),
-    // The crowd and all guests come from one address.
-    QUORUMBOOK_RATE_LIMIT: "0",
   };
   while (!stop.signal.aborted) {
-    const dataDir = mkdtempSync(join(tmpdir(), "quorumbook-demo-"));
+    const dataDir = mkdtempSync(join(tmpdir(), DEMO_FOLDER_PREFIX));
     const isPasswordShown = !env["QUORUMBOOK_ADMIN"];
     try {
       await playSeason(
@@ -89,18 +84,8 @@ async function playSeason(
 ): Promise<void> {
   const settings = readSettings(env, { demo: true });
   const ports = portsFrom(settings.port);
-  await waitForPorts(ports, DEFAULT_NODES);
-  await requireFreePorts(ports, DEFAULT_NODES, 0);
-  const folder = DataFolder.open(settings.dataDir, {
-    nodes: undefined,
-    nodesDefault: DEFAULT_NODES,
-    log: settings.log,
-    fresh: false,
-  });
-  folder.begin();
-  const plan = planProcesses(settings, folder.marker, ports, run, env);
-  // The supervisor's lines on each process that is ready would hide the address.
-  const supervisor = new Supervisor(plan, folder, ports, (line) => line.includes(" is ready") || print(line));
+  const logged = failoversTo((line) => stop.aborted || print(line));
+  const { supervisor, folder } = await prepareTemporaryBook(settings, env, run, { print, logged });
   const demo = new Demonstration(supervisor, ports, { isOpen: true, say: print });
   const control = await serveControl(supervisor, ports.control, demo.server);
   const over = new AbortController();
@@ -145,6 +130,8 @@ function printBanner(port: number, { username, password }: AdminCredentials, dat
     "",
     `  desk    sign in as admin: ${username}, password: ${password}`,
     `  data    ${dataDir}`,
+    `  break   ${commandFor(dataDir, "cluster kill leader")}`,
+    `  test    ${typedCommand("drill")} breaks a book of its own, and gives a verdict`,
     `  stop    Ctrl-C; the data are deleted (a book of your own: ${typedCommand("start")})`,
     "",
   ];

@@ -1,7 +1,7 @@
 /** Every command, under its heading and in its order in the help and the reference. */
 export const COMMAND_GROUPS: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries({
-    "Run a book on this machine": "demo init start settings service cluster logs",
+    "Run a book on this machine": "demo drill init start settings service cluster logs",
     "Sign in to a running book": "login logout",
     "Run games and matches":
       "game import fixtures markets suspend resume live score scores late-bets real-start model control rename withdraw approve",

@@ -4,7 +4,7 @@ export const exitCodes = {
   failed: 1,
   /** The arguments are wrong. */
   usage: 2,
-  /** A backup was kept, but a part of it is missing. */
+  /** A backup was kept, but a part of it is missing. Or a drill could not check everything. */
   incomplete: 3,
   /** Data that were read are damaged, or contradict themselves (EX_DATAERR). */
   damaged: 65,

@@ -1,15 +1,25 @@
 // `quorumbook logs` prints the logs of all programs on this machine as one.
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { type Command, Option } from "commander";
-import { readDataDir } from "../config/settings.ts";
+import { findBook } from "../data-folder/find-book.ts";
 import { CommandError } from "../lib/command-error.ts";
-import { formatLogLine, type Level, LEVELS, type LogLine, readLogLine } from "../logs/log-line.ts";
+import { formatLogLine, type Level, LEVELS, type LogLine } from "../logs/log-line.ts";
+import { LogReader, type TimedLine } from "../logs/log-reader.ts";
 import { readCount } from "./lib/readers.ts";
 import type { Shell } from "./shell.ts";
 
 /** These fields say nothing that the rest of the line lacks. */
 const KNOWN_FACTS = new Set(["pid", "hostname", "node", "name", "err", "error", "reason"]);
+const FOLLOW_EVERY_MS = 250;
+
+interface Options {
+  readonly level?: Level;
+  readonly lines: number;
+  readonly follow?: true;
+  readonly data?: string;
+}
 
 export function logsCommand(program: Command, shell: Shell): void {
   shell
@@ -18,24 +28,45 @@ export function logsCommand(program: Command, shell: Shell): void {
     .argument("[parts...]", "only these programs, such as node1, auth, gateway or launcher")
     .addOption(new Option("--level <level>", "leave out what is less serious").choices(LEVELS))
     .option("--lines <count>", "how many of the newest lines", readCount, 100)
+    .option("-f, --follow", "keep printing new lines, until Ctrl-C")
+    .option(
+      "--data <folder>",
+      "the data folder of another book, such as a room, a demo or a drill",
+      shell.readPath,
+    )
     .addHelpText("after", "\nRun it in the book's folder. The book need not run, and times are in UTC.")
-    .action(
-      (parts: readonly string[], options: { readonly level?: Level; readonly lines: number }, command) => {
-        const { output } = shell.of(command);
-        const folder = join(readDataDir(shell.env), "logs");
-        const levels = LEVELS.slice(LEVELS.indexOf(options.level ?? "debug"));
-        const newest = (all: readonly TimedLine[]) => all.slice(Math.max(0, all.length - options.lines));
-        const lines = partsIn(folder, parts)
-          .flatMap((part) => newest(linesOf(folder, part).filter(({ level }) => levels.includes(level))))
+    .action(async (parts: readonly string[], options: Options, command: Command) => {
+      const { output } = shell.of(command);
+      const words = command.parent?.args.join(" ") ?? "logs";
+      const folder = join(
+        findBook({ named: options.data, words, onlyReads: true }, shell.env, output.progress),
+        "logs",
+      );
+      const levels = LEVELS.slice(LEVELS.indexOf(options.level ?? "debug"));
+      const readers = new Map<string, LogReader>();
+      const printNewest = (count: number): number => {
+        // A node that joins brings a new log.
+        for (const part of partsIn(folder, parts))
+          if (!readers.has(part)) readers.set(part, new LogReader(folder, part));
+        const newest = (all: readonly TimedLine[]) => all.slice(Math.max(0, all.length - count));
+        const lines = [...readers.values()]
+          .flatMap((reader) =>
+            newest(reader.read(!options.follow).filter(({ level }) => levels.includes(level))),
+          )
           .toSorted((a, b) => a.time - b.time);
-        if (lines.length === 0) output.progress("The logs have no such line.");
         for (const line of newest(lines))
           output.answer({ ...line, time: new Date(line.time).toISOString() }, describe(line));
-      },
-    );
+        return lines.length;
+      };
+      if (printNewest(options.lines) === 0 && !options.follow) output.progress("The logs have no such line.");
+      while (options.follow) {
+        await sleep(FOLLOW_EVERY_MS);
+        // A demo deletes its folder when it stops.
+        if (!existsSync(folder)) return output.progress(`${folder} was deleted.`);
+        printNewest(Number.POSITIVE_INFINITY);
+      }
+    });
 }
-
-type TimedLine = LogLine & { readonly time: number };
 
 function partsIn(folder: string, wanted: readonly string[]): readonly string[] {
   if (!existsSync(folder))
@@ -49,23 +80,22 @@ function partsIn(folder: string, wanted: readonly string[]): readonly string[] {
   return wanted.length > 0 ? wanted : all;
 }
 
-/** A line without a time gets that of the one before it, so a stack trace stays in its place. */
-function linesOf(folder: string, part: string): TimedLine[] {
-  const lines = [`${part}.log.1`, `${part}.log`]
-    .map((name) => join(folder, name))
-    .filter((file) => existsSync(file))
-    .flatMap((file) => readFileSync(file, "utf8").match(/[^\n]+/g) ?? [])
-    .map((text) => readLogLine(part, text));
-  let time = lines.find((line) => line.time !== undefined)?.time ?? Date.now();
-  return lines.map((line) => {
-    time = line.time ?? time;
-    return { ...line, time };
-  });
-}
-
 function describe(line: LogLine): string {
-  const facts = Object.entries(line.facts)
+  // The message of a cluster event has all its facts.
+  const facts = Object.entries("event" in line.facts && line.part.startsWith("node") ? {} : line.facts)
     .filter(([name]) => !KNOWN_FACTS.has(name))
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`);
-  return formatLogLine({ ...line, message: [line.message, ...facts].join(" ") });
+  return [formatLogLine({ ...line, message: [line.message, ...facts].join(" ") }), ...stackOf(line)].join(
+    "\n",
+  );
+}
+
+/** Its first line only repeats the message. All others are indented, so that none can pass for a line of the log. */
+function stackOf({ facts, level }: LogLine): string[] {
+  const stack = (facts["err"] as Partial<Error> | null | undefined)?.stack;
+  if (typeof stack !== "string" || (level !== "error" && level !== "fatal")) return [];
+  return stack
+    .split("\n")
+    .slice(1)
+    .map((frame) => `    ${frame.replaceAll(/\p{Cc}/gu, " ").trim()}`);
 }

@@ -18,6 +18,7 @@ import { reconcileCommand } from "./desk/reconcile-command.ts";
 import { resultCommands } from "./desk/result-commands.ts";
 import { riskCommand } from "./desk/risk-command.ts";
 import { rulesCommands } from "./desk/rules-commands.ts";
+import { drillCommand } from "./drill/drill-command.ts";
 import { dataCommands } from "./data-commands.ts";
 import { receiptCommand } from "./offline/receipt-command.ts";
 import { replayCommand } from "./offline/replay-command.ts";
@@ -63,6 +64,7 @@ export function createProgram(
     program.command(name).description(description);
   const shell = createShell(env, out, err);
   const onDesk = onDeskOf(shell);
+  drillCommand(program, shell);
   loginCommands(program, shell);
   fixtureCommands(program, shell);
   feedCommands(program, shell);

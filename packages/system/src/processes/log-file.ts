@@ -49,7 +49,7 @@ export function followLog(file: string): () => string[] {
   };
 }
 
-function readPart(file: string, from: number, to: number): Buffer {
+export function readPart(file: string, from: number, to: number): Buffer {
   const descriptor = openSync(file, "r");
   try {
     const bytes = Buffer.alloc(to - from);

@@ -4,11 +4,10 @@ import { isSetting } from "../config/env-file.ts";
 import { isRoom } from "../config/plain-start.ts";
 import { readDataDir } from "../config/settings.ts";
 import { readMarker } from "../data-folder/data-folder.ts";
+import { ROOM_DATA } from "../data-folder/find-book.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
-
-export const ROOM_DATA = "./data-room";
 
 /** Any other setting could lead to another book's database, backup or mail server. */
 const KEPT_SETTINGS = /^(?:PORT|QUORUMBOOK_(?:DATA|ADMIN|NODES|SOCKETS|LOG_LEVEL|RATE_LIMIT|ACCESS_TTL))$/;

@@ -34,6 +34,7 @@ import type { AdminCredentials } from "../supervisor/create-admin.ts";
 import { serveControl } from "../control/control-server.ts";
 import { DataFolder, hasEndedBook, isTrialFolder } from "../data-folder/data-folder.ts";
 import { ENV_FILE, isSetting, warningsOnNames } from "../config/env-file.ts";
+import { ROOM_DATA } from "../data-folder/find-book.ts";
 import { announceStop, waitForStoppingSystem } from "../data-folder/folder-lock.ts";
 import { membersEver, membersOf } from "../data-folder/members.ts";
 import { giveMemoryBack } from "../processes/memory.ts";
@@ -61,7 +62,7 @@ import { OwnServers } from "./own-servers.ts";
 import { reportJobs } from "./report-jobs.ts";
 import { START_VARIABLES } from "./start-variables.ts";
 import { openRoom } from "./open-room.ts";
-import { refuseRoomAsBook, ROOM_DATA, withRoomSettings } from "./room-settings.ts";
+import { refuseRoomAsBook, withRoomSettings } from "./room-settings.ts";
 
 const command = () =>
   ownCommand("start")

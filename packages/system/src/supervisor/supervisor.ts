@@ -316,6 +316,12 @@ export class Supervisor {
     return this.#describe(action, node);
   }
 
+  /** Kills all servers at the same moment. `start` brings them back. */
+  async killAll(): Promise<void> {
+    launcherLog(this.#folder.path)("all nodes, auth-server and the gateway are killed on request");
+    await Promise.all(this.#all().map((one) => one.kill()));
+  }
+
   async #perform(action: NodeAction, node: Managed): Promise<void> {
     const { name } = node.spec;
     switch (action) {

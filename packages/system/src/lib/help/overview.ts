@@ -5,12 +5,12 @@ import { fitHelp } from "./fit-help.ts";
 
 const FIRST_COMMANDS = {
   demo: "watch a simulated Saturday in a temporary book",
+  drill: "kill nodes under load, and check that no bet is lost",
   init: "set up your own book by answering a few questions",
   start: "run the book and its web page",
   login: "sign in, so that you can run games from this terminal",
   game: "open, list and settle games",
   cluster: "list the nodes, and kill, pause or restart them",
-  backup: "save the book to a file",
   status: "show the leader, and how many nodes may fail",
   logs: "show what the servers have logged",
   check: "see whether anything needs your attention",

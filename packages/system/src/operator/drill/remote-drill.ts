@@ -1,0 +1,72 @@
+// A drill on somebody's own cluster. It only bets and checks, and the operator causes the faults.
+import { Commands, newKey } from "@quorumbook/client";
+import { CommandError } from "../../lib/command-error.ts";
+import { until } from "../../lib/until.ts";
+import { askTerminal } from "../desk/desk-command.ts";
+import { Connection } from "../online/connection.ts";
+import { credentialsFrom } from "../online/credentials.ts";
+import { hasPlayMoney } from "../../playground/conditions.ts";
+import { CUSTOMERS } from "./drill-load.ts";
+import { type DrillOptions, type DrillReport, runDrill } from "./run-drill.ts";
+import { type Terminal, unlessAborted } from "./terminal.ts";
+
+/** Shorter gaps between two bets also happen in a healthy book. */
+const PAUSE_MS_MIN = 250;
+
+export interface RemoteOptions {
+  readonly url: URL;
+  readonly seconds: number;
+  readonly isConfirmed: boolean;
+}
+
+/** @returns undefined if it was interrupted before a verdict @throws CommandError if the book is not fit for a drill */
+export async function remoteDrill(
+  { url, seconds, isConfirmed }: RemoteOptions,
+  env: NodeJS.ProcessEnv,
+  { print, stop, quit }: Terminal,
+): Promise<DrillReport | undefined> {
+  const api = new Connection(url, credentialsFrom(env));
+  await unlessAborted(
+    requireFitBook(api).then(() => confirm(url, isConfirmed, print)),
+    stop,
+  );
+  if (stop.aborted) return undefined;
+  const faults: DrillOptions["faults"] = async (load, onPause) => {
+    load.onAcknowledged = (_sentAt, pauseMs) => {
+      if (pauseMs < PAUSE_MS_MIN) return;
+      onPause({ fault: null, at: new Date(Date.now() - pauseMs).toISOString(), pauseMs });
+      print(`>> bets continue after a pause of ${pauseMs} ms`);
+    };
+    print(">> cause your faults now; bring all nodes back, then press Ctrl-C for the verdict");
+    await until(() => stop.aborted, seconds * 1000);
+    if (stop.aborted) print(">> no more bets; another Ctrl-C quits without a verdict");
+  };
+  const admin = new Commands(api.client(), newKey);
+  return await unlessAborted(runDrill({ url: url.href, admin, faults, print }), quit);
+}
+
+async function requireFitBook(api: Connection): Promise<void> {
+  const { role } = await api.ask((commands) => commands.call("GET /api/auth/me", {}));
+  if (role !== "admin")
+    throw new CommandError(`a drill needs an admin's login, but this user's role is ${role}`);
+  const rules = await api.ask((commands) =>
+    commands.call("GET /api/rules", { query: { consistency: "linearizable" } }),
+  );
+  if (hasPlayMoney(rules)) return;
+  const reason =
+    rules.hadCashier === true ? "has had a cashier" : `has the rule payments: "${rules.payments}"`;
+  throw new CommandError(
+    `this book ${reason}. A drill needs a book in which customers credit themselves, and that never had a cashier. ` +
+      "Nothing was changed. docs/operate/cluster.md shows how to set up a throwaway book",
+  );
+}
+
+async function confirm(url: URL, isConfirmed: boolean, print: Terminal["print"]): Promise<void> {
+  print(`The drill adds ${CUSTOMERS} accounts, a game and up to 100 bets a second to ${url.origin}.`);
+  print("They stay in that book permanently, so use a throwaway book.");
+  if (isConfirmed) return;
+  if (!process.stdin.isTTY)
+    throw new CommandError("nothing was changed. To go ahead without a terminal, add --yes");
+  if (!/^y(?:es)?$/i.test(await askTerminal("Go ahead? [y/N] ")))
+    throw new CommandError("nothing was changed");
+}

@@ -25,6 +25,7 @@ export function problemText(problem: Problem): string {
     return amount === null ? strings.unknown : formatMoney(amount);
   };
   const { balance, withdrawable = balance } = problem.facts;
+  if (problem.facts["clockJumped"] === true) return words.clock;
   switch (problem.code) {
     case "rate_limited":
       return words.wait(Math.ceil(problem.retryAfter ?? 1));

@@ -41,6 +41,7 @@ import {
 } from "./client.ts";
 import { followShown } from "./follow-shown.ts";
 import { currency } from "./text/money.ts";
+import { openSession } from "./sign-in-link.ts";
 import { followOffer } from "./sync-offer.ts";
 import { followUser, readOwn, takePersonal } from "./sync-own.ts";
 
@@ -97,7 +98,8 @@ const stream = new EventStream(
 
 /** Connects, resumes an earlier session and keeps everything current from here on. */
 export async function start(): Promise<void> {
-  void session.restore();
+  const signingIn = openSession();
+  addEventListener("hashchange", () => void openSession());
   followUser(stream);
   effect(() => stream.watch(watched.value));
   effect(() => storedPicks.save(slip.picks.value));
@@ -111,6 +113,8 @@ export async function start(): Promise<void> {
   const bookId = tabStorage.getItem(BOOK_KEY);
   if (bookId !== null) http.history.sawBook(bookId);
   http.history.onChanged(startOver);
+  // A new book reloads the page, which would lose the response to a link that works only once.
+  await signingIn;
 
   const firstIndex = await followOffer(takeRules);
   if (firstIndex === undefined) while (!(await readRules())) await wait(POLL_MS / 5);

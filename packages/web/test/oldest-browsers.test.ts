@@ -44,7 +44,7 @@ test("the supplied functions work as the standard's do", async () => {
       numbers.toSpliced(1),
       numbers.toSpliced(1, 1, 7, 8),
     ],
-    [numbers.with(0, 5), numbers.with(-1, 5), Object.keys(Array.prototype)],
+    [numbers.with(0, 5), numbers.with(2, 5), Object.keys(Array.prototype)],
   ];
   const expected = use();
   const remove = (owner: object, name: string): void => {

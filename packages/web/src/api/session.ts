@@ -132,6 +132,11 @@ export class Session {
     return this.#signIn(`/api/auth/room/${way}`, body);
   }
 
+  /** Signs the admin in by the link that a plain start has printed. */
+  loginByLink(key: string): Promise<Problem | null> {
+    return this.#signIn("/api/demo/playground/sign-in", {}, { authorization: `Bearer ${key}` });
+  }
+
   /** Finishes a sign-in at the OpenID provider, with what an earlier refusal asked for. */
   finishElsewhere(answers: object): Promise<Problem | null> {
     return this.#signIn("/api/auth/oidc/finish", answers);
@@ -168,9 +173,13 @@ export class Session {
     if (this.user.peek() && this.user.peek()?.id !== userId) this.#signOut();
   }
 
-  async #signIn(path: string, credentials: object): Promise<Problem | null> {
+  async #signIn(
+    path: string,
+    credentials: object,
+    more: Record<string, string> = {},
+  ): Promise<Problem | null> {
     try {
-      const headers = { "content-type": "application/json" };
+      const headers = { "content-type": "application/json", ...more };
       const response = await this.#post(path, headers, JSON.stringify(credentials));
       if (!response.ok) return await readProblem(response);
       const answer = (await response.json()) as TokenAnswer;

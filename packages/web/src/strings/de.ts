@@ -515,6 +515,8 @@ export const de: typeof strings = {
     not_verified: "Wir müssen Ihr Konto erst verifizieren. Wie das geht, steht auf Ihrer Kontoseite.",
   },
   refusals: {
+    clock:
+      "Wetten sind pausiert, weil die Uhr des Servers gesprungen ist. Der Betreiber muss die Zeit bestätigen.",
     wait: (seconds) => `Zu viele Versuche. Warten Sie ${seconds} s.`,
     limit: (left) => `Das übersteigt Ihr eigenes Limit: ${left} sind noch frei.`,
     cap: (cap) => `Sie können jetzt höchstens ${cap} setzen.`,

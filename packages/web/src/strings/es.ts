@@ -512,6 +512,8 @@ export const es: typeof strings = {
     not_verified: "Primero debemos verificar tu cuenta. La página de tu cuenta explica cómo.",
   },
   refusals: {
+    clock:
+      "Las apuestas están en pausa porque el reloj del servidor ha saltado. El operador debe confirmar la hora.",
     wait: (seconds) => `Demasiados intentos. Espera ${seconds} s.`,
     limit: (left) => `Supera un límite que fijaste: quedan ${left}.`,
     cap: (cap) => `Ahora puedes apostar como máximo ${cap}.`,

@@ -514,6 +514,8 @@ export const it: typeof strings = {
     not_verified: "Prima dobbiamo verificare il tuo conto. La pagina del conto spiega come.",
   },
   refusals: {
+    clock:
+      "Le giocate sono sospese perché l’orologio del server è saltato. Il gestore deve confermare l’ora.",
     wait: (seconds) => `Troppi tentativi. Attendi ${seconds} s.`,
     limit: (left) => `Supera un limite che hai impostato: restano ${left}.`,
     cap: (cap) => `Ora puoi puntare al massimo ${cap}.`,

@@ -41,6 +41,7 @@ export const problems = {
     not_verified: "We must verify your account first. Your account page says how.",
   },
   refusals: {
+    clock: "Betting is paused because the server’s clock has jumped. The operator needs to confirm the time.",
     wait: (seconds: number) =>
       `Too many attempts. Wait ${seconds === 1 ? "a second" : `${seconds} seconds`}.`,
     limit: (left: string) => `This is above a limit that you set: ${left} is left of it.`,

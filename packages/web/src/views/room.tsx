@@ -3,8 +3,8 @@ import "../styles/match.css";
 import "../styles/games.css";
 import "../styles/room.css";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { games, notices, offer, session } from "../client.ts";
-import { may, rights } from "../may.ts";
+import { games, offer, session } from "../client.ts";
+import { may } from "../may.ts";
 import { useReading } from "../parts/controls/use-reading.ts";
 import { lazyPage } from "../parts/frame/lazy-page.tsx";
 import { NoticeList } from "../parts/frame/notice-list.tsx";
@@ -29,7 +29,7 @@ export function RoomPage() {
   const game = gameId === undefined ? undefined : games.find(gameId)?.value;
   const Screen = may("PUT /api/auth/room/code") ? BigScreen : Phone;
   const scanned = link.get("invitation");
-  if (type === "unknown" || link.has("host")) return <p class="empty">{strings.loading}</p>;
+  if (type === "unknown") return <p class="empty">{strings.loading}</p>;
   return (
     <>
       {type === "guest" ? (
@@ -42,7 +42,7 @@ export function RoomPage() {
   );
 }
 
-/** What the address has after its `#`. The host's key signs them in, and then leaves the address bar. */
+/** What the address has after its `#`. */
 function useLink(): URLSearchParams {
   const [hash, setHash] = useState(location.hash);
   useEffect(() => {
@@ -50,15 +50,5 @@ function useLink(): URLSearchParams {
     addEventListener("hashchange", follow);
     return () => removeEventListener("hashchange", follow);
   }, []);
-  const link = new URLSearchParams(hash.slice(1));
-  const key = session.state.value.type === "unknown" ? null : link.get("host");
-  useEffect(() => {
-    if (key === null) return;
-    void session.enterRoom("host", { key }).then((problem) => {
-      if (problem && rights.peek() === null) notices.show("bad", problem.detail);
-      router.go("/", { replace: true });
-      return setHash("");
-    });
-  }, [key]);
-  return link;
+  return new URLSearchParams(hash.slice(1));
 }

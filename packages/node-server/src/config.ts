@@ -147,6 +147,11 @@ export const VARIABLES: Variables = [
     "0",
     "`1`: `check` gives advice while the book runs on one machine; `join` sets it",
   ],
+  [
+    "QUORUMBOOK_PLAYGROUND",
+    "0",
+    "`1`: with play money, accept [a clock that jumps](docs/operate/outages.md#a-clock-jumps) up to a week ahead; a plain `start`, a room and the demo set it",
+  ],
   ["QUORUMBOOK_NODE_DATA", undefined, "folder of this node's log, snapshots and archive"],
   [
     "QUORUMBOOK_ARCHIVE_DAYS",

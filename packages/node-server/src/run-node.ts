@@ -56,6 +56,7 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
       clock,
       misspelt,
       isInCluster: env["QUORUMBOOK_IN_CLUSTER"] === "1",
+      isPlayground: env["QUORUMBOOK_PLAYGROUND"] === "1",
       page: config.ownPage && { url: config.ownPage, caddyHost: config.caddyHost },
       certificates: () => (tls ? [tls.cert, tls.ca] : []),
     },

@@ -61,15 +61,24 @@ export function startBackgroundWork(
   ];
   if (options.dataDir !== undefined) all.push(indexesJob(log, machine, options.dataDir, onFatal));
   const steadyClock = options.ownMachine?.clock;
+  const isPlayground = options.ownMachine?.isPlayground === true && options.ownMachine.isInCluster !== true;
+  const playground = {
+    hasPlayMoney: () =>
+      machine.book.rules().payments === (options.isRoom ? "none" : "self") && !machine.book.hadCashier(),
+    say: (message: string) => logger.info(message),
+  };
   if (steadyClock !== undefined)
     all.push(
-      clockJob({
-        clock: steadyClock,
-        machine: machines.id,
-        witnesses: () => machines.witnesses(),
-        isSynchronized: async () => isSynchronized(await askTimeService()),
-        say: (message) => logger.warn(message),
-      }),
+      clockJob(
+        {
+          clock: steadyClock,
+          machine: machines.id,
+          witnesses: () => machines.witnesses(),
+          isSynchronized: async () => isSynchronized(await askTimeService()),
+          say: (message) => logger.warn(message),
+        },
+        isPlayground ? playground : undefined,
+      ),
     );
   jobs.start(...all);
   void jobs.runNow(duties);

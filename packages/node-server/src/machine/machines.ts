@@ -67,6 +67,8 @@ export interface OwnMachine {
   /** What is wrong with the names of its settings. */
   readonly misspelt?: Item[];
   readonly isInCluster?: boolean;
+  /** It belongs to a plain start, a room or the demo. */
+  readonly isPlayground?: boolean;
 }
 
 export interface MachinesOptions {

@@ -1,6 +1,6 @@
 // Finds out which time is right after the machine's clock has jumped.
 import { type Job, spanOf } from "@quorumbook/server-kit";
-import { isSame, type SteadyClock } from "./steady-clock.ts";
+import { isSame, STEP_MS_MAX, type SteadyClock } from "./steady-clock.ts";
 
 const LOOK_EVERY_MS = 1_000;
 /**
@@ -8,6 +8,8 @@ const LOOK_EVERY_MS = 1_000;
  * many times as long, up to a limit.
  */
 const REST = { factor: 50, msMax: 60_000 };
+/** A week, and the error of a measured jump. */
+const SLEEP_MS_MAX = 7 * 86_400_000 + STEP_MS_MAX;
 
 /** Another voter. One that does not answer has no machine and no clock. */
 export interface Witness {
@@ -49,7 +51,25 @@ export async function settleJump({ clock, machine, witnesses, isSynchronized, sa
   }
 }
 
-export function clockJob(jury: Jury): Job {
+/**
+ * A laptop's sleep pauses its virtual machine, whose clock then steps ahead with nobody to confirm it. A book that is only
+ * for playing has nothing to lose by accepting that step.
+ */
+export interface Playground {
+  readonly hasPlayMoney: () => boolean;
+  readonly say: (message: string) => void;
+}
+
+function acceptSleep(clock: SteadyClock, { hasPlayMoney, say }: Playground): void {
+  const { jumpMs } = clock;
+  if (jumpMs <= 0 || jumpMs > SLEEP_MS_MAX || !hasPlayMoney()) return;
+  clock.confirm(jumpMs);
+  say(
+    `The machine's clock has ${describeJump(jumpMs)}, as after a sleep. This play-money book takes the new time.`,
+  );
+}
+
+export function clockJob(jury: Jury, playground?: Playground): Job {
   let [toldMs, restsUntil] = [0, 0];
   const isSynchronized = async (): Promise<boolean> => {
     const began = performance.now();
@@ -59,6 +79,7 @@ export function clockJob(jury: Jury): Job {
     return await asked;
   };
   const run = async (): Promise<void> => {
+    if (playground) acceptSleep(jury.clock, playground);
     const { jumpMs } = jury.clock;
     if (!isSame(jumpMs, toldMs))
       jury.say(

@@ -175,3 +175,28 @@ it.each([
   for (; nowMs < 20_000; nowMs += 1_000) await job.run(new AbortController().signal);
   expect(isSynchronized).toHaveBeenCalledTimes(times);
 });
+
+it.each([
+  [HOUR, true, true],
+  [168 * HOUR, true, true],
+  [168 * HOUR + STEP_MS_MAX + 1, true, false],
+  [-HOUR, true, false],
+  [HOUR, false, false],
+])(
+  "a playground's clock jumps by %i ms; play money: %s, accepted without a warning: %s",
+  async (ms, hasPlayMoney, isAccepted) => {
+    const { is, clock, state } = machine();
+    const jury = {
+      clock,
+      machine: "a",
+      witnesses: async () => [],
+      isSynchronized: async () => false,
+      say: vi.fn(),
+    };
+    is.wall += ms;
+    await clockJob(jury, { hasPlayMoney: () => hasPlayMoney, say: vi.fn() }).run(
+      new AbortController().signal,
+    );
+    expect([...state(), jury.say.mock.calls.length]).toEqual(isAccepted ? [ms, false, 0] : [0, true, 1]);
+  },
+);

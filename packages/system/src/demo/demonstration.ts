@@ -24,7 +24,8 @@ export interface SeasonOptions {
   readonly speed?: number | undefined;
 }
 
-const KEY_LASTS_MS = 2 * 86_400_000;
+/** Longer than a season, and a week's sleep of the machine. */
+const KEY_LASTS_MS = 9 * 86_400_000;
 
 export class Demonstration {
   readonly server: DemoServer;

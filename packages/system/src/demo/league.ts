@@ -41,6 +41,8 @@ const SIDE_EVENTS_AT_MS = { race: 4 * 60_000, draw: 6 * 60_000 };
 /** Between the final whistle and the result. */
 const RESULT_AFTER_MS = 4_000;
 const LOOK_EVERY_MS = 250;
+/** Timers stand still while the machine sleeps, so a long wait reads the clock this often. */
+const WAIT_MS_MAX = 5_000;
 const REPEAT_AFTER_MS = 2_000;
 const LIVE_VALID_MS = 30_000;
 /** Longer waits would fail most bets in a match that runs 17 times as fast as a real one. */
@@ -96,10 +98,12 @@ export class League {
   /** An event that fails ends alone. */
   async #event(startMs: number, play: (shown: () => void) => Promise<void>): Promise<void> {
     const { promise, resolve: shown } = Promise.withResolvers<void>();
-    if (startMs - OFFERED_AHEAD_MS <= this.#now()) this.#openings.push(promise);
+    const isDue = startMs - OFFERED_AHEAD_MS <= this.#now();
+    if (isDue) this.#openings.push(promise);
     try {
       await this.#until(startMs - OFFERED_AHEAD_MS);
-      await play(shown);
+      // An event whose start the machine has slept through is left out.
+      if (isDue || this.#now() < startMs) await play(shown);
     } catch (error) {
       if (!this.#options.signal.aborted) this.#options.say(`a simulated event stopped: ${String(error)}`);
     } finally {
@@ -239,7 +243,7 @@ export class League {
 
   async #until(seasonMs: number): Promise<void> {
     while (this.#now() < seasonMs)
-      await this.#pause(Math.min(60_000, (seasonMs - this.#now()) / this.#options.speed));
+      await this.#pause(Math.min(WAIT_MS_MAX, (seasonMs - this.#now()) / this.#options.speed));
   }
 
   #pause(ms: number): Promise<void> {

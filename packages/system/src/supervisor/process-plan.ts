@@ -103,7 +103,9 @@ export function planProcesses(
     "QUORUMBOOK_ADMIN",
     "QUORUMBOOK_SMTP_URL",
     "QUORUMBOOK_OIDC_CLIENT_SECRET",
+    "QUORUMBOOK_PLAYGROUND",
   );
+  const isPlayground = isPlainStart({ ...settings, demo: false }, inherited, marker);
   // Only Node's own server takes our entry point's streams of requests and its sockets, which gain more than uWebSockets.js.
   if (settings.entryPoint !== "nginx" && (nodeShared["QUORUMBOOK_SOCKETS"] || "auto") === "auto")
     nodeShared["QUORUMBOOK_SOCKETS"] = "ws";
@@ -128,6 +130,7 @@ export function planProcesses(
       ...(existsSync(receiptKey) && { QUORUMBOOK_RECEIPT_KEY: receiptKey }),
       ...nodeShared,
       ...(isRotated && { QUORUMBOOK_RECEIPT_KEY: receiptKey }),
+      ...(isPlayground && { QUORUMBOOK_PLAYGROUND: "1" }),
       QUORUMBOOK_NODE_ID: memberOf(known, i).id,
       ...(logUrl !== undefined && { QUORUMBOOK_LOG: logUrl }),
       QUORUMBOOK_HTTP_PORT: String(ports.nodeHttp(i)),

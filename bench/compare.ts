@@ -1,10 +1,13 @@
-// `compare`: this checkout against another release, in alternating pairs.
+// `compare`: this checkout against another release. CPU time is compared in lock step, and the rest in alternating pairs.
 import { CommandError } from "@quorumbook/system/command";
 import { FIGURES } from "./compare/figures.ts";
-import { type Pair, ratioRows, takePairs } from "./compare/pairs.ts";
+import { type Costs, costRows, inLockStep, type Load } from "./compare/lock-step.ts";
+import { type Pair, ratioRows, takePairs, type Turn } from "./compare/pairs.ts";
 import { ownRelease, withRelease } from "./compare/release.ts";
 import { sized } from "./lib/brief.ts";
 import { type Row, table } from "./lib/report.ts";
+
+type Side = readonly [turn: Turn, load?: Load | undefined];
 
 interface CompareOptions {
   /** A revision, or the folder of a checkout. */
@@ -40,20 +43,31 @@ export async function benchCompare(options: CompareOptions): Promise<Row[]> {
     for (const name of only) {
       const figure = FIGURES.get(name)!;
       const measured: Pair[] = [];
+      const costs: Costs[] = [];
+      const { prepare, warming, swaps, sampleTurns = 3 } = figure;
+      const count = pairs ?? figure.pairs;
+      const compare = async ([ours, ourLoad]: Side, [theirs, theirLoad]: Side): Promise<void> => {
+        if (ourLoad && theirLoad) {
+          await prepare(own, size, async (_, twinLoad) => {
+            for (let sample = -warming; sample < count; sample++) {
+              const until = performance.now() + sampleTurns * size.turnMs;
+              const us = await inLockStep([ourLoad, theirLoad, twinLoad!], () => performance.now() < until);
+              if (sample >= 0) costs.push({ ours: us[0]!, theirs: us[1]!, twin: us[2]! });
+            }
+          });
+        }
+        measured.push(...(await takePairs(ours, theirs, ourLoad ? 1 : warming, count, swaps)));
+      };
       for (let round = 0; round < rounds; round++) {
-        const isOwnFirst = round % 2 === 0;
-        const taken = await figure.prepare(isOwnFirst ? own : other, size, (first) =>
-          figure.prepare(isOwnFirst ? other : own, size, (second) =>
-            takePairs(first, second, figure.warming, pairs ?? figure.pairs, figure.swaps),
-          ),
-        );
-        const ordered = isOwnFirst
-          ? taken
-          : taken.map(({ ours, theirs }) => ({ ours: theirs, theirs: ours }));
-        if (rounds > 1) process.stderr.write(table(ratioRows(`${name}.round_${round + 1}`, ordered)));
-        measured.push(...ordered);
+        process.stderr.write(`${name}: round ${round + 1} of ${rounds}\n`);
+        await (round % 2 === 0
+          ? prepare(own, size, (...ours) => prepare(other, size, (...theirs) => compare(ours, theirs)))
+          : prepare(other, size, (...theirs) => prepare(own, size, (...ours) => compare(ours, theirs))));
       }
-      const found = ratioRows(`compare.${name}`, measured);
+      const found = [
+        ...(costs.length > 0 ? costRows(`compare.${name}`, costs) : []),
+        ...ratioRows(`compare.${name}`, measured),
+      ];
       // A later figure may fail, or take long.
       if (only.length > 1) process.stderr.write(`${table(found)}\n`);
       rows.push(...found);

@@ -27,6 +27,7 @@ interface Options extends YearsOptions, BigDayOptions {
 const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = {
   auth: async () => (await import("./auth.ts")).benchAuth(),
   "big-day": async (options) => (await import("./big-day.ts")).benchBigDay(options),
+  burst: async (options) => (await import("./burst.ts")).benchBurst(options),
   changes: async ({ bets, rounds }) => (await import("./changes.ts")).benchChanges(bets, rounds),
   compare: async (options) => (await import("./compare.ts")).benchCompare(options),
   core: async () => (await import("./core.ts")).benchCore(),
@@ -60,8 +61,9 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- big-day --bets N --accounts N   default: 17000000 bets, and 2 accounts for 17 bets; that takes hours
   npm run bench -- big-day --rate N --minutes N    the peak; default: 850 bets a second for 10 minutes
   npm run bench -- big-day --data DIR   keeps the day's book there, or uses the one that is there; --only book starts no nodes
-  npm run bench -- compare --against REVISION|DIR   this checkout ÷ that revision or checkout, in alternating pairs
-  npm run bench -- compare --only FIGURE,…   some of core,singles,visits,crowd,raft,memory,restart
+  npm run bench -- burst --bets N --only WAY   default: 2000, over http and socket; takes --against as compare does
+  npm run bench -- compare --against REVISION|DIR   this checkout ÷ that revision or checkout
+  npm run bench -- compare --only FIGURE,…   some of core,singles,refusals,visits,crowd,raft,memory,restart
   npm run bench -- compare --pairs N --seconds N   default: 8 pairs (40 for core, 3 for memory) of 3 seconds a side
   npm run bench -- crowd --pages N      default: 5000
   npm run bench -- failover --only PART   log or system; --rounds N is the number of kills

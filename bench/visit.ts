@@ -91,14 +91,19 @@ export async function gather(book: Book): Promise<Crowd> {
 type Run = Awaited<ReturnType<typeof play>>;
 
 /** Every second visitor is a customer. @throws Error if any request is refused */
-export async function play(server: Server, { day, logins, readsInParts }: Crowd, milliseconds: number) {
+export async function play(
+  server: Server,
+  { day, logins, readsInParts }: Crowd,
+  milliseconds: number,
+  visitsMax = Infinity,
+) {
   const { port } = server;
   const connections = await Promise.all(Array.from({ length: CONNECTIONS }, () => HttpConnection.open(port)));
   const openSocket = () => SocketConnection.open(port);
   const counts = { visits: 0, requests: 0, lengths: {} };
   const [began, usBefore] = [performance.now(), server.cpuUs()];
   const visitInTurn = async (connection: HttpConnection): Promise<void> => {
-    while (performance.now() - began < milliseconds) {
+    while (performance.now() - began < milliseconds && counts.visits < visitsMax) {
       const number = Math.floor(counts.visits / 2);
       const login = counts.visits++ % 2 === 0 ? logins.shift() : undefined;
       await playVisit({ visit: new Visit(connection, counts), openSocket, login, number, readsInParts }, day);

@@ -2,7 +2,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Rates } from "../core/measure.ts";
+import { type Rates, SAMPLE } from "../core/measure.ts";
 import { crowdCores, openMatches } from "../crowd.ts";
 import { club } from "../footprint.ts";
 import { type BehindDoor, withDoor } from "../lib/behind-door.ts";
@@ -17,26 +17,31 @@ import { betRequest, betsOn, OddsSeen } from "../load/bets.ts";
 import { makeBettors, openGames } from "../load/bettors.ts";
 import { HttpConnection } from "../load/http-connection.ts";
 import { gather, play } from "../visit.ts";
-import type { Pair, Turn, Values } from "./pairs.ts";
+import type { Load } from "./lock-step.ts";
+import type { Turn, Values } from "./pairs.ts";
 import type { Release } from "./release.ts";
 
 const SINGLES = { bettors: 200, games: 100, connections: 128 };
 const RAFT = { clients: 256, commandBytes: 200 };
 
+/** A wave takes a few tenths of a second. */
+const WAVE = { bets: 1_024, visits: 128, raftMs: 200 };
+
 type Size = Readonly<Record<"turnMs" | "pages" | "bets", number>>;
-/** Starts one side, and keeps it running while its turns are taken. */
-type Prepare = (release: Release, size: Size, use: (turn: Turn) => Promise<Pair[]>) => Promise<Pair[]>;
+/** Starts one side, and keeps it running while it is measured. With a load, its CPU time is compared in lock step. */
+type Prepare = (
+  release: Release,
+  size: Size,
+  use: (turn: Turn, load?: Load) => Promise<void>,
+) => Promise<void>;
 
 const core: Prepare = async ({ checkout }, _size, use) => {
   const book = startChild(join(import.meta.dirname, "book-server.ts"), { options: { checkout } });
   try {
     await book.ready;
-    return await use(async () => {
-      const { perSecond, perCpuSecond } = await book.ask<Rates>("bet");
-      return [
-        ["per_s", "bets/s", perSecond[0]!],
-        ["per_cpu_s", "bets/CPU s", perCpuSecond[0]!],
-      ];
+    return await use(async () => [["per_s", "bets/s", (await book.ask<Rates>("bet")).perSecond[0]!]], {
+      wave: () => book.ask("bet").then(() => SAMPLE),
+      cpuUs: () => cpuUsOf([book.process]),
     });
   } finally {
     await book.kill();
@@ -44,16 +49,21 @@ const core: Prepare = async ({ checkout }, _size, use) => {
 };
 
 const singlesWith =
-  (settings: Record<string, string>): Prepare =>
+  (settings: Record<string, string>, areRefused = false): Prepare =>
   ({ built }, { turnMs }, use) =>
     withDoor(
       async (system) => {
-        const betWhile = await bettingAt(system);
-        return await use(() =>
-          rateOf("bets", [...system.cluster.nodes, system.door], () => {
-            const until = performance.now() + turnMs;
-            return betWhile(() => performance.now() < until);
-          }),
+        const betWhile = await bettingAt(system, areRefused);
+        return await use(
+          () =>
+            rateOf("bets", () => {
+              const until = performance.now() + turnMs;
+              return betWhile(() => performance.now() < until);
+            }),
+          {
+            wave: () => betWhile((sent) => sent < WAVE.bets),
+            cpuUs: () => cpuUsOf([...system.cluster.nodes, system.door]),
+          },
         );
       },
       built,
@@ -75,9 +85,9 @@ const nats: Prepare = async (release, size, use) => {
 const visits: Prepare = ({ built }, { turnMs }, use) =>
   withBook(programOf("main", built), 1, async (book) => {
     const visitors = await gather(book);
-    return await use(async () => {
-      const { visits: count, seconds, cpuUs } = await play(book, visitors, turnMs);
-      return rate("visits", count, seconds, cpuUs);
+    return await use(() => rateOf("visits", async () => (await play(book, visitors, turnMs)).visits), {
+      wave: async () => (await play(book, visitors, Infinity, WAVE.visits)).visits,
+      cpuUs: () => book.cpuUs(),
     });
   });
 
@@ -96,11 +106,12 @@ const raft: Prepare = async ({ checkout }, { turnMs }, use) => {
     const program = join(import.meta.dirname, "../raft/store-server.ts");
     const library = join(checkout, "packages/raft-store/src/index.ts");
     const nodes = await startStore(program, folder, stops, { commandBytes: RAFT.commandBytes, library });
-    const load = { clients: RAFT.clients, milliseconds: turnMs };
-    const processes = nodes.map((node) => node.process);
-    return await use(() =>
-      rateOf("writes", processes, async () => (await nodes[0]!.ask<Answered>(load)).count),
-    );
+    const write = async (milliseconds: number): Promise<number> =>
+      (await nodes[0]!.ask<Answered>({ clients: RAFT.clients, milliseconds })).count;
+    return await use(() => rateOf("writes", () => write(turnMs)), {
+      wave: () => write(WAVE.raftMs),
+      cpuUs: () => cpuUsOf(nodes.map((node) => node.process)),
+    });
   } finally {
     for (const stop of stops) await stop();
     await rm(folder, { recursive: true, force: true });
@@ -130,10 +141,17 @@ const restart: Prepare = ({ built }, { bets }, use) =>
     });
   }, built);
 
-/** Each has its number of pairs that only warm up, and of pairs that count by default. */
-export const FIGURES = new Map<string, { prepare: Prepare; warming: number; pairs: number; swaps?: false }>([
-  ["core", { prepare: core, warming: 3, pairs: 40 }],
+/**
+ * Each has its number of pairs that only warm up, and of pairs that count by default. A sample in lock step lasts
+ * three turns by default, and at least one wave.
+ */
+export const FIGURES = new Map<
+  string,
+  { prepare: Prepare; warming: number; pairs: number; swaps?: false; sampleTurns?: number }
+>([
+  ["core", { prepare: core, warming: 3, pairs: 40, sampleTurns: 0 }],
   ["singles", { prepare: singlesWith({}), warming: 3, pairs: 8 }],
+  ["refusals", { prepare: singlesWith({}, true), warming: 3, pairs: 8 }],
   // A book in one process gives up its compiled code if it rests for four seconds.
   ["visits", { prepare: visits, warming: 8, pairs: 8, swaps: false }],
   ["crowd", { prepare: crowd, warming: 1, pairs: 8 }],
@@ -143,46 +161,39 @@ export const FIGURES = new Map<string, { prepare: Prepare; warming: number; pair
   ["nats", { prepare: nats, warming: 3, pairs: 8 }],
 ]);
 
-/** Returns a function that places singles through the entry point, and gives their number. A refusal ends the bench. */
-async function bettingAt({ cluster, door }: BehindDoor) {
+/** Returns a function that places singles through the entry point, and gives their number. An unexpected status ends the bench. */
+async function bettingAt({ cluster, door }: BehindDoor, areRefused = false) {
   const tokens = await makeBettors(cluster, SINGLES.bettors);
   const games = await openGames((await cluster.roles()).leader, SINGLES.games);
-  const next = betsOn(games, tokens.length, "any", new OddsSeen());
+  const next = betsOn(games, tokens.length, areRefused ? "exact" : "any", new OddsSeen());
   const bet = (connection: HttpConnection): Promise<void> =>
     new Promise((resolve, reject) => {
       const { bettor, body } = next();
       connection.ask(betRequest(tokens[bettor]!, body), (status, answer) =>
-        status === 201 ? resolve() : reject(new Error(`a bet got ${status}: ${answer.toString()}`)),
+        status === (areRefused ? 409 : 201)
+          ? resolve()
+          : reject(new Error(`a bet got ${status}: ${answer.toString()}`)),
       );
     });
+  let connections: HttpConnection[] | undefined;
   return async (goesOn: (sent: number) => boolean): Promise<number> => {
+    connections ??= await Promise.all(
+      Array.from({ length: SINGLES.connections }, () => HttpConnection.open(door.port)),
+    );
     let sent = 0;
-    const betInTurn = async (): Promise<void> => {
-      const connection = await HttpConnection.open(door.port);
+    const betInTurn = async (connection: HttpConnection): Promise<void> => {
       while (goesOn(sent)) {
         sent++;
         await bet(connection);
       }
-      connection.close();
     };
-    await Promise.all(Array.from({ length: SINGLES.connections }, betInTurn));
+    await Promise.all(connections.map(betInTurn));
     return sent;
   };
 }
 
-async function rateOf(
-  what: string,
-  servers: Parameters<typeof cpuUsOf>[0],
-  work: () => Promise<number>,
-): Promise<Values> {
-  const [began, usBefore] = [performance.now(), cpuUsOf(servers)];
+async function rateOf(what: string, work: () => Promise<number>): Promise<Values> {
+  const began = performance.now();
   const count = await work();
-  return rate(what, count, (performance.now() - began) / 1_000, cpuUsOf(servers) - usBefore);
-}
-
-function rate(what: string, count: number, seconds: number, cpuUs: number): Values {
-  return [
-    ["per_s", `${what}/s`, count / seconds],
-    ["per_cpu_s", `${what}/CPU s`, count / (cpuUs / 1e6)],
-  ];
+  return [["per_s", `${what}/s`, (1_000 * count) / (performance.now() - began)]];
 }

@@ -28,7 +28,7 @@ const server = createServer({ noDelay: true }, (request, response) => {
 });
 
 // A page's socket gets the shortest answer to each message. The bench masks with zeros, and sends one message at a time.
-const socketAnswers = Object.entries(ANSWERS).map(([asked, type]) => ({
+const socketAnswers = Object.entries({ ...ANSWERS, placeBet: "betConfirmed" }).map(([asked, type]) => ({
   asked: `"type":"${asked}"`,
   frame: frameOf(type),
 }));
@@ -41,7 +41,7 @@ server.on("upgrade", (_, socket) => {
   const head = "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n\r\n";
   socket.write(head + frameOf("welcome"), "latin1");
 });
-server.listen(0, "127.0.0.1", () => process.send?.((server.address() as AddressInfo).port));
+server.listen(0, "127.0.0.1", 65_535, () => process.send?.((server.address() as AddressInfo).port));
 
 function frameOf(type: string): string {
   const text = JSON.stringify({ type });

@@ -8,6 +8,8 @@ const READ_BYTES = 65_536;
 const LENGTH_16 = 126;
 const LENGTH_64 = 127;
 const MASKED = 0x80;
+const PING = 0x89;
+const PONG = Buffer.from([0x8a, MASKED, 0, 0, 0, 0]);
 
 /** Shared by all connections: each chunk is consumed before the next is read. */
 const shared = Buffer.allocUnsafe(READ_BYTES);
@@ -94,6 +96,10 @@ export class SocketConnection {
     });
   }
 
+  get isClosed(): boolean {
+    return this.#socket.destroyed;
+  }
+
   close(): void {
     this.#socket.destroy();
   }
@@ -107,6 +113,7 @@ export class SocketConnection {
       const bodyAt = this.#bodyAt(bytes, at);
       if (bodyAt === undefined || bodyAt.end > bytes.length) break;
       if (bytes[at] === TEXT) this.onText(bytes.subarray(bodyAt.start, bodyAt.end));
+      else if (bytes[at] === PING) this.#socket.write(PONG);
       at = bodyAt.end;
     }
     this.#socket.uncork();

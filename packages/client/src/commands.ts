@@ -105,8 +105,13 @@ export class Commands extends MarketCommands {
     return { ...answer, value: { ...answer.value, index: answer.commandIndex ?? answer.index } };
   }
   /** One attempt; `untilDecided` repeats it. A bet that waits in play is the problem `bet_waiting`. */
-  placeBet(bet: BetOrder, key: string): Promise<Answer<BetPlaced>> {
-    return this.#http.post("/api/bets", { body: bet, key, retries: 0 });
+  placeBet(bet: BetOrder, key: string, options?: { readonly hedge?: boolean }): Promise<Answer<BetPlaced>> {
+    return this.#http.post("/api/bets", {
+      body: bet,
+      key,
+      retries: 0,
+      ...(options?.hedge && { hedge: true }),
+    });
   }
   bets(filter: {
     status?: string | undefined;

@@ -28,7 +28,7 @@ export interface EventStreamPorts {
   readonly history?: BookHistory;
   openSocket(): Socket;
   /** `Commands.placeBet`. With it, bets go by request while the socket's node is silent. */
-  placeBet?(bet: BetOrder, key: string): Promise<Answer<BetPlaced>>;
+  placeBet?(bet: BetOrder, key: string, options?: { readonly hedge?: boolean }): Promise<Answer<BetPlaced>>;
   /** The access token, fresh if need be; null for a guest. */
   token(): Promise<string | null>;
   /** Gets another token after the socket has refused this one. Without it, the stream waits until a request has done so. */

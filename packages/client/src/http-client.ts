@@ -40,6 +40,8 @@ export interface RequestOptions {
   readonly approval?: string;
   /** Asks for the optional fields of a response that shows the cluster. */
   readonly details?: boolean;
+  /** The same write is still waiting elsewhere, so a busy gateway may refuse this copy as `overloaded`. */
+  readonly hedge?: boolean;
   readonly signal?: AbortSignal;
   /** The request is slow: each attempt may take so many milliseconds, even if the client allows less. */
   readonly needsMs?: number;
@@ -169,6 +171,7 @@ export class HttpClient {
     if (minIndex > 0 && !path.startsWith("/api/auth/")) headers["book-min-index"] = String(minIndex);
     if (options.key !== undefined) headers["idempotency-key"] = options.key;
     if (options.approval !== undefined) headers["book-approval"] = options.approval;
+    if (options.hedge === true) headers["book-hedge"] = "1";
     if (options.details === true) headers["book-details"] = "1";
     const init: RequestInit = { method, headers, credentials: "same-origin" };
     if (options.body !== undefined) {

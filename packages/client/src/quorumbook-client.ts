@@ -242,7 +242,7 @@ export class QuorumbookClient {
       {
         history: this.http.history,
         openSocket: () => watchedSocket(this.#url, handlers),
-        placeBet: (bet, key) => this.commands.placeBet(bet, key),
+        placeBet: (bet, key, options) => this.commands.placeBet(bet, key, options),
         token: this.#token,
         renew: (refused) => this.session.renew(refused),
         now: Date.now,

@@ -8,7 +8,7 @@ import type { BetOrder, BetPlaced } from "./types.ts";
 interface SocketBetsPorts {
   now(): number;
   after(milliseconds: number, work: () => void): () => void;
-  placeBet?(bet: BetOrder, key: string): Promise<Answer<BetPlaced>>;
+  placeBet?(bet: BetOrder, key: string, options?: { readonly hedge?: boolean }): Promise<Answer<BetPlaced>>;
 }
 
 interface OpenBet {
@@ -19,6 +19,8 @@ interface OpenBet {
 
 /** The entry point needs 200 ms to notice a hung node. After that it sends the copy to another one. */
 const SILENT_AFTER_MS = 225;
+/** By then the gateway knows whether a node hangs, and lets all copies pass if one does. */
+const COPY_AGAIN_MS = 500;
 /** A node ends its own wait within 5 s. */
 const ANSWER_WITHIN_MS = 8_000;
 
@@ -30,6 +32,8 @@ export class SocketBets {
   #cancelCheck: (() => void) | undefined;
   /** While this is true, new bets go by request alone. */
   #isSilent = false;
+  /** How many connections have been lost. */
+  #losses = 0;
 
   constructor(ports: SocketBetsPorts) {
     this.#ports = ports;
@@ -67,6 +71,7 @@ export class SocketBets {
 
   /** A bet with a copy still gets that copy's answer. */
   connectionLost(): void {
+    this.#losses += 1;
     this.#cancelCheck?.();
     this.#cancelCheck = undefined;
     for (const { settle, isCopied } of this.#open.values()) {
@@ -110,15 +115,29 @@ export class SocketBets {
     }
     this.#isSilent = true;
     for (const [key, open] of this.#open) {
-      if (open.isCopied) continue;
-      open.isCopied = true;
-      void this.#request(open.bet, key).then(open.settle);
+      if (!open.isCopied) void this.#copy(open, key);
     }
   }
 
+  async #copy(open: OpenBet, key: string): Promise<void> {
+    const losses = this.#losses;
+    open.isCopied = true;
+    const answer = await this.#request(open.bet, key, { hedge: true });
+    if (answer.ok || answer.problem.code !== "overloaded" || losses !== this.#losses)
+      return open.settle(answer);
+    // The book is busy, and has dropped the copy. A retry would add to its load, so the bet waits for its socket.
+    open.isCopied = false;
+    if (this.#open.size > 0)
+      this.#cancelCheck ??= this.#ports.after(COPY_AGAIN_MS, () => this.#checkSilence());
+  }
+
   /** Places the bet by request, and gives the answer the socket's form. */
-  async #request(bet: BetOrder, key: string): Promise<Answer<BetConfirmed>> {
-    const answer = (await this.#ports.placeBet?.(bet, key)) ?? NO_CONNECTION;
+  async #request(
+    bet: BetOrder,
+    key: string,
+    options?: { readonly hedge: true },
+  ): Promise<Answer<BetConfirmed>> {
+    const answer = (await this.#ports.placeBet?.(bet, key, options)) ?? NO_CONNECTION;
     if (!answer.ok) return answer;
     const index = answer.commandIndex ?? answer.index;
     return { ...answer, value: { type: "betConfirmed", index, requestId: key, ...answer.value } };

@@ -13,6 +13,10 @@ const SQRT2 = 1.4142135623730951;
 /** Beyond this, e^x nears overflow and e^-x counts as 0. */
 const EXPONENT_MAX = 700;
 
+/** The cap of one outcome needs hundreds of powers, so they are looked up. */
+const BIAS = 1_023;
+const POWERS_OF_TWO = /* @__PURE__ */ allPowersOfTwo();
+
 /** e^x. Infinity above 700, 0 below −700. */
 export function exp(x: number): number {
   if (x > EXPONENT_MAX) return Number.POSITIVE_INFINITY;
@@ -33,7 +37,7 @@ export function ln(x: number): number {
   // x = mantissa · 2^exponent with the mantissa around 1: scaling by powers of two changes no bit of it.
   let mantissa = x;
   let exponent = 0;
-  for (let step = 512; step >= 1; step /= 2) {
+  for (let step = 512; step >= 1; step >>= 1) {
     const power = powerOfTwo(step);
     while (mantissa >= power) {
       mantissa /= power;
@@ -76,11 +80,14 @@ function nearZero(x: number): number {
 
 /** 2^exponent, exact, for |exponent| ≤ 1023. */
 function powerOfTwo(exponent: number): number {
-  let power = 1;
-  let base = exponent < 0 ? 0.5 : 2;
-  for (let left = exponent < 0 ? -exponent : exponent; left > 0; left = Math.floor(left / 2)) {
-    if (left % 2 === 1) power *= base;
-    base *= base;
+  return POWERS_OF_TWO[exponent + BIAS] as number;
+}
+
+function allPowersOfTwo(): Float64Array {
+  const powers = new Float64Array(2 * BIAS + 1);
+  for (let exponent = 0, power = 1; exponent <= BIAS; exponent++, power *= 2) {
+    powers[BIAS + exponent] = power;
+    powers[BIAS - exponent] = 1 / power;
   }
-  return power;
+  return powers;
 }

@@ -178,6 +178,46 @@ describe("a command on a running cluster", () => {
     expect(changes().slice(3)).toEqual(all.slice(1));
   });
 
+  it.each([
+    ["has applied the log", {}, false, ["remove", "promote"]],
+    ["is needed as a copy of the archive", {}, true, ["remove", "promote", "remove"]],
+    ["lacks files", { filesMissing: 2 }, false, ["promote", "remove"]],
+    ["sends no reports", { appliedIndex: null }, false, ["promote", "remove"]],
+    ["has only stored the log", { appliedIndex: 3 }, false, []],
+    ["is halted", { haltedAt: 201 }, false, []],
+    ["has died", { reachable: false }, false, []],
+  ])(
+    "orders the replacement of a dead member by a learner that %s",
+    async (_state, report, isNeeded, expected) => {
+      const [first, second, third] = THREE_NODES.nodes;
+      const learner = {
+        ...third,
+        nodeId: "node4",
+        role: "learner",
+        lastIndex: 200,
+        appliedIndex: 200,
+        ...report,
+      };
+      const nodes = [first, second, { ...third, reachable: false }, learner];
+      const changes: string[] = [];
+      const { url } = await service({
+        "GET /api/cluster": () => ({ body: { ...THREE_NODES, nodes } }),
+        "POST /api/cluster/members/node4/promote": () => {
+          changes.push("promote");
+          return { body: THREE_NODES };
+        },
+        "DELETE /api/cluster/members/node3": () =>
+          changes.push("remove") === 1 && isNeeded
+            ? problem(409, "archive_not_copied")
+            : { body: THREE_NODES },
+      });
+      const words = ["members", "replace", "node3", "node4", "10.0.0.4:7000", "--wait", "0", "--url", url];
+      const { error } = await runProgram(words, OPERATOR);
+      expect(changes).toEqual(expected);
+      expect(String(error)).toContain(expected.length === 0 ? "stays a learner" : "undefined");
+    },
+  );
+
   it.each(["remove node1", "replace node1 node2 10.0.0.2:7000"])(
     "waits for copies of the archive in members %s",
     async (line) => {

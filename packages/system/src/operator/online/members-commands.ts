@@ -3,6 +3,7 @@ import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { formatCluster } from "./format-cluster.ts";
 import { memberAddresses } from "./member-addresses.ts";
+import { removeDeadFirst } from "./remove-dead-first.ts";
 import { removeWhenCopied } from "./remove-when-copied.ts";
 import { promoteWhenCaughtUp } from "./wait-until-caught-up.ts";
 import { CommandError } from "../../lib/command-error.ts";
@@ -82,7 +83,7 @@ export function membersCommands(program: Command, shell: Shell): void {
     .repair(
       members
         .command("replace")
-        .description("add and promote a new member, then remove an old one")
+        .description("replace a member by a new one, once that has applied the log")
         .argument("<old>", "the member to remove, running or not")
         .argument("<new>", "the new member's id; start it with QUORUMBOOK_JOIN=1")
         .argument("<address>", "its Raft address, host:port")
@@ -105,8 +106,9 @@ export function membersCommands(program: Command, shell: Shell): void {
         // A second run continues an interrupted one.
         const { nodes } = await api.cluster();
         const present = nodes.find((node) => node.nodeId === nodeId);
+        let hasOld = nodes.some((node) => node.nodeId === old);
         if (present === undefined) {
-          if (!nodes.some((node) => node.nodeId === old)) {
+          if (!hasOld) {
             const ids = nodes.map((node) => node.nodeId).join(", ");
             throw new CommandError(`${old} is not a member, so nothing was changed. The members are ${ids}`);
           }
@@ -114,10 +116,14 @@ export function membersCommands(program: Command, shell: Shell): void {
           output.progress(`${nodeId} is a learner`);
         }
         if (present === undefined || present.role === "learner" || present.role === "unknown") {
+          if (await removeDeadFirst(api, { old, learner: nodeId }, options.wait * 1000, output.progress)) {
+            hasOld = false;
+            output.progress(`${old} was down, and is removed`);
+          }
           await promoteWhenCaughtUp(api, nodeId, options.wait * 1000, output.progress);
           output.progress(`${nodeId} has a vote`);
         }
-        const view = nodes.some((node) => node.nodeId === old)
+        const view = hasOld
           ? await removeWhenCopied(api, old, options.wait * 1000, output.progress)
           : await api.cluster();
         output.answer(view, `${nodeId} has replaced ${old}: stop ${old}'s process\n\n${formatCluster(view)}`);

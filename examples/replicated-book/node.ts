@@ -31,6 +31,7 @@ const book = await openReplicatedBookmaker({
       nodeId,
       dataDir,
       members,
+      begin: "all",
       ...(level && { level }),
     })),
   welcomeCents: 1_000_000,

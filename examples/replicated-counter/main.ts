@@ -22,6 +22,7 @@ const stores = await Promise.all(
       nodeId,
       dataDir: join(directory, nodeId),
       members,
+      begin: "all",
       machine: createMachine(counter),
     }),
   ),

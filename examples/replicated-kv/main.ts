@@ -7,7 +7,6 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { RaftError, RaftStore } from "quorumbook/raft-store";
 import { type KvCommand, KvMachine, type KvResult } from "./kv-machine.ts";
 
@@ -23,7 +22,7 @@ async function start(nodeId: string, addresses: Record<string, string>, joins = 
   const machine = new KvMachine();
   const dataDir = join(directory, nodeId);
   const options = { clusterId: "kv", nodeId, dataDir, members: addresses, machine, join: joins };
-  return { machine, store: await RaftStore.open(options) };
+  return { machine, store: await RaftStore.open({ ...options, begin: "all" }) };
 }
 
 let [a, b, c] = await Promise.all([start("a", members), start("b", members), start("c", members)]);
@@ -63,9 +62,7 @@ assert.equal(b.machine.get("size"), "8");
 // Replace a by d: d joins, catches up and becomes a voter; then a is removed.
 const newcomer = await freeAddress();
 const d = await start("d", { ...members, d: newcomer }, true);
-await b.store.addLearner("d", newcomer);
-await promoted(b, "d");
-await b.store.removeMember("a");
+await b.store.replaceMember("a", "d", newcomer);
 await a.store.close();
 await d.store.readBarrier();
 console.log(
@@ -86,18 +83,6 @@ async function submitSafely({ store }: Node, command: KvCommand): Promise<KvResu
       return (await store.submit(command)).result;
     } catch (error) {
       if (!(error instanceof RaftError) || error.retry === "no" || attempt === 5) throw error;
-    }
-  }
-}
-
-/** A learner gets a vote once it has the log. */
-async function promoted({ store }: Node, nodeId: string): Promise<void> {
-  for (;;) {
-    try {
-      return void (await store.promote(nodeId));
-    } catch (error) {
-      if (!(error instanceof RaftError) || error.code !== "RAFT_NOT_CAUGHT_UP") throw error;
-      await sleep(50);
     }
   }
 }

@@ -12,6 +12,7 @@ const FIRST_NAMES = {
     openBookmaker:
       "opens a book in memory. The one in `betting-core/file` also takes a `file`, and keeps the book there",
     openStoredBookmaker: "opens a book in your own database",
+    openReplicatedBookmaker: "opens one node of a book that Raft replicates",
     Bookmaker: "offers matches, asks questions, takes bets and settles them",
     Refusal: "is thrown when the book says no",
     verifyReceipt: "checks the receipt of a bet",

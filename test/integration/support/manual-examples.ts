@@ -11,22 +11,13 @@ const PAGES = new Set([
   ...globSync(["docs/**/*.md", "packages/*/README.md"], { cwd: projectRoot }).sort(),
 ]);
 
-/**
- * The blocks of each page in one of the languages, joined. Pages without any are left out.
- *
- * @param prefix what stands before the name of a library in an import
- */
-export function manualExamples(
-  languages: "sh" | "ts|js",
-  port: number,
-  prefix = "quorumbook/",
-): Map<string, string> {
+/** The blocks of each page in one of the languages, joined. Pages without any are left out. */
+export function manualExamples(languages: "sh" | "ts|js", port: number): Map<string, string> {
   const block = new RegExp(`^\`\`\`(?:${languages}) run\n(.*?)^\`\`\``, "gms");
   const programs = [...PAGES].map((page) => {
     const blocks = [...readFileSync(join(projectRoot, page), "utf8").matchAll(block)].map(([, code]) => code);
     const program = blocks
       .join("")
-      .replaceAll('"@quorumbook/', `"${prefix}`)
       .replaceAll(":8080", `:${port}`)
       .replaceAll(":7000", ":0")
       .replaceAll(/\b20\d\d(?=-\d\d-\d\d)/g, String(new Date().getFullYear() + 1));

@@ -21,7 +21,7 @@ import type { BookMachineOptions, ReplicatedLog } from "./replicated-log.ts";
 import * as plans from "../plans/index.ts";
 import * as read from "../readers.ts";
 
-const LOG_WANTED = "(book) => RaftStore.open({ ...book, clusterId, nodeId, dataDir, members })";
+const LOG_WANTED = '(book) => RaftStore.open({ ...book, clusterId, nodeId, dataDir, members, begin: "all" })';
 /** A new cluster may change its leader a few times while its nodes start. */
 const OPENING_ATTEMPTS_MAX = 10;
 
@@ -29,7 +29,7 @@ const OPENING_ATTEMPTS_MAX = 10;
  * Opens this node's replica of a book, and resolves once it has reached a quorum and caught up. Every call works on every
  * node, and reads are linearizable. The amounts, `version` and `from` apply only to a new cluster.
  *
- * @param options `log` opens the store: `(book) => RaftStore.open({ ...book, clusterId, nodeId, dataDir, members })`.
+ * @param options `log` opens the store: `(book) => RaftStore.open({ ...book, clusterId, nodeId, dataDir, members, begin: "all" })`.
  * `from` takes the bytes of `save`, and must be the same on all first members
  * @throws BookStorageError; the errors of `log`; TypeError or RangeError that names the option
  */

@@ -3,6 +3,7 @@ import type { Multiple } from "@quorumbook/client";
 import { notifyDevice } from "./api/notifications.ts";
 import { bets, fixtures, games, notices, offer, preferences, readGame, session } from "./client.ts";
 import { matchName, pickName } from "./matches/market-names.ts";
+import { jointResultOf } from "./betting/joint-result.ts";
 import { multipleName } from "./betting/multiple-name.ts";
 import { type ScoreCorrection, scoreCorrectionOf } from "./betting/score-correction.ts";
 import { shorten } from "./text/shorten.ts";
@@ -14,6 +15,9 @@ import { settledNotice, strings } from "./strings.ts";
 /** A notice names the first picks of a multiple. */
 const NAMES_LENGTH_MAX = 48;
 
+/** Each bet of a joint result asks for its notice, and only the first gets it. */
+const announced = new WeakSet<BetRecord>();
+
 /** @param paidBefore what the bet had paid, if this is a correction */
 export async function announceBet(bet: BetRecord, paidBefore: number | null): Promise<void> {
   // In a room, the result fills the phone's screen.
@@ -22,20 +26,26 @@ export async function announceBet(bet: BetRecord, paidBefore: number | null): Pr
   if (!games.peek(bet.gameId)) await readGame(bet.gameId);
   const scores = await readScores(bet);
   if (session.user.peek() !== user) return;
-  // A customer who backed several outcomes is told of the win, and not of what that win implies.
-  const hasWon = bets.all.peek().some(({ gameId, status }) => gameId === bet.gameId && status === "won");
-  if (bet.status === "lost" && paidBefore === null && hasWon) return;
+  const own = bets.all.peek().filter(({ gameId }) => gameId === bet.gameId);
+  const isResult = paidBefore === null && (bet.status === "won" || bet.status === "lost");
+  const joint = isResult ? jointResultOf(own) : undefined;
+  if (joint !== undefined) {
+    if (joint.status === "open" || own.every((each) => announced.has(each))) return;
+    for (const each of own) announced.add(each);
+  }
   const game = games.peek(bet.gameId);
-  const label = game?.outcomes.find(({ key }) => key === bet.outcome)?.label;
-  const name =
-    game && label ? `${pickName(game, label)} (${matchName(game)})` : strings.bets.reference(bet.id);
-  announce(settledNotice(name, bet, paidBefore, scores), `bet-${bet.id}`);
+  const keys = joint?.outcomes ?? [bet.outcome];
+  const picks = game?.outcomes
+    .filter(({ key }) => keys.includes(key))
+    .map(({ label }) => pickName(game, label));
+  const name = game && picks ? `${picks.join(", ")} (${matchName(game)})` : strings.bets.reference(bet.id);
+  announce(settledNotice(name, joint ?? bet, paidBefore, scores), `bet-${bet.id}`);
 }
 
 export function announceMultiple(multiple: Multiple, paidBefore: number | null): void {
   const labels = multiple.legs.flatMap(({ picks }) => picks.map(({ label }) => label));
   const name = `${multipleName(multiple)} (${shorten(labels.join(", "), NAMES_LENGTH_MAX)})`;
-  announce(settledNotice(name, multiple, paidBefore), `multiple-${multiple.id}`);
+  announce(settledNotice(name, { ...multiple, stake: multiple.cost }, paidBefore), `multiple-${multiple.id}`);
 }
 
 /** The match is read again, because the news of the bet can arrive before that of its match. */

@@ -39,7 +39,7 @@ export function followShown(stream: EventStream, from: number, readAgain: () => 
   };
   games.onShownChanged = sendSoon;
   effect(() => {
-    void [slip.picks.value, router.path.value];
+    void [slip.picks.value, router.path.value, games.catalog.value];
     sendSoon();
   });
   const pauseIfHidden = (): void => (document.hidden ? stream.pause() : stream.resume());
@@ -47,10 +47,11 @@ export function followShown(stream: EventStream, from: number, readAgain: () => 
   document.addEventListener("visibilitychange", pauseIfHidden);
 }
 
-/** The page of one game shows its stakes. */
+/** The page of one game shows its stakes, and a pool's dividends follow from them. */
 function shownNow(): Shown {
   const own = /^\/games\/(\d+)/.exec(router.path.peek())?.[1];
-  const inFull = [...slip.picks.peek().map(({ gameId }) => gameId), Number(own)];
+  const pools = games.shown().filter((id) => games.peek(id)?.pool !== undefined);
+  const inFull = [...slip.picks.peek().map(({ gameId }) => gameId), Number(own), ...pools];
   return { games: validIds(games.shown(), GAMES_MAX), inFull: validIds(inFull, IN_FULL_MAX) };
 }
 

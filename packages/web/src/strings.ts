@@ -55,7 +55,7 @@ export function badAmountText(): string {
 }
 
 /**
- * The notice for an own bet that was just decided.
+ * The notice for an own bet that was just decided. Only a profit is announced as a win.
  *
  * @param name says what the bet was on
  * @param paidBefore what it had paid, if this is a correction
@@ -63,16 +63,25 @@ export function badAmountText(): string {
  */
 export function settledNotice(
   name: string,
-  { status, grade, payout, corrections }: Pick<Bet, "status" | "grade" | "payout" | "corrections">,
+  {
+    status,
+    grade,
+    stake,
+    payout,
+    corrections,
+  }: Pick<Bet, "status" | "grade" | "stake" | "payout" | "corrections">,
   paidBefore: number | null,
   score?: ScoreCorrection,
 ): [Tone, string] {
   const words = strings.settled;
-  const sentence = words[status === "lost" && grade === "halfLost" ? grade : status](
-    name,
-    formatMoney(payout ?? 0),
-  );
-  const taken = (paidBefore ?? 0) - (payout ?? 0);
+  const paid = payout ?? 0;
+  const kind = status === "lost" && grade === "halfLost" ? grade : status;
+  // A dead heat can win less than its stake, and a lost bet keeps what its partial cash-outs have paid.
+  const isMixed = kind === "won" ? paid <= stake : kind === "lost" && paid > 0;
+  const sentence = isMixed
+    ? words.mixed(name, formatMoney(stake), formatMoney(paid))
+    : words[kind](name, formatMoney(paid));
+  const taken = (paidBefore ?? 0) - paid;
   const reason = corrections?.at(-1)?.reason;
   const parts = [
     paidBefore !== null && (score ? strings.corrections.score(score.from, score.to) : words.corrected),
@@ -80,6 +89,6 @@ export function settledNotice(
     taken > 0 && words.takenBack(formatMoney(taken)),
     reason && strings.corrections.reason(reason),
   ];
-  const isGood = paidBefore === null && (status === "won" || status === "cashedOut");
+  const isGood = paidBefore === null && paid > stake;
   return [isGood ? "good" : "plain", parts.filter(Boolean).join(" ")];
 }

@@ -1,6 +1,7 @@
 // Keeps the user's own bets, money and limits current, and sends the slip.
 import { computed, effect, signal, untracked } from "@preact/signals";
 import type { Bet, BetPlaced, EventStream, Limits, PersonalMessage, RouteAnswer } from "@quorumbook/client";
+import { isPool } from "./betting/strategy.ts";
 import {
   account,
   bets,
@@ -176,9 +177,11 @@ export function placeEntry(id: string, minOdds?: number): void {
   const user = session.user.peek();
   const order = slip.order(id, preferences.accept.peek());
   if (!user || !order) return;
+  // A pool's payout ignores the odds, so a lock on them could only refuse the bet.
+  const accept = isPool(games.peek(order.gameId) ?? {}) ? "any" : preferences.accept.peek();
   const { key, decision } = orders.place(
     user.id,
-    minOdds === undefined ? order : { ...order, accept: "any", minOdds },
+    minOdds === undefined ? { ...order, accept } : { ...order, accept: "any", minOdds },
   );
   slip.sent([id], key);
   void decision.then((decided) => applyDecision(key, decided));

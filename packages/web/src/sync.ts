@@ -22,6 +22,7 @@ import {
   games,
   http,
   isStranger,
+  multiples,
   readGame,
   refreshes,
   rules,
@@ -195,9 +196,19 @@ function takePublic(message: PublicMessage | ShownMessage): void {
   if (message.type === "gameCreated") fixtures.addMarket(message.game);
   // A game may open again with new times, also one that the page has not read.
   if (message.type === "gameResumed" && !fixtures.isMarket(message.gameId)) void readGame(message.gameId);
-  // A deduction changes what own bets pay.
-  if (message.type === "outcomeWithdrawn" && bets.all.peek().some((bet) => bet.gameId === message.gameId))
-    void readOwn();
+  if (message.type === "outcomeWithdrawn") readDeductions(message.gameId);
+}
+
+/** A withdrawal reaches multiples with the book's next ticks. */
+const LEGS_FOLLOW_MS = 2_000;
+
+/** A deduction changes what own bets pay, and no message names it. */
+function readDeductions(gameId: number): void {
+  const isOnIt = (pick: { readonly gameId: number } | undefined): boolean => pick?.gameId === gameId;
+  const legs = multiples.all.peek().flatMap((multiple) => multiple.legs);
+  if (bets.all.peek().some(isOnIt)) void readOwn();
+  if (legs.some(({ picks, place }) => picks.some(isOnIt) || isOnIt(place)))
+    after(LEGS_FOLLOW_MS, () => void readOwn());
 }
 
 function takeState(message: StateMessage): void {

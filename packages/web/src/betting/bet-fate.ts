@@ -1,5 +1,6 @@
 // Explains the status of a bet: the result, a withdrawal, or a decision of the house.
 import type { Bet, Game, Outcome } from "@quorumbook/client";
+import { isPool } from "./strategy.ts";
 import { hasWon } from "./winners.ts";
 
 export type BetFate =
@@ -17,10 +18,12 @@ export type BetFate =
   | { readonly type: "withdrawn"; readonly label: string }
   | { readonly type: "gameVoid" }
   | { readonly type: "push" }
+  /** A pool returns all stakes if nobody has backed the winner. */
+  | { readonly type: "noWinningBets" }
   | { readonly type: "betVoid" };
 
-type FateGame = Pick<Game, "status" | "winner" | "winners" | "push" | "places"> & {
-  readonly outcomes: readonly Pick<Outcome, "key" | "label" | "withdrawn">[];
+type FateGame = Pick<Game, "status" | "winner" | "winners" | "push" | "places" | "grades" | "strategy"> & {
+  readonly outcomes: readonly (Pick<Outcome, "key" | "label" | "withdrawn"> & { readonly staked?: number })[];
 };
 
 /** @returns null if the status says it all, or the game is not known to this page */
@@ -39,17 +42,25 @@ export function fateOf(
     case "won":
     case "lost":
       return resultOf(game);
-    case "void": {
-      const outcome = game.outcomes.find(({ key }) => key === bet.outcome);
-      if (outcome?.withdrawn) return { type: "withdrawn", label: outcome.label };
-      if (game.status === "voided") return { type: "gameVoid" };
-      return { type: game.push === true ? "push" : "betVoid" };
-    }
+    case "void":
+      return refundOf(bet.outcome, game);
     case "cashedOut":
       return null;
     default:
       return bet.status satisfies never;
   }
+}
+
+/** Why a void bet on this outcome got its stake back. */
+export function refundOf(key: string, game: FateGame) {
+  const position = game.outcomes.findIndex((each) => each.key === key);
+  const outcome = game.outcomes[position];
+  if (outcome?.withdrawn) return { type: "withdrawn", label: outcome.label } as const;
+  if (game.status === "voided") return { type: "gameVoid" } as const;
+  const winners = game.outcomes.filter((each) => hasWon(game, each.key));
+  const isUnbacked = winners.length > 0 && winners.every(({ staked }) => staked === 0);
+  if (isPool(game) && isUnbacked && !hasWon(game, key)) return { type: "noWinningBets" } as const;
+  return { type: game.push === true || game.grades?.[position] === "void" ? "push" : "betVoid" } as const;
 }
 
 function resultOf(game: FateGame): BetFate | null {

@@ -2,11 +2,15 @@ import type { BetListing, Game, Multiple, Payment, RefusedBet } from "@quorumboo
 import { caller } from "../strings/caller.ts";
 import { formatList } from "../text/list.ts";
 import { formatMoney } from "../text/money.ts";
-import { afterDeduction } from "./potential-return.ts";
+import { refundOf } from "./bet-fate.ts";
+import { multipleReturn, singleReturn } from "./potential-return.ts";
 import type { ScoreCorrection } from "./score-correction.ts";
 import { formatTime } from "../text/time.ts";
 
-type SentenceGame = Pick<Game, "outcomes" | "winner" | "push" | "strategy">;
+type SentenceGame = Pick<
+  Game,
+  "outcomes" | "winner" | "winners" | "grades" | "push" | "strategy" | "pool" | "totalStaked"
+>;
 /** For each correction of the bet, the change of a score that caused it. */
 type Scores = readonly (ScoreCorrection | undefined)[];
 
@@ -27,22 +31,24 @@ export function betSentence(bet: BetListing, game: SentenceGame, scores: Scores 
 }
 
 export function multipleSentence(multiple: Multiple, scores: Scores): string {
-  const { status, legs, lines, stake, stakeLeft = stake, potentialPayout } = multiple;
+  const { status, legs, lines, stake, stakeLeft = stake } = multiple;
   const picks = legs.flatMap((leg) => leg.picks);
   const paid = formatMoney(paidOnRest(multiple));
+  const hasOnlyVoidLegs = legs.every((leg) => leg.picks.some(({ grade }) => grade === "void"));
   const fates = {
     open: () =>
       caller.multipleOpen(
         picks.filter(({ grade }) => grade).length,
         picks.length,
-        formatMoney(multiple.potentialPayoutLeft ?? potentialPayout),
+        formatMoney(multipleReturn(multiple)),
       ),
     won: () => caller.multiplePaid(paid),
     lost: () =>
       caller.multipleLost(
         formatList(picks.filter(({ grade }) => grade === "lost").map(({ label }) => label)),
       ),
-    void: () => `${caller.betVoid} ${caller.refunded(formatMoney(stakeLeft * lines))}`,
+    void: () =>
+      `${hasOnlyVoidLegs ? caller.legsVoid : caller.betVoid} ${caller.refunded(formatMoney(stakeLeft * lines))}`,
     cashedOut: () => caller.cashedOut(paid),
   };
   const isCut = picks.some(
@@ -107,7 +113,8 @@ function fate(bet: BetListing, game: SentenceGame): string {
   switch (bet.status) {
     case "open": {
       const state = bet.gameStatus === "closed" ? caller.awaitsResult : caller.open;
-      return `${state} ${game.strategy === "tote" ? caller.poolPays(bet.label) : caller.pays(bet.label, formatMoney(afterDeduction(bet)))}`;
+      const { amount, isEstimate } = singleReturn(bet, { ...game, status: bet.gameStatus });
+      return `${state} ${caller[isEstimate ? "poolPays" : "pays"](bet.label, formatMoney(amount))}`;
     }
     case "won":
       if (bet.grade === "halfWon") return caller.halfWon(bet.label, paid);
@@ -141,8 +148,7 @@ function paidOnRest({ status, payout, cashOuts = [] }: BetListing | Multiple): n
 }
 
 function whyVoid(bet: BetListing, game: SentenceGame): string {
-  if (game.outcomes.some(({ key, withdrawn }) => key === bet.outcome && withdrawn))
-    return caller.withdrawn(bet.label);
-  if (bet.gameStatus === "voided") return caller.marketVoid;
-  return game.push ? caller.push : caller.betVoid;
+  const { type } = refundOf(bet.outcome, { ...game, status: bet.gameStatus });
+  if (type === "withdrawn") return caller.withdrawn(bet.label);
+  return type === "gameVoid" ? caller.marketVoid : caller[type];
 }

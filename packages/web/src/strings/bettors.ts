@@ -87,6 +87,8 @@ export const bettors = {
     unknown: "No answer came. “My bets” shows whether this bet was placed.",
     remove: (label: string) => `Remove ${label}`,
     placed: (id: number) => `Bet ${id} placed`,
+    placedEstimate: (stake: string, odds: string, returns: string) =>
+      `${stake} at ${odds}, est. returns ${returns}`,
     placedReturns: (stake: string, odds: string, returns: string) => `${stake} at ${odds} returns ${returns}`,
     policy: "If odds change",
     policies: {
@@ -104,7 +106,8 @@ export const bettors = {
     total: "Total stake",
     returnIf: (count: number): string =>
       count === 1 ? "Return if it wins" : count === 2 ? "Return if both win" : `Return if all ${count} win`,
-    returnAtMost: "Return at most",
+    returnAtMost: "Returns up to",
+    emptyBalance: "Your balance is empty.",
     pickClosed: "A pick is stopped. Wait, or remove it.",
     lowerTo: (amount: string) => `Lower to ${amount}`,
     willWait: (seconds: number) => `A live bet is accepted or refused after ${seconds} s.`,
@@ -134,6 +137,7 @@ export const bettors = {
       replaced: (id: number) => `The odds were corrected. Your stake is now on bet ${id}.`,
       gameVoid: "The market is void: your stake went back.",
       push: "Nothing was decided: your stake went back.",
+      noWinningBets: "Nobody backed the winner: stake refunded.",
       betVoid: "The house made this bet void: your stake went back.",
     },
     loading: "Loading your bets …",
@@ -159,6 +163,9 @@ export const bettors = {
     ended: "Ended",
     single: "Single",
     returns: "Returns",
+    estimatedReturns: "Estimated returns",
+    inPool: "in the pool",
+    partialReturn: "Partial return",
     lostStake: "lost",
     paidBack: "paid back",
     paidMore: (more: string) => `paid, ${more} more than the stake`,
@@ -309,6 +316,9 @@ export const bettors = {
     notCombinable: "These picks cannot be combined. Remove one, or choose Singles.",
     singlesInPlay: "Singles only in play: picks of one live match cannot be combined.",
     tooMany: "These are too many picks for one bet. Remove some.",
+    fundEmpty:
+      "Multiples are unavailable because the accumulator fund is empty. You can still place singles.",
+    topUpFund: "Top up the fund",
     noRoom: "The house does not take these picks as one bet now. Singles are possible.",
     signInForPrice: "Sign in to see the price of these picks together.",
     placed: (name: string) => `${name} placed`,

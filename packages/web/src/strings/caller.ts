@@ -3,7 +3,8 @@ export const caller = {
   open: "Your bet is on the book.",
   awaitsResult: "Your bet is on the book. We are waiting for the result.",
   pays: (label: string, amount: string) => `If ${label} wins, you get ${amount}.`,
-  poolPays: (label: string) => `If ${label} wins, you get your share of the pool.`,
+  poolPays: (label: string, amount: string) =>
+    `If ${label} wins, you get your share of the pool, currently an estimated ${amount}.`,
   won: (label: string, paid: string) => `Your bet on ${label} won. We paid ${paid} into your account.`,
   halfWon: (label: string, paid: string) =>
     `Half of your bet on ${label} won, and the other half was returned. We paid you ${paid}.`,
@@ -19,6 +20,8 @@ export const caller = {
   withdrawn: (label: string) => `${label} was withdrawn.`,
   marketVoid: "We cancelled all bets on this market.",
   push: "The result gave no winner in this market.",
+  noWinningBets: "Nobody in the pool backed the winner.",
+  legsVoid: "Every leg of this bet was void.",
   betVoid: "We cancelled this bet.",
   refunded: (stake: string) => `Your stake of ${stake} is back in your account.`,
   replaced: (id: number) => `We corrected the odds of this bet. Your stake is now on bet ${id}.`,

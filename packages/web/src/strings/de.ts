@@ -177,6 +177,7 @@ export const de: typeof strings = {
     allDecided: "Diese Märkte sind entschieden.",
   },
   outcome: {
+    noBets: "Keine Wetten",
     notOffered: "Keine Quote",
     withdrawn: "Nichtstarter",
     deduction: (label, percent) =>
@@ -256,6 +257,7 @@ export const de: typeof strings = {
     unknown: "Keine Antwort. Unter „Wetten“ sehen Sie, ob die Wette platziert wurde.",
     remove: (label) => `${label} entfernen`,
     placed: (id) => `Wette ${id} platziert`,
+    placedEstimate: (stake, odds, returns) => `${stake} zu ${odds} ergibt ca. ${returns}`,
     placedReturns: (stake, odds, returns) => `${stake} zu ${odds} ergibt ${returns}`,
     policy: "Bei Quotenänderung",
     signIn: "Anmelden oder registrieren",
@@ -289,7 +291,8 @@ export const de: typeof strings = {
         : count === 2
           ? "Auszahlung, wenn beide gewinnen"
           : `Auszahlung, wenn alle ${count} gewinnen`,
-    returnAtMost: "Auszahlung höchstens",
+    returnAtMost: "Auszahlung bis zu",
+    emptyBalance: "Ihr Guthaben ist aufgebraucht.",
     pickClosed: "Ein Tipp ruht. Warten oder entfernen.",
     lowerTo: (amount) => `Auf ${amount} senken`,
     willWait: (seconds) => `Eine Livewette wird nach ${seconds} s angenommen oder abgelehnt.`,
@@ -328,6 +331,7 @@ export const de: typeof strings = {
       replaced: (id) => `Die Quote wurde berichtigt. Ihr Einsatz gilt nun für Wette ${id}.`,
       gameVoid: "Das Spiel ist ungültig: Ihr Einsatz wurde erstattet.",
       push: "Keine Entscheidung: Ihr Einsatz wurde erstattet.",
+      noWinningBets: "Niemand hat auf den Sieger gesetzt: Ihr Einsatz wurde erstattet.",
       betVoid: "Der Anbieter hat die Wette storniert: Ihr Einsatz wurde erstattet.",
     },
     unproven: {
@@ -340,6 +344,9 @@ export const de: typeof strings = {
     ended: "Beendet",
     single: "Einzelwette",
     returns: "Auszahlung",
+    estimatedReturns: "Geschätzte Auszahlung",
+    inPool: "im Pool",
+    partialReturn: "Teilauszahlung",
     lostStake: "verloren",
     paidBack: "erstattet",
     paidMore: (more) => `ausgezahlt, ${more} mehr als der Einsatz`,
@@ -532,6 +539,7 @@ export const de: typeof strings = {
   settled: {
     won: (name, paid) => `Gewonnen: ${name}. ${paid} ausgezahlt.`,
     lost: (name) => `Verloren: ${name}.`,
+    mixed: (name, stake, paid) => `Abgerechnet: ${name}. Einsatz ${stake}, Auszahlung ${paid}.`,
     halfLost: (name, paid) => `Halb verloren: ${name}. ${paid} erstattet.`,
     void: (name, paid) => `Ungültig: ${name}. ${paid} erstattet.`,
     cashedOut: (name, paid) => `Cash-out: ${name}. ${paid} ausgezahlt.`,
@@ -578,6 +586,8 @@ export const de: typeof strings = {
       "Diese Tipps lassen sich nicht kombinieren. Entfernen Sie einen, oder wählen Sie „Einzel“.",
     singlesInPlay: "Live nur einzeln: Tipps eines laufenden Spiels lassen sich nicht kombinieren.",
     tooMany: "Das sind zu viele Tipps für eine Wette. Entfernen Sie einige.",
+    fundEmpty: "Kombiwetten sind nicht verfügbar, weil ihr Fonds leer ist. Einzelwetten sind möglich.",
+    topUpFund: "Fonds auffüllen",
     noRoom: "Der Anbieter nimmt diese Tipps gerade nicht als eine Wette an. Einzelwetten sind möglich.",
     signInForPrice: "Melden Sie sich an, um die gemeinsame Quote zu sehen.",
     placed: (name) => `${name} platziert`,

@@ -111,6 +111,7 @@ export const matchDay = {
     allDecided: "These markets are decided.",
   },
   outcome: {
+    noBets: "No bets",
     notOffered: "Not offered",
     withdrawn: "Withdrawn",
     deduction: (label: string, percent: number) =>

@@ -59,6 +59,8 @@ export const problems = {
   settled: {
     won: (name: string, paid: string) => `Won: ${name}. ${paid} paid out.`,
     lost: (name: string) => `Lost: ${name}.`,
+    mixed: (name: string, stake: string, paid: string) =>
+      `Settled: ${name}. Stake ${stake}, returns ${paid}.`,
     halfLost: (name: string, paid: string) => `Half lost: ${name}. ${paid} returned.`,
     void: (name: string, paid: string) => `Void: ${name}. ${paid} returned.`,
     cashedOut: (name: string, paid: string) => `Cashed out: ${name}. ${paid} paid.`,

@@ -16,6 +16,8 @@ export function oddsToUnits(odds: number): number {
  */
 export function formatOdds(odds: number, format: OddsFormat, locale?: string): string {
   const units = oddsToUnits(odds);
+  // A pool can pay just the stake, and the other formats cannot say that.
+  if (units === ODDS_SCALE) return decimalFor(locale).format(1);
   switch (format) {
     case "decimal":
       // Long odds on a ladder are mostly whole, and then need no decimals.

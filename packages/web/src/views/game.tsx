@@ -75,7 +75,7 @@ function Game({ latest }: { latest: LiveGame }) {
           </p>
         )}
         {followsStakes || show.race ? (
-          <Answers game={game} race={show.race} drawChances={details?.drawChances} />
+          <Answers game={game} race={show.race} />
         ) : (
           <OutcomeGroup game={game} layout={layoutOf(game)} />
         )}
@@ -85,7 +85,7 @@ function Game({ latest }: { latest: LiveGame }) {
           <p class="hint">{gameWords.drawIgnoresStakes}</p>
         )}
         {details && <Description parts={details.description} />}
-        {followsStakes ? (
+        {followsStakes && !game.pool ? (
           <Moves game={game} latest={stakes} />
         ) : (
           stakes.length > 0 && (

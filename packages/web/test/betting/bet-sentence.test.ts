@@ -6,16 +6,28 @@ const BET = {
   outcome: "opt1",
   label: "Swift",
   stake: 1_000,
+  odds: 2.25,
   potentialPayout: 2_250,
   status: "open",
   gameStatus: "open",
 } as BetListing;
 const SWIFT = { key: "opt1", label: "Swift", odds: 2, cap: 0, staked: 0 };
+const POOL: Partial<Game> = {
+  strategy: "tote",
+  pool: { commissionBp: 0, tick: 100 },
+  totalStaked: 3_000,
+  outcomes: [{ ...SWIFT, staked: 2_000 }],
+};
 
 test.each<[RegExp, Partial<BetListing>, Partial<Game>?]>([
   [/waiting for the result.*you get 22.50/, { gameStatus: "closed" }],
   [/you get 16.87.*deduction of 45%/, { deduction: 45 }],
-  [/your share of the pool/, {}, { strategy: "tote" }],
+  [/your share of the pool.*estimated 15.00/, {}, POOL],
+  [/you get 15.00/, { gameStatus: "closed" }, POOL],
+  [/Nobody in the pool backed the winner.*10.00/, { status: "void" }, { strategy: "tote", winner: "opt2" }],
+  [/cancelled this bet/, { status: "void" }, { strategy: "tote", winner: "opt1" }],
+  [/cancelled this bet/, { status: "void" }, { winner: "opt2" }],
+  [/gave no winner/, { status: "void" }, { grades: ["void", "lost"] }],
   [/dead heat.*1\/3.*7.50/, { status: "won", grade: "1/3", payout: 750 }],
   [/Half of your bet on Swift won.*16.25/, { status: "won", grade: "halfWon", payout: 1_625 }],
   [/lost. The result was: Comet.$/, { status: "lost", deduction: 45 }, { winner: "opt2" }],
@@ -25,5 +37,5 @@ test.each<[RegExp, Partial<BetListing>, Partial<Game>?]>([
   [/cancelled all bets/, { status: "void", gameStatus: "voided" }],
 ])("support reads out %s", (sentence, bet, game = {}) => {
   const outcomes = [SWIFT, { ...SWIFT, key: "opt2", label: "Comet" }];
-  expect(betSentence({ ...BET, ...bet }, { outcomes, ...game })).toMatch(sentence);
+  expect(betSentence({ ...BET, ...bet }, { outcomes, totalStaked: 0, ...game })).toMatch(sentence);
 });

@@ -1,6 +1,7 @@
+import type { Bet } from "@quorumbook/client";
 import { expect, test } from "vitest";
 import { afterSmallMove } from "../../src/betting/least-odds.ts";
-import { leastStake, potentialReturn } from "../../src/betting/potential-return.ts";
+import { leastStake, singleReturn } from "../../src/betting/potential-return.ts";
 
 const picks = [{ gameId: 1, outcome: "opt1" }];
 const agreed = {
@@ -31,7 +32,8 @@ test.each([1.01, 1.25, 1.3, 1.99, 2, 50])(
   "the least stake at %f is the first that wins something",
   (odds) => {
     const least = leastStake(odds);
-    expect(potentialReturn(least, odds)).toBeGreaterThan(least);
-    expect(potentialReturn(least - 1, odds)).toBe(least - 1);
+    const returnOf = (stake: number) => singleReturn({ stake, odds } as Bet, undefined).amount;
+    expect(returnOf(least)).toBeGreaterThan(least);
+    expect(returnOf(least - 1)).toBe(least - 1);
   },
 );

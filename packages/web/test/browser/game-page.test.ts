@@ -41,7 +41,7 @@ test("nothing gives a virtual game's winner away before its race has ended", asy
   await ann.emulateMedia({ reducedMotion: "no-preference" });
   await register(ann);
   await ann.goto(`/games/${gameId}`);
-  await ann.getByText("25% in the draw").waitFor();
+  await ann.getByTestId(`chance-${gameId}-opt2`).getByText("25%").waitFor();
   for (const outcome of ["opt1", "opt2"]) {
     await ann.getByTestId(`outcome-${gameId}-${outcome}`).click();
     await stakeField(ann).fill("10");
@@ -73,9 +73,11 @@ test("nothing gives a virtual game's winner away before its race has ended", asy
   const texts = await during.jsonValue();
   expect(texts.some((text) => text.includes("And they are off"))).toBe(true);
   expect(
-    texts.filter((text) => /wins|You won|You lost|Won|Lost|Winner/.test(text) || !text.includes("80.00")),
+    texts.filter(
+      (text) => /wins|You won|You lost|Won|Lost|Settled:|Winner/.test(text) || !text.includes("80.00"),
+    ),
   ).toEqual([]);
-  await ann.getByText(`Won: ${winner === "opt1" ? "Turbo" : "Comet"}`).waitFor();
+  await ann.getByText(winner === "opt1" ? "Settled: Turbo, Comet" : "Won: Comet").waitFor();
   expect(await ann.getByTestId(`chance-${gameId}-opt1`).count()).toBe(0);
 });
 
@@ -116,4 +118,34 @@ test("a phone shows the bet while it is cashed out, and the desk does not take i
   await row.getByRole("link", { name: "Snow?" }).click();
   const { totalStaked } = await suite.call<Game>("GET", `/api/games/${gameId}`);
   await admin.getByText(`These stakes include ${((totalStaked - 700) / 100).toFixed(2)} from`).waitFor();
+});
+
+test("a pool's button, slip and card show what it pays, and its bet locks no odds", async () => {
+  const gameId = await suite.newGame(["Wet", "Dry"], "Rain?", { pricing: { strategy: "tote" } });
+  const backDry = () =>
+    suite.call("POST", "/api/bets", { gameId, outcome: "opt2", stake: 1_000, odds: 2, accept: "any" });
+  await backDry();
+  const ann = await suite.open(BLANK, PHONE);
+  await register(ann);
+  await ann.goto(`/games/${gameId}`);
+  await ann.getByTestId(`outcome-${gameId}-opt1`).filter({ hasText: "No bets" }).click();
+  await stakeField(ann).fill("10");
+  await expect.poll(() => ann.getByTestId("returns").textContent()).toBe("19.00");
+  await backDry();
+  await expect.poll(() => ann.getByTestId("returns").textContent()).toBe("28.50");
+  const sent = ann.waitForRequest(
+    (request) => request.method() === "POST" && request.url().endsWith("/api/bets"),
+  );
+  await placeButton(ann).click();
+  expect((await sent).postDataJSON()).toMatchObject({ accept: "any" });
+  await ann.getByTestId("own-bets").getByText("10.00 at 2.85, est. returns 28.50").waitFor();
+
+  await ann.goto("/bets");
+  await ann.getByText("Estimated returns 28.50").waitFor();
+  await backDry();
+  await ann.getByText("Estimated returns 38.00").waitFor();
+  await suite.call("POST", `/api/games/${gameId}/close`, {});
+  await ann.getByText("Estimated returns").waitFor({ state: "detached" });
+  await suite.call("POST", `/api/games/${gameId}/settle`, { winner: "opt1" });
+  await expectBalance(ann, "128.00");
 });

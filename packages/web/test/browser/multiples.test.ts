@@ -30,8 +30,8 @@ test("an admin fills the fund, without which the slip offers singles only", asyn
   await admin.goto("/");
   for (const { gameIds } of five.slice(0, 2)) await outcome(admin, gameIds[0]).click();
   await press(admin, "Accumulator");
-  await admin.getByText("The house does not take these picks as one bet now.").waitFor();
-  await admin.goto("/admin/multiples");
+  await admin.getByText("the accumulator fund is empty").waitFor();
+  await admin.getByRole("link", { name: "Top up the fund" }).click();
   await admin.getByRole("button", { name: "Move money in" }).click();
   await admin.getByLabel("Amount").fill("20000");
   await admin.getByLabel("Reason").fill("a new season");

@@ -1,18 +1,17 @@
 import "../../styles/bets.css";
-import type { BetStatus, Fixture } from "@quorumbook/client";
-import { preferences } from "../../client.ts";
+import type { Fixture, Multiple } from "@quorumbook/client";
 import { type BetFate, fateOf } from "../../betting/bet-fate.ts";
 import { formatList } from "../../text/list.ts";
 import { outcomeName, pathOf } from "../../matches/market-names.ts";
 import { formatMoney } from "../../text/money.ts";
-import { formatOdds } from "../../text/odds.ts";
 import { scoreOf, sidesOf } from "../../matches/play.ts";
-import { afterDeduction } from "../../betting/potential-return.ts";
+import { singleReturn } from "../../betting/potential-return.ts";
 import { formatTime } from "../../text/time.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { Icon } from "../graphics/icon.tsx";
+import { termsText } from "./bet-terms.ts";
 import { BetCashOut } from "./cash-out.tsx";
 import { Corrections } from "./corrections.tsx";
 import { Leg, namesOf } from "./leg.tsx";
@@ -28,8 +27,9 @@ export function BetCard({ bet }: { bet: BetRecord }) {
   const label = game?.outcomes.find(({ key }) => key === bet.outcome)?.label ?? bet.label;
   const { folded, verdict } = useBetReceipt(bet, { question: game?.question ?? bet.question, label });
   const { status, payout } = bet;
+  const { amount, odds, isEstimate } = singleReturn(bet, game);
   return (
-    <li class={`card panel bet-card ${status}`} data-testid={`bet-${bet.id}`} data-status={status}>
+    <li class={`card panel bet-card ${shownStatus(bet)}`} data-testid={`bet-${bet.id}`} data-status={status}>
       {status === "open" ? (
         <>
           <div class="spread">
@@ -37,13 +37,13 @@ export function BetCard({ bet }: { bet: BetRecord }) {
             {folded}
           </div>
           <ul>
-            <Leg pick={bet} odds={bet.odds} />
+            <Leg pick={bet} odds={odds} />
           </ul>
           <BetNotes bet={bet} game={game} />
           <div class="spread wraps bet-foot">
             <p class="bet-sum">
-              {termsText({ stake: bet.stakeLeft ?? bet.stake, odds: bet.odds })} <br />
-              {words.returns} <b>{formatMoney(afterDeduction(bet))}</b>
+              {termsText({ stake: bet.stakeLeft ?? bet.stake, odds })} <br />
+              {isEstimate ? words.estimatedReturns : words.returns} <b>{formatMoney(amount)}</b>
             </p>
             <BetCashOut bet={bet} game={game} fixture={fixture} />
           </div>
@@ -52,11 +52,11 @@ export function BetCard({ bet }: { bet: BetRecord }) {
         <>
           <div class="spread">
             <h3>{name}</h3>
-            <StatusMark status={status} isCorrected={bet.corrections !== undefined && status !== "void"} />
+            <StatusMark bet={bet} isCorrected={bet.corrections !== undefined && status !== "void"} />
           </div>
           <p class="hint">
-            <a href={pathOf(game ?? { id: bet.gameId })}>{playedText(fixture) ?? match}</a> · {termsText(bet)}{" "}
-            · {formatTime(bet.placedAt)}
+            <a href={pathOf(game ?? { id: bet.gameId })}>{playedText(fixture) ?? match}</a> ·{" "}
+            {termsText(bet, game)} · {formatTime(bet.placedAt)}
           </p>
           <BetNotes bet={bet} game={game} />
           <div class="spread wraps">
@@ -70,18 +70,20 @@ export function BetCard({ bet }: { bet: BetRecord }) {
   );
 }
 
-/** `10.00 at 1.62` */
-export function termsText({ stake, odds }: { stake: number; odds: number }): string {
-  return `${formatMoney(stake)} ${strings.bets.at(formatOdds(odds, preferences.oddsFormat.value))}`;
+/** The book calls a bet won as soon as it pays anything. One that pays less than it cost is not shown as a win. */
+export function shownStatus(bet: BetRecord | Multiple) {
+  const cost = "cost" in bet ? bet.cost : bet.stake;
+  return bet.status === "won" && (bet.payout ?? 0) < cost ? "partial" : bet.status;
 }
 
-export function StatusMark({ status, isCorrected }: { status: BetStatus; isCorrected?: boolean }) {
-  if (isCorrected)
-    return <span class="badge warn">{`${strings.corrections.mark}: ${strings.bets.status[status]}`}</span>;
+export function StatusMark({ bet, isCorrected }: { bet: BetRecord | Multiple; isCorrected?: boolean }) {
+  const status = shownStatus(bet);
+  const text = status === "partial" ? strings.bets.partialReturn : strings.bets.status[status];
+  if (isCorrected) return <span class="badge warn">{`${strings.corrections.mark}: ${text}`}</span>;
   return (
     <span class={`badge bet-${status}`}>
       {(status === "won" || status === "lost") && <Icon name={status === "won" ? "check" : "close"} />}
-      {strings.bets.status[status]}
+      {text}
     </span>
   );
 }
@@ -149,6 +151,7 @@ function fateText(fate: BetFate): string {
     case "waiting":
     case "gameVoid":
     case "push":
+    case "noWinningBets":
     case "betVoid":
       return words[fate.type];
     default:

@@ -5,7 +5,7 @@ import { matchName, pathOf, pickName } from "../../matches/market-names.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { scoreOf, stageOf } from "../../matches/play.ts";
 import { formatTimeOfDay, startOfDay } from "../../text/time.ts";
-import { hasWon } from "../../betting/winners.ts";
+import { currentGrade } from "../../betting/winners.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { dayName, lastStart } from "../day/listing.ts";
@@ -64,16 +64,8 @@ export function standingOf({ outcome }: Picked, game: LiveGame | undefined, fixt
   return game && outcomeStatesOf(game, fixture?.live)[game.outcomes.findIndex(({ key }) => key === outcome)];
 }
 
-/** The stream brings a market's result, and says nothing of a multiple that stays open. */
-export function gradeOf({ outcome }: Picked, game: LiveGame | undefined): string | undefined {
-  const position = game?.outcomes.findIndex(({ key }) => key === outcome) ?? -1;
-  if (game?.status === "voided" || game?.push || game?.outcomes[position]?.withdrawn) return "void";
-  if (game?.status !== "settled") return undefined;
-  return game.grades?.[position] ?? (hasWon(game, outcome) ? "won" : "lost");
-}
-
 function stateOf(pick: Picked, game: LiveGame | undefined, fixture: Fixture | undefined): LegState {
-  const grade = pick.grade ?? gradeOf(pick, game);
+  const grade = currentGrade(pick, game);
   if (grade === "void") return grade;
   if (grade !== undefined) return grade === "lost" || grade === "halfLost" ? "lost" : "won";
   const standing = standingOf(pick, game, fixture);

@@ -1,13 +1,12 @@
-import { bets, preferences, session } from "../../client.ts";
+import { bets, session } from "../../client.ts";
 import { formatMoney } from "../../text/money.ts";
-import { formatOdds } from "../../text/odds.ts";
-import { afterDeduction } from "../../betting/potential-return.ts";
 import { isRoom } from "../../site.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import { strings } from "../../strings.ts";
 import { useReading } from "../controls/use-reading.ts";
-import { BetNotes, StatusMark, termsText } from "./bet-card.tsx";
+import { BetNotes, StatusMark } from "./bet-card.tsx";
 import { readBets } from "./bet-lists.tsx";
+import { returnsText, termsText } from "./bet-terms.ts";
 import { BetCashOut } from "./cash-out.tsx";
 import { namesOf } from "./leg.tsx";
 import { useMarket } from "./use-market.ts";
@@ -37,22 +36,21 @@ export function OwnBets({ gameIds, isMatch = false }: { gameIds: readonly number
 
 function OwnBet({ bet }: { bet: BetRecord }) {
   const { game, fixture } = useMarket(bet.gameId);
-  const odds = formatOdds(bet.odds, preferences.oddsFormat.value);
   return (
     <li data-testid={`bet-${bet.id}`} data-status={bet.status}>
       <div>
         <b>{namesOf(bet, game).name}</b>{" "}
         <small class={bet.status === "open" ? "cut" : undefined}>
           {bet.payout === null
-            ? strings.slip.placedReturns(formatMoney(bet.stake), odds, formatMoney(afterDeduction(bet)))
-            : `${termsText(bet)} · ${strings.bets.paid} ${formatMoney(bet.payout)}`}
+            ? returnsText(bet, game)
+            : `${termsText(bet, game)} · ${strings.bets.paid} ${formatMoney(bet.payout)}`}
         </small>
         <BetNotes bet={bet} game={game} />
       </div>
       {bet.status === "open" ? (
         !isRoom.value && <BetCashOut bet={bet} game={game} fixture={fixture} />
       ) : (
-        <StatusMark status={bet.status} />
+        <StatusMark bet={bet} />
       )}
     </li>
   );

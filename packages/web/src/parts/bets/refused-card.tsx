@@ -2,14 +2,15 @@ import type { RefusedBet } from "@quorumbook/client";
 import { formatTime } from "../../text/time.ts";
 import { problemText, strings } from "../../strings.ts";
 import { Icon } from "../graphics/icon.tsx";
-import { termsText } from "./bet-card.tsx";
+import { termsText } from "./bet-terms.ts";
 import { namesOf } from "./leg.tsx";
 import { useMarket } from "./use-market.ts";
 
 /** A live bet that waited and was refused. It stays listed, or it would seem to have vanished. */
 export function RefusedCard({ bet }: { bet: RefusedBet }) {
   const words = strings.bets;
-  const { name, match } = namesOf(bet, useMarket(bet.gameId).game);
+  const { game } = useMarket(bet.gameId);
+  const { name, match } = namesOf(bet, game);
   const why =
     bet.code === "betting_closed"
       ? words.stoppedMeanwhile
@@ -23,7 +24,7 @@ export function RefusedCard({ bet }: { bet: RefusedBet }) {
           {words.notPlaced}
         </span>
       </div>
-      <p class="hint">{`${match} · ${termsText(bet)} · ${formatTime(bet.at)}`}</p>
+      <p class="hint">{`${match} · ${termsText(bet, game)} · ${formatTime(bet.at)}`}</p>
       <p class="note">
         <Icon name="info" />
         <span>

@@ -2,6 +2,7 @@ import { breakUntil, fixtures, preferences, slip } from "../../client.ts";
 import { outcomeName } from "../../matches/market-names.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { withShortNames } from "../../matches/play.ts";
+import { shownOdds } from "../../betting/pool.ts";
 import { hasWon } from "../../betting/winners.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId } from "../../stores/slip.ts";
@@ -20,13 +21,14 @@ import { takesStake } from "./takes-stake.ts";
 export function OutcomeButton(props: { game: LiveGame; outcome: LiveOutcome; sign?: string | undefined }) {
   const { game, outcome } = props;
   const move = useArrow(outcome.move);
-  const arrow = game.status === "open" ? move : undefined;
+  const arrow = game.status === "open" && !game.pool ? move : undefined;
   const { key } = outcome;
   const odds = game.status !== "open" || takesStake(game, outcome) ? outcome.odds : null;
   const isSelected = slip.selected.value.has(entryId({ gameId: game.id, outcome: key }));
   // The prices of a suspended market are out of date.
   const isPriced = odds !== null && game.status !== "suspended";
-  const price = isPriced ? formatOdds(odds, preferences.oddsFormat.value) : "–";
+  const shown = isPriced ? shownOdds(game, outcome) : null;
+  const price = shown === null ? "–" : formatOdds(shown, preferences.oddsFormat.value);
   const isWinner = hasWon(game, key);
   const isBacked = openStakes.value.some((bet) => bet.gameId === game.id && bet.outcome === key);
   const words = strings.outcome;
@@ -66,6 +68,8 @@ export function OutcomeButton(props: { game: LiveGame; outcome: LiveOutcome; sig
             ? words.withdrawn
             : `✓ ${(game.winners?.length ?? 1) > (game.places ?? 1) ? words.deadHeat : words.winner}`}
         </span>
+      ) : isPriced && shown === null ? (
+        <span class="odds in-words">{words.noBets}</span>
       ) : (
         <span class={price.length > 5 ? "odds long" : "odds"} translate={false}>
           {price}

@@ -2,6 +2,8 @@
 import type { BetListing } from "@quorumbook/client";
 import { commands } from "../../client.ts";
 import { betSentence, cashOutSentence } from "../../betting/bet-sentence.ts";
+import { shownOdds } from "../../betting/pool.ts";
+import { singleReturn } from "../../betting/potential-return.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { formatTimeExact } from "../../text/time.ts";
@@ -28,7 +30,7 @@ export function BetLine({ bet, owner, startsOpen }: { bet: BetListing; owner: Ow
     <StoryLine
       title={bet.label}
       about={`${words.kinds.bet}${id} · ${bet.question}`}
-      amount={words.stakeAt(formatMoney(bet.stake), formatOdds(bet.odds, "decimal"))}
+      amount={words.stakeAt(formatMoney(bet.stake), formatOdds(bet.dividend ?? bet.odds, "decimal"))}
       at={bet.placedAt}
       badge={{ text, status }}
       startsOpen={startsOpen}
@@ -61,7 +63,7 @@ function BetStory({ bet, owner }: { bet: BetListing; owner: Owner }) {
     [words.settled, game.settledAt],
   ] as const;
   const place = game.outcomes.findIndex(({ key }) => key === bet.outcome);
-  const odds = game.outcomes[place]?.odds;
+  const odds = shownOdds(game, game.outcomes[place]!);
   const earlier = (history?.items ?? [])
     .flatMap(({ index, at, odds: all }) => {
       const price = all[place];
@@ -79,8 +81,10 @@ function BetStory({ bet, owner }: { bet: BetListing; owner: Owner }) {
         testId="bet-times"
         facts={[
           ...times.flatMap(([name, at]) => (at === undefined ? [] : [[name, formatTimeExact(at)] as const])),
-          ...(earlier.length > 0 ? [[words.earlierOdds, earlier.join("; ")] as const] : []),
-          [words.couldPay, formatMoney(bet.potentialPayout)],
+          ...(earlier.length > 0 && !game.pool ? [[words.earlierOdds, earlier.join("; ")] as const] : []),
+          ...(bet.status === "open"
+            ? [[words.couldPay, formatMoney(singleReturn(bet, game).amount)] as const]
+            : []),
           [
             words.marketNow,
             words.oddsNow(strings.status[game.status], isOffered ? formatOdds(odds, "decimal") : undefined),

@@ -4,6 +4,7 @@ import { commands, notices } from "../../client.ts";
 import { cashOutSentence, multipleSentence } from "../../betting/bet-sentence.ts";
 import { formatMoney } from "../../text/money.ts";
 import { multipleName } from "../../betting/multiple-name.ts";
+import { multipleReturn } from "../../betting/potential-return.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { formatTimeExact } from "../../text/time.ts";
 import { strings } from "../../strings/staff.ts";
@@ -73,7 +74,9 @@ function MultipleStory({ multiple, owner: { revision, onChange } }: { multiple: 
         testId="multiple-facts"
         facts={[
           [words.placedAt, formatTimeExact(multiple.placedAt)],
-          [words.couldPay, formatMoney(multiple.potentialPayout)],
+          ...(multiple.status === "open"
+            ? [[words.couldPay, formatMoney(multipleReturn(multiple))] as const]
+            : []),
           [words.number, `M${id}`],
           [words.logEntry, String(multiple.index)],
         ]}

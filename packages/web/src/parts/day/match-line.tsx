@@ -1,6 +1,7 @@
 import type { Fixture } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
+import { shownOdds } from "../../betting/pool.ts";
 import { games, preferences } from "../../client.ts";
 import { marketName, pickName } from "../../matches/market-names.ts";
 import { formatOdds } from "../../text/odds.ts";
@@ -161,12 +162,18 @@ function Prices(props: { game: LiveGame; path: string; layout: "columns" | "sign
   const isUnusual = game.period === "firstHalf" || (game.places ?? 1) > 1;
   if (game.outcomes.length <= PRICES_MAX && !isUnusual)
     return <OutcomeGroup game={game} layout={props.layout} />;
-  const odds = game.outcomes.flatMap((outcome) => outcome.odds ?? []);
+  const odds = game.outcomes.flatMap((outcome) => shownOdds(game, outcome) ?? []);
   const from = () =>
     strings.day.pricesFrom(odds.length, formatOdds(Math.min(...odds), preferences.oddsFormat.value));
   return (
     <a class="no-prices" href={props.path}>
-      <span>{isUnusual ? marketName(game) : odds.length === 0 ? strings.outcome.notOffered : from()}</span>
+      <span>
+        {isUnusual
+          ? marketName(game)
+          : odds.length === 0
+            ? strings.outcome[game.pool ? "noBets" : "notOffered"]
+            : from()}
+      </span>
     </a>
   );
 }

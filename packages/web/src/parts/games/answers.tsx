@@ -1,6 +1,8 @@
 import "../../styles/games.css";
+import { useState } from "preact/hooks";
 import { chancesOf } from "../../betting/chances.ts";
-import { preferences } from "../../client.ts";
+import { shownOdds } from "../../betting/pool.ts";
+import { commands, preferences } from "../../client.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { gameWords as words } from "../../strings/games.ts";
 import { formatOdds } from "../../text/odds.ts";
@@ -8,6 +10,8 @@ import { Lane } from "../../virtual/lane.tsx";
 import type { Show } from "../../virtual/use-reveal.ts";
 import { OutcomeButton } from "../betting/outcome-button.tsx";
 import { moveFocus } from "../betting/outcome-group.tsx";
+import { useReading } from "../controls/use-reading.ts";
+import { isFinal } from "../controls/use-answer.ts";
 import { Meter } from "../graphics/meter.tsx";
 
 const COLOURS = [1, 3, 4, 5, 6, 2];
@@ -21,38 +25,31 @@ interface AnswersProps {
   readonly game: LiveGame;
   /** Leaves out the later answers. */
   readonly most?: number;
-  /** In a virtual game, the stakes do not change these. */
-  readonly drawChances?: readonly number[] | undefined;
   readonly race?: Show["race"];
   /** Shows the odds as text, without a button. */
   readonly isReadOnly?: boolean;
 }
 
 /** A row for each answer, with its price and, until the game has ended, its chance. */
-export function Answers({ game, most, drawChances, race, isReadOnly }: AnswersProps) {
+export function Answers({ game, most, race, isReadOnly }: AnswersProps) {
   const hasChances = game.status !== "settled" && game.status !== "voided";
-  const chances = chancesOf(game.outcomes.map(({ odds }) => odds));
+  const { shares, name } = useShares(game);
   return (
     <div class="answers" role="group" aria-label={game.question} onKeyDown={moveFocus}>
       {game.outcomes.slice(0, most).map((outcome, at) => (
         <div key={outcome.key} class={hasChances || race ? "answer" : "answer ended"} style={colourOf(at)}>
-          <span>
-            {outcome.label}
-            {hasChances && drawChances && <small>{words.inDraw(percentOf(drawChances[at]))}</small>}
-          </span>
+          <span>{outcome.label}</span>
           {race && !outcome.withdrawn && <Lane way={race[at] ?? []} />}
           {hasChances && !race && (
             <>
               <b class="figure" data-testid={`chance-${game.id}-${outcome.key}`}>
-                {percentOf(chances[at])} <small>{words.chance}</small>
+                {percentOf(shares[at])} <small>{name}</small>
               </b>
-              <Meter share={chances[at] ?? 0} />
+              <Meter share={shares[at] ?? 0} />
             </>
           )}
           {isReadOnly ? (
-            <span class="outcome odds">
-              {outcome.odds === null ? "–" : formatOdds(outcome.odds, preferences.oddsFormat.value)}
-            </span>
+            <span class="outcome odds">{oddsText(shownOdds(game, outcome))}</span>
           ) : (
             <OutcomeButton game={game} outcome={outcome} />
           )}
@@ -60,6 +57,28 @@ export function Answers({ game, most, drawChances, race, isReadOnly }: AnswersPr
       ))}
     </div>
   );
+}
+
+/** The percentage next to each answer. A draw ignores the odds and a pool has none, so neither takes a chance from them. */
+function useShares(game: LiveGame): { shares: readonly (number | null)[]; name: string } {
+  const { id, outcomes, totalStaked } = game;
+  const isDrawn = game.category === "virtual";
+  const [draw, setDraw] = useState<{ id: number; chances: readonly number[] }>();
+  // Only a withdrawal changes the chances of a draw.
+  useReading(async () => {
+    if (!isDrawn) return true;
+    const answer = await commands.call("GET /api/games/:id/details", { params: { id }, query: {} });
+    if (answer.ok) setDraw({ id, chances: answer.value.drawChances ?? [] });
+    return answer.ok || isFinal(answer.problem);
+  }, [id, outcomes.filter(({ withdrawn }) => withdrawn).length]);
+  if (isDrawn) return { shares: draw?.id === id ? draw.chances : [], name: words.chance };
+  return game.pool
+    ? { shares: outcomes.map(({ staked }) => staked / Math.max(1, totalStaked)), name: words.ofPool }
+    : { shares: chancesOf(outcomes.map(({ odds }) => odds)), name: words.chance };
+}
+
+function oddsText(odds: number | null): string {
+  return odds === null ? "–" : formatOdds(odds, preferences.oddsFormat.value);
 }
 
 function percentOf(chance: number | null | undefined): string {

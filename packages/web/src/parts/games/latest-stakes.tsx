@@ -19,7 +19,9 @@ export function LatestStakes({ game, latest }: { game: LiveGame; latest: GameDet
           return (
             <li key={`${placedAt} ${outcome} ${stake} ${odds}`} style={colourOf(position)}>
               <b class="cut">{game.outcomes[position]?.label}</b>{" "}
-              <span>{words.stakeAt(formatMoney(stake), priceText(odds))}</span>{" "}
+              <span>
+                {game.pool ? formatMoney(stake) : words.stakeAt(formatMoney(stake), priceText(odds))}
+              </span>{" "}
               <small>{formatClock(Date.parse(placedAt))}</small>
             </li>
           );

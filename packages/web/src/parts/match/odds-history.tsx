@@ -27,6 +27,8 @@ export function OddsHistory({ gameId }: { gameId: number }) {
   const labels = game?.outcomes.map(({ label }) => outcomeName(game, withShortNames(label, fixture))) ?? [];
   const drawn = favouritesOf(points, LINES_MAX);
   const [first] = points;
+  // A pool's history has the odds with its virtual stake, which it never paid.
+  if (game?.pool) return <div ref={box} hidden />;
   // Until the history has come, a game that has changed keeps the room for its chart.
   if (first ? points.length === 1 : game?.pricesVersion === UNCHANGED)
     return (

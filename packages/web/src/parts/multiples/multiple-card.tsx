@@ -1,35 +1,41 @@
 import type { Multiple } from "@quorumbook/client";
-import { commands, games, multipleCashOuts } from "../../client.ts";
+import { commands, fixtures, games, multipleCashOuts } from "../../client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { multipleName } from "../../betting/multiple-name.ts";
+import { combinedOdds, multipleReturn } from "../../betting/potential-return.ts";
+import { currentGrade } from "../../betting/winners.ts";
 import { strings } from "../../strings.ts";
-import { Paid, StatusMark, termsText } from "../bets/bet-card.tsx";
+import { Paid, shownStatus, StatusMark } from "../bets/bet-card.tsx";
+import { termsText } from "../bets/bet-terms.ts";
 import { CashOut } from "../bets/cash-out.tsx";
 import { Corrections } from "../bets/corrections.tsx";
-import { gradeOf, Leg } from "../bets/leg.tsx";
+import { Leg, type Picked, standingOf } from "../bets/leg.tsx";
 import { PartsSold } from "../bets/parts-sold.tsx";
 import { useMultipleReceipt } from "../bets/use-receipt.tsx";
 
 /** A multiple with its legs, and what happened to its money. */
 export function MultipleCard({ multiple }: { multiple: Multiple }) {
-  const { id, legs, status, lines, cost, potentialPayout, payout } = multiple;
+  const { id, legs, status, lines, cost, payout } = multiple;
   // An open card shows the stake that is still at risk, next to what that can return.
   const stake = payout === null ? (multiple.stakeLeft ?? multiple.stake) : multiple.stake;
   const { folded, verdict } = useMultipleReceipt(multiple);
   const picks = legs.flatMap((leg) => leg.picks);
-  const won = picks.filter(
-    (pick) => (pick.grade ?? gradeOf(pick, games.find(pick.gameId)?.value)) === "won",
-  ).length;
+  const won = picks.filter((pick) => currentGrade(pick, gameOf(pick.gameId)) === "won").length;
   const deduction = Math.max(...picks.map((pick) => pick.deduction ?? 0));
+  // A void leg counts at odds of 1.
+  const standing = legs.map((leg) =>
+    leg.picks.some((pick) => currentGrade(pick, gameOf(pick.gameId)) === "void") ? 1 : leg.odds,
+  );
   const terms =
     lines === 1
-      ? termsText({
-          stake,
-          odds: Math.max(1.01, Math.floor(100 * legs.reduce((odds, leg) => odds * leg.odds, 1) + 1e-6) / 100),
-        })
+      ? termsText({ stake, odds: combinedOdds(standing) })
       : `${formatMoney(stake * lines)}: ${lines} × ${formatMoney(stake)}`;
   return (
-    <li class={`card panel bet-card ${status}`} data-testid={`multiple-${id}`} data-status={status}>
+    <li
+      class={`card panel bet-card ${shownStatus(multiple)}`}
+      data-testid={`multiple-${id}`}
+      data-status={status}
+    >
       <div class="spread wraps">
         <h3>
           {multipleName(multiple)}{" "}
@@ -38,7 +44,7 @@ export function MultipleCard({ multiple }: { multiple: Multiple }) {
         {status === "open" ? (
           folded
         ) : (
-          <StatusMark status={status} isCorrected={multiple.corrections !== undefined && status !== "void"} />
+          <StatusMark bet={multiple} isCorrected={multiple.corrections !== undefined && status !== "void"} />
         )}
       </div>
       <ul>
@@ -58,7 +64,8 @@ export function MultipleCard({ multiple }: { multiple: Multiple }) {
         <div class="spread wraps bet-foot">
           <p class="bet-sum">
             {terms} <br />
-            {strings.bets.returns} <b>{formatMoney(multiple.potentialPayoutLeft ?? potentialPayout)}</b>
+            {picks.some(isLostInPlay) ? strings.slip.returnAtMost : strings.bets.returns}{" "}
+            <b>{formatMoney(multipleReturn(multiple, gameOf))}</b>
           </p>
           <CashOut
             desk={multipleCashOuts}
@@ -81,5 +88,18 @@ export function MultipleCard({ multiple }: { multiple: Multiple }) {
       )}
       {verdict}
     </li>
+  );
+}
+
+function gameOf(id: number) {
+  return games.find(id)?.value;
+}
+
+/** The live score rules the pick out. It has no result yet, so the return still counts it as a winner. */
+function isLostInPlay(pick: Picked): boolean {
+  const game = gameOf(pick.gameId);
+  return (
+    currentGrade(pick, game) === undefined &&
+    standingOf(pick, game, fixtures.find(game?.fixtureId ?? 0)) === "lost"
   );
 }

@@ -1,11 +1,11 @@
 // The picks as one multiple: an accumulator, a system, a builder, or an each-way bet.
-import { linesOf, potentialPayoutOf } from "@quorumbook/betting-core";
+import { linesOf } from "@quorumbook/betting-core";
 import type { Problem } from "@quorumbook/client";
 import { account, fixtures, limits, preferences, serverClock, slip } from "../../client.ts";
 import { parseMoney } from "../../text/money.ts";
-import { formatOdds, oddsToUnits } from "../../text/odds.ts";
+import { formatOdds } from "../../text/odds.ts";
 import { stageOf } from "../../matches/play.ts";
-import { leastStake } from "../../betting/potential-return.ts";
+import { combinedOdds, leastStake, slipMultipleReturn } from "../../betting/potential-return.ts";
 import { stakeLimit } from "../../betting/stake-limit.ts";
 import { problemText, strings } from "../../strings.ts";
 import { placeMultiple } from "../../sync-multiples.ts";
@@ -23,15 +23,14 @@ export function multiplePlan(choice: Choice): Plan {
   const { legs, folds, isEachWay } = choice;
   const picks = legs.flatMap((leg) => leg.picks);
   const odds = legs.map((_, position) => legOdds(choice, position));
-  const toWin = odds.map((price) => oddsToUnits(price ?? 1));
-  const toPlace = legs.map(({ place }) => oddsToUnits(place?.odds ?? 1));
+  const toWin = odds.map((price) => price ?? 1);
+  const toPlace = legs.map(({ place }) => place?.odds ?? 1);
   const lines = linesOf(legs.length, folds) * (isEachWay ? 2 : 1);
   const quote = quoteOf(choice);
   const obstacle =
     obstacleOf(picks) ??
     whyNotCombined(legs) ??
-    (quote &&
-      (quote.ok ? (quote.value.cap === 0 ? words.noRoom : undefined) : refusalText(quote.problem, odds))) ??
+    (quote && (quote.ok ? whyNoStake(quote.value) : refusalText(quote.problem, odds))) ??
     (odds.includes(undefined) ? strings.cashOut.asking : undefined);
   // The book's cap has the customer's terms in it already.
   const bettor = {
@@ -40,34 +39,35 @@ export function multiplePlan(choice: Choice): Plan {
     shareBp: undefined,
   };
   const stake = parseMoney(slip.stakeText.value);
-  const payout = (parts: number[][]) => (stake === null ? undefined : potentialPayoutOf(stake, folds, parts));
+  const payout = (wins: number[], places?: number[]) =>
+    stake === null ? undefined : slipMultipleReturn(stake, folds, wins, places);
   // Below the least stake, even the best case would win nothing.
-  const perLine = potentialPayoutOf(10_000, folds, isEachWay ? [toWin, toPlace] : [toWin]) / lines / 10_000;
+  const perLine = slipMultipleReturn(10_000, folds, toWin) / 10_000;
   const terms = {
     sharing: lines,
     limit: quote?.ok ? stakeLimit(quote.value.cap, bettor, lines) : undefined,
     stakeMin: obstacle === undefined && lines === 1 ? leastStake(perLine) : 1,
   };
-  const least = odds.map((price) => oddsToUnits(lowestAllowed(price ?? 1)));
-  const leastText = formatOdds(potentialPayoutOf(100, folds, [least]) / 100, preferences.oddsFormat.value);
+  const least = odds.map((price) => lowestAllowed(price ?? 1));
+  const leastText = formatOdds(combinedOdds(least), preferences.oddsFormat.value);
   const hint = lines === 1 ? strings.slip.downTo(leastText) : strings.slip.eachMayFall;
   return {
     ...terms,
     lines,
     cost: stake === null ? null : stake * lines,
-    sentence: sentenceOf(choice, lines, potentialPayoutOf(100, folds, [toWin]) / 100),
+    sentence: sentenceOf(choice, lines, combinedOdds(toWin)),
     warnings: [],
     hints: allowsSmallMoves.value && obstacle === undefined && stake !== null ? [hint] : [],
     obstacle,
     wrongStake: whyWrong(slip.stakeText.value, terms),
-    jointOdds: lines === 1 ? potentialPayoutOf(100, folds, [toWin]) / 100 : undefined,
+    jointOdds: lines === 1 ? combinedOdds(toWin) : undefined,
     prices: [
       ...legs.flatMap((leg) => (leg.picks.length === 1 ? leg.picks.map(priceOf) : [])),
       ...otherPrices(choice, odds),
     ],
     returns: [
-      ...(isEachWay ? [[words.returnPlaced, payout([toPlace])] as const] : []),
-      [strings.slip.returnIf(picks.length), payout(isEachWay ? [toWin, toPlace] : [toWin])],
+      ...(isEachWay ? [[words.returnPlaced, payout(toPlace)] as const] : []),
+      [strings.slip.returnIf(picks.length), payout(toWin, isEachWay ? toPlace : undefined)],
     ],
     place: () => {
       // Pressing the button accepts the odds that the slip shows.
@@ -94,7 +94,7 @@ export function jointOdds(choice: Choice): number | undefined {
   const isStopped = choice.legs.some(({ picks }) => picks.some(({ closed }) => closed !== null));
   if (choice.kinds.length === 1 || isStopped || whyNotCombined(choice.legs) !== undefined) return undefined;
   if (!odds.every((price) => price !== undefined)) return undefined;
-  return potentialPayoutOf(100, [odds.length], [odds.map(oddsToUnits)]) / 100;
+  return combinedOdds(odds);
 }
 
 /** Only the book knows the price of a builder. */
@@ -117,6 +117,17 @@ function whyNotCombined(legs: readonly SlipLeg[]): string | undefined {
     if (isOneMarket) return game.type === "outright" ? words.notCombinable : words.notAllWin;
   }
   return undefined;
+}
+
+function whyNoStake({
+  cap,
+  fundEmpty,
+}: {
+  readonly cap: number;
+  readonly fundEmpty?: true;
+}): string | undefined {
+  if (fundEmpty) return strings.multiples.fundEmpty;
+  return cap === 0 ? strings.multiples.noRoom : undefined;
 }
 
 function refusalText(problem: Problem, odds: readonly (number | undefined)[]): string | undefined {

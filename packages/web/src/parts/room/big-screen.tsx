@@ -106,7 +106,7 @@ function Game({ latest, tools }: { latest: LiveGame; tools: ComponentChildren })
             style={{ "--rows": answers }}
           >
             <Answers game={game} race={race} isReadOnly />
-            {!race && <Moves game={game} latest={[]} />}
+            {!race && !game.pool && <Moves game={game} latest={[]} />}
           </div>
         )}
       </main>

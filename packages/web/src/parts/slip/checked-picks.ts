@@ -14,7 +14,7 @@ export interface CheckedPick {
   readonly entry: SlipEntry;
   readonly game: LiveGame;
   readonly outcome: LiveOutcome;
-  /** The odds that the bet would be placed at. */
+  /** The odds that the bet would be placed at. A pool ignores them. */
   readonly odds: number;
   /** Set if the bet is also placed at slightly lower odds, down to these. */
   readonly minOdds?: number;
@@ -32,9 +32,9 @@ export const checkedPicks = computed(() =>
     const closed = whyClosed(game, outcome);
     const [id, accept, moves] = [entryId(entry), preferences.accept.value, stakeMovesOdds(game)];
     const ofStake = oddsOfStake(entry);
-    const follows = allowsSmallMoves.value && !isPool(game);
+    const follows = allowsSmallMoves.value;
     const pick = { id, entry, game, outcome, closed };
-    if (follows && moves && ofStake === undefined)
+    if (isPool(game) || (follows && moves && ofStake === undefined))
       return [{ ...pick, odds: outcome.odds ?? entry.odds, hasMoved: false }];
     const now = [entry, ofStake ?? outcome.odds, accept, moves && !ofStake] as const;
     const movedTo = closed === null ? oddsToAgree(...now) : null;

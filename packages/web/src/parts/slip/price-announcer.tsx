@@ -1,5 +1,6 @@
 import { effect } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
+import { shownOdds } from "../../betting/pool.ts";
 import { games, preferences, slip } from "../../client.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { entryId } from "../../stores/slip.ts";
@@ -50,11 +51,10 @@ function selections(): Selection[] {
   return slip.entries.value
     .filter((entry) => slip.selected.value.has(entryId(entry)))
     .flatMap((entry) => {
-      const outcome = games
-        .find(entry.gameId)
-        ?.value.outcomes.find((candidate) => candidate.key === entry.outcome);
-      if (!outcome) return [];
-      return [{ id: entryId(entry), label: outcome.label, odds: outcome.odds }];
+      const game = games.find(entry.gameId)?.value;
+      const outcome = game?.outcomes.find((candidate) => candidate.key === entry.outcome);
+      if (!game || !outcome) return [];
+      return [{ id: entryId(entry), label: outcome.label, odds: shownOdds(game, outcome) }];
     });
 }
 

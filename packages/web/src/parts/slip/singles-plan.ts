@@ -1,6 +1,6 @@
 // Each pick becomes a bet of its own, with its own key.
 import { account, breakUntil, limits, preferences, rules, slip } from "../../client.ts";
-import { leastStake, potentialReturn } from "../../betting/potential-return.ts";
+import { leastStake, slipSinglesReturn } from "../../betting/potential-return.ts";
 import { type StakeLimit, stakeLimit } from "../../betting/stake-limit.ts";
 import { isPool, stakeMovesOdds } from "../../betting/strategy.ts";
 import { hasOwnStake } from "../../stores/slip.ts";
@@ -33,11 +33,16 @@ export function singlesPlan(picks: readonly CheckedPick[], isPricing: boolean): 
     return wrong === undefined ? [] : `${pick.outcome.label}: ${wrong}`;
   });
   const hasStakes = picks.length > 0 && picks.every(({ entry }) => stakeOf(entry) !== null);
-  // Two outcomes of one market do not both win, so only the better one counts.
-  const best = picks.filter((pick) =>
-    picks.every((other) => other === pick || other.game !== pick.game || !isRival(other, pick, picks)),
+  const { amount, isUpTo } = slipSinglesReturn(
+    picks.map(({ game, entry, odds }) => ({
+      game,
+      outcome: entry.outcome,
+      stake: stakeOf(entry) ?? 0,
+      odds,
+    })),
   );
-  const returns = best.reduce((sum, pick) => sum + returnOf(pick), 0);
+  const hasPool = picks.some(({ game }) => isPool(game));
+  const returnsName = hasPool ? strings.bets.estimatedReturns : words.returnIf(lines);
   const lowered = picks.flatMap(loweredOddsOf);
   return {
     ...terms,
@@ -51,18 +56,13 @@ export function singlesPlan(picks: readonly CheckedPick[], isPricing: boolean): 
         : []),
       ...lowered.filter(({ isMarked }) => !isMarked).map(({ text }) => text),
       ...(hasStakes ? leastOddsHint(picks) : []),
-      ...(picks.some(({ game }) => isPool(game)) ? [words.pool] : []),
+      ...(hasPool ? [words.pool] : []),
     ],
     obstacle,
     wrongStake: wrongOwn[0] ?? (shared.length > 0 ? whyWrong(slip.stakeText.value, terms) : undefined),
     isPricing,
     prices: picks.map(priceOf),
-    returns: [
-      [
-        best.length < lines ? words.returnAtMost : words.returnIf(lines),
-        hasStakes && !isPricing ? returns : undefined,
-      ],
-    ],
+    returns: [[isUpTo ? words.returnAtMost : returnsName, hasStakes && !isPricing ? amount : undefined]],
     place: () => {
       for (const { id, odds, minOdds } of picks) {
         // Pressing the button accepts the odds that the slip shows.
@@ -96,10 +96,6 @@ function stakesOn(picks: readonly CheckedPick[]): number {
   return picks.reduce((sum, { entry }) => sum + (stakeOf(entry) ?? 0), 0);
 }
 
-function returnOf({ entry, odds }: CheckedPick): number {
-  return potentialReturn(stakeOf(entry) ?? 0, odds);
-}
-
 /** Says why the slip has lower odds than the button that was pressed. */
 function loweredOddsOf({ entry, outcome }: CheckedPick): { text: string; isMarked: boolean }[] {
   const [shown, got] = [outcome.odds, oddsOfStake(entry)];
@@ -129,11 +125,4 @@ export function obstacleOf(picks: readonly CheckedPick[]): string | undefined {
 
 export function priceOf({ id, odds, hasMoved }: CheckedPick): Price {
   return { name: id, odds, hasMoved };
-}
-
-/** Whether `other` takes the place of `pick` in the best case of a market that has one winner. */
-function isRival(other: CheckedPick, pick: CheckedPick, picks: readonly CheckedPick[]): boolean {
-  if ((pick.game.places ?? 1) > 1 || pick.game.type === "doubleChance") return false;
-  const [its, own] = [returnOf(other), returnOf(pick)];
-  return its > own || (its === own && picks.indexOf(other) < picks.indexOf(pick));
 }

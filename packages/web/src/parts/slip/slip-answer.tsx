@@ -1,9 +1,10 @@
-import { preferences, serverClock } from "../../client.ts";
+import { games, serverClock } from "../../client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { multipleName } from "../../betting/multiple-name.ts";
-import { formatOdds } from "../../text/odds.ts";
+import { multipleReturn } from "../../betting/potential-return.ts";
 import type { EntryState } from "../../stores/slip.ts";
 import { problemText, strings } from "../../strings.ts";
+import { returnsText } from "../bets/bet-terms.ts";
 import { Icon } from "../graphics/icon.tsx";
 
 /** How an order is doing. Its box is always there, so that screen readers announce what appears in it. */
@@ -38,18 +39,14 @@ function Answer({ state }: { state: EntryState }) {
       );
     case "placed": {
       if ("legs" in state.bet) {
-        const { cost, potentialPayout } = state.bet;
-        const text = strings.multiples.returnsUpTo(formatMoney(cost), formatMoney(potentialPayout));
+        const text = strings.multiples.returnsUpTo(
+          formatMoney(state.bet.cost),
+          formatMoney(multipleReturn(state.bet)),
+        );
         return <Placed title={strings.multiples.placed(multipleName(state.bet))} text={text} />;
       }
-      const { id, stake, odds, potentialPayout } = state.bet;
-      const price = formatOdds(odds, preferences.oddsFormat.value);
-      return (
-        <Placed
-          title={words.placed(id)}
-          text={words.placedReturns(formatMoney(stake), price, formatMoney(potentialPayout))}
-        />
-      );
+      const { id, gameId } = state.bet;
+      return <Placed title={words.placed(id)} text={returnsText(state.bet, games.find(gameId)?.value)} />;
     }
     case "moved":
       return <p class="trouble">{`${strings.problems.odds_changed} ${words.untouched}`}</p>;

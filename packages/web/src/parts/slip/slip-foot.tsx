@@ -2,8 +2,9 @@ import { factNumber } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
 import type { StakeLimit } from "../../betting/stake-limit.ts";
-import { breakUntil, rules, session, slip } from "../../client.ts";
+import { account, breakUntil, rules, session, slip } from "../../client.ts";
 import { isOpenDemo } from "../../demonstration.ts";
+import { may } from "../../may.ts";
 import { isRoom } from "../../site.ts";
 import { currency, editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { journeys } from "../../strings/journeys.ts";
@@ -37,11 +38,17 @@ export function SlipFoot({ plan, readiness: { text, isReady, accepts }, children
   const obstacle = isStopped ? undefined : plan.obstacle;
   const most = limit ? words.upTo(eachText(limit.most, sharing), words.setBy[limit.setBy]) : "–";
   const shortage = shortageOf(plan);
+  const isBroke = shortage === "balance" && (account.money.value?.balance ?? 0) <= 0;
   const detour = detourOf(plan);
   return (
     <div class="slip-foot">
       {children}
       {obstacle !== undefined && <p class="note warn">{obstacle}</p>}
+      {obstacle === strings.multiples.fundEmpty && may("POST /api/admin/multiples/fund") && (
+        <a class="button wide" href="/admin/multiples">
+          {strings.multiples.topUpFund}
+        </a>
+      )}
       {obstacle === undefined && sentence && (
         <p class="slip-lines" data-testid="lines">
           <b>{sentence[0]}</b> {sentence[1]}
@@ -68,7 +75,7 @@ export function SlipFoot({ plan, readiness: { text, isReady, accepts }, children
         data-testid="stake-note"
       >
         <Icon name={isStopped ? "pause" : "shield"} />
-        {isStopped ? words.pickClosed : (wrong ?? most)}
+        {isStopped ? words.pickClosed : isBroke ? words.emptyBalance : (wrong ?? most)}
       </p>
       {shortage === "balance" && <Allowance />}
       {/^(stake|loss) /.test(shortage ?? "") && <MoreRoom />}
@@ -116,7 +123,7 @@ function detourOf({ limit, stakeMin }: Plan): string | undefined {
   if (breakUntil.value !== null) return undefined;
   if (isUnverified.value) return journeys.start.getVerified;
   const isEmpty = limit?.setBy === "balance" && limit.most < Math.max(1, stakeMin);
-  return isEmpty && rules.value?.payments === "cashier" ? journeys.start.addMoney : undefined;
+  return isEmpty && rules.value?.payments !== "none" ? journeys.start.addMoney : undefined;
 }
 
 function Sums({ plan }: { plan: Plan }) {

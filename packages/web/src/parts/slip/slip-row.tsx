@@ -1,4 +1,5 @@
 import type { Bet, Fixture, Multiple } from "@quorumbook/client";
+import { dividendOf, poolOf } from "../../betting/pool.ts";
 import { fixtures, games, offer, preferences, refreshes, slip } from "../../client.ts";
 import { marketName, matchName, outcomeName, pickName } from "../../matches/market-names.ts";
 import { formatOdds } from "../../text/odds.ts";
@@ -12,6 +13,7 @@ import { Crest } from "../graphics/crest.tsx";
 import { Icon } from "../graphics/icon.tsx";
 import type { CheckedPick } from "./checked-picks.ts";
 import { SlipAnswer } from "./slip-answer.tsx";
+import { stakeOf } from "./stake-odds.ts";
 
 interface RowProps {
   readonly entry: SlipEntry;
@@ -30,7 +32,9 @@ export function SlipRow({ entry, pick, isPart = false, hasStake = false }: RowPr
   const fixture = fixtures.find(game?.fixtureId ?? 0);
   const { label } = game?.outcomes.find(({ key }) => key === entry.outcome) ?? {};
   const name = game && label !== undefined ? (isPart ? outcomeName : pickName)(game, label) : strings.loading;
-  const odds = state.type === "placed" ? agreedOdds(state.bet, entry) : (pick?.odds ?? entry.odds);
+  const pool = game && poolOf(game, entry.outcome, unplacedOn(entry.gameId));
+  const agreed = state.type === "placed" ? agreedOdds(state.bet, entry) : (pick?.odds ?? entry.odds);
+  const odds = pool ? (dividendOf(pool) ?? undefined) : agreed;
   const format = preferences.oddsFormat.value;
   return (
     <li
@@ -81,6 +85,13 @@ export function SlipRow({ entry, pick, isPart = false, hasStake = false }: RowPr
       />
     </li>
   );
+}
+
+/** The stakes on the slip that will join this game's pool. */
+function unplacedOn(gameId: number): Pick<Bet, "outcome" | "stake">[] {
+  return slip.picks.value
+    .filter((entry) => entry.gameId === gameId)
+    .map((entry) => ({ outcome: entry.outcome, stake: stakeOf(entry) ?? 0 }));
 }
 
 /** A pick of a builder has no odds of its own. */

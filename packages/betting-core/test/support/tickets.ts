@@ -1,0 +1,2 @@
+// The library's tickets, for the node's test that compares every shown return with the payout.
+export { ticketOf } from "../../src/bookmaker/tickets.ts";

@@ -36,7 +36,7 @@ export async function prepareTemporaryBook(
     log: settings.log,
     fresh: false,
   });
-  folder.begin();
+  folder.begin({ isPlain: true });
   const log = launcherLog(folder.path);
   const say: Say = (line, level) => {
     log(line, level);

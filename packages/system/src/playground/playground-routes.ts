@@ -7,6 +7,7 @@ import { httpJson } from "../lib/http-json.ts";
 import type { Supervisor } from "../supervisor/supervisor.ts";
 import { hasPlayMoney, isFromThisMachine } from "./conditions.ts";
 import type { Playground, RoomOptions } from "./playground.ts";
+import type { SignInLink } from "./sign-in-link.ts";
 
 const PREFIX = `${DEMO_PREFIX}/playground`;
 /** A paused node takes a request, and never answers it. */
@@ -15,6 +16,7 @@ const LOOK_MS = 2_000;
 interface Options {
   /** Is asked for each request, because settings can change while the system runs. */
   readonly isPlain: () => boolean;
+  readonly link: SignInLink;
   readonly room?: RoomOptions;
   readonly closed: AbortSignal;
   readonly say: (line: string) => void;
@@ -28,11 +30,12 @@ interface Options {
  * - `POST /kill-leader` → `{message}`
  * - `POST /nodes/{nodeId}/{kill|pause|resume|restart}` → `{message}`
  * - `POST /crowd/{gameId}` and `POST /crowd/stop` → `{message}`
+ * - `POST /sign-in` → the response of a login, for the key of the link that the terminal printed
  */
 export function playgroundRoutes(
   supervisor: Supervisor,
   ports: Ports,
-  { isPlain, closed, say, room }: Options,
+  { isPlain, closed, say, room, link }: Options,
 ) {
   const entry = `http://${HOST}:${ports.entry}`;
   // Most books never use it, so its code is loaded with the first request.
@@ -59,10 +62,13 @@ export function playgroundRoutes(
     const { url = "", method, headers } = request;
     if (!url.startsWith(PREFIX) || !isFromThisMachine(headers) || !isPlain())
       return refuse(response, 404, "not_found");
-    const role = await roleOf(headers.authorization, ports.auth);
-    if (role === undefined) return refuse(response, 401, "unauthenticated");
-    if (role !== "admin") return refuse(response, 403, "forbidden");
     const route = `${method} ${url.slice(PREFIX.length) || "/"}`;
+    const isSignIn = route === "POST /sign-in";
+    if (!isSignIn) {
+      const role = await roleOf(headers.authorization, ports.auth);
+      if (role === undefined) return refuse(response, 401, "unauthenticated");
+      if (role !== "admin") return refuse(response, 403, "forbidden");
+    }
     const asked = nodeActionIn(route);
     // What can do harm must know the newest rules. Looking and mending must work even while no node runs.
     const isHarmless =
@@ -73,6 +79,7 @@ export function playgroundRoutes(
     if (rules === undefined && !isHarmless)
       return refuse(response, 503, "no_leader", "The book has no leader. Restart or resume its nodes first.");
 
+    if (isSignIn) return await link.signIn(request, response);
     const playground = await (loading ??= load());
     if (asked) return await carryOut(response, () => playground.nodes.act(asked.action, asked.node));
     if (route === "GET /") return send(response, 200, await playground.state());

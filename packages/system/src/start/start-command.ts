@@ -43,6 +43,7 @@ import { waitForRoom } from "../processes/restart-limit.ts";
 import { addressOf, networkOrigins, outsideNotes, relayLoopback } from "./outside.ts";
 import { isPlainStart, isRoom, isSetUp } from "../config/plain-start.ts";
 import { playgroundRoutes } from "../playground/playground-routes.ts";
+import { SignInLink } from "../playground/sign-in-link.ts";
 import { readPlacement } from "../config/placement.ts";
 import { HOST, portsFrom, requireFreePorts } from "../config/ports.ts";
 import { NATS_SERVERS, planProcesses } from "../supervisor/process-plan.ts";
@@ -337,10 +338,12 @@ async function runSystem(
     const now = envWith(readHeld(folder.path).values);
     return machine === undefined && isPlainStart(settingsOf(now), now, folder.marker);
   };
+  const link = new SignInLink(`http://${HOST}:${ports.entry}`);
   const pageRoutes =
     demo?.server ??
     playgroundRoutes(supervisor, ports, {
       isPlain,
+      link,
       closed: stop,
       say,
       ...(isRoom(env) && { room: { origins: () => networkOrigins(settings) } }),
@@ -379,7 +382,10 @@ async function runSystem(
       if (isWrongSetting) await until(() => stop.aborted || keeper.hasCaughtUp || !mayLearn(), CATCH_UP_MS);
       if (!again.signal.aborted) throw error;
     });
-    if (!stop.aborted && !isRoom(env)) await ensureAdmin(settings, folder, supervisor, stop);
+    const admin =
+      stop.aborted || isRoom(env) ? undefined : await ensureAdmin(settings, folder, supervisor, stop);
+    // Any other output than a terminal may be a log.
+    const adminLink = admin && isPlain() && process.stdout.isTTY ? link.issue(admin) : undefined;
     if (!stop.aborted) await servers.startFeeds();
     servers.haveStarted = !stop.aborted;
     if (!stop.aborted) {
@@ -390,7 +396,7 @@ async function runSystem(
       if (isRoom(env)) {
         print(await openRoom(settings, env, !folder.marker.adminMade));
         folder.rememberAdminMade();
-      } else printBanner(settings, folder, await outsideNotes(settings, env), isPlain());
+      } else printBanner(settings, folder, await outsideNotes(settings, env), isPlain(), adminLink);
       demo?.playOneSeason();
     }
     if (!stop.aborted) await once(stop, "abort");
@@ -446,28 +452,30 @@ function clockWaitOf(env: NodeJS.ProcessEnv): number {
   }
 }
 
-/** Creates the first admin if needed, and prints the name. */
+/** Creates the first admin if needed, and prints the name. @returns the account, if its password was printed too */
 async function ensureAdmin(
   settings: Settings,
   folder: DataFolder,
   supervisor: Supervisor,
   stop: AbortSignal,
-): Promise<void> {
+): Promise<AdminCredentials | undefined> {
   if (settings.admin !== undefined) {
     // The auth-server has made it at its start if there was no admin.
     const name = settings.admin.slice(0, settings.admin.indexOf(":"));
     print(`admin: ${name}, unless an admin already existed (QUORUMBOOK_ADMIN creates only the first one)`);
     folder.rememberAdminMade();
-    return;
+    return undefined;
   }
-  if (folder.marker.adminMade) return;
+  if (folder.marker.adminMade) return undefined;
   try {
     const { username, password } = await createFirstAdmin(supervisor);
     folder.rememberAdminMade();
     print(`admin: ${username}, password: ${password} (random; shown only once)`);
+    return { username, password };
   } catch (error) {
     // The stop signal may have ended that command too. The next start creates the admin.
     if (!stop.aborted) throw error;
+    return undefined;
   }
 }
 
@@ -489,6 +497,7 @@ function printBanner(
   folder: DataFolder,
   notes: readonly string[],
   isPlain: boolean,
+  adminLink: string | undefined,
 ): void {
   // A machine of a cluster refuses that option.
   const fresh = readMachine(folder.path) ? "" : ` (start with empty data: ${typedCommand("start --fresh")})`;
@@ -497,10 +506,17 @@ function printBanner(
       "",
       `  Quorumbook is ready:  ${addressOf(settings)}`,
       "",
+      ...(adminLink === undefined
+        ? []
+        : [
+            "  Open this link to sign in. It works once, for ten minutes, on this machine:",
+            `  ${adminLink}`,
+            "",
+          ]),
       ...notes.map((note) => `  ${note}`.trimEnd()),
       ...(isPlain
         ? [
-            "  games   sign in there as the admin, and open a game on the first page",
+            `  games   ${adminLink ? "" : "sign in there as the admin, and "}open a game on the first page`,
             `  room    ${typedCommand("start --room")} lets a room full of phones play`,
           ]
         : []),

@@ -52,6 +52,7 @@ function webIsCurrent() {
 }
 
 function install() {
+  if (existsSync(installStamp)) say("node_modules is from another system or an older lockfile");
   say("installing dependencies (npm ci) …");
   rmSync(installStamp, { force: true });
   // NODE_ENV=production or the user's npm settings would omit these.

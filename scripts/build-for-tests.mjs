@@ -1,6 +1,7 @@
 // `node scripts/build-for-tests.mjs FOLDER CHANGES [PLUGIN]`: lays the package out in a folder, without libraries and types.
 // `builtPackage` of test-support runs this, and describes the changes, which come as JSON.
-import { cpSync, readFileSync, symlinkSync } from "node:fs";
+import { readFileSync, symlinkSync } from "node:fs";
+import { cp } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { bundlePrograms } from "./bundle-programs.mjs";
@@ -22,7 +23,8 @@ const plugins = changed.size === 0 ? [] : [changeSources];
 if (pluginFile) plugins.push((await import(pathToFileURL(join(root, pluginFile)).href)).plugin);
 
 await bundlePrograms(join(folder, "dist"), plugins, { sourcemap: plugins.length === 0 });
-for (const part of ["package.json", "bin"]) cpSync(join(root, part), join(folder, part), { recursive: true });
+for (const part of ["package.json", "bin"])
+  await cp(join(root, part), join(folder, part), { recursive: true });
 // On Windows, only a junction needs no privilege.
 symlinkSync(join(root, "deploy"), join(folder, "deploy"), "junction");
 // scripts/bootstrap.mjs keeps the page current.

@@ -1,7 +1,7 @@
 // Builds the manual as a site: npm run docs [-- [FOLDER] [--base /PATH/] [--keep-going]]
 // The generator's settings are in scripts/site/settings.mjs.
 import {
-  cpSync,
+  copyFileSync,
   existsSync,
   globSync,
   mkdirSync,
@@ -131,7 +131,8 @@ function staged(target) {
   if (page !== undefined) return placeOf(page);
   const path = join(root, target);
   if (/\.(?:png|jpe?g|webp|gif|svg)$/.test(target)) {
-    cpSync(path, join(stage, target));
+    mkdirSync(dirname(join(stage, target)), { recursive: true });
+    copyFileSync(path, join(stage, target));
     return target;
   }
   const text = statSync(path).isDirectory() ? readdirSync(path).join("\n") : read(target);

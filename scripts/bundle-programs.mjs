@@ -1,5 +1,6 @@
 // Bundles the programs of the package `quorumbook`, for the package itself and for the tests that start them.
-import { cpSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
+import { cp } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -69,12 +70,13 @@ export async function bundlePrograms(dist, plugins = [], { sourcemap = false } =
       chunkFileNames: "[name]-[hash].js",
     },
   });
-  cpSync(inRoot("node_modules/argon2/prebuilds"), join(dist, "prebuilds"), { recursive: true });
-  cpSync(inRoot("deploy/nginx/quorumbook.conf.template"), join(dist, "nginx.conf.template"));
-  cpSync(inRoot("examples/season/premier-league-2023-24-prior.csv"), join(dist, "demo-season.csv"));
+  // `cpSync` fails in a folder that a Mac shares with a container (nodejs/node#65497).
+  await cp(inRoot("node_modules/argon2/prebuilds"), join(dist, "prebuilds"), { recursive: true });
+  await cp(inRoot("deploy/nginx/quorumbook.conf.template"), join(dist, "nginx.conf.template"));
+  await cp(inRoot("examples/season/premier-league-2023-24-prior.csv"), join(dist, "demo-season.csv"));
   for (const server of ["node-server", "auth-server"])
-    cpSync(inRoot(`packages/${server}/description`), dist, { recursive: true });
+    await cp(inRoot(`packages/${server}/description`), dist, { recursive: true });
   for (const name of ["swagger-ui-bundle.js", "swagger-ui-bundle.js.LICENSE.txt", "swagger-ui.css"])
-    cpSync(join(dirname(API_VIEWER), name), join(dist, name));
+    await cp(join(dirname(API_VIEWER), name), join(dist, name));
   return built;
 }

@@ -5,6 +5,10 @@
 //
 // `npm start` and `npm run demo` do the two steps themselves, so that no process stands between npm's signals and the
 // system on any Node. Their parentheses keep the shell from remembering the `node` that it found before the set-up.
+//
+// If another system has installed this checkout, its pinned Node is first on npm's PATH, and cannot run. So the scripts that
+// a newcomer types try `node` first, and otherwise set up with npm's own, `$NODE`. cmd.exe lacks that syntax, but never gets
+// that far, because it ignores another system's `node`.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { execProgram, runScript } from "../packages/raft-store/src/platform/scripts.mjs";

@@ -180,3 +180,24 @@ it.each([
     `pinned: --conditions=@quorumbook/source ${words} --check two words\n`,
   ]);
 });
+
+it.each(["start", "demo", "test"])(
+  "`npm run %s` replaces a Node that another system has installed",
+  (name) => {
+    const { scripts } = JSON.parse(readFileSync(join(projectRoot, "package.json"), "utf8"));
+    write("node_modules/.bin/node", "\u007FELF\0\0\0\0", 0o755);
+    write("node_modules/.quorumbook-install", "the hash of another system");
+    // A Mac's sh is bash, which stops at such a file. Debian's goes on to the next `node`.
+    const { stdout, stderr } = spawnSync("bash", ["--norc", "--posix", "-c", scripts[name]], {
+      cwd: root,
+      env: {
+        PATH: `${root}/node_modules/.bin:/usr/bin:/bin`,
+        NODE: process.execPath,
+        npm_execpath: join(root, "npm-cli.mjs"),
+      },
+      encoding: "utf8",
+    });
+    expect(stderr).toContain("node_modules is from another system");
+    expect(stdout).toMatch(/^pinned: /);
+  },
+);

@@ -86,6 +86,14 @@ const bareVersion = ban(
   "name the rule in SINCE, in betting-core's kernel/base/versions.ts",
 );
 
+/** These scripts write into the checkout. */
+const BUILDS = /^scripts\/[^/]+$/;
+const nativeCopy = ban(
+  "cpSync",
+  /\bcpSync\b/g,
+  "it fails in a folder that a Mac shares with a container; use cp of node:fs/promises",
+);
+
 /** Banned in the whole project. */
 const anywhere: readonly Ban[] = [
   ban(
@@ -124,6 +132,7 @@ export const bannedCalls: Rule = {
     canary("packages/betting-core/src/a.ts", "if (state.version >= 3) go();"),
     canary("packages/web/src/a.ts", "const x = (rules?.version ?? 1) >= 4;"),
     canary("packages/system/src/a.ts", "const x = process.platform;"),
+    canary("scripts/a.mjs", "cpSync(from, to);"),
     canary("bin/a.mjs", "process.kill(pid, signal);"),
     canary("packages/node-server/src/a.ts", "await folder.sync();"),
     canary("packages/auth-server/src/a.ts", 'import { open, rename } from "node:fs/promises";'),
@@ -150,6 +159,7 @@ function faultsOf(file: ProjectFile): Fault[] {
   if (file.path.startsWith("packages/betting-core/src/")) bans.push(...inexact);
   if (PORTABLE.test(file.path) && file.path !== WITHOUT_PLATFORM) bans.push(...unportable);
   if (VERSIONED.test(file.path)) bans.push(bareVersion);
+  if (BUILDS.test(file.path)) bans.push(nativeCopy);
   if (isTest(file.path)) bans.push(...inTests);
   return bans.flatMap(({ what, pattern, instead }) =>
     [...file.code.matchAll(pattern)].map(({ index }) => ({

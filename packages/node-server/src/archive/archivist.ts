@@ -128,15 +128,7 @@ export class Archivist {
     if (draft?.number !== this.#due?.number)
       this.#due = draft && { number: draft.number, since: performance.now() };
     const { nodeId, ready, role } = log.status();
-    if (
-      draft === undefined ||
-      !ready ||
-      role === "learner" ||
-      permissions.refusal("write") === "unopened" ||
-      permissions.has("behindBackup") ||
-      permissions.has("unjoined")
-    )
-      return false;
+    if (draft === undefined || !ready || role === "learner" || !permissions.allows("jobs")) return false;
     if (draft.plan === this.#reported?.plan && !this.#isLongAgo(this.#reported.at)) return false;
     await this.#requireRoom();
     const hash = await files.folder.write(draft.number, this.#paced(draft));
@@ -146,6 +138,8 @@ export class Archivist {
     // Other nodes have stored the segment meanwhile. This file equals theirs, or is cut short and will be deleted.
     if (book().archive.segments.length >= draft.number) return true;
     if (!(await this.#share({ number: draft.number, hash }))) return false;
+    // Writing the file may have taken minutes.
+    if (!permissions.allows("jobs")) return false;
     // On NATS, a node that has stopped stays in the list for a day.
     const voters = log
       .status()

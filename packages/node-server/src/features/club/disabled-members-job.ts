@@ -23,7 +23,8 @@ export function disabledMembersJob(services: Services): Job {
 
 async function followDisabled({ machine, log, gateway, permissions, postToAuth }: Services): Promise<void> {
   const { role, ready } = log.status();
-  if (role !== "leader" || !ready || permissions.has("fenced") || machine.version < SINCE.membership) return;
+  if (role !== "leader" || !ready || !permissions.allows("jobs") || machine.version < SINCE.membership)
+    return;
   const { table, payments } = machine.book.rules();
   const known = new Set(machine.book.club.disabledMembers());
   const listed = table === true && payments === "none" ? await listedUsers(postToAuth, "disabled") : [];

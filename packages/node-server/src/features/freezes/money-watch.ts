@@ -68,13 +68,7 @@ export class MoneyWatch {
     const isKnown = book()
       .freezes()
       .some(({ command }) => command === "stopPayouts");
-    if (
-      isKnown ||
-      book().version < SINCE.settingAside ||
-      !permissions.allows("duties") ||
-      permissions.has("unjoined")
-    )
-      return;
+    if (isKnown || book().version < SINCE.settingAside || !permissions.allows("jobs")) return;
     await log.submit({ type: "stopPayouts", actor: SYSTEM, reason }, COMMIT_WAIT_MS);
   }
 }

@@ -87,7 +87,7 @@ export async function openReplica<Log extends ReplicatedLog>(
   const jobs = new Jobs("The node", onWarning);
   const archiveJobs = archive?.archivist.jobs ?? [];
   jobs.start(...archiveJobs, ...(log.jobs ?? []));
-  const archiveAccess = new ArchiveAccess(log, machine, archive?.peers);
+  const archiveAccess = new ArchiveAccess(log, machine, permissions, archive?.peers);
   const gateway = new CommandGateway(log, machine, permissions, archiveAccess);
   const appliedAgoMs = (): number => performance.now() - appliedAt;
   return {

@@ -17,6 +17,7 @@ import { type Deadline, REQUEST_WAIT_MS } from "../log/deadline.ts";
 import { LogError, type ReplicatedLog } from "../log/replicated-log.ts";
 import { archiveRefusal, STILL_RECALLING, STILL_SEARCHING } from "../../contract/archive-refusals.ts";
 import type { PeerFiles } from "../../archive/peer-files.ts";
+import type { Permissions } from "../../permissions/permissions.ts";
 
 /** After this time a read starts to borrow no further block. */
 const BORROW_MS_MAX = 2_000;
@@ -29,13 +30,15 @@ const SEARCH_SLICE_MS = 4;
 export class ArchiveAccess {
   readonly #log: ReplicatedLog;
   readonly #machine: BettingStateMachine;
+  readonly #permissions: Permissions;
   readonly #peers: PeerFiles | undefined;
   readonly #recalling = new Map<GameId, Promise<void>>();
   /** The newest long search of each user. */
   readonly #searches = new Map<string, Promise<unknown>>();
 
   /** @param peers undefined for a node without an archive folder */
-  constructor(log: ReplicatedLog, machine: BettingStateMachine, peers?: PeerFiles) {
+  constructor(log: ReplicatedLog, machine: BettingStateMachine, permissions: Permissions, peers?: PeerFiles) {
+    this.#permissions = permissions;
     this.#log = log;
     this.#machine = machine;
     this.#peers = peers;
@@ -161,6 +164,7 @@ export class ArchiveAccess {
   }
 
   async #submitPart(part: RecallGame): Promise<void> {
+    this.#permissions.require("write");
     const { applied } = await this.#log.submit(part, REQUEST_WAIT_MS).catch((error: unknown) => {
       // The request itself has not taken effect, whatever became of this part.
       throw error instanceof LogError ? new ProblemError(STILL_RECALLING, { cause: error }) : error;

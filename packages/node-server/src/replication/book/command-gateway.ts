@@ -57,7 +57,7 @@ export class CommandGateway {
     log: ReplicatedLog,
     machine: BettingStateMachine,
     permissions: Permissions,
-    archive = new ArchiveAccess(log, machine),
+    archive = new ArchiveAccess(log, machine, permissions),
   ) {
     this.#permissions = permissions;
     this.#archive = archive;

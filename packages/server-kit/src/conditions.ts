@@ -44,7 +44,7 @@ type RowFor<Columns> = { readonly [Column in keyof Columns]: Rule };
 export const RULES = {
   //                 read ready feed write bet jobs duties announce upload prune payout notify lift manage discard signIn accounts apiKey
   fenced:           [_,   _,    _,   NO,   NO, NO,  NO,    _,       _,     NO,   CASH,  NO,    NO,  NO,    NO,     _,     NO,      _],
-  aheadOfLeader:    [NO,  NO,   NO,  NO,   NO, NO,  _,     _,       _,     _,    _,     _,     _,   _,     _,      _,     _,       _],
+  aheadOfLeader:    [NO,  NO,   NO,  NO,   NO, NO,  _,     _,       _,     _,    NO,    _,     _,   _,     _,      _,     _,       _],
   behindBackup:     [NO,  NO,   NO,  NO,   NO, NO,  NO,    NO,      NO,    NO,   CASH,  _,     NO,  NO,    _,      _,     NO,      _],
   rebuilding:       [NO,  NO,   NO,  NO,   NO, NO,  _,     _,       _,     _,    _,     _,     _,   _,     _,      _,     _,       _],
   restoreUnnoted:   [_,   NO,   NO,  NO,   NO, NO,  _,     _,       _,     _,    NO,    NO,    _,   _,     _,      _,     _,       _],

@@ -46,7 +46,7 @@ export const RULES = {
   fenced:           [_,   _,    _,   NO,   NO, NO,  NO,    _,       _,     NO,   CASH,  NO,    NO,  NO,    NO,     _,     NO,      _],
   aheadOfLeader:    [NO,  NO,   NO,  NO,   NO, NO,  _,     _,       _,     _,    NO,    _,     _,   _,     _,      _,     _,       _],
   behindBackup:     [NO,  NO,   NO,  NO,   NO, NO,  NO,    NO,      NO,    NO,   CASH,  _,     NO,  NO,    _,      _,     NO,      _],
-  rebuilding:       [NO,  NO,   NO,  NO,   NO, NO,  _,     _,       _,     _,    _,     _,     _,   _,     _,      _,     _,       _],
+  rebuilding:       [NO,  NO,   NO,  NO,   NO, NO,  _,     _,       _,     _,    NO,    _,     _,   _,     _,      _,     _,       _],
   restoreUnnoted:   [_,   NO,   NO,  NO,   NO, NO,  _,     _,       _,     _,    NO,    NO,    _,   _,     _,      _,     _,       _],
   unreconciled:     [_,   _,    _,   _,    _,  _,   _,     _,       _,     _,    NO,    _,     _,   _,     _,      _,     _,       _],
   moneyDiffers:     [_,   _,    _,   _,    _,  _,   _,     _,       _,     _,    NO,    _,     _,   _,     _,      _,     _,       _],

@@ -36,9 +36,16 @@ export async function renewLease({ machine, succession }: Sources): Promise<void
   if (machine.book.rules().payments === "cashier") await succession.renewLease();
 }
 
-/** @throws ProblemError `payouts_held` */
+/** Whether the hold ends by itself within moments, so that a client should retry. */
+export function isBriefHold({ permissions }: Sources): boolean {
+  const condition = permissions.refusal("payout");
+  return condition === "rebuilding";
+}
+
+/** @throws ProblemError `payouts_held`, or what any write gets during a brief hold */
 export async function requireNoHold(services: Sources): Promise<void> {
   await renewLease(services);
+  if (isBriefHold(services)) services.permissions.require("payout");
   const hold = payoutHold(services);
   if (hold !== undefined) throw new ProblemError({ code: "payouts_held", detail: hold });
 }

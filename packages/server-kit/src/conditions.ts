@@ -66,7 +66,7 @@ export const RULES = {
   unopened:         [_,   NO,   NO,  NO,   NO, NO,  _,     _,       _,     _,    _,     _,     _,   _,     _,      _,     _,       _],
   markerUnread:     [_,   NO,   _,   _,    _,  NO,  _,     _,       _,     _,    _,     _,     _,   _,     _,      _,     _,       _],
   uncompared:       [_,   _,    _,   _,    _,  _,   NO,    NO,      _,     _,    _,     _,     _,   _,     _,      _,     _,       _],
-  unjoined:         [_,   _,    _,   NO,   NO, NO,  _,     _,       _,     _,    _,     _,     _,   _,     _,      _,     _,       _],
+  unjoined:         [_,   _,    _,   NO,   NO, NO,  _,     _,       _,     _,    CASH,  _,     _,   _,     _,      _,     _,       _],
   awaitingLeader:   [_,   NO,   _,   _,    _,  _,   _,     _,       _,     _,    _,     _,     _,   _,     _,      _,     _,       _],
   clockInDoubt:     [_,   _,    _,   _,    NO, _,   _,     _,       _,     _,    _,     _,     _,   _,     _,      _,     _,       _],
   leaseIdle:        [_,   _,    _,   _,    _,  _,   _,     _,       _,     _,    LIFT,  _,     _,   _,     _,      _,     _,       _],

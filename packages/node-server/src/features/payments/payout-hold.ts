@@ -39,7 +39,7 @@ export async function renewLease({ machine, succession }: Sources): Promise<void
 /** Whether the hold ends by itself within moments, so that a client should retry. */
 export function isBriefHold({ permissions }: Sources): boolean {
   const condition = permissions.refusal("payout");
-  return condition === "rebuilding";
+  return condition === "rebuilding" || condition === "unjoined";
 }
 
 /** @throws ProblemError `payouts_held`, or what any write gets during a brief hold */

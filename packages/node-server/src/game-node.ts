@@ -91,6 +91,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     hasBackupOnOwnDisk: (): boolean => storeKeeper?.isOnOwnDisk === true,
     postToAuth,
     jobs,
+    claimFindings: () => (permissions.isLifted() ? [] : claims.findings()),
   });
   const readiness = new ReadinessWatch({
     log,
@@ -257,6 +258,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       await front?.sockets.close(GOING_AWAY, "the node is going away");
       broadcaster.stop();
       await (front ?? app).close();
+      claims.startOver();
       await backup?.stop();
       // Only the jobs that write into the folder are awaited. The others may hang on another machine.
       void jobs.stop();

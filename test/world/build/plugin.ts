@@ -64,7 +64,11 @@ const REWRITES: readonly (readonly [RegExp, RegExp, string])[] = [
   // A life draws these limits. Modules outlive a world, so each use asks again.
   [/\/log\/raft-log\.ts$/, /heartbeatMs: \w+,/, "$& ...simulated.limits.log,"],
   [/\/succession-watch\.ts$/, /(?<=\? )IDLE_READ_MS/, "(LEASE_MS - BUSY_READ_MS)"],
-  [/\/succession-watch\.ts$/, /(?<!const |_MS = )\bLEASE_MS/g, "(simulated.limits.leaseMs ?? $&)"],
+  [
+    /\/(?:succession-watch|history\/decisions|claim-guard)\.ts$/,
+    /(?<!import \{ |_MS = )\bLEASE_MS/g,
+    "(simulated.limits.leaseMs ?? $&)",
+  ],
   [/\/backup\/shipment\.ts$/, /(?<=< )SNAPSHOT_MS/, "(simulated.limits.backupSnapshotMs ?? $&)"],
   [/\/try-settings\.ts$/, /(?<!const )ANSWER_MS/g, "(simulated.limits.trialMs ?? $&)"],
   // These metrics would be those of the real process.

@@ -4,7 +4,7 @@ import { STORED_WITHIN_SECONDS } from "../laws.ts";
 import { spoil } from "../lives/faults.ts";
 import { HOME } from "../runtime/host.ts";
 import { burn, newHeir, restore } from "../site/disasters.ts";
-import { ACCEPT_LOSS, copyOf, imageAll } from "../site/rollbacks.ts";
+import { ACCEPT_LOSS, claimAt, copyOf, requestWithdrawal, imageAll } from "../site/rollbacks.ts";
 import type { Site } from "../site/site.ts";
 import { Store } from "../stand-ins/store.ts";
 import { pass } from "../wait.ts";
@@ -66,6 +66,18 @@ export const BACKUP_CASES = {
       const copy = copyOf(site, site.first);
       await copy.start();
       return (command) => copy.stop().then(() => site.first.must(command));
+    },
+  },
+  "claims-fail": {
+    says: /Remove that cause, and retry/,
+    async cause(site) {
+      const claim = await claimAt(site.first, await requestWithdrawal(site));
+      const makeRoom = spoil("store", site.store.volume, "is full");
+      for (let tries = 0; tries < 7; tries++) assert.equal(await claim(), "outcome_unknown");
+      return async () => {
+        makeRoom();
+        assert.equal(await claim(), "pay");
+      };
     },
   },
   "store-gone": lostStore,

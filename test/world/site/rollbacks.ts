@@ -1,5 +1,6 @@
 // Disks that are reverted or copied, and what the runbook then tells the operator.
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import type { Item, Kind } from "@quorumbook/server-kit";
 import { listAt } from "../list/case.ts";
 import { world } from "../runtime/world.ts";
@@ -7,6 +8,7 @@ import { within } from "../wait.ts";
 import { resumeAt } from "./disasters.ts";
 import type { Machine } from "./machine.ts";
 import type { Site } from "./site.ts";
+import { ask, signIn, valueOf } from "./visits.ts";
 
 export const ACCEPT_LOSS = "accept-store --discard-missing-entries";
 
@@ -41,4 +43,23 @@ export async function acceptLoss(site: Site, machine: Machine, lostFrom = Infini
   for (const customer of site.customers)
     customer.allowLoss("no lost bet", ({ at }) => at > lostFrom && at < acceptedAt);
   await resumeAt(site, machine);
+}
+
+export async function requestWithdrawal({ ann, provider }: Site): Promise<number> {
+  return valueOf(await ann.client.commands.withdraw(provider.nextAmount(), randomUUID())).payment!.id;
+}
+
+/** Returns a function that sends one claim, always with the same idempotency key, and returns "pay" or the problem's code. */
+export async function claimAt({ url }: Machine, id: number, body = {}): Promise<() => Promise<string>> {
+  const token = await (await signIn(url)).session.token();
+  const headers = {
+    authorization: `Bearer ${token}`,
+    "content-type": "application/json",
+    "idempotency-key": randomUUID(),
+  };
+  return async () => {
+    const init = { method: "POST", headers, body: JSON.stringify(body), signal: AbortSignal.timeout(15_000) };
+    const { status, text } = await ask(`${url}/api/admin/payments/${id}/claim`, init);
+    return status === 200 ? "pay" : (JSON.parse(text) as { code: string }).code;
+  };
 }

@@ -1,13 +1,20 @@
 // Reverted and copied disks, and the guard on claims.
 import assert from "node:assert/strict";
-import { randomUUID } from "node:crypto";
 import { STORED_WITHIN_SECONDS } from "../laws.ts";
 import { listAt } from "../list/case.ts";
 import { spoil } from "../lives/faults.ts";
 import { world } from "../runtime/world.ts";
 import { burn, newHeir, recoverCommand, restore, verifyStore } from "../site/disasters.ts";
 import type { Machine } from "../site/machine.ts";
-import { ACCEPT_LOSS, acceptLoss, copyOf, expectAlarm, imageAll } from "../site/rollbacks.ts";
+import {
+  ACCEPT_LOSS,
+  acceptLoss,
+  claimAt,
+  copyOf,
+  expectAlarm,
+  imageAll,
+  requestWithdrawal,
+} from "../site/rollbacks.ts";
 import { settle } from "../site/settle.ts";
 import { Site } from "../site/site.ts";
 import { ask, signIn, valueOf } from "../site/visits.ts";
@@ -17,25 +24,6 @@ import { pass, within } from "../wait.ts";
 async function betAndStore({ ann }: Site, count = 1): Promise<void> {
   for (let left = count; left > 0; left--) assert.equal(await ann.bet(), "accepted");
   await pass(STORED_WITHIN_SECONDS);
-}
-
-async function requestWithdrawal({ ann, provider }: Site): Promise<number> {
-  return valueOf(await ann.client.commands.withdraw(provider.nextAmount(), randomUUID())).payment!.id;
-}
-
-/** Returns a function that sends one claim, always with the same idempotency key, and returns "pay" or the problem's code. */
-async function claimAt({ url }: Machine, id: number, body = {}): Promise<() => Promise<string>> {
-  const token = await (await signIn(url)).session.token();
-  const headers = {
-    authorization: `Bearer ${token}`,
-    "content-type": "application/json",
-    "idempotency-key": randomUUID(),
-  };
-  return async () => {
-    const init = { method: "POST", headers, body: JSON.stringify(body), signal: AbortSignal.timeout(15_000) };
-    const { status, text } = await ask(`${url}/api/admin/payments/${id}/claim`, init);
-    return status === 200 ? "pay" : (JSON.parse(text) as { code: string }).code;
-  };
 }
 
 /** Waits for the nodes' next report to the auth server. */

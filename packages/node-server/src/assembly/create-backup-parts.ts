@@ -105,7 +105,7 @@ export function createBackupParts(
     peers: () => peers.reports,
     onAlarm: (message) => options.logger.error(message),
   });
-  const claims = new ClaimGuard(history, log, permissions);
+  const claims = new ClaimGuard({ watch: history, machine, log, storageToken: () => store.token });
   history.otherLoss = () =>
     forkLossFrom({ log, machine, clusterId: options.clusterId, peerReports: () => peers.reports });
   const lookout = new Lookout({

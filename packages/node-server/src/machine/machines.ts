@@ -80,6 +80,7 @@ export interface MachinesOptions {
   readonly hasBackupOnOwnDisk?: () => boolean;
   readonly postToAuth: PostToAuth;
   readonly jobs: Pick<Jobs, "findings">;
+  readonly claimFindings?: () => Item[];
 }
 
 interface Question {
@@ -142,6 +143,7 @@ export class Machines {
     return [
       ...ofPage,
       ...ofWrite,
+      ...(this.#options.claimFindings?.() ?? []),
       ...this.#slowDisk(),
       ...jobs.findings(),
       ...(isFindings(answer) ? receivedItems(answer) : [NO_ACCOUNTS, ACCOUNTS_UNCHECKED]),

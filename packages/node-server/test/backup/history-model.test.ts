@@ -6,17 +6,23 @@
 // A log is a string with one character for each entry: a digit begins that leadership, `b` is a bet, and `c` the claim.
 import { comparePosition, type History, positionIn } from "@quorumbook/betting-core/internal";
 import { expect, test } from "vitest";
-import { judgeHistory, nextClaimStep, type Verdict } from "../../src/backup/history/decisions.ts";
+import { confirms, judgeHistory, type Verdict } from "../../src/backup/history/decisions.ts";
+import { LEASE_MS } from "../../src/backup/lease.ts";
 
 const [ENTRIES_MAX, ELECTIONS_MAX] = [4, 2];
 
 const SHIPPED = {
   compare: comparePosition,
-  nextClaimStep,
+  confirms,
+  waitsForBackup: true,
+  needsCheck: true,
   hasRandomIds: true,
   announces: true,
   hasBarrier: true,
   hasBets: true,
+  /** Other claims cause checks too, and an operator may accept a loss while a check grows old. */
+  hasOtherClaims: false,
+  acceptsLosses: false,
 };
 type Rule = typeof SHIPPED;
 
@@ -25,7 +31,10 @@ interface Site {
   readonly verdict: Verdict;
   /** A leader announces itself, and then searches the storage, before it uploads. */
   readonly phase: "down" | "elected" | "announced" | "uploading";
-  readonly claim: "none" | "logged" | "stored" | "reread";
+  readonly claim: "none" | "logged" | "stored";
+  /** The last check, which other claims may have caused: how far the backup reached before it, and its age. */
+  readonly storedIndex: number | undefined;
+  readonly ageMs: number;
 }
 
 interface State {
@@ -41,7 +50,8 @@ interface State {
 
 type Step = readonly [what: string, change: Partial<State>, violation?: string | false | undefined];
 
-const DOWN: Site = { log: "", verdict: "consistent", phase: "down", claim: "none" };
+const NO_CHECK = { storedIndex: undefined, ageMs: 0 };
+const DOWN: Site = { ...NO_CHECK, log: "", verdict: "consistent", phase: "down", claim: "none" };
 
 function historyFrom(log: string, { hasRandomIds }: Rule): History {
   const begun = [...log.matchAll(/\d/g)];
@@ -107,10 +117,10 @@ function* stepsOf(state: State, at: number, rule: Rule): Generator<Step> {
   // The cashier retries a claim that has got no response.
   const retried = claim === "none" ? claim : "logged";
   const mayElect = hasRoom && elections <= ELECTIONS_MAX;
-  if (mayElect) yield step("elects", { log: log + elections, phase: "elected" }, { elections });
+  if (mayElect) yield step("elects", { ...NO_CHECK, log: log + elections, phase: "elected" }, { elections });
   if (phase === "down") return;
   // A site that never returns is one that takes no more steps.
-  if (mayElect) yield step("crashes", { phase: "down", claim: retried });
+  if (mayElect) yield step("crashes", { ...NO_CHECK, phase: "down", claim: retried });
   if (hasRoom && rule.hasBets && !log.includes("b")) yield step("takes a bet", { log: `${log}b` });
   if (hasRoom && !hasAlarm && !log.includes("c"))
     yield step("logs the claim", { log: `${log}c`, claim: "logged" });
@@ -118,13 +128,39 @@ function* stepsOf(state: State, at: number, rule: Rule): Generator<Step> {
   if (phase === "elected") yield step("announces", { phase: "announced" }, { announcements });
   if (phase === "uploading" && state.upload === "" && !state.objects.includes(log))
     yield step("uploads", {}, { upload: log });
-  if (claim === "none") return;
-  const next = rule.nextClaimStep({ hasAlarm, isStored: claim !== "logged", isReread: claim === "reread" });
-  if (next === "store" && state.objects.some((one) => one.includes("c") && log.startsWith(one)))
+  // The operator keeps this history, waits for a lease, and pays unless the provider's statement has the withdrawal.
+  if (rule.acceptsLosses && hasAlarm && !state.isPaid)
+    yield step(
+      "accepts the loss and pays",
+      {},
+      {
+        sites: state.sites.map((one) =>
+          one === site ? DOWN : { ...one, ageMs: one.storedIndex === undefined ? 0 : LEASE_MS },
+        ),
+        announcements: adding(state.announcements, `${log}9`),
+        isPaid: true,
+      },
+    );
+  if (claim === "none" || hasAlarm) return;
+  const [{ storedIndex, ageMs }, claimIndex] = [site, log.indexOf("c") + 1];
+  if (claim === "logged" && state.objects.some((one) => one.includes("c") && log.startsWith(one)))
     yield step("finds the claim stored", { claim: "stored" });
-  if (next === "reread") yield step("reads again", { claim: "reread", verdict });
-  if (next === "pay" && (phase === "uploading" || claim !== "logged"))
-    yield step("pays", { claim: "none" }, { isPaid: true }, state.isPaid && "a withdrawal is paid twice");
+  // At worst, a check reads everything at its beginning, and any number of steps pass before it is used.
+  if (claim === "stored" || rule.hasOtherClaims)
+    yield step("checks", {
+      storedIndex: claim === "stored" ? claimIndex : claimIndex - 1,
+      ageMs: 0,
+      verdict,
+    });
+  const isConfirmed =
+    !rule.needsCheck || (storedIndex !== undefined && rule.confirms({ storedIndex, ageMs }, claimIndex));
+  if (isConfirmed && (claim === "stored" || (!rule.waitsForBackup && phase === "uploading")))
+    yield step(
+      "pays",
+      { ...NO_CHECK, claim: "none" },
+      { isPaid: true },
+      state.isPaid && "a withdrawal is paid twice",
+    );
 }
 
 /** Searches breadth first, until it finds the wanted violation. Returns the shortest path to each that it has met. */
@@ -171,8 +207,14 @@ test("in every order of events, no withdrawal is paid twice, and no healthy clus
   expect(new Set(afterPayout)).toEqual(new Set(["consistent", "behind", "forked"]));
 });
 
-const skipping = (done: object): Partial<Rule> => ({
-  nextClaimStep: (progress) => nextClaimStep({ ...progress, ...done }),
+test("no withdrawal is paid twice if checks are shared, and grow old", () => {
+  expect(
+    explore({ ...SHIPPED, hasBets: false, hasOtherClaims: true, acceptsLosses: true }).violations,
+  ).toEqual({});
+});
+
+const assuming = (facts: object): Partial<Rule> => ({
+  confirms: (check, index) => confirms({ ...check, ...facts }, index),
 });
 
 test.each<[string, string, Partial<Rule>]>([
@@ -185,9 +227,15 @@ test.each<[string, string, Partial<Rule>]>([
   [
     "a payout does not wait for the backup",
     "a withdrawal is paid twice",
-    skipping({ isStored: true, isReread: true }),
+    { waitsForBackup: false, needsCheck: false },
   ],
-  ["the storage is not read again", "a withdrawal is paid twice", skipping({ isReread: true })],
+  ["the storage is not read again", "a withdrawal is paid twice", { needsCheck: false }],
+  [
+    "a check may begin before the backup has the claim",
+    "a withdrawal is paid twice",
+    { ...assuming({ storedIndex: ENTRIES_MAX }), hasOtherClaims: true },
+  ],
+  ["a check has no lease", "a withdrawal is paid twice", { ...assuming({ ageMs: 0 }), acceptsLosses: true }],
   ["leaderships are not announced", "a withdrawal is paid twice", { announces: false }],
   ["there is no read barrier", "a healthy cluster stops", { hasBarrier: false }],
 ])("if %s, %s", (_, violation, weaker) => {

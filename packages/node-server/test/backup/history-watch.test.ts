@@ -4,6 +4,7 @@ import { createPublicKey } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { type Command, SYSTEM } from "@quorumbook/betting-core";
 import { LEADERSHIPS_MAX } from "@quorumbook/betting-core/internal";
 import { createBackupKey } from "@quorumbook/server-kit";
@@ -208,18 +209,110 @@ test.each([
   expect([hasServed, watch.alarm?.kind]).toEqual([true, kind]);
 });
 
-test("a claim notices the clone of a running process, which has the same leadership", async () => {
+/** A book with a guard on its claims. `ask` is one request, and each check ends with a call of `barrier`. */
+async function guarded() {
   const { place, original } = await imaged();
-  const guard = new ClaimGuard(
-    original.watch,
-    original.log,
-    permissionsOf(() => ({ history: original.watch, succession: { liftedUntil: 1 } })),
-  );
-  await guard.confirm(new Deadline());
-  await original.write(2);
-  const index = original.image().length - 1;
-  place.objects.set(original.copy.entriesName(index, { index, at: clock + 5 }), Buffer.of());
-  await expect(guard.confirm(new Deadline())).rejects.toMatchObject({ refusal: { code: "payouts_held" } });
+  const storage = { token: "first" };
+  const barrier = vi.fn(original.log.barrier);
+  const listen = vi.fn<BettingStateMachine["listen"]>();
+  const guard = new ClaimGuard({
+    watch: original.watch,
+    machine: { listen },
+    log: { barrier },
+    storageToken: () => storage.token,
+  });
+  onTestFinished(() => guard.startOver());
+  const ask = async (paymentId: number, waitMs?: number) =>
+    (await guard.awaitCheck(paymentId, new Deadline(waitMs)))();
+  const apply = (type: string, changed: boolean) =>
+    listen.mock.calls[0]![0].onApplied({
+      command: { type, paymentId: 1 },
+      applied: { outcome: { status: "accepted", changed } },
+    } as never);
+  /** Lets a request time out during its check, and returns the function that ends that check. */
+  async function stall(paymentId: number): Promise<() => void> {
+    const [reached, end] = [Promise.withResolvers<void>(), Promise.withResolvers<number>()];
+    barrier.mockImplementationOnce(() => (reached.resolve(), end.promise));
+    expect(await ask(paymentId, 0)).toBe(false);
+    await reached.promise;
+    return () => end.resolve(0);
+  }
+  return { ...original, place, storage, barrier, guard, ask, apply, stall };
+}
+
+function sleepMachine(ms: number): void {
+  const later = Date.now() + ms;
+  const now = vi.spyOn(Date, "now").mockReturnValue(later);
+  onTestFinished(() => now.mockRestore());
+}
+
+test("a claim notices the clone of a running process, which has the same leadership", async () => {
+  const { place, ask, write, image, copy, permissions } = await guarded();
+  expect(await ask(1)).toBe(true);
+  await write(2);
+  const index = image().length - 1;
+  place.objects.set(copy.entriesName(index, { index, at: clock + 5 }), Buffer.of());
+  expect([await ask(2), permissions.refusal("payout")]).toEqual([false, "forkedAlike"]);
+});
+
+test("claims and their retries share a check that outlives its request, although the log grows", async () => {
+  const { ask, apply, stall, barrier, log } = await guarded();
+  const finish = await stall(1);
+  const others = [2, 3].map((id) => ask(id));
+  await log.submit(TICK);
+  apply("claimPayment", false);
+  finish();
+  expect(await Promise.all([ask(1), ...others])).toEqual([true, true, true]);
+  expect(barrier).toHaveBeenCalledTimes(1);
+});
+
+test("a withdrawal that is released and claimed again waits for the backup again", async () => {
+  const { ask, apply, log, write } = await guarded();
+  expect(await ask(1)).toBe(true);
+  await log.submit(TICK);
+  apply("releasePayment", true);
+  expect(await ask(1, 50)).toBe(false);
+  await write(0);
+  expect(await ask(1)).toBe(true);
+});
+
+test("a claim that reaches the backup during a check needs the next one", async () => {
+  const { ask, stall, write, barrier } = await guarded();
+  const finish = await stall(1);
+  await write();
+  const later = ask(2);
+  finish();
+  expect([await later, barrier.mock.calls.length]).toEqual([true, 2]);
+});
+
+test.each<[string, (book: Awaited<ReturnType<typeof guarded>>) => unknown]>([
+  ["a new leadership", ({ watch }) => watch.beginLeadership()],
+  ["another storage", ({ storage }) => (storage.token = "second")],
+  ["a storage that has lost objects", ({ guard }) => guard.startOver()],
+  [
+    "a new book id",
+    ({ watch }) => watch.state.logAcceptance({ from: "", bookId: "b".repeat(16), completeUntil: 1 }),
+  ],
+  ["the end of the lease", () => sleepMachine(60_000)],
+])("%s discards a check, whether it is finished or still runs", async (_, change) => {
+  for (const isFinished of [true, false]) {
+    const book = await guarded();
+    const finish = await book.stall(1);
+    if (isFinished) finish();
+    const isConfirmed = await book.guard.awaitCheck(1, new Deadline(isFinished ? undefined : 0));
+    expect(isConfirmed()).toBe(isFinished);
+    await change(book);
+    finish();
+    await nextTurn();
+    expect(isConfirmed()).toBe(false);
+  }
+});
+
+test("a check that hangs is replaced after a lease", async () => {
+  const { ask, stall } = await guarded();
+  await stall(1);
+  sleepMachine(60_000);
+  expect(await ask(1)).toBe(true);
 });
 
 test.each([7, 8])(

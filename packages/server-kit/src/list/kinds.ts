@@ -258,6 +258,12 @@ export const KINDS = {
     effect: PAYOUTS_WAIT,
     manual: "operate/disaster-recovery.md#fencing",
   },
+  "claims-fail": {
+    level: "fault",
+    id: "payments: claims fail",
+    effect: PAYOUTS_WAIT,
+    manual: "operate/backup.md#payouts-wait-for-the-backup",
+  },
   "setting-fails": {
     level: "fault",
     id: "settings: * fails",

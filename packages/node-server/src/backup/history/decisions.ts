@@ -9,6 +9,7 @@ import {
   type Leadership,
   type LogPosition,
 } from "@quorumbook/betting-core/internal";
+import { LEASE_MS } from "../lease.ts";
 
 /** A position that some cluster has committed, according to backup storage. */
 export interface Evidence {
@@ -53,22 +54,15 @@ export function judgeHistory(
   return isStarting && isBehind ? "behind" : "forked";
 }
 
-export interface ClaimProgress {
-  /** The cluster knows that it is behind or forked. */
-  readonly hasAlarm: boolean;
-  /** A restore would reach the claim. */
-  readonly isStored: boolean;
-  /** A search for other histories has begun after that, and has finished. */
-  readonly isReread: boolean;
+/** A finished search for other histories, followed by a read barrier. Claims and their retries share it. */
+export interface Check {
+  /** A restore would have reached this entry before the search began. */
+  readonly storedIndex: number;
+  /** How long ago the search began. */
+  readonly ageMs: number;
 }
 
-/** What follows a committed claim on a withdrawal. */
-export function nextClaimStep({
-  hasAlarm,
-  isStored,
-  isReread,
-}: ClaimProgress): "hold" | "store" | "reread" | "pay" {
-  if (hasAlarm) return "hold";
-  if (!isStored) return "store";
-  return isReread ? "pay" : "reread";
+/** Whether the check confirms the claim at this index. Any alarm that it has raised still holds the payout. */
+export function confirms({ storedIndex, ageMs }: Check, claimIndex: number): boolean {
+  return claimIndex <= storedIndex && ageMs < LEASE_MS;
 }

@@ -54,7 +54,7 @@ export class HistoryWatch {
   #start = { term: -1, triesLeft: 0, givesUpAt: 0 };
   /** The leadership that this process has logged. */
   #led: { readonly id: string; readonly term: number } | undefined;
-  /** The storage has the announcement of this `#tenure`, and was searched afterwards. */
+  /** The storage has the announcement of this `tenure`, and was searched afterwards. */
   #verified: string | undefined;
   #looked = { at: 0, index: 0 };
   #verifying: Promise<void> | undefined;
@@ -152,10 +152,10 @@ export class HistoryWatch {
   /** Whether the leader may store what it has applied. It first makes any comparison that is due. @throws if the storage fails */
   async mayUpload(bookId: string): Promise<boolean> {
     if (this.place === undefined) return true;
-    if (this.#verified !== this.#tenure || this.#isLookDue || this.#mustLogAlarm) await this.#verify();
+    if (this.#verified !== this.tenure || this.#isLookDue || this.#mustLogAlarm) await this.#verify();
     // A leadership may have begun meanwhile.
-    if (this.#verified !== this.#tenure) await this.#verify();
-    if (this.#verified !== this.#tenure || bookId !== this.state.bookId) return false;
+    if (this.#verified !== this.tenure) await this.#verify();
+    if (this.#verified !== this.tenure || bookId !== this.state.bookId) return false;
     return (
       this.#options.permissions.allows("upload") && (this.alarm === undefined || this.state.isAlarmLogged)
     );
@@ -215,7 +215,8 @@ export class HistoryWatch {
     return announced;
   }
 
-  get #tenure(): string {
+  /** Changes with the book's id, and with each election or leadership. */
+  get tenure(): string {
     return `${this.state.bookId} ${this.writer}`;
   }
 
@@ -258,7 +259,7 @@ export class HistoryWatch {
 
   async #verifyOnce(): Promise<void> {
     const { log, receiptKey } = this.#options;
-    const [{ bookId, history }, tenure, status] = [this.state, this.#tenure, log.status()];
+    const [{ bookId, history }, tenure, status] = [this.state, this.tenure, log.status()];
     if (this.place === undefined || bookId === undefined || !leads(status) || this.isBehind) return;
     const notes = new BookNotes(this.place, bookId);
     const { leadership } = positionIn(history);

@@ -2,12 +2,13 @@
 //
 // A node has a lease on payouts for a minute from the start of its last read that found no mark. A successor offers none
 // until a minute after it has written the mark. So two books never pay at the same time, whatever their clocks show.
-// Released successors wait just that minute, so the lease cannot grow. An idle node may let it lapse, and renews it for a payout.
+// An idle node may let it lapse, and renews it for a payout.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Job } from "@quorumbook/server-kit";
 import type { NodeAnswer } from "../../features/cluster/schemas.ts";
 import type { Permissions } from "../../permissions/permissions.ts";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
+import { LEASE_MS, type Moment, msSince, thisMoment } from "../lease.ts";
 import type { Place } from "../places/port.ts";
 import type { KnownStore } from "../store/known-store.ts";
 import { BookNotes, type Note, type Notes } from "./notes.ts";
@@ -35,7 +36,6 @@ export interface SuccessionWatchOptions extends SignsOptions, MarkOptions {
   readonly restoredAt?: () => number | undefined;
 }
 
-const LEASE_MS = 60_000;
 /** A node reads this often while the book takes writes. */
 const BUSY_READ_MS = 5_000;
 /** The leader of an idle book reads this often, and the others watch its report. A free bucket allows 2 500 reads a day. */
@@ -50,12 +50,6 @@ const FIRST_LEASE_MS = 15_000;
 const IDLE_MS = 100;
 /** A node that starts so long after a takeover does not wait the minute again. */
 const SETTLED_MS = 600_000;
-
-/** The monotonic clock stands still while a machine sleeps, so the wall clock must agree. */
-interface Moment {
-  readonly at: number;
-  readonly wallAt: number;
-}
 
 export class SuccessionWatch {
   readonly isTrial: boolean;
@@ -259,7 +253,7 @@ export class SuccessionWatch {
 
   /** Reads the book's notes once. Without the anchor it costs one request, and gives no lease at a folder. */
   async look(notes: BookNotes, { withAnchor = true } = {}): Promise<void> {
-    const asked = { at: performance.now(), wallAt: Date.now() };
+    const asked = thisMoment();
     if (this.#firstAskedAt === undefined) {
       this.#own.recall(notes);
       this.#noteMark();
@@ -442,9 +436,4 @@ export class SuccessionWatch {
       this.ended ?? "this book's fencing marker was removed, and it accepts writes again",
     );
   }
-}
-
-function msSince(moment: Moment | undefined): number {
-  if (moment === undefined) return Number.POSITIVE_INFINITY;
-  return Math.max(performance.now() - moment.at, Date.now() - moment.wallAt);
 }

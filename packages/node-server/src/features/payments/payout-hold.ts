@@ -1,9 +1,18 @@
 // Which withdrawals a cashier may see and pay. Lists, the socket, claims and entered withdrawals all ask here.
 import type { PaymentView } from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
+import type { Deadline } from "../../replication/log/deadline.ts";
 import type { Services } from "../../services.ts";
 
 type Sources = Pick<Services, "machine" | "permissions" | "succession">;
+
+/** Every released client retries this code with the same idempotency key. */
+const UNCONFIRMED = {
+  code: "outcome_unknown",
+  detail:
+    "The claim is not confirmed in the backup yet, so do not pay. Retry the request. If this lasts, run quorumbook check.",
+  retryAfter: 1,
+} as const;
 
 /** Says why withdrawals wait, and what ends that. */
 export function payoutHold({ permissions }: Sources): string | undefined {
@@ -37,7 +46,7 @@ export async function renewLease({ machine, succession }: Sources): Promise<void
 }
 
 /** Whether the hold ends by itself within moments, so that a client should retry. */
-export function isBriefHold({ permissions }: Sources): boolean {
+function isBriefHold({ permissions }: Sources): boolean {
   const condition = permissions.refusal("payout");
   return condition === "rebuilding" || condition === "unjoined";
 }
@@ -48,6 +57,18 @@ export async function requireNoHold(services: Sources): Promise<void> {
   if (isBriefHold(services)) services.permissions.require("payout");
   const hold = payoutHold(services);
   if (hold !== undefined) throw new ProblemError({ code: "payouts_held", detail: hold });
+}
+
+/** Call it once this node has applied the claim, also for a retry. @throws ProblemError unless the cashier may pay */
+export async function confirmClaim(services: Services, paymentId: number, deadline: Deadline): Promise<void> {
+  const { claims, permissions } = services;
+  const isConfirmed = await claims.awaitCheck(paymentId, deadline);
+  if (isConfirmed()) await renewLease(services);
+  // Anything may have changed during those waits, so nothing is awaited from here on.
+  if (isBriefHold(services) || lacksOnlyLease(services)) throw new ProblemError(UNCONFIRMED);
+  const hold = payoutHold(services);
+  if (hold !== undefined) throw new ProblemError({ code: "payouts_held", detail: hold });
+  if (!isConfirmed() && !permissions.isLifted()) throw new ProblemError(UNCONFIRMED);
 }
 
 /**

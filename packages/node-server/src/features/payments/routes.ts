@@ -12,6 +12,7 @@ import type { Services } from "../../services.ts";
 import { bookedAnswer, cashierPaymentAnswer, ownPaymentAnswer } from "./answers.ts";
 import { PAYMENT_ROUTES } from "./contract.ts";
 import {
+  confirmClaim,
   isForAnyCashier,
   isHiddenFromCashiers,
   isWaitingWithdrawal,
@@ -140,11 +141,7 @@ export function paymentRoutes(app: App, services: Services): void {
         by: claimantOf(call),
         ...body,
       });
-      if (body.providerReference === undefined) {
-        await services.claims.confirm(call.deadline);
-        // The lease may have ended during that wait.
-        await requireNoHold(services);
-      }
+      if (body.providerReference === undefined) await confirmClaim(services, params.id, call.deadline);
       return { payment: cashierPaymentAnswer(payment) };
     },
     async "POST /api/admin/payments/:id/release"({ params, body }, { submit }) {

@@ -110,7 +110,10 @@ export function successionCommands(program: Command, shell: Shell): void {
       const lifted = await api.ask((commands) =>
         commands.call("POST /api/admin/payout-hold/lift", { body: { minutes: body.minutes } }),
       );
-      output.answer(lifted, `the backup storage holds no payout until ${lifted.until}`);
+      output.answer(
+        lifted,
+        `Until ${lifted.until}, payouts do not wait for the backup storage. Make sure that no other site runs this book.`,
+      );
     });
 
   shell

@@ -530,6 +530,38 @@ describe("a bet over the socket", () => {
     });
   });
 
+  const OVERLOADED = {
+    ok: false,
+    problem: { code: "overloaded", status: 503, detail: "", facts: {} },
+  } as const;
+
+  test("keeps waiting for its socket if a busy book refuses the copy, and sends another later", async () => {
+    const { socket, advance, requests, answer } = await withOpenBet();
+    advance(250);
+    requests.get("first")!(OVERLOADED);
+    requests.clear();
+    await settle();
+    advance(499);
+    expect(requests.size).toBe(0);
+    advance(1);
+    expect(requests.size).toBe(1);
+    socket().say(confirmed("first"));
+    expect(await answer).toMatchObject({ ok: true });
+  });
+
+  test.each(["before", "after"])(
+    "has an open outcome if its connection is lost %s its copy is refused",
+    async (when) => {
+      const { socket, advance, requests, answer } = await withOpenBet();
+      advance(250);
+      if (when === "before") socket().cut();
+      requests.get("first")!(OVERLOADED);
+      await settle();
+      if (when === "after") socket().cut();
+      expect(await answer).toMatchObject({ problem: { code: "network_failed" } });
+    },
+  );
+
   test("is not copied while the node sends other messages", async () => {
     const { socket, advance, requests } = await withOpenBet();
     for (const index of [11, 12, 13]) {

@@ -11,11 +11,13 @@ import {
   answerTimeoutMs,
   holdsForAllCopies,
   isNavigation,
+  isOverloaded,
   kindOf,
   lacksArchive,
   type RequestKind,
 } from "./repeat-rules.ts";
 import type { Targets, Upstream } from "./upstream.ts";
+import type { HedgeBudget } from "./hedge-budget.ts";
 
 /** It gets a server's answer, which is there as a whole or still arriving. */
 export type OnEnded = (answer?: Answer | IncomingMessage) => void;
@@ -25,6 +27,7 @@ export class Forwarding {
   readonly #reply: Reply;
   readonly #outgoing: Outgoing;
   readonly #targets: Targets;
+  readonly #hedges: HedgeBudget;
   readonly #onEnded: OnEnded | undefined;
   readonly #kind: RequestKind;
   readonly #tried = new Set<Upstream>();
@@ -38,10 +41,11 @@ export class Forwarding {
   #timer: NodeJS.Timeout | undefined;
 
   /** @param onEnded is called once, before the client gets an answer */
-  constructor(reply: Reply, outgoing: Outgoing, targets: Targets, onEnded?: OnEnded) {
+  constructor(reply: Reply, outgoing: Outgoing, targets: Targets, hedges: HedgeBudget, onEnded?: OnEnded) {
     this.#reply = reply;
     this.#outgoing = outgoing;
     this.#targets = targets;
+    this.#hedges = hedges;
     this.#onEnded = onEnded;
     this.#kind = kindOf(outgoing.incoming);
   }
@@ -65,9 +69,11 @@ export class Forwarding {
   }
 
   #onSilent(): void {
-    if (this.#kind === "once" || ![...this.#open.keys()].every(({ isSilent }) => isSilent)) return;
+    const open = [...this.#open.keys()];
+    if (this.#kind === "once" || !open.every(({ isSilent }) => isSilent)) return;
     const upstream = this.#targets.pick(this.#tried);
-    if (upstream?.isSilent === false) this.#attempt(upstream);
+    if (upstream?.isSilent !== false) return;
+    if (open.every(({ isHung }) => isHung) || this.#hedges.take()) this.#attempt(upstream);
   }
 
   #attempt(upstream: Upstream): void {
@@ -85,6 +91,8 @@ export class Forwarding {
         this.#open.delete(upstream);
         endWait("answered");
         if (this.#kind === "read" && answer.status === 503 && this.#asksAnotherNode(answer.body)) return;
+        // A refused copy leaves the other one as it was.
+        if (this.#open.size > 0 && answer.status === 503 && isOverloaded(answer.body)) return;
         if (!this.#isFinal(answer.status, answer.lines.includes("\nbook-command-index: "))) return;
         this.#end(answer);
         this.#reply.send(answer);

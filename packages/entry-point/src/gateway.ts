@@ -17,6 +17,7 @@ import type { GatewaySettings } from "./settings.ts";
 import { OF_THE_BOOK, ofTheSite } from "./sharing.ts";
 import { passUpgrade } from "./upgrade.ts";
 import { only, type Targets, Upstream } from "./upstream.ts";
+import { HedgeBudget } from "./hedge-budget.ts";
 
 /** A load balancer asks here whether this machine should get traffic. */
 const PROBE = /^\/api\/ready(?:\?|$)/;
@@ -29,6 +30,7 @@ const WAITS_MAX = 2;
 export class Gateway {
   readonly #port: Port;
   readonly #pool: NodePool;
+  readonly #hedges = new HedgeBudget();
   readonly #keptOfBook = new GuestAnswers(OF_THE_BOOK);
   readonly #keptOfSite = new GuestAnswers(
     ofTheSite((incoming) => clientOf(incoming, this.#isBalancer).protocol),
@@ -119,6 +121,11 @@ export class Gateway {
       reply.send(problemAnswer(route === "nowhere" ? "not_found" : "payload_too_large", requestId));
       return;
     }
+    // A client's copy of a bet that waits on its WebSocket counts against the same budget.
+    if (incoming.header("book-hedge") !== undefined && !this.#pool.hasHungNode && !this.#hedges.take()) {
+      reply.send(problemAnswer("overloaded", requestId));
+      return;
+    }
     const guests = route === "node" ? this.#keptOfBook : this.#keptOfSite;
     const kept = guests.answerTo(incoming, requestId);
     if (kept !== undefined) {
@@ -138,7 +145,7 @@ export class Gateway {
       route === "demo" && this.#demo ? directClientOf(incoming) : clientOf(incoming, this.#isBalancer);
     const outgoing = { incoming, body, requestId, lane, client };
     const onEnded = isRead ? guests.keeperOf(incoming) : guests.onWrite;
-    new Forwarding(reply, outgoing, this.#targetsOf(route, outgoing), onEnded).start();
+    new Forwarding(reply, outgoing, this.#targetsOf(route, outgoing), this.#hedges, onEnded).start();
   }
 
   #targetsOf(route: Exclude<Route, "nowhere">, { incoming, lane }: Outgoing): Targets {

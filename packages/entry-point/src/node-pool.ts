@@ -100,6 +100,10 @@ export class NodePool implements Targets {
     return own.length > 0 && own.every((node) => ready.includes(node) && !node.isJoining);
   }
 
+  get hasHungNode(): boolean {
+    return this.#nodes.some((node) => node.isHung && node.answers);
+  }
+
   #readyNodes(): readonly WatchedNode[] {
     return this.#nodes.filter((node) => node.health === "ready" && this.#admits(node));
   }

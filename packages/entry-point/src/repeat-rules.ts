@@ -38,6 +38,11 @@ export function lacksArchive(body: Buffer | string): boolean {
   return /"code": ?"archive_unavailable"/.test(body.toString());
 }
 
+/** Whether a node has refused the request for its load, and so has done nothing. */
+export function isOverloaded(body: Buffer | string): boolean {
+  return /"code": ?"overloaded"/.test(body.toString());
+}
+
 /**
  * Whether this answer to a keyed write holds for all its copies. "No leader" or "too many requests" does not: it says
  * that nothing was done, while another node may still place the bet.

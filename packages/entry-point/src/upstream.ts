@@ -13,6 +13,8 @@ export class Upstream {
   readonly agent = new Agent({ keepAlive: true, timeout: IDLE_MS, maxFreeSockets: 256 });
   /** Whether it has stopped answering. The server of --demo is not watched for that. */
   isSilent = false;
+  /** Whether it has been silent for longer than a busy server would be. */
+  isHung = false;
   /** Set while the server says that it takes streams of requests. */
   streams: Readonly<Record<Lane, RequestStreams>> | undefined;
 

@@ -16,6 +16,8 @@ const PROBE_IDLE_MS = 250;
 const PROBE_UNUSED_MS = 3_000;
 /** The pause between probes while requests wait. */
 const PROBE_BUSY_MS = 50;
+/** This is also the shortest time after which followers give up on a leader. */
+const HUNG_AFTER_MS = 500;
 /** After so long without any answer a node gets no requests, even if it is the last one. */
 const OUT_AFTER_MS = 2_000;
 /** Silence is counted in timer ticks, not by the clock. So a stall of the gateway itself counts as one tick. */
@@ -132,6 +134,7 @@ export class WatchedNode extends Upstream {
   #onResponse(): void {
     this.#silenceMs = 0;
     this.isSilent = false;
+    this.isHung = false;
   }
 
   #tick(giveUp: AbortController): void {
@@ -139,6 +142,7 @@ export class WatchedNode extends Upstream {
     if (this.#isStopped) giveUp.abort();
     if (this.#silenceMs < this.#silentAfterMs) return;
     this.isSilent = true;
+    this.isHung ||= this.#silenceMs >= HUNG_AFTER_MS;
     this.reportStuck();
     if (this.#silenceMs < OUT_AFTER_MS) return;
     giveUp.abort();

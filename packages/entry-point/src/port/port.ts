@@ -11,6 +11,8 @@ import type { ReadHead } from "./read-head.ts";
 
 /** How long running requests may take after a stop. */
 const DRAIN_MS = 2_000;
+/** A connection beyond Node's default of 511 would be dropped, and try again only after a second. The kernel may allow less. */
+const BACKLOG = 16_384;
 
 export interface PortOptions {
   readonly handle: Handler;
@@ -79,7 +81,7 @@ export class Port {
   }
 
   async listen(host: string, port: number): Promise<void> {
-    await once(this.#server.listen(port, host), "listening");
+    await once(this.#server.listen(port, host, BACKLOG), "listening");
   }
 
   get number(): number {

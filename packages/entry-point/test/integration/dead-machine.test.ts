@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { Forwarding } from "../../src/forward.ts";
 import { clientOf } from "../../src/headers.ts";
 import { type OnStuck, Upstream } from "../../src/upstream.ts";
+import { HedgeBudget } from "../../src/hedge-budget.ts";
 
 test("a write that must not be repeated leaves a machine that never takes the connection", async () => {
   const server = createServer((_, response) => response.writeHead(201).end()).listen(0, "127.0.0.1");
@@ -44,7 +45,7 @@ test("a write that must not be repeated leaves a machine that never takes the co
       whenGone: () => undefined,
     };
     const pick = (tried: ReadonlySet<Upstream>) => [dead, live].find((one) => !tried.has(one));
-    new Forwarding(reply, outgoing, { whenNone: "overloaded", pick }).start();
+    new Forwarding(reply, outgoing, { whenNone: "overloaded", pick }, new HedgeBudget()).start();
   });
   expect(status).toBe(201);
 });

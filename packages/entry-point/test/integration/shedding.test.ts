@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
 import { gatewayTo, StandIn } from "../support/stand-ins.ts";
+import { HEDGES_AT_ONCE } from "../../src/hedge-budget.ts";
 
 /** Three nodes that count their probes, and a client of each. */
 async function threeClients() {
@@ -64,4 +65,13 @@ it("moves nobody while no node is ready, nor when the nodes recover one after th
   for (const node of nodes) node.unready = undefined;
   await probed(nodes[2], 8);
   expect(served()).toBe("abc");
+});
+
+it("refuses clients' hedges beyond the budget, and no other bet", async () => {
+  const { bet } = await gatewayTo([new StandIn("a", 1)]);
+  const hedge = (key: number) => bet(`key-${key}`, "/api/bets", { headers: { "book-hedge": "1" } });
+  const hedges = (count: number) => Promise.all([...Array(count).keys()].map(hedge));
+  expect((await hedges(HEDGES_AT_ONCE)).join()).not.toContain("503");
+  await expect.poll(async () => (await hedges(64)).join()).toContain('"overloaded"');
+  expect(await bet("key")).toMatch(/^20/);
 });

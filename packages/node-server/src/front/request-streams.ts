@@ -17,6 +17,8 @@ const LINGER_MS = 1_000;
 const BATCH_BYTES = 1 << 18;
 /** With so much still to send, a stream hands new requests back, so that they do not queue behind it. */
 const BACKLOG_BYTES_MAX = 4 << 20;
+/** After so many bytes, probes and heartbeats get a turn. libuv would read up to 2 MiB in a row, which are 4 000 bets. */
+const TURN_BYTES = 1 << 16;
 
 export class RequestStreams {
   readonly #shortWay: ShortWay;
@@ -82,6 +84,9 @@ class RequestStream {
       if (request === undefined) this.#socket.destroy();
       else this.#take(request);
     }
+    if (bytes.length < TURN_BYTES) return;
+    this.#socket.pause();
+    setImmediate(() => this.#socket.writableNeedDrain || this.#socket.resume());
   }
 
   #take({ number, method, url, headers, body }: StreamedRequest): void {

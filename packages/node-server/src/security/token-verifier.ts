@@ -19,6 +19,7 @@ import { ProblemError } from "../contract/problem-codes.ts";
 import { expiredToken, type Identity, unauthenticated } from "./identity.ts";
 import { PROGRAM_KEY, type ProgramKeys } from "./program-keys.ts";
 import { ROLES } from "./roles.ts";
+import { SignatureQueue } from "./signature-queue.ts";
 
 export interface TokenVerifierOptions {
   readonly jwksUrl: URL;
@@ -79,6 +80,7 @@ export class TokenVerifier {
   #withdrawn: ReadonlySet<string> = new Set();
   /** The ids of `keys` at the last change. */
   #reported: string;
+  readonly #queue = new SignatureQueue();
   #isStarted = false;
   #added = 0;
   #fetchFailedAt = Number.NEGATIVE_INFINITY;
@@ -194,7 +196,7 @@ export class TokenVerifier {
    * @param beforeWork is called before a signature is checked; if it throws, nothing is checked
    * @returns the identity, and without a promise if the token was verified before
    * @throws ProblemError `unauthenticated` for anything but a valid token; `overloaded` if auth-server's keys
-   * are needed and cannot be fetched
+   * are needed and cannot be fetched, or too many tokens wait
    */
   verify(token: string, beforeWork?: () => void): Identity | Promise<Identity> {
     const { programKeys } = this.#options;
@@ -224,6 +226,8 @@ export class TokenVerifier {
   }
 
   async #verifyUncached(token: string): Promise<Identity> {
+    const turn = this.#queue.enter();
+    if (turn !== undefined) await turn;
     const now = this.#options.now();
     const identity = await this.#check(token, now);
     this.#refuseRevoked(identity);

@@ -4,14 +4,12 @@
 import type { OddsChanged } from "@quorumbook/betting-core";
 import { priceToWire } from "../contract/odds.ts";
 import type { PublicItem } from "../replication/feed/event-feed.ts";
-import type { ConflationClock } from "./conflation.ts";
+import { type ConflationClock, intervalAfter } from "./conflation.ts";
 import { publicText } from "./messages.ts";
 import { Pace } from "./pace.ts";
 
 /** A message costs a system call at the node and two at the entry point, so this decides how many pages a core serves. */
 export const SHOWN_INTERVAL_MS = 1_000;
-/** A market that a page shows in full is sent as often as subscribers get it: see conflation.ts. */
-const IN_FULL_INTERVAL_MS = 52;
 /** This many pages are served in one turn, which takes a few milliseconds. Then bets and heartbeats get theirs. */
 const PAGES_PER_TURN = 128;
 
@@ -90,7 +88,7 @@ export class Audience {
   constructor(clock: ConflationClock, onError: (error: unknown) => void) {
     this.#onError = onError;
     this.#rounds = new Pace(clock, SHOWN_INTERVAL_MS, () => this.#beginRound());
-    this.#fullRounds = new Pace(clock, IN_FULL_INTERVAL_MS, () => this.#hurryMovedInFull());
+    this.#fullRounds = new Pace(clock, intervalAfter(0), () => this.#hurryMovedInFull());
   }
 
   get isEmpty(): boolean {
@@ -171,6 +169,7 @@ export class Audience {
   #hurryMovedInFull(): void {
     for (const { inFull } of this.#movedInFull) for (const viewer of inFull) this.#urgent.add(viewer);
     this.#movedInFull.clear();
+    this.#fullRounds.intervalMs = intervalAfter(this.#urgent.size);
     this.#serveSoon();
   }
 

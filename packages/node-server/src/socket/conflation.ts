@@ -3,7 +3,16 @@
 import type { PublicItem } from "../replication/feed/event-feed.ts";
 
 /** This interval allows at most 20 messages a second, even with inexact timers. */
-const INTERVAL_MS = 52;
+const INTERVAL_MS_MIN = 52;
+const INTERVAL_MS_MAX = 1_000;
+
+/**
+ * How long odds are held back after this many sockets got some. Twenty updates a second for thousands of sockets would
+ * leave no CPU time for the bets that cause them, so a crowd gets about a thousand messages a second in all.
+ */
+export function intervalAfter(sockets: number): number {
+  return Math.min(INTERVAL_MS_MAX, Math.max(INTERVAL_MS_MIN, sockets));
+}
 
 export interface ConflationClock {
   /** Returns the time of a monotonic clock, in milliseconds. */
@@ -17,14 +26,16 @@ export interface ConflationClock {
  * stream stays in the order of the log, and a client may resume from the last index that it got.
  */
 export class Conflation {
-  readonly #send: (items: readonly PublicItem[]) => void;
+  readonly #send: (items: readonly PublicItem[]) => number;
   readonly #clock: ConflationClock;
   /** The held change of each game. A newer one moves to the end, so the map is in the order of the log. */
   readonly #held = new Map<number, PublicItem>();
   #lastSentAt = Number.NEGATIVE_INFINITY;
+  #intervalMs = INTERVAL_MS_MIN;
   #cancel: (() => void) | undefined;
 
-  constructor(send: (items: readonly PublicItem[]) => void, clock: ConflationClock) {
+  /** @param send returns how many sockets got one item, at most */
+  constructor(send: (items: readonly PublicItem[]) => number, clock: ConflationClock) {
     this.#send = send;
     this.#clock = clock;
   }
@@ -44,7 +55,7 @@ export class Conflation {
 
   #sendWhenDue(): void {
     if (this.#cancel !== undefined) return;
-    const wait = this.#lastSentAt + INTERVAL_MS - this.#clock.now();
+    const wait = this.#lastSentAt + this.#intervalMs - this.#clock.now();
     if (wait <= 0) this.#sendHeld();
     else this.#cancel = this.#clock.after(wait, () => this.#sendHeld());
   }
@@ -59,7 +70,7 @@ export class Conflation {
     this.#restart();
     const items = [...this.#held.values()];
     this.#held.clear();
-    this.#send(items);
+    this.#intervalMs = intervalAfter(this.#send(items));
   }
 
   /** Forgets what is held back: a snapshot takes its place. */

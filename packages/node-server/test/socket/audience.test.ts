@@ -93,3 +93,16 @@ it("every page of a crowd is served once, also one that changes its markets or l
   expect(new Set([moving!, ...crowd].map((each) => summary(each).join()))).toEqual(new Set(["prices 1"]));
   expect(leaving!.heard).toEqual([]);
 });
+
+it("a crowd that shows a market in full gets its odds less often", async () => {
+  const { price, page, pass } = start();
+  const crowd = Array.from({ length: 300 }, () => page({ inFull: [1] }));
+  const counts = () => [...new Set(crowd.map(({ heard }) => heard.length))];
+  price(1);
+  await pass(0);
+  price(1);
+  await pass(299);
+  expect(counts()).toEqual([1]);
+  await pass(1);
+  expect(counts()).toEqual([2]);
+});

@@ -23,11 +23,12 @@ function closed(index: number, gameId: number): PublicItem {
   return { index, event: event as unknown as GameStatusChanged };
 }
 
-function conflated() {
+function conflated(sockets = 1) {
   const clock = new Clock();
   const sent: { at: number; item: PublicItem }[] = [];
   const conflation = new Conflation((items) => {
     for (const item of items) sent.push({ at: clock.time, item });
+    return sockets;
   }, clock);
   return { clock, sent, conflation, indexes: () => sent.map(({ item }) => item.index) };
 }
@@ -42,6 +43,21 @@ describe("conflation", () => {
     expect(indexes()).toEqual([1]);
     clock.advance(60);
     expect(indexes()).toEqual([1, 3]);
+  });
+
+  it.each([
+    [30, 52],
+    [400, 400],
+    [5_000, 1_000],
+  ])("gives %i sockets new odds every %i ms, and a close at once", (sockets, intervalMs) => {
+    const { clock, conflation, indexes } = conflated(sockets);
+    for (const index of [1, 2]) conflation.add(odds(index, 7));
+    clock.advance(intervalMs - 1);
+    expect(indexes()).toEqual([1]);
+    clock.advance(1);
+    expect(indexes()).toEqual([1, 2]);
+    conflation.add(closed(3, 7));
+    expect(indexes()).toEqual([1, 2, 3]);
   });
 
   it("sends what is held back before any other message of a higher index", () => {

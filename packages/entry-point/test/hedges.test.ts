@@ -1,0 +1,65 @@
+import { expect, it, onTestFinished } from "vitest";
+import { Forwarding } from "../src/forward.ts";
+import { HedgeBudget, HEDGES_AT_ONCE } from "../src/hedge-budget.ts";
+import type { StreamListener } from "../src/request-stream.ts";
+import { type OnStuck, Upstream } from "../src/upstream.ts";
+
+/** A node that keeps its requests until the test responds. */
+class Node extends Upstream {
+  readonly requests: StreamListener[] = [];
+  readonly waiting: OnStuck[] = [];
+
+  constructor() {
+    super({ host: "127.0.0.1", port: 0 });
+    const add = (_: unknown, listener: StreamListener) => {
+      this.requests.push(listener);
+      return () => true;
+    };
+    this.streams = { bets: { add } } as never;
+  }
+
+  override wait(onStuck: OnStuck) {
+    this.waiting.push(onStuck);
+    return () => undefined;
+  }
+}
+
+/** So many bets wait at a leader that has fallen silent, while time stands still. */
+function atSilentLeader(bets: number) {
+  const [leader, follower, budget] = [new Node(), new Node(), new HedgeBudget()];
+  const statuses: number[] = [];
+  const reply = { send: ({ status }: { status: number }) => statuses.push(status), whenGone: onTestFinished };
+  const bet = { lane: "bets", incoming: { method: "POST", url: "/api/bets", header: () => "a-key" } };
+  const pick = (tried: ReadonlySet<Upstream>) => [leader, follower].find((node) => !tried.has(node));
+  for (let sent = 0; sent < bets; sent++)
+    new Forwarding(reply as never, bet as never, { pick, whenNone: "no_leader" }, {
+      take: () => budget.take(0),
+    } as never).start();
+  leader.isSilent = true;
+  for (const onStuck of leader.waiting) onStuck();
+  return { leader, follower, statuses };
+}
+
+it.each(["hangs", "is replaced"])("few of a busy leader's bets are copied, but all once it %s", (fate) => {
+  const { leader, follower } = atSilentLeader(300);
+  expect(follower.requests).toHaveLength(HEDGES_AT_ONCE);
+  leader.isHung = fate === "hangs";
+  for (const onStuck of leader.waiting) onStuck(leader.isHung ? undefined : follower);
+  expect(follower.requests).toHaveLength(300);
+});
+
+it.each([
+  ["overloaded", 201],
+  ["outcome_unknown", 502],
+])("a bet whose copy gets %s ends with %i", (code, status) => {
+  const { leader, follower, statuses } = atSilentLeader(1);
+  follower.requests[0]!.onAnswer({ status: 503, lines: "", body: JSON.stringify({ code }) });
+  leader.requests[0]!.onAnswer({ status: 201, lines: "", body: "{}" });
+  expect(statuses[0]).toBe(status);
+});
+
+it("the budget refills slowly, and saves up no more than it began with", () => {
+  const budget = new HedgeBudget();
+  const takenAt = (now: number) => Array.from({ length: 500 }).filter(() => budget.take(now)).length;
+  expect([0, 300, 3_600_000].map(takenAt)).toEqual([HEDGES_AT_ONCE, 10, HEDGES_AT_ONCE]);
+});

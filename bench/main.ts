@@ -34,6 +34,8 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   crowd: async ({ pages, against }) => (await import("./crowd.ts")).benchCrowd(pages, against),
   door: async ({ rounds }) => (await import("./door.ts")).benchDoor(rounds),
   embedded: async ({ rounds }) => (await import("./embedded.ts")).benchEmbedded(rounds),
+  "embedded-year": async ({ bets, rounds }) =>
+    (await import("./embedded-year.ts")).benchEmbeddedYear(bets, rounds),
   failover: async (options) => (await import("./failover.ts")).benchFailover(options),
   footprint: async (options) => (await import("./footprint.ts")).benchFootprint(options),
   http: async (options) => (await import("./http.ts")).benchHttp(options),
@@ -57,7 +59,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- NAME            one of ${Object.keys(benches).join(", ")}
   npm run bench -- all             each of them except ${APART.join(", ")}: about an hour
   npm run bench -- NAME --brief    a run of seconds, which only shows that the bench works; all then leaves out none
-  npm run bench -- NAME --bets N   another number of bets in the book (changes, multiples, tail)
+  npm run bench -- NAME --bets N   another number of bets in the book (changes, embedded-year, multiples, tail)
   npm run bench -- big-day --bets N --accounts N   default: 17000000 bets, and 2 accounts for 17 bets; that takes hours
   npm run bench -- big-day --rate N --minutes N    the peak; default: 850 bets a second for 10 minutes
   npm run bench -- big-day --data DIR   keeps the day's book there, or uses the one that is there; --only book starts no nodes

@@ -22,6 +22,8 @@ export function explainRefusal(
     new Refusal(rejection, playMoneyMessage(book, rejection));
   if (rejection.code === "wrong_status" && command?.type === "voidGame")
     refusal.message += " To cancel the result and return the stakes, call callOff({ question, reason }).";
+  if (rejection.code === "insufficient_balance" && command?.type !== "withdraw" && hasOnlyGifts(book))
+    refusal.message += ` A deposit rules out seasons, so for a game with a daily allowance, instead call ${setAllowance()}.`;
   if (rejection.code === "stake_above_cap" && command !== undefined)
     refusal.message += capAdvice(book, command);
   return mayComeFromTime(rejection) ? clock.explain(refusal) : refusal;
@@ -58,6 +60,12 @@ function playMoneyMessage(book: Book, rejection: Rejection): string | undefined 
   return rejection.code === "insufficient_balance"
     ? `The customer has only ${rejection.balance} cents. ${advice}`
     : undefined;
+}
+
+/** Whether the book would take a deposit, but has been played with welcome gifts alone so far. */
+function hasOnlyGifts(book: Book): boolean {
+  const { rules, counters } = stateOf.get(book)!;
+  return (rules?.payments ?? "self") === "self" && counters.welcomeBalance > 0 && counters.deposits === 0;
 }
 
 function capAdvice(book: Book, command: Command): string {

@@ -1,8 +1,8 @@
 // The book's promise under concurrency. Bettors with stale quotes race each other, the close and the result, on three
 // replicas and over a network that delays, loses and repeats. fast-check chooses the bets and the order of all events,
-// and shrinks a failure to the fewest bets that show it. Raft itself is tested by raft-store's simulator.
+// and shrinks a failure to a few bets that show it. Raft itself is tested by raft-store's simulator.
 import { budget } from "@quorumbook/test-support/budget";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { openReplicatedBookmaker, Refusal, type Ticket } from "../../src/index.ts";
 import { scheduledLog } from "./scheduled-log.ts";

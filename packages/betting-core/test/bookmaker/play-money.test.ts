@@ -127,7 +127,7 @@ test.each<[string, number, () => Bookmaker, (book: Bookmaker) => unknown]>([
   [
     "a large stake",
     2,
-    () => played(2),
+    () => openBookmaker({ welcomeCents: 1000 }),
     (book) => book.bet({ customer, question: book.ask(RAIN), pick: "No", stakeCents: 2000 }),
   ],
 ])("the advice in the refusal of %s works", (_what, refusals, open, call) => {

@@ -28,7 +28,7 @@ function replace(caller: Host, old: Host, newcomer: Host, timeoutMs = 30_000): P
 
 async function expectVoters(world: World, hosts: Host[]): Promise<void> {
   await world.untilServing(hosts);
-  expect(voters(statusOf(hosts[0]))).toEqual(hosts.map(({ id }) => id).sort());
+  expect(voters(raftOf(hosts[0]).core.status())).toEqual(hosts.map(({ id }) => id).sort());
 }
 
 describe.each(SEEDS)("seed %i", (seed) => {

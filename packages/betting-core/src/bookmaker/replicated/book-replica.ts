@@ -134,14 +134,17 @@ export class BookReplica {
 
   /** Concurrent calls share one series of ticks. */
   #finishSeason(): Promise<void> {
-    return (this.#seasonTicks ??= Promise.resolve().then(async () => {
-      try {
-        for (let tick = seasonTick(this.#machine.book); tick; tick = seasonTick(this.#machine.book))
-          await this.submit({ transaction: tick, precondition: undefined }, () => undefined);
-      } finally {
-        this.#seasonTicks = undefined;
-      }
-    }));
+    // The log may be applying an entry at this moment, so the first tick waits for that to end.
+    return (this.#seasonTicks ??= Promise.resolve().then(() => this.#sendSeasonTicks()));
+  }
+
+  async #sendSeasonTicks(): Promise<void> {
+    try {
+      for (let tick = seasonTick(this.#machine.book); tick; tick = seasonTick(this.#machine.book))
+        await this.submit({ transaction: tick, precondition: undefined }, () => undefined);
+    } finally {
+      this.#seasonTicks = undefined;
+    }
   }
 
   #context(): Context {

@@ -14,8 +14,7 @@ const SQRT2 = 1.4142135623730951;
 const EXPONENT_MAX = 700;
 
 /** The cap of one outcome needs hundreds of powers, so they are looked up. */
-const BIAS = 1_023;
-const POWERS_OF_TWO = /* @__PURE__ */ allPowersOfTwo();
+const POWERS_OF_TWO = /* @__PURE__ */ Array.from({ length: 1_024 }, (_, bits) => Number(1n << BigInt(bits)));
 
 /** e^x. Infinity above 700, 0 below −700. */
 export function exp(x: number): number {
@@ -80,14 +79,5 @@ function nearZero(x: number): number {
 
 /** 2^exponent, exact, for |exponent| ≤ 1023. */
 function powerOfTwo(exponent: number): number {
-  return POWERS_OF_TWO[exponent + BIAS] as number;
-}
-
-function allPowersOfTwo(): Float64Array {
-  const powers = new Float64Array(2 * BIAS + 1);
-  for (let exponent = 0, power = 1; exponent <= BIAS; exponent++, power *= 2) {
-    powers[BIAS + exponent] = power;
-    powers[BIAS - exponent] = 1 / power;
-  }
-  return powers;
+  return exponent < 0 ? 1 / POWERS_OF_TWO[-exponent]! : POWERS_OF_TWO[exponent]!;
 }

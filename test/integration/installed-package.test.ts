@@ -7,13 +7,13 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { QuorumbookClient } from "@quorumbook/client";
-import { portsFrom } from "@quorumbook/system";
 import { projectRoot } from "@quorumbook/system/command";
 import { assertNo, freeEntryPort, Program, testFetch } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { deadLinksIn } from "../../scripts/manual/dead-links.ts";
-import { manualExamples, QUICKSTART } from "./support/manual-examples.ts";
+import { manualExamples } from "./support/manual-examples.ts";
 import { followRecovery } from "./support/follow-recovery.ts";
+import { followTutorials } from "../browser/support/follow-tutorials.ts";
 import { expectAccount } from "./acceptance/support/people.ts";
 import { expectStatus, Http } from "./acceptance/support/http.ts";
 
@@ -36,7 +36,6 @@ const INSTALL_MS = 1_000_000;
 const START_MS = 100_000;
 const EXAMPLES_MS = 300_000;
 const MEGABYTE = 1_000_000;
-const FIRST_BOT = "docs/start/first-bot.md";
 
 let folder: string;
 let tarball: string;
@@ -167,16 +166,8 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
   try {
     const scripts = manualExamples("sh", port);
     const programs = manualExamples("ts|js", port);
-    // The bot's page kills a node, so it has a system of its own.
-    scripts.delete(FIRST_BOT);
-    programs.delete(FIRST_BOT);
     const { stdout } = await runShell([...scripts.values()], options);
-    for (const answer of [
-      '"potentialPayout":1880',
-      '"scope":"prices"',
-      '"result":"created"',
-      "Imported: 1 created",
-    ]) {
+    for (const answer of ['"potentialPayout":1880', '"scope":"prices"', "Imported: 1 created"]) {
       expect(stdout).toContain(answer);
     }
     const printed: Record<string, string> = {};
@@ -206,47 +197,13 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
   }
 }, 600_000);
 
-test("the manual's first bot outlives the leader, and its second run places nothing", async () => {
-  const home = await newHome();
-  const port = await freeEntryPort();
-  const system = await start({ home, port });
-  try {
-    const scripts = manualExamples("sh", port);
-    await writeFile(join(home, "bot.mjs"), manualExamples("ts|js", port).get(FIRST_BOT)!);
-    const nodePorts = [1, 2, 3].map((node) => portsFrom(port).nodeHttp(node)).join(" ");
-    // A reader takes their time. Here the bot waits until each living node has its game, and the kill for its first bet.
-    const patience = `
-      node() {
-        for port in ${nodePorts}; do
-          curl -s --retry 5 "http://127.0.0.1:$port/api/games/$rain?consistency=linearizable" >/dev/null || true
-        done
-        "${process.execPath}" "$@"
-      }
-      sleep() {
-        until curl -s $url/api/bets -H "authorization: Bearer $owner" | grep -q '"stake"'; do
-          kill -0 $!
-          command sleep 0.2
-        done
-      }
-    `;
-    const pages = [patience, scripts.get(QUICKSTART)!, scripts.get(FIRST_BOT)!];
-    const { stdout, stderr } = await runShell(pages, asAdmin(home, port));
-    expect(stderr).toContain("was killed and stays down");
-    expect(stdout).toContain('[1.83,2.08]\n"closed"\n1880\n10880\n');
-    // The lines of odds come by the stream, which may skip some.
-    const decisions = [
-      "bet 2: 2000 at 1.95",
-      "bet 3: 2000 at 1.94",
-      "refused: The largest stake taken now is 1312.",
-      "bet 4: 1000 at 1.93",
-    ];
-    const repeated = decisions.with(2, expect.stringMatching(/^refused: The largest stake/));
-    expect(stdout.match(/^(bet \d|refused|undecided).*/gm)).toEqual([...decisions, ...repeated]);
-    expect(stdout).toContain("odds 1.92");
-    expect(stdout).toContain("[1000,2000,2000]");
-  } finally {
-    await system.stop();
-  }
+test("the README and the tutorials work in reading order, and twice", async () => {
+  await followTutorials({
+    cwd: await newHome(),
+    env: { ...env, PATH: dirname(process.execPath) + delimiter + PATH },
+    start: "npx quorumbook start",
+    node: "node",
+  });
 }, 600_000);
 
 function asAdmin(home: string, port: number) {

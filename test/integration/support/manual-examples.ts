@@ -4,24 +4,29 @@ import { join } from "node:path";
 import { projectRoot } from "@quorumbook/system/command";
 
 export const QUICKSTART = "docs/start/quickstart.md";
+export const FIRST_BOT = "docs/start/first-bot.md";
+export const MARKETS = "docs/guides/markets.md";
 
-/** The quick start comes first: the other pages use its variables and its bettor. */
-const PAGES = new Set([
-  QUICKSTART,
-  ...globSync(["docs/**/*.md", "packages/*/README.md"], { cwd: projectRoot }).sort(),
-]);
+/** The quick start comes first: the other pages use its variables and its bettor. `followTutorials` runs its sequels. */
+const PAGES = [
+  ...new Set([
+    QUICKSTART,
+    ...globSync(["docs/**/*.md", "packages/*/README.md"], { cwd: projectRoot }).sort(),
+  ]),
+].filter((page) => page !== FIRST_BOT && page !== MARKETS);
 
 /** The blocks of each page in one of the languages, joined. Pages without any are left out. */
 export function manualExamples(languages: "sh" | "ts|js", port: number): Map<string, string> {
+  const programs = PAGES.map((page) => [page, blocksOf(page, languages, port).join("")] as const);
+  return new Map(programs.filter(([, program]) => program !== ""));
+}
+
+export function blocksOf(page: string, languages: "sh" | "ts|js", port: number): string[] {
   const block = new RegExp(`^\`\`\`(?:${languages}) run\n(.*?)^\`\`\``, "gms");
-  const programs = [...PAGES].map((page) => {
-    const blocks = [...readFileSync(join(projectRoot, page), "utf8").matchAll(block)].map(([, code]) => code);
-    const program = blocks
-      .join("")
+  return [...readFileSync(join(projectRoot, page), "utf8").matchAll(block)].map(([, code = ""]) =>
+    code
       .replaceAll(":8080", `:${port}`)
       .replaceAll(":7000", ":0")
-      .replaceAll(/\b20\d\d(?=-\d\d-\d\d)/g, String(new Date().getFullYear() + 1));
-    return [page, program] as const;
-  });
-  return new Map(programs.filter(([, program]) => program !== ""));
+      .replaceAll(/\b20\d\d(?=-\d\d-\d\d)/g, String(new Date().getFullYear() + 1)),
+  );
 }

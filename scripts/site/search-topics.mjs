@@ -63,7 +63,7 @@ export const TOPICS = {
   "operate/balancers":
     "load balancer, reverse proxy, CDN, Cloudflare, HAProxy, Traefik, forwarded IP address",
   "operate/cluster":
-    "set up a cluster of three or multiple servers, failover, redundancy, replication, add or replace a failed server, firewall ports",
+    "set up a cluster of three or multiple servers, failover, drill, redundancy, replication, add or replace a failed server, firewall ports",
   "operate/containers": "Docker Compose, container image, Kubernetes, StatefulSet, Helm, join secret",
   "operate/disaster-recovery":
     "disaster recovery, recover lost data, " +

@@ -17,7 +17,8 @@ type Acts = {
 
 const PASSWORD = "a password for the chat";
 const LATE = { text: "Who is late?", answers: ["Dan", "Eve", "Nobody"] };
-const serve = async () => (await startSystem({ ...WITH_ADMIN, QUORUMBOOK_NODES: "1" })).origin;
+const serve = async () =>
+  (await startSystem({ ...WITH_ADMIN, QUORUMBOOK_NODES: "1" })).forbidWarnings().origin;
 
 test("the example prints the same game in memory and against a server", async () => {
   const env = {

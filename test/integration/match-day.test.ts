@@ -35,6 +35,7 @@ async function expectBalance(expected: number): Promise<void> {
 
 beforeAll(async () => {
   system = await startSystem({ QUORUMBOOK_RATE_LIMIT: "1" });
+  system.forbidWarnings();
   const { username, password } = await system.createAdmin("trader");
   const admin = new QuorumbookClient({ url: system.origin });
   await admin.login(username, password);

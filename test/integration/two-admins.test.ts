@@ -71,6 +71,7 @@ beforeAll(async () => {
     QUORUMBOOK_RULES: '{"payments": "cashier", "welcome": {"amount": 0}}',
   };
   system = await startSystem(settings);
+  system.forbidWarnings();
   carol = new QuorumbookClient({ url: system.origin });
   await carol.register("carol", PASSWORD);
 });

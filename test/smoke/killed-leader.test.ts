@@ -12,6 +12,7 @@ import { waitUntilBack } from "../trials/system/wait-until-back.ts";
 
 it("a bet is on all three nodes exactly once after its leader is killed", async () => {
   const system = await startSystem({ QUORUMBOOK_RATE_LIMIT: "0" });
+  system.forbidWarnings();
   const tally = new Tally();
   const admin = await Session.logIn(system.origin, await system.createAdmin("smoke-admin"));
   const { id: gameId } = await new House(admin, tally).openGame({

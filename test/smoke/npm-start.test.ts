@@ -8,6 +8,7 @@ import { WITH_ADMIN } from "../integration/acceptance/support/system.ts";
 it("npm start serves the page, takes a bet, and ends all its processes on SIGTERM", async () => {
   const settings = { ...WITH_ADMIN, QUORUMBOOK_NODES: "1" };
   const system = await newSystem({ settings });
+  system.forbidWarnings();
   await system.startByNpm(["--fresh"]);
 
   expect(await (await testFetch(system.origin)).text()).toContain('<script type="module"');

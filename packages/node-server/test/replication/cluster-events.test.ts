@@ -32,13 +32,19 @@ const ELECTED = { type: "leader", leader: "b", term: 2 };
 
 test("an election is logged with its term, its cause, and the time since the old leader's last message", () => {
   expect(linesFor(lost("silent", 600), ELECTED)).toEqual([
-    "the leader a stopped responding 600 ms ago",
+    "this node has no leader: a stopped responding 600 ms ago",
     "b leads in term 2 after a stopped responding; this node had no leader for 700 ms",
   ]);
 });
 
 test("a node that has missed an election claims no duration", () => {
   expect(linesFor(lost("newer-term"), ELECTED).at(-1)).toBe("b leads in term 2");
+});
+
+test("finding the same leader again is no election", () => {
+  expect(linesFor(lost("disconnected"), { ...ELECTED, leader: "a", term: 1 }).at(-1)).toBe(
+    "this node follows a again, still in term 1",
+  );
 });
 
 test("peers and members are logged when they change", () => {

@@ -10,6 +10,7 @@ const ROOM = ["start", "--room", "--host", "127.0.0.1"];
 
 it("admits 200 guests of one address, and takes thirty bets at one signal", async () => {
   const system = await newSystem({ settings: { QUORUMBOOK_NODES: "1", QUORUMBOOK_RATE_LIMIT: "1" } });
+  system.forbidWarnings();
   // These settings are another book's.
   writeFileSync(join(system.folder, "quorumbook.env"), "DATABASE_URL=wrong\nQUORUMBOOK_SOCKETS=wrong\n");
   const call = async (token: string | null, route: string, body?: object) => {

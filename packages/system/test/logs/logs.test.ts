@@ -5,6 +5,7 @@ import { Command } from "commander";
 import { PassThrough } from "node:stream";
 import { expect, test } from "vitest";
 import { failoversTo } from "../../src/logs/failovers.ts";
+import { LogReader } from "../../src/logs/log-reader.ts";
 import { warningsTo } from "../../src/logs/warnings.ts";
 import { logsCommand } from "../../src/operator/logs-command.ts";
 import { createShell } from "../../src/operator/shell.ts";
@@ -12,7 +13,8 @@ import { followLog, LOG_BYTES_MAX } from "../../src/processes/log-file.ts";
 
 const FILES = {
   "node1.log.1": '{"level":30,"time":1000,"pid":7,"port":80,"msg":"listens"}',
-  "node1.log": '{"level":50,"time":6000,"err":{"message":"EIO"},"msg":"failed\\u001b"}\n{"level":3',
+  "node1.log":
+    '{"level":50,"time":6000,"err":{"message":"EIO","stack":"Error: EIO\\n  at sync (a.ts:1:2)\\u001b"},"msg":"failed\\u001b"}\n{"level":3',
   "gateway.log": '{"level":"warn","time":"1970-01-01T00:00:02.000Z","name":"gateway","msg":"two books"}',
   "caddy.log": '{"level":"warn","ts":3.5,"msg":"admin endpoint disabled"}',
   "feeds.log": "1970-01-01T00:00:04Z openfootball:en.1: warning: it answers 429",
@@ -35,12 +37,13 @@ test("the logs of all programs read as one, in the order of time", async () => {
     "1970-01-01T00:00:03.500Z info  caddy: admin endpoint disabled",
     "1970-01-01T00:00:04.000Z warn  feeds: openfootball:en.1: warning: it answers 429",
     "1970-01-01T00:00:06.000Z error node1: failed : EIO",
+    "    at sync (a.ts:1:2)",
     '1970-01-01T00:00:06.000Z info  node1: {"level":3',
   ]);
 });
 
 test("lines are chosen by part, level and number", async () => {
-  expect(await logs("--level", "warn")).toHaveLength(3);
+  expect(await logs("--level", "warn", "--json")).toHaveLength(3);
   const newest = await logs("gateway", "caddy", "--lines", "1", "--json");
   expect(JSON.parse(newest.join())).toMatchObject({ time: "1970-01-01T00:00:03.500Z", part: "caddy" });
   await expect(logs("node2")).rejects.toThrow("These have one: caddy, feeds, gateway, node1");
@@ -87,4 +90,17 @@ test("each new line of a child is read once and whole, also across a rotation", 
     return newLines();
   };
   expect(["one\ntw", "", "o\n", "three\n"].map(after)).toEqual([["one"], [], ["two"], ["three"]]);
+});
+
+test("a followed log gives each line once and whole, also across a rotation", () => {
+  const folder = newFolder();
+  const reader = new LogReader(folder, "node1");
+  const after = (current: string, older = "zero\n"): string[] => {
+    writeFileSync(join(folder, "node1.log"), current);
+    writeFileSync(join(folder, "node1.log.1"), older);
+    return reader.read(false).map(({ message }) => message);
+  };
+  expect(after("one\ntw")).toEqual(["zero", "one"]);
+  expect(after("one\ntwo\n")).toEqual(["two"]);
+  expect(after("four\n", "one\ntwo\nthree\n")).toEqual(["three", "four"]);
 });

@@ -16,6 +16,9 @@ import {
   type ProgramOptions,
   runToEnd,
 } from "./program.ts";
+import { warningsIn } from "./warnings.ts";
+
+export { warningsIn };
 
 export interface SystemOptions {
   /** The variables of the system, and of its commands. */
@@ -60,6 +63,7 @@ export class System {
   readonly #folder = new Folder("system");
   readonly #cwd: string;
   readonly #programs: Program[] = [];
+  #warnings: readonly RegExp[] | undefined;
   #isKept = false;
 
   constructor(port: number, options: SystemOptions) {
@@ -172,6 +176,12 @@ export class System {
     return this.control.createAdmin(username);
   }
 
+  /** For a healthy system: when it ends, any warning in its logs fails the test, except the named ones. */
+  forbidWarnings(...named: readonly RegExp[]): this {
+    this.#warnings = named;
+    return this;
+  }
+
   /** Leaves its folder for a person to look into. */
   keepFolder(): void {
     this.#isKept = true;
@@ -180,8 +190,10 @@ export class System {
 
   /** Ends its processes, and removes its folder. */
   async close(): Promise<void> {
+    const unnamed = this.#warnings ? warningsIn(this.dataDir, this.#warnings) : [];
     await Promise.all(this.#programs.map((program) => program.end()));
     if (!this.#isKept) this.#folder.remove();
+    if (unnamed.length > 0) throw new Error(`the test does not name these warnings:\n${unnamed.join("\n")}`);
   }
 
   #with(options: ProgramOptions): ProgramOptions {

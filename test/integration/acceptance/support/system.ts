@@ -16,6 +16,7 @@ export const WITH_ADMIN = { QUORUMBOOK_ADMIN: `${ADMIN.username}:${ADMIN.passwor
 
 export async function startVariant(settings: Environment): Promise<System> {
   const system = await startSystem(settings, ...(ON_NATS ? ["--nats"] : []));
+  if (!ON_NATS) system.forbidWarnings(/crashed \(signal SIGKILL\)/, /lifted the hold on payouts/);
   if (process.env["QUORUMBOOK_ARCHIVE_TEST_ROWS"]) shareOneArchive(system.dataDir);
   return system;
 }

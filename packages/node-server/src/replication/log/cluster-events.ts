@@ -27,8 +27,10 @@ export class ClusterEvents {
   readonly #now: () => number;
   readonly #lostAt = new Map<string, number>();
   #leader: string | null;
+  /** The term of the last leader. */
+  #term = 0;
   #members: string;
-  /** The last leadership that has ended, and when this node last received a message from that leader. */
+  /** The last leadership that has ended, and when. A silent leader's ends with its last message. */
   #ended: { readonly leader: string; readonly cause: LeaderLoss; readonly at: number } | undefined;
 
   constructor(
@@ -63,10 +65,13 @@ export class ClusterEvents {
     this.#leader = leader;
     if (former !== null && loss !== undefined) {
       const { reason: cause, silentMs } = loss;
-      this.#ended = { leader: former, cause, at: this.#now() - silentMs };
+      this.#ended = { leader: former, cause, at: this.#now() - (cause === "silent" ? silentMs : 0) };
       const since = cause === "silent" ? ` ${silentMs} ms ago` : "";
       if (leader === null)
-        this.#log({ event: "leader-lost", former, cause }, `the leader ${former} ${LOSSES[cause]}${since}`);
+        this.#log(
+          { event: "leader-lost", former, cause },
+          `this node has no leader: ${former} ${LOSSES[cause]}${since}`,
+        );
     }
     if (leader !== null) this.#logLeader(leader, term);
   }
@@ -74,6 +79,13 @@ export class ClusterEvents {
   #logLeader(leader: string, term: number): void {
     const facts = { event: "leader", leader, term };
     const leads = `${leader} leads in term ${term}`;
+    const isSameTerm = term === this.#term;
+    this.#term = term;
+    if (isSameTerm)
+      return this.#log(
+        { ...facts, event: "leader-back" },
+        `this node follows ${leader} again, still in term ${term}`,
+      );
     if (this.#ended === undefined)
       return this.#log(facts, `${leads}; it is the first leader since this node started`);
     const { leader: former, cause, at } = this.#ended;

@@ -14,6 +14,11 @@ test("a refusal is shown in the page's words, with its figures", () => {
   expect(problemText(problem("stake_above_cap", { cap: 1250 }))).toMatch(/12[.,]50/);
 });
 
+test("a clock that has jumped is not called a busy server", () => {
+  expect(problemText(problem("overloaded", { clockJumped: true }))).toContain("clock");
+  expect(problemText(problem("overloaded"))).not.toContain("clock");
+});
+
 test("an unknown refusal is not shown in the server's words", () => {
   expect(problemText(problem("something_new"))).toBe(strings.refusals.other);
 });

@@ -64,7 +64,8 @@ export function startBackgroundWork(
   const isPlayground = options.ownMachine?.isPlayground === true && options.ownMachine.isInCluster !== true;
   const playground = {
     hasPlayMoney: () =>
-      machine.book.rules().payments === (options.isRoom ? "none" : "self") && !machine.book.hadCashier(),
+      (machine.book.rules().payments ?? "self") === (options.isRoom ? "none" : "self") &&
+      !machine.book.hadCashier(),
     say: (message: string) => logger.info(message),
   };
   if (steadyClock !== undefined)

@@ -143,6 +143,7 @@ export const NODE_CONDITIONS: Readonly<Record<NodeCondition, Detector>> = {
       code: "overloaded",
       detail:
         "The server's clock has jumped, and it is not known yet which time is right; nothing was changed. Try again.",
+      facts: { clockJumped: true },
       retryAfter: 1,
     }),
   },

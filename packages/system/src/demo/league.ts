@@ -44,6 +44,7 @@ const LOOK_EVERY_MS = 250;
 /** Timers stand still while the machine sleeps, so a long wait reads the clock this often. */
 const WAIT_MS_MAX = 5_000;
 const REPEAT_AFTER_MS = 2_000;
+const EARLY_RESULTS_MAX = 3;
 const LIVE_VALID_MS = 30_000;
 /** Longer waits would fail most bets in a match that runs 17 times as fast as a real one. */
 const WAITS = { delayMs: 1_000, pauseMs: 3_000 };
@@ -200,7 +201,7 @@ export class League {
 
   /** Waits while the desk has the match. A result that a person has entered stands. */
   async #settle(id: number, facts: Facts): Promise<void> {
-    for (; ; await this.#pause(REPEAT_AFTER_MS)) {
+    for (let tries = 1; ; tries++, await this.#pause(REPEAT_AFTER_MS)) {
       try {
         const { state, control } = await this.#persist(() => this.#options.feed.commands.fixture(id));
         if (state === "final" || state === "abandoned") return;
@@ -208,7 +209,9 @@ export class League {
         await this.#persist((key) => this.#options.feed.commands.recordFacts(id, facts, {}, key));
         return;
       } catch (error) {
-        if (!(error instanceof BookError && error.problem.code === "taken_over")) throw error;
+        const code = error instanceof BookError ? error.problem.code : undefined;
+        // Just after a sleep, the book may still have the old time, at which the match has not begun.
+        if (code !== "taken_over" && (code !== "wrong_status" || tries > EARLY_RESULTS_MAX)) throw error;
       }
     }
   }

@@ -1,40 +1,34 @@
 // Somebody who has only /api/docs and the admin's password gets a bet placed and paid.
-import { testFetch } from "@quorumbook/test-support";
+import { newFolder, testFetch } from "@quorumbook/test-support";
 import { startSystem } from "@quorumbook/test-support/system";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { launchChromium } from "../../packages/web/test/browser/support/browser.ts";
+import { openShell } from "../integration/support/shell.ts";
 
 const PASSWORD = "a-long-enough-secret";
-const STEP = /<pre><b>(\w+) (\S+)<\/b>\n(.*?)<samp>→ (\d+) (.*?)<\/samp>/gs;
-const PLACEHOLDER = /\b(?:[A-Z]+_)?(?:PASSWORD|TOKEN|KEY|ID|CURSOR)\b/g;
+const STEP = /<pre><code>([^<]*)<\/code>\n<samp>→ (\d+) (.*?)<\/samp>/g;
 
 let origin: string;
 beforeAll(async () => {
   ({ origin } = await startSystem({ QUORUMBOOK_NODES: "1", QUORUMBOOK_ADMIN: `admin:${PASSWORD}` }));
 });
 
-test("each step of the page's guide gets the answer that it shows", async () => {
+test("each step of the page's guide gets the answer that it shows, also in a second round", async () => {
   const page = await (await testFetch(`${origin}/api/docs`)).text();
-  const known = new Map([["ADMIN_PASSWORD", PASSWORD]]);
-  const filled = (text: string): string => text.replaceAll(PLACEHOLDER, (name) => known.get(name) ?? name);
-  const learn = (shown: unknown, got: unknown): void => {
-    if (typeof shown === "string" && shown.match(PLACEHOLDER)) known.set(shown, String(got));
-    if (typeof shown !== "object" || shown === null) return;
-    for (const [name, value] of Object.entries(shown))
-      learn(value, (got as Record<string, unknown> | undefined)?.[name]);
-  };
+  const paste = openShell({ cwd: newFolder() });
+  await paste(`BOOK=${origin}; curl() { command curl --dump-header head "$@"; }`);
   const steps = [...page.matchAll(STEP)];
   expect(steps.length).toBeGreaterThan(10);
-  for (const [, method = "", path = "", rest = "", status, shown = ""] of steps) {
-    const lines = filled(rest).split("\n").filter(Boolean);
-    const body = lines.find((line) => line.startsWith("{"));
-    const headers = Object.fromEntries(lines.filter((line) => line !== body).map((line) => line.split(": ")));
-    const answer = await testFetch(origin + filled(path), { method, headers, ...(body && { body }) });
-    const got: unknown = await answer.json();
-    expect(answer.status, `${method} ${path}: ${JSON.stringify(got)}`).toBe(Number(status));
-    learn(JSON.parse(shown), got);
-    expect(got).toMatchObject(JSON.parse(filled(shown)) as object);
-  }
+  for (const round of [1, 2])
+    for (const [, command = "", status, shown = ""] of steps) {
+      const printed = await paste(command.replace("ADMIN_PASSWORD", PASSWORD));
+      const expected = JSON.parse(shown, (name, value: unknown): unknown => {
+        if (typeof value === "string" && /^[A-Z_]+$/.test(value)) return expect.any(String);
+        return name === "id" ? round : value;
+      }) as object;
+      expect(await paste("cat head"), command).toContain(`HTTP/1.1 ${status}`);
+      expect(JSON.parse(printed), command).toMatchObject(expected);
+    }
 });
 
 test("a reader searches the routes, logs in and tries a call, and the page asks no other host", async () => {
@@ -46,6 +40,7 @@ test("a reader searches the routes, logs in and tries a call, and the page asks 
   page.on("console", (message) => void (message.type() === "error" && faults.push(message.text())));
   page.on("pageerror", (error) => faults.push(error.message));
   await page.goto(`${origin}/api/docs`);
+  await page.getByText(`BOOK=${origin}`).waitFor();
 
   const tryCall = async (words: string, id: string, body?: object): Promise<string> => {
     await page.getByLabel("Search the routes").fill(words);

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { PROBLEMS } from "@quorumbook/node-server";
 import { withoutLinks } from "@quorumbook/server-kit";
 import { transformSync } from "rolldown/utils";
-import { FIRST_GAME, requestOf, type Step, WAY_IN } from "./first-game.ts";
+import { commandOf, FIRST_GAME, type Step, WAY_IN } from "./first-game.ts";
 import type { Described } from "./with-manual.ts";
 
 export function docsPage(book: Described, accounts: Described): string {
@@ -28,15 +28,9 @@ export function docsPage(book: Described, accounts: Described): string {
 }
 
 function stepSection(step: Step, at: number): string {
-  const { title, body, status, answer, note } = step;
-  const { method, path, headers } = requestOf(step);
-  const request = [
-    `<b>${method} ${path}</b>`,
-    ...Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
-    ...(body ? [escape(spaced(body))] : []),
-  ];
+  const { title, status, answer, note } = step;
   return `<section id="step-${at + 1}"><h3>${at + 1}. ${escape(title)}</h3>
-<pre>${request.join("\n")}\n<samp>→ ${status} ${escape(spaced(answer))}</samp></pre>${note ? `\n<p>${inline(note)}</p>` : ""}</section>`;
+<pre><code>${escape(commandOf(step))}</code>\n<samp>→ ${status} ${escape(spaced(answer))}</samp></pre>${note ? `\n<p>${inline(note)}</p>` : ""}</section>`;
 }
 
 function routeLists({ paths, "x-subjects": subjects }: Described): string[] {

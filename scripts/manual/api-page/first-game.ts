@@ -9,8 +9,10 @@ export interface Step {
   readonly as?: string;
   readonly body?: object;
   readonly status: number;
-  /** The fields of the answer that matter here. A word in capitals names a value for later steps. */
+  /** The fields of the answer that matter here. A word in capitals stands for any value. */
   readonly answer: object;
+  /** The shell variable that keeps a field of the answer for later steps. */
+  readonly keeps?: readonly [variable: string, field: string];
   readonly note?: string;
 }
 
@@ -24,7 +26,8 @@ export const FIRST_GAME: readonly Step[] = [
     body: { username: "admin", password: "ADMIN_PASSWORD" },
     status: 200,
     answer: { accessToken: "TOKEN", expiresIn: 900 },
-    note: "A book prints its admin's name and password at its first start. A token lasts 15 minutes.",
+    keeps: ["TOKEN", "accessToken"],
+    note: "Replace `ADMIN_PASSWORD` with the password that the book printed at its first start. A token lasts 15 minutes.",
   },
   {
     title: "Make a key for your program",
@@ -33,6 +36,7 @@ export const FIRST_GAME: readonly Step[] = [
     body: { name: "My program", scope: "games" },
     status: 201,
     answer: { key: "KEY" },
+    keeps: ["KEY", "key"],
     note: "A key is sent like a token, lasts 90 days, and is shown only once. The scope `games` runs games, and `read` only reads.",
   },
   {
@@ -54,6 +58,7 @@ export const FIRST_GAME: readonly Step[] = [
         { key: "opt2", label: "No", odds: 2 },
       ],
     },
+    keeps: ["GAME", "id"],
     note: "Later calls name an outcome by its `key`. Without `pricing`, the book sets the odds, and moves them with the bets.",
   },
   {
@@ -63,7 +68,7 @@ export const FIRST_GAME: readonly Step[] = [
     body: { odds: [1.5, 2.5] },
     status: 200,
     answer: { outcomes: [{ odds: 1.5 }, { odds: 2.5 }] },
-    note: "`POST /api/games/1/suspend` stops the betting for a while, and `POST /api/games/1/resume` lets it go on.",
+    note: "`POST /api/games/{id}/suspend` stops the betting for a while, and `POST /api/games/{id}/resume` lets it go on.",
   },
   {
     title: "Sign a customer up",
@@ -71,7 +76,8 @@ export const FIRST_GAME: readonly Step[] = [
     body: { username: "ann", password: "seven ducks cross the road" },
     status: 201,
     answer: { user: { id: "ANN_ID" }, accessToken: "ANN_TOKEN" },
-    note: "A customer bets with their own token. If the name is taken, choose another, or log in as in the first step.",
+    keeps: ["ANN_TOKEN", "accessToken"],
+    note: "A customer bets with their own token. Later they log in, as in the first step.",
   },
   {
     title: "Read their balance",
@@ -99,7 +105,7 @@ export const FIRST_GAME: readonly Step[] = [
     body: {},
     status: 200,
     answer: { status: "closed" },
-    note: "To call the game off instead, `POST /api/games/1/void` returns all stakes.",
+    note: "To call the game off instead, `POST /api/games/{id}/void` returns all stakes.",
   },
   {
     title: "Pay the winners",
@@ -144,13 +150,16 @@ export const FIRST_GAME: readonly Step[] = [
   },
 ];
 
-/** The request of a step. */
-export function requestOf({ route, query = "", as, body }: Step) {
-  const [method = "", path = ""] = route.replace("{id}", "1").split(" ");
-  const headers = {
-    ...(as !== undefined && { Authorization: `Bearer ${as}` }),
-    ...(body && { "Content-Type": "application/json" }),
-    ...(route === "POST /api/bets" && { "Idempotency-Key": "anns-first-bet" }),
-  };
-  return { method, path: path + query, headers };
+/** A step as a shell command. The customer's name and the bet's key have the game's id, so the steps can be run again. */
+export function commandOf({ route, query = "", as, body, keeps }: Step): string {
+  const [method, path] = route.replace("{id}", "$GAME").split(" ");
+  const json =
+    body && JSON.stringify(body).replace('"gameId":1', `"gameId":'$GAME'`).replace('"ann"', `"ann'$GAME'"`);
+  const curl = [
+    `curl -sS ${method === "PUT" ? "-X PUT " : ""}"$BOOK${path}${query}"`,
+    ...(as === undefined ? [] : [`-H "Authorization: Bearer $${as}"`]),
+    ...(route === "POST /api/bets" ? ['-H "Idempotency-Key: first-bet-$GAME"'] : []),
+    ...(json === undefined ? [] : [`--json '${json}'`]),
+  ].join(" \\\n  ");
+  return keeps ? `${keeps[0]}=$(${curl} \\\n  | tee /dev/stderr | jq -r .${keeps[1]})` : curl;
 }

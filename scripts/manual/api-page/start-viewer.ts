@@ -139,3 +139,5 @@ function withHint(_original: unknown, { React, layoutActions }: System): () => u
       onChange: ({ target }: { target: { value: string } }) => layoutActions.updateFilter(target.value),
     });
 }
+
+document.querySelector("#origin")?.replaceChildren(location.origin);

@@ -330,8 +330,11 @@ export class Bookmaker {
     return [...this.core.userIds()].sort();
   }
 
-  /** Ranks the customers by their profit, over all time or in one `season`. A customer appears once one of their bets is decided. */
-  leaderboard(query?: { readonly season?: number }): LeaderboardRow[] {
+  /** Ranks the customers by their profit in one season. */
+  leaderboard(query: { readonly season: number }): LeaderboardRow[];
+  /** Ranks the customers by their profit over all time. A customer appears once one of their bets is decided. */
+  leaderboard(): LeaderboardRow[];
+  leaderboard(query?: unknown): LeaderboardRow[] {
     const { core } = this;
     // A program may use this method as a callback, so other arguments are ignored.
     const season = read.optional(read.count)(

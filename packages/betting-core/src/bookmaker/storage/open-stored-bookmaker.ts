@@ -21,6 +21,7 @@ import type {
 } from "../plain-values.ts";
 import type {
   AnswerOrder,
+  LeaderboardRow,
   Question,
   QuestionName,
   QuestionResult,
@@ -75,7 +76,7 @@ const METHODS = [
 export type StoredBookmaker = {
   readonly [Name in Exclude<
     keyof Bookmaker,
-    "core" | "subscribe" | "bet" | "closeBetting" | "settle" | "callOff" | "apply"
+    "core" | "subscribe" | "bet" | "closeBetting" | "settle" | "callOff" | "apply" | "leaderboard"
   >]: (...given: Parameters<Bookmaker[Name]>) => Promise<Awaited<ReturnType<Bookmaker[Name]>>>;
 } & {
   /** Takes a bet on an answer or on one pick. */
@@ -96,6 +97,10 @@ export type StoredBookmaker = {
     readonly winner?: string;
     readonly reason?: string;
   }): Promise<Match>;
+  /** Ranks the customers by their profit in one season. */
+  leaderboard(query: { readonly season: number }): Promise<LeaderboardRow[]>;
+  /** Ranks the customers by their profit over all time. */
+  leaderboard(...none: []): Promise<LeaderboardRow[]>;
   /** Applies a command that has no method here. */
   apply<Type extends CommandType>(command: CommandOf<Type>): Promise<Exclude<Outcome<Type>, RejectedOutcome>>;
   /** Reads the book behind it, for the queries that have no method here. */

@@ -34,7 +34,7 @@ export const SEARCHES: Partial<Readonly<Record<Mutant, Search>>> = {
   "only-configured-address": { seed: 2 },
   "snapshot-not-isolated": { focus: "snapshots", seed: 2 },
   "cut-configuration-kept": { focus: "members", seed: 81 },
-  "change-before-own-commit": { focus: "members", seed: 4 },
+  "change-before-own-commit": { focus: "members", seed: 9 },
   "two-changes-at-once": { focus: "members" },
   "membership-unguarded": { focus: "members" },
   "removed-leader-stays": { focus: "members" },

@@ -5,8 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { movingPricing } from "@quorumbook/betting-core/internal";
 import { CommandError } from "@quorumbook/system/command";
-import type * as Client from "../packages/client/src/socket-bets.ts";
-import { Customer } from "./burst/customer.ts";
+import { Customer, type SocketBetsClass } from "./burst/customer.ts";
 import { ownRelease, type Release, withRelease } from "./compare/release.ts";
 import { withDoor } from "./lib/behind-door.ts";
 import { sized } from "./lib/brief.ts";
@@ -173,7 +172,7 @@ async function betAtOnce(
 ): Promise<number> {
   const { SocketBets } = (await import(
     pathToFileURL(join(checkout, "packages/client/src/socket-bets.ts")).href
-  )) as typeof Client;
+  )) as { SocketBets: SocketBetsClass };
   const began = performance.now();
   await Promise.all(
     customers.map((customer, at) =>

@@ -1,10 +1,19 @@
 // One customer of a burst. They watch the game, place one bet, and retry by the rules of the client library.
 import { setTimeout as wait } from "node:timers/promises";
-import { type Answer, type BetOrder, untilDecided } from "@quorumbook/client";
-import type { SocketBets } from "../../packages/client/src/socket-bets.ts";
+import { type Answer, type BetOrder, type EventStreamPorts, untilDecided } from "@quorumbook/client";
 import { freshKey } from "../load/bettors.ts";
 import { HttpConnection } from "../load/http-connection.ts";
 import { SocketConnection } from "../load/socket-connection.ts";
+
+/** Each release's own class decides when a socket's bet is copied over HTTP. A whole `EventStream` would cost too much. */
+export type SocketBetsClass = new (
+  ports: Pick<EventStreamPorts, "now" | "after" | "placeBet">,
+) => {
+  place(bet: BetOrder, key: string, send: () => void): Promise<Answer<unknown>>;
+  endSilence(): void;
+  answer(message: unknown): void;
+  refuse(message: unknown): void;
+};
 
 export class Customer {
   /** The status of each HTTP response; 0 for a broken connection. */
@@ -29,8 +38,7 @@ export class Customer {
     return new Customer(port, token, socket);
   }
 
-  /** @param overSocket the class of the measured release, which decides when a copy goes over HTTP */
-  async bet(bet: BetOrder, overSocket?: typeof SocketBets): Promise<void> {
+  async bet(bet: BetOrder, overSocket?: SocketBetsClass): Promise<void> {
     const key = freshKey();
     const send = overSocket ? this.#sender(overSocket, bet, key) : () => this.#post(bet, key);
     const decision = await untilDecided(send, { wait, random: Math.random });
@@ -41,7 +49,7 @@ export class Customer {
     for (const connection of [this.socket, ...this.#connections]) connection.close();
   }
 
-  #sender(Bets: typeof SocketBets, bet: BetOrder, requestId: string): () => Promise<Answer<unknown>> {
+  #sender(Bets: SocketBetsClass, bet: BetOrder, requestId: string): () => Promise<Answer<unknown>> {
     const bets = new Bets({
       now: () => performance.now(),
       after(ms, work) {
@@ -53,8 +61,8 @@ export class Customer {
     this.socket.onText = (text) => {
       bets.endSilence();
       // The bare server's confirmation has only its type.
-      if (text.includes('"betConfirmed"')) bets.answer({ type: "betConfirmed", requestId, bet } as never);
-      else if (text.includes('"betRejected"')) bets.refuse(JSON.parse(text.toString()) as never);
+      if (text.includes('"betConfirmed"')) bets.answer({ type: "betConfirmed", requestId, bet });
+      else if (text.includes('"betRejected"')) bets.refuse(JSON.parse(text.toString()));
     };
     const send = (): void => this.socket.send(JSON.stringify({ type: "placeBet", requestId, ...bet }));
     return () => (this.socket.isClosed ? this.#post(bet, requestId) : bets.place(bet, requestId, send));

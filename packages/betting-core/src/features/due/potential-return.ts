@@ -1,5 +1,6 @@
 // What an open bet pays if it wins. Everything that shows a return asks here, and all arithmetic is settlement's own.
 
+import { checkObject } from "../../kernel/base/arguments.ts";
 import { BET } from "../../kernel/base/codes.ts";
 import { payoutOf } from "../../kernel/base/money.ts";
 import { trusted } from "../../kernel/base/units.ts";
@@ -44,6 +45,7 @@ export interface OpenMultiple extends Pick<OpenSingle, "stake" | "stakeLeft"> {
  * potentialReturnOf({ stake: 1_000, odds: 30_000, deduction: 25 }); // 2500
  */
 export function potentialReturnOf(bet: OpenSingle | OpenMultiple): number {
+  checkObject(bet, "The bet", "an object such as { stake: 1_000, odds: 30_000 }", "stake");
   const { stakeLeft: stake = bet.stake } = bet;
   if ("legs" in bet) {
     const wins = bet.legs.map(({ odds, picks }) => wonUnlessGraded(odds, picks));

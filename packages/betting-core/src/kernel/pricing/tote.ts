@@ -4,6 +4,7 @@
 import { BASIS_POINTS, ODDS_MAX, ODDS_SCALE } from "../base/units.ts";
 import { faultOf, oddsOnTick, roomOf, splitByPrior } from "./parameters.ts";
 import type { Market, PricingStrategy } from "./strategy.ts";
+import { checkObject } from "../base/arguments.ts";
 
 export const tote: PricingStrategy = {
   name: "tote",
@@ -46,6 +47,7 @@ interface PoolStakes extends Pick<Market, "staked" | "totalStaked"> {
 
 /** The odds that a pool pays if betting ends now and the outcome wins alone, in ten-thousandths. 0 if nobody has backed it. */
 export function poolDividendOf(pool: Pool): number {
+  checkObject(pool, "The pool", "an object with its stakes", "staked", "totalStaked");
   return dividendOf(
     { text: { pricing: pool }, staked: [pool.staked], totalStaked: pool.totalStaked },
     [0],

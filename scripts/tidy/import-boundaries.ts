@@ -122,6 +122,7 @@ const boundaries: readonly Boundary[] = [
       book(one) ||
       exactly(
         "@quorumbook/raft-store",
+        "@quorumbook/raft-store/repair",
         "@quorumbook/auth-server",
         "@quorumbook/client",
         "@quorumbook/entry-point",

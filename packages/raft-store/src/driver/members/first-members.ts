@@ -121,7 +121,7 @@ function hasIds(configuration: Configuration, ids: readonly NodeId[]): boolean {
   );
 }
 
-function latestInLog({ snapshot, entries }: RecoveredState): Configuration | undefined {
+export function latestInLog({ snapshot, entries }: RecoveredState): Configuration | undefined {
   const run = runsOf(entries).findLast(({ type }) => isConfiguration(type));
   return run === undefined ? snapshot?.configuration : decodeConfiguration(run.dataAt(0));
 }

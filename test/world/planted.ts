@@ -215,7 +215,7 @@ export const PAST: Readonly<Record<string, Plant>> = {
     "no silent rollback",
   ),
   "blind-recover": plant(
-    "system/src/operator/data-commands",
+    "system/src/operator/recover/recover-command",
     /options\.ignoreSignsOfLife/,
     "$& || PLANTED",
     "one book",

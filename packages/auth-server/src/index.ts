@@ -24,6 +24,7 @@ export type { Route } from "./contract/route.ts";
 export { ROUTE_LIST } from "./route-list.ts";
 export { rolesOf } from "./contract/rights.ts";
 export type { AccountChange, AccountsDifference, Revocation } from "./ended/compare-accounts.ts";
+export { copyAccounts } from "./backup/copy-accounts.ts";
 export { SiteEndedError } from "./storage/ended/site-ended-error.ts";
 export {
   acceptLostAccounts,

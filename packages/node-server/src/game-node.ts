@@ -198,7 +198,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     claims,
     storeKeeper,
     isAheadOfLeader: watchFence(log),
-    clock: options.ownMachine?.clock,
+    steadyClock: options.ownMachine?.clock,
     moneyFault: () => moneyWatch.fault,
     rates: new RateLimiter(
       options.rateLimit,

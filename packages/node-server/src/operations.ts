@@ -19,6 +19,7 @@ export type { CommittedEntry } from "./replication/log/log-administration.ts";
 export { isNatsFolder, seedNatsFolder } from "./replication/log/nats/data-folder.ts";
 export { backupOfNatsFolder } from "./replication/log/nats/snapshot-backup.ts";
 export { type RestoreNote, writeRestoreNote } from "./replication/book/restore-note.ts";
+export { isEmptyBook } from "./backup/store/empty-book.ts";
 export { leaveNote } from "./backup/store/leave-note.ts";
 export { presentSign, readWatched, STORE_WAIT_MS } from "./backup/succession/lookout.ts";
 export { BookNotes } from "./backup/succession/notes.ts";

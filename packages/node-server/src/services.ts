@@ -83,7 +83,7 @@ export interface Services {
   readonly storeKeeper: StoreKeeper | undefined;
   /** Whether this node has committed entries that its leader lacks. */
   readonly isAheadOfLeader: () => boolean;
-  readonly clock: { readonly isInDoubt: boolean } | undefined;
+  readonly steadyClock: { readonly isInDoubt: boolean } | undefined;
   /** Says which sums differed when this node last counted the money. */
   readonly moneyFault: () => string | undefined;
   readonly rates: RateLimiter;

@@ -80,6 +80,17 @@ export const BACKUP_CASES = {
       };
     },
   },
+  "other-book": {
+    site: { hasDatabase: false },
+    says: /dismiss this note/,
+    async cause({ first }) {
+      await pass(STORED_WITHIN_SECONDS);
+      await first.stop();
+      first.remove("data");
+      await first.start();
+      return () => first.must("dismiss other-book");
+    },
+  },
   "store-gone": lostStore,
   "payouts-held": lostStore,
   "backup-fails": fullStore,

@@ -21,7 +21,7 @@ export const TAKEN_PORT = 9_999;
 const RESTART_MS = 2_000;
 const FINAL_CODES = new Set([null, 0, 65, 70, 78]);
 const PAGE = '<!doctype html><html><head><title></title></head><body id="app"></body></html>';
-const READY = "Quorumbook is ready";
+const STARTED = /Quorumbook is (?:ready|running, but)/;
 const DAMAGE = /CODEC_\w+|RAFT_STORAGE_CORRUPT|FILE_DAMAGED| is damaged/;
 const STACK = /^quorumbook: \w*Error.*\n {4}at /m;
 /** The timeline does without stacks, and without what every start prints. */
@@ -169,7 +169,7 @@ export class Machine extends Host {
     return (this.server = server);
   }
 
-  /** Boots, and says whether the book got ready before the command ended. */
+  /** Boots, and says whether the servers got up before the command ended. */
   tryStart(words?: string, options?: RunOptions): Promise<boolean> {
     return getsReady(this.boot(words, options));
   }
@@ -239,7 +239,7 @@ export class Machine extends Host {
 
 function getsReady({ child, ended }: Run): Promise<boolean> {
   return new Promise((resolve) => {
-    child.stdout.on("data", (text: string) => text.includes(READY) && resolve(true));
+    child.stdout.on("data", (text: string) => STARTED.test(text) && resolve(true));
     void ended.then(() => resolve(false));
   });
 }

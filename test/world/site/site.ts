@@ -44,6 +44,7 @@ export class Site {
   readonly provider = new Provider();
   readonly cashier = new Host("cashier");
   store = new Store();
+  nodesPerMachine = 1;
   readonly customers: Customer[] = [];
   /** What the operator keeps away from the machines, for a restore. */
   readonly safe = { key: "", settings: "" };
@@ -81,6 +82,7 @@ export class Site {
       ...(hasFeed && { QUORUMBOOK_FEEDS: "openfootball:en.1", QUORUMBOOK_OPENFOOTBALL_URL: site.feed.url }),
       ...settings,
     };
+    site.nodesPerMachine = machines > 1 ? 1 : Number(all.QUORUMBOOK_NODES);
     const cluster = machines > 1 ? ` --cluster ${first.address}` : "";
     await first.must(`init${cluster} --kind operator --backup ${site.store.url} --yes`, { env: all });
     first.configure(all);
@@ -149,7 +151,7 @@ export class Site {
   async doAllVote(): Promise<boolean> {
     const { nodes = [] } = (await this.first.view()) ?? {};
     const isVoting = nodes.every(({ role, reachable }) => reachable && ["leader", "follower"].includes(role));
-    return isVoting && nodes.length === this.machines.length;
+    return isVoting && nodes.length === this.machines.length * this.nodesPerMachine;
   }
 
   async findLeader(): Promise<Machine | undefined> {

@@ -56,7 +56,7 @@ mainStory(
     await burn(site);
     revert();
     await first.says(/behind its backup.* lacks \d+ log entries, written from 2027/);
-    assert.match((await expectAlarm(first, "behind-backup")).remedy, /quorumbook restore/);
+    assert.match((await expectAlarm(first, "behind-backup")).remedy, /quorumbook recover/);
     await expectNoSignUp(first);
     const mend = spoil("store", store.volume, "fails");
     await first.restart();
@@ -204,7 +204,9 @@ story(
     first.boot();
     assert.match((await expectAlarm(first, "behind-backup")).remedy, /a copy ran/);
     await first.refuses("accept-store", 1, /behind its backup/);
+    assert.doesNotMatch(first.server!.output, /is ready:/);
     await acceptLoss(site, first);
+    await first.says(/Quorumbook is ready:/);
     await expectWhole(site);
   },
 );

@@ -32,6 +32,8 @@ const Report = Type.Object({
   accounts: Type.Optional(Type.Object({ seen: Position, isLeader: Type.Boolean() })),
 });
 
+const AskedUsers = Type.Object({ userIds: Type.Array(Type.String({ maxLength: 64 }), { maxItems: 1_000 }) });
+
 /** Nodes report every two seconds. This also outlasts an election. */
 const LIVES_ON_MS = 6_000;
 
@@ -141,6 +143,9 @@ export class BookGuard {
       const detail = "The accounts have not yet been compared with the book. Try again.";
       throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 });
     });
+    app.post("/internal/missing", { schema: { hide: true, body: AskedUsers } }, async ({ body }) => ({
+      userIds: await this.#missingAmong(body.userIds),
+    }));
     app.post(
       "/internal/book",
       { schema: { hide: true, body: Report } },
@@ -160,7 +165,7 @@ export class BookGuard {
         if (lacksLeader !== true && standing.hasEnded !== true)
           this.#livesUntil = performance.now() + LIVES_ON_MS;
         const { onFatal, guards } = this.#options;
-        const withoutUser = customers.length - (await this.#countUsers(customers));
+        const withoutUser = (await this.#missingAmong(customers)).length;
         if (this.#agreedOn === undefined && (await this.hasLost(customers[0]))) {
           this.#isWaiting = true;
           onFatal(this.#loss());
@@ -201,12 +206,13 @@ export class BookGuard {
     this.#isWaiting = false;
   }
 
-  async #countUsers(customers: readonly string[]): Promise<number> {
+  async #missingAmong(customers: readonly string[]): Promise<readonly string[]> {
     const { database } = this.#options;
     const ids = customers.map(Number).filter(Number.isSafeInteger);
-    if (ids.length === 0) return 0;
+    if (ids.length === 0) return customers;
     const users = database.queries.selectFrom("users").select("id").where("id", "in", ids);
-    return (await guarded(database, () => users.execute())).length;
+    const found = new Set((await guarded(database, () => users.execute())).map(({ id }) => String(id)));
+    return customers.filter((id) => !found.has(id));
   }
 
   #loss(): ConfigError {

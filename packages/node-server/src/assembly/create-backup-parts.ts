@@ -7,6 +7,7 @@ import { folderTurns } from "../backup/places/folder-turns.ts";
 import { sparingDisk } from "../backup/places/sparing-disk.ts";
 import { isSafetyCommand } from "../backup/safety-commands.ts";
 import { Secrets } from "../backup/secrets.ts";
+import { isEmptyBook } from "../backup/store/empty-book.ts";
 import { KnownStore } from "../backup/store/known-store.ts";
 import { loggedStore } from "../backup/store/logged-store.ts";
 import { StoreKeeper } from "../backup/store/store-keeper.ts";
@@ -120,6 +121,8 @@ export function createBackupParts(
       store,
       place: options.backup?.place,
       placeAt,
+      isNewBook: () => machine.book.restores().length === 0 && isEmptyBook(machine.book),
+      onWarning,
       record,
       log,
       dataDir: options.dataDir,

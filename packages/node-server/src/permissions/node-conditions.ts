@@ -16,7 +16,6 @@ export type NodeCondition = ConditionOf<NodeAction>;
 export type Watchers = Pick<
   Services,
   | "bookId"
-  | "clock"
   | "clusterId"
   | "history"
   | "isAheadOfLeader"
@@ -24,6 +23,7 @@ export type Watchers = Pick<
   | "machine"
   | "moneyFault"
   | "peerReports"
+  | "steadyClock"
   | "succession"
 >;
 
@@ -138,7 +138,7 @@ export const NODE_CONDITIONS: Readonly<Record<NodeCondition, Detector>> = {
     refusal: starting,
   },
   clockInDoubt: {
-    holds: ({ clock }) => clock?.isInDoubt === true,
+    holds: ({ steadyClock }) => steadyClock?.isInDoubt === true,
     refusal: () => ({
       code: "overloaded",
       detail:

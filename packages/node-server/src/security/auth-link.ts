@@ -5,7 +5,17 @@ const ANSWER_MS_MAX = 4_000;
 
 /** Posts JSON and returns the answer. Rejects if auth-server does not answer with success. */
 export type PostToAuth = (
-  path: "keys/check" | "audit" | "check" | "book" | "members" | "disabled" | "staff" | "bettors" | "guests",
+  path:
+    | "keys/check"
+    | "audit"
+    | "check"
+    | "book"
+    | "members"
+    | "missing"
+    | "disabled"
+    | "staff"
+    | "bettors"
+    | "guests",
   body: object,
   timeoutMs?: number,
 ) => Promise<unknown>;

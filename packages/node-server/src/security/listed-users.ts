@@ -10,6 +10,9 @@ import type { PostToAuth } from "./auth-link.ts";
 /** The rest of the request's time is for opening the account, and for the write itself. */
 const BETTORS_WAIT_MS = 2_000;
 
+/** The health report has waited for the members already. */
+const MISSING_WAIT_MS = 1_000;
+
 const guard = compileGuard(Type.Object({ userIds: Type.Array(Type.String()) }));
 
 export async function listedUsers(post: PostToAuth, list: "staff" | "disabled"): Promise<UserId[]> {
@@ -39,6 +42,11 @@ export async function bettorsAmong(
       "The book does not have this customer yet, and auth-server does not respond; nothing was changed. Try again.";
     throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 }, { cause });
   }
+}
+
+/** Returns those of at most 1 000 ids that the user database lacks. It still has the id of an erased user. */
+export async function usersMissingAmong(post: PostToAuth, userIds: readonly string[]): Promise<UserId[]> {
+  return usersIn(await post("missing", { userIds }, MISSING_WAIT_MS));
 }
 
 function usersIn(answer: unknown): UserId[] {

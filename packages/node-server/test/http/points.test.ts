@@ -106,7 +106,7 @@ it("a club plays two rounds and a question, and keeps its champion in a season f
 it("no pick or joker is taken while the book's time may be behind", async () => {
   const { node, match, pick, joker } = await open();
   const played = await match(HOUR);
-  Object.assign(node.node.services, { clock: { isInDoubt: true } });
+  Object.assign(node.node.services, { steadyClock: { isInDoubt: true } });
   expect([(await pick(played, 1)).status, (await joker(played)).status]).toEqual([503, 503]);
 });
 

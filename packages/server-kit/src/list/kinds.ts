@@ -432,6 +432,13 @@ export const KINDS = {
     effect: "Bets are slow if the quorum needs this disk.",
     manual: "operate/sizing.md#disk",
   },
+  "other-book": {
+    level: "note",
+    id: "backup: another book",
+    effect: "Customers of the earlier book find neither their accounts nor their bets.",
+    manual: "operate/disaster-recovery.md#recover-a-book-on-one-machine",
+    isAdvice: true,
+  },
   "feed-waits": {
     level: "note",
     id: "feeds: * waits",

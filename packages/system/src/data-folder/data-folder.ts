@@ -13,6 +13,7 @@ import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { releaseLock, takeLock } from "./folder-lock.ts";
 import { isSystemError } from "../processes/process-identity.ts";
+import { hasUnfinishedReplacement } from "./replacement.ts";
 
 /** The file that marks a data folder and describes its system. */
 export interface Marker {
@@ -94,6 +95,11 @@ export class DataFolder {
     makeFolder(path);
     takeLock(path);
     try {
+      if (hasUnfinishedReplacement(path))
+        throw new CommandError(
+          `a recovery of ${path} was interrupted. To finish it, run: ${typedCommand("recover")}`,
+          exitCodes.config,
+        );
       const found = readMarker(path);
       if (hasUnfinishedJoin(path)) throw unfinishedJoin(path);
       if (found === undefined) refuseForeignData(path);
@@ -245,8 +251,13 @@ function makeFolder(path: string): void {
   }
 }
 
+/** The names that a system has put into the folder. */
+export function ownEntriesIn(path: string): string[] {
+  return readdirSync(path).filter((name) => OWN_ENTRIES.test(name));
+}
+
 function refuseForeignData(path: string): void {
-  const conflicting = readdirSync(path).filter((name) => OWN_ENTRIES.test(name));
+  const conflicting = ownEntriesIn(path);
   if (conflicting.length === 0) return;
   throw new CommandError(
     `${path} has ${conflicting.join(", ")} but no ${MARKER}: it is not a data folder of Quorumbook, ` +
@@ -288,6 +299,6 @@ export function readMarker(path: string): Marker | undefined {
 }
 
 /** An old marker could tell a start to delete the book. */
-function writeMarker(path: string, marker: Marker): void {
+export function writeMarker(path: string, marker: Marker): void {
   writeDurablySync(join(path, MARKER), `${JSON.stringify(marker, null, 2)}\n`);
 }

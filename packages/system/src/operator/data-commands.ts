@@ -2,21 +2,20 @@ import { statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import type { Command } from "commander";
 import { CodecError, checkBook } from "@quorumbook/betting-core";
-import { writeOrigin, writeRestoreNote } from "@quorumbook/node-server/operations";
-import { type DataDirReport, readLog, recoverLostMajority, verifyDataDir } from "@quorumbook/raft-store";
+import { type DataDirReport, readLog, verifyDataDir } from "@quorumbook/raft-store";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { table } from "../lib/table.ts";
 import { archiveIn } from "./archive/needed-segments.ts";
 import { verifyArchive } from "./archive/verify-archive.ts";
 import type { Output } from "./lib/output.ts";
-import { readCount, readMembers } from "./lib/readers.ts";
+import { readCount } from "./lib/readers.ts";
 import type { Shell } from "./shell.ts";
 import { commandReader } from "./offline/command-reader.ts";
 import { replayFolder } from "./offline/load-book.ts";
-import { isContinuous, type SourceOptions, useSource, withSource } from "./backup/open-source.ts";
-import { refuseLagging } from "./backup/refuse-lagging.ts";
-import { refuseLiving } from "./backup/refuse-living.ts";
+import { isContinuous, type SourceOptions, withSource } from "./backup/open-source.ts";
+import { useOwnBook } from "./backup/use-own-book.ts";
+import { recoverCommand } from "./recover/recover-command.ts";
 import { restoreCommand } from "./backup/restore-command.ts";
 import { carryOverCommand } from "./carry-over/carry-over-command.ts";
 import { successionCommands } from "./backup/succession-commands.ts";
@@ -56,87 +55,18 @@ export function dataCommands(program: Command, shell: Shell): void {
       };
       if (options.backup === undefined && !isContinuous(path) && statSync(path).isDirectory())
         return await verifyFolder(path, options, output);
-      await useSource(
+      await useOwnBook(
         path,
         options,
         { env: shell.env, progress: output.progress, workIn: tmpdir() },
-        async (source) => verifyBackup(await source.state(), demands, output),
+        (state) => verifyBackup(state, demands, output),
       );
     });
 
   restoreCommand(program, shell);
   successionCommands(program, shell);
   carryOverCommand(program, shell);
-
-  shell
-    .local(
-      program
-        .command("recover")
-        .description("force the last surviving node to form a new cluster")
-        .requiredOption(
-          "--data <folder>",
-          "the folder of the survivor with the newest log; stop its process first",
-          shell.readPath,
-        )
-        .requiredOption("--node <id>", "its id")
-        .requiredOption(
-          "--members <list>",
-          "the new members, usually only the survivor: a=host:port",
-          readMembers,
-        )
-        .option("--accept-data-loss", "accept that bets stored only on the lost members are gone")
-        .option(
-          "--discard-missing-entries",
-          "continue even if the backup has entries that the survivor lacks",
-        )
-        .option("--ignore-signs-of-life", "continue even if the book still writes to its backup")
-        .addHelpText(
-          "after",
-          "\nUse it only if a majority has lost its data permanently. Run it on one survivor: the one with the highest last" +
-            "\nterm, then the highest last index (verify shows both). docs/operate/disaster-recovery.md has the procedure.\n" +
-            "\nIt first watches the backup, for up to two minutes, and refuses if the book writes a new heartbeat there." +
-            "\nIt also refuses if the backup has entries that the survivor lacks, because quorumbook restore keeps those.\n" +
-            "\nOn a machine that runs quorumbook start, stop it, keep a copy of data, and run this in the book's folder:" +
-            "\n  quorumbook recover --data data/node1 --node ID --members ID=ADDRESS:8101 --accept-data-loss" +
-            "\nID and ADDRESS:8101 stand for this machine's id and its address as a member. The folder is node1 on every machine." +
-            "\nThen start it, let new machines join, and do what quorumbook check says.",
-        ),
-    )
-    .action(
-      async (
-        options: {
-          readonly data: string;
-          readonly node: string;
-          readonly members: Record<string, string>;
-          readonly acceptDataLoss?: true;
-          readonly discardMissingEntries?: true;
-          readonly ignoreSignsOfLife?: true;
-        },
-        command,
-      ) => {
-        const { output } = shell.of(command);
-        const { data: dataDir, node: nodeId, members } = options;
-        refuseNatsFolder(dataDir);
-        if (options.acceptDataLoss !== true) {
-          throw new CommandError(
-            "this loses acknowledged bets that only the lost members stored. To go ahead, add --accept-data-loss",
-          );
-        }
-        const silentAfter = options.ignoreSignsOfLife
-          ? undefined
-          : await refuseLiving(dataDir, shell.env, output.progress);
-        if (options.discardMissingEntries !== true) await refuseLagging(dataDir, shell.env, output.progress);
-        const forced = await recoverLostMajority({ dataDir, nodeId, members, acceptDataLoss: true });
-        await writeOrigin(dataDir, { silentAfter });
-        if (forced.unconfirmedFrom !== undefined)
-          await writeRestoreNote(dataDir, { index: forced.index, completeUntil: forced.unconfirmedFrom - 1 });
-        output.answer(
-          forced,
-          `${nodeId} continues from entry ${forced.index}, term ${forced.term}, as a cluster of its own (epoch ` +
-            `${forced.epoch}); start it, then add members with empty folders. Then quorumbook check lists what is left to do. If withdrawals are held, continue with quorumbook reconcile`,
-        );
-      },
-    );
+  recoverCommand(program, shell);
 
   shell
     .local(

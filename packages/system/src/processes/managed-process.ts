@@ -271,7 +271,10 @@ export function restartPauseMs(crashesInARow: number): number {
 }
 
 /** If it is a node that waits for an operator's decision, says why. */
-export async function whyHalted({ name, readyUrl }: ProcessSpec): Promise<string | undefined> {
+export async function whyHalted({
+  name,
+  readyUrl,
+}: Pick<ProcessSpec, "name" | "readyUrl">): Promise<string | undefined> {
   const answer = await httpJson(readyUrl, { timeoutMs: READY_PROBE_MS }).catch(() => undefined);
   const { status, reason } = (answer?.json ?? {}) as { status?: unknown; reason?: string };
   if (status !== "halted") return undefined;
@@ -280,7 +283,7 @@ export async function whyHalted({ name, readyUrl }: ProcessSpec): Promise<string
     : `${name}: ${reason}`;
 }
 
-export async function answersReady({ readyUrl }: ProcessSpec): Promise<boolean> {
+export async function answersReady({ readyUrl }: Pick<ProcessSpec, "readyUrl">): Promise<boolean> {
   try {
     return (await httpJson(readyUrl, { timeoutMs: READY_PROBE_MS })).status === 200;
   } catch (error) {

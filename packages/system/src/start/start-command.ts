@@ -58,6 +58,7 @@ import { withHeld } from "../cluster-machine/settings/held-settings.ts";
 import { REVERTIBLE } from "../cluster-machine/settings/holdable.ts";
 import { withoutSecrets } from "../cluster-machine/settings/secret-parts.ts";
 import { noteStart } from "../data-folder/last-start.ts";
+import { awaitService } from "./await-service.ts";
 import { noteFailure } from "./note-failure.ts";
 import { OwnServers } from "./own-servers.ts";
 import { reportJobs } from "./report-jobs.ts";
@@ -388,6 +389,8 @@ async function runSystem(
     const adminLink = admin && isPlain() && process.stdout.isTTY ? link.issue(admin) : undefined;
     if (!stop.aborted) await servers.startFeeds();
     servers.haveStarted = !stop.aborted;
+    if (!stop.aborted)
+      await awaitService(supervisor, machine === undefined && settings.log === "raft-store", say, stop);
     if (!stop.aborted) {
       if (hasEndedBook(folder.path))
         say(

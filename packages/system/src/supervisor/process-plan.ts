@@ -24,7 +24,7 @@ export interface NodeSpec extends ProcessSpec {
 }
 
 const LONE_NODE =
-  "Keep what is left of its files, and restore a backup: see docs/operate/disaster-recovery.md";
+  "Keep what is left of its files. To bring the book back from them, or to restore a backup, run: quorumbook recover";
 
 /** With --nats there is one server for each replica of the stream. */
 export const NATS_SERVERS = 3;

@@ -101,7 +101,7 @@ function refuseFailed(all: readonly Managed[], { nodes, awaitingOthers, couldSer
   const isDamage = failed.every(({ lastExit }) => lastExit?.code === exitCodes.damaged);
   if (nodes.length > 1)
     lines.push(
-      `The other nodes do not form a quorum, so nothing was changed${isDamage ? ". See docs/operate/disaster-recovery.md" : ""}`,
+      `The other nodes do not form a quorum, so nothing was changed${isDamage ? ". To bring the book back, run: quorumbook recover" : ""}`,
     );
   throw new CommandError(lines.join("\n"), isDamage ? exitCodes.damaged : exitCodes.failed);
 }

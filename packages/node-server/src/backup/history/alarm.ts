@@ -17,31 +17,37 @@ const CONSEQUENCES: ReadonlySet<string> = new Set<Kind>([
   "not-yet-safe",
 ]);
 
+interface Circumstances {
+  readonly isBackupPaused: boolean;
+  readonly isOnOneMachine: boolean;
+}
+
 /** Adds the alarm to the health report. A fenced cluster has nothing left to decide. */
 export function withAlarm(
   items: readonly Item[],
   alarm: HistoryAlarm | undefined,
-  isBackupPaused: boolean,
+  circumstances: Circumstances,
 ): readonly Item[] {
   if (alarm === undefined || items.some(({ kind }) => kind === "ended")) return items;
   return [
-    alarmItem(alarm, isBackupPaused),
-    ...items.filter(({ kind }) => !isBackupPaused || !CONSEQUENCES.has(kind)),
+    alarmItem(alarm, circumstances),
+    ...items.filter(({ kind }) => !circumstances.isBackupPaused || !CONSEQUENCES.has(kind)),
   ];
 }
 
-function alarmItem(alarm: HistoryAlarm, isBackupPaused: boolean): Item {
-  const restore = "quorumbook restore BACKUP_URL --key FILE";
+function alarmItem(alarm: HistoryAlarm, { isBackupPaused, isOnOneMachine }: Circumstances): Item {
+  const restore =
+    "quorumbook restore BACKUP_URL --key FILE in a new folder that has this book's settings as quorumbook.env";
   if (alarm.kind === "behind")
     return itemOf(
       "behind-backup",
       alarmText(alarm),
-      `Its disks were reverted, it is a copy, or a copy ran while it was stopped. To keep those entries, stop it, and run ${restore} in a new folder. To discard them, run ${ACCEPT} on a server.`,
+      `Its disks were reverted, it is a copy, or a copy ran while it was stopped. To keep those entries, stop it, and run ${isOnOneMachine ? "quorumbook recover in its folder" : restore}. To discard them, run ${ACCEPT} on a server.`,
     );
   const paused = isBackupPaused ? " This cluster is not backed up until you decide." : "";
   return itemOf(
     "history-forked",
     alarmText(alarm) + paused,
-    `Decide which history is the real one. To keep this one, stop the other copy, and run ${ACCEPT} on a server here. To keep the other one, stop this cluster, and run that command there, or ${restore} in a new folder.`,
+    `Decide which history is the real one. To keep this one, stop the other copy, and run ${ACCEPT} on a server here. To keep the other one, stop this cluster, and run that command there, or ${restore}.`,
   );
 }

@@ -64,7 +64,7 @@ export class ClaimGuard {
       onApplied: ({ command, applied: { outcome, replayed } }) => {
         if (this.#claims.size === 0 || !("paymentId" in command) || replayed) return;
         const isRetry = command.type === "claimPayment" && "changed" in outcome && !outcome.changed;
-        if (outcome.status === "accepted" && !isRetry) this.#claims.delete(Number(command.paymentId));
+        if (outcome.status === "accepted" && !isRetry) this.#claims.delete(command.paymentId);
       },
       onRestored: () => this.#claims.clear(),
     });

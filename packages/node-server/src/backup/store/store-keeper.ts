@@ -1,11 +1,13 @@
 // Writes the book's record of its store: when it has none, when most voters have a new address, and when a person accepts an empty store.
 import { hash, type KeyObject } from "node:crypto";
-import { backoffMs, type Job, type StoreRecord } from "@quorumbook/server-kit";
+import { backoffMs, type Item, type Job, type StoreRecord } from "@quorumbook/server-kit";
 import type { NodeAnswer } from "../../features/cluster/schemas.ts";
 import type { AcceptedStore } from "../../outage/brake-file.ts";
 import type { ReplicatedLog } from "../../replication/log/replicated-log.ts";
+import { BookCopy } from "../book-copy.ts";
 import type { Place } from "../places/port.ts";
 import { BookNotes, noteText } from "../succession/notes.ts";
+import { otherBooksItem } from "./empty-book.ts";
 import type { KnownStore } from "./known-store.ts";
 import { leaveNote } from "./leave-note.ts";
 
@@ -27,6 +29,9 @@ export interface StoreKeeperOptions {
   readonly dataDir?: string | undefined;
   readonly peers: () => ReadonlyMap<string, Pick<NodeAnswer, "reachable" | "store">>;
   readonly receiptKey: () => KeyObject;
+  /** Whether the book began here, and is still empty. */
+  readonly isNewBook?: () => boolean;
+  readonly onWarning?: (message: string) => void;
   readonly record: {
     read(): StoreRecord | undefined;
     /** Returns the book's id if the book can take a record now. */
@@ -39,6 +44,8 @@ export interface StoreKeeperOptions {
 export class StoreKeeper {
   /** Whether the store was last found on the disk of the node's own folder. */
   isOnOwnDisk = false;
+  /** A new book lists them once. */
+  #otherBooks: readonly string[] | undefined;
   #diskLookedAt = Number.NEGATIVE_INFINITY;
   readonly #options: StoreKeeperOptions;
   /** The attempts at each unwritten note. No second one begins while a store hangs. */
@@ -62,9 +69,17 @@ export class StoreKeeper {
     await store.look(place?.failsIfGone === true ? Number.POSITIVE_INFINITY : FOLDER_READ_MS);
     await this.#compareDisks();
     const [known, bookId] = [record.read(), record.writableAs()];
-    if (bookId === undefined || log.status().role !== "leader") return;
-    if (await this.#isDue(known, bookId)) await this.#adopt(known, bookId);
-    else if (known?.address === store.address) this.#leaveNotes(known);
+    if (bookId === undefined) return;
+    if (log.status().role === "leader") {
+      if (await this.#isDue(known, bookId)) await this.#adopt(known, bookId);
+      else if (known?.address === store.address) this.#leaveNotes(known);
+    }
+    if (this.#otherBooks === undefined) await this.#listOtherBooks(bookId);
+  }
+
+  findings(): Item[] {
+    const others = this.#otherBooks ?? [];
+    return others.length > 0 && this.#options.isNewBook?.() === true ? [otherBooksItem(others)] : [];
   }
 
   /** A person says that what the book misses is lost: its store if that is gone, or else the former stores that lack their note. */
@@ -94,6 +109,14 @@ export class StoreKeeper {
       };
     await this.#adopt(known, bookId);
     return { address: store.address, isNew: true, givenUp: [] };
+  }
+
+  async #listOtherBooks(bookId: string): Promise<void> {
+    const { place, log, isNewBook, onWarning } = this.#options;
+    const all = place !== undefined && isNewBook?.() === true ? await BookCopy.allIn(place) : [];
+    this.#otherBooks = all.map(({ id }) => id).filter((id) => id !== bookId);
+    if (log.status().role === "leader")
+      for (const { text, remedy } of this.findings()) onWarning?.(`${text} ${remedy}`);
   }
 
   async #compareDisks(): Promise<void> {

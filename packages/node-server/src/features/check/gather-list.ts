@@ -13,6 +13,8 @@ import { dailyWork } from "./daily-work.ts";
 import { judge } from "./judge.ts";
 import { withRollbacks } from "./judge-rollbacks.ts";
 import { withStream } from "./judge-stream.ts";
+import { hasOneLauncher } from "./lost-machines.ts";
+import { withMissingUsers } from "./missing-users.ts";
 import { judgeNextFailure } from "./next-failure.ts";
 import { withoutConsequences } from "./without-leader.ts";
 
@@ -47,6 +49,7 @@ export async function gatherList(
     ...judgeRecords(book.clusterRecords(), services.clusterId),
     ...judgeFreezes(book, services.moneyFault()),
     ...judgeGuards(services),
+    ...(services.storeKeeper?.findings() ?? []),
     ...(identity?.role === "admin" ? dailyWork(services, identity, notCustomers) : []),
     ...adviceFor(services, cluster),
   ];
@@ -76,12 +79,15 @@ export async function gatherList(
     cluster,
     members,
   );
-  const isBackupPaused = !services.permissions.allows("upload");
-  const listed = withoutConsequences(withAlarm(explained, services.history.alarm, isBackupPaused), {
+  const circumstances = {
+    isBackupPaused: !services.permissions.allows("upload"),
+    isOnOneMachine: hasOneLauncher(members) && cluster.stream === undefined,
+  };
+  const listed = withoutConsequences(withAlarm(explained, services.history.alarm, circumstances), {
     cluster,
     sighting,
   });
-  return byUrgency(withAddresses(listed, members)).map((item) =>
+  return byUrgency(withAddresses(await withMissingUsers(listed, services), members)).map((item) =>
     item.isDismissed === undefined ? item : { ...item, isDismissed: dismissed.has(item.id) },
   );
 }

@@ -13,7 +13,7 @@ const JOIN =
 /** A launcher numbers its nodes. A member that has joined has a random id and its own launcher, even on this host. */
 export function hasOneLauncher(members: readonly Member[] = []): boolean {
   return members.every(
-    ({ nodeId, address }) => /^node\d+$/.test(nodeId) && address?.startsWith("127.0.0.1:"),
+    ({ nodeId, address }) => /^node\d+(?:-\d+)?$/.test(nodeId) && address?.startsWith("127.0.0.1:"),
   );
 }
 

@@ -56,6 +56,8 @@ export function noLeader({ cluster, members = [], sighting = { is: "hidden" } }:
       ? ""
       : " This machine cannot see whether the others are running, so run quorumbook check there first.";
   const remedy = `${START}${doubt} No member can be replaced without a leader. Only if their disks are permanently lost, recover the book, which discards the bets that only they had.`;
+  if (hasOneLauncher(members))
+    return itemWith(text, `${remedy} For that, stop it, and run quorumbook recover in its folder.`);
   if (!hasJoinedMachines(members)) return itemWith(text, `${remedy} See quorumbook recover --help.`);
   const survivors = members.filter(({ nodeId }) => left.includes(nodeId));
   return {

@@ -2,6 +2,8 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { writeRestoreNote } from "@quorumbook/node-server/operations";
 import { table } from "../../lib/table.ts";
+import type { CopiedArchive } from "../archive/copy-archive.ts";
+import { numbersOf } from "../archive/needed-segments.ts";
 import type { Restorable } from "./restorable.ts";
 
 /** Any node may be the first leader, so each gets the note. */
@@ -12,7 +14,12 @@ export function noteRestore(
   return writeRestoreNote(dataDir, { index, completeUntil, dropped });
 }
 
-export function afterRestoreLines({ book, at, completeUntil = at, dropped = [] }: Restorable): string[] {
+export function afterRestoreLines({
+  book,
+  at,
+  completeUntil = at,
+  dropped = [],
+}: Pick<Restorable, "book" | "at" | "completeUntil" | "dropped">): string[] {
   const { payments, version } = book.rules();
   const lines = [`the book lacks whatever happened after ${new Date(completeUntil).toISOString()}`];
   if (dropped.length > 0)
@@ -33,4 +40,10 @@ export function afterRestoreLines({ book, at, completeUntil = at, dropped = [] }
         "withdrawals wait until you have compared the book with the provider. Once it runs, continue with: quorumbook reconcile",
       ]
     : [...lines, "once it runs, this shows what is left to do: quorumbook reconcile"];
+}
+
+export function gapLines({ gaps }: CopiedArchive): string[] {
+  return gaps === undefined
+    ? []
+    : [`the archive lacks segments ${numbersOf(gaps)}: their old bets and statements cannot be shown`];
 }

@@ -3,7 +3,17 @@ import { CommandError } from "../../lib/command-error.ts";
 import { table } from "../../lib/table.ts";
 import { isPast, type Target } from "./target.ts";
 
-type Extent = Awaited<ReturnType<typeof extentOf>>;
+export type Extent = Awaited<ReturnType<typeof extentOf>>;
+
+/** No book at the address is the obvious one. */
+export class SeveralBooks extends CommandError {
+  readonly books: readonly Extent[];
+
+  constructor(books: readonly Extent[]) {
+    super(`this address has these books:\n${booksTable(books)}\nChoose one with --book ID`);
+    this.books = books;
+  }
+}
 
 /**
  * A place has several books after a restore, a rehearsal, or a start with empty data. Marks say which book replaced
@@ -24,7 +34,7 @@ export async function chooseBook(place: Place, id: string | undefined, target: T
     const book = goBack(head, books, target);
     if (others.length === 0 || !isPast(book.start, target)) return book.copy;
   }
-  throw new CommandError(`this address has these books:\n${booksTable(all)}\nChoose one with --book ID`);
+  throw new SeveralBooks(all);
 }
 
 /** Lists the book that ran last first. @throws CommandError if there is none */

@@ -11,16 +11,17 @@ import { readTrial } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { RECEIPT_KEY_FILE } from "../../data-folder/data-folder.ts";
 import { programs } from "../../processes/programs.ts";
-import { readSettings } from "../../config/settings.ts";
+import { DEFAULT_NODES, readSettings, type Settings } from "../../config/settings.ts";
+import { ENV_FILE } from "../../config/env-file.ts";
+import { isSetUp } from "../../config/plain-start.ts";
 import { asTrial } from "../../config/trial.ts";
 import { storeOf } from "../accounts/account-commands.ts";
 import type { CopiedArchive } from "../archive/copy-archive.ts";
-import { numbersOf } from "../archive/needed-segments.ts";
 import { askTerminal } from "../desk/desk-command.ts";
 import type { Output } from "../lib/output.ts";
 import { readMembers } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
-import { afterRestoreLines } from "./after-restore.ts";
+import { afterRestoreLines, gapLines } from "./after-restore.ts";
 import { secretBeside } from "./backup-file.ts";
 import { offSiteKeysIn, openerOf } from "./backup-key.ts";
 import { lineOf } from "./line-of-books.ts";
@@ -124,25 +125,25 @@ export function restoreCommand(program: Command, shell: Shell): void {
 }
 
 /** Gives `restore` the state to write, after it has looked for a living book at the address that the new one takes. */
-async function restoring(
+async function restoring<Result>(
   job: Job,
   workIn: string,
   startsNow: boolean,
-  restore: (state: Restorable, origin: Origin) => Promise<void>,
-): Promise<void> {
+  restore: (state: Restorable, origin: Origin) => Promise<Result>,
+): Promise<Result> {
   const { source, options, env, output } = job;
   const { progress } = output;
-  await useSource(source, options, { env, progress, workIn }, async (opened) => {
+  return await useSource(source, options, { env, progress, workIn }, async (opened) => {
     const from = opened.bookId;
     const address = await addressToTake(job, opened);
     const requireUnmoved = () => refuseMovedAt([opened.place, address?.place], opened, options);
-    const fill = async (replaced: readonly string[], marks: Origin["marks"] = {}): Promise<void> => {
+    const fill = async (replaced: readonly string[], marks: Origin["marks"] = {}): Promise<Result> => {
       // The old book may have fallen silent only because it was moving.
       await requireUnmoved();
-      await restore(await opened.state(), { from, replaced, marks, isTrial: options.trial === true });
+      return await restore(await opened.state(), { from, replaced, marks, isTrial: options.trial === true });
     };
     if (address !== undefined) await requireUnmoved();
-    await (address === undefined
+    return await (address === undefined
       ? fill([])
       : takingAddress({ ...address, from, replaces: options.replace === true, startsNow, progress }, fill));
   });
@@ -159,8 +160,7 @@ async function refuseMovedAt(
 }
 
 /** A script gets no question, and its database stays as it is. */
-async function mayOverwrite({ options, output }: Job, words: string): Promise<boolean> {
-  output.progress(words);
+async function mayOverwrite({ options }: Job): Promise<boolean> {
   if (options.overwriteAccounts) return true;
   return (
     process.stdin.isTTY &&
@@ -195,16 +195,75 @@ async function restoreAndStart(job: Job): Promise<void> {
   };
   const settings = readSettings(env, { nats: options.nats === true });
   const { dataDir } = settings;
-  const { progress } = output;
   requireEmpty(dataDir);
   if (options.key === undefined && existsSync(secretBeside(source, "accounts")))
     throw new CommandError("the backup's accounts are encrypted: name the private key with --key FILE");
+  await confirmOtherSettings(job, settings);
+  const { json, state, lines } = await restoreWhole({ ...job, env }, settings, {
+    mayOverwrite: () => mayOverwrite(job),
+    accountsOf: ({ accounts }) => Promise.resolve(accounts),
+  });
+  output.answer(json, [`${dataDir} has ${state}`, ...lines].join("\n"));
+  if (!options.start) return;
+  const { startCommand } = await import("../../start/start-command.ts");
+  process.exitCode = await startCommand(options.nats ? ["--nats"] : [], env, programs);
+}
+
+/** A backup has no settings. Without the old ones, a private club would come back open to everybody. */
+async function confirmOtherSettings(
+  { source, options, env, output }: Job,
+  { nodes }: Settings,
+): Promise<void> {
+  if (options.trial || env["QUORUMBOOK_BACKUP_URL"] || (!isContinuous(source) && isSetUp(env))) return;
+  output.progress(
+    [
+      "Warning: the old book's settings seem to be missing here, and a backup does not have them. With the present ones:",
+      ...(env["QUORUMBOOK_REGISTRATION"]
+        ? []
+        : ["  - Anybody can sign up, even if the book was by invitation only."]),
+      "  - The book has no continuous backup.",
+      ...(options.replace
+        ? []
+        : ["  - The old book is not fenced. If it still runs, both take bets, and can pay the same money."]),
+      ...(nodes === undefined ? [`  - The book runs ${DEFAULT_NODES} nodes.`] : []),
+      ...(isSetUp(env) ? [] : ["  - Its name, domain, mail server and feeds are not restored."]),
+      `To get the same book back, put its ${ENV_FILE} into this folder before you restore.`,
+    ].join("\n"),
+  );
+  if (canAsk() && !/^y(es)?$/i.test(await askTerminal("Restore without those settings? [y/N] ")))
+    throw new CommandError("nothing was restored");
+}
+
+/** A script that was started at a terminal inherits its input, but nobody sees a question in redirected output. */
+export function canAsk(): boolean {
+  return process.stdin.isTTY && process.stderr.isTTY;
+}
+
+interface AccountChoices {
+  readonly mayOverwrite: () => Promise<boolean>;
+  readonly accountsOf: (state: Restorable) => Promise<Restorable["accounts"]>;
+}
+
+/** Fills an empty data folder, and takes the backup's address from the old book. Returns what to print. */
+export async function restoreWhole(
+  job: Job,
+  settings: Settings,
+  choices: AccountChoices,
+): Promise<{ readonly json: object; readonly state: string; readonly lines: readonly string[] }> {
+  const {
+    source,
+    options,
+    env,
+    output: { progress },
+  } = job;
+  const { dataDir } = settings;
   // This only saves time, and fails on a database without tables. The restore itself reports any other fault.
-  if (given["DATABASE_URL"])
+  if (env["DATABASE_URL"])
     await beginRollCall(readStoreConfig({ ...env, QUORUMBOOK_AUTH_DATA: join(dataDir, "auth") })).catch(
       () => undefined,
     );
-  await restoring(job, dataDir, options.start, async (state, origin) => {
+  return await restoring(job, dataDir, options.start, async (stored, origin) => {
+    const state = { ...stored, accounts: await choices.accountsOf(stored) };
     const offer: string[] = [];
     const { clusterId, archive, accounts } = await restoreSystem(state, settings, {
       env,
@@ -218,7 +277,8 @@ async function restoreAndStart(job: Job): Promise<void> {
           "to take the backup's newer accounts, stop the book before anybody registers, and run:",
           `  quorumbook restore "${source}" --key "${options.key}"${book}${history} --accounts --overwrite-accounts`,
         );
-        return mayOverwrite(job, words);
+        progress(words);
+        return choices.mayOverwrite();
       },
       acceptsGaps: acceptsGaps(source, options),
     });
@@ -227,25 +287,22 @@ async function restoreAndStart(job: Job): Promise<void> {
       accounts === "kept"
         ? "the database of DATABASE_URL has users, and was left unchanged"
         : "the backup has no accounts, so no customer can log in";
-    output.answer(
-      {
+    return {
+      json: {
         ...factsOf(state, archive),
         dataDir,
         clusterId,
         accounts: summary?.json ?? accounts,
         ...(offer.length > 0 && { wasDatabaseOlder: true }),
       },
-      [
-        `${dataDir} has ${wordsOf(state)}`,
+      state: wordsOf(state),
+      lines: [
         ...gapLines(archive),
         ...(summary?.lines ?? [otherwise, ...offer]),
         ...afterRestoreLines(state),
-      ].join("\n"),
-    );
+      ],
+    };
   });
-  if (!options.start) return;
-  const { startCommand } = await import("../../start/start-command.ts");
-  process.exitCode = await startCommand(options.nats ? ["--nats"] : [], env, programs);
 }
 
 async function restoreMember(
@@ -297,7 +354,12 @@ async function restoreOnlyAccounts(job: Job): Promise<void> {
     // Once a server has run on an old dump, its age may not show any more.
     const restored = options.overwriteAccounts
       ? await restoreAccounts(copy(), store, { overwrites: true })
-      : await restoreNewerAccounts(copy, store, { onOlder: (words) => mayOverwrite(job, words) });
+      : await restoreNewerAccounts(copy, store, {
+          onOlder: (words) => {
+            output.progress(words);
+            return mayOverwrite(job);
+          },
+        });
     if (typeof restored !== "object")
       throw new CommandError(
         "the database has users, and was left unchanged. Restore into an empty one, or add --overwrite-accounts if it is older than the backup",
@@ -329,10 +391,4 @@ function factsOf(
 
 function wordsOf({ clusterId, index, at, book }: Restorable): string {
   return `what cluster ${clusterId} had up to entry ${index} of ${new Date(at).toISOString()}, digest ${book.digest()}`;
-}
-
-function gapLines({ gaps }: CopiedArchive): string[] {
-  return gaps === undefined
-    ? []
-    : [`the archive lacks segments ${numbersOf(gaps)}: their old bets and statements cannot be shown`];
 }

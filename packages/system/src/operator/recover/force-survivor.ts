@@ -1,0 +1,21 @@
+import { type Origin, writeOrigin, writeRestoreNote } from "@quorumbook/node-server/operations";
+import {
+  type ForcedConfiguration,
+  recoverLostMajority,
+  type RecoverLostMajorityOptions,
+} from "@quorumbook/raft-store";
+
+/** Gives the survivor new members. At its start, its book gets a new id, fences the old one, and holds payouts. */
+export async function forceSurvivor(
+  survivor: Pick<RecoverLostMajorityOptions, "dataDir" | "nodeId" | "members">,
+  origin: Origin,
+): Promise<ForcedConfiguration> {
+  const forced = await recoverLostMajority({ ...survivor, acceptDataLoss: true });
+  await writeOrigin(survivor.dataDir, origin);
+  if (forced.unconfirmedFrom !== undefined)
+    await writeRestoreNote(survivor.dataDir, {
+      index: forced.index,
+      completeUntil: forced.unconfirmedFrom - 1,
+    });
+  return forced;
+}

@@ -1,0 +1,255 @@
+// The accidents of a book on one machine, each mended by `recover` and `start`.
+import assert from "node:assert/strict";
+import { cpSync, readdirSync, rmSync } from "node:fs";
+import { STORED_WITHIN_SECONDS } from "../laws.ts";
+import { spoil } from "../lives/faults.ts";
+import { HOME } from "../runtime/host.ts";
+import { really, world } from "../runtime/world.ts";
+import { newHeir, restore, resumeAt } from "../site/disasters.ts";
+import type { Machine } from "../site/machine.ts";
+import { claimAt, copyOf, expectAlarm, requestWithdrawal } from "../site/rollbacks.ts";
+import { settle } from "../site/settle.ts";
+import { Site } from "../site/site.ts";
+import { signIn } from "../site/visits.ts";
+import { mainStory, story } from "../story.ts";
+import { pass } from "../wait.ts";
+
+const RECOVER = "recover --accept-data-loss";
+
+async function openBook(nodes = 1, hasDatabase = false): Promise<Site> {
+  world.limits = { leaseMs: 15_000 };
+  world.mayHaveDamage = true;
+  const site = await Site.open({ machines: 1, hasDatabase, settings: { QUORUMBOOK_NODES: `${nodes}` } });
+  await bet(site);
+  return site;
+}
+
+async function bet({ ann }: Site): Promise<void> {
+  assert.equal(await ann.bet(), "accepted");
+  await pass(STORED_WITHIN_SECONDS);
+}
+
+/** Replaces files of a stopped machine with those of an image. */
+function putBack({ disk }: Machine, image: string, ...paths: string[]): void {
+  for (const path of paths) {
+    really(() => rmSync(`${disk.root}${HOME}/${path}`, { recursive: true, force: true }));
+    really(() => cpSync(`${image}${HOME}/${path}`, `${disk.root}${HOME}/${path}`, { recursive: true }));
+  }
+}
+
+/** The book starts with its nodes and every bet, and pays only after it is reconciled. */
+async function expectBack(site: Site): Promise<void> {
+  const { first } = site;
+  for (const customer of site.customers) customer.allowLoss("no lost bet", () => false);
+  assert.match(await first.must("recover"), /nothing was changed.*quorumbook start/);
+  await first.start();
+  await resumeAt(site, first);
+  await expectAlarm(first, "unreconciled");
+  await settle(site);
+  await site.audit();
+}
+
+mainStory("recover: one node of three brings all back, holds payouts, and fences the old book", async () => {
+  const site = await openBook(3);
+  const { first } = site;
+  const id = await requestWithdrawal(site);
+  await first.refuses(RECOVER, 1, /is running/);
+  await first.stop();
+  first.remove("data/node1");
+  assert.match(await first.must(RECOVER), /nothing was changed/);
+  first.remove("data/node3");
+  first.remove("backup.key");
+  await first.refuses("start", 65, /quorumbook recover/);
+  await first.refuses("check", 1, /quorumbook recover/);
+  const mend = spoil("store", site.store.volume, "fails");
+  await first.refuses(RECOVER, 1, /backup cannot be read/);
+  mend();
+  await first.refuses(
+    "recover",
+    1,
+    /node1 +nothing[^]*node2 +1 bet[^]*continue from node2[^]*add --accept-data-loss/,
+  );
+  const old = copyOf(site, first);
+  old.hasPower = true;
+  await first.must(RECOVER);
+  await first.start();
+  assert.equal(await (await claimAt(first, id))(), "payouts_held");
+  await pass(STORED_WITHIN_SECONDS);
+  await old.refuses(`${RECOVER} --discard-missing-entries`, 1, /another book has replaced this one/);
+  await site.startCashier();
+  await first.stop();
+  await expectBack(site);
+});
+
+story("recover: the form that names a survivor gives a book that starts", async () => {
+  const site = await openBook(3);
+  const { first } = site;
+  await first.stop();
+  for (const name of ["node1", "node3"]) first.remove(`data/${name}`);
+  await first.must(`${RECOVER} --data data/node2 --node node2 --members node2=127.0.0.1:8102`);
+  site.nodesPerMachine = 1;
+  await expectBack(site);
+});
+
+mainStory("recover: an older copy gets the backup's bets, accounts and settings, twice", async () => {
+  const site = await openBook();
+  const { first } = site;
+  await first.must("settings set BACKUP_DAYS=21");
+  const image = first.image();
+  await signIn(first.url, "dan", "register");
+  await first.must("settings set REGISTRATION=invited");
+  await bet(site);
+  first.revert(image);
+  await first.start();
+  assert.match(first.server!.output, /cannot serve customers[^]*behind its backup[^]*quorumbook recover/);
+  await first.stop();
+  // The second time, the book has continued under another id.
+  for (let times = 0; times < 2; times++) {
+    await first.refuses(`${RECOVER} --key other.key`, 1, /--key FILE/);
+    await first.must(RECOVER);
+    await expectBack(site);
+    await signIn(first.url, "dan");
+    await assert.rejects(signIn(first.url, "stranger", "register"));
+    await pass(STORED_WITHIN_SECONDS);
+    await first.stop();
+    putBack(first, image, "data");
+  }
+});
+
+for (const hasDatabase of [false, true])
+  story(
+    `recover: a lost data folder comes back, also after empty books, ${hasDatabase ? "with" : "without"} a database`,
+    async () => {
+      const site = await openBook(1, hasDatabase);
+      const { first } = site;
+      await newHeir(site).refuses(RECOVER, 1, /still running[^]*Only restore has such options/);
+      for (const startsEmpty of [true, false]) {
+        await pass(STORED_WITHIN_SECONDS);
+        await first.stop();
+        first.remove("data");
+        if (startsEmpty) {
+          await first.start();
+          await first.says(/new and empty.*quorumbook recover/);
+          await pass(STORED_WITHIN_SECONDS);
+          await first.refuses(`verify ${site.store.url} --key backup.key`, 1, /--book/);
+          await first.stop();
+        }
+        await first.must(RECOVER);
+        await expectBack(site);
+        assert.match(await first.must(`verify ${site.store.url} --key backup.key`), /^sound/m);
+      }
+    },
+  );
+
+story("recover: a copy with torn logs keeps their readable part", async () => {
+  const site = await openBook(3);
+  const { first, ann } = site;
+  const [image, copiedAt] = [first.image(), world.now];
+  await bet(site);
+  await first.stop();
+  // As rsync does, the copy has read the segments before their marks.
+  const marks = first.image();
+  putBack(first, image, "data");
+  putBack(first, marks, ...[1, 2, 3].map((number) => `data/node${number}/log/mark`));
+  await first.refuses("start", 65, /quorumbook recover/);
+  await first.refuses("recover", 1, /torn[^]*restore the backup/);
+  const { aside } = JSON.parse(await first.must(`${RECOVER} --discard-missing-entries --json`)) as {
+    aside: string;
+  };
+  await first.refuses(`verify ${aside}/node1`, 65, /no valid record/);
+  ann.allowLoss("recover loses little", ({ at }) => at > copiedAt && at < copiedAt + 1_000);
+  await first.start();
+  await pass(STORED_WITHIN_SECONDS);
+  await first.stop();
+  await expectBack(site);
+});
+
+story("recover: a revocation that only the folder has survives a restore of its nodes", async () => {
+  const site = await openBook();
+  const { first } = site;
+  await signIn(first.url, "dan", "register");
+  await pass(STORED_WITHIN_SECONDS);
+  await first.stop();
+  await first.must("disable dan");
+  first.remove("data/node1");
+  await first.must(RECOVER);
+  await expectBack(site);
+  await assert.rejects(signIn(first.url, "dan"));
+});
+
+story("recover: it chooses no history of a fork", async () => {
+  const site = await openBook(3);
+  const { first } = site;
+  const image = first.image();
+  await bet(site);
+  await first.stop();
+  const other = first.image();
+  putBack(first, image, "data");
+  const mend = spoil("store", site.store.volume, "fails");
+  await first.start();
+  await first.stop();
+  mend();
+  for (const name of ["node2", "node3"]) first.remove(`data/${name}`);
+  await first.refuses(RECOVER, 1, /the nodes and the backup each have/);
+  putBack(first, other, "data/node2");
+  first.write("data/node2/log/000000000099.log", "damage");
+  await first.refuses(`${RECOVER} --discard-missing-entries`, 1, /committed different entries/);
+});
+
+story("recover: it refuses on a machine of a cluster", async () => {
+  const { first } = await Site.open({ machines: 2 });
+  await first.stop();
+  await first.refuses(RECOVER, 1, /member of a cluster/);
+});
+
+for (const lost of [["node2"], ["node1", "node2"]])
+  story(`recover: it can be run again after a power cut, without ${lost.join(" and ")}`, async () => {
+    const site = await openBook(2);
+    const { first } = site;
+    await first.stop();
+    for (const name of lost) first.remove(`data/${name}`);
+    const words = `${RECOVER} --ignore-signs-of-life`;
+    const isCommitted = (): boolean => first.has("data/recover.unfinished");
+    // The cuts come ever later. From the journal on, there is one at each step.
+    let finishingCuts = 0;
+    for (let calls = 10; ; calls = isCommitted() ? ++finishingCuts : calls * 2) {
+      let left = calls;
+      first.fuse = {
+        get left() {
+          const names = really(() => readdirSync(`${first.disk.root}${HOME}/data`));
+          return finishingCuts === 0 && names.some((name) => name.startsWith("aside")) ? 1 : left;
+        },
+        set left(next) {
+          left = next;
+        },
+        blow: () => first.cutPower(),
+      };
+      const { code, output } = await first.run(words);
+      [first.fuse, first.hasPower] = [undefined, true];
+      if (code === 0) break;
+      assert.equal(code, null, output);
+      if (isCommitted()) await first.refuses("start", 78, /was interrupted/);
+    }
+    assert.ok(finishingCuts > 3);
+    await expectBack(site);
+  });
+
+story(
+  "recover: a restore without the old settings warns, and check names customers without a user",
+  async () => {
+    const site = await openBook();
+    const { first } = site;
+    const { output } = await newHeir(site, "").run(`restore ${site.store.url} --key backup.key --no-start`);
+    assert.match(output, /Anybody can sign up[^]*not fenced[^]*quorumbook\.env/);
+    const image = first.image();
+    await (await signIn(first.url, "dan", "register")).commands.balance();
+    await pass(STORED_WITHIN_SECONDS);
+    await first.stop();
+    putBack(first, image, "data/auth");
+    await first.start();
+    await expectAlarm(first, "accounts-lost");
+    await first.refuses("check", 1, /quorumbook recreate-user \d+ NAME/);
+    await first.stop();
+    assert.doesNotMatch((await restore(site)).server!.output, /settings seem/);
+  },
+);

@@ -1,6 +1,7 @@
 // Keeps the user's own bets, money and limits current, and sends the slip.
 import { computed, effect, signal, untracked } from "@preact/signals";
 import type { Bet, BetPlaced, EventStream, Limits, PersonalMessage, RouteAnswer } from "@quorumbook/client";
+import { acceptPolicy } from "./accept-policy.ts";
 import { isPool } from "./betting/strategy.ts";
 import {
   account,
@@ -21,7 +22,6 @@ import {
   orders,
   paymentChanges,
   playground,
-  preferences,
   refreshes,
   session,
   slip,
@@ -175,10 +175,10 @@ function takeLimits(read: Limits, index: number): void {
 /** Sends an entry of the slip; its state shows how it goes. */
 export function placeEntry(id: string, minOdds?: number): void {
   const user = session.user.peek();
-  const order = slip.order(id, preferences.accept.peek());
+  const order = slip.order(id, acceptPolicy.peek());
   if (!user || !order) return;
   // A pool's payout ignores the odds, so a lock on them could only refuse the bet.
-  const accept = isPool(games.peek(order.gameId) ?? {}) ? "any" : preferences.accept.peek();
+  const accept = isPool(games.peek(order.gameId) ?? {}) ? "any" : acceptPolicy.peek();
   const { key, decision } = orders.place(
     user.id,
     minOdds === undefined ? { ...order, accept } : { ...order, accept: "any", minOdds },

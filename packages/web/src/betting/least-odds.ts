@@ -3,12 +3,10 @@ import type { MultipleRequest, Problem } from "@quorumbook/client";
 
 /** A customer who allows small moves still gets the bet if its profit has just fallen by this share. */
 const LEEWAY = 0.05;
-/** A room bets at one signal, and mostly one way. Twenty stakes of 10.00 cost a long shot up to 46 % of its profit. */
-const ROOM_LEEWAY = 0.5;
 
 /** The lowest odds at which a bet is placed that showed these, rounded down to two decimals. */
-export function leastOdds(odds: number, isRoom = false): number {
-  return oddsWithin(odds, isRoom ? ROOM_LEEWAY : LEEWAY);
+export function leastOdds(odds: number): number {
+  return oddsWithin(odds, LEEWAY);
 }
 
 interface MovedLeg {

@@ -74,7 +74,7 @@ export const bettors = {
     acceptAndPlace: (odds: string) => `Accept ${odds} and place`,
     acceptAllAndPlace: "Accept the new odds and place",
     allowSmallMoves: "Allow small moves of the odds",
-    allowMoves: "Bet even if others move the odds",
+    allowMoves: "Accept any odds changes",
     downTo: (odds: string) => `If the odds move, you accept down to ${odds}.`,
     eachMayFall: "If the odds move, you accept 5% less profit on each pick.",
     lowersOdds: (name: string, from: string, to: string) =>

@@ -245,7 +245,7 @@ export const de: typeof strings = {
     acceptAndPlace: (odds) => `${odds} annehmen und setzen`,
     acceptAllAndPlace: "Neue Quoten annehmen und setzen",
     allowSmallMoves: "Kleine Quotenänderungen erlauben",
-    allowMoves: "Auch wetten, wenn andere die Quote bewegen",
+    allowMoves: "Alle Quotenänderungen akzeptieren",
     downTo: (odds) => `Ändert sich die Quote, akzeptieren Sie ab ${odds}.`,
     eachMayFall: "Ändern sich die Quoten, akzeptieren Sie je Tipp 5 % weniger Gewinn.",
     lowersOdds: (name, from, to) => `Ihr Einsatz senkt die Quote für ${name} von ${from} auf ${to}.`,

@@ -244,7 +244,7 @@ export const es: typeof strings = {
     acceptAndPlace: (odds) => `Aceptar ${odds} y apostar`,
     acceptAllAndPlace: "Aceptar las nuevas cuotas y apostar",
     allowSmallMoves: "Permitir pequeños cambios de cuota",
-    allowMoves: "Apostar aunque otros muevan la cuota",
+    allowMoves: "Aceptar cualquier cambio de cuota",
     downTo: (odds) => `Si la cuota cambia, aceptas desde ${odds}.`,
     eachMayFall: "Si las cuotas cambian, aceptas un 5 % menos de ganancia por selección.",
     lowersOdds: (name, from, to) => `Tu importe baja la cuota de ${name} de ${from} a ${to}.`,

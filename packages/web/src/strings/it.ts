@@ -244,7 +244,7 @@ export const it: typeof strings = {
     acceptAndPlace: (odds) => `Accetta ${odds} e scommetti`,
     acceptAllAndPlace: "Accetta le nuove quote e scommetti",
     allowSmallMoves: "Consenti piccole variazioni di quota",
-    allowMoves: "Punta anche se altri muovono la quota",
+    allowMoves: "Accetta qualsiasi variazione di quota",
     downTo: (odds) => `Se la quota cambia, accetti a partire da ${odds}.`,
     eachMayFall: "Se le quote cambiano, accetti il 5% di vincita in meno per selezione.",
     lowersOdds: (name, from, to) => `La tua puntata abbassa la quota di ${name} da ${from} a ${to}.`,

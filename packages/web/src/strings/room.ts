@@ -25,6 +25,11 @@ const en = {
   noWinners: "Nobody made a profit on this game.",
   leaderboard: "Leaderboard",
   noRanks: "Nobody has a score yet.",
+  howRoomBet: "How the room bet",
+  odds: "Odds",
+  impliedChance: "Implied probability",
+  finalResults: "Final results",
+  questionOf: (number: number, of: number) => `Question ${number} of ${of}`,
 };
 
 const de: typeof en = {
@@ -52,6 +57,11 @@ const de: typeof en = {
   noWinners: "In diesem Spiel hat niemand Gewinn gemacht.",
   leaderboard: "Rangliste",
   noRanks: "Noch hat niemand ein Ergebnis.",
+  howRoomBet: "So hat der Raum gewettet",
+  odds: "Quote",
+  impliedChance: "Wahrscheinlichkeit laut Quote",
+  finalResults: "Endstand",
+  questionOf: (number, of) => `Frage ${number} von ${of}`,
 };
 
 const es: typeof en = {
@@ -78,6 +88,11 @@ const es: typeof en = {
   noWinners: "Nadie ha ganado en este juego.",
   leaderboard: "Clasificación",
   noRanks: "Nadie tiene resultado todavía.",
+  howRoomBet: "Así ha apostado la sala",
+  odds: "Cuota",
+  impliedChance: "Probabilidad implícita",
+  finalResults: "Clasificación final",
+  questionOf: (number, of) => `Pregunta ${number} de ${of}`,
 };
 
 const it: typeof en = {
@@ -104,6 +119,11 @@ const it: typeof en = {
   noWinners: "Nessuno ha guadagnato in questo gioco.",
   leaderboard: "Classifica",
   noRanks: "Nessuno ha ancora un punteggio.",
+  howRoomBet: "Come ha puntato la stanza",
+  odds: "Quota",
+  impliedChance: "Probabilità implicita",
+  finalResults: "Classifica finale",
+  questionOf: (number, of) => `Domanda ${number} di ${of}`,
 };
 
 export const roomWords = inLanguage({ en, de, es, it });

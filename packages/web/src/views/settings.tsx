@@ -6,6 +6,7 @@ import { Choice } from "../parts/controls/choice.tsx";
 import { SmallMovesSwitch } from "../parts/slip/small-moves-switch.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { NewsSettings } from "../parts/news/news-settings.tsx";
+import { isRoom } from "../site.ts";
 import { strings } from "../strings.ts";
 import { isPointsOnly } from "../parts/club/has-rounds.ts";
 
@@ -29,10 +30,16 @@ export function SettingsPage() {
               <span>{words.oddsFormat}</span>
               <Choice label={words.oddsFormat} names={words.oddsFormats} chosen={preferences.oddsFormat} />
             </label>
-            <label>
-              <span>{strings.slip.policy}</span>
-              <Choice label={strings.slip.policy} names={strings.slip.policies} chosen={preferences.accept} />
-            </label>
+            {!isRoom.value && (
+              <label>
+                <span>{strings.slip.policy}</span>
+                <Choice
+                  label={strings.slip.policy}
+                  names={strings.slip.policies}
+                  chosen={preferences.accept}
+                />
+              </label>
+            )}
             <SmallMovesSwitch />
           </>
         )}

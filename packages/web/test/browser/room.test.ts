@@ -110,7 +110,7 @@ test("five phones play three games through a killed leader, and their balances m
   // With "Join", the first bet takes four presses.
   await zoe.getByTestId("outcome-1-opt2").click();
   await press(zoe, "10");
-  await zoe.getByText(/you accept down to 1\.4\d/).waitFor();
+  await zoe.getByRole("checkbox", { name: "Accept any odds changes", checked: true }).waitFor();
   await look(zoe, "phone-slip");
   await placeButton(zoe).click();
   for (const [at, phone] of phones.slice(1).entries())

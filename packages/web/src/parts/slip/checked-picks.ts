@@ -1,6 +1,7 @@
 // Each pick of the slip with its market as it is now.
 import { computed } from "@preact/signals";
-import { games, preferences, slip } from "../../client.ts";
+import { acceptPolicy } from "../../accept-policy.ts";
+import { games, slip } from "../../client.ts";
 import { isPool, stakeMovesOdds } from "../../betting/strategy.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId, oddsOnOffer, oddsToAgree, type SlipEntry } from "../../stores/slip.ts";
@@ -30,7 +31,7 @@ export const checkedPicks = computed(() =>
     const outcome = game?.outcomes.find(({ key }) => key === entry.outcome);
     if (!game || !outcome) return [];
     const closed = whyClosed(game, outcome);
-    const [id, accept, moves] = [entryId(entry), preferences.accept.value, stakeMovesOdds(game)];
+    const [id, accept, moves] = [entryId(entry), acceptPolicy.value, stakeMovesOdds(game)];
     const ofStake = oddsOfStake(entry);
     const follows = allowsSmallMoves.value;
     const pick = { id, entry, game, outcome, closed };

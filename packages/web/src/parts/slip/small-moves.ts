@@ -5,6 +5,7 @@ import { preferences } from "../../client.ts";
 import { isRoom, neverHadCashier } from "../../site.ts";
 
 export const allowsSmallMoves = computed(() => {
+  if (isRoom.value) return false;
   const chosen = preferences.smallMoves.value;
   return (
     preferences.accept.value === "better" && (chosen === "auto" ? neverHadCashier.value : chosen === "on")
@@ -18,5 +19,5 @@ export function allowSmallMoves(isAllowed: boolean): void {
 
 /** The lowest odds that the customer has agreed to by seeing these. */
 export function lowestAllowed(odds: number): number {
-  return allowsSmallMoves.value ? leastOdds(odds, isRoom.value && neverHadCashier.value) : odds;
+  return allowsSmallMoves.value ? leastOdds(odds) : odds;
 }

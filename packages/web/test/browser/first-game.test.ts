@@ -208,7 +208,8 @@ test(
     await expect.poll(() => admin.getByTestId("latest-stakes").locator("li").count()).toBeGreaterThan(2);
     await look("cards", bob);
 
-    await admin.setViewportSize(LAPTOP.viewport);
+    // The README's picture shows the whole chart.
+    await admin.setViewportSize({ width: 1280, height: 860 });
     await expect
       .poll(async () => Number(await admin.getByTestId("strip-bets").textContent()))
       .toBeGreaterThan(process.env["QUORUMBOOK_PICTURES"] ? 75 : 7);

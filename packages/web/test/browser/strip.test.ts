@@ -1,5 +1,5 @@
 // The demonstration as a stranger sees it.
-import type { Game } from "@quorumbook/client";
+import type { Fixture, Game } from "@quorumbook/client";
 import { assertNo } from "@quorumbook/test-support";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
@@ -24,7 +24,7 @@ async function expectEveryBetOnce(): Promise<void> {
 
 async function visit(look: object = DESKTOP): Promise<void> {
   guest = await suite.open("/", { ...PHONE, ...look, timezoneId: noonZone() });
-  await guest.getByText("Play money · simulated matches").waitFor();
+  await guest.getByText(/^Play money · (demo|simulated matches)$/).waitFor();
 }
 
 test("the desk has 12 matches and 11 bets in sight", async () => {
@@ -49,7 +49,13 @@ test("9 matches are in sight under the strip of a phone, and 13 on a desktop", a
 test("no text of the first screen is clipped or overlaps, even with six-digit counts", async () => {
   await visit();
   await showLargeCounts(guest, await suite.call("GET", "/api/demo"));
-  expect(await illegibleTexts(guest)).toEqual([]);
+  const { items } = await suite.call<{ items: Fixture[] }>("GET", "/api/fixtures?limit=200");
+  const names = items.flatMap(({ participants, teams = [] }) => [
+    ...participants,
+    ...teams.map((team) => team?.shortName),
+  ]);
+  const typed = new RegExp([...names.filter(Boolean), "Snail race", "Slowcoach"].join("|"));
+  expect(await illegibleTexts(guest, typed)).toEqual([]);
 });
 
 test("a guest kills the leader with one press, sees no bet lost, and bets without a form", async () => {

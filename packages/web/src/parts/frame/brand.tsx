@@ -3,6 +3,7 @@ import { isSimulated } from "../../demonstration.ts";
 import { isPlayMoney, site } from "../../site.ts";
 import { strings } from "../../strings/first-load.ts";
 import { isPointsOnly } from "../club/has-rounds.ts";
+import { isNarrow } from "./screen-width.ts";
 
 /** A logo that is this many times as wide as high spells the name itself. */
 const WORDMARK_RATIO = 2;
@@ -13,7 +14,7 @@ export function Brand() {
   const words = strings.nav;
   const marks = [
     isPlayMoney.value && !isPointsOnly.value && words.playMoney,
-    isSimulated.value && words.simulated,
+    isSimulated.value && (isNarrow.value ? "demo" : words.simulated),
   ].filter(Boolean);
   const [ratio, setRatio] = useState(1);
   const isWordmark = logo !== null && ratio >= WORDMARK_RATIO;

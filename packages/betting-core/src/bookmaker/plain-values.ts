@@ -211,7 +211,10 @@ export interface Ticket {
   }[];
   /** The customer has paid this much, for all lines together. */
   readonly stakeCents: number;
-  /** The payout as agreed when the bet was placed, stake included. In an open pool, this and the odds follow the stakes. */
+  /**
+   * The payout as agreed when the bet was placed, stake included. In a pool, this and the odds follow the stakes while the bet
+   * is open. Afterwards they show the price before its stake, which a pool does not pay, so show `payoutCents`.
+   */
   readonly potentialPayoutCents: number;
   /**
    * What the bet pays now if its open picks win, after decided legs, deductions and cash-outs. Show this to

@@ -112,6 +112,20 @@ test("an empty member gets the snapshot although the leader has the whole log", 
   await expectVoters(world, [leader, caller, newcomer]);
 });
 
+test("swapped ids are refused, and not taken for a retry", async () => {
+  const { world, caller, old } = await cluster(1);
+  const newcomer = world.startNewcomer(2);
+  const swapped = { old: newcomer.id, newcomer: old.id, address: addressOf(newcomer) };
+  await expect(world.settled(raftOf(caller).replaceMember(swapped, 3000))).rejects.toThrow(
+    "name the old member first",
+  );
+
+  await world.settled(replace(caller, old, newcomer));
+  await world.pass(500);
+  const retry = { old: old.id, newcomer: newcomer.id, address: "alias:7000" };
+  await expect(world.settled(raftOf(caller).replaceMember(retry, 3000))).resolves.toBeUndefined();
+});
+
 test("a mistaken id changes nothing", async () => {
   const { world, caller, old, sizes } = await cluster(1);
   const { host: learner, added } = world.join(2);

@@ -32,6 +32,7 @@ export async function replaceMember(
   replacement: Replacement,
   timeoutMs: number,
 ): Promise<void> {
+  refuseSwappedIds(host.committed(), replacement);
   const { clock, scheduler } = host.runtime;
   const deadlineMs = clock.monotonicMs() + timeoutMs;
   for (;;) {
@@ -71,6 +72,20 @@ async function takeStep(
 
 function isComplete(members: Configuration, { old, newcomer }: Replacement): boolean {
   return isVoter(members, newcomer) && memberOf(members, old) === undefined;
+}
+
+/**
+ * With its ids swapped, a replacement looks complete before it has begun. Either sign alone also fits a retry: a member may
+ * advertise another address, and the cluster has no record of a voter that never started.
+ */
+function refuseSwappedIds(members: Configuration, replacement: Replacement): void {
+  const { old, newcomer, address } = replacement;
+  if (!isComplete(members, replacement) || members.cluster?.bound.has(old)) return;
+  const known = memberOf(members, newcomer)!.address;
+  if (known !== address)
+    throw invalid(
+      `${old} is not a member, and ${newcomer} already votes at ${known}: name the old member first`,
+    );
 }
 
 async function nextChange(

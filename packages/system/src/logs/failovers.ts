@@ -1,9 +1,10 @@
 // Every node logs an election. The launcher's terminal gets one line for it.
-import { formatLogLine, readLogLine } from "./log-line.ts";
+import { formatClusterEvent, readLogLine } from "./log-line.ts";
 import type { OnLogged } from "./warnings.ts";
 
 export function failoversTo(show: (line: string) => void): OnLogged {
   let lastTerm: number | undefined;
+  const parts = new Set<string>();
   return (part, text) => {
     if (!text.includes('"event":"leader"')) return;
     const line = readLogLine(part, text.trim());
@@ -11,9 +12,10 @@ export function failoversTo(show: (line: string) => void): OnLogged {
     if (typeof term !== "number") return;
     // The first leader of a start is no failover.
     lastTerm ??= term;
-    // Only a node that has seen the former leader fail can say why.
-    if (term <= lastTerm || cause === undefined) return;
+    parts.add(part);
+    // Of several nodes here, one has seen the former leader fail, and can say why.
+    if (term <= lastTerm || (cause === undefined && parts.size > 1)) return;
     lastTerm = term;
-    show(formatLogLine(line));
+    show(formatClusterEvent(line));
   };
 }

@@ -42,6 +42,16 @@ export function formatLogLine({ time, level, part, message }: LogLine): string {
   return `${new Date(time ?? 0).toISOString()} ${level.padEnd(5)} ${part}: ${words}`;
 }
 
+/** Such a line names nodes by their ids, but every machine of a cluster calls its own program node1. */
+export function formatClusterEvent(line: LogLine): string {
+  const { node } = line.facts;
+  return formatLogLine(
+    typeof node === "string" && node !== line.part
+      ? { ...line, message: `(as ${node}) ${line.message}` }
+      : line,
+  );
+}
+
 function fieldsOf(text: string): Readonly<Record<string, unknown>> | undefined {
   try {
     return text.startsWith("{") ? (JSON.parse(text) as Record<string, unknown>) : undefined;

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Command, Option } from "commander";
 import { findBook } from "../data-folder/find-book.ts";
 import { CommandError } from "../lib/command-error.ts";
-import { formatLogLine, type Level, LEVELS, type LogLine } from "../logs/log-line.ts";
+import { formatClusterEvent, formatLogLine, type Level, LEVELS, type LogLine } from "../logs/log-line.ts";
 import { LogReader, type TimedLine } from "../logs/log-reader.ts";
 import { readCount } from "./lib/readers.ts";
 import type { Shell } from "./shell.ts";
@@ -82,7 +82,8 @@ function partsIn(folder: string, wanted: readonly string[]): readonly string[] {
 
 function describe(line: LogLine): string {
   // The message of a cluster event has all its facts.
-  const facts = Object.entries("event" in line.facts && line.part.startsWith("node") ? {} : line.facts)
+  if ("event" in line.facts && "node" in line.facts) return formatClusterEvent(line);
+  const facts = Object.entries(line.facts)
     .filter(([name]) => !KNOWN_FACTS.has(name))
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`);
   return [formatLogLine({ ...line, message: [line.message, ...facts].join(" ") }), ...stackOf(line)].join(

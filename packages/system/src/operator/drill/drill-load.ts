@@ -82,10 +82,12 @@ export class DrillLoad {
     this.#reserve = parts.reserve;
     this.#bettors = parts.bettors;
     this.#closed = parts.closed;
+    // A customer does not bet during a check. So one is checked only at the end, or checks could look like a pause.
+    const [steady] = parts.customers.keys();
     this.#crowd = new Crowd(
       {
         place: (customer, _kind, bet) => this.#place(customer, bet as BetOrder),
-        check: (customer) => this.#bettors.check(customer),
+        check: async (customer) => (customer === steady ? undefined : this.#bettors.check(customer)),
       },
       {
         ...PACE,

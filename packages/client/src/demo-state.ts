@@ -51,6 +51,8 @@ export interface DemoState {
   readonly rounds?: number;
   /** After a plain start: the game that the simulated customers bet on now. */
   readonly crowdAt?: number | null;
+  /** After a plain start: the user ids of the simulated customers, whose bets `load` counts. */
+  readonly crowdIds?: readonly string[];
   /** In a room: where phones can reach it, the likeliest first. */
   readonly origins?: readonly string[];
 }

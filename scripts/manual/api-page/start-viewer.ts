@@ -1,5 +1,7 @@
 // Runs in the page /api/docs. It shows the routes of the book and of the accounts in one Swagger UI, by subject.
 
+document.querySelector("#origin")?.replaceChildren(location.origin);
+
 interface Operation {
   tags: string[];
   security?: object[];
@@ -139,5 +141,3 @@ function withHint(_original: unknown, { React, layoutActions }: System): () => u
       onChange: ({ target }: { target: { value: string } }) => layoutActions.updateFilter(target.value),
     });
 }
-
-document.querySelector("#origin")?.replaceChildren(location.origin);

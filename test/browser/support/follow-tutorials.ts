@@ -86,6 +86,7 @@ export async function followTutorials({ cwd, env, start, node }: Place): Promise
   await admin.locator(".gap-label").waitFor();
   await chooseWinner(admin, QUICKSTART);
   await customer.getByTestId("balance").getByText("108.80").waitFor();
+  await admin.getByText(/^of (\d+) bets checked\s*\1$/).waitFor();
   expect(faults).toEqual([]);
   await browser.close();
   // Ann's first 10.00 stay on the game of the first paste.

@@ -25,6 +25,7 @@ export class Playground {
   readonly #bettors: Bettors;
   readonly #entry: string;
   readonly #room: RoomOptions | undefined;
+  readonly #crowdIds = new Set<string>();
   #crowdAt: number | null = null;
 
   constructor(
@@ -53,6 +54,7 @@ export class Playground {
       ...nodes,
       load: { ...this.#bettors.figures, running },
       crowdAt: running ? this.#crowdAt : null,
+      crowdIds: [...this.#crowdIds],
       ...(this.#room && { origins: this.#room.origins() }),
     };
   }
@@ -98,9 +100,10 @@ export class Playground {
 
   /** A room has no deposits, so there the host credits them. */
   async #fund(customer: Bettor, amount: number, authorization: string): Promise<void> {
-    if (this.#room === undefined) return await this.#bettors.deposit(customer, amount);
     const own = await customer.client.commands.balance();
     if (!own.ok) throw new Error(own.problem.detail);
+    this.#crowdIds.add(own.value.userId);
+    if (this.#room === undefined) return await this.#bettors.deposit(customer, amount);
     if (own.value.balance < amount)
       await this.#post(
         `/api/admin/users/${own.value.userId}/credit`,

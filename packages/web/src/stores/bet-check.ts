@@ -19,6 +19,8 @@ export class BetCheck {
   /** Newest first. */
   #seen: readonly SeenBet[] = [];
   #leader: DemoState["nodes"][number] | undefined;
+  /** Simulated customers check their own bets. */
+  #crowdIds: readonly string[] = [];
   #isCheckDue = false;
 
   /** @param read gives everybody's bets, newest first, with a linearizable read */
@@ -28,7 +30,8 @@ export class BetCheck {
   }
 
   /** Call it with each report of the nodes. */
-  follow({ nodes }: Pick<DemoState, "nodes">): void {
+  follow({ nodes, crowdIds = [] }: Pick<DemoState, "nodes" | "crowdIds">): void {
+    this.#crowdIds = crowdIds;
     const leader = nodes.find(({ role }) => role === "leader");
     if (leader === undefined) return;
     const before = this.#leader;
@@ -52,7 +55,7 @@ export class BetCheck {
     const { items, nextCursor } = response.value;
     const oldestId = nextCursor === null ? 0 : (items.at(-1)?.id ?? 0);
     const expected = Map.groupBy(
-      before.filter(({ id }) => id >= oldestId),
+      before.filter(({ id, userId }) => id >= oldestId && !this.#crowdIds.includes(userId)),
       termsOf,
     );
     const found = Map.groupBy(items, termsOf);

@@ -29,7 +29,10 @@ async function figuresAfter(...reports: [leader: string, bets: SeenBet[] | null]
   );
   for (const [name, bets] of reports) {
     book = bets;
-    check.follow({ nodes: [{ name, role: "leader", state: "up", restarts: 0, bets: bets?.length ?? 0 }] });
+    check.follow({
+      crowdIds: ["simulated"],
+      nodes: [{ name, role: "leader", state: "up", restarts: 0, bets: bets?.length ?? 0 }],
+    });
     await nextTurn();
   }
   return check.figures.value;
@@ -53,6 +56,11 @@ test("a bet is missing even if another has taken its id, and stays so after the 
     lost: 1,
     doubled: 0,
   });
+});
+
+test("a simulated customer's bet is not counted a second time", async () => {
+  const bets = [bet(1), { ...bet(2), userId: "simulated" }];
+  expect((await figuresAfter(["a", bets], ["b", bets])).checked).toBe(1);
 });
 
 test("an entry that was applied twice is a duplicate", async () => {

@@ -113,9 +113,7 @@ function useDemoState(demo: DemoStore): Shown | null {
 
 function Counts({ state: { load }, log, check }: Shown & Pick<Props, "check">) {
   const words = strings.strip;
-  // Both checks may have seen the same bet, so their figures are not added.
-  const figure = (name: "checked" | "lost" | "doubled") =>
-    Math.max(load[name], check?.figures.value[name] ?? 0);
+  const figure = (name: "checked" | "lost" | "doubled") => load[name] + (check?.figures.value[name] ?? 0);
   const checked = figure("checked");
   const placed = Math.max(checked, load.accepted, ...Object.values(log.reached));
   // While bets still wait, the pause counts on.

@@ -6,7 +6,7 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createBook } from "@quorumbook/betting-core";
-import { createBackupKey, decrypt } from "@quorumbook/server-kit";
+import { createBackupKey, decrypt, type Job } from "@quorumbook/server-kit";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { readBackupSettings } from "../../src/backup/backup-settings.ts";
 import { archiveName, BookCopy, NO_SNAPSHOT } from "../../src/backup/book-copy.ts";
@@ -18,6 +18,7 @@ import { Secrets } from "../../src/backup/secrets.ts";
 import { Shipment } from "../../src/backup/shipment.ts";
 import { testJobs } from "../support/test-jobs.ts";
 import { permissionsOf } from "../support/permissions.ts";
+import { MemoryPlace } from "../support/memory-place.ts";
 
 const HOUR = 3_600_000;
 const key = await createBackupKey();
@@ -301,3 +302,16 @@ test.each([
 ])("wrong settings are refused (%#)", (env, reason) => {
   expect(() => readBackupSettings({ QUORUMBOOK_BACKUP_KEY: key.publicKey, ...env })).toThrow(reason);
 });
+
+test.each(["fenced", "behindBackup", "forked", "forkedAlike", "trial", "unreconciled"])(
+  "a backup is pruned only while it is this book's alone: %s",
+  async (condition) => {
+    const [{ from }, place, started] = [source(), new MemoryPlace(), [] as Job[]];
+    from.permissions.has = (asked) => asked === condition;
+    const sweep = vi.spyOn(place, "sweep");
+    const jobs = { start: (...all: Job[]) => started.push(...all) } as never;
+    new ContinuousBackup({ ...from, place, keepMs: HOUR, bookId: () => "a".repeat(16), jobs }).start();
+    await started.find(({ name }) => name === "backup-pruning")!.run(new AbortController().signal);
+    expect(sweep.mock.calls.length > 0).toBe(condition === "unreconciled");
+  },
+);

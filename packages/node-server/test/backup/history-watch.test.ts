@@ -344,6 +344,20 @@ test("a copy does not upload its election's no-op under the leadership that it s
   expect((await original.copy.endAfter(NO_SNAPSHOT)).index).toBe(original.image().length);
 });
 
+test.each([
+  ["behindBackup", false],
+  ["forkedAlike", false],
+  ["trial", false],
+  ["forked", true],
+  ["fenced", true],
+])("with the condition %s, the leader uploads: %s", async (condition, uploads) => {
+  const { place, original } = await imaged();
+  const { size } = place.objects;
+  original.permissions.has = (asked) => asked === condition;
+  await original.write();
+  expect(place.objects.size > size).toBe(uploads);
+});
+
 test("pruning keeps the newest announcement", async () => {
   const { place, original } = await imaged();
   const { copy, notes, write } = await start(place, original.image());

@@ -3,6 +3,7 @@
 // Each condition is switched on alone, because real ones come together and would hide each other.
 import { type Condition, RULES } from "@quorumbook/server-kit";
 import { expect, test, vi } from "vitest";
+import { performDuties } from "../../src/features/duties/leader-duties.ts";
 import { MoneyWatch } from "../../src/features/freezes/money-watch.ts";
 import { cashierNode } from "../integration/payments/cashier-node.ts";
 
@@ -90,5 +91,20 @@ test.each(Object.keys(RULES) as Condition[])(
     await job.look();
     job.fault = "a cent is missing";
     expect(await logs(() => job.look())).toBe(!expected.includes("write") && condition !== "markerUnread");
+
+    const raise = vi.spyOn(log, "raiseVersion");
+    await node.post("/api/cluster/version", { version: 5 }, { as: "admin" });
+    expect(raise.mock.calls.length === 0).toBe(condition === "fenced" || condition === "behindBackup");
+
+    const restored = {
+      log,
+      permissions,
+      book: () => machine.book,
+      logVersion: () => 5,
+      bookId: () => "f".repeat(16),
+      rules: {},
+      bankroll: 0,
+    };
+    expect(await performDuties(restored)).toBe(condition !== "behindBackup" && condition !== "uncompared");
   },
 );

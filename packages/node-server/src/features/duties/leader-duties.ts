@@ -63,9 +63,8 @@ export interface Duties {
 export async function performDuties(duties: Duties): Promise<boolean> {
   const { history, permissions } = duties;
   history?.advanceStart();
-  if (!permissions.allows("announce")) return false;
   // Nothing may come before the entry that notes a restore.
-  if (needsName(duties)) return await giveName(duties);
+  if (needsName(duties)) return permissions.allows("announce") && (await giveName(duties));
   if (!permissions.allows("duties")) return false;
   if (history?.needsLeadership === true) await history.beginLeadership();
   if (!hasFailed(duties.book(), "putRecord")) await duties.recordFences?.();

@@ -33,7 +33,10 @@ mainStory(
     for (const words of repairs) await first.must(words, NO_LOGIN);
     const use = new RegExp(`Z info +node1: audit: the machine's key was used for DELETE \\S+${third.nodeId}`);
     assert.match(await first.must("logs node1 --lines 1000"), use);
-    assert.equal((await first.must("logs auth --level error")).match(/readyz|internal/g)?.length, 1);
+    assert.equal(
+      (await first.must("logs auth --level error")).match(/route="\/(?:readyz|internal)/g)?.length,
+      1,
+    );
 
     for (const words of ["lift-hold", "backup copy", "set-aside --url http://127.0.0.1:8080"])
       await first.refuses(words, 1, /not signed in/, NO_LOGIN);

@@ -128,8 +128,9 @@ test("it refuses a book that has a cashier, or has had one", async () => {
   await chief.login("chief", PASSWORD);
   const rules = await chief.commands.rules();
   if (!rules.ok) throw new Error(rules.problem.detail);
+  const { version: _version, ...settable } = rules.value;
   const changed = await chief.write("PUT /api/admin/rules", {
-    body: { ...rules.value, payments: "self", reason: "A test" },
+    body: { ...settable, payments: "self", reason: "A test" },
   });
   expect(changed.type, JSON.stringify(changed)).toBe("accepted");
   expect(await drill()).toMatchObject({ code: 1, err: expect.stringContaining("has had a cashier") });

@@ -45,6 +45,8 @@ test.each(Object.keys(RULES) as Condition[])(
   async (condition) => {
     const { node, admin, cashier } = await cashierNode({ version: 5 });
     const { permissions, gateway, claims, succession, machine, log } = node.node.services;
+    // Their entries would be taken for those of the requests.
+    await node.node.services.jobs.stop();
     const expected = EXPECTED[condition];
     const gameId = await node.openGame(undefined, { closesAt: new Date(log.now() + 1_000).toISOString() });
     let holds = false;

@@ -81,6 +81,39 @@ mainStory("recover: one node of three brings all back, holds payouts, and fences
   await expectBack(site);
 });
 
+story(
+  "recover: a book with snapshots, an archive, a rebuilt node and rotated secrets survives three losses",
+  async () => {
+    world.limits = {
+      leaseMs: 15_000,
+      log: { segmentBytes: 1 << 14, snapshotAfterBytes: 2_000, trailingLogBytes: 1_000 },
+    };
+    world.mayHaveDamage = true;
+    const settings = { QUORUMBOOK_NODES: "3", QUORUMBOOK_ARCHIVE_TEST_ROWS: "4" };
+    const site = await Site.open({ machines: 1, hasDatabase: false, settings });
+    const { first } = site;
+    await first.stop();
+    first.remove("data/node2");
+    await first.start();
+    await first.says(/node2 is rebuilt/);
+    await first.must("rotate-secrets");
+    for (const lost of [
+      [1, 3],
+      [2, 3],
+      [1, 2, 3],
+    ]) {
+      for (let bets = 0; bets < 20; bets++) await site.ann.bet();
+      await bet(site);
+      await first.stop();
+      for (const number of lost) first.remove(`data/node${number}`);
+      await first.must(RECOVER);
+      assert.ok(first.does(() => readdirSync("data/node3/archive")).length > 0);
+      await first.must("verify data/node3");
+      await expectBack(site);
+    }
+  },
+);
+
 story("recover: the form that names a survivor gives a book that starts", async () => {
   const site = await openBook(3);
   const { first } = site;

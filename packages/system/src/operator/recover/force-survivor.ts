@@ -1,4 +1,4 @@
-import { type Origin, writeOrigin, writeRestoreNote } from "@quorumbook/node-server/operations";
+import { type Origin, readWatched, writeOrigin, writeRestoreNote } from "@quorumbook/node-server/operations";
 import {
   type ForcedConfiguration,
   recoverLostMajority,
@@ -11,7 +11,8 @@ export async function forceSurvivor(
   origin: Origin,
 ): Promise<ForcedConfiguration> {
   const forced = await recoverLostMajority({ ...survivor, acceptDataLoss: true });
-  await writeOrigin(survivor.dataDir, origin);
+  // Just after a rotation, the old book's heartbeat still has the retired key, so only its id finds it.
+  await writeOrigin(survivor.dataDir, { ...origin, from: readWatched(survivor.dataDir)?.bookId });
   if (forced.unconfirmedFrom !== undefined)
     await writeRestoreNote(survivor.dataDir, {
       index: forced.index,

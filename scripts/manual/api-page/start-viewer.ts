@@ -1,5 +1,8 @@
 // Runs in the page /api/docs. It shows the routes of the book and of the accounts in one Swagger UI, by subject.
 
+declare const document: { querySelector(selector: string): { replaceChildren(text: string): void } | null };
+declare const location: { readonly origin: string };
+
 document.querySelector("#origin")?.replaceChildren(location.origin);
 
 interface Operation {

@@ -182,6 +182,8 @@ export class League {
     shown();
     await this.#until(startMs);
     while ((await this.#persist(() => commands.game(id))).status === "open") await this.#pause(LOOK_EVERY_MS);
+    // After a sleep of the machine, the book voids the game by itself.
+    if (Date.now() >= Date.parse(game.draw.revealBy)) return;
     for (const seed of seeds) await this.#persist(() => commands.revealSeed(id, seed.toString("hex")));
   }
 

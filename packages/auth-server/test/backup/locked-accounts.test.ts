@@ -24,7 +24,7 @@ async function startServer() {
   return { config, server };
 }
 
-test("an API key reads nothing while the database lacks a revocation", async () => {
+test("no API key reads, and nobody signs in or up, while the database lacks a revocation", async () => {
   const { config, server } = await startServer();
   const post = async (url: string, payload: object) =>
     (await server.app.inject({ method: "POST", url, payload })).json();
@@ -41,6 +41,11 @@ test("an API key reads nothing while the database lacks a revocation", async () 
     ];
   };
   expect(await readAfter({ baseline: 0, revocation: { id: 99, at: 1 } })).toEqual([503, 200]);
+  for (const [url, username] of [
+    ["/api/auth/register", "bob"],
+    ["/api/auth/login", "ann"],
+  ] as const)
+    expect(await post(url, { username, password })).toMatchObject({ code: "overloaded" });
   expect(await readAfter({ baseline: 0 })).toEqual([200, 200]);
 });
 

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { QuorumbookClient } from "@quorumbook/client";
-import { freePort, waitFor } from "@quorumbook/test-support";
+import { freePort, testFetch, waitFor } from "@quorumbook/test-support";
 import { startSystem, type System } from "@quorumbook/test-support/system";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { type DrillReport, runDrill } from "../../src/operator/drill/run-drill.ts";
@@ -33,7 +33,7 @@ async function proxyWith(tamper: Tamper): Promise<string> {
       const send = (suffix = ""): Promise<Response> => {
         const headers = new Headers(request.headers as Record<string, string>);
         if (suffix) headers.set("idempotency-key", headers.get("idempotency-key") + suffix);
-        return fetch(system.origin + url, { method, headers, body: body.toString() || null });
+        return testFetch(system.origin + url, { method, headers, body: body.toString() || null });
       };
       const answer = await (method === "POST" && url === "/api/bets" && ++bets === 1 ? tamper(send) : send());
       const headers = [...answer.headers].filter(([name]) => /^(?:book-|content-type)/.test(name));
@@ -128,7 +128,7 @@ test("it refuses a book that has a cashier, or has had one", async () => {
   await chief.login("chief", PASSWORD);
   const rules = await chief.commands.rules();
   if (!rules.ok) throw new Error(rules.problem.detail);
-  const { version: _version, ...settable } = rules.value;
+  const settable = { ...rules.value, version: undefined, currency: undefined };
   const changed = await chief.write("PUT /api/admin/rules", {
     body: { ...settable, payments: "self", reason: "A test" },
   });

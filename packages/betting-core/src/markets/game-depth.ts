@@ -12,10 +12,16 @@ export interface House {
   readonly activeCustomers: number;
   /** Only in a room: how many guests have joined. */
   readonly guests?: number;
+  /** Only in a room: what each guest has won or lost so far. */
+  readonly scores?: readonly { readonly result: number }[] | undefined;
 }
 
 /** The depth "room" takes the simultaneous bets of so many guests. With more, it grows in proportion. */
 const ROOM_GUESTS = 30;
+/** What a guest starts with, in whole units. */
+const GUEST_MONEY = 100;
+/** Winnings deepen a game as much as so many further guests at most, which a room's bankroll covers. */
+const WINNERS_MAX = 5_000;
 
 const CUSTOMERS_FROM: readonly (readonly [Depth, number])[] = [
   ["crowd", 300],
@@ -41,5 +47,11 @@ export function reserveFor(house: House, depth: Depth, answers: number): number 
   const reserve = reserveOfDepth(depth, answers, house.unit);
   return depth === "few"
     ? Math.min(reserve, boundOf(house))
-    : Math.ceil(reserve * Math.max(1, (house.guests ?? 0) / ROOM_GUESTS));
+    : Math.ceil(reserve * Math.max(1, roomSizeOf(house) / ROOM_GUESTS));
+}
+
+/** Guests can stake their winnings too, so those count like the money of further guests. */
+function roomSizeOf({ guests = 0, scores = [], unit }: House): number {
+  const winnings = scores.reduce((sum, { result }) => sum + Math.max(0, result), 0);
+  return guests + Math.min(WINNERS_MAX, winnings / (GUEST_MONEY * unit));
 }

@@ -28,4 +28,6 @@ test("a room's games are deep enough for thirty guests, and grow with more", () 
   expect([0, 30, 45, 300].map((guests) => reserveFor({ ...room, guests }, "room", 2))).toEqual([
     100_000, 100_000, 150_000, 1_000_000,
   ]);
+  const scores = [{ result: 300_000 }, { result: -10_000 }];
+  expect(reserveFor({ ...room, guests: 30, scores }, "room", 2)).toBe(200_000);
 });

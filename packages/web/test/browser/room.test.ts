@@ -1,10 +1,9 @@
 // @module-tag journey
-// A host and five phones play three games in a room. QUORUMBOOK_PICTURES names a folder for pictures of each screen.
+// A host and five phones play three games in a room.
 import { buildPage } from "@quorumbook/test-support/programs";
 import { newSystem } from "@quorumbook/test-support/system";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
-import { violations } from "./support/axe.ts";
 import {
   bet,
   BLANK,
@@ -15,36 +14,8 @@ import {
   stakeField,
   untilConnection,
 } from "./support/browser.ts";
-import { illegibleTexts } from "./support/legible.ts";
 import { removeNewFeatures } from "./support/other-browsers.ts";
-
-const NAMES = ["Zoë K", "Bartholomew the Extraordinary", "小明", "<b>Ada</b>", "Omar"];
-const SNAILS = "Turbo Comet Slowcoach Rocket Shelly Gary Dash Pebble Sprout Mercury Noodle Flash".split(" ");
-
-const STILL = { reducedMotion: "reduce" } as const;
-
-const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
-
-/** Checks that a screen is accessible, and fits its width. The big screen must fit its height too. */
-async function look(page: Page, name: string): Promise<void> {
-  const folder = process.env["QUORUMBOOK_PICTURES"];
-  for (const colorScheme of folder ? (["dark", "light"] as const) : []) {
-    await page.emulateMedia({ colorScheme });
-    await page.screenshot({ path: `${folder}/room-${name}-${colorScheme}.png` });
-  }
-  const overflow = await page.evaluate(() => {
-    const main = document.querySelector(".big-screen > main");
-    return Math.max(
-      0,
-      document.documentElement.scrollWidth - innerWidth,
-      main ? main.scrollHeight - main.clientHeight : 0,
-    );
-  });
-  expect.soft(overflow, name).toBe(0);
-  if (name.endsWith("race")) return;
-  expect.soft(await violations(page), name).toEqual([]);
-  expect.soft(await illegibleTexts(page, new RegExp([...NAMES, ...SNAILS].join("|"))), name).toEqual([]);
-}
+import { look, NAMES, press, SNAILS, STILL } from "./support/room.ts";
 
 async function openGame(
   host: Page,
@@ -83,6 +54,7 @@ test("five phones play three games through a killed leader, and their balances m
     ...STILL,
   });
   const host = screen.page;
+  await host.getByRole("img", { name: "Join the room" }).waitFor();
   const link = (await host.getByTestId("invitation").getAttribute("data-link"))!.replace(
     "127.0.0.2",
     "room.test",
@@ -112,7 +84,9 @@ test("five phones play three games through a killed leader, and their balances m
   await press(zoe, "10");
   await zoe.getByRole("checkbox", { name: "Accept any odds changes", checked: true }).waitFor();
   await look(zoe, "phone-slip");
+  await zoe.getByRole("checkbox", { name: "Accept any odds changes" }).uncheck();
   await placeButton(zoe).click();
+  await zoe.locator("[data-state=placed]").waitFor();
   for (const [at, phone] of phones.slice(1).entries())
     await bet(phone, 1, at % 2 ? "opt1" : "opt2", phone === omar ? "100" : "25");
   await allPlaced();
@@ -139,7 +113,9 @@ test("five phones play three games through a killed leader, and their balances m
     SNAILS,
     "virtual",
   );
-  await zoe.getByTestId("outcome-2-opt1").waitFor();
+  await zoe.getByTestId("outcome-2-opt2").click();
+  await stakeField(zoe).fill("5");
+  await zoe.getByRole("checkbox", { name: "Accept any odds changes", checked: false }).click();
   await look(zoe, "phone-twelve");
   await press(host, "Call simulated customers");
   await host.getByText(/bets checked/).waitFor();

@@ -20,6 +20,15 @@ export const ROOM_ROUTES = {
       guests: Type.Array(closed(guest), { description: "Newest first. Only an admin gets them" }),
       ranked: Type.With(Count, { description: "How many guests have a rank" }),
       leaderboard: Type.Array(RankedGuest, { description: "The first ten" }),
+      ranking: Type.Optional(
+        Type.Array(RankedGuest, { description: "The whole leaderboard. Only an admin gets it" }),
+      ),
+      backers: Type.Optional(
+        Type.Array(Count, {
+          description:
+            "How many guests have bet on each outcome of the game `gameId`. Only an admin gets them",
+        }),
+      ),
       own: orNull(RankedGuest),
       winners: Type.Array(RankedGuest, {
         description: "The ten largest profits on the game `gameId`, once it is settled",

@@ -1,5 +1,5 @@
-// Ranks a room's guests by their profit, overall and on one game.
-import type { Book, GameView } from "@quorumbook/betting-core";
+// Ranks a room's guests by their profit, overall and on one game, and counts how they have bet.
+import type { BetView, Book, GameView } from "@quorumbook/betting-core";
 import type { RankedGuest } from "./contract.ts";
 
 export type Guest = Pick<RankedGuest, "userId" | "name">;
@@ -18,14 +18,26 @@ export function rankGuests(results: readonly Result[], guests: readonly Guest[])
 }
 
 /** Each user's singles on the game count together, so backing every outcome makes nobody a winner. */
-export function profitsOn(book: Book, { id: gameId }: GameView): Result[] {
+export function profitsOn(book: Book, game: GameView): Result[] {
   const sums = new Map<string, number>();
+  for (const { userId, stake, payout } of betsOn(book, game))
+    sums.set(userId, (sums.get(userId) ?? 0) + (payout ?? stake) - stake);
+  return [...sums].flatMap(([userId, result]) => (result > 0 ? { userId, result } : []));
+}
+
+/** A guest counts once for each outcome that they have backed, whatever their stakes. */
+export function backersOn(book: Book, game: GameView, guests: readonly Guest[]): number[] {
+  const backers = new Map(game.outcomes.map(({ key }) => [key, new Set<string>()]));
+  for (const { userId, outcome, status } of betsOn(book, game))
+    if (status !== "cashedOut") backers.get(outcome)?.add(userId);
+  return [...backers.values()].map((ids) => guests.filter(({ userId }) => ids.has(userId)).length);
+}
+
+function* betsOn(book: Book, { id: gameId }: GameView): Generator<BetView> {
   let cursor: number | null = null;
   do {
     const page = book.bets({ gameId, limit: 200, ...(cursor !== null && { cursor }) });
-    for (const { userId, stake, payout } of page.items)
-      sums.set(userId, (sums.get(userId) ?? 0) + (payout ?? stake) - stake);
+    yield* page.items;
     cursor = page.nextCursor;
   } while (cursor !== null);
-  return [...sums].flatMap(([userId, result]) => (result > 0 ? { userId, result } : []));
 }

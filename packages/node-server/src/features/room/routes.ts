@@ -9,7 +9,7 @@ import type { Services } from "../../services.ts";
 import { keptWhile } from "../club/kept.ts";
 import { seasonTable } from "../club/tables.ts";
 import { ROOM_ROUTES } from "./contract.ts";
-import { type Guest, profitsOn, rankGuests } from "./ranking.ts";
+import { backersOn, type Guest, profitsOn, rankGuests } from "./ranking.ts";
 
 const ROWS_MAX = 10;
 /** All phones ask at once when a game ends, and share one request to the auth server. */
@@ -36,11 +36,14 @@ export function roomRoutes(app: App, services: Services): void {
         game?.status === "settled"
           ? keptWhile(book, `room ${game.id}`, [table, game.version], () => profitsOn(book, game))
           : [];
+      const isHost = reply.request.identity?.role === "admin";
       return {
         newestGameId: book.games({ standalone: true, limit: 1 }).items[0]?.id ?? null,
-        guests: reply.request.identity?.role === "admin" ? [...guests] : [],
+        guests: isHost ? [...guests] : [],
         ranked: ranked.length,
         leaderboard: ranked.slice(0, ROWS_MAX),
+        ...(isHost && { ranking: ranked }),
+        ...(isHost && game && { backers: backersOn(book, game, guests) }),
         own: ranked.find(({ userId }) => userId === actor) ?? null,
         winners: rankGuests(profits, guests).slice(0, ROWS_MAX),
       };

@@ -44,6 +44,6 @@ async function figuresOf({ commands }: Desk): Promise<Omit<House, "unit" | "defa
   return {
     freeMoney: book.ok ? book.value.house : undefined,
     activeCustomers: Math.max(0, ...(today.ok ? today.value.days : []).map(({ customers }) => customers)),
-    ...(room?.ok && { guests: room.value.guests.length }),
+    ...(room?.ok && { guests: room.value.guests.length, scores: room.value.ranking }),
   };
 }

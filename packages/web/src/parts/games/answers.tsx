@@ -1,11 +1,9 @@
 import "../../styles/games.css";
 import { useState } from "preact/hooks";
 import { chancesOf } from "../../betting/chances.ts";
-import { shownOdds } from "../../betting/pool.ts";
-import { commands, preferences } from "../../client.ts";
+import { commands } from "../../client.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { gameWords as words } from "../../strings/games.ts";
-import { formatOdds } from "../../text/odds.ts";
 import { Lane } from "../../virtual/lane.tsx";
 import type { Show } from "../../virtual/use-reveal.ts";
 import { OutcomeButton } from "../betting/outcome-button.tsx";
@@ -26,12 +24,10 @@ interface AnswersProps {
   /** Leaves out the later answers. */
   readonly most?: number;
   readonly race?: Show["race"];
-  /** Shows the odds as text, without a button. */
-  readonly isReadOnly?: boolean;
 }
 
 /** A row for each answer, with its price and, until the game has ended, its chance. */
-export function Answers({ game, most, race, isReadOnly }: AnswersProps) {
+export function Answers({ game, most, race }: AnswersProps) {
   const hasChances = game.status !== "settled" && game.status !== "voided";
   const { shares, name } = useShares(game);
   return (
@@ -48,11 +44,7 @@ export function Answers({ game, most, race, isReadOnly }: AnswersProps) {
               <Meter share={shares[at] ?? 0} />
             </>
           )}
-          {isReadOnly ? (
-            <span class="outcome odds">{oddsText(shownOdds(game, outcome))}</span>
-          ) : (
-            <OutcomeButton game={game} outcome={outcome} />
-          )}
+          <OutcomeButton game={game} outcome={outcome} />
         </div>
       ))}
     </div>
@@ -75,10 +67,6 @@ function useShares(game: LiveGame): { shares: readonly (number | null)[]; name: 
   return game.pool
     ? { shares: outcomes.map(({ staked }) => staked / Math.max(1, totalStaked)), name: words.ofPool }
     : { shares: chancesOf(outcomes.map(({ odds }) => odds)), name: words.chance };
-}
-
-function oddsText(odds: number | null): string {
-  return odds === null ? "–" : formatOdds(odds, preferences.oddsFormat.value);
 }
 
 function percentOf(chance: number | null | undefined): string {

@@ -40,7 +40,7 @@ export function useDepth(answers: number): ChosenDepth | undefined {
     ...figures,
     unit: 10 ** book.currency.exponent,
     defaultLimit: marginMax ?? margin,
-    ...(isRoom.value && { guests: roomBoard.value?.guests.length ?? 0 }),
+    ...(isRoom.value && { guests: roomBoard.value?.guests.length ?? 0, scores: roomBoard.value?.ranking }),
   };
   return {
     depth: chosen ?? proposedDepth(house, answers),

@@ -19,11 +19,11 @@ export function FirstGame() {
   );
 }
 
-export function NewGameButton() {
+export function NewGameButton({ isMain = true }: { isMain?: boolean }) {
   return (
     <DialogButton
       text={strings.admin.create}
-      kind="primary"
+      {...(isMain && { kind: "primary" as const })}
       dialog={(close) => (
         <Dialog title={runGame.open} onClose={close}>
           <CreateGameForm />

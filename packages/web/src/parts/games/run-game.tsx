@@ -4,6 +4,7 @@ import "../../styles/records.css";
 import "../../styles/games.css";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Problem } from "@quorumbook/client";
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { commands, games, rules } from "../../client.ts";
 import { isRoom, neverHadCashier } from "../../site.ts";
@@ -20,7 +21,8 @@ import { DescribeButton } from "./describe-game.tsx";
 import { NewGameButton } from "./new-game.tsx";
 import { CrowdButton } from "./playground.tsx";
 
-export function RunGame({ gameId }: { gameId: number }) {
+/** @param step replaces the button that ends the game or opens the next */
+export function RunGame({ gameId, step }: { gameId: number; step?: ComponentChildren }) {
   const game = games.find(gameId)?.value;
   // A match's facts settle its markets.
   if (!game || game.fixtureId !== undefined) return null;
@@ -33,7 +35,8 @@ export function RunGame({ gameId }: { gameId: number }) {
     <section class="card panel run-game" lang="en" data-testid="run-game">
       <h2>{words.title}</h2>
       {isSuspended && <GameActions game={game} only="resume" />}
-      {!isUndecided(game) ? <NewGameButton /> : hasOneWinner && <Result game={game} isMain={isMain} />}
+      {step ??
+        (!isUndecided(game) ? <NewGameButton /> : hasOneWinner && <Result game={game} isMain={isMain} />)}
       {isOnOffer(game) && game.strategy !== "quoted" && <CrowdButton gameId={gameId} />}
       <div class="other-actions">
         <GameActions

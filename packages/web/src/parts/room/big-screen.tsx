@@ -3,31 +3,37 @@ import "../../styles/big-screen.css";
 import type { ComponentChildren } from "preact";
 import { standingStakes } from "../../betting/standing-stakes.ts";
 import { CONTENT_ID } from "../../router.ts";
+import { router } from "../../routing.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { gameWords } from "../../strings/games.ts";
 import { roomWords as words } from "../../strings/room.ts";
 import { formatMoney } from "../../text/money.ts";
 import { useReveal } from "../../virtual/use-reveal.ts";
 import { ConnectionNotice } from "../frame/connection-notice.tsx";
-import { Answers } from "../games/answers.tsx";
 import { Moves } from "../games/moves.tsx";
-import { NewGameButton } from "../games/new-game.tsx";
 import { PlaygroundStrip } from "../games/playground.tsx";
-import { RunGame } from "../games/run-game.tsx";
 import { useDetails } from "../games/use-details.ts";
+import { FinalResults } from "./final-results.tsx";
 import { hasEnded, OtherGames, useFollowHost } from "./follow-host.tsx";
 import { GameHeading } from "./game-heading.tsx";
+import { quiz } from "./host-quiz.ts";
+import { HostSteps } from "./host-steps.tsx";
 import { Invitation, isAtHostMachine, useInvitation } from "./invitation.tsx";
 import { ManageRoom } from "./manage-room.tsx";
+import { QuestionsButton } from "./question-list.tsx";
 import { Ranking } from "./ranking.tsx";
 import { roomBoard, useRoomBoard } from "./room-board.ts";
+import { Tally } from "./tally.tsx";
 
 const READ_EVERY_MS = 1_500;
 /** More names than fit on the screen. */
 const NAMES_MAX = 80;
-const RANKS_MAX = 8;
-/** With more answers, the rows get smaller and the chart moves next to them. */
+const WINNERS_MAX = 3;
+const RANKS_MAX = 5;
+/** With more answers, the chart moves next to them. */
 const FEW_ANSWERS = 3;
+/** Longer answers need the chart's space. */
+const SHORT_ANSWER = 16;
 
 export function BigScreen({ game }: { game: LiveGame | undefined }) {
   const invitation = useInvitation();
@@ -36,9 +42,21 @@ export function BigScreen({ game }: { game: LiveGame | undefined }) {
       {!isAtHostMachine() && (
         <small>“Kill the leader” appears only at the link that the terminal printed.</small>
       )}
+      <QuestionsButton />
+      {game && hasEnded(game) && (
+        <a class="button small" href="/table">
+          Results
+        </a>
+      )}
       <ManageRoom {...invitation} />
     </div>
   );
+  if (router.route.value.page === "table")
+    return (
+      <div class="big-screen final">
+        <FinalResults tools={tools} />
+      </div>
+    );
   return (
     <div class={game ? "big-screen" : "big-screen lobby"}>
       {game ? <Game key={game.id} latest={game} tools={tools} /> : <Lobby tools={tools} />}
@@ -52,7 +70,7 @@ export function BigScreen({ game }: { game: LiveGame | undefined }) {
 }
 
 function Lobby({ tools }: { tools: ComponentChildren }) {
-  useRoomBoard(undefined, READ_EVERY_MS);
+  const board = useRoomBoard(undefined, READ_EVERY_MS);
   useFollowHost(undefined);
   return (
     <>
@@ -64,7 +82,8 @@ function Lobby({ tools }: { tools: ComponentChildren }) {
         <Guests />
       </main>
       <footer lang="en">
-        <NewGameButton />
+        {/* After a reload, the lobby shows until the current game has been read. */}
+        {board?.newestGameId === null && <HostSteps />}
         {tools}
       </footer>
     </>
@@ -76,7 +95,8 @@ function Game({ latest, tools }: { latest: LiveGame; tools: ComponentChildren })
   const board = useRoomBoard(game, READ_EVERY_MS, race !== undefined);
   const details = useDetails(game);
   useFollowHost(game.id, race !== undefined);
-  const answers = game.outcomes.length;
+  const layout = layoutOf(game, race !== undefined);
+  const asked = quiz.questionOf(game.id);
   return (
     <>
       <main id={CONTENT_ID} tabIndex={-1}>
@@ -84,13 +104,21 @@ function Game({ latest, tools }: { latest: LiveGame; tools: ComponentChildren })
         <GameHeading game={game} isRacing={race !== undefined}>
           <span data-testid="bet-count">{gameWords.bets(details?.bets ?? 0)}</span>
           <span>{gameWords.staked(formatMoney(standingStakes(game, details?.cashedOut).total))}</span>
+          {asked && <span>{words.questionOf(asked.number, quiz.questions.length)}</span>}
         </GameHeading>
-        {hasEnded(game) ? (
-          board && (
+        <div class={`room-odds ${layout}`}>
+          <Tally game={game} race={race} />
+          {layout.startsWith("chart") && game.totalStaked > 0 && (
+            <div class="room-chart">
+              <small>{words.impliedChance}</small>
+              <Moves game={game} latest={[]} />
+            </div>
+          )}
+          {layout === "ended" && board && (
             <div class="room-results">
               <Ranking
                 title={words.winners}
-                rows={board.winners.slice(0, RANKS_MAX)}
+                rows={board.winners.slice(0, WINNERS_MAX)}
                 empty={words.noWinners}
               />
               <Ranking
@@ -99,24 +127,26 @@ function Game({ latest, tools }: { latest: LiveGame; tools: ComponentChildren })
                 empty={words.noRanks}
               />
             </div>
-          )
-        ) : (
-          <div
-            class={`room-odds ${answers > FEW_ANSWERS ? "many" : "few"}${race ? " racing" : ""}`}
-            style={{ "--rows": answers }}
-          >
-            <Answers game={game} race={race} isReadOnly />
-            {!race && !game.pool && <Moves game={game} latest={[]} />}
-          </div>
-        )}
+          )}
+        </div>
       </main>
       <footer lang="en">
-        {!race && <RunGame gameId={game.id} />}
+        {!race && <HostSteps game={game} />}
         <OtherGames shownId={game.id} isHost />
         {tools}
       </footer>
     </>
   );
+}
+
+function layoutOf(
+  game: LiveGame,
+  isRacing: boolean,
+): "ended" | "racing" | "wide" | "chart-below" | "chart-beside" {
+  if (hasEnded(game)) return "ended";
+  if (isRacing) return "racing";
+  if (game.pool || game.outcomes.some(({ label }) => label.length > SHORT_ANSWER)) return "wide";
+  return game.outcomes.length > FEW_ANSWERS ? "chart-beside" : "chart-below";
 }
 
 function Guests() {

@@ -11,7 +11,7 @@ import { roomBoard } from "./room-board.ts";
 export interface RoomInvitation {
   readonly current: RouteAnswer<"GET /api/auth/room/code"> | undefined;
   readonly reload: () => void;
-  /** The addresses that phones may be able to reach; undefined until they are known. */
+  /** The addresses that phones may be able to reach. Only the room's own machine learns those of its networks. */
   readonly origins: readonly string[] | undefined;
   readonly origin: string | undefined;
   readonly chooseOrigin: (origin: string) => void;
@@ -32,7 +32,8 @@ export function useInvitation(): RoomInvitation {
     [roomBoard.value],
   );
   const [chosen, setChosen] = useState(browserStorage.getItem(ORIGIN_KEY));
-  const origins = isAtHostMachine() ? machineOrigins.value?.split(" ").filter(Boolean) : [location.origin];
+  const guessed = isAtHostMachine() ? machineOrigins.value?.split(" ").filter(Boolean) : [location.origin];
+  const origins = current?.origin === undefined ? guessed : [current.origin];
   const chooseOrigin = (origin: string): void => {
     browserStorage.setItem(ORIGIN_KEY, origin);
     setChosen(origin);
@@ -46,19 +47,24 @@ export function useInvitation(): RoomInvitation {
   };
 }
 
-export function Invitation({ current, origins, origin = location.origin }: RoomInvitation) {
-  if (current === undefined || origins === undefined) return null;
+export function Invitation({ current, origins, origin }: RoomInvitation) {
+  if (current === undefined) return null;
   if (current.placesLeft === 0)
     return <p class="room-invitation">{current.code === null ? words.closed : words.full}</p>;
-  const link = `${origin}/join#invitation=${current.code}`;
+  const link = `${origin ?? location.origin}/join#invitation=${current.code}`;
   return (
-    <div class="room-invitation" data-testid="invitation" data-link={link}>
-      {origins.length === 0 ? (
-        <p lang="en">Phones cannot reach this machine. Connect it to their network.</p>
+    <div class="room-invitation" data-testid="invitation" data-link={origins && link}>
+      {origin === undefined ? (
+        <p lang="en" class="no-address">
+          No address for phones was found. Connect this machine to their network, or start the room with its
+          address in QUORUMBOOK_ORIGIN.
+        </p>
       ) : (
-        <QrCode text={link} label={words.joinTitle} />
+        <>
+          <QrCode text={link} label={words.joinTitle} />
+          <span translate={false}>{origin.replace("http://", "")}</span>
+        </>
       )}
-      <span translate={false}>{origin.replace("http://", "")}</span>
       <span>
         {words.code} <b translate={false}>{current.code}</b>
       </span>

@@ -58,7 +58,8 @@ function RoomDialog({
           )}
         </p>
         <p class="hint">
-          Guests who have joined keep playing. A removed guest can join again until you close the room.
+          Guests who have joined keep playing. A removed guest’s nickname becomes free, and they can join
+          again until you close the room.
         </p>
         {origins.length > 1 && (
           <label>

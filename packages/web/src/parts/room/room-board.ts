@@ -6,7 +6,10 @@ import { after, commands, keepReading } from "../../client.ts";
 import type { LiveGame } from "../../stores/games.ts";
 
 /** `asOf` names the game and the result that the winners belong to. */
-export type RoomBoard = RouteAnswer<"GET /api/room"> & { readonly asOf: string };
+export type RoomBoard = RouteAnswer<"GET /api/room"> & {
+  readonly asOf: string;
+  readonly gameId: number | undefined;
+};
 
 export const roomBoard = signal<RoomBoard | undefined>(undefined);
 
@@ -24,7 +27,7 @@ export function useRoomBoard(
     const read = async (): Promise<boolean> => {
       const response = await commands.call("GET /api/room", { query: game ? { gameId: game.id } : {} });
       if (!isWanted) return true;
-      if (response.ok) roomBoard.value = { ...response.value, asOf };
+      if (response.ok) roomBoard.value = { ...response.value, asOf, gameId: game?.id };
       cancel?.();
       cancel = after(everyMs, () => void read());
       return response.ok;

@@ -1,0 +1,95 @@
+// The end of the evening: the podium, every guest's rank, and the same as a file.
+import type { ComponentChildren } from "preact";
+import { commands } from "../../client.ts";
+import { CONTENT_ID } from "../../router.ts";
+import { roomWords as words } from "../../strings/room.ts";
+import { formatMoney } from "../../text/money.ts";
+import { useTitle } from "../controls/use-title.ts";
+import { ConnectionNotice } from "../frame/connection-notice.tsx";
+import { ExportButton } from "../staff/export-button.tsx";
+import { quiz } from "./host-quiz.ts";
+import { Ranking } from "./ranking.tsx";
+import { type RoomBoard, useRoomBoard } from "./room-board.ts";
+
+const READ_EVERY_MS = 3_000;
+const STEPS = [1, 2, 3];
+/** Guests with equal scores share a step. */
+const NAMES_ON_STEP_MAX = 3;
+
+export function FinalResults({ tools }: { tools: ComponentChildren }) {
+  const title = quiz.next ? words.leaderboard : words.finalResults;
+  useTitle(title);
+  const ranking = useRoomBoard(undefined, READ_EVERY_MS)?.ranking;
+  return (
+    <>
+      <main id={CONTENT_ID} tabIndex={-1}>
+        <ConnectionNotice />
+        <div class="room-heading">
+          <h1>{title}</h1>
+        </div>
+        {ranking && (
+          <div class="room-final">
+            <Podium ranking={ranking} />
+            <div tabIndex={0}>
+              <Ranking title={words.leaderboard} rows={ranking} empty={words.noRanks} />
+            </div>
+          </div>
+        )}
+      </main>
+      <footer lang="en">
+        <ExportButton
+          file="room-results.csv"
+          text="Download CSV"
+          read={readScores}
+          columns={{
+            rank: ({ rank }) => rank,
+            nickname: ({ name }) => name,
+            score: ({ result }) => ({ money: result }),
+            account: ({ userId }) => userId,
+          }}
+        />
+        <a class="button small" href="/">
+          Back to the game
+        </a>
+        {tools}
+      </footer>
+    </>
+  );
+}
+
+function Podium({ ranking }: { ranking: RoomBoard["leaderboard"] }) {
+  return (
+    <ol class="room-podium" data-testid="podium">
+      {STEPS.map((step) => {
+        const guests = ranking.filter(({ rank }) => rank === step);
+        return (
+          guests[0] && (
+            <li key={step} data-rank={step}>
+              {guests.slice(0, NAMES_ON_STEP_MAX).map(({ userId, name }) => (
+                <bdi key={userId} translate={false}>
+                  {name}
+                </bdi>
+              ))}
+              {guests.length > NAMES_ON_STEP_MAX && <span>+{guests.length - NAMES_ON_STEP_MAX}</span>}
+              <p>
+                <b>{step}</b> {formatMoney(guests[0].result, { sign: true })}
+              </p>
+            </li>
+          )
+        );
+      })}
+    </ol>
+  );
+}
+
+/** Guests without a decided bet come last, and have no rank. */
+async function readScores() {
+  const response = await commands.call("GET /api/room", { query: { consistency: "linearizable" } });
+  if (!response.ok) return response;
+  const { ranking = [], guests } = response.value;
+  const ranked = new Set(ranking.map(({ userId }) => userId));
+  const others = guests.flatMap(({ userId, name }) =>
+    ranked.has(userId) ? [] : { userId, name, rank: null, result: 0 },
+  );
+  return { ...response, value: { items: [...ranking, ...others], nextCursor: null } };
+}

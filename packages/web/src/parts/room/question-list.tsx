@@ -1,0 +1,138 @@
+// The host pastes and checks their questions. The screen may be on the projector, so a saved list is shown only on request.
+import { useMemo, useState } from "preact/hooks";
+import { EXAMPLE_QUIZ } from "../../quiz/example-quiz.ts";
+import { type ListEntry, readQuestions } from "../../quiz/read-questions.ts";
+import { DialogButton } from "../controls/dialog-button.tsx";
+import { Dialog } from "../controls/dialog.tsx";
+import { quiz } from "./host-quiz.ts";
+
+const COUNTDOWNS = [20, 30, 45, 60, 120];
+const PLACEHOLDER =
+  "What is the capital of Australia?\nSydney\n*Canberra\n\nWill this talk end on time? [30s]\nYes\nNo";
+
+export function QuestionsButton() {
+  const { length } = quiz.questions;
+  return (
+    <DialogButton
+      text={length === 0 ? "Paste questions" : `Questions (${length})`}
+      dialog={(close) => <QuestionList onClose={close} />}
+    />
+  );
+}
+
+function QuestionList({ onClose }: { onClose: () => void }) {
+  const [text, setText] = useState(quiz.list.text);
+  const [seconds, setSeconds] = useState(quiz.list.seconds);
+  const [isShown, setShown] = useState(quiz.questions.length === 0);
+  const [startsOver, setStartsOver] = useState(false);
+  const entries = useMemo(() => readQuestions(text), [text]);
+  const faults = entries.filter((entry) => "fault" in entry);
+  const asked = quiz.questions.filter(({ gameId }) => gameId !== undefined).length;
+  const save = (event: SubmitEvent): void => {
+    event.preventDefault();
+    quiz.save({ text, seconds }, startsOver);
+    onClose();
+  };
+  const loadExample = (): void => {
+    setText(EXAMPLE_QUIZ);
+    setShown(false);
+  };
+  return (
+    <Dialog title="Questions" onClose={onClose}>
+      <form class="form question-list" onSubmit={save}>
+        {isShown ? (
+          <>
+            <p class="hint">
+              Write each question with its answers below it, and an empty line before the next. Or paste rows
+              from a spreadsheet: the question, then its answers. Put * before a correct answer.{" "}
+              <b>Keep this off the projector.</b>
+            </p>
+            <div class="question-editor">
+              <textarea
+                aria-label="List of questions"
+                placeholder={PLACEHOLDER}
+                spellcheck={false}
+                value={text}
+                onInput={(event) => setText(event.currentTarget.value)}
+              />
+              <Preview entries={[...faults, ...entries.filter((entry) => !("fault" in entry))]} />
+            </div>
+          </>
+        ) : (
+          <p class="spread">
+            The list is hidden from the audience.
+            <button type="button" class="button" onClick={() => setShown(true)}>
+              Show and edit
+            </button>
+          </p>
+        )}
+        <p role="status">{summaryOf(entries)}</p>
+        {asked > 0 && (
+          <label class="tick">
+            <input type="checkbox" checked={startsOver} onChange={() => setStartsOver(!startsOver)} />
+            <span>Start again from the first question ({asked} asked so far)</span>
+          </label>
+        )}
+        <div class="button-row">
+          <button type="submit" class="button primary" disabled={faults.length > 0}>
+            Save
+          </button>
+          <button type="button" class="button" onClick={onClose}>
+            Cancel
+          </button>
+          {entries.length === 0 && (
+            <button type="button" class="button" onClick={loadExample}>
+              Use the example quiz about Raft
+            </button>
+          )}
+          <select
+            aria-label="Countdown"
+            value={seconds}
+            onChange={(event) => setSeconds(Number(event.currentTarget.value))}
+          >
+            <option value={0}>No countdown</option>
+            {COUNTDOWNS.map((each) => (
+              <option key={each} value={each}>
+                {each} seconds to bet
+              </option>
+            ))}
+          </select>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+function Preview({ entries }: { entries: readonly ListEntry[] }) {
+  return (
+    <section aria-label="Preview" tabIndex={0}>
+      {entries.length === 0 && <p class="quiet">The preview appears here.</p>}
+      {entries.map((entry) =>
+        "fault" in entry ? (
+          <p key={entry.line} class="trouble">
+            <b>Line {entry.line}:</b> {entry.fault}
+          </p>
+        ) : (
+          <div key={entry.line}>
+            <b>{entry.question}</b> {entry.seconds && <small>{entry.seconds} seconds</small>}
+            <ul>
+              {entry.answers.map((answer, at) => (
+                <li key={answer} class={entry.correct.includes(at) ? "correct" : undefined}>
+                  {answer}
+                </li>
+              ))}
+            </ul>
+          </div>
+        ),
+      )}
+    </section>
+  );
+}
+
+function summaryOf(entries: readonly ListEntry[]): string {
+  const bad = entries.find((entry) => "fault" in entry);
+  if (bad) return `Correct line ${bad.line} before you save.`;
+  const marked = entries.filter((entry) => "correct" in entry && entry.correct.length > 0).length;
+  const count = `${entries.length} ${entries.length === 1 ? "question" : "questions"}, ${marked} with a marked answer. `;
+  return `${entries.length > 0 ? count : ""}The list is saved only in this browser.`;
+}

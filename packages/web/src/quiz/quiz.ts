@@ -1,0 +1,153 @@
+// The host's list of questions, and how far the evening has come. Both stay in the host's browser, so the book learns of a
+// question only when it opens. The request and its idempotency key are stored before it is sent. After a reload or a
+// failover, the same request goes out again, so no question is skipped or opened twice.
+import { computed, signal } from "@preact/signals";
+import type { Decision, Game, NewGame, Problem } from "@quorumbook/client";
+import { type Question, readQuestions } from "./read-questions.ts";
+
+export interface QuizPorts {
+  readonly storage: { getItem(key: string): string | null; setItem(key: string, value: string): void };
+  /** A fresh room has another host, so there the list starts again. */
+  hostId(): string;
+  newKey(): string;
+  pricingFor(answers: number): NonNullable<NewGame["pricing"]>;
+  createGame(game: NewGame, key: string): Promise<Decision<Game>>;
+  startCountdown(game: Game, seconds: number): Promise<void>;
+}
+
+export interface QuizList {
+  readonly text: string;
+  /** The countdown of questions that have none of their own; 0 for none. */
+  readonly seconds: number;
+}
+
+export interface QuizQuestion extends Question {
+  /** Its texts, so that it stays asked when the host edits or reorders the others. */
+  readonly id: string;
+  readonly number: number;
+  /** Set once it has been opened. */
+  readonly gameId: number | undefined;
+}
+
+interface Opening {
+  readonly id: string;
+  readonly key: string;
+  readonly game: NewGame;
+  readonly seconds: number;
+}
+
+interface Stored extends QuizList {
+  readonly hostId: string;
+  readonly asked: readonly (readonly [id: string, gameId: number])[];
+  readonly opening?: Opening | undefined;
+}
+
+const STORAGE_KEY = "quorumbook.quiz";
+/** Two lists of the greatest length. */
+const ASKED_MAX = 400;
+
+export class Quiz {
+  readonly #ports: QuizPorts;
+  readonly #json = signal<string | null>(null);
+  readonly #stored = computed(() => parse(this.#json.value, this.#ports.hostId()));
+  readonly #questions = computed(() => questionsOf(this.#stored.value));
+
+  constructor(ports: QuizPorts) {
+    this.#ports = ports;
+    this.refresh();
+  }
+
+  get list(): QuizList {
+    return this.#stored.value;
+  }
+
+  get questions(): readonly QuizQuestion[] {
+    return this.#questions.value;
+  }
+
+  get next(): QuizQuestion | undefined {
+    return this.questions.find(({ gameId }) => gameId === undefined);
+  }
+
+  /** Whether a question was sent, and the book's response is still missing. */
+  get isOpening(): boolean {
+    return this.#stored.value.opening !== undefined;
+  }
+
+  questionOf(gameId: number): QuizQuestion | undefined {
+    return this.questions.find((question) => question.gameId === gameId);
+  }
+
+  /** Takes over what another tab has stored. */
+  refresh(): void {
+    this.#json.value = this.#ports.storage.getItem(STORAGE_KEY);
+  }
+
+  save({ text, seconds }: QuizList, startsOver = false): void {
+    this.#update({ text, seconds, ...(startsOver && { asked: [] }) });
+  }
+
+  /** Opens the next question, or finishes opening the one that was interrupted. */
+  async openNext(): Promise<Problem | null> {
+    this.refresh();
+    const opening = this.#stored.value.opening ?? this.#prepare();
+    if (opening === undefined) return null;
+    this.#update({ opening });
+    const decision = await this.#ports.createGame(opening.game, opening.key);
+    if (decision.type === "undecided") return decision.problem;
+    const game = decision.type === "accepted" ? decision.value : undefined;
+    // A closing time in the first request would keep running during a failover or a reload.
+    if (game?.status === "open" && game.closesAt === undefined && opening.seconds > 0)
+      await this.#ports.startCountdown(game, opening.seconds);
+    this.refresh();
+    const { asked, opening: current } = this.#stored.value;
+    // Another tab may have finished it meanwhile.
+    if (current?.key === opening.key)
+      this.#update({
+        opening: undefined,
+        ...(game && { asked: [...asked.slice(1 - ASKED_MAX), [opening.id, game.id]] }),
+      });
+    return decision.type === "refused" ? decision.problem : null;
+  }
+
+  #prepare(): Opening | undefined {
+    if (this.next === undefined) return undefined;
+    const { id, question, answers, seconds = this.list.seconds } = this.next;
+    const pricing = this.#ports.pricingFor(answers.length);
+    return {
+      id,
+      seconds,
+      key: this.#ports.newKey(),
+      game: { question, category: "real", outcomes: answers, pricing },
+    };
+  }
+
+  #update(change: Partial<Stored>): void {
+    this.refresh();
+    this.#ports.storage.setItem(STORAGE_KEY, JSON.stringify({ ...this.#stored.value, ...change }));
+    this.refresh();
+  }
+}
+
+function parse(json: string | null, hostId: string): Stored {
+  const empty = { text: "", seconds: 0, hostId, asked: [] };
+  try {
+    const stored = { ...empty, ...(JSON.parse(json ?? "{}") as Partial<Stored>) };
+    return stored.hostId === hostId ? stored : { ...empty, text: stored.text, seconds: stored.seconds };
+  } catch {
+    return empty;
+  }
+}
+
+function questionsOf({ text, asked }: Stored): QuizQuestion[] {
+  const gameIds = new Map(asked);
+  const questions: QuizQuestion[] = [];
+  for (const entry of readQuestions(text)) {
+    if ("fault" in entry) continue;
+    const texts = JSON.stringify([entry.question, ...entry.answers]);
+    // A list may ask "Heads or tails?" several times.
+    const id = texts + questions.filter((earlier) => earlier.id.startsWith(texts)).length;
+    questions.push({ ...entry, id, number: questions.length + 1, gameId: gameIds.get(id) });
+  }
+  return questions;
+}

@@ -1,0 +1,117 @@
+// A prepared evening on a small projector, with a public address for the phones.
+import { readFileSync } from "node:fs";
+import { testFetch } from "@quorumbook/test-support";
+import { buildPage } from "@quorumbook/test-support/programs";
+import { newSystem } from "@quorumbook/test-support/system";
+import { expect, onTestFinished, test } from "vitest";
+import { bet, launchChromium, openPage, PHONE } from "./support/browser.ts";
+import { look, NAMES, press, SNAILS, STILL } from "./support/room.ts";
+
+/** These have 75 characters each, and the twelve have at least 30. */
+const LONG_ANSWERS = ["majority", "minority", "follower", "newcomer"].map(
+  (who) => `When a ${who} has written the whole entry to disk and answered the leader`,
+);
+const TWELVE_ANSWERS = SNAILS.map((name) => `${name} from the Northern Meadows`);
+const QUIZ = [
+  ["When is an entry of the current term committed, so that no later leader can lose it?", ...LONG_ANSWERS],
+  ["Which snail wins?", ...TWELVE_ANSWERS],
+  ["Is there a leader?", "Yes", "No"],
+  ["How fast are you? [8s]", "Fast", "Slow"],
+  ["Which two are even?", "Two", "Three", "*Four", "Five"],
+].map(([question, ...answers]) => `${question}\t*${answers.join("\t")}`);
+
+test("a host runs five pasted questions through a reload and a killed leader, and downloads the scores", async () => {
+  await buildPage();
+  const system = await newSystem({
+    settings: { QUORUMBOOK_NODES: "3", QUORUMBOOK_ORIGIN: "http://room.test" },
+  });
+  await system.launch(["start", "--room", "--host", "127.0.0.1"]).ready();
+  const browser = await launchChromium(`--host-resolver-rules=MAP room.test ${new URL(system.origin).host}`);
+  onTestFinished(() => browser.close());
+  const hostLink = /is ready: +(\S+)/.exec(system.program.output)![1]!;
+  const { page: host } = await openPage(browser, system, hostLink, {
+    viewport: { width: 1280, height: 720 },
+    ...STILL,
+  });
+  const link = (await host.getByTestId("invitation").getAttribute("data-link"))!;
+  expect(link).toContain("http://room.test/join");
+  const call = async (path: string, token = "", body?: object) => {
+    const headers = {
+      "content-type": "application/json",
+      "idempotency-key": crypto.randomUUID(),
+      ...(token && { authorization: `Bearer ${token}` }),
+    };
+    const response = await testFetch(system.origin + path, {
+      headers,
+      ...(body && { method: "POST", body: JSON.stringify(body) }),
+    });
+    const text = await response.text();
+    expect(response.ok, text).toBe(true);
+    return JSON.parse(text);
+  };
+  const guests = [];
+  for (const shownName of ["=1+1", ...NAMES, ...SNAILS, ...SNAILS.map((name) => `${name} Junior`)])
+    guests.push(await call("/api/auth/room/join", "", { invitation: link.split("=")[1], shownName }));
+  const { page: phone } = await openPage(browser, new URL(link), link, { ...PHONE, ...STILL });
+  await phone.getByLabel("Nickname").fill("🦊");
+  await press(phone, "Join");
+
+  await press(host, "Paste questions");
+  await host.getByLabel("List of questions").fill([...QUIZ, "And this?\tOnly one"].join("\n"));
+  await host.getByText("Line 6:").waitFor();
+  await look(host, "quiz-preview");
+  await host.getByLabel("List of questions").fill(QUIZ.join("\n"));
+  await press(host, "Save");
+  await press(host, "Questions (5)");
+  expect(await host.content()).not.toContain("Which snail");
+  await look(host, "quiz-hidden");
+  await press(host, "Cancel");
+
+  for (const gameId of [1, 2, 3, 4, 5]) {
+    // The book opens the second question, but the page is reloaded before it gets the response.
+    if (gameId === 2)
+      await host.route("**/api/games", async (route) => void (await route.fetch()), { times: 1 });
+    if (gameId === 3) await press(host, "Kill the leader");
+    await host.getByRole("button", { name: "Next question" }).dblclick();
+    await phone.getByTestId(`outcome-${gameId}-opt1`).waitFor();
+    if (gameId === 2) await host.reload();
+    await host.getByText(`Question ${gameId} of 5`).waitFor();
+    if (gameId === 4) await phone.locator(".countdown").waitFor();
+    else {
+      const order = { gameId, stake: 10_000, odds: 4, accept: "any" };
+      await Promise.all(
+        guests
+          .slice(0, gameId === 1 ? 30 : 27)
+          .map(({ accessToken }, at) =>
+            call("/api/bets", accessToken, { ...order, outcome: at < 27 ? "opt1" : "opt2" }),
+          ),
+      );
+      await host.locator(".answer", { hasText: gameId === 1 ? "90% 27" : "100% 27" }).waitFor();
+      await look(host, `quiz-${gameId}`);
+      const sent = phone.locator("[data-state=placed]");
+      await bet(phone, gameId, "opt2", "10");
+      await sent.getByText(/10\.00 at \d/).waitFor();
+      if (gameId === 1) await look(phone, "quiz-phone");
+    }
+    await press(host, gameId === 4 ? "Reveal the answer" : "Close betting and reveal the answer");
+    await host.getByRole("region", { name: "Leaderboard" }).waitFor();
+    expect(await host.locator(".answer.correct").count()).toBe(gameId === 5 ? 2 : 1);
+    if (gameId < 3) await look(host, `quiz-${gameId}-result`);
+  }
+  expect(await phone.evaluate(() => Object.values(localStorage))).not.toContain("any");
+
+  await host.getByRole("link", { name: "Show the podium" }).click();
+  await host.getByTestId("podium").waitFor();
+  await look(host, "quiz-podium");
+  const [download] = await Promise.all([host.waitForEvent("download"), press(host, "Download CSV")]);
+  const rows = readFileSync(await download.path(), "utf8")
+    .trim()
+    .split("\r\n")
+    .map((row) => row.split(","));
+  expect(rows.map(([, name]) => name)).toEqual(expect.arrayContaining(["nickname", "'=1+1", "🦊"]));
+  expect(rows).toHaveLength(32);
+  for (const { accessToken, user } of guests) {
+    const { balance } = await call("/api/balance", accessToken);
+    expect(Number(rows.find((row) => row.at(-1)?.endsWith(user.id))?.[2])).toBe((balance - 10_000) / 100);
+  }
+});

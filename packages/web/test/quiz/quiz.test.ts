@@ -1,0 +1,67 @@
+import type { Game, Problem } from "@quorumbook/client";
+import { expect, test } from "vitest";
+import { Quiz } from "../../src/quiz/quiz.ts";
+
+const FAULTS = ["none", "refused", "lost request", "lost response", "reload"] as const;
+const LIST = { text: "One?|A|*B\nToss? [9s]|A|B\nToss?|A|B", seconds: 30 };
+
+/** A browser's storage, and a book that remembers idempotency keys. */
+function newRoom() {
+  const stored = new Map<string, string>();
+  const opened = new Map<string, { id: number; question: string; body: string }>();
+  const countdowns: number[] = [];
+  const problem = {} as Problem;
+  let counter = 0;
+  const page = (fault: (typeof FAULTS)[number] = "none", hostId = "1") =>
+    new Quiz({
+      storage: {
+        getItem: (key) => stored.get(key) ?? null,
+        setItem: (key, value) => void stored.set(key, value),
+      },
+      hostId: () => hostId,
+      newKey: () => `key ${++counter}`,
+      pricingFor: () => ({ margin: ++counter }),
+      async createGame(request, key) {
+        if (fault === "lost request") return { type: "undecided", problem };
+        if (fault === "refused" && !opened.has(key)) return { type: "refused", problem };
+        const body = JSON.stringify(request);
+        const game = opened.get(key) ?? { id: opened.size + 1, question: request.question, body };
+        opened.set(key, game);
+        expect(body).toBe(game.body);
+        if (fault === "reload") return await new Promise<never>(() => undefined);
+        if (fault === "lost response") return { type: "undecided", problem };
+        return { type: "accepted", value: { id: game.id, status: "open" } as Game, index: 1 };
+      },
+      startCountdown: async (_, seconds) => void countdowns.push(seconds),
+    });
+  page().save(LIST);
+  return { page, countdowns, asked: () => [...opened.values()].map(({ question }) => question) };
+}
+
+test("after any three faults in a row, each question has opened once, in order, with its countdown", async () => {
+  for (const faults of FAULTS.flatMap((a) => FAULTS.flatMap((b) => FAULTS.map((c) => [a, b, c])))) {
+    const { page, asked, countdowns } = newRoom();
+    for (const fault of [...faults, "none", "none", "none"] as const) {
+      const press = page(fault).openNext();
+      if (fault !== "reload") await press;
+    }
+    expect([faults, asked(), countdowns]).toEqual([faults, ["One?", "Toss?", "Toss?"], [30, 9, 30]]);
+  }
+});
+
+test("two tabs that press at once open one question", async () => {
+  const { page, asked } = newRoom();
+  await Promise.all([page(), page()].map((tab) => tab.openNext()));
+  expect(asked()).toEqual(["One?"]);
+});
+
+test("an edited list keeps its progress, and a fresh room starts it again", async () => {
+  const { page } = newRoom();
+  await page().openNext();
+  page().save({ ...LIST, text: "New?|A|B\nOne?|*A|B" });
+  expect(page().next?.question).toBe("New?");
+  expect(page().questionOf(1)).toMatchObject({ number: 2, correct: [0] });
+  expect(page("none", "2").questions.map(({ gameId }) => gameId)).toEqual([undefined, undefined]);
+  page().save(LIST, true);
+  expect(page().next?.question).toBe("One?");
+});

@@ -9,6 +9,7 @@ import { builtProgram, currentProgram } from "@quorumbook/test-support/programs"
 const HOUR_MS = 3_600_000;
 
 cacheCompiledCode();
+if (process.argv[2] === "start") restoreRoomOptions();
 const main = bundledMain();
 if (main !== undefined) {
   // A build that seems unused for a day is removed, and this one must stay for the servers that restart.
@@ -17,6 +18,15 @@ if (main !== undefined) {
   setInterval(keep, HOUR_MS).unref();
 }
 await import(pathToFileURL(main ?? join(projectRoot, "packages/system/src/main.ts")).href);
+
+/** PowerShell drops the `--` of `npm start -- --room`. Then npm takes the options, and passes them on as variables. */
+function restoreRoomOptions(): void {
+  const { argv, env } = process;
+  if (env["npm_config_room"] === "true" && !argv.includes("--room")) argv.push("--room");
+  if (env["npm_config_fresh"] === "true" && argv.includes("--room")) argv.push("--fresh");
+  // A process that restarts itself after a crash must keep its data.
+  delete env["npm_config_fresh"];
+}
 
 function bundledMain(): string | undefined {
   // A unit must not name a file in a cache.

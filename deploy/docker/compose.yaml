@@ -29,6 +29,7 @@ x-node-environment: &node-environment
   QUORUMBOOK_JWKS_URL: http://auth:8081/api/auth/.well-known/jwks.json
   QUORUMBOOK_REVOCATIONS_URL: http://auth:8081/internal/revocations
   QUORUMBOOK_TRUSTED_PROXIES: 172.30.0.10
+  QUORUMBOOK_ORIGIN: ${QUORUMBOOK_ORIGIN:-}
   QUORUMBOOK_RAFT_TLS_CA: /etc/quorumbook/tls/ca.crt
   QUORUMBOOK_RECEIPT_KEY: /etc/quorumbook/tls/receipts.key
   # The leader writes the backup to S3.

@@ -27,7 +27,7 @@ import { personRoutes } from "./persons/routes.ts";
 import { emailRoutes } from "./recovery/email-routes.ts";
 import { resetRoutes } from "./recovery/reset-routes.ts";
 import { rightsRoutes } from "./rights/routes.ts";
-import { guestsRoute, roomRoutes } from "./room/routes.ts";
+import { internalRoomRoutes, roomRoutes } from "./room/routes.ts";
 import { auditRoute } from "./routes/audit.ts";
 import { jwksRoute } from "./routes/jwks.ts";
 import { keysRoutes } from "./routes/keys.ts";
@@ -117,7 +117,7 @@ export async function buildApp(options: AppOptions): Promise<Server> {
   guard?.addTo(app);
   operationsRoutes(app, services, options.jobs);
   nodeReportRoutes(app, services, guard);
-  guestsRoute(app, services);
+  internalRoomRoutes(app, services);
   findingsRoute(app, services, config, options.jobs);
   if (database !== undefined) backupRoutes(app, config, database, guard);
   membersRoute(app, keyRing);

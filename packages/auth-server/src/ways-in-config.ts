@@ -56,7 +56,7 @@ export const WAYS_IN_VARIABLES: Variables = [
   [
     "QUORUMBOOK_ROOM_KEY",
     "",
-    "the secret in the host's sign-in link; `start --room` generates it at each start",
+    "the secret behind the host's sign-in link; `start --room` generates it at each start",
   ],
 ];
 

@@ -4,13 +4,14 @@ import { AuthPool } from "./auth-pool.ts";
 import type { Incoming, Reply } from "./exchange.ts";
 import { Forwarding } from "./forward.ts";
 import { GuestAnswers } from "./guest-answers.ts";
-import { clientOf, directClientOf, forwardedHeaders, requestIdOf } from "./headers.ts";
+import { clientOf, forwardedHeaders, requestIdOf } from "./headers.ts";
 import { NodePool } from "./node-pool.ts";
 import { asksForPayouts, laneOf, type Outgoing } from "./outgoing.ts";
 import { fileLimitWatch } from "./port/file-limit.ts";
 import { incomingOf } from "./port/node-exchange.ts";
 import { Port } from "./port/port.ts";
 import { headReader } from "./port/read-head.ts";
+import { proxyHint } from "./proxy-hint.ts";
 import { kindOf } from "./repeat-rules.ts";
 import { type Route, routeOf } from "./route-of.ts";
 import type { GatewaySettings } from "./settings.ts";
@@ -59,10 +60,14 @@ export class Gateway {
     const readHead = wantsPlainReader ? headReader() : undefined;
     if (wantsPlainReader && readHead === undefined)
       warn?.(`the parser of Node ${process.versions.node} is not known, so each request costs more CPU time`);
+    const hintAtProxy = proxyHint(this.#isBalancer, warn);
     this.#port = new Port({
       readHead,
       idleMs: settings.idleMs,
-      handle: (incoming, body, reply) => this.#handle(incoming, body, reply),
+      handle: (incoming, body, reply) => {
+        hintAtProxy(incoming);
+        this.#handle(incoming, body, reply);
+      },
       upgrade: (request, client, head) => {
         const incoming = incomingOf(request);
         const from = clientOf(incoming, this.#isBalancer);
@@ -141,8 +146,7 @@ export class Gateway {
       return;
     }
     const lane = route === "node" ? laneOf(incoming, body) : undefined;
-    const client =
-      route === "demo" && this.#demo ? directClientOf(incoming) : clientOf(incoming, this.#isBalancer);
+    const client = clientOf(incoming, this.#isBalancer);
     const outgoing = { incoming, body, requestId, lane, client };
     const onEnded = isRead ? guests.keeperOf(incoming) : guests.onWrite;
     new Forwarding(reply, outgoing, this.#targetsOf(route, outgoing), this.#hedges, onEnded).start();

@@ -91,6 +91,8 @@ export function forwardedHeaders(
 ): string[] {
   const kept = endToEndHeaders(incoming.rawHeaders, incoming.header("connection"), SET_BY_GATEWAY);
   kept.push("X-Forwarded-For", address, "X-Forwarded-Proto", protocol, "X-Request-Id", requestId);
+  // The proxy's own headers are gone, and `isFromThisMachine` must still see that there was one.
+  if (isProxied(incoming)) kept.push("Via", "1.1 proxy");
   const host = incoming.header("host");
   // A balancer's check may come in HTTP/1.0, which needs no Host. It goes on in HTTP/1.1, which does.
   if (host === undefined) kept.push("Host", "localhost");
@@ -120,8 +122,6 @@ export function clientOf(incoming: Incoming, isBalancer: (peer: string) => boole
 /** Proxies and tunnels add such headers. */
 const OF_PROXY = /^(?:forwarded|via|x-forwarded-.*|.*-(?:real|client|connecting)-ip)$/i;
 
-/** The peer, or `unknown` if any proxy has forwarded the request. The launcher lets only this machine kill nodes. */
-export function directClientOf({ peer, rawHeaders }: Incoming): Client {
-  const isForwarded = rawHeaders.some((name, at) => at % 2 === 0 && OF_PROXY.test(name));
-  return { address: isForwarded ? "unknown" : peer, protocol: "http" };
+function isProxied({ rawHeaders }: Incoming): boolean {
+  return rawHeaders.some((name, at) => at % 2 === 0 && OF_PROXY.test(name));
 }

@@ -19,6 +19,7 @@ import {
   required,
   SHARED_VARIABLES,
   type Variables,
+  parseOrigins,
   readOrigins,
   readRoom,
   ROOM,
@@ -94,6 +95,8 @@ export interface NodeConfig {
   readonly rateLimit: number;
   /** The pages of these other origins may use the API. */
   readonly apiOrigins?: readonly string[] | undefined;
+  /** The addresses of the book's own page. A proxy may send another `Host` than theirs. */
+  readonly ownOrigins?: readonly string[] | undefined;
   readonly connectionsPerAddress: number;
   /** X-Forwarded-For is trusted from these proxies, and from loopback. */
   readonly trustedProxies: readonly string[];
@@ -252,6 +255,7 @@ export const VARIABLES: Variables = [
   SHARED_VARIABLES.connectionsPerAddress,
   SHARED_VARIABLES.rateLimit,
   SHARED_VARIABLES.apiOrigins,
+  ["QUORUMBOOK_ORIGIN", "", "address of the web page, which gets a WebSocket whatever `Host` a proxy sends"],
   SHARED_VARIABLES.trustedProxies,
   SHARED_VARIABLES.sockets,
   SHARED_VARIABLES.logLevel,
@@ -307,6 +311,9 @@ export function readConfig(env: Environment): NodeConfig {
     fund: readFund(optional(env, "QUORUMBOOK_FUND"), readBankroll(optional(env, "QUORUMBOOK_BANKROLL"))),
     rules: readRules("QUORUMBOOK_RULES", optional(env, "QUORUMBOOK_RULES")),
     connectionsPerAddress: readConnections(optional(env, "QUORUMBOOK_CONNECTIONS_PER_ADDRESS")),
+    ownOrigins: ["QUORUMBOOK_ORIGIN", "QUORUMBOOK_OWN_PAGE"].flatMap(
+      (name) => parseOrigins(optional(env, name)) ?? [],
+    ),
     apiOrigins: readOrigins("QUORUMBOOK_API_ORIGINS", optional(env, "QUORUMBOOK_API_ORIGINS")),
     rateLimit: readFactor("QUORUMBOOK_RATE_LIMIT", optional(env, "QUORUMBOOK_RATE_LIMIT")),
     trustedProxies: readProxies("QUORUMBOOK_TRUSTED_PROXIES", optional(env, "QUORUMBOOK_TRUSTED_PROXIES")),

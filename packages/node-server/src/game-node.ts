@@ -176,6 +176,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     clusterId: options.clusterId,
     guards,
     reportToAccounts: async () => await accountsWatch?.report().catch(() => false),
+    ownOrigins: options.ownOrigins,
     apiOrigins: options.apiOrigins,
     payUrl: options.payUrl,
     isRoom: options.isRoom,

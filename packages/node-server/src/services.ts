@@ -89,6 +89,8 @@ export interface Services {
   readonly rates: RateLimiter;
   /** The pages of these other origins may use the API. */
   readonly apiOrigins?: readonly string[] | undefined;
+  /** The addresses of the book's own page. A proxy may send another `Host` than theirs. */
+  readonly ownOrigins?: readonly string[] | undefined;
   readonly addressOf: ClientAddress;
   /** Returns this node's row of the cluster. */
   readonly ownReport: () => NodeAnswer;

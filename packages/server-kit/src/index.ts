@@ -152,7 +152,8 @@ export { JobStates } from "./job-states.ts";
 export { backoffMs } from "./backoff.ts";
 export { Caller, CallError, directCaller } from "./caller.ts";
 export { LogLimit } from "./log-limit.ts";
-export { readRoom, ROOM, SIMULATED_PREFIX } from "./room.ts";
+export { GUEST_PREFIX, readRoom, ROOM, SIMULATED_PREFIX } from "./room.ts";
+export { isFromThisMachine } from "./this-machine.ts";
 export { readTrial, TRIAL } from "./trial.ts";
 export {
   type AccountsSecrets,

@@ -26,8 +26,11 @@ async function run(): Promise<number> {
     // The file belongs to another book than a room.
     if (!words.includes("--room")) loadEnvFile(process.env);
   }
-  // A part has the settings of its unit or image, a temporary book has its own, and `init` may replace the file.
-  else if (!["init", "demo", "drill"].includes(name) && !partCommands.some((part) => part === command))
+  // A part has the settings of its unit or image, a room or a temporary book has its own, and `init` may replace the file.
+  else if (
+    !["init", "demo", "drill", "host-link"].includes(name) &&
+    !partCommands.some((part) => part === command)
+  )
     loadSettings(process.env);
   bypassProxy();
   if (command !== undefined) return await command.run(words);

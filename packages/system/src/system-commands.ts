@@ -79,6 +79,14 @@ export const systemCommands: readonly SystemCommand[] = [
     },
   },
   {
+    name: "host-link",
+    description: "print a sign-in link for the host of a running room",
+    run: async (words) => {
+      const { hostLinkCommand } = await import("./start/host-link.ts");
+      return hostLinkCommand(words, process.env, toOutput);
+    },
+  },
+  {
     name: "settings",
     description: "show the settings, or change them on every machine",
     subcommands: ["show", "set", "unset", "release", "save"],

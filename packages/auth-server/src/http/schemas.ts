@@ -116,7 +116,9 @@ export const UsersQuery = Type.Object(
   {
     ...PageQuery.properties,
     username: Type.Optional(Type.String({ minLength: 1, maxLength: 32 })),
-    q: Type.Optional(Type.String({ maxLength: 200, description: "A part of the name" })),
+    q: Type.Optional(
+      Type.String({ maxLength: 200, description: "A part of the login name or the shown name" }),
+    ),
     email: Type.Optional(Type.String({ maxLength: 254, description: "A confirmed address" })),
     staff: Type.Optional(
       Type.Enum(["true", "false"], { description: "true: only those who are not bettors" }),
@@ -149,7 +151,7 @@ export const MeAnswer = Type.Object({
 export const UserAnswer = Type.Object({ ...MeAnswer.properties, disabled: Type.Boolean() });
 
 export const UserListAnswer = Type.Object({
-  items: Type.Array(UserAnswer),
+  items: Type.Array(Type.Object({ ...UserAnswer.properties, shownName: Type.Optional(ShownName) })),
   nextCursor: Type.Union([Type.String(), Type.Null()]),
 });
 

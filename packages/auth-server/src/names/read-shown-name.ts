@@ -4,7 +4,10 @@ import { lookOf } from "./look-of.ts";
 
 const LENGTH_MAX = 32;
 /** Controls, private and unassigned characters, and piles of accents that would cover the next row. Joiners are allowed. */
-const UNPRINTABLE = /(?![\u200C\u200D])\p{C}|\p{M}{5}/u;
+const UNPRINTABLE = /(?![\u200C\u200D])\p{C}|[\p{Mn}\p{Me}]{5}|\p{M}{8}/u;
+/** The flags of England, Scotland and Wales are spelt with invisible tags, which are refused anywhere else. */
+const TAGGED_FLAG = /\u{1F3F4}[\u{E0061}-\u{E007A}]{5}\u{E007F}/gu;
+const EMOJI = /[\p{Extended_Pictographic}\p{Regional_Indicator}\u20E3]/u;
 
 /**
  * Returns the name as it is stored, or null for an empty text.
@@ -14,10 +17,15 @@ const UNPRINTABLE = /(?![\u200C\u200D])\p{C}|\p{M}{5}/u;
 export function readShownName(text: string | null | undefined): string | null {
   const name = cleanText(text ?? "");
   if (name === "") return null;
-  if (Array.from(name).length > LENGTH_MAX || UNPRINTABLE.test(name) || !/[\p{L}\p{N}]/u.test(lookOf(name))) {
+  const isVisible = EMOJI.test(name) || /[\p{L}\p{N}]/u.test(lookOf(name));
+  if (
+    Array.from(name).length > LENGTH_MAX ||
+    UNPRINTABLE.test(name.replaceAll(TAGGED_FLAG, "")) ||
+    !isVisible
+  ) {
     throw invalidField(
       "/shownName",
-      `must have at most ${LENGTH_MAX} printable characters, with a letter or digit`,
+      `must have at most ${LENGTH_MAX} printable characters, with a letter, digit or emoji`,
     );
   }
   return name;

@@ -19,6 +19,8 @@ export interface ShownNames {
   of(userIds: readonly UserId[]): Promise<ReadonlyMap<UserId, Names>>;
   /** Null removes the name. A refusal keeps the earlier one. */
   set(userId: UserId, name: string | null): Promise<"set" | "name_taken">;
+  /** Removes the name with this look if its user is disabled. @returns whether it did */
+  freeIfDisabled(name: string): Promise<boolean>;
 }
 
 /** It rolls the transaction back. */
@@ -54,6 +56,16 @@ export function sqlShownNames(database: SqlDatabase): ShownNames {
               { username, ...(name !== null && { shownName: name }) },
             ]),
         );
+      }),
+
+    freeIfDisabled: (name) =>
+      inTransaction(database, async (trx) => {
+        const { numDeletedRows } = await trx
+          .deleteFrom("shown_names")
+          .where("look_hash", "=", hashOf(lookOf(name)))
+          .where("user_id", "in", trx.selectFrom("users").select("id").where("disabled", "=", 1))
+          .executeTakeFirstOrThrow();
+        return numDeletedRows > 0n;
       }),
 
     async set(userId, name) {

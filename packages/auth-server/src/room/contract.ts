@@ -6,6 +6,9 @@ import { closed, OrNull, SessionAnswer, ShownName } from "../http/schemas.ts";
 const RoomCode = Type.Object({
   code: OrNull(Type.String({ description: "an invitation; null while the room is closed" })),
   placesLeft: Type.Integer(),
+  origin: Type.Optional(
+    Type.String({ description: "the address for phones, if QUORUMBOOK_ORIGIN names one" }),
+  ),
 });
 
 export const ROOM_ROUTES = {
@@ -39,7 +42,8 @@ export const ROOM_ROUTES = {
   "POST /api/auth/room/host": {
     summary: "Sign in as a room's host",
     description:
-      "It takes the key from the link that `start --room` prints, and works only on the host's machine.",
+      "It takes the key from the link that `start --room` prints, and works only on the host's machine. " +
+      "With `QUORUMBOOK_ORIGIN`, a link works once, for ten minutes.",
     body: Type.Object({ key: Type.String({ maxLength: 256 }) }, closed),
     answer: SessionAnswer,
     refusals: ["not_found", "link_invalid"],

@@ -1,9 +1,10 @@
 // A room's code is an invitation. Invitations are stored only as hashes, but the big screen must show this one again after
 // a reload or a restart. So the code is derived from the server's secret and the invitation's creation time.
-import { createHmac, hash, timingSafeEqual } from "node:crypto";
+import { createHmac } from "node:crypto";
 import { SIMULATED_PREFIX } from "@quorumbook/server-kit";
 import type { Invitation, Invitations } from "../invitations/invitations.ts";
 import { hashOfCode, spell } from "../second-factor/recovery-codes.ts";
+import { HostKeys } from "./host-keys.ts";
 
 const PLACES = 500;
 /** Eight letters can be typed from the back row. At the general rate limit, guessing them takes an address centuries. */
@@ -23,19 +24,12 @@ export interface RoomCode {
 export class Room {
   readonly #invitations: Invitations;
   readonly #secret: Buffer;
-  readonly #hostKey: string;
+  readonly hostKeys: HostKeys;
 
   constructor(invitations: Invitations, secret: Buffer, hostKey: string) {
     this.#invitations = invitations;
     this.#secret = secret;
-    this.#hostKey = hostKey;
-  }
-
-  isHostKey(key: string): boolean {
-    return (
-      this.#hostKey !== "" &&
-      timingSafeEqual(hash("sha256", key, "buffer"), hash("sha256", this.#hostKey, "buffer"))
-    );
+    this.hostKeys = new HostKeys(hostKey);
   }
 
   async code(): Promise<RoomCode> {

@@ -1,6 +1,6 @@
-// The handlers of the routes in `contract.ts`, and the guest list that game nodes read.
+// The handlers of the routes in `contract.ts`, and the internal routes for game nodes and the launcher.
 import { hash, randomUUID } from "node:crypto";
-import { SIMULATED_PREFIX } from "@quorumbook/server-kit";
+import { GUEST_PREFIX, isFromThisMachine, SIMULATED_PREFIX } from "@quorumbook/server-kit";
 import type { VerifiedUser } from "../accounts/accounts.ts";
 import { notAdmitted, requireAdmission } from "../admission/admission.ts";
 import { openSession } from "../admission/open-session.ts";
@@ -16,7 +16,6 @@ import type { Services } from "../services.ts";
 import { ROOM_ROUTES } from "./contract.ts";
 import type { Room } from "./room.ts";
 
-const LOOPBACK = /^(?:(?:::ffff:)?127\.|::1$)/;
 /** The screens show the newest accounts of a room, up to ten codes' worth. */
 const ACCOUNTS_MAX = 5_000;
 const RETRY_MS = 10 * 60_000;
@@ -27,12 +26,16 @@ export function roomRoutes(app: App, services: Services): void {
     user,
     device: devices.issue({ name: usernameKey(user.username), passwordHash: user.passwordHash }),
   });
+  const codeAnswer = async () => ({
+    ...(await requireRoom(services).code()),
+    ...(services.pageOrigin !== undefined && { origin: services.pageOrigin }),
+  });
 
   serve(app, ROOM_ROUTES, {
     "POST /api/auth/room/join": async (request, reply) => {
       requireRoom(services);
       // After a lost response, the guest would find their own nickname taken. So the retry key decides the login name.
-      const username = `guest.${hash("sha256", request.body.retryKey ?? randomUUID()).slice(0, 26)}`;
+      const username = `${GUEST_PREFIX}${hash("sha256", request.body.retryKey ?? randomUUID()).slice(0, 26)}`;
       if ((await users.findCredentials(username)) === undefined) {
         const admission = await requireAdmission(services, request.body);
         const shownName = readShownName(request.body.shownName);
@@ -43,7 +46,11 @@ export function roomRoutes(app: App, services: Services): void {
           createdAt: clock(),
           origin: originOf(request),
         };
-        const created = await users.admit(account, { ...admission, shownName });
+        const admit = () => users.admit(account, { ...admission, shownName });
+        let created = await admit();
+        // A removed guest keeps their nickname on the staff's pages until somebody else wants it.
+        if (created === "name_taken" && (await services.shownNames.freeIfDisabled(shownName)))
+          created = await admit();
         if (created === "invitation_required" || created === "name_taken") throw notAdmitted(created);
         // Any other refusal means that an earlier attempt has just created the account.
         if (typeof created !== "string") {
@@ -59,31 +66,42 @@ export function roomRoutes(app: App, services: Services): void {
 
     "POST /api/auth/room/host": async (request, reply) => {
       // The audience may have seen the terminal on the projector, so the key alone is not enough.
-      const isHost = requireRoom(services).isHostKey(request.body.key) && LOOPBACK.test(request.ip);
+      const { hostKeys } = requireRoom(services);
+      const isHost =
+        isFromThisMachine(request.ip, request.headers) && hostKeys.redeem(request.body.key, clock());
       const staff = isHost ? await users.list({ onlyStaff: true, limit: ACCOUNTS_MAX }) : [];
       const firstAdmin = staff.findLast(({ role, disabled }) => role === "admin" && !disabled);
       const host = firstAdmin && (await users.findCredentialsById(firstAdmin.id));
       if (host === undefined)
         throw new ProblemError({
           code: "link_invalid",
-          detail: "Use the link of the latest start, on the machine that runs the room.",
+          detail:
+            "This link has expired, or was not opened on the machine that runs the room. The terminal there shows how to sign in.",
         });
       logAudit(request, { action: "logged_in", userId: host.id, by: "the host's link" });
       return await openSession(services, verified(host), request, reply);
     },
 
-    "GET /api/auth/room/code": () => requireRoom(services).code(),
+    "GET /api/auth/room/code": codeAnswer,
 
     "PUT /api/auth/room/code": async (request) => {
       const [room, by] = [requireRoom(services), byCaller(request, clock)];
       await (request.body.open ? room.replaceCode(by) : room.close(by));
-      return await room.code();
+      return await codeAnswer();
     },
   });
 }
 
-/** Lists the guests, newest first. The entry point hides this path. */
-export function guestsRoute(app: Server, services: Services): void {
+/** The gateway hides these paths. */
+export function internalRoomRoutes(app: Server, services: Services): void {
+  app.post("/internal/host-key", { schema: { hide: true } }, ({ headers }) => {
+    const secret = headers.authorization?.replace(/^Bearer /, "") ?? "";
+    const key = requireRoom(services).hostKeys.issue(secret, services.accounts.clock());
+    if (key === undefined) throw new ProblemError({ code: "forbidden", detail: "The secret is wrong." });
+    return { key };
+  });
+
+  // Lists the guests, newest first.
   app.post("/internal/guests", { schema: { hide: true } }, async () => {
     requireRoom(services);
     const guests = (await services.accounts.users.list({ limit: ACCOUNTS_MAX })).filter(

@@ -14,17 +14,21 @@ import { addressKey } from "../recovery/recovery.ts";
 import { parseUserId, type UserId } from "../units.ts";
 import { USER_ROUTES } from "../users/contract.ts";
 import { toUserAnswer } from "../users/user-answer.ts";
-import type { Role } from "../contract/user.ts";
+import type { Role, User } from "../contract/user.ts";
 
 export function usersRoutes(app: App, services: Services): void {
   const { users, clock } = services.accounts;
+  const withShownNames = async (found: readonly User[]) => {
+    const names = await services.shownNames.of(found.map(({ id }) => id));
+    return found.map((user) => Object.assign(toUserAnswer(user), names.get(user.id)));
+  };
 
   serve(app, USER_ROUTES, {
     "GET /api/auth/users": async (request) => {
       const { username, q, ids, email, staff } = request.query;
       if (username !== undefined) {
         const named = await users.findCredentials(username);
-        return { items: named === undefined ? [] : [toUserAnswer(named)], nextCursor: null };
+        return { items: named === undefined ? [] : await withShownNames([named]), nextCursor: null };
       }
       const filter = {
         namePart: q,
@@ -32,7 +36,12 @@ export function usersRoutes(app: App, services: Services): void {
         email: email && addressKey(email),
         ids: ids?.split(",").flatMap((id) => parseUserId(id) ?? []),
       };
-      return await readPage(request.query, (page) => users.list({ ...page, ...filter }), toUserAnswer);
+      const { items, nextCursor } = await readPage(
+        request.query,
+        (page) => users.list({ ...page, ...filter }),
+        (user) => user,
+      );
+      return { items: await withShownNames(items), nextCursor };
     },
 
     "PATCH /api/auth/users/:id": async (request) => {

@@ -1,5 +1,6 @@
 // Accounts in SQL; the same queries for SQLite and MySQL.
-import { type Selectable, sql, type Transaction } from "kysely";
+import { type RawBuilder, type Selectable, sql, type Transaction } from "kysely";
+import { cleanText } from "@quorumbook/server-kit";
 import { StoreError } from "../errors.ts";
 import { useInvitation } from "../invitations/invitations.ts";
 import { admitNames, LookTaken } from "../names/shown-names.ts";
@@ -122,14 +123,13 @@ export function sqlUserRepository(database: SqlDatabase, beforeSignUp?: () => Pr
 
     list: ({ before, limit, namePart, ids, email, onlyStaff }) =>
       guarded(database, async () => {
-        // Names are ASCII, and MySQL would compare other text by its collation.
-        if (ids?.length === 0 || /[^!-~]/.test(namePart ?? "")) return [];
+        if (ids?.length === 0) return [];
         const users = onlyStaff ? staffIn(queries) : queries.selectFrom("users");
         let page = users.selectAll().orderBy("id", "desc").limit(sql.lit(limit));
         if (before !== undefined) page = page.where("id", "<", Number(before));
         if (ids) page = page.where("id", "in", ids.map(Number));
         if (email !== undefined) page = page.where("email", "=", email);
-        if (namePart) page = page.where(sql<boolean>`instr(username_key, ${usernameKey(namePart)}) > 0`);
+        if (namePart) page = page.where(hasNamePart(namePart));
         return (await page.execute()).map(toUser);
       }),
 
@@ -209,6 +209,21 @@ export function sqlUserRepository(database: SqlDatabase, beforeSignUp?: () => Pr
         ? tryWrite
         : () => guarded(database, async () => void (await sql`select 1`.execute(queries))),
   };
+}
+
+/** Searches the login name and the shown name. */
+function hasNamePart(part: string): RawBuilder<boolean> {
+  const typed = cleanText(part) || part;
+  // SQLite knows the case of ASCII only, so "émile" needs its other usual spellings to find "Émile".
+  const capitalised = typed.toLowerCase().replaceAll(/(?<!\p{L})\p{L}/gu, (letter) => letter.toUpperCase());
+  const spellings = [typed, typed.toLowerCase(), typed.toUpperCase(), capitalised];
+  const inShown = sql.join(
+    spellings.map((each) => sql`instr(lower(name), lower(${each})) > 0`),
+    sql` or `,
+  );
+  // Login names are ASCII, and MySQL would compare other text by its collation.
+  const inLogin = /[^!-~]/.test(part) ? sql.lit(false) : sql`instr(username_key, ${usernameKey(part)}) > 0`;
+  return sql`(${inLogin} or id in (select user_id from shown_names where ${inShown}))`;
 }
 
 async function insertUser(database: SqlDatabase, trx: Transaction<Schema>, user: NewUser): Promise<User> {

@@ -57,7 +57,7 @@ export interface UserRepository {
   list(page: {
     readonly before?: UserId | number | undefined;
     readonly limit: number;
-    /** Only users whose name contains this text, in any case. */
+    /** Only users whose login name or shown name contains this text, in any case. */
     readonly namePart?: string | undefined;
     readonly onlyStaff?: boolean;
     readonly ids?: readonly UserId[] | undefined;

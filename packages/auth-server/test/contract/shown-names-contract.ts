@@ -47,6 +47,18 @@ export function shownNamesContract(open: () => Promise<SqlDatabase>): void {
     expect(await names.of([ann, bob])).toEqual(new Map([[ann, { username: "ann" }]]));
   });
 
+  it("finds users by a part of their shown name, and frees only the name of a disabled one", async () => {
+    const { users, names, idOf } = await opened();
+    const [ann] = [await idOf("ann", "Émile 🦊"), await idOf("bob", "Bob 🏆")];
+    for (const namePart of ["émile", "MILE", "🦊", "AN"])
+      expect(await users.list({ limit: 9, namePart }), namePart).toMatchObject([{ id: ann }]);
+    await users.update(ann, { disabled: true }, { actor: undefined, at: START });
+    expect([await names.freeIfDisabled("Bob 🏆"), await names.freeIfDisabled("emile🦊")]).toEqual([
+      false,
+      true,
+    ]);
+  });
+
   it("gives a look to one of those who ask for it at once", async () => {
     const { names, admit, idOf } = await opened();
     const [ann, bob] = [await idOf("ann"), await idOf("bob")];

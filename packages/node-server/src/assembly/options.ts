@@ -45,6 +45,8 @@ export interface GameNodeOptions<Log extends ReplicatedLog = ReplicatedLog>
   readonly rateLimit: number;
   /** The pages of these other origins may use the API. */
   readonly apiOrigins?: readonly string[] | undefined;
+  /** The addresses of the book's own page. A proxy may send another `Host` than theirs. */
+  readonly ownOrigins?: readonly string[] | undefined;
   /** One address may have this many WebSockets open. */
   readonly connectionsPerAddress?: number | undefined;
   /** X-Forwarded-For is trusted from these proxies, and from loopback. */

@@ -7,7 +7,8 @@ import type { HandshakeAnswer, NoSocket, SocketGate } from "../socket/socket-ser
 
 const FOREIGN_ORIGIN: Refusal = {
   code: "forbidden",
-  detail: "The page's origin must match the host of the WebSocket, or be in QUORUMBOOK_API_ORIGINS.",
+  detail:
+    "The page's origin must match the host of the WebSocket, or be in QUORUMBOOK_ORIGIN or QUORUMBOOK_API_ORIGINS.",
 };
 
 const REFUSALS: Readonly<Record<NoSocket, Refusal>> = {
@@ -22,8 +23,10 @@ export function createSocketGate({
   gateway,
   permissions,
   log,
+  ownOrigins = [],
   apiOrigins = [],
 }: Services): SocketGate {
+  const listed = new Set([...ownOrigins, ...apiOrigins]);
   const dress = (refusal: Refusal): HandshakeAnswer => {
     const body = problemBody(refusal);
     const headers = [...problemHeaders(refusal), ...SECURITY_HEADERS, "book-index", String(gateway.index)];
@@ -31,7 +34,7 @@ export function createSocketGate({
   };
   return {
     admit({ peer, forwardedFor, origin, host }) {
-      if (!originAllowed(origin, host) && !apiOrigins.includes(origin ?? "")) return dress(FOREIGN_ORIGIN);
+      if (!originAllowed(origin, host) && !listed.has(origin ?? "")) return dress(FOREIGN_ORIGIN);
       try {
         // A socket can wait for a rebuild, unless that waits for an operator.
         if (permissions.refusal("read") !== "rebuilding" || log.status().halt?.stands === true)

@@ -35,3 +35,4 @@ export {
 export { startTimeOf } from "./start-time.mjs";
 export { storageActivity } from "./storage-activity.ts";
 export { hasSystemd } from "./system.mjs";
+export { type VirtualNetwork, virtualNetwork } from "./virtual-network.ts";

@@ -21,6 +21,8 @@ export function isPlainStart(
   env: NodeJS.ProcessEnv,
   { isPlain }: Pick<Marker, "isPlain">,
 ): boolean {
-  const isPublished = domain !== undefined || placement !== undefined || Boolean(env["QUORUMBOOK_ORIGIN"]);
+  // A room's origin is only the address for its phones.
+  const hasOrigin = Boolean(env["QUORUMBOOK_ORIGIN"]) && !isRoom(env);
+  const isPublished = domain !== undefined || placement !== undefined || hasOrigin;
   return isPlain === true && !isSetUp(env) && !demo && !isPublished && entryPoint === "gateway";
 }

@@ -2,7 +2,7 @@
 export const COMMAND_GROUPS: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries({
     "Run a book on this machine": "demo drill init start settings service cluster logs",
-    "Sign in to a running book": "login logout",
+    "Sign in to a running book": "login logout host-link",
     "Run games and matches":
       "game import fixtures markets suspend resume live score scores late-bets real-start model control rename withdraw approve",
     "Manage feeds and teams": "feed feeds teams team competitions competition ratings",

@@ -7,6 +7,7 @@ const SCRIPT_OF_CHECKOUT = /--conditions=@quorumbook\/source scripts\/(?:start|d
 
 /** With `-s`, npm prints no banner, which would get into a pipe. */
 const scripts = [
+  ["start --room", "npm run room"],
   ["start", "npm start"],
   ["demo", "npm run demo"],
   ["drill", "npm run -s drill"],
@@ -31,10 +32,9 @@ export function typedCommand(
   // A checkout's scripts run bundled programs too.
   if (installed && !SCRIPT_OF_CHECKOUT.test(env["npm_lifecycle_script"] ?? ""))
     return `${env["npm_command"] === "exec" ? "npx " : ""}quorumbook ${command}`;
-  const [word = "", ...others] = command.split(" ");
-  const script = scripts.find(([name]) => name === word)?.[1];
-  if (script === undefined) return `npm run -s quorumbook -- ${command}`;
-  return others.length === 0 ? script : `${script} -- ${others.join(" ")}`;
+  const [words, script] = scripts.find(([name]) => `${command} `.startsWith(`${name} `)) ?? [];
+  if (words === undefined || script === undefined) return `npm run -s quorumbook -- ${command}`;
+  return command === words ? script : `${script} --${command.slice(words.length)}`;
 }
 
 /**

@@ -1,11 +1,12 @@
 // After a plain start, the admin can call simulated customers to a game, and kill nodes from the page.
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { isFromThisMachine } from "@quorumbook/server-kit";
 import { HOST, type Ports } from "../config/ports.ts";
 import { DEMO_PREFIX } from "../control/control-server.ts";
 import { carryOut, nodeActionIn, refuse, roleOf, send, stream } from "../demo/page-requests.ts";
 import { httpJson } from "../lib/http-json.ts";
 import type { Supervisor } from "../supervisor/supervisor.ts";
-import { hasPlayMoney, isFromThisMachine } from "./conditions.ts";
+import { hasPlayMoney } from "./conditions.ts";
 import type { Playground, RoomOptions } from "./playground.ts";
 import type { SignInLink } from "./sign-in-link.ts";
 
@@ -60,7 +61,11 @@ export function playgroundRoutes(
   async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     request.resume();
     const { url = "", method, headers } = request;
-    if (!url.startsWith(PREFIX) || !isFromThisMachine(headers) || !isPlain())
+    if (
+      !url.startsWith(PREFIX) ||
+      !isFromThisMachine(String(headers["x-forwarded-for"]), headers) ||
+      !isPlain()
+    )
       return refuse(response, 404, "not_found");
     const route = `${method} ${url.slice(PREFIX.length) || "/"}`;
     const isSignIn = route === "POST /sign-in";

@@ -1,10 +1,13 @@
 // The last step of `start --room`: it gives a new room its code, and tells the host what to open.
+import { virtualNetwork } from "@quorumbook/raft-store/platform";
 import { HOST } from "../config/ports.ts";
 import type { Settings } from "../config/settings.ts";
+import { commandFor, ROOM_DATA } from "../data-folder/find-book.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { type HttpCall, httpJson } from "../lib/http-json.ts";
 import { typedCommand } from "../lib/typed-command.ts";
-import { networkOrigins } from "./outside.ts";
+import { hostLink } from "./host-link.ts";
+import { networkAdvice, roomOrigins } from "./room-network.ts";
 
 /** @param isNew a room that the host has closed stays closed after a restart. @returns the banner */
 export async function openRoom(settings: Settings, env: NodeJS.ProcessEnv, isNew: boolean): Promise<string> {
@@ -20,15 +23,24 @@ export async function openRoom(settings: Settings, env: NodeJS.ProcessEnv, isNew
   const { accessToken } = await call("host", { method: "POST", body: { key } });
   const headers = { authorization: `Bearer ${accessToken}` };
   const { code } = await call("code", { headers, ...(isNew && { method: "PUT", body: { open: true } }) });
-  const [origin, ...others] = networkOrigins(settings);
+  const [origin, ...others] = roomOrigins(settings, env);
+  const newLink =
+    env["QUORUMBOOK_DATA"] === ROOM_DATA
+      ? typedCommand("host-link")
+      : commandFor(settings.dataDir, "host-link");
   return [
     "",
-    `  Quorumbook is ready:  ${local}/#host=${key}`,
+    `  Quorumbook is ready:  ${await hostLink(env)}`,
     "",
     "  Open that link on this machine. It signs you in as the host, and shows the big screen with the QR code.",
-    origin === undefined
-      ? "  Phones cannot reach this room, because it has no address on a local network."
-      : "  The room listens on the local network over plain HTTP. Phones must be on the same network.",
+    ...(env["QUORUMBOOK_ORIGIN"]
+      ? [
+          "  It works once, for ten minutes. Open it before the audience sees this terminal.",
+          `  For a new link, type: ${newLink}`,
+        ]
+      : []),
+    "",
+    ...networkAdvice(settings, env, virtualNetwork()).map((line) => `  ${line}`),
     "",
     `  phones  ${code ? `${origin ?? local}/join#invitation=${code}` : "the room is closed; open it on the big screen"}`,
     ...others.map((other) => `          this machine is also at ${other}; the big screen lets you choose`),

@@ -1,5 +1,6 @@
 // `start --room` is a preset of settings, for a data folder of its own.
 import { randomBytes } from "node:crypto";
+import { parseOrigins } from "@quorumbook/server-kit";
 import { isSetting } from "../config/env-file.ts";
 import { isRoom } from "../config/plain-start.ts";
 import { readDataDir } from "../config/settings.ts";
@@ -10,7 +11,8 @@ import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 
 /** Any other setting could lead to another book's database, backup or mail server. */
-const KEPT_SETTINGS = /^(?:PORT|QUORUMBOOK_(?:DATA|ADMIN|NODES|SOCKETS|LOG_LEVEL|RATE_LIMIT|ACCESS_TTL))$/;
+const KEPT_SETTINGS =
+  /^(?:PORT|QUORUMBOOK_(?:DATA|ADMIN|NODES|SOCKETS|LOG_LEVEL|RATE_LIMIT|ACCESS_TTL|GATEWAY_BALANCERS|API_ORIGINS))$/;
 const OTHER_MODES = ["--demo", "--nginx", "--domain"];
 
 const RULES = {
@@ -44,6 +46,7 @@ export function withRoomSettings(argv: readonly string[], given: NodeJS.ProcessE
     QUORUMBOOK_DATA: given["QUORUMBOOK_DATA"] || ROOM_DATA,
     // The host signs in by a link. A printed password would work on every phone that can see the projector.
     QUORUMBOOK_ADMIN: given["QUORUMBOOK_ADMIN"] || `host:${newSecret()}`,
+    ...(given["QUORUMBOOK_ORIGIN"] && { QUORUMBOOK_ORIGIN: readOrigin(given["QUORUMBOOK_ORIGIN"]) }),
     QUORUMBOOK_ROOM: "1",
     QUORUMBOOK_ROOM_KEY: newSecret(),
     QUORUMBOOK_REGISTRATION: "invited",
@@ -67,6 +70,16 @@ export function refuseRoomAsBook(env: NodeJS.ProcessEnv): void {
     refuse(
       `${readDataDir(env)} holds a room. Start it with ${typedCommand("start --room")}, or choose another QUORUMBOOK_DATA`,
     );
+}
+
+/** An address that was copied from a browser ends with a slash. */
+function readOrigin(text: string): string {
+  const [origin, ...others] = parseOrigins(text) ?? [];
+  if (origin === undefined || others.length > 0)
+    refuse(
+      `QUORUMBOOK_ORIGIN is "${text}", but must be one address without a path, such as https://quiz.example or http://192.168.1.20:8080`,
+    );
+  return origin;
 }
 
 function newSecret(): string {

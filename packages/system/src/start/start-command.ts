@@ -40,7 +40,7 @@ import { membersEver, membersOf } from "../data-folder/members.ts";
 import { giveMemoryBack } from "../processes/memory.ts";
 import { CRASHES_OPTION, OneProcess } from "../processes/one-process.ts";
 import { waitForRoom } from "../processes/restart-limit.ts";
-import { addressOf, networkOrigins, outsideNotes, relayLoopback } from "./outside.ts";
+import { addressOf, outsideNotes, relayLoopback } from "./outside.ts";
 import { isPlainStart, isRoom, isSetUp } from "../config/plain-start.ts";
 import { playgroundRoutes } from "../playground/playground-routes.ts";
 import { SignInLink } from "../playground/sign-in-link.ts";
@@ -64,6 +64,7 @@ import { OwnServers } from "./own-servers.ts";
 import { reportJobs } from "./report-jobs.ts";
 import { START_VARIABLES } from "./start-variables.ts";
 import { openRoom } from "./open-room.ts";
+import { roomOrigins } from "./room-network.ts";
 import { refuseRoomAsBook, withRoomSettings } from "./room-settings.ts";
 
 const command = () =>
@@ -74,7 +75,7 @@ const command = () =>
     .option("--fresh", "begin with empty data; without it, the data of the last run are used")
     .option(
       "--room",
-      `host a game for a room full of phones: play money on the local network, with its own data in ${ROOM_DATA}`,
+      `host a game for a room full of phones: play money on the local network, with its own data in ${ROOM_DATA}. QUORUMBOOK_ORIGIN names another address for the phones`,
     )
     .option(
       "--demo",
@@ -347,7 +348,7 @@ async function runSystem(
       link,
       closed: stop,
       say,
-      ...(isRoom(env) && { room: { origins: () => networkOrigins(settings) } }),
+      ...(isRoom(env) && { room: { origins: () => roomOrigins(settings, env) } }),
     });
   const relay = (await relayLoopback(settings))?.unref();
   const ownSettings = Object.fromEntries(Object.entries(given).filter(([name]) => isSetting(name)));

@@ -1,7 +1,8 @@
 // `start --room` through its routes, with the rate limits on.
 import { writeFileSync } from "node:fs";
+import { request } from "node:http";
 import { join } from "node:path";
-import { leastOdds, movingPricing, reserveOfDepth } from "@quorumbook/betting-core/internal";
+import { movingPricing, reserveOfDepth } from "@quorumbook/betting-core/internal";
 import { testFetch } from "@quorumbook/test-support";
 import { newSystem } from "@quorumbook/test-support/system";
 import { expect, it } from "vitest";
@@ -49,6 +50,9 @@ it("admits 200 guests of one address, and takes thirty bets at one signal", asyn
   expect(await call(host, "GET /api/auth/room/code")).toMatchObject({ placesLeft: 299 });
   await call(host, `PATCH /api/auth/users/${attempts[0].user.id}`, { disabled: true });
   expect(await retry()).toMatchObject({ code: "name_taken" });
+  expect(await enter("twice")).toMatchObject({ status: 201 });
+  expect(await enter("Twice")).toMatchObject({ code: "name_taken" });
+  expect((await call(host, "GET /api/auth/users?q=ZOË+199")).items).toMatchObject([{ shownName: "Zoë 199" }]);
 
   const last = guests[199].accessToken;
   expect((await call(last, "POST /api/deposits", { amount: 100 })).code).toBe("payments_off");
@@ -68,7 +72,7 @@ it("admits 200 guests of one address, and takes thirty bets at one signal", asyn
       pricing,
     });
     const [odds] = (await call(null, `GET /api/games/${gameId}/odds?stake=1000`)).odds;
-    const order = { gameId, stake: 1_000, odds, accept: "any", minOdds: leastOdds(odds, 0.5) };
+    const order = { gameId, stake: 1_000, odds, accept: "any" };
     // The worst order: all of the majority come first.
     const bets = await Promise.all(
       guests
@@ -112,6 +116,36 @@ it("admits 200 guests of one address, and takes thirty bets at one signal", asyn
   await call(host, "POST /api/games/1/resettle", { winner: "opt1", reason: "a wrong press" });
   expect((await call(last, "GET /api/room?gameId=1")).winners[0]).toMatchObject({ name: "Zoë 199" });
 
+  expect(board).not.toHaveProperty("ranking");
+  // The host's own bet does not count.
+  expect(await call(host, "GET /api/room?gameId=1")).toMatchObject({
+    backers: [21, 10],
+    ranking: { length: 31 },
+  });
+
+  // On an easy question, thirty guests stake all that they have.
+  for (const [answers, majority, from] of [
+    [4, 27, 30],
+    [2, 30, 60],
+  ] as const) {
+    const outcomes = ["A", "B", "C", "D"].slice(0, answers);
+    const pricing = movingPricing(reserveOfDepth("room", answers));
+    const { id: gameId } = await call(host, "POST /api/games", {
+      question: "Easy?",
+      category: "real",
+      outcomes,
+      pricing,
+    });
+    const bets = await Promise.all(
+      guests
+        .slice(from, from + 30)
+        .map(({ accessToken }, at) =>
+          call(accessToken, "POST /api/bets", { ...allIn, gameId, outcome: at < majority ? "opt1" : "opt2" }),
+        ),
+    );
+    expect(bets.filter(({ status }) => status !== 201)).toEqual([]);
+  }
+
   const guesses = [];
   for (let count = 0; count < 12; count++)
     guesses.push(
@@ -128,4 +162,54 @@ it("admits 200 guests of one address, and takes thirty bets at one signal", asyn
   expect(printed("invitation")).toBeUndefined();
   expect(await enter("Later", code)).toMatchObject({ code: "invitation_required" });
   expect(await call(null, "POST /api/auth/room/host", { key })).toMatchObject({ code: "link_invalid" });
+});
+
+it("with a public address, the host's link works once and through no proxy, and the page gets its WebSocket", async () => {
+  const origin = "http://localhost:1";
+  const settings = {
+    QUORUMBOOK_NODES: "1",
+    QUORUMBOOK_ORIGIN: origin,
+    QUORUMBOOK_GATEWAY_BALANCERS: "127.0.0.1",
+  };
+  const system = await newSystem({ settings });
+  await system.launch(ROOM).ready();
+  const statusOf = (path: string, headers: Record<string, string>, body?: object) =>
+    new Promise<number | undefined>((resolve, reject) => {
+      request(system.origin + path, { method: body ? "POST" : "GET", headers })
+        .on("response", (response) => resolve(response.resume().statusCode))
+        .on("upgrade", ({ statusCode }, socket) => {
+          socket.destroy();
+          resolve(statusCode);
+        })
+        .on("error", reject)
+        .end(JSON.stringify(body));
+    });
+  const signsIn = async (printed: string, headers = {}) =>
+    (await statusOf(
+      "/api/auth/room/host",
+      { "content-type": "application/json", ...headers },
+      { key: /#host=(\w+)/.exec(printed)?.[1] },
+    )) === 200;
+
+  const banner = system.program.output;
+  expect(banner).toContain(`${origin}/join#invitation=`);
+  for (const proxy of [
+    { "x-forwarded-for": "127.0.0.1" },
+    { "x-forwarded-host": "room.example" },
+    { host: "room.example" },
+    { origin: "https://room.example" },
+  ])
+    expect(await signsIn(banner, proxy)).toBe(false);
+  expect([await signsIn(banner), await signsIn(banner)]).toEqual([true, false]);
+  const { out } = await system.run(["host-link"]);
+  expect([await signsIn(out), await signsIn(out)]).toEqual([true, false]);
+
+  const handshake = {
+    connection: "upgrade",
+    upgrade: "websocket",
+    "sec-websocket-version": "13",
+    "sec-websocket-key": Buffer.alloc(16).toString("base64"),
+  };
+  expect(await statusOf("/ws", { ...handshake, origin })).toBe(101);
+  expect(await statusOf("/ws", { ...handshake, origin: "https://other.example" })).toBe(403);
 });

@@ -1,9 +1,9 @@
+import { isFromThisMachine } from "@quorumbook/server-kit";
 import { expect, it, vi } from "vitest";
 import type { GameTerms } from "@quorumbook/client";
 import { isPlainStart } from "../../src/config/plain-start.ts";
 import { readSettings } from "../../src/config/settings.ts";
 import type { Bettor } from "../../src/demo/bettors.ts";
-import { isFromThisMachine } from "../../src/playground/conditions.ts";
 import { Crowd } from "../../src/demo/crowd.ts";
 import { crowdBet } from "../../src/demo/crowd-bet.ts";
 import { gameVisit } from "../../src/playground/game-visit.ts";
@@ -23,6 +23,7 @@ it.each([
   [false, { QUORUMBOOK_RULES: '{"payments":"cashier"}' }],
   [false, { QUORUMBOOK_SITE_NAME: "Quorumbook" }],
   [false, { QUORUMBOOK_DOMAIN: "bets.example.com" }],
+  [true, { QUORUMBOOK_ROOM: "1", QUORUMBOOK_ORIGIN: "https://room.example.com" }],
   [false, { QUORUMBOOK_ORIGIN: "https://bets.example.com" }],
 ])("a start is plain: %s with %j", (isPlain, env) => {
   expect(isPlainStart(readSettings(env), env, { isPlain: true })).toBe(isPlain);
@@ -38,7 +39,10 @@ it.each([
   [false, undefined, "localhost:8080"],
   [false, "127.0.0.1", "localhost.example.com"],
 ])("a request is from this machine: %s from %s to %s", (isOwn, peer, host) => {
-  expect(isFromThisMachine({ "x-forwarded-for": peer, host })).toBe(isOwn);
+  expect(isFromThisMachine(String(peer), { host })).toBe(isOwn);
+  expect(isFromThisMachine(String(peer), { host, origin: `http://${host}` })).toBe(isOwn);
+  expect(isFromThisMachine(String(peer), { host, origin: "https://room.example" })).toBe(false);
+  expect(isFromThisMachine(String(peer), { host, via: "1.1 proxy" })).toBe(false);
 });
 
 it.each([[[5_000, 5_000]], [[7_000, 2_000, 1_000]]])(

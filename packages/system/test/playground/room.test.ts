@@ -3,6 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { DataFolder } from "../../src/data-folder/data-folder.ts";
+import { typedCommand } from "../../src/lib/typed-command.ts";
+import { networkAdvice, roomOrigins } from "../../src/start/room-network.ts";
 import { refuseRoomAsBook, withRoomSettings } from "../../src/start/room-settings.ts";
 import { networkOrigins } from "../../src/start/outside.ts";
 
@@ -24,7 +26,7 @@ function bookIn(isRoom: boolean) {
 it("a room and another book never share a folder, even with --fresh", () => {
   const [book, room] = [bookIn(false), bookIn(true)];
   expect(() => withRoomSettings(["--room", "--fresh"], book)).toThrow("not a room");
-  expect(() => withRoomSettings([], { ...book, QUORUMBOOK_ROOM: "1" })).toThrow("--room");
+  expect(() => withRoomSettings([], { ...book, QUORUMBOOK_ROOM: "1" })).toThrow("npm run room");
   expect(() => refuseRoomAsBook(room)).toThrow("holds a room");
   expect(() => refuseRoomAsBook(withRoomSettings(["--room"], room))).not.toThrow();
 });
@@ -50,4 +52,23 @@ it.each([
   const origins = networkOrigins({ host: "0.0.0.0", port: 8080 }, () => interfaces as never);
   expect(origins[0]).toBe("http://10.1.2.3:8080");
   expect(origins).toHaveLength(Object.keys(addresses).length);
+});
+
+const LISTENER = { host: "172.17.0.2", port: 8080 };
+
+it("the host can name the phones' address", () => {
+  const env = withRoomSettings(["--room"], { QUORUMBOOK_ORIGIN: "https://Quiz.example/" });
+  expect(roomOrigins(LISTENER, env)).toEqual(["https://quiz.example"]);
+  expect(networkAdvice(LISTENER, env, "wsl2").join()).not.toContain("WSL2");
+  expect(() => withRoomSettings(["--room"], { QUORUMBOOK_ORIGIN: "quiz.example" })).toThrow("such as https:");
+});
+
+it("under WSL2 and in a container, the terminal says how phones can reach the room", () => {
+  expect(networkAdvice(LISTENER, {}, "wsl2").join()).toMatch(/mirrored.*QUORUMBOOK_ORIGIN/);
+  expect(networkAdvice(LISTENER, {}, "container").join()).toMatch(/QUORUMBOOK_ORIGIN.*QUORUMBOOK_ADMIN/);
+});
+
+it("a checkout starts a room by its own script", () => {
+  expect(typedCommand("start --room", false)).toBe("npm run room");
+  expect(typedCommand("start --room --fresh", false)).toBe("npm run room -- --fresh");
 });

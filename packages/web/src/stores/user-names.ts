@@ -12,10 +12,12 @@ interface Source {
 
 export class UserNames {
   readonly #source: Source;
+  readonly #prefersShown: () => boolean;
   readonly #names = new Map<string, Signal<string | undefined>>();
   readonly #wanted = new Set<string>();
 
-  constructor(source: Source) {
+  constructor(source: Source, prefersShown = () => true) {
+    this.#prefersShown = prefersShown;
     this.#source = source;
   }
 
@@ -43,7 +45,8 @@ export class UserNames {
     for (const id of ids) {
       const name = this.#names.get(id);
       const user = answer.ok ? answer.value.items.find((each) => each.id === id) : undefined;
-      if (answer.ok && name) name.value = user?.shownName ?? user?.username;
+      if (answer.ok && name)
+        name.value = (this.#prefersShown() ? user?.shownName : undefined) ?? user?.username;
       else this.#names.delete(id);
     }
   }

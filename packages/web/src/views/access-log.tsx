@@ -6,6 +6,7 @@ import type { Column } from "../parts/controls/table.tsx";
 import { ExportButton } from "../parts/staff/export-button.tsx";
 import { customerPath, userName } from "../parts/staff/links.tsx";
 import { PagedTable } from "../parts/staff/paged.tsx";
+import { isRoom } from "../site.ts";
 import { Screen } from "../parts/staff/panel.tsx";
 import { strings } from "../strings/staff.ts";
 
@@ -14,7 +15,12 @@ const { columns, accessLog: words } = strings;
 const COLUMNS: readonly Column<AccountDeed>[] = [
   { name: columns.what, kind: "title", cell: ({ action }) => words.actions[action] ?? action },
   { name: columns.time, cell: ({ at }) => formatTimeExact(at) },
-  { name: columns.account, cell: ({ user }) => <a href={customerPath(user.id)}>{user.username}</a> },
+  {
+    name: columns.account,
+    cell: ({ user }) => (
+      <a href={customerPath(user.id)}>{isRoom.value ? userName(user.id) : user.username}</a>
+    ),
+  },
   { name: columns.who, cell: ({ actor }) => actor?.username },
   {
     name: words.from,

@@ -110,8 +110,14 @@ export function customerCommands(program: Command, onDesk: OnDesk): void {
 
 async function find({ desk, output }: Context, text: string): Promise<void> {
   const items = await desk.list((commands, cursor) => commands.findUsers(text, { cursor }));
-  const rows = items.map(({ id, username, role, disabled }) => [id, username, disabled ? "disabled" : role]);
-  output.answer({ items }, rows.length === 0 ? "No users found." : table([["id", "name", "role"], ...rows]));
+  const rows = items.map(({ id, username, role, disabled, shownName = "" }) => [
+    id,
+    username,
+    disabled ? "disabled" : role,
+    shownName,
+  ]);
+  const header = ["id", "name", "role", items.some(({ shownName }) => shownName) ? "nickname" : ""];
+  output.answer({ items }, rows.length === 0 ? "No users found." : table([header, ...rows]));
 }
 
 async function show({ desk, output }: Context, name: string): Promise<void> {

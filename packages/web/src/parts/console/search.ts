@@ -2,6 +2,7 @@
 import type { Answer, UserRow } from "@quorumbook/client";
 import { commands } from "../../client.ts";
 import { may } from "../../may.ts";
+import { isRoom } from "../../site.ts";
 import { consoleWords } from "../../strings/console.ts";
 import { strings } from "../../strings/staff.ts";
 import { formatMoney } from "../../text/money.ts";
@@ -81,11 +82,16 @@ function findNumbered(q: string) {
   }));
 }
 
+function nameOfUser({ username, shownName }: UserRow): string {
+  if (shownName === undefined) return username;
+  return isRoom.value ? shownName : `${username} (${shownName})`;
+}
+
 function findUsers(text: string) {
   const users = (query: object, isExact = true) =>
     hitsOf(commands.call("GET /api/auth/users", { query }), (user: UserRow) => ({
       path: mayReadFiles() ? customerPath(user.id) : paymentsPath(user.id),
-      name: user.username,
+      name: nameOfUser(user),
       note: user.disabled ? words.blocked : words.since(formatTime(user.createdAt)),
       isExact,
     }));

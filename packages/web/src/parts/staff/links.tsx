@@ -3,10 +3,12 @@ import type { RouteName } from "@quorumbook/client";
 import { useEffect } from "preact/hooks";
 import { commands, fixtures, games, offer } from "../../client.ts";
 import { may } from "../../may.ts";
+import { isRoom } from "../../site.ts";
 import { UserNames } from "../../stores/user-names.ts";
 import { strings } from "../../strings/staff.ts";
 
-const names = new UserNames(commands);
+/** Outside a room, customers can change their shown name at any time, so staff go by the login name. */
+const names = new UserNames(commands, () => isRoom.peek());
 
 /** Ids begin with the same digits, so an account without a name is shown by its last ones. */
 export function userName(userId: string): string {

@@ -16,7 +16,7 @@ export const de: typeof en = {
   shownAs: (name: string) => `Andere Mitglieder sehen Sie jetzt als ${name}.`,
   nameTaken:
     "Ein anderes Mitglied hat einen Namen, der genauso aussieht. Ergänzen Sie eine Initiale, oder wählen Sie einen anderen.",
-  nameBad: "Ein Anzeigename hat höchstens 32 Zeichen, darunter einen Buchstaben oder eine Ziffer.",
+  nameBad: "Ein Anzeigename hat höchstens 32 Zeichen, darunter einen Buchstaben, eine Ziffer oder ein Emoji.",
   invitation: "Einladungscode",
   invitationHint: "Konten gibt es nur auf Einladung. Öffnen Sie Ihren Link, oder geben Sie seinen Code ein.",
   invitationBad: "Diese Einladung ist aufgebraucht oder abgelaufen. Bitten Sie um eine neue.",

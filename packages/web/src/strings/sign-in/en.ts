@@ -13,7 +13,7 @@ export const en = {
   saveName: "Save the name",
   shownAs: (name: string) => `Other members now see you as ${name}.`,
   nameTaken: "Another member has a name that looks the same. Add an initial, or choose another.",
-  nameBad: "A shown name has at most 32 characters, with a letter or digit.",
+  nameBad: "A shown name has at most 32 characters, with a letter, digit or emoji.",
   invitation: "Invitation code",
   invitationHint: "Accounts are opened by invitation. Open your link, or enter its code.",
   invitationBad: "This invitation is used up or has expired. Ask the person who invited you for a new one.",

@@ -15,7 +15,7 @@ export const es: typeof en = {
   saveName: "Guardar el nombre",
   shownAs: (name: string) => `Los demás miembros te ven ahora como ${name}.`,
   nameTaken: "Otro miembro tiene un nombre que se ve igual. Añade una inicial o elige otro.",
-  nameBad: "Un nombre visible tiene 32 caracteres como máximo, con una letra o una cifra.",
+  nameBad: "Un nombre visible tiene 32 caracteres como máximo, con una letra, una cifra o un emoji.",
   invitation: "Código de invitación",
   invitationHint: "Las cuentas se abren por invitación. Abre tu enlace o escribe su código.",
   invitationBad: "Esta invitación está agotada o ha caducado. Pide otra.",

@@ -15,7 +15,7 @@ export const it: typeof en = {
   saveName: "Salva il nome",
   shownAs: (name: string) => `Gli altri membri ora ti vedono come ${name}.`,
   nameTaken: "Un altro membro ha un nome che appare uguale. Aggiungi un’iniziale o scegline un altro.",
-  nameBad: "Un nome visibile ha al massimo 32 caratteri, con una lettera o una cifra.",
+  nameBad: "Un nome visibile ha al massimo 32 caratteri, con una lettera, una cifra o un’emoji.",
   invitation: "Codice d’invito",
   invitationHint: "I conti si aprono su invito. Apri il tuo link o inserisci il suo codice.",
   invitationBad: "Questo invito è esaurito o scaduto. Chiedine uno nuovo.",

@@ -90,14 +90,14 @@ const totalAt = (line: number): Market => market("total", [1.9, 1.9], line);
 const betsOf = ({ book }: Desk) => book.bets({ userId: userId(actor) }).items;
 const priceOf = ({ book, now }: Desk) => book.cashOutPrice(betId(1), userId(actor), unixMillis(now));
 
-rule("A bet stands once it has a number under My bets.", () => {
+rule("A bet stands once it appears with a number under My bets.", () => {
   const desk = waiting();
   expect(betsOf(desk)).toEqual([]);
   desk.tick(desk.now + 8_000);
   expect(betsOf(desk)).toMatchObject([{ id: 1, status: "open" }]);
 });
 
-rule("It gets the odds that you accepted, and you cannot take it back.", () => {
+rule("It is placed at the odds you accepted, and you cannot cancel it.", () => {
   const desk = backed();
   desk.accept("setPrices", { gameId: 1, odds: prices(1.5, 4, 7) });
   expect(desk.answer("placeBet", desk.slip(1, 1, 100, { odds: 20_000 }))).toBe("odds_changed");
@@ -105,7 +105,7 @@ rule("It gets the odds that you accepted, and you cannot take it back.", () => {
   expect(desk.bet(1)).toMatchObject({ status: "open", odds: 20_000 });
 });
 
-rule("We may refuse a bet, or limit its stake.", () => {
+rule("We may refuse any bet or limit its stake.", () => {
   const desk = backed();
   expect(desk.refusal("placeBet", desk.slip(1, 1, 500_000))).toEqual({
     code: "stake_above_cap",
@@ -113,23 +113,26 @@ rule("We may refuse a bet, or limit its stake.", () => {
   });
 });
 
-rule("A bet in play may have to wait, and the bet slip says for how long.", () => {
+rule("In-play bets may be subject to a delay, which is shown on the bet slip.", () => {
   const { book, now } = waiting();
   expect(book.waitingBets(userId(actor))).toMatchObject([{ decideAt: now + book.fixture(1)!.delayMs }]);
 });
 
-rule("It is refused if the market stops meanwhile, or if the odds move further than you accepted.", () => {
-  const [stopped, moved] = [waiting(), waiting()];
-  for (const type of ["suspendGame", "resumeGame"] as const) stopped.accept(type, { gameId: 1 });
-  moved.accept("setPrices", { gameId: 1, odds: prices(1.99, 3.5, 4) });
-  expect([stopped, moved].flatMap((desk) => desk.tick(desk.now + 8_000))).toMatchObject([
-    { rejection: { code: "betting_closed" } },
-    { rejection: { code: "odds_changed" } },
-  ]);
-});
+rule(
+  "A bet is rejected if the market is suspended or closed during the delay, or if the odds move further than you accepted.",
+  () => {
+    const [stopped, moved] = [waiting(), waiting()];
+    for (const type of ["suspendGame", "resumeGame"] as const) stopped.accept(type, { gameId: 1 });
+    moved.accept("setPrices", { gameId: 1, odds: prices(1.99, 3.5, 4) });
+    expect([stopped, moved].flatMap((desk) => desk.tick(desk.now + 8_000))).toMatchObject([
+      { rejection: { code: "betting_closed" } },
+      { rejection: { code: "odds_changed" } },
+    ]);
+  },
+);
 
 rule(
-  "Television, radio and streams show a match late, so we and other customers may know of a goal before you do.",
+  "TV, radio and streams are delayed, so we and other customers may know about a goal before you do.",
   () => {
     const desk = inPlay([RESULT]);
     const slip = desk.slip(1, 1, 100);
@@ -151,7 +154,7 @@ function cancelledGoal(): Desk {
 }
 
 rule(
-  "If a goal or a red card is taken back, we may void all bets and cash-outs that were priced with it, whichever side they favour.",
+  "If a goal or red card is overturned, we may void all bets and cash-outs priced on it, whichever side they favour.",
   () => {
     const desk = cancelledGoal();
     const { from, until } = desk.book.inbox.lateBets(unixMillis(desk.now), 9, true, true)[0]!;
@@ -160,23 +163,20 @@ rule(
   },
 );
 
-rule("Until then they stand.", () => {
+rule("They stand unless we do so.", () => {
   const desk = cancelledGoal();
   finish(desk, 1, 2, 0);
   expect([1, 2].map((id) => desk.bet(id).status)).toEqual(["won", "lost"]);
 });
 
-rule(
-  "A bet on a match covers regular time with stoppage time, unless its market names another period.",
-  () => {
-    const markets = [RESULT, FIRST_HALF, { ...RESULT, period: "withOvertime" }];
-    expect(payouts(markets, { halfTime: [1, 0], score: [1, 1], scoreAfterOvertime: [2, 1] })).toEqual([
-      0, 2_000, 2_000,
-    ]);
-  },
-);
+rule("Match bets are settled on regular time plus stoppage time, unless the market states otherwise.", () => {
+  const markets = [RESULT, FIRST_HALF, { ...RESULT, period: "withOvertime" }];
+  expect(payouts(markets, { halfTime: [1, 0], score: [1, 1], scoreAfterOvertime: [2, 1] })).toEqual([
+    0, 2_000, 2_000,
+  ]);
+});
 
-rule("A line counts from the start of the match.", () => {
+rule("Lines apply from the start of the match.", () => {
   const desk = inPlay([market("handicap", [1.9, 1.9], -1.5)]);
   desk.accept("setLive", firstHalf([1, 0]));
   desk.accept("resumeGame", { gameId: 1, keepPrices: true });
@@ -186,11 +186,11 @@ rule("A line counts from the start of the match.", () => {
   expect(desk.bet(1).status).toBe("won");
 });
 
-rule("A winning bet pays its stake times its odds, rounded down.", () => {
+rule("A winning bet returns the stake multiplied by the odds, rounded down.", () => {
   expect(payouts([TOTAL], { score: [3, 0] }, 101)).toEqual([191]);
 });
 
-rule("In a pool the odds are an estimate until betting closes.", () => {
+rule("Pool odds are estimates until betting closes.", () => {
   const desk = deskWith(match([{ ...TOTAL, pricing: { strategy: "tote", prior: [5_000, 5_000] } }]));
   desk.accept("placeBet", desk.slip(1, 1, 1_000, { accept: "any" }));
   const estimate = desk.bet(1).potentialPayout;
@@ -199,16 +199,16 @@ rule("In a pool the odds are an estimate until betting closes.", () => {
   expect(desk.bet(1).payout).toBeGreaterThan(estimate);
 });
 
-rule("If the result is exactly on the line, your stake comes back.", () => {
+rule("If the result lands exactly on the line, your stake is refunded.", () => {
   expect(payouts([totalAt(3)], { score: [2, 1] })).toEqual([1_000]);
 });
 
-rule("A quarter line can be half won or half lost.", () => {
+rule("A bet on a quarter line can be half won or half lost.", () => {
   expect(payouts([totalAt(2.75), totalAt(3.25)], { score: [2, 1] })).toEqual([1_450, 500]);
 });
 
 rule(
-  "In a dead heat, those who tie share the remaining places, and the payout is divided accordingly.",
+  "In a dead heat, the tied selections share the remaining places, and returns are divided accordingly.",
   () => {
     const desk = backed(race(3, [market("outright", [1.4, 1.4, 1.4], 2)]));
     desk.record({ state: "final", order: [[3], [1, 2]] });
@@ -216,19 +216,19 @@ rule(
   },
 );
 
-rule("A void bet returns its stake.", () => {
+rule("Stakes on void bets are refunded.", () => {
   const desk = backed();
   desk.accept("voidGame", { gameId: 1 });
   expect([desk.bet(1).status, desk.gain()]).toEqual(["void", 0]);
 });
 
-rule("In an abandoned match, markets that are already decided stand, and the others are void.", () => {
+rule("If a match is abandoned, markets already decided stand and all others are void.", () => {
   const decided = [TOTAL, market("bothScore", [1.8, 2]), FIRST_HALF];
   const facts = { state: "abandoned", halfTime: [0, 1], score: [3, 1] } as const;
   expect(payouts([...decided, RESULT, totalAt(4.5)], facts)).toEqual([1_900, 1_800, 0, 1_000, 1_000]);
 });
 
-rule("A postponed match counts as abandoned if it gets no new start within 48 hours.", () => {
+rule("A postponed match is treated as abandoned unless a new start time is set within 48 hours.", () => {
   const desk = backed();
   desk.record({ state: "postponed" });
   desk.tick(KICK_OFF + 48 * HOUR - 1);
@@ -237,7 +237,7 @@ rule("A postponed match counts as abandoned if it gets no new start within 48 ho
   expect(desk.bet(1).status).toBe("void");
 });
 
-rule("A bet placed after the real start is void, unless it was placed as a live bet.", () => {
+rule("Bets placed after the actual start are void, unless placed as in-play bets.", () => {
   const desks = [backed(), backed(match([RESULT], { inPlay: true })), waiting()];
   for (const desk of desks) {
     desk.tick(desk.now + 8_000);
@@ -250,23 +250,23 @@ rule("Bets on a withdrawn runner are void.", () => {
   expect(withdrawn(1, 0).bet(1)).toMatchObject({ status: "void", payout: 1_000 });
 });
 
-rule("Up to 90 % may be deducted from the winnings of earlier bets on the other runners.", () => {
+rule("Up to 90% may be deducted from the winnings of earlier bets on the other runners.", () => {
   const desk = withdrawn(2, 90);
   desk.record({ state: "final", order: [[1]] });
   expect(desk.bet(1).payout).toBe(1_100);
   expect(() => withdrawn(2, 91)).toThrow(/deduction/);
 });
 
-rule("Your bet shows any deduction.", () => {
+rule("Any deduction is shown on your bet.", () => {
   expect(withdrawn(2, 25).bet(1)).toMatchObject({ deduction: 25 });
 });
 
-rule("If a result was wrong, we settle again, and take back what was paid by mistake.", () => {
+rule("If a result was incorrect, we resettle and reclaim anything paid in error.", () => {
   expect(corrected().gain()).toBe(-1_000);
 });
 
 rule(
-  "We may void a bet that came too late, replace one at wrong odds by one at the right odds, and undo a cash-out at a wrong price.",
+  "We may void a late bet, replace a bet at incorrect odds with one at the correct odds, and reverse a cash-out at an incorrect price.",
   () => {
     const desk = backed(match([RESULT, TOTAL, FIRST_HALF]));
     desk.accept("cashOut", SALE);
@@ -278,30 +278,27 @@ rule(
   },
 );
 
-rule("Your statement shows each correction.", () => {
+rule("Every correction appears on your statement.", () => {
   expect(corrected().statement()).toEqual(["stake -1000", "payout 2000", "adjustment -2000"]);
 });
 
-rule(
-  "You can limit your deposits, stakes and losses, take a time-out or exclude yourself, under Account.",
-  () => {
-    const answers = [
-      { deposit: { day: 99 } },
-      { stake: { day: 99 } },
-      { loss: { day: 99 } },
-      { excludedUntil: KICK_OFF + DAY },
-    ].map((limit) => {
-      const desk = deskWith(match([RESULT]));
-      desk.accept("setLimits", { actor, limits: { ...NO_LIMITS, ...limit } });
-      return limit.deposit
-        ? desk.answer("deposit", { actor, amount: 100 })
-        : desk.answer("placeBet", desk.slip(1, 1, 100));
-    });
-    expect(answers).toEqual(["limit_reached", "limit_reached", "limit_reached", "excluded"]);
-  },
-);
+rule("Under Account, you can set deposit, stake and loss limits, take a time-out or self-exclude.", () => {
+  const answers = [
+    { deposit: { day: 99 } },
+    { stake: { day: 99 } },
+    { loss: { day: 99 } },
+    { excludedUntil: KICK_OFF + DAY },
+  ].map((limit) => {
+    const desk = deskWith(match([RESULT]));
+    desk.accept("setLimits", { actor, limits: { ...NO_LIMITS, ...limit } });
+    return limit.deposit
+      ? desk.answer("deposit", { actor, amount: 100 })
+      : desk.answer("placeBet", desk.slip(1, 1, 100));
+  });
+  expect(answers).toEqual(["limit_reached", "limit_reached", "limit_reached", "excluded"]);
+});
 
-rule("You cannot end a time-out or a self-exclusion early, and open bets stand during both.", () => {
+rule("You cannot end a time-out or self-exclusion early, and open bets stand during both.", () => {
   const desk = backed();
   desk.accept("setLimits", { actor, limits: { ...NO_LIMITS, excludedUntil: KICK_OFF + 7 * DAY } });
   desk.answer("setLimits", { actor, limits: NO_LIMITS });
@@ -310,7 +307,7 @@ rule("You cannot end a time-out or a self-exclusion early, and open bets stand d
   expect([desk.answer("deposit", { actor, amount: 100 }), desk.gain()]).toEqual(["excluded", 1_000]);
 });
 
-rule("A void leg counts as odds of 1.", () => {
+rule("A void leg is settled at odds of 1.", () => {
   const desk = fundedDesk();
   place(desk, 1_000, DOUBLE);
   desk.record({ state: "abandoned" });
@@ -318,19 +315,19 @@ rule("A void leg counts as odds of 1.", () => {
   expect(multiple(desk, 1).payout).toBe(2_000);
 });
 
-rule("Picks that depend on each other cannot be separate legs.", () => {
+rule("Related selections cannot be combined as separate legs.", () => {
   const desk = fundedDesk();
   expect(desk.answer("placeMultiple", orderOf(desk, 100, DOUBLE.with(1, [3, 1])))).toBe("not_combinable");
 });
 
-rule("Your open accumulators together can pay at most N.", () => {
+rule("The maximum total payout across your open accumulators is N.", () => {
   const desk = fundedDesk();
   desk.accept("setRules", { multiples: { payoutMax: 10_000 }, reason });
   place(desk, 1_000, DOUBLE);
   expect(preview(desk, orderOf(desk, 1, DOUBLE)).cap).toBe(1_500);
 });
 
-rule("A cash-out ends your bet at the price shown, and is not always offered.", () => {
+rule("Cashing out settles your bet for the amount shown and is not always available.", () => {
   const [desk, stopped] = [backed(), backed()];
   const shown = priceOf(desk);
   desk.accept("cashOut", SALE);
@@ -340,7 +337,7 @@ rule("A cash-out ends your bet at the price shown, and is not always offered.", 
   expect(stopped.answer("cashOut", SALE)).toBe("betting_closed");
 });
 
-rule("At quoted odds, the price is the present worth of the bet less N.", () => {
+rule("At quoted odds, the offer is the current value of the bet minus N.", () => {
   const desk = backed(match([market("total", [3, 1.4], 2.5)]));
   desk.accept("setPrices", { gameId: 1, odds: prices(2, 2) });
   expect(priceOf(desk)).toMatchObject({ price: 0.96 * 1_500 });

@@ -152,7 +152,7 @@ test("four members play three rounds and begin a new season, and each message ar
   await ann.page.goto((await smtp.nextLink()).href);
   await ann.page.getByRole("button", { name: "Confirm my address" }).click();
   await ann.page.getByText("Your mail address is confirmed.").waitFor();
-  await tick(ann.page, "By mail", /Remind me/, /result of each/);
+  await tick(ann.page, "By email", /Remind me/, /result of each/);
   expect(await onPhone(ann.page)).toEqual([]);
   await picture(ann.page, "club-reminders");
 
@@ -161,12 +161,12 @@ test("four members play three rounds and begin a new season, and each message ar
   await boss.page.goto("/admin/club");
   await boss.page.getByLabel("Webhook").fill(outside.webhooks.discord);
   await press(boss.page, "Connect");
-  await boss.page.getByText("News goes to Discord.").waitFor();
+  await boss.page.getByText("Connected to Discord.").waitFor();
   await press(boss.page, "Ask a question");
   await boss.page.getByLabel("Northgate").selectOption("favourite");
   expect(await onPhone(boss.page)).toEqual([]);
   await press(boss.page, "Ask a question");
-  await boss.page.getByTestId("questions").getByRole("link", { name: "Who is champion?" }).waitFor();
+  await boss.page.getByTestId("questions").getByRole("link", { name: "Who will win the league?" }).waitFor();
   // It is the seventh fixture, and its second team is Northgate.
   await bet(cleo, 4, 1, "10");
   expect(await cleo.page.getByRole("main").innerText()).not.toMatch(/runners/i);
@@ -253,8 +253,8 @@ test("four members play three rounds and begin a new season, and each message ar
 
   // Round 3: Ann ends her mails, Bob takes a break, and the source never gets one result.
   await ann.page.goto(/http\S+#stop=\S+/.exec(mails().at(-1) ?? "")?.[0] ?? "");
-  await ann.page.getByRole("button", { name: "End these mails" }).click();
-  await ann.page.getByText("You get no more reminders or results by mail.").waitFor();
+  await ann.page.getByRole("button", { name: "Unsubscribe" }).click();
+  await ann.page.getByText("You have unsubscribed from reminder and result emails.").waitFor();
   await callAs(system.origin, { username: "bob", password: PASSWORD })("PUT", "/api/limits", {
     deposit: {},
     stake: {},
@@ -269,23 +269,23 @@ test("four members play three rounds and begin a new season, and each message ar
   await arrives("A result is overdue.\nSouthfield – Westhaven", "boss");
   await cleo.page.goto("/");
   await cleo.page.getByText("1 result is missing").click();
-  await cleo.page.getByLabel("Score of Southfield").fill("2");
-  await cleo.page.getByLabel("Score of Westhaven").fill("1");
+  await cleo.page.getByLabel("Southfield score").fill("2");
+  await cleo.page.getByLabel("Westhaven score").fill("1");
   await cleo.page.getByLabel("Southfield at half-time").fill("1");
   await cleo.page.getByLabel("Westhaven at half-time").fill("0");
-  await press(cleo.page, "Propose the result");
-  await cleo.page.getByText("proposed by Cléo").waitFor();
+  await press(cleo.page, "Submit result");
+  await cleo.page.getByText("submitted by Cléo").waitFor();
   expect(await onPhone(cleo.page)).toEqual([]);
   await arrives("A proposed result waits for you.\nSouthfield – Westhaven", "boss");
   await boss.page.goto("/");
-  await boss.page.getByText("proposed by Cléo").waitFor();
+  await boss.page.getByText("submitted by Cléo").waitFor();
   await boss.page.getByRole("link", { name: "Enter now" }).click();
-  await boss.page.getByText("News goes to Discord.").waitFor();
-  await boss.page.getByText("2–1 (1–0) proposed by Cléo").waitFor();
+  await boss.page.getByText("Connected to Discord.").waitFor();
+  await boss.page.getByText("2–1 (1–0) submitted by Cléo").waitFor();
   await picture(boss.page, "club-organiser");
   expect(await onPhone(boss.page)).toEqual([]);
   await press(boss.page, "Confirm");
-  await boss.page.getByText("Southfield – Westhaven ended 2–1. The bets are paid.").first().waitFor();
+  await boss.page.getByText("Southfield – Westhaven ended 2–1. Bets have been settled.").first().waitFor();
   await arrives("3 result", "juergen", "chat");
 
   // The source's late result is another one.
@@ -296,10 +296,10 @@ test("four members play three rounds and begin a new season, and each message ar
   await expect.poll(() => call("GET", "/api/fixtures/6")).toMatchObject({ facts: { score: [3, 1] } });
 
   // The season ends.
-  await press(boss.page, "Give the answer");
-  await boss.page.getByLabel("The answer").selectOption("Northgate");
-  await press(boss.page, "Give the answer");
-  await boss.page.getByText("The question is answered").waitFor();
+  await press(boss.page, "Enter answer");
+  await boss.page.getByLabel("Correct answer").selectOption("Northgate");
+  await press(boss.page, "Enter answer");
+  await boss.page.getByText("Answer saved").waitFor();
   await press(boss.page, "Start season 2");
   await press(boss.page, "Start the season");
   for (const { page } of [juergen, ann, bob, cleo])

@@ -35,6 +35,6 @@ test("the page of an outage fits a phone, and gives way to the page that was ask
     },
   });
 
-  await page.getByLabel("User name").waitFor();
+  await page.getByLabel("Username").waitFor();
   expect(page.url()).toBe(url);
 });

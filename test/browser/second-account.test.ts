@@ -90,13 +90,13 @@ test("a break reaches every account with the same mailbox or reference, also aft
   await press(phone.page, "Deposit");
   await phone.page.getByLabel("Deposit limit", { exact: true }).fill("50");
   expect(await onPhone(phone.page)).toEqual([]);
-  await press(phone.page, "Set the limit and deposit");
+  await press(phone.page, "Set limit and deposit");
   await phone.page.getByText("No. 1").waitFor();
   await admin("POST", "/api/admin/payments/1/confirm", { reference: "first" });
   await phone.page.getByTestId("net-deposits").getByText("30.00").waitFor();
   await phone.page.locator("[name='deposit.month']").fill("500");
   await press(phone.page, "Save limits");
-  await phone.page.getByText("you can confirm the higher limits").waitFor();
+  await phone.page.getByText("You can confirm your limit increase").waitFor();
 
   const startsAt = new Date(Date.now() - 60_000).toISOString();
   const markets = [{ type: "1x2", pricing: { odds: [1.95, 3.6, 4.1] } }];
@@ -115,7 +115,7 @@ test("a break reaches every account with the same mailbox or reference, also aft
     await phone.page.getByText("Live broadcasts").waitFor();
   }
   await phone.page.getByRole("link", { name: "Betting rules" }).click();
-  await phone.page.getByText("present worth of the bet less 4%").waitFor();
+  await phone.page.getByText("current value of the bet minus 4%").waitFor();
   expect(await onPhone(phone.page)).toEqual([]);
 
   // The slip knows the limit of a person, which only the book can tell it.
@@ -126,19 +126,19 @@ test("a break reaches every account with the same mailbox or reference, also aft
 
   // The customer asks for a break by telephone.
   await desk.page.goto("/login");
-  await desk.page.getByLabel("User name").fill(system.admin.username);
+  await desk.page.getByLabel("Username").fill(system.admin.username);
   await desk.page.getByLabel("Password", { exact: true }).fill(system.admin.password);
   await press(desk.page, "Sign in");
   await desk.page.waitForURL((url) => url.pathname !== "/login");
   await desk.page.goto("/admin/house");
   await desk.page.getByTestId("risk-rules").getByText("9.50").waitFor();
-  await press(desk.page, "Change the limits of risk");
+  await press(desk.page, "Edit risk limits");
   await desk.page.locator("dialog [name=personMax]").fill("");
   await desk.page.locator("dialog [name=reason]").fill("The default");
   await press(desk.page, "Save");
   await desk.page.getByTestId("risk-rules").getByText("2,000.00").waitFor();
   await desk.page.goto(`/admin/customers/${carl.id}`);
-  await press(desk.page, "Set the reference");
+  await press(desk.page, "Set reference");
   await desk.page.locator("dialog [name=reference]").fill("AB 123-456");
   await press(desk.page, "Save");
   await desk.page.getByTestId("customer-person").getByText("Set", { exact: true }).waitFor();
@@ -162,11 +162,11 @@ test("a break reaches every account with the same mailbox or reference, also aft
 
   // The second account turns out to be a brother's.
   await desk.page.goto(`/admin/customers/${byMail.id}`);
-  await desk.page.getByText("confirmed the same address").waitFor();
-  await press(desk.page, "Part this account");
+  await desk.page.getByText("confirmed the same email address").waitFor();
+  await press(desk.page, "Unlink this account");
   await desk.page.locator("dialog [name=reason]").fill("His brother");
-  await press(desk.page, "Part this account");
-  await desk.page.getByText("No exclusion holds.").waitFor();
+  await press(desk.page, "Unlink this account");
+  await desk.page.getByText("No active exclusions.").waitFor();
   await byMail.deposit();
   await expectDenied(byPapers.deposit(), "excluded");
   expect([...phone.faults, ...desk.faults]).toEqual([]);

@@ -30,6 +30,6 @@ test("only under a sub-path does the page ask for a host name of its own", async
   expect(await advice.isVisible()).toBe(true);
 
   await page.goto(`${origin}/login`);
-  await page.getByLabel("User name").waitFor();
+  await page.getByLabel("Username").waitFor();
   expect(await advice.isVisible()).toBe(false);
 });

@@ -25,7 +25,7 @@ test("an unknown refusal is not shown in the server's words", () => {
 
 test("a mail address as a user name is refused with the rule for names", () => {
   const errors = [{ path: "/username", message: 'must match pattern "^[a-z]+$"' }];
-  expect(problemText(problem("invalid_request", { errors }))).toMatch(/^A user name has 3 to 32 letters/);
+  expect(problemText(problem("invalid_request", { errors }))).toMatch(/^Usernames must be 3 to 32 letters/);
 });
 
 test("names of built-in properties are not taken for codes", () => {
@@ -38,7 +38,7 @@ test("a notice names the bet, and that of a correction says what was taken back 
   expect(
     settledNotice("Draw (A – B)", { status: "lost", stake: 900, payout: 0, corrections }, 1_665)[1],
   ).toMatch(
-    /^We made a correction. Lost: Draw \(A – B\). We took back 16[.,]65. Reason: “A goal was missing.”$/,
+    /^We made a correction. Lost: Draw \(A – B\). We deducted 16[.,]65. Reason: “A goal was missing.”$/,
   );
 });
 

@@ -82,7 +82,7 @@ export async function followTutorials({ cwd, env, start, node }: Place): Promise
   await register(customer);
   await bet(customer, 3, "opt1", "10");
   await admin.getByTestId("outcome-3-opt1").getByText("1.83").waitFor();
-  await press(admin, QUICKSTART, "Call simulated customers", "Kill the leader");
+  await press(admin, QUICKSTART, "Simulate bettors", "Kill the leader");
   await admin.locator(".gap-label").waitFor();
   await chooseWinner(admin, QUICKSTART);
   await customer.getByTestId("balance").getByText("108.80").waitFor();

@@ -20,7 +20,7 @@ const DESKTOP = { viewport: { width: 1440, height: 900 } };
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last().click();
 
 async function signIn(page: Page, username: string, password: string, button = "Sign in"): Promise<void> {
-  await page.getByLabel("User name").fill(username);
+  await page.getByLabel("Username").fill(username);
   await page.getByLabel("Password", { exact: true }).fill(password);
   await press(page, button);
 }
@@ -105,7 +105,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
   await signIn(admin, "admin", adminPassword);
   await press(admin, "Invite people");
   await press(admin, "Invite people");
-  await admin.getByRole("img", { name: "The link as a QR code" }).waitFor();
+  await admin.getByRole("img", { name: "Invitation QR code" }).waitFor();
   const invitation = await admin.getByLabel("Send this link").inputValue();
 
   const login = quorumbook("login");
@@ -167,7 +167,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
   await press(bob, "Sign-in");
   await press(bob, "Continue");
   await bob.getByText("Other members see your name").waitFor();
-  await bob.getByLabel("User name").fill("bob");
+  await bob.getByLabel("Username").fill("bob");
   await press(bob, "Create account");
   await bob.getByTestId("balance").getByText("100.00").waitFor();
 

@@ -92,7 +92,7 @@ export class Player {
     } catch (error) {
       if (!(error instanceof AddressError)) throw error;
       this.start(NEW_RUN);
-      this.trouble.value = `This link describes no run, so a new one has begun. ${error.message}`;
+      this.trouble.value = `This link is not valid, so a new run has started. ${error.message}`;
     }
   }
 

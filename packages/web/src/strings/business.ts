@@ -5,7 +5,7 @@ import { formatCount } from "../text/number.ts";
 import { formatTime } from "../text/time.ts";
 
 const ALL_MULTIPLES = "Accumulators";
-const OWN_ROW = "Accumulators can span several matches, so they have a row of their own.";
+const OWN_ROW = "Accumulators can span several matches, so they are listed separately.";
 
 const groups: Readonly<Record<string, string>> = {
   ...sportNames("en"),
@@ -19,13 +19,13 @@ const groups: Readonly<Record<string, string>> = {
 };
 
 export const business = {
-  counting: (percent: number) => `Adding up the ledger: ${percent} %`,
-  waiting: "Waiting until a large result is written to the ledger",
+  counting: (percent: number) => `Calculating totals: ${percent}%`,
+  waiting: "Waiting for a large settlement to finish",
   figures: {
     bets: "Bets",
     turnover: "Turnover",
     settled: "Settled stakes",
-    result: "Result",
+    result: "Gross win",
     hold: "Hold",
     netDeposits: "Net deposits",
     customers: "Active customers",
@@ -34,21 +34,21 @@ export const business = {
   today: "Today",
   liability: "Open liability",
   notes: {
-    bets: (count: number) => `staked in ${formatCount(count)} ${count === 1 ? "bet" : "bets"}`,
+    bets: (count: number) => `staked across ${formatCount(count)} ${count === 1 ? "bet" : "bets"}`,
     hold: (hold: string, settled: number) => `${hold} hold on ${formatMoney(settled)}`,
     noneSettled: "no stakes settled yet",
-    liability: "every market at its worst",
+    liability: "worst case across all markets",
     payments: (paidIn: number, out: number) => `${formatMoney(paidIn)} in, ${formatMoney(out)}\u00a0out`,
     yesterday: (count: number) => `${formatCount(count)} yesterday`,
   },
   liabilities: "Largest liabilities",
-  noLiability: "The house cannot lose on the open bets.",
+  noLiability: "No liability on open bets.",
   otherMarkets: "All other singles",
   allMultiples: ALL_MULTIPLES,
   recent: "The last 30 days",
-  allDays: "See the figures",
+  allDays: "View report",
 
-  report: "Turnover and result",
+  report: "Turnover and gross win",
   groupBy: "Group by",
   groupings: {
     day: "Day",
@@ -69,27 +69,26 @@ export const business = {
     year: "This year",
   },
   otherPeriod: "Custom",
-  from: "First day",
-  to: "Last day",
-  noRows: "No bet was placed or settled in this period.",
+  from: "Start date",
+  to: "End date",
+  noRows: "No bets were placed or settled in this period.",
   someRows: (shown: string, total: string) =>
-    `These are the first ${shown} of ${total} rows. The CSV file has them all.`,
-  deleted: (until: string) =>
-    `The records until ${formatTime(until)} were deleted, so they are missing here.`,
-  howTitle: "How this report counts",
+    `Showing the first ${shown} of ${total} rows. Export as CSV to see them all.`,
+  deleted: (until: string) => `Records up to ${formatTime(until)} have been deleted and are not included.`,
+  howTitle: "How this report is calculated",
   how: (timeZone: string) => [
-    `Days begin at midnight in the time zone ${timeZone}. Archived days are included.`,
-    "Turnover is the stakes of all bets, on the day they were placed.",
-    "Settled stakes count on the day of their result or cash-out. A stake that is simply returned does not count.",
-    "The result is the house's: settled stakes less payouts. Hold is the result as a share of the settled stakes.",
-    "A correction counts on the day it is made, so a past day never changes. Gifts, credits and write-offs are left out.",
+    `Days start at midnight (${timeZone}). Archived days are included.`,
+    "Turnover is the total staked, counted on the day each bet was placed.",
+    "Settled stakes count on the day of settlement or cash-out. Refunded stakes are excluded.",
+    "Gross win is settled stakes minus payouts. Hold is gross win as a percentage of settled stakes.",
+    "Corrections count on the day they are made, so past days never change. Bonuses, credits and write-offs are excluded.",
   ],
   howBy: {
-    day: "A customer is active on a day when they place a bet. A withdrawal counts from its request.",
+    day: "A customer is active on any day they place a bet. Withdrawals count when requested.",
     sport: OWN_ROW,
     competition: OWN_ROW,
     match: OWN_ROW,
     type: "A bet with several legs is an accumulator or a system bet, even if it is each-way or includes a bet builder.",
-    customer: "A negative result means that the customer has won. A withdrawal counts from its request.",
+    customer: "A negative gross win means the customer is in profit. Withdrawals count when requested.",
   },
 } as const;

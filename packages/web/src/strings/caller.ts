@@ -1,7 +1,7 @@
 // Sentences that support reads out to a customer.
 export const caller = {
-  open: "Your bet is on the book.",
-  awaitsResult: "Your bet is on the book. We are waiting for the result.",
+  open: "Your bet is open.",
+  awaitsResult: "Your bet is open. We are waiting for the result.",
   pays: (label: string, amount: string) => `If ${label} wins, you get ${amount}.`,
   poolPays: (label: string, amount: string) =>
     `If ${label} wins, you get your share of the pool, currently an estimated ${amount}.`,
@@ -18,39 +18,39 @@ export const caller = {
   partSold: (stake: string, price: string, time: string) =>
     `You cashed out ${stake} of your stake for ${price} (${time}).`,
   withdrawn: (label: string) => `${label} was withdrawn.`,
-  marketVoid: "We cancelled all bets on this market.",
-  push: "The result gave no winner in this market.",
+  marketVoid: "We voided all bets on this market.",
+  push: "This market was a push, so there was no winner.",
   noWinningBets: "Nobody in the pool backed the winner.",
   legsVoid: "Every leg of this bet was void.",
-  betVoid: "We cancelled this bet.",
+  betVoid: "We voided this bet.",
   refunded: (stake: string) => `Your stake of ${stake} is back in your account.`,
   replaced: (id: number) => `We corrected the odds of this bet. Your stake is now on bet ${id}.`,
-  byKey: (id: string) => `A program placed this bet with your key ${id}.`,
+  byKey: (id: string) => `This bet was placed with your API key ${id}.`,
   replaces: (id: number) => `This bet replaces bet ${id}, with corrected odds.`,
-  corrected: (time: string) => `We changed this bet on ${time}.`,
+  corrected: (time: string) => `We amended this bet on ${time}.`,
   score: (from: string, to: string) => `We corrected the score from ${from} to ${to}.`,
-  takenBack: (amount: string) => `We took back ${amount}.`,
+  takenBack: (amount: string) => `We deducted ${amount}.`,
   paidMore: (amount: string) => `We paid you ${amount}.`,
   reason: (reason: string) => `The reason was: “${reason}”`,
-  refused: (label: string, stake: string) => `Your live bet of ${stake} on ${label} was not placed.`,
-  stopped: "Betting was stopped while it waited, as it is after a goal.",
-  priceFell: "The price changed while it waited.",
-  keptStake: "You kept your stake.",
+  refused: (label: string, stake: string) => `Your in-play bet of ${stake} on ${label} was not placed.`,
+  stopped: "Betting was suspended during the in-play delay, for example after a goal.",
+  priceFell: "The odds changed during the in-play delay.",
+  keptStake: "Your stake was not taken.",
   multipleOpen: (decided: number, count: number, most: string) =>
-    `Your bet is on the book: ${decided} of its ${count} picks are decided. It pays up to ${most}.`,
-  multiplePaid: (paid: string) => `Your bet is decided. We paid ${paid} into your account.`,
-  multipleLost: (labels: string) => `Your bet lost, because of ${labels}.`,
+    `Your bet is open, with ${decided} of ${count} selections settled. It returns up to ${most}.`,
+  multiplePaid: (paid: string) => `Your bet has been settled. We paid ${paid} into your account.`,
+  multipleLost: (labels: string) => `Your bet lost because of ${labels}.`,
   payments: {
     deposit: {
       requested: (amount: string) =>
-        `We are waiting for your deposit of ${amount}. It counts once our cashier has confirmed it.`,
-      confirmed: (amount: string) => `Your deposit of ${amount} has arrived, and is in your account.`,
+        `Your deposit of ${amount} is pending. It will be credited once our cashier confirms it.`,
+      confirmed: (amount: string) => `Your deposit of ${amount} has been credited to your account.`,
       failed: (amount: string) => `Your deposit of ${amount} did not reach us.`,
       cancelled: (amount: string) => `Your request to deposit ${amount} was cancelled.`,
     },
     withdrawal: {
       requested: (amount: string) =>
-        `Your withdrawal of ${amount} has left your balance, and still waits for our cashier.`,
+        `Your withdrawal of ${amount} has been deducted from your balance and is waiting to be processed.`,
       confirmed: (amount: string) => `We have paid out your withdrawal of ${amount}.`,
       failed: (amount: string) =>
         `Your withdrawal of ${amount} could not be paid. It is back in your account.`,
@@ -58,29 +58,31 @@ export const caller = {
         `Your withdrawal of ${amount} was cancelled. It is back in your account.`,
     },
   },
-  chargeback: (amount: string) => `Your bank or card took ${amount} back, so we took that from your balance.`,
+  chargeback: (amount: string) =>
+    `Your bank or card issuer reversed a payment of ${amount}, so we deducted it from your balance.`,
   cashOut: {
     offered: (price: string) => `You can cash out for ${price} now.`,
-    stopped: "You cannot cash out while betting on a pick is suspended or closed.",
-    pool: "A bet in a pool cannot be cashed out.",
+    stopped: "You cannot cash out while betting on a selection is suspended or closed.",
+    pool: "Pool bets cannot be cashed out.",
     noOdds: "You cannot cash out while an outcome of this market has no odds.",
-    noOffer: "We offer no cash-out for this bet at the current odds. It stands until its result.",
+    noOffer:
+      "Cash out is not available for this bet at the current odds. The bet stands until it is settled.",
   },
   most: {
     single: (amount: string) => `You can stake up to ${amount} on this now.`,
-    combined: (amount: string) => `You can combine these picks, and stake up to ${amount} on them now.`,
-    stopped: "This market takes no bets now.",
+    combined: (amount: string) => `You can combine these selections and stake up to ${amount} on them now.`,
+    stopped: "This market is not accepting bets right now.",
     onBreak: "You cannot bet during your time-out or self-exclusion.",
     setBy: {
-      price: "We take no more than that from anybody at the moment.",
-      terms: "That is the most that we take from your account.",
+      price: "That is the current maximum for all customers.",
+      terms: "That is the maximum for your account.",
       balance: "That is your balance.",
-      limit: "That is what your own limit leaves.",
+      limit: "That is what remains of the limit you set.",
     },
   },
-  notCombined: (why: string) => `You cannot combine these picks. ${why}`,
+  notCombined: (why: string) => `You cannot combine these selections. ${why}`,
   cutLegs:
-    "A void pick counts as odds of 1, and half results, dead heats and deductions lower a pick's odds.",
+    "A void selection is settled at odds of 1. Half wins, half losses, dead heats and deductions reduce a selection's odds.",
   deduction: (percent: number) =>
     `That is after a deduction of ${percent}% from the winnings, because another runner was withdrawn.`,
 } as const;

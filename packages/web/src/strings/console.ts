@@ -4,7 +4,7 @@ export const consoleWords = {
   more: "More",
   close: "Close",
   groups: { trading: "Trading", people: "People", business: "Business", system: "System" },
-  site: "View the site",
+  site: "View site",
   backToClub: "Back to the game",
   signOut: "Sign out",
   search: {

@@ -1,8 +1,8 @@
 // The words around the list of what needs a person. Its items bring their own.
 export const list = {
-  title: "Needs you",
-  empty: "Nothing is waiting for you.",
-  unread: "The list could not be read, so nothing has been checked just now.",
+  title: "Needs attention",
+  empty: "Nothing needs your attention.",
+  unread: "The list could not be loaded, so no checks were run.",
   weights: {
     fault: "Problem",
     unchecked: "Not checked",
@@ -12,7 +12,7 @@ export const list = {
     advice: "Advice",
   },
   outage: (nodes: readonly string[], isLeaderless: boolean) =>
-    `${new Intl.ListFormat("en-GB").format(nodes)} ${nodes.length === 1 ? "does" : "do"} not respond${isLeaderless ? ", and nobody can bet" : ""}.`,
+    `${new Intl.ListFormat("en-GB").format(nodes)} ${nodes.length === 1 ? "is" : "are"} not responding${isLeaderless ? ", and nobody can bet" : ""}.`,
   manual: "Read more in the manual",
   theManual: "the manual",
   open: (screen: string) => `Open ${screen}`,
@@ -23,7 +23,7 @@ export const list = {
     button: "Preview and adopt",
     title: "Adopt recommended rules",
     action: "Adopt",
-    hint: "The rules that you tick apply at once. Those that need care are not ticked for you.",
+    hint: "Selected rules apply immediately. Rules that need extra care are not selected by default.",
     needsRaise: "Run quorumbook raise-version first.",
   },
 };

@@ -4,17 +4,17 @@ import { inLanguage } from "./in-language.ts";
 const en = {
   title: "Reminders and results",
   here: "On this device",
-  byMail: "By mail",
+  byMail: "By email",
   topics: {
-    reminder: "Remind me before each day on which a match lacks my pick",
+    reminder: "Remind me before each match day if I have picks missing",
     result: "Send me the result of each round",
     overdue: "Tell me when a result is overdue",
   },
   noPush:
-    "This browser gets no messages here. On an iPhone, first add the page to the home screen, and open it there.",
-  noAddress: "First confirm a mail address in your account.",
-  stop: "End these mails",
-  stopped: "You get no more reminders or results by mail.",
+    "Push notifications are not available in this browser. On an iPhone, add this page to your Home Screen and open it from there.",
+  noAddress: "Confirm your email address in your account first.",
+  stop: "Unsubscribe",
+  stopped: "You have unsubscribed from reminder and result emails.",
 };
 
 const de: typeof en = {

@@ -3,18 +3,18 @@ import { inLanguage } from "./in-language.ts";
 
 const en = {
   missing: (count: number) => (count === 1 ? "1 result is missing" : `${count} results are missing`),
-  hint: "If you know a result, propose it. It counts once the organiser has confirmed it.",
-  goalsOf: (team: string) => `Score of ${team}`,
-  halfTime: "At half-time, if you know it",
+  hint: "Know a result? Submit it, and it will count once the organiser confirms it.",
+  goalsOf: (team: string) => `${team} score`,
+  halfTime: "Half-time score (optional)",
   halfTimeOf: (team: string) => `${team} at half-time`,
   whoWon: "Who won?",
-  drawn: "Nobody: a draw or a tie",
-  regularTime: "Give the score without extra time.",
+  drawn: "Draw or tie",
+  regularTime: "Enter the score excluding extra time.",
   through: "Who went through?",
-  propose: "Propose the result",
-  proposedBy: (names: string) => `proposed by ${names}`,
+  propose: "Submit result",
+  proposedBy: (names: string) => `submitted by ${names}`,
   sent: "Thank you. The organiser will check your result.",
-  tooLate: "This match no longer lacks its result.",
+  tooLate: "This match already has a result.",
 };
 
 const de: typeof en = {

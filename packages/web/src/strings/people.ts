@@ -4,7 +4,7 @@ import { formatCount } from "../text/number.ts";
 
 export const people = {
   name: "Name",
-  state: "State",
+  state: "Status",
   all: "All",
   states: {
     active: "Active",
@@ -17,27 +17,27 @@ export const people = {
   sorts: {
     balance: "Balance",
     netDeposits: "Net deposits",
-    result: "House's result",
+    result: "House P&L",
     lastBet: "Last bet",
     opened: "Joined",
   },
   anyTime: "Any time",
-  betWithinDays: (days: number) => (days === 1 ? "Within a day" : `Within ${days} days`),
-  noBetForDays: (days: number) => (days === 1 ? "None for a day" : `None for ${days} days`),
-  nobody: "Nobody is in this list.",
+  betWithinDays: (days: number) => (days === 1 ? "In the last day" : `In the last ${days} days`),
+  noBetForDays: (days: number) => (days === 1 ? "Not in the last day" : `Not in the last ${days} days`),
+  nobody: "No customers found.",
   range: (first: number, last: number, total: number) =>
     `${formatCount(first)}–${formatCount(last)} of ${formatCount(total)}`,
   previous: "Previous",
   next: "Next",
-  work: "Work",
+  work: "Responsibilities",
   works: {
-    admin: "Runs the whole book",
+    admin: "Manages everything",
     trader: "Sets prices and enters results",
     cashier: "Confirms payments",
-    support: "Answers customers",
+    support: "Handles customer queries",
     operator: "Looks after the servers",
     bettor: "",
   } satisfies Record<Role, string>,
   addStaff:
-    "To add somebody, run quorumbook create-admin NAME --role ROLE on the server. Open a name to change their access.",
+    "To add a staff member, run quorumbook create-admin NAME --role ROLE on the server. Select a name to change their access.",
 } as const;

@@ -9,20 +9,20 @@ const SENTENCES = new Map(
     ...problems.problems,
     preview_stale:
       "The bets have changed since the preview. Check the new figures, or suspend betting first.",
-    prices_out_of_date: "Its prices are from before the last event. It opens when it gets new ones.",
-    no_fit: "No plausible match has these prices.",
-    drawn_game: "This result is drawn by lot. Only the parties' seeds decide it.",
-    bet_not_found: "There is no bet of this number.",
-    already_settled: "Another result is recorded already. A correction needs a reason.",
-    second_person_required: "Not done yet: a second admin must approve this.",
-    house_underfunded: "The house cannot cover this amount. Lower it, or add money on the page “House”.",
+    prices_out_of_date: "These prices predate the last match event. The market reopens once it is repriced.",
+    no_fit: "The model cannot fit these prices.",
+    drawn_game: "This result can only be decided by a draw using the parties' seeds.",
+    bet_not_found: "No bet found with that number.",
+    already_settled: "A different result has already been recorded. Enter a reason to correct it.",
+    second_person_required: "Pending: a second admin must approve this.",
+    house_underfunded: "The house cannot cover this amount. Reduce it, or add funds on the House page.",
   }),
 );
 
 export function problemText(problem: Problem): string {
   const { code, detail, facts } = problem;
   if (code === "margin_exceeded") {
-    return `After this, the house could lose more on the market than its reserve: ${formatMoney(factNumber(problem, "excess") ?? 0)} more.`;
+    return `The liability on this market would exceed its reserve by ${formatMoney(factNumber(problem, "excess") ?? 0)}.`;
   }
   // The server's sentence says which right is missing.
   const own = code === "forbidden" ? undefined : SENTENCES.get(code);

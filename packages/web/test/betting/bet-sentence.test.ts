@@ -25,16 +25,16 @@ test.each<[RegExp, Partial<BetListing>, Partial<Game>?]>([
   [/your share of the pool.*estimated 15.00/, {}, POOL],
   [/you get 15.00/, { gameStatus: "closed" }, POOL],
   [/Nobody in the pool backed the winner.*10.00/, { status: "void" }, { strategy: "tote", winner: "opt2" }],
-  [/cancelled this bet/, { status: "void" }, { strategy: "tote", winner: "opt1" }],
-  [/cancelled this bet/, { status: "void" }, { winner: "opt2" }],
-  [/gave no winner/, { status: "void" }, { grades: ["void", "lost"] }],
+  [/voided this bet/, { status: "void" }, { strategy: "tote", winner: "opt1" }],
+  [/voided this bet/, { status: "void" }, { winner: "opt2" }],
+  [/was a push/, { status: "void" }, { grades: ["void", "lost"] }],
   [/dead heat.*1\/3.*7.50/, { status: "won", grade: "1/3", payout: 750 }],
   [/Half of your bet on Swift won.*16.25/, { status: "won", grade: "halfWon", payout: 1_625 }],
   [/lost. The result was: Comet.$/, { status: "lost", deduction: 45 }, { winner: "opt2" }],
   [/cashed this bet out for 8.00/, { status: "cashedOut", payout: 800 }],
   [/Swift was withdrawn.*10.00/, { status: "void" }, { outcomes: [{ ...SWIFT, withdrawn: true }] }],
   [/no winner.*10.00/, { status: "void" }, { push: true }],
-  [/cancelled all bets/, { status: "void", gameStatus: "voided" }],
+  [/voided all bets/, { status: "void", gameStatus: "voided" }],
 ])("support reads out %s", (sentence, bet, game = {}) => {
   const outcomes = [SWIFT, { ...SWIFT, key: "opt2", label: "Comet" }];
   expect(betSentence({ ...BET, ...bet }, { outcomes, totalStaked: 0, ...game })).toMatch(sentence);

@@ -47,7 +47,7 @@ describe.each(["light", "dark"] as const)("in %s", (colorScheme) => {
     await stakeField(anna).fill("1000000");
     found.push(...(await violations(anna)));
 
-    await check(anna, `/games/${open}`, () => anna.getByText("Latest stakes").waitFor());
+    await check(anna, `/games/${open}`, () => anna.getByText("Latest bets").waitFor());
     await check(anna, "/bets", () => anna.getByTestId("bets").locator(".bet-card").first().waitFor());
     await anna.getByRole("button", { name: "Cash out" }).click();
     await anna.getByText(/^Confirm \d/).waitFor();
@@ -56,8 +56,8 @@ describe.each(["light", "dark"] as const)("in %s", (colorScheme) => {
     await check(anna, "/cluster", () => anna.getByTestId("node-node1").waitFor());
     const race = await suite.newGame(["Alpha", "Bravo", "Charlie"], "Race", { category: "virtual" });
     await check(anna, `/games/${race}`, () => anna.getByTestId("virtual-show").waitFor());
-    await check(anna, `/games/${race}/draw`, () => anna.getByText(/is not drawn/).waitFor());
-    await check(anna, "/draw", () => anna.getByLabel("Values").waitFor());
+    await check(anna, `/games/${race}/draw`, () => anna.getByText(/not by a draw/).waitFor());
+    await check(anna, "/draw", () => anna.getByLabel("Draw data").waitFor());
     // A draw that is right, one whose seed is not, and one with no seed at all.
     for (const seeds of [
       [SEED, SEED],
@@ -65,8 +65,8 @@ describe.each(["light", "dark"] as const)("in %s", (colorScheme) => {
       [SEED, null],
     ] as const) {
       await anna.goto("/draw");
-      await anna.getByLabel("Values").fill(JSON.stringify({ ...DRAW, seeds }));
-      await anna.getByRole("button", { name: "Check these values" }).click();
+      await anna.getByLabel("Draw data").fill(JSON.stringify({ ...DRAW, seeds }));
+      await anna.getByRole("button", { name: "Verify this data" }).click();
       await anna.getByTestId("draw-closing").waitFor();
       found.push(...(await violations(anna)));
     }
@@ -102,7 +102,7 @@ test("an owner previews and publishes a site, which can be read in ten colours",
   await preview.locator(".featured .outcome").first().click();
   await preview.locator(".stake input").fill("1");
   for (const colour of BRANDS) {
-    await admin.getByLabel("Colour, such as").fill(colour);
+    await admin.getByLabel("Colour (e.g.").fill(colour);
     for (const colorScheme of ["light", "dark"] as const) {
       await preview.emulateMedia({ colorScheme });
       await expect
@@ -137,8 +137,8 @@ test("links lead to a competition and a slip, and a page that failed to load rec
   await expect.poll(teams).toEqual(["Elm", "Firth"]);
   await guest.goBack();
   await guest.getByTestId(`outcome-${gameIds[0]}-opt2`).click();
-  await guest.getByRole("button", { name: "Share these picks" }).click();
-  await guest.getByText("The link is copied.").waitFor();
+  await guest.getByRole("button", { name: "Share bet slip" }).click();
+  await guest.getByText("Link copied.").waitFor();
   const link = await guest.evaluate(() => navigator.clipboard.readText());
   for (const address of [link, `${suite.system.origin}/matches/${fixtureId}`])
     await expect
@@ -147,7 +147,7 @@ test("links lead to a competition and a slip, and a page that failed to load rec
 
   const friend = await suite.open(BLANK, PHONE);
   await Promise.all([
-    friend.getByText("One of the shared picks is no longer on offer.").waitFor(),
+    friend.getByText("One of the shared selections is no longer available.").waitFor(),
     friend.goto(`${link},99999-opt1`),
   ]);
   await friend.getByTestId(`slip-${gameIds[0]}:opt2`).waitFor();

@@ -69,7 +69,7 @@ describe("two bettors and an admin", () => {
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
     const entry = anna.getByTestId(`slip-${gameId}:opt1`);
     await stakeField(anna).fill("5");
-    await anna.getByLabel("Allow small moves").uncheck();
+    await anna.getByLabel("Accept small odds changes").uncheck();
     await stakeField(anna).focus();
 
     await bet(bert, gameId, "opt1", "60");
@@ -78,7 +78,7 @@ describe("two bettors and an admin", () => {
     expect(await stakeField(anna).evaluate((field) => field === document.activeElement)).toBe(true);
 
     const agreed = await oddsOf(anna, gameId, "opt1");
-    expect(await placeButton(anna).textContent()).toBe(`Accept ${agreed.toFixed(2)} and place`);
+    expect(await placeButton(anna).textContent()).toBe(`Accept ${agreed.toFixed(2)} and place bet`);
     await placeButton(anna).click();
     await entry.getByText(/placed/).waitFor();
     expect(await entry.textContent()).toContain(`5.00 at ${agreed.toFixed(2)}`);
@@ -160,7 +160,7 @@ test("a virtual game's result is animated for viewers, static for latecomers, an
   const gameId = await newGame(["Alpha", "Bravo", "Charlie"], "Derby", { category: "virtual" });
   await watcher.goto(`/games/${gameId}`);
   const show = watcher.getByTestId("virtual-show");
-  await show.getByText("The result is drawn after betting has closed.").waitFor();
+  await show.getByText("The draw takes place after betting closes.").waitFor();
   await suite.admin.goto(`/admin/games/${gameId}`);
   await suite.admin.getByRole("button", { name: "Close betting" }).click();
   await suite.admin.getByRole("dialog").getByRole("button", { name: "Close betting" }).click();
@@ -185,16 +185,16 @@ test("a virtual game's result is animated for viewers, static for latecomers, an
     await suite.admin.getByRole("dialog").waitFor({ state: "detached" });
   };
   const dialog = suite.admin.getByRole("dialog");
-  await show.getByRole("button", { name: "Show again" }).click();
+  await show.getByRole("button", { name: "Watch again" }).click();
   await expect.poll(() => show.getAttribute("data-reveal")).toBe("running");
   await resettle(async () => {
     await dialog.getByRole("button", { name: "Dead heat" }).click();
     await dialog.getByLabel("Alpha").check();
     await dialog.getByLabel("Charlie").check();
   });
-  await show.getByText("Dead heat of Alpha and Charlie.").waitFor();
-  await resettle(() => dialog.getByRole("button", { name: "Nothing decided" }).click());
-  await show.getByText("Nothing was decided: all stakes went back.").waitFor();
+  await show.getByText("Dead heat between Alpha and Charlie.").waitFor();
+  await resettle(() => dialog.getByRole("button", { name: "Push" }).click());
+  await show.getByText("Push: all stakes refunded.").waitFor();
   expect(await show.getAttribute("data-reveal")).toBe("done");
 });
 
@@ -208,7 +208,7 @@ test("an admin sees stakes come in, and what a bet would mean before it is made"
   await anna.getByText(/Bet \d+ placed/).waitFor();
   const ticker = suite.admin.getByTestId("ticker");
   await expect.poll(() => ticker.textContent()).toMatch(/Yes20\.00 at [\d.]+Match/);
-  await ticker.getByRole("textbox", { name: "From" }).fill("20.01");
+  await ticker.getByRole("textbox", { name: "Min stake" }).fill("20.01");
   await bet(anna, gameId, "opt2", "25");
   await expect.poll(() => ticker.textContent()).toMatch(/No25\.00 at/);
   await expect.poll(() => ticker.textContent()).not.toContain("Yes20.00");

@@ -43,7 +43,7 @@ describe("a bettor", () => {
     await anna.getByRole("button", { name: "Withdraw" }).click();
     await confirm();
     await anna
-      .getByText("Not enough money: your balance is 105.50, of which you can withdraw 5.50.")
+      .getByText("Insufficient funds: your balance is 105.50, of which you can withdraw 5.50.")
       .waitFor();
   });
 
@@ -85,10 +85,10 @@ describe("a bettor", () => {
     const gameId = await newGame();
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
     await stakeField(anna).fill("100.01");
-    await anna.getByText("At most 100.00, your balance.").waitFor();
+    await anna.getByText("The maximum stake is 100.00 (your balance).").waitFor();
     await suite.callAs(name)("POST", "/api/deposits", { amount: 500_000 });
     await stakeField(anna).fill("1000000");
-    await anna.getByText(/At most .*, the most at this price/).waitFor();
+    await anna.getByText(/The maximum stake is .* \(at these odds\)/).waitFor();
     expect(await placeButton(anna).isDisabled()).toBe(true);
   });
 
@@ -122,7 +122,7 @@ describe("a bettor", () => {
     await other.goto("/login");
     await register(anna);
     const { username, password } = suite.system.admin;
-    await other.getByLabel("User name").fill(username);
+    await other.getByLabel("Username").fill(username);
     await other.getByLabel("Password", { exact: true }).fill(password);
     await other.getByRole("button", { name: "Sign in" }).click();
     await anna.getByRole("link", { name: "Sign in" }).waitFor();
@@ -137,11 +137,11 @@ describe("a bettor", () => {
     const gameId = await newGame();
     await anna.goto("/account");
     await anna.getByRole("button", { name: "7 days" }).click();
-    await anna.getByRole("button", { name: "Stop my betting" }).click();
+    await anna.getByRole("button", { name: "Exclude me" }).click();
     expect(await inAllLooks(anna)).toEqual([]);
     expect(await asAnna("GET", "/api/limits")).not.toHaveProperty("excludedUntil");
     await anna.getByLabel("I understand").check();
-    await anna.getByRole("button", { name: "Stop my betting" }).click();
+    await anna.getByRole("button", { name: "Exclude me" }).click();
     await anna.getByRole("link", { name: "Matches" }).click();
     await anna.getByTestId("games").getByText("You are excluded from betting until").waitFor();
     expect(await anna.getByTestId(`outcome-${gameId}-opt1`).isDisabled()).toBe(true);
@@ -168,9 +168,9 @@ describe("a bettor", () => {
     await save(anna, "Deposits", "50");
     await expect.poll(() => limit(anna, "Deposits").inputValue()).toBe("50.00");
     await save(anna, "Deposits", "90");
-    await anna.getByText("Until then 50.00").waitFor();
+    await anna.getByText("Current limit: 50.00").waitFor();
     await save(other, "Stakes", "20");
-    await other.getByText("Until then 50.00").waitFor();
+    await other.getByText("Current limit: 50.00").waitFor();
     expect(await limit(other, "Deposits").inputValue()).toBe("90.00");
     await expect.poll(() => limit(other, "Stakes").inputValue()).toBe("20.00");
   });
@@ -184,7 +184,7 @@ describe("a bettor", () => {
     await anna.goto("/bets");
     await anna.getByText("Receipt", { exact: true }).click();
     await anna.getByRole("button", { name: "Verify" }).click();
-    await anna.getByText(/Verified: this bet is in the history/).waitFor();
+    await anna.getByText(/Verified: this bet is in our signed betting history/).waitFor();
     const [download] = await Promise.all([
       anna.waitForEvent("download"),
       anna.getByRole("button", { name: "Receipt" }).click(),
@@ -200,8 +200,8 @@ describe("a bettor", () => {
     await anna.goto("/bets");
     const [card, cashOut] = [anna.getByTestId(`bet-${id}`), anna.getByTestId(`cash-out-${id}`)];
     await cashOut.getByRole("button", { name: /^Cash out \d/ }).click();
-    await cashOut.getByRole("slider", { name: "How much of the stake to cash out" }).fill("8");
-    await cashOut.getByText("4.00 of the stake; 6.00 stays in the bet").waitFor();
+    await cashOut.getByRole("slider", { name: "Stake to cash out" }).fill("8");
+    await cashOut.getByText("Cash out 4.00 of your stake and leave 6.00 running").waitFor();
     const confirm = cashOut.getByRole("button", { name: /^Confirm 3\.\d\d/ });
     const price = /\d\.\d\d/.exec((await confirm.textContent()) ?? "")?.[0] ?? "";
     await confirm.click();
@@ -210,7 +210,7 @@ describe("a bettor", () => {
     expect(await card.getAttribute("data-status")).toBe("open");
 
     await cashOut.getByRole("button", { name: /^Cash out 5/ }).click();
-    await cashOut.getByText("All of the stake: 6.00").waitFor();
+    await cashOut.getByText("Full stake: 6.00").waitFor();
     await cashOut.getByRole("button", { name: /^Confirm/ }).click();
     await expect.poll(() => card.getAttribute("data-status")).toBe("cashedOut");
   });
@@ -234,7 +234,7 @@ describe("a bettor", () => {
     await bet(bert, gameId, "opt2", "30");
     await bert.getByText(/Bet \d+ placed/).waitFor();
     await cashOut.getByRole("button", { name: `Confirm ${price}` }).click();
-    const moved = await cashOut.getByText(`Price moved ${price} →`).textContent();
+    const moved = await cashOut.getByText(`Offer changed ${price} →`).textContent();
     const now = /→ (\d+\.\d\d)/.exec(moved ?? "")?.[1] ?? "";
     expect(now).not.toBe(price);
     // A second Enter must not accept the new price.
@@ -278,7 +278,7 @@ describe("a bettor", () => {
     await bet(anna, gameId, "opt1", "0.01");
     await anna.getByText(/Bet \d+ placed/).waitFor();
     await anna.goto(`/games/${gameId}`);
-    await anna.getByText("No cash-out now").waitFor();
+    await anna.getByText("Cash out unavailable").waitFor();
     expect(await anna.getByRole("button", { name: "Cash out" }).count()).toBe(0);
   });
 
@@ -365,7 +365,7 @@ describe("a bettor", () => {
       route.request().method() === "POST" ? route.abort("connectionreset") : route.fallback(),
     );
     await bet(anna, gameId, "opt2", "6");
-    await anna.getByText(/Checking what happened to your bet/).waitFor();
+    await anna.getByText(/Checking the status of your bet/).waitFor();
     // In the other order, the old page might still get its answer.
     await anna.reload();
     await anna.unroute("**/api/bets");
@@ -491,10 +491,10 @@ describe("a bettor", () => {
       await route.fallback();
     });
     await anna.goto("/bets");
-    await anna.getByText("Loading your bets …").first().waitFor();
-    expect(await anna.getByText("You have not bet yet").count()).toBe(0);
+    await anna.getByText("Loading your bets…").first().waitFor();
+    expect(await anna.getByText("You have not placed any bets yet").count()).toBe(0);
     release();
-    await anna.getByText("You have not bet yet. Press a price to begin.").waitFor();
+    await anna.getByText("You have not placed any bets yet.").waitFor();
   });
 
   test("can read the password that is being typed", async () => {
@@ -506,7 +506,7 @@ describe("a bettor", () => {
     expect(await field.getAttribute("type")).toBe("text");
     await anna.getByRole("button", { name: "New here? Create an account" }).click();
     await anna.getByLabel("Password", { exact: true }).fill("1234567890");
-    await anna.getByText("Easy to guess").waitFor();
+    await anna.getByText("Weak").waitFor();
   });
 
   test("bets on a phone, with the slip as a sheet from below", async () => {
@@ -603,11 +603,11 @@ describe("in a browser", () => {
     await bet(anna, gameId, "opt1", "6");
     await anna.getByText(/No connection since \d/).waitFor();
     expect(await top()).toBe(before);
-    await anna.getByText("No answer yet.").waitFor();
+    await anna.getByText("No response yet.").waitFor();
     await anna.getByLabel("Search matches").fill("nothing but the slip");
     await anna.getByLabel("Search matches").blur();
     expect(await inAllLooks(anna)).toEqual([]);
-    expect(await unjudged(anna, "No connection since", "No answer yet.")).toEqual([]);
+    expect(await unjudged(anna, "No connection since", "No response yet.")).toEqual([]);
     await anna.setViewportSize({ width: 390, height: 844 });
     await anna.getByLabel("Search matches").press("Tab");
     const opacity = () =>
@@ -660,7 +660,7 @@ describe("in a browser", () => {
     });
     await anna.reload({ waitUntil: "commit" });
     await anna.locator(`[data-testid=outcome-${gameId}-opt1][aria-pressed=false]`).waitFor();
-    await anna.getByText("Press a price to begin.").waitFor();
+    await anna.getByText("Your bet slip is empty.").waitFor();
   });
 
   test("with high contrast, picks, filters and the current page have a frame", async () => {

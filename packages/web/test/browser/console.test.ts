@@ -40,18 +40,18 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
 
   await place(anna, gameId, "opt1", "4");
   await ticker.getByText("4.00").waitFor();
-  await ticker.getByLabel("From").fill("5");
+  await ticker.getByLabel("Min stake").fill("5");
   await place(bert, gameId, "opt2", "3");
   await place(anna, gameId, "opt2", "6");
   await ticker.getByText("6.00").waitFor();
   expect(await lines.count()).toBe(1);
 
-  await ticker.getByLabel("From").fill("");
-  await ticker.getByLabel("By").fill("nobody-at-all");
-  await ticker.getByLabel("By").press("Enter");
+  await ticker.getByLabel("Min stake").fill("");
+  await ticker.getByLabel("Customer").fill("nobody-at-all");
+  await ticker.getByLabel("Customer").press("Enter");
   await ticker.getByText("There is no account named nobody-at-all.").waitFor();
-  await ticker.getByLabel("By").fill(bertName.toUpperCase());
-  await ticker.getByLabel("By").press("Enter");
+  await ticker.getByLabel("Customer").fill(bertName.toUpperCase());
+  await ticker.getByLabel("Customer").press("Enter");
   await expect.poll(() => ticker.getByText("There is no account").count()).toBe(0);
   await place(anna, gameId, "opt1", "7");
   await place(bert, gameId, "opt2", "8");
@@ -65,7 +65,7 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
     .first()
     .hover();
   await place(bert, gameId, "opt1", "9");
-  await ticker.getByText("1 new bet waits while you point at this list.").waitFor();
+  await ticker.getByText("1 new bet. Updates are paused while you hover.").waitFor();
   expect(await lines.count()).toBe(2);
   await ticker
     .getByRole("button", { name: /^Void: Bet/ })
@@ -105,7 +105,7 @@ test("a single bet is found on its game's page or by its number, and voided", as
   await dialog.getByLabel("Reason").fill("price error");
   await dialog.getByRole("button", { name: "Void this bet" }).click();
   await anna.getByText(/Void: .* 50\.00 returned/).waitFor();
-  await admin.getByText("We cancelled this bet.").waitFor();
+  await admin.getByText("We voided this bet.").waitFor();
   expect(await admin.getByRole("button", { name: "Void or correct" }).count()).toBe(0);
   await admin.getByLabel("Find anything").fill("99999999");
   await admin.getByText("Nothing matches “99999999”.").waitFor();
@@ -131,8 +131,8 @@ test("a bet that covers another is voided only once the admin says that the marg
   await admin.getByRole("button", { name: `Void: Bet ${id}`, exact: true }).click();
   await dialog.getByLabel("Reason").fill("placed after the start");
   await confirm.click();
-  await dialog.getByText(/the house could lose more on the market than its reserve/).waitFor();
-  const force = dialog.getByLabel(/Do it anyway/);
+  await dialog.getByText(/liability on this market would exceed its reserve/).waitFor();
+  const force = dialog.getByLabel(/Proceed anyway/);
   expect(await confirm.isDisabled()).toBe(true);
   // Nothing has happened yet, and clearing the tick disables the button again.
   await force.check();
@@ -204,7 +204,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
   // The bettor reads why.
   await anna
     .getByTestId(`bet-${ids[0] ?? 0}`)
-    .getByText("Swift was withdrawn: your stake went back.")
+    .getByText("Swift was withdrawn: stake refunded.")
     .waitFor();
 
   await deputy.getByRole("button", { name: "Close betting" }).click();
@@ -212,7 +212,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
   await dialog.waitFor({ state: "detached" });
   await anna
     .getByTestId(`bet-${ids[2] ?? 0}`)
-    .getByText("Betting has closed. The result is to come.")
+    .getByText("Awaiting result")
     .waitFor();
   await deputy.getByRole("button", { name: "Settle", exact: true }).click();
   await dialog.getByLabel("Thunder").check();
@@ -323,18 +323,18 @@ test("what if: a bet, a void and other terms are worked out before anything is d
   await whatIf.getByLabel("Stake").fill("10");
   await whatIf.getByText(/It would pay/).waitFor();
   await whatIf.getByLabel("Stake").fill("99999");
-  await whatIf.getByText("The book would not take this bet now.").waitFor();
+  await whatIf.getByText("This bet would currently be rejected.").waitFor();
 
   await whatIf.getByLabel("Change").selectOption("voidBet");
   await whatIf.getByLabel("Stake").fill("20");
-  await whatIf.getByLabel("Taken at odds of").fill(String(taken));
+  await whatIf.getByLabel("Odds taken").fill(String(taken));
   await expect.poll(async () => (await rows()).map((row) => row.includes("0.00"))).toEqual([true, true]);
   await whatIf.getByText("The worst case would be 0.00").waitFor();
 
   await whatIf.getByLabel("Change").selectOption("margin");
   await whatIf.getByRole("textbox", { name: "Reserve" }).fill("1");
   await whatIf
-    .getByText(/more than the reserve allows|of the reserve 1\.00/)
+    .getByText(/more than the reserve allows|against a reserve of 1\.00/)
     .first()
     .waitFor();
   await whatIf.getByLabel("Change").selectOption("commission");
@@ -347,7 +347,7 @@ test("what if: a bet, a void and other terms are worked out before anything is d
   await admin.goto("/admin/house");
   const ladder = admin.getByTestId("ladder");
   await ladder.locator("canvas").waitFor();
-  await ladder.getByText("As a table").click();
+  await ladder.getByText("View as table").click();
   await ladder
     .getByRole("link", { name: /^Match/ })
     .first()
@@ -373,9 +373,9 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   await dialog.getByLabel("Reason").fill("lame this morning");
   const confirm = dialog.getByRole("button", { name: "Withdraw this outcome" });
   await confirm.click();
-  await dialog.getByText(/the house could lose more on the market than its reserve/).waitFor();
+  await dialog.getByText(/liability on this market would exceed its reserve/).waitFor();
   expect(await confirm.isDisabled()).toBe(true);
-  await dialog.getByLabel(/Do it anyway/).check();
+  await dialog.getByLabel(/Proceed anyway/).check();
   await Promise.all([anna.getByText(/Void: .* 200\.00 returned/).waitFor(), confirm.click()]);
   await dialog.waitFor({ state: "detached" });
 
@@ -440,12 +440,12 @@ test("everybody sees the reason of a suspension, the winners of a dead heat, and
   await expectBalance(anna, half);
 
   await act("Correct the result", async () => {
-    await dialog.getByRole("button", { name: "Nothing decided" }).click();
-    await dialog.getByTestId("settle-preview").getByText("Stakes go back").waitFor();
+    await dialog.getByRole("button", { name: "Push" }).click();
+    await dialog.getByTestId("settle-preview").getByText("Stakes refunded").waitFor();
     await dialog.getByLabel("Reason").fill("race annulled");
     await dialog.getByRole("button", { name: "Settle now" }).click();
   });
-  await guest.getByText("Nothing was decided: all stakes went back.").waitFor();
+  await guest.getByText("Push: all stakes refunded.").waitFor();
   await expect.poll(() => guest.getByText("✓ Dead heat").count()).toBe(0);
   await expectBalance(anna, "100.00");
 });

@@ -70,8 +70,8 @@ test("the file says why a bet cannot be cashed out, and what the customer's limi
     sue.getByTestId(`customer-bet-${id}`).getByText(text).waitFor();
   await says(1, /You can cash out for \d\.\d\d now\./);
   await says(2, "is suspended or closed");
-  await says(3, "A bet in a pool cannot be cashed out.");
-  await says(4, /is back in your account\. We changed this bet on [^.]*\.$/);
+  await says(3, "Pool bets cannot be cashed out.");
+  await says(4, /is back in your account\. We amended this bet on [^.]*\.$/);
   await sue.locator("details", { hasText: "M1" }).getByText("is suspended or closed").waitFor();
   await sue.getByTestId("customer-access").getByText("None confirmed").waitFor();
   const limits = await sue.getByTestId("customer-limits").innerText();
@@ -94,18 +94,18 @@ test("the file says how much the book takes from a customer on their picks, and 
     await panel.getByRole("button", { name, exact: true }).last().click();
   };
   await pick("Fife", "Fife");
-  await panel.getByText("up to 7.00 on this now. That is the most that we take from your account.").waitFor();
+  await panel.getByText("up to 7.00 on this now. That is the maximum for your account.").waitFor();
   const bet = { gameId: first.gameIds[0], outcome: "opt3", odds: 2, accept: "any" };
   await expect(una("POST", "/api/bets", { ...bet, stake: 701 })).rejects.toThrow("stake_above_cap");
   await pick("Hove", "Hove");
-  await panel.getByText("You can combine these picks, and stake up to 7.00 on them now.").waitFor();
+  await panel.getByText("You can combine these selections and stake up to 7.00 on them now.").waitFor();
   await pick("Ince", "Ince");
   await panel
-    .getByText(/You cannot combine these picks\. Leg 3: An earlier leg has one of its teams/)
+    .getByText(/You cannot combine these selections\. Leg 3: An earlier leg has one of its teams/)
     .waitFor();
   await panel.getByRole("button", { name: /^Remove Ince/ }).click();
   await una("PUT", "/api/limits", { deposit: {}, stake: { day: 300 }, loss: {} });
-  await panel.getByText("up to 3.00 on them now. That is what your own limit leaves.").waitFor();
+  await panel.getByText("up to 3.00 on them now. That is what remains of the limit you set.").waitFor();
 });
 
 test("the file has the odds before a bet, the customer's own receipts, and the way to a draw", async () => {
@@ -146,7 +146,7 @@ test("the file has the odds before a bet, the customer's own receipts, and the w
   }
   await expect
     .poll(() => sue.getByTestId("bet-times").innerText())
-    .toMatch(/Offered before the bet\s+1\.95 on [^;]*; 1\.80 on [^;]*\nPays/);
+    .toMatch(/Earlier odds\s+1\.95 on [^;]*; 1\.80 on [^;]*\nPotential returns/);
   await sue.getByTestId(`customer-bet-${drawn}`).locator("summary").click();
   await sue.getByRole("link", { name: "Verify the draw" }).click();
   await expect.poll(() => sue.getByTestId("draw-verdict").getAttribute("data-tone")).toBe("good");
@@ -158,11 +158,11 @@ test("the file counts failed logins since the last good one", async () => {
   const logIn = (password: string) => call("POST", "/api/auth/login", { username: "wyn", password });
   const access = async () => {
     await sue.reload();
-    await sue.getByText("Failed logins since").waitFor();
+    await sue.getByText("Failed attempts since then").waitFor();
     return await sue.getByTestId("customer-access").innerText();
   };
   for (const wrong of ["one", "two"]) await expectDenied(logIn(wrong), "invalid_credentials");
-  await expect.poll(access).toMatch(/Last login.*Failed logins since\s+2, the last on/s);
+  await expect.poll(access).toMatch(/Last sign-in.*Failed attempts since then\s+2, most recently on/s);
   await logIn(PASSWORD);
-  await expect.poll(access).toMatch(/Failed logins since\s+None/);
+  await expect.poll(access).toMatch(/Failed attempts since then\s+None/);
 });

@@ -14,7 +14,7 @@ describe("a demonstration", () => {
     await operator.goto("/cluster");
     const figure = async (name: string) =>
       Number((await operator.getByTestId(`demo-${name}`).textContent())?.replaceAll(",", ""));
-    await operator.getByRole("button", { name: "Start the bettors" }).click();
+    await operator.getByRole("button", { name: "Start bettors" }).click();
     await expect.poll(() => figure("accepted")).toBeGreaterThan(30);
     await operator.locator(".demo .chart canvas").waitFor();
 
@@ -46,8 +46,8 @@ describe("a demonstration", () => {
         return unknown === resolved;
       })
       .toBe(true);
-    await operator.getByRole("button", { name: "Stop the bettors" }).click();
-    await operator.getByRole("button", { name: "Start the bettors" }).waitFor();
+    await operator.getByRole("button", { name: "Stop bettors" }).click();
+    await operator.getByRole("button", { name: "Start bettors" }).waitFor();
 
     // The next user of the page does not see the demonstration.
     await operator.getByRole("link", { name: suite.system.admin.username }).click();

@@ -66,8 +66,8 @@ async function confirmWithDeputy(name: string, reason: string): Promise<void> {
   await dialog.getByTestId("filed").waitFor();
   await deputy.goto("/admin/inbox");
   await deputy.getByText(reason).waitFor();
-  await press("Approve and carry out", deputy);
-  await deputy.getByText("Approved and carried out.").waitFor();
+  await press("Approve and apply", deputy);
+  await deputy.getByText("Approved and applied.").waitFor();
   await page.reload();
 }
 
@@ -104,17 +104,17 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
       `c;Bundesliga;Freiburg;Augsburg;${inHours(24)};;1x2;;1,5 4,5 7`,
       `d;Bundesliga;Kiel;Hamburg;${inHours(2)};;1x2;;1,57 4,2`,
     ].join("\n");
-    await dialog.getByLabel("Paste rows").fill(table.replace("3,75", "maybe"));
+    await dialog.getByLabel("Paste spreadsheet rows").fill(table.replace("3,75", "maybe"));
     await dialog.getByRole("row", { name: /Bremen.*row 4.*maybe/is }).waitFor();
-    await dialog.getByLabel("Paste rows").fill(table.replace("1,5 4,5 7", "1,67 4,5 9"));
-    await dialog.getByRole("row", { name: /Kiel.*Left out.*87.5 %/ }).waitFor();
+    await dialog.getByLabel("Paste spreadsheet rows").fill(table.replace("1,5 4,5 7", "1,67 4,5 9"));
+    await dialog.getByRole("row", { name: /Kiel.*Rejected.*87.5 %/ }).waitFor();
     await dialog.getByRole("row", { name: /Freiburg.*sure win/ }).waitFor();
     await expectAccessible();
     // A sure win would need a second admin.
-    await dialog.getByLabel("Paste rows").fill(table);
+    await dialog.getByLabel("Paste spreadsheet rows").fill(table);
     await dialog.getByRole("row", { name: /Freiburg.*1\.5.*4\.5.*7/ }).waitFor();
     expect((await call<Listed<Fixture>>("GET", `/api/fixtures?${CURRENT}`)).items).toEqual([]);
-    await confirm("Import 3 matches, leave out 1");
+    await confirm("Import 3 matches, skip 1");
     await row("Bremen – <b>Bochum</b>").waitFor();
 
     await press("Import matches");
@@ -158,11 +158,11 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
       await expect.poll(prices).toEqual([2.2, 3.5, 2.8]);
       await expect.poll(() => page.locator(".drafted").count()).toBe(0);
       await keys("3", "5", "Enter");
-      await page.getByText("a bettor can win for sure").waitFor();
+      await page.getByText("lets bettors lock in a profit").waitFor();
       await keys("Escape", "-");
       await call("PUT", `/api/games/${koeln.id}/prices`, { odds: [2.1, 3.3, 3] });
       await keys("Enter");
-      await page.getByText("somebody else has changed").waitFor();
+      await page.getByText("someone else has changed").waitFor();
       await page.getByText("3.30 → 3.40").waitFor();
       expect(await prices()).toEqual([2.1, 3.3, 3]);
       await keys("Enter");
@@ -176,7 +176,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
       const stopped = () => page.locator(".all-stopped").allTextContents();
       await page.getByLabel("Suspend for").selectOption("Goal");
       for (const name of ["Bremen", "Köln"]) await row(name).getByRole("checkbox").check();
-      await press("Suspend 2 ticked");
+      await press("Suspend 2 selected");
       await expect.poll(stopped).toEqual(["Suspended: Goal", "Suspended: Goal"]);
       await press("Resume", row("Bremen"));
       await expect.poll(stopped).toHaveLength(1);
@@ -196,7 +196,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
       await call("POST", `/api/fixtures/${fixtureId}/suspend`, { reason: "Snow" });
       await page.reload();
       await page.getByText("Suspended: Snow").waitFor();
-      await press("Resume the 4 that you stopped");
+      await press("Resume the 4 you suspended");
       await expect.poll(stopped).toEqual(["Suspended: Goal", "Suspended: Snow"]);
       await expect.poll(status).toBe("open");
     },
@@ -206,7 +206,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
     const markets = await marketsOf("arsenal");
     await press("Result", row("Arsenal"));
     await dialog.getByLabel("Full time").fill("2:0");
-    const waiting = dialog.getByRole("row", { name: /Waits for the half-time score/ });
+    const waiting = dialog.getByRole("row", { name: /Awaiting the half-time score/ });
     await waiting.waitFor();
     await dialog.getByRole("button", { name: "Settle 10 markets, pay 19.50" }).waitFor();
     await dialog.getByLabel("Half-time").fill("1-0");
@@ -231,10 +231,10 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
       await expectAccessible();
       expect(await exported()).toMatch(/,stake,1,\d+,-10\.00,90\.00,,\r\n/);
 
-      await page.getByLabel("Story and statement before").fill("2020-01-01T00:00");
-      await page.getByTestId("customer-story").getByText("Nothing.").waitFor();
+      await page.getByLabel("Show activity before").fill("2020-01-01T00:00");
+      await page.getByTestId("customer-story").getByText("No activity.").waitFor();
       await page.getByTestId("customer-statement").waitFor({ state: "detached" });
-      await page.getByLabel("Story and statement before").clear();
+      await page.getByLabel("Show activity before").clear();
 
       await page.getByLabel("Find anything").fill("1");
       await page.keyboard.press("Enter");
@@ -246,12 +246,12 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
     await press("Void or correct");
     await dialog.getByLabel("Correct odds").fill("2,5");
     await expectAccessible();
-    await confirm("Take it again at 2.50", "agreed by phone");
+    await confirm("Rebook at 2.50", "agreed by phone");
     await page.getByText("Your stake is now on bet 3.").waitFor();
     await expectBookBalance(tom, 11_000);
 
     await press("Change terms");
-    await dialog.getByLabel("Largest stake").fill("15");
+    await dialog.getByLabel("Max stake").fill("15");
     await confirm("Save", "wins too often");
     await page.getByTestId("customer-terms").getByText("15.00").waitFor();
     await expect(stake(tom, (await marketsOf("bremen"))[0].id, "opt1", 1_501)).rejects.toThrow(
@@ -288,7 +288,7 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await confirm("Save");
   await makeDeputy();
   await page.goto(`/admin/customers/${ida.id}`);
-  await press("Write off the debt");
+  await press("Write off debt");
   await dialog.getByLabel("Reason").fill("our mistake");
   await press("Write off 50.00");
   await dialog.getByTestId("filed").waitFor();
@@ -298,8 +298,8 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await deputy.goto("/admin/inbox");
   await deputy.getByRole("link", { name: "ida" }).waitFor();
   await expectAccessible(deputy);
-  await press("Approve and carry out", deputy);
-  await deputy.getByText("Approved and carried out.").waitFor();
+  await press("Approve and apply", deputy);
+  await deputy.getByText("Approved and applied.").waitFor();
   await expectBookBalance(ida.call, 0);
 });
 
@@ -350,13 +350,13 @@ test("late bets are voided, and a postponed match opens with its new start", asy
   await press("Void late bets");
   await dialog.getByLabel("Placed from").fill(local(-0.5));
   await confirm("Void these bets", "Köln spielt später");
-  await page.getByText("1 bet voided, 7.00 returned.").waitFor();
+  await page.getByText("1 bet voided, 7.00 refunded.").waitFor();
 
   await press("Result");
-  await dialog.getByLabel("How it ended").selectOption("Postponed");
-  await confirm("Postpone; bets stand for 48 hours");
+  await dialog.getByLabel("Match status").selectOption("Postponed");
+  await confirm("Postpone (bets stand for 48 hours)");
   await page.getByTestId(`desk-market-${id}`).getByText("Closed").waitFor();
-  await press("Change the start");
+  await press("Change start time");
   await dialog.getByLabel("Start", { exact: true }).fill(local(26));
   await confirm("Save");
   await page.getByTestId(`desk-market-${id}`).getByText("Open").waitFor();
@@ -380,7 +380,7 @@ test("a closed market is reopened, and a mistaken void is undone with grades by 
   await expectAccessible();
   await press("Void");
   await confirm("Void", "wrong market");
-  await press("Undo the void");
+  await press("Undo void");
   await press("Grades", dialog);
   await dialog.getByLabel("Bochum").selectOption("1/2");
   await dialog.getByTestId("settle-preview").getByText("22.50").waitFor();
@@ -398,11 +398,11 @@ test("a program's key is shown once, and ended", async () => {
   const status = async () => (await testFetch(`${suite.system.origin}/api/admin/book`, { headers })).status;
   await expect.poll(status).toBe(200);
   await expectAccessible();
-  await press("End");
-  await confirm("End");
-  await page.getByText("There are no keys.").waitFor();
+  await press("Revoke");
+  await confirm("Revoke");
+  await page.getByText("No API keys.").waitFor();
   await openScreen(page, "Access log");
-  await page.getByRole("row", { name: /Key ended.*chief/ }).waitFor();
+  await page.getByRole("row", { name: /Key revoked.*chief/ }).waitFor();
   await expectAccessible();
 });
 
@@ -419,7 +419,7 @@ test("a passkey or a recovery code completes a sign-in, and a user ends another 
   await phone.goto("/account");
   await phone.getByText("Passkeys").click();
   await press("Add a passkey", phone);
-  await phone.getByLabel("Name of the passkey").fill("My phone");
+  await phone.getByLabel("Passkey name").fill("My phone");
   await phone.getByLabel("Your password").fill(PASSWORD);
   await phone.keyboard.press("Enter");
   const [code = ""] = (await phone.getByTestId("recovery-codes").innerText()).split("\n");
@@ -429,7 +429,7 @@ test("a passkey or a recovery code completes a sign-in, and a user ends another 
   const useCodes = async (): Promise<void> => {
     await laptop.getByLabel("Recovery code").fill(code.replace(/\w/g, "a"));
     await press("Use this code", laptop);
-    await laptop.getByText("This recovery code is wrong").waitFor();
+    await laptop.getByText("This recovery code is incorrect").waitFor();
     await laptop.getByLabel("Recovery code").fill(code);
     await press("Use this code", laptop);
   };
@@ -442,15 +442,15 @@ test("a passkey or a recovery code completes a sign-in, and a user ends another 
   await press("End session", phone);
   await phone.getByText("has ended").waitFor();
   await laptop.goto("/account");
-  await laptop.getByLabel("User name").waitFor();
+  await laptop.getByLabel("Username").waitFor();
 });
 
 test("new rules apply to the next customer", async () => {
   await makeDeputy();
   await suite.newGame();
   await page.goto("/admin/house");
-  await press("Change the rules");
-  await dialog.getByLabel("Welcome gift").fill("25");
+  await press("Edit rules");
+  await dialog.getByLabel("Welcome bonus").fill("25");
   await confirmWithDeputy("Save", "smaller gift");
   await page.getByTestId("rules").getByText("25.00").waitFor();
   await expectBookBalance((await newUser("newcomer")).call, 2_500);
@@ -488,31 +488,31 @@ test("the admin says what unknown columns hold, and the browser remembers it", a
     `Day,Hosts,Guests,score\n${inHours(-500)},${home},Quay,1-0\n${inHours(2400)},Port,${home},`;
   await page.goto("/admin");
   await press("Import matches");
-  await dialog.getByLabel("Paste rows").fill(sheet("Dale"));
+  await dialog.getByLabel("Paste spreadsheet rows").fill(sheet("Dale"));
   await dialog.getByText(/columns \(Day, Hosts, Guests, score\) are not understood/).waitFor();
   await expectAccessible();
   for (const [name, label] of [
-    [/^Hosts/, "Home side"],
-    [/^Guests/, "Away side"],
+    [/^Hosts/, "Home team"],
+    [/^Guests/, "Away team"],
     [/^Day/, "Date and time"],
   ] as const)
     await dialog.getByRole("combobox", { name }).selectOption({ label });
   await dialog.getByText("The file does not name its sport.").waitFor();
-  await dialog.getByLabel("Sport of these matches").selectOption("Football");
+  await dialog.getByLabel("Sport for these matches").selectOption("Football");
   await dialog.getByRole("row", { name: /Port – Dale.*New/ }).waitFor();
   await confirm("Import 1 match");
 
   await press("Import matches");
-  await dialog.getByLabel("Paste rows").fill(sheet("Vale"));
+  await dialog.getByLabel("Paste spreadsheet rows").fill(sheet("Vale"));
   await dialog.getByRole("row", { name: /Port – Vale/ }).waitFor();
   const start = inHours(2400).replaceAll(/[-:]|\.\d+/g, "");
   await dialog
-    .getByLabel("Paste rows")
+    .getByLabel("Paste spreadsheet rows")
     .fill(
       `BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART:${start}\nSUMMARY:Hill hosts Lake\nEND:VEVENT\nEND:VCALENDAR`,
     );
-  await dialog.getByLabel("Patterns of the titles").fill("{home} hosts {away}");
-  await dialog.getByLabel("Sport of these matches").selectOption("Rugby");
+  await dialog.getByLabel("Title patterns").fill("{home} hosts {away}");
+  await dialog.getByLabel("Sport for these matches").selectOption("Rugby");
   await dialog.getByText("The matches are read as rugby.").waitFor();
   await dialog.getByRole("row", { name: /Hill – Lake.*New/ }).waitFor();
   await confirm("Cancel");
@@ -530,13 +530,13 @@ test("a voided cash-out takes its price back, and the bet stands again", async (
   await page.goto(`/admin/customers/${sam.id}/${id}`);
   const badge = page.getByTestId(`customer-bet-${id}`).locator(".badge");
   await badge.getByText("Cashed out").waitFor();
-  await press("Void the cash-out");
-  await dialog.getByText(`The customer pays the price of ${price} back`).waitFor();
+  await press("Void cash-out");
+  await dialog.getByText(`${price} is deducted from the customer`).waitFor();
   await expectAccessible();
   await confirm("Void", "sold at a wrong price");
-  await page.getByText(`The house took ${price} back.`).waitFor();
+  await page.getByText(`Cash-out voided, ${price} reclaimed.`).waitFor();
   await badge.getByText("Open").waitFor();
-  expect(await page.getByRole("button", { name: "Void the cash-out" }).count()).toBe(0);
+  expect(await page.getByRole("button", { name: "Void cash-out" }).count()).toBe(0);
   await expectBookBalance(sam.call, before);
 });
 
@@ -550,9 +550,9 @@ test("two teams are joined, and their matches then have the same team", async ()
   const teams = page.getByTestId("teams").locator("tbody tr");
   await expect.poll(() => teams.count()).toBe(2);
   await expectAccessible();
-  await press("Join", teams.filter({ hasText: "Wanderers" }));
+  await press("Merge", teams.filter({ hasText: "Wanderers" }));
   await dialog.getByLabel("Name", { exact: true }).fill("Wolves");
-  await confirm("Join", "one club");
+  await confirm("Merge", "one club");
   await expect.poll(() => teams.allTextContents()).toEqual([expect.stringMatching(/Wanderers.*Wolves/)]);
   const homeOf = async (guest: string) =>
     (await call<Listed<Fixture>>("GET", `/api/fixtures?q=${guest}&${CURRENT}`)).items[0]?.teams?.[0];

@@ -27,7 +27,7 @@ test("the book serves the laboratory, and no other page loads any of it", async 
     expect(await admin.getByRole("link", { name }).getAttribute("href")).toBe("/lab/");
   expect(asked.filter((path) => path.startsWith("/lab"))).toEqual([]);
   const visitor = await suite.open("/lab#story=repeat");
-  await visitor.getByRole("heading", { name: "A repeat is not doubled" }).waitFor();
+  await visitor.getByRole("heading", { name: "A retry counts once" }).waitFor();
 });
 
 test("an admin takes the majority after a warning, then kills all, and brings the nodes back from the page", async () => {
@@ -50,17 +50,17 @@ test("an admin takes the majority after a warning, then kills all, and brings th
   expect(await lane("node1").locator("[data-entry=missing]").count()).toBeGreaterThan(0);
   await press("node2", "Pause");
   await admin
-    .getByRole("dialog", { name: "Pause node2, and lose the majority?" })
+    .getByRole("dialog", { name: "Pause node2 and lose quorum?" })
     .getByRole("button", { name: "Pause" })
     .click();
   await untilShown("node2", /paused/);
-  await strip.getByText("Most nodes are not running.").waitFor();
+  await strip.getByText("Most nodes are down.").waitFor();
   expect(await strip.textContent()).not.toContain("starting");
 
   const problems = admin.getByTestId("needs-you").locator("[data-weight=fault]");
   await expect
     .poll(() => problems.locator("summary").allTextContents())
-    .toEqual(["Problemnode1 and node2 do not respond, and nobody can bet."]);
+    .toEqual(["Problemnode1 and node2 are not responding, and nobody can bet."]);
   expect(await inFourLooks(admin)).toEqual([]);
   await press("node2", "Resume");
   await admin
@@ -76,7 +76,7 @@ test("an admin takes the majority after a warning, then kills all, and brings th
   await expect.poll(() => admin.locator(".log-end [data-entry=missing]").count()).toBe(0);
 });
 
-test("without the launcher's buttons, a dead node shows a command before Take out", async () => {
+test("without the launcher's buttons, a dead node shows a command before Remove", async () => {
   const { admin } = suite;
   // A book that is behind a proxy answers so.
   await admin.route("**/api/demo/**", (route) => route.fulfill({ status: 404 }));
@@ -84,7 +84,7 @@ test("without the launcher's buttons, a dead node shows a command before Take ou
   await suite.system.cluster("kill", "node3");
   await expect
     .poll(() => lane("node3").textContent())
-    .toMatch(/no answer.*quorumbook cluster restart node3.*Take out/);
+    .toMatch(/no response.*quorumbook cluster restart node3.*Remove/);
   expect(await lane("node3").getByRole("button", { name: "Restart", exact: true }).count()).toBe(0);
   await admin.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await lane("node3").getByRole("button", { name: "Copy" }).click();

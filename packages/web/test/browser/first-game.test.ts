@@ -100,11 +100,11 @@ test(
 
     await step("the empty book leads the admin to a game", async () => {
       for (const page of [admin, ann])
-        await page.getByText("The terminal printed the admin’s name").waitFor();
+        await page.getByText("The admin username and password were printed").waitFor();
       await look("empty", admin);
       await look("empty-phone", ann);
       await act(admin.getByRole("link", { name: "Sign in to open a game" }));
-      await act(admin.getByLabel("User name"), "admin");
+      await act(admin.getByLabel("Username"), "admin");
       await act(admin.getByLabel("Password", { exact: true }), password);
       await act(button(admin, "Sign in"));
       await act(button(admin, "Fill in an example"));
@@ -119,7 +119,7 @@ test(
       async () => {
         const opening = await oddsOf(admin, 1, "opt1");
         await act(ann.getByRole("link", { name: "Join" }));
-        await act(ann.getByLabel("User name"), "ann");
+        await act(ann.getByLabel("Username"), "ann");
         await act(ann.getByLabel("Password", { exact: true }), PASSWORD);
         await act(button(ann, "Create account"));
         await ann.getByTestId("chance-1-opt1").getByText("50%").waitFor();
@@ -199,11 +199,11 @@ test(
   async () => {
     const [admin, bob] = [await open(PHONE, BLANK), await open(LAPTOP, BLANK)];
     await Promise.all([signIn(admin, "admin", password), register(bob)]);
-    await admin.getByLabel("Virtual Chance decides").check();
+    await admin.getByLabel("Virtual Drawn at random").check();
     await button(admin, "Fill in an example").click();
     await look("new-game-phone", admin);
     await button(admin, "Open for betting").click();
-    await button(admin, "Call simulated customers").click();
+    await button(admin, "Simulate bettors").click();
     await bob.getByRole("button", { name: "Turbo" }).click();
     await expect.poll(() => admin.getByTestId("latest-stakes").locator("li").count()).toBeGreaterThan(2);
     await look("cards", bob);
@@ -235,9 +235,9 @@ test(
     await button(admin.getByRole("dialog"), "Close betting").click();
     await button(admin, "Reopen").waitFor();
     await admin.goto("/");
-    await admin.getByRole("link", { name: "needs its result" }).click();
+    await admin.getByRole("link", { name: "awaiting a result" }).click();
     await button(admin, "Draw the winner").click();
-    await bob.getByText("The house drew this result").waitFor();
+    await bob.getByText("This result was drawn at random").waitFor();
     await bob.getByTestId("own-bets").locator("[data-status=won], [data-status=lost]").waitFor();
     await look("drawn", bob);
     await expect
@@ -269,23 +269,23 @@ test(
       await button(admin, "Add a match").click();
       await dialog.getByLabel("Sport").selectOption(sport);
       const typed = {
-        "Home side": `North ${id}`,
-        "Away side": `South ${id}`,
+        "Home team": `North ${id}`,
+        "Away team": `South ${id}`,
         Competition: sport,
         Start: "2099-08-14T15:00",
         ...prices,
       };
-      if (hasOthers) await dialog.getByLabel("Also open the other usual markets").check();
+      if (hasOthers) await dialog.getByLabel("Also open the other standard markets").check();
       for (const [label, text] of Object.entries(typed))
         await dialog.getByLabel(label, { exact: true }).fill(text);
       await dialog.getByTestId("import-preview").waitFor();
       if (hasOthers) await look("add-match", admin);
-      await button(dialog, "Add the match").click();
+      await button(dialog, "Add match").click();
       await dialog.waitFor({ state: "detached" });
       const { games } = await call<FixtureDetail>("GET", `/api/fixtures/${id}`);
       return games.map(({ outcomes }) => outcomes.map(({ odds }) => odds));
     };
-    const result = { "Home wins": "1.80", Draw: "3.00", "Away wins": "3.80" };
+    const result = { "Home win": "1.80", Draw: "3.00", "Away win": "3.80" };
     expect(await add(1, "football", result)).toEqual([[1.8, 3, 3.8]]);
     const [main, total, ...others] = await add(
       2,
@@ -298,7 +298,7 @@ test(
       [2.1, 1.65],
     ]);
     expect(others.length).toBeGreaterThan(10);
-    expect(await add(3, "tennis", { "Home wins": "5/6", "Away wins": "1,95" })).toEqual([[1.83, 1.95]]);
+    expect(await add(3, "tennis", { "Home win": "5/6", "Away win": "1,95" })).toEqual([[1.83, 1.95]]);
     await look("matches", admin);
   },
 );

@@ -24,7 +24,7 @@ test("an admin opens a game for a room, and can only add to its description afte
 
   await suite.call("POST", "/api/bets", { gameId: 1, outcome: "opt1", stake: 500, odds: 2, accept: "any" });
   await admin.getByTestId("bet-count").getByText("1 bet").waitFor();
-  await admin.getByRole("button", { name: "Describe" }).click();
+  await admin.getByRole("button", { name: "Edit description" }).click();
   await admin.getByLabel("What do you want to add?").fill("Hail counts.");
   await admin.getByRole("dialog").getByRole("button", { name: "Add" }).click();
   await admin
@@ -71,7 +71,7 @@ test("nothing gives a virtual game's winner away before its race has ended", asy
     .waitFor();
 
   const texts = await during.jsonValue();
-  expect(texts.some((text) => text.includes("And they are off"))).toBe(true);
+  expect(texts.some((text) => text.includes("And they’re off"))).toBe(true);
   expect(
     texts.filter(
       (text) => /wins|You won|You lost|Won|Lost|Settled:|Winner/.test(text) || !text.includes("80.00"),

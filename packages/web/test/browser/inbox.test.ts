@@ -96,7 +96,7 @@ test("a feed's results are settled by two admins, and support finds what they pa
         .map(({ gameIds }) => ({ picks: [{ gameId: gameIds[0], outcome: "opt2" }], odds: 3.6 }));
       await tom("POST", "/api/multiples", { stake: 200, legs });
       const before = await balanceOf(tom);
-      await ann.getByText("Nothing waits for you.").waitFor();
+      await ann.getByText("Your inbox is empty.").waitFor();
 
       await feedSays(
         sides.map((participants, at) => ({
@@ -107,19 +107,19 @@ test("a feed's results are settled by two admins, and support finds what they pa
           result: { state: "final", score: at < 5 ? [0, 0] : [2, 1], halfTime: [0, 0] },
         })),
       );
-      await entries(ann).first().getByText("Pays 36.00 in all.").waitFor();
+      await entries(ann).first().getByText("Total payout 36.00.").waitFor();
       expect(await inAllLooks(ann)).toEqual([]);
       await press(ann, "Settle all 10");
-      await ann.getByText("It waits for another admin.").waitFor();
-      await bob.getByText("Asked by").waitFor();
+      await ann.getByText("Awaiting approval by another admin.").waitFor();
+      await bob.getByText("Requested by").waitFor();
       await entries(bob).getByText("Truro – York: 2–1 (0–0)").waitFor();
-      await entries(bob).getByText("Pays 36.00 in all.").waitFor();
+      await entries(bob).getByText("Total payout 36.00.").waitFor();
       expect(await entries(bob).count()).toBe(1);
       await expectBookBalance(tom, before);
       expect(await inAllLooks(bob)).toEqual([]);
-      await press(bob, "Approve and carry out");
+      await press(bob, "Approve and apply");
 
-      for (const page of [ann, bob]) await page.getByText("Nothing waits for you.").waitFor();
+      for (const page of [ann, bob]) await page.getByText("Your inbox is empty.").waitFor();
       await expect
         .poll(async () => (await call<Listed<Fixture>>("GET", "/api/fixtures?state=final")).items)
         .toHaveLength(10);
@@ -134,14 +134,14 @@ test("a feed's results are settled by two admins, and support finds what they pa
       await ann.goto("/admin/customers");
       await field.fill("receipt 1");
       await field.press("Enter");
-      await ann.getByText("This can mean several things.").waitFor();
+      await ann.getByText("Several results found.").waitFor();
       await expect
         .poll(() => ann.getByTestId("hits").locator("strong").allTextContents())
         .toEqual(["Single 1 · tom", "Accumulator M1 · tom"]);
       expect(new URL(ann.url()).pathname).toBe("/admin/customers");
       await field.fill("M1");
       await field.press("Enter");
-      await ann.getByText("Your bet is decided. We paid 25.92 into your account.").waitFor();
+      await ann.getByText("Your bet has been settled. We paid 25.92 into your account.").waitFor();
 
       await press(ann, "Add a note");
       await ann.getByRole("textbox", { name: "Note" }).fill("He asked about his <b>double</b>.");
@@ -151,7 +151,7 @@ test("a feed's results are settled by two admins, and support finds what they pa
       expect(await inAllLooks(ann)).toEqual([]);
 
       await openScreen(ann, "Reports");
-      await ann.getByText("Nobody is excluded.").waitFor();
+      await ann.getByText("No customers are excluded.").waitFor();
       await ann.getByLabel("Minimum win").fill("5,20");
       await ann.getByLabel("Minimum win").blur();
       await expect
@@ -173,12 +173,12 @@ test("a result whose bets have changed goes back to the first admin, and late be
   const before = await balanceOf(tom);
   await bet(match);
   await bob.reload();
-  await bob.getByText("The bets have changed since this was asked.").waitFor();
-  await press(bob, "Ask with these figures");
+  await bob.getByText("Bets have changed since this request was made.").waitFor();
+  await press(bob, "Resubmit with these figures");
   await ann.getByRole("button", { name: "Decline" }).waitFor();
-  await ann.getByText("Pays 7.20 in all.").waitFor();
-  await press(bob, "Withdraw");
-  await ann.getByText("Nothing waits for you.").waitFor();
+  await ann.getByText("Total payout 7.20.").waitFor();
+  await press(bob, "Retract");
+  await ann.getByText("Your inbox is empty.").waitFor();
 
   const goalTimes = [{ side: 1, fellAt: inHours(-1) }];
   await call("PUT", `${path}/live`, {
@@ -188,12 +188,9 @@ test("a result whose bets have changed goes back to the first admin, and late be
     halfTime: [0, 0],
     goalTimes,
   });
-  await ann.getByText("Bets between a goal of Wick and its report").waitFor();
+  await ann.getByText("Bets placed after Wick scored, before the goal was reported").waitFor();
   await press(ann, "Void them");
-  await Promise.all([
-    bob.getByText("Approved and carried out.").waitFor(),
-    press(bob, "Approve and carry out"),
-  ]);
+  await Promise.all([bob.getByText("Approved and applied.").waitFor(), press(bob, "Approve and apply")]);
   await expectBookBalance(tom, before);
 });
 
@@ -209,17 +206,14 @@ test("the bets at a disallowed goal are voided from a phone", async () => {
   await expect.poll(() => balanceOf(tom)).toBe(before - 200);
   await report([0, 0]);
   await bob
-    .getByRole("heading", { name: "Bets priced before a goal for Wolverhampton Wanderers was taken back" })
+    .getByRole("heading", { name: "Bets priced before a goal for Wolverhampton Wanderers was overturned" })
     .waitFor();
   await bob.getByTestId("void-preview").getByText("tom").waitFor();
   expect(await inAllLooks(bob)).toEqual([]);
   await press(bob, "Void them");
-  await Promise.all([
-    ann.getByText("Approved and carried out.").waitFor(),
-    press(ann, "Approve and carry out"),
-  ]);
+  await Promise.all([ann.getByText("Approved and applied.").waitFor(), press(ann, "Approve and apply")]);
   await expectBookBalance(tom, before);
-  await bob.getByText("Nothing waits for you.").waitFor();
+  await bob.getByText("Your inbox is empty.").waitFor();
 });
 
 test("twenty payments fit one screen, and a cashier and an admin decide them without a mouse", async () => {
@@ -244,7 +238,7 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
     await expect.poll(() => countInSight(carl, ".inbox > tbody > tr")).toBe(20);
     expect(await inAllLooks(carl)).toEqual([]);
     await carl.keyboard.type("jjkxfNever arrived\n");
-    await carl.getByText("An admin must still approve 1 payment.").waitFor();
+    await carl.getByText("1 payment awaiting admin approval.").waitFor();
     await carl.keyboard.type("Xc");
     await carl.getByRole("heading", { name: "Confirm 19 payments" }).waitFor();
     // The last reference repeats the first.
@@ -252,7 +246,7 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
       await carl.keyboard.insertText(`bank-${place % 18}`);
       await carl.keyboard.press("Enter");
     }
-    await carl.getByText("An admin must still approve 19 payments.").waitFor();
+    await carl.getByText("19 payments awaiting admin approval.").waitFor();
     const unapproved = await payments("requested");
     assertNo("wrongly granted access", () => expect(unapproved).toHaveLength(20));
   });
@@ -260,10 +254,10 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
   await step(
     "the admin approves all, the book refuses one, and each of the others has its audit row",
     async () => {
-      await expect.poll(() => entries(ann).getByText("asked by carl").count()).toBe(20);
+      await expect.poll(() => entries(ann).getByText("requested by carl").count()).toBe(20);
       expect(await countInSight(ann, ".inbox > tbody > tr")).toBe(20);
       await ann.keyboard.type("Xa\n");
-      await ann.getByText("Done for 19 payments.").waitFor();
+      await ann.getByText("19 payments processed.").waitFor();
       expect(await ann.getByRole("dialog").getByRole("alert").allTextContents()).toEqual([
         expect.stringMatching(/reference/),
       ]);
@@ -281,7 +275,7 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
     await ann.keyboard.type("fWrong account");
     await asBob("POST", `/api/admin/payments/${id}/confirm`, { reference: "out-1" }, call);
     await ann.keyboard.press("Enter");
-    await ann.getByText("has been claimed or decided since it was listed").waitFor();
+    await ann.getByText("has been claimed or processed since the list was loaded").waitFor();
     const confirmed = await payments("confirmed");
     assertNo("lost or doubled write", () => expect(confirmed.map((payment) => payment.id)).toContain(id));
     await ann.keyboard.press("Escape");
@@ -313,7 +307,7 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
     await names("customers").toEqual(["tom", "payer-a", "payer-b", "payer-c", "payer-d"]);
     expect(await inAllLooks(ann)).toEqual([]);
     await press(ann, "In debt");
-    await ann.getByText("Nobody is in this list.").waitFor();
+    await ann.getByText("No customers found.").waitFor();
     await ann.getByRole("link", { name: "Staff" }).click();
     await names("staff").toEqual(["carl", "bob", suite.system.admin.username]);
   });

@@ -149,7 +149,7 @@ test("a switch turns the counter red, and back", async () => {
   const page = await open("story=no-keys&step=3");
   expect(await inFourLooks(page)).toEqual([]);
   for (const doubled of ["0", "1"]) {
-    await page.getByRole("switch", { name: "Forget the keys of bets" }).click();
+    await page.getByRole("switch", { name: "Forget idempotency keys" }).click();
     await expect.poll(() => page.getByTestId("doubled").textContent()).toBe(doubled);
   }
 });

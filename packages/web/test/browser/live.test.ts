@@ -37,18 +37,18 @@ test("a match is played from the form that adds it to the correction of its resu
     await desk.getByRole("button", { name: "Add a match" }).click();
     const start = new Date(inHours(1)).toLocaleString("sv").replace(" ", "T").slice(0, 16);
     const typed = {
-      "Home side": "Leeds",
-      "Away side": "Hull",
+      "Home team": "Leeds",
+      "Away team": "Hull",
       Competition: "Cup",
       Start: start,
-      "Home wins": "1,95",
+      "Home win": "1,95",
       Draw: "3.6",
-      "Away wins": "4.1",
+      "Away win": "4.1",
     };
     for (const [label, text] of Object.entries(typed))
       await dialog().getByLabel(label, { exact: true }).fill(text);
     for (const name of ["model", "inPlay"]) await dialog().locator(`[name=${name}]`).check();
-    await press("Add the match", dialog());
+    await press("Add match", dialog());
     await dialog().waitFor({ state: "detached" });
     [match] = (await call<Listed<Fixture>>("GET", "/api/fixtures?consistency=linearizable")).items as [
       Fixture,
@@ -64,15 +64,15 @@ test("a match is played from the form that adds it to the correction of its resu
     });
 
     await desk.getByRole("button", { name: "Live", exact: true }).click();
-    await press("Hand");
-    await row().getByLabel("Expected goals home").fill("2,5");
+    await press("Manual");
+    await row().getByLabel("Home expected goals").fill("2,5");
     await desk.keyboard.press("Enter");
     await expect
       .poll(async () => Number(await line().locator(".odds").first().textContent()))
       .toBeLessThan(1.6);
     await row().getByLabel("Limit").fill("5000");
     await desk.keyboard.press("Enter");
-    await desk.getByText("the house may lose up to 5,000.00 on each market").waitFor();
+    await desk.getByText("liability limit set to 5,000.00 per market").waitFor();
   });
 
   await step(
@@ -91,16 +91,16 @@ test("a match is played from the form that adds it to the correction of its resu
       await Promise.all([goal, bet(anna, match.gameIds[0] ?? 0, "opt1", "5")]);
       await line().getByText("Goal", { exact: true }).waitFor();
       expect(await box()).toEqual(before);
-      await press("Undo the goal");
+      await press("Undo goal");
       await line().getByText("No goal").waitFor();
       expect(await line().locator(".score").textContent()).toBe("0 0 ");
       expect(await inAllLooks(anna)).toEqual([]);
-      await anna.getByText("Betting was suspended or closed. No money was taken.").waitFor();
+      await anna.getByText("Betting was suspended or closed. You have not been charged.").waitFor();
       await anna.getByRole("button", { name: "Remove Leeds" }).tap();
 
-      await press("Goal home");
+      await press("Home goal");
       await desk.getByText("Goal for Leeds, 1–0.").waitFor();
-      await press("Keep it suspended", desk.getByTestId("goal-line"));
+      await press("Keep suspended", desk.getByTestId("goal-line"));
       await desk.getByText("Betting stays suspended").waitFor();
       expect(await inFourLooks(desk)).toEqual([]);
       await press("Resume");
@@ -134,12 +134,12 @@ test("a match is played from the form that adds it to the correction of its resu
     await anna.getByTestId("slip").getByRole("button", { name: "5", exact: true }).tap();
     const targets = anna.locator(".outcome, .tabs button, .stake > *, [data-testid=place]");
     const before = await placesOf(targets);
-    await press("Goal home");
-    await anna.getByText("A pick is stopped.").waitFor();
+    await press("Home goal");
+    await anna.getByText("Selection suspended").waitFor();
     await anna.locator(".outcome.decided", { hasText: "Over 1.5" }).waitFor();
     expect(await anna.getByRole("button", { name: /^(Over 1\.5|1–0)/ }).count()).toBe(0);
     expect(await placesOf(targets)).toEqual(before);
-    await press("Undo the goal");
+    await press("Undo goal");
     await anna.getByRole("button", { name: "Remove Over 1.5" }).tap();
     await expect.poll(() => anna.getByTestId("score").textContent()).toBe("1 – 0");
     expect(await inAllLooks(anna)).toEqual([]);
@@ -161,7 +161,7 @@ test("a match is played from the form that adds it to the correction of its resu
   await step(
     "a press on the minute ends the match, and a correction tells the bettor and support what was taken back",
     async () => {
-      for (const next of ["Start the second half", "Enter the result"]) {
+      for (const next of ["Start second half", "Enter result"]) {
         await press(/Clock and score/);
         await press("Save", dialog());
         await press(next);
@@ -177,11 +177,11 @@ test("a match is played from the form that adds it to the correction of its resu
       await desk.goto(`/admin/matches/${match.id}`);
       await desk.getByRole("button", { name: "Correct", exact: true }).click();
       await dialog().getByLabel("Full time").fill("1-1");
-      await dialog().getByText(`This takes ${paid} back from 1 customer.`).waitFor();
+      await dialog().getByText(`This reclaims ${paid} from 1 customer.`).waitFor();
       await dialog().getByLabel("Reason").fill("the new trader slept");
-      await dialog().getByLabel("What the customers read").fill("A late goal was missing.");
+      await dialog().getByLabel("Message to customers").fill("A late goal was missing.");
       await press(/^Correct \d+ markets/, dialog());
-      const [scores, taken] = ["We corrected the score from 1–0 to 1–1.", `We took back ${paid}.`];
+      const [scores, taken] = ["We corrected the score from 1–0 to 1–1.", `We deducted ${paid}.`];
       const told = `${scores} ${taken}`;
       await anna
         .getByText(`${scores} Lost: Leeds (Leeds – Hull). ${taken} Reason: “A late goal was missing.”`)
@@ -191,7 +191,7 @@ test("a match is played from the form that adds it to the correction of its resu
       const bets = anna.getByTestId("bets");
       await bets.getByText(told).waitFor();
       await bets.getByText("Leeds 1–1 Hull").waitFor();
-      await bets.getByText("You kept your stake.").waitFor();
+      await bets.getByText("Your stake was not taken.").waitFor();
       await expect.poll(() => anna.getByTestId("own-result").textContent()).toMatch(/^-10\.00/);
       expect(await anna.getByText("trader slept").count()).toBe(0);
       expect(await inFourLooks(anna)).toEqual([]);
@@ -199,7 +199,7 @@ test("a match is played from the form that adds it to the correction of its resu
       await desk.goto("/admin/customers");
       await desk.getByLabel("Find anything").fill(name);
       await desk.getByTestId("hits").getByText(name).click();
-      await desk.getByText("Your live bet of 5.00 on Leeds was not placed.").waitFor();
+      await desk.getByText("Your in-play bet of 5.00 on Leeds was not placed.").waitFor();
       await desk.getByTestId("customer-story").locator("summary").click();
       await desk.getByText(`${told} The reason was: “A late goal was missing.”`).waitFor();
     },
@@ -222,7 +222,7 @@ test("a silent feed suspends its match, until the desk takes it over", async () 
   const waiting = [{ ref: "cup-1", name: "Bury – Crewe", reason: "it went to extra time" }];
   await call("PUT", "/api/feeds/cup", { credit, waiting, quotaLeft: 480 });
   await Promise.all([anna.goto("/"), desk.goto("/admin")]);
-  await row().getByText("The feed is silent.").waitFor();
+  await row().getByText("No data from the feed.").waitFor();
   await line().getByText("Suspended", { exact: true }).waitFor();
   await desk.getByTestId("feeds").getByText("Bury – Crewe: it went to extra time").waitFor();
   await anna.getByRole("contentinfo").scrollIntoViewIfNeeded();
@@ -237,7 +237,7 @@ test("a provisional match says so, and one press each records its start and corr
     { ...matchOf("Ayr", "Elgin", { startsAt: inHours(1) }), provisional: true },
   ]);
   await anna.goto("/");
-  await anna.getByTestId(`game-${gameIds[0]}`).getByText("Start not confirmed").waitFor();
+  await anna.getByTestId(`game-${gameIds[0]}`).getByText("Start time TBC").waitFor();
   await anna.goto(`/matches/${fixtureId}`);
   await anna.getByText("Betting closes two days early").waitFor();
 
@@ -249,13 +249,13 @@ test("a provisional match says so, and one press each records its start and corr
     await desk.getByTestId("feeds").getByText("3 results are overdue.").waitFor();
     await desk
       .getByTestId("proposal")
-      .getByText(/It (voids|pays)/)
+      .getByText(/This voids|Pays out/)
       .waitFor();
     expect(await inAllLooks(desk)).toEqual([]);
     await press(button, desk.getByTestId("proposal"));
     await desk.getByTestId("proposal").waitFor({ state: "detached" });
   };
-  await accept({ kind: "start", startsAt: inHours(-3) }, "Record the start");
+  await accept({ kind: "start", startsAt: inHours(-3) }, "Save start time");
   await call("POST", `/api/fixtures/${fixtureId}/facts`, {
     facts: { state: "final", score: [0, 0], halfTime: [0, 0] },
   });
@@ -270,7 +270,7 @@ test("a live bet counts down while its stake is held", async () => {
   ]);
   await anna.goto("/");
   await bet(anna, gameIds[0], "opt1", "5");
-  await anna.getByText("Your stake is held").waitFor();
+  await anna.getByText("Your stake is on hold").waitFor();
   const seconds = async () => Number(await anna.getByTestId("countdown").textContent());
   const first = await seconds();
   await expect.poll(seconds).toBeLessThan(first);
@@ -300,7 +300,7 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
   await call("PUT", `${api}/live`, { phase: "firstHalf", minute: 45, score: [0, 0] });
   await desk.goto("/admin");
   await desk.getByRole("button", { name: "Live", exact: true }).click();
-  await press("Give the added time");
+  await press("Set added time");
   await dialog().getByLabel("Added minutes").fill("+4");
   await press("Save", dialog());
   await row().getByRole("button", { name: "+4 added" }).waitFor();
@@ -317,7 +317,7 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
   await desk.goto(`/admin/matches/${match.id}`);
   const goals = desk.getByTestId("goal-list");
   await goals.getByText("1 late").waitFor();
-  await press("See the late bets", goals);
+  await press("View late bets", goals);
   await dialog().getByLabel("Reason", { exact: true }).fill("After the goal");
   await press(/^Void/, dialog());
   await goals.getByText("None").waitFor();
@@ -327,26 +327,26 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
   await press(/Clock and score/);
   await press("Penalty", dialog());
   await line().getByText("Suspended: Penalty").waitFor();
-  await press("End the penalty stop");
-  await row().getByText("End the penalty stop").waitFor({ state: "detached" });
+  await press("Penalty over");
+  await row().getByText("Penalty over").waitFor({ state: "detached" });
   await press(/Clock and score/);
-  await press("Red card away", dialog());
+  await press("Away red card", dialog());
   await row().locator(".away .red-card").waitFor();
   await desk.goto(`/admin/matches/${match.id}`);
   await goals.getByText(", red card").waitFor();
 
   await press("Result", desk.getByTestId("match-actions"));
   await dialog().getByLabel("Full time").fill("2-1");
-  await dialog().getByText("Waits for the half-time score").first().waitFor();
+  await dialog().getByText("Awaiting the half-time score").first().waitFor();
   await press(/^Settle 14/, dialog());
-  await desk.getByText("6 markets wait for the half-time score").waitFor();
+  await desk.getByText("6 markets awaiting the half-time score").waitFor();
   await desk.goto("/admin");
   await desk.getByRole("button", { name: /^To settle/ }).click();
-  await desk.getByText("6 markets wait for the half-time score").waitFor();
+  await desk.getByText("6 markets awaiting the half-time score").waitFor();
   await desk.getByRole("button", { name: "Complete" }).click();
   await dialog().getByLabel("Half-time").fill("1-0");
   await press(/^Settle 6/, dialog());
-  await desk.getByText("6 markets wait").waitFor({ state: "detached" });
+  await desk.getByText("6 markets awaiting").waitFor({ state: "detached" });
 });
 
 test.for(["its socket is back", "ten seconds have passed"])(

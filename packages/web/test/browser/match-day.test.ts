@@ -44,10 +44,10 @@ test("a page that was opened before the first match shows matches as they come, 
   const held = Promise.withResolvers<void>();
   await guest.route("**/api/first-screen?*", (route) => held.promise.then(() => route.fallback()));
   await guest.goto("/");
-  await guest.getByText("Loading matches …").waitFor();
+  await guest.getByText("Loading matches…").waitFor();
   await expectAccessible(guest);
   held.resolve();
-  await guest.getByText("No game is open.").waitFor();
+  await guest.getByText("No games are open.").waitFor();
   await suite.admin.getByRole("link", { name: "Add a match, or import a file" }).waitFor();
   await expectAccessible(suite.admin);
 
@@ -83,7 +83,7 @@ test("a page that was opened before the first match shows matches as they come, 
       "Snow at Christmas?",
     ]);
   // Nobody reports the score of the match in play, so the page shows none.
-  expect(await lines(guest).first().textContent()).toMatch(/^In play Everton v Luton \+10 markets/);
+  expect(await lines(guest).first().textContent()).toMatch(/^In-play Everton v Luton \+10 markets/);
   await expectAccessible(guest);
   await guest.getByRole("button", { name: "Today 4" }).click();
   await guest.getByRole("button", { name: "Premier League 4" }).click();
@@ -91,7 +91,7 @@ test("a page that was opened before the first match shows matches as they come, 
   await guest.getByLabel("Search matches").fill("koln");
   await expect.poll(listed).toEqual(["Football · Bundesliga", "1. FC Köln", "Mainz"]);
   await guest.getByLabel("Search matches").fill("curling");
-  await guest.getByText("No match fits.").waitFor();
+  await guest.getByText("No matches found.").waitFor();
   await expectAccessible(guest);
   await guest.getByRole("button", { name: "Show all matches" }).click();
   await expect.poll(() => lines(guest).count()).toBe(6);
@@ -132,7 +132,7 @@ test("on a phone the slip survives a reload and joining, and a bet or a cash-out
   await anna.reload();
   await slip.getByRole("link", { name: "Sign in or join to bet" }).tap();
   await submitNewAccount(anna);
-  await slip.getByRole("button", { name: "Place 10.00" }).tap();
+  await slip.getByRole("button", { name: "Place bet · 10.00" }).tap();
   await slip.getByText("10.00 at 1.80 returns 18.00").waitFor();
   expect(new URL(anna.url()).pathname).toBe(path);
 
@@ -170,26 +170,26 @@ test("one button places several picks, within the limits that the slip names", a
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
     await slip.getByText(note).waitFor();
   };
-  await pick(result, "Up to 20.00, the most for your account");
+  await pick(result, "Max stake 20.00 (your account limit)");
   expect(await slip.getByRole("button", { name: "25", exact: true }).isDisabled()).toBe(true);
   await stakeField(anna).fill("£18");
-  await pick(total, "At most 15.00 each, your weekly stake limit.");
-  await slip.getByRole("button", { name: "Lower to 15.00" }).waitFor();
+  await pick(total, "The maximum stake is 15.00 each (your weekly stake limit).");
+  await slip.getByRole("button", { name: "Reduce to 15.00" }).waitFor();
   expect(await placeButton(anna).isDisabled()).toBe(true);
   await expectAccessible(anna);
   await stakeField(anna).fill("12,75");
   // A higher price is taken, and a lower one must be accepted.
   await call("PUT", `/api/games/${total}/prices`, { odds: [1.85, 1.95] });
   await expect.poll(() => slip.getByTestId("returns").textContent()).toBe("48.44");
-  await slip.getByLabel("Allow small moves").uncheck();
+  await slip.getByLabel("Accept small odds changes").uncheck();
   await call("PUT", `/api/games/${result}/prices`, { odds: [1.9, 3.6, 4.3] });
-  const accept = anna.getByRole("button", { name: "Accept 1.90 and place" });
+  const accept = anna.getByRole("button", { name: "Accept 1.90 and place bet" });
   await accept.waitFor();
   await expectAccessible(anna);
   await accept.click();
   await expect.poll(() => anna.getByText(/Bet \d+ placed/).count()).toBe(2);
   await expectBalance(anna, "74.50");
-  await pick(result, "Up to 4.50, your weekly stake limit");
+  await pick(result, "Max stake 4.50 (your weekly stake limit)");
 });
 
 test("a bet in play counts down, is refused after a goal, and is graded by the score", async () => {
@@ -198,7 +198,7 @@ test("a bet in play counts down, is refused after a goal, and is graded by the s
   const anna = await open(BLANK, DESKTOP);
   await register(anna);
   await anna.goto(path);
-  await anna.getByText("Live bets wait 8 s").waitFor();
+  await anna.getByText("In-play delay: 8s").waitFor();
   expect(await anna.getByText(/^Over/).allTextContents()).toEqual(["Over 1.5", "Over 2.25", "Over 3.5"]);
   // The goal falls as soon as the bet is in.
   const goal = anna
@@ -207,7 +207,7 @@ test("a bet in play counts down, is refused after a goal, and is graded by the s
   const countdown = anna.getByTestId("countdown").textContent();
   await Promise.all([goal, bet(anna, total, "opt1", "10")]);
   expect(Number(await countdown)).toBeGreaterThan(0);
-  await anna.getByText("Betting was suspended or closed. No money was taken.").waitFor();
+  await anna.getByText("Betting was suspended or closed. You have not been charged.").waitFor();
   await anna.getByTestId("match-state").getByText("Suspended: Goal").waitFor();
   await expectBalance(anna, "100.00");
   await expectAccessible(anna);
@@ -217,7 +217,7 @@ test("a bet in play counts down, is refused after a goal, and is graded by the s
   await anna.getByText(/Bet \d+ placed/).waitFor();
   await call("POST", `${api}/facts`, { facts: { state: "final", score: [1, 1], halfTime: [1, 0] } });
   await anna.getByText("Half lost: Over 2.25 (Wigan – Bolton). 5.00 returned.").waitFor();
-  await anna.getByTestId("own-bets").getByText("Half of your stake lost, and half went back.").waitFor();
+  await anna.getByTestId("own-bets").getByText("Half your stake lost and half was refunded.").waitFor();
   await anna.getByText("Result: 1–1.").waitFor();
 });
 
@@ -240,7 +240,9 @@ test("a withdrawn runner is struck out, and earlier bets show what they lose", a
     deduction: "rule4",
   });
   await anna
-    .getByText("Alpha was withdrawn. Earlier bets on the others lose 25% of their winnings.")
+    .getByText(
+      "Alpha was withdrawn. A 25% deduction applies to winnings from earlier bets on the other runners.",
+    )
     .waitFor();
   await expect.poll(() => anna.getByTestId("own-bets").textContent()).toMatch(/70\.00.*takes 25% off/);
   await expectAccessible(anna);

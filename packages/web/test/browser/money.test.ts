@@ -32,14 +32,14 @@ async function ask(action: "Deposit" | "Withdraw", amount: string): Promise<void
   await ann.getByLabel("Amount").fill(amount);
   await press(ann, action);
   if (action === "Withdraw") {
-    await ann.getByText(/^(Where should the money go|The money goes to)/).waitFor();
-    const isFirst = await ann.getByLabel("Where should the money go?").isVisible();
+    await ann.getByText(/^(Bank details|Withdraw to)/).waitFor();
+    const isFirst = await ann.getByLabel("Bank details").isVisible();
     if (isFirst) {
       const dialog = ann.getByRole("dialog");
       await dialog.locator("[name=destination]").fill("Ann DE89 3704 0044 0532 0130 01");
       await dialog.locator("[name=password]").fill(PASSWORD);
       await dialog.getByRole("button", { name: action, exact: true }).click();
-      await dialog.getByText("This may be a mistyped IBAN").waitFor();
+      await dialog.getByText("This IBAN may contain a typo").waitFor();
     }
     await send(ann, action, isFirst ? { destination: "IBAN 1", password: PASSWORD } : {});
   }
@@ -60,12 +60,12 @@ test("a book of play money becomes a club, and then takes payments through a cas
     const { admin } = suite;
     await ann.getByRole("banner").getByText("Play money").waitFor();
     await admin.goto("/admin/payments");
-    await press(admin, "Change payments and club");
-    await admin.getByLabel("Who moves money").selectOption("none");
+    await press(admin, "Edit payment and club settings");
+    await admin.getByLabel("Payment mode").selectOption("none");
     await admin.getByLabel("Members see a leaderboard").check();
     expect(await inAllLooks(admin)).toEqual([]);
     await send(admin, "Save", { allowance: "100", reason });
-    await textOf(admin, "payment-rules").toContain("Up to 100.00, once in 7 days");
+    await textOf(admin, "payment-rules").toContain("Up to 100.00 every 7 days");
 
     const { url } = await call<{ url: string }>("POST", "/api/auth/invitations", { uses: 1 });
     const guest = await suite.open(url, PHONE);
@@ -78,18 +78,18 @@ test("a book of play money becomes a club, and then takes payments through a cas
     await guest.route("**/api/auth/register", (route) =>
       route.fulfill({ status: 403, contentType: "application/problem+json", json }),
     );
-    await guest.getByLabel("User name").fill("late");
+    await guest.getByLabel("Username").fill("late");
     await guest.getByLabel("Password", { exact: true }).fill(PASSWORD);
     await press(guest, "Create account");
     await guest.getByText("Ask the person who invited you").waitFor();
-    expect(await guest.getByLabel("User name").count()).toBe(0);
+    expect(await guest.getByLabel("Username").count()).toBe(0);
 
     await guest.route("**/api/auth/invitations/check", (route) =>
       route.fulfill({ status: 403, contentType: "application/problem+json", json }),
     );
     await guest.reload();
     await guest.getByText("Ask the person who invited you").waitFor();
-    expect(await guest.getByLabel("User name").count()).toBe(0);
+    expect(await guest.getByLabel("Username").count()).toBe(0);
     expect(await inAllLooks(guest)).toEqual([]);
   });
 
@@ -122,7 +122,7 @@ test("a book of play money becomes a club, and then takes payments through a cas
 
       await ann.goto("/account");
       await press(ann, "Add 30.00");
-      await textOf(ann, "allowance").toContain("You can do that again from");
+      await textOf(ann, "allowance").toContain("Your next top-up is available from");
       await expectBalance(ann, "100.00");
       await textOf(ann, "statement").toContain("Allowance");
       expect(await ann.getByRole("button", { name: /^(Add \d|Deposit$|Withdraw$)/ }).count()).toBe(0);
@@ -156,8 +156,8 @@ test("a book of play money becomes a club, and then takes payments through a cas
       await ask("Withdraw", "20");
       await expectBalance(ann, "125.50");
       await admin.getByTestId("waiting-payments").getByText("Withdrawal 3").waitFor();
-      await press(admin, "Fail");
-      await send(admin, "Fail", { reason: "The account is closed" });
+      await press(admin, "Reject");
+      await send(admin, "Reject", { reason: "The account is closed" });
       await textOf(ann, "payments").toContain("FailedThe account is closed");
       await expectBalance(ann, "145.50");
     },
@@ -167,13 +167,13 @@ test("a book of play money becomes a club, and then takes payments through a cas
     const { admin } = suite;
     await ask("Withdraw", "40");
     await press(admin, "Enter a payment");
-    await admin.getByLabel("Kind").selectOption("chargeback");
+    await admin.getByLabel("Type").selectOption("chargeback");
     await send(admin, "Enter a payment", { user: annsName, amount: "115.50", reference: "bank-2" });
     await textOf(admin, "waiting-payments").toContain("Do not pay: the customer owes 10.00");
 
     await suite.callAs(annsName)("PUT", "/api/limits", { deposit: { day: 100 }, stake: {}, loss: {} });
     await call("POST", "/api/admin/payments/1/confirm", { reference: "bank-3" });
-    await textOf(admin, "all-payments").toContain("Pay back: it arrived above a limit");
+    await textOf(admin, "all-payments").toContain("Refund due: deposit limit exceeded");
     await textOf(admin, "waiting-payments").toContain("owes 3.00");
     expect(await inAllLooks(admin)).toEqual([]);
   });
@@ -195,7 +195,7 @@ test("a book of play money becomes a club, and then takes payments through a cas
     const actions = () => support.getByRole("main").locator(".button").allTextContents();
     await expect
       .poll(actions)
-      .toEqual(["Add a note", "Set an exclusion", "Export as CSV", "Make a reset link"]);
+      .toEqual(["Add a note", "Set an exclusion", "Export as CSV", "Create reset link"]);
 
     await textOf(support, "customer-statement").toMatch(/Chargeback.*Withdrawal returned.*Allowance/);
 
@@ -249,10 +249,10 @@ test("a new customer always sees the next step, up to the first bet, a withdrawa
   await entry.waitFor({ state: "detached" });
 
   await press(ann, "Choose a limit");
-  await send(ann, "Set the limit and deposit", { limit: "100" });
+  await send(ann, "Set limit and deposit", { limit: "100" });
   await nextStep("first-steps").toContain("Deposit");
   await ask("Deposit", "30");
-  await textOf(ann, "first-steps").toContain("We are waiting for your 30.00.");
+  await textOf(ann, "first-steps").toContain("Your deposit of 30.00 is pending. You can bet");
   await confirmPayment("first-in");
   await nextStep("first-steps").toContain("First bet");
   await suite.callAs(name)("POST", "/api/bets", {
@@ -266,15 +266,15 @@ test("a new customer always sees the next step, up to the first bet, a withdrawa
 
   await press(ann, "6 months");
   await ann.getByRole("dialog", { name: "Self-exclusion: 6 months" }).getByRole("checkbox").check();
-  await send(ann, "Stop my betting", {});
+  await send(ann, "Exclude me", {});
   await textOf(ann, "exclusion-steps").toMatch(
-    /still have 25\.00.*open bets of 5\.00.*stays closed even after/,
+    /still have 25\.00.*open bets \(5\.00 staked.*exclusion continues after/,
   );
   await ask("Withdraw", "25");
-  await nextStep("withdrawal-steps").toContain("Our check");
-  await nextStep("exclusion-steps").toContain("Last results");
+  await nextStep("withdrawal-steps").toContain("Review");
+  await nextStep("exclusion-steps").toContain("Bets settled");
   await confirmPayment("first-out");
-  await textOf(ann, "withdrawal-steps").toContain("We have sent the money.");
+  await textOf(ann, "withdrawal-steps").toContain("Your withdrawal has been sent.");
 });
 
 test("a bank's statement needs one answer, a second transfer one press, and a credit can be reversed", async () => {
@@ -288,7 +288,7 @@ test("a bank's statement needs one answer, a second transfer one press, and a cr
   );
   const pick = async (day: string) => {
     await admin.goto("/admin/payments");
-    await press(admin, "Compare with a statement");
+    await press(admin, "Reconcile statement");
     const buffer = Buffer.from(`Day,Code,Narrative,Sum\n${day},FPI,${payment.payReference},50.00\n`);
     await admin
       .getByLabel("Statement", { exact: true })
@@ -298,18 +298,18 @@ test("a bank's statement needs one answer, a second transfer one press, and a cr
   await admin.getByLabel(/Code: FPI/).check();
   await send(admin, "Enter 1 row", {});
   await pick("2027-08-21");
-  await textOf(admin, "statement-preview").toMatch(/used before.*It may be payment/);
+  await textOf(admin, "statement-preview").toMatch(/used before.*Possible duplicate of payment/);
   expect(await inAllLooks(admin)).toEqual([]);
-  await admin.getByRole("button", { name: /as new money/ }).click();
+  await admin.getByRole("button", { name: /as a new deposit/ }).click();
   await textOf(admin, "statement-preview").toContain("Credited as payment");
-  await press(admin, "Forget the answers");
+  await press(admin, "Clear saved answers");
   await textOf(admin, "statement-preview").toContain("Nobody has confirmed");
 
   await admin.goto(`/admin/customers/${userId}`);
-  await press(admin, "Give a credit");
-  await send(admin, "Give the credit", { amount: "25", reason });
+  await press(admin, "Add credit");
+  await send(admin, "Credit account", { amount: "25", reason });
   await press(admin, "Reverse");
-  await send(admin, "Reverse the credit", { amount: "22.50", reason: "A typo" });
+  await send(admin, "Reverse credit", { amount: "22.50", reason: "A typo" });
   await textOf(admin, "customer-statement").toMatch(/Credit reversed: A typo.*22\.50/);
 });
 
@@ -326,9 +326,9 @@ test("after a recovery the desk compares the book with a statement, and an admin
   // The page loads itself again when it meets the recovered book.
   await suite.system.recover();
   await admin.getByTestId("restore-notice").getByRole("link").click();
-  await textOf(admin, "restore").toContain("Withdrawals wait until");
+  await textOf(admin, "restore").toContain("Withdrawals are on hold until");
 
-  await press(admin, "Compare with a statement");
+  await press(admin, "Reconcile statement");
   const rows = [
     "id,type,amount,userId,Route,Note",
     `in-1,deposit,50.00,${userId},web,`,
@@ -348,15 +348,15 @@ test("after a recovery the desk compares the book with a statement, and an admin
   await send(admin, "Enter 1 row", {});
   await textOf(admin, "differences").toMatch(/Entered.*The type "riddle" is not known/);
   expect(await inAllLooks(admin)).toEqual([]);
-  await press(admin, "Go on as it is");
-  await send(admin, "Go on as it is", { reason });
+  await press(admin, "Skip reconciliation");
+  await send(admin, "Skip reconciliation", { reason });
   await textOf(admin, "restore").toContain("Withdrawals are not on hold.");
 
   const waiting = admin.getByTestId("waiting-payments").getByRole("row").filter({ hasText: "late-payer" });
-  await waiting.getByText("Perhaps with the provider").waitFor();
+  await waiting.getByText("May have been sent to the provider").waitFor();
   await waiting.getByRole("button", { name: "Release" }).click();
   await send(admin, "Release", { reason });
   await waiting.getByRole("button", { name: "Claim" }).click();
   await send(admin, "Claim", {});
-  await waiting.getByText("Claimed by a person").waitFor();
+  await waiting.getByText("Claimed by staff").waitFor();
 });

@@ -19,10 +19,10 @@ test("a credit and an open bet show in the month's figures and in its files", as
   await callAs(suite.system.origin, credentials)("POST", "/api/bets", bet);
 
   await page.goto(`/admin/customers/${user.id}`);
-  await press("Give a credit");
+  await press("Add credit");
   await page.getByRole("dialog").getByLabel("Amount").fill("12.50");
   await page.getByRole("dialog").getByLabel("Reason").fill("A complaint");
-  await press("Give the credit");
+  await press("Credit account");
   await page.getByTestId("customer-statement").getByText("Credit").waitFor();
   await openScreen(page, "House");
   await expect
@@ -30,9 +30,9 @@ test("a credit and an open bet show in the month's figures and in its files", as
     .toMatch(/Owed to customers[\d.]+Open stakes10.00/);
 
   await openScreen(page, "Month end");
-  await page.getByText("No bet was open.").waitFor();
+  await page.getByText("No open bets.").waitFor();
   await page.getByRole("combobox", { name: "Month" }).selectOption({ index: 0 });
-  await page.getByRole("row", { name: /^Credits by hand.*\+12.50/ }).waitFor();
+  await page.getByRole("row", { name: /^Manual credits.*\+12.50/ }).waitFor();
   await page.getByTestId("month-open-bets").getByRole("link", { name: "ann" }).waitFor();
   for (const [name, text] of [
     ["Balances", ",credits,12.50,0.00,0.00,-12.50,0.00,,"],

@@ -12,7 +12,7 @@ test("the slip follows small moves, and asks about large ones", { timeout: 600_0
     suite.call("POST", "/api/bets", { gameId, outcome: "opt1", stake, odds: 2, accept: "any" });
   const ann = await suite.open(BLANK);
   await register(ann);
-  const accept = placeButton(ann).filter({ hasText: /^Accept [\d.]+ and place$/ });
+  const accept = placeButton(ann).filter({ hasText: /^Accept [\d.]+ and place bet$/ });
   const returns = () => ann.getByTestId("returns").textContent();
   const pressJustAfter = async (stake: number) => {
     await ann.route("**/api/bets", (route) => otherBets(stake).then(() => route.fallback()), { times: 1 });
@@ -27,7 +27,7 @@ test("the slip follows small moves, and asks about large ones", { timeout: 600_0
     await stakeField(ann).press("Enter");
     expect(await placeButton(ann).isDisabled()).toBe(true);
     pressed.resolve();
-    await ann.getByText("you accept down to 1.83.").waitFor();
+    await ann.getByText("Minimum odds 1.83").waitFor();
   });
 
   await step("a small move needs no press, and a large one does", async () => {
@@ -40,7 +40,7 @@ test("the slip follows small moves, and asks about large ones", { timeout: 600_0
 
   await step("a large move just before the press refuses the bet, and a small one does not", async () => {
     await pressJustAfter(2_000);
-    await ann.getByText("No money was taken.").waitFor();
+    await ann.getByText("You have not been charged.").waitFor();
     await accept.waitFor();
     const shown = Number(await returns());
     await pressJustAfter(200);
@@ -60,15 +60,15 @@ test("a customer who turns small moves off accepts each fall with the press that
   await stakeField(ann).fill("10");
   await reprice(3.22);
   await ann.getByTestId("returns").getByText("32.20").waitFor();
-  expect(await placeButton(ann).textContent()).toBe("Place 10.00");
+  expect(await placeButton(ann).textContent()).toBe("Place bet · 10.00");
 
-  await ann.getByLabel("Allow small moves").uncheck();
+  await ann.getByLabel("Accept small odds changes").uncheck();
   await ann.reload();
-  await ann.getByRole("button", { name: "Accept 3.22 and place" }).waitFor();
+  await ann.getByRole("button", { name: "Accept 3.22 and place bet" }).waitFor();
   await ann.route("**/api/bets", (route) => reprice(3.21).then(() => route.fallback()), { times: 1 });
   await placeButton(ann).click();
-  await ann.getByText("No money was taken.").waitFor();
-  await ann.getByRole("button", { name: "Accept 3.21 and place" }).click();
+  await ann.getByText("You have not been charged.").waitFor();
+  await ann.getByRole("button", { name: "Accept 3.21 and place bet" }).click();
   await ann.getByTestId("slip").getByText("10.00 at 3.21").waitFor();
 });
 
@@ -82,12 +82,12 @@ test("each single can have its own stake, and the slip knows the least one", asy
   await register(ann);
   for (const gameId of games) await ann.getByTestId(`outcome-${gameId}-opt1`).click();
   await stakeField(ann).fill("0.01");
-  await ann.getByText("The smallest stake is 0.05.").waitFor();
+  await ann.getByText("The minimum stake is 0.05.").waitFor();
   await stakeField(ann).fill("30");
   await ann.getByLabel("Stake on Wind").fill("80");
-  await ann.getByText("At most 20.00, your balance.").waitFor();
+  await ann.getByText("The maximum stake is 20.00 (your balance).").waitFor();
   await ann.getByLabel("Stake on Wind").fill("4");
-  await ann.getByRole("button", { name: "Place 2 bets for 34.00" }).click();
+  await ann.getByRole("button", { name: "Place 2 bets · 34.00" }).click();
   await ann.getByTestId("slip").getByText("30.00 at 1.25").waitFor();
   await ann.getByTestId("slip").getByText("4.00 at 1.25").waitFor();
 });

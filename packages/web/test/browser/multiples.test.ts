@@ -32,10 +32,10 @@ test("an admin fills the fund, without which the slip offers singles only", asyn
   await press(admin, "Accumulator");
   await admin.getByText("the accumulator fund is empty").waitFor();
   await admin.getByRole("link", { name: "Top up the fund" }).click();
-  await admin.getByRole("button", { name: "Move money in" }).click();
+  await admin.getByRole("button", { name: "Transfer in" }).click();
   await admin.getByLabel("Amount").fill("20000");
   await admin.getByLabel("Reason").fill("a new season");
-  await admin.getByRole("dialog").getByRole("button", { name: "Move money in" }).click();
+  await admin.getByRole("dialog").getByRole("button", { name: "Transfer in" }).click();
   await expect.poll(() => admin.getByTestId("fund").textContent()).toContain("Free20,000.00");
 });
 
@@ -47,9 +47,9 @@ test("nine taps place an accumulator of five, whose legs are then won, and which
   await anna.getByTestId("folded-slip").tap();
   await press(anna, "Accumulator");
   await press(anna, "5");
-  await anna.getByText("1 bet at 32: all 5 picks must win.").waitFor();
+  await anna.getByText("1 bet at 32: all 5 selections must win.").waitFor();
   expect(await countInSight(anna, ".slip-row")).toBe(5);
-  await press(anna, "Place 5.00");
+  await press(anna, "Place bet · 5.00");
   await anna.getByText("5.00 returns up to 160.00").waitFor();
   await expectBalance(anna, "95.00");
 
@@ -68,7 +68,7 @@ test("nine taps place an accumulator of five, whose legs are then won, and which
   await suite.admin.goto("/admin");
   await expect
     .poll(() => suite.admin.getByTestId("ticker-multiple-1").textContent())
-    .toMatch(/^Accumulator of 55\.00 for 160\.00Leeds, Derby/);
+    .toMatch(/^Accumulator \(5 selections\)5\.00 to return 160\.00Leeds, Derby/);
   await card.getByRole("button", { name: /^Cash out \d/ }).tap();
   const confirm = card.getByRole("button", { name: /^Confirm/ });
   const price = Number((await confirm.textContent())?.replace("Confirm", ""));
@@ -92,8 +92,8 @@ test("a system counts its bets, and is placed once although the page is reloaded
   await expect.poll(() => anna.getByTestId("returns").textContent()).toBe("72.00");
   expect(await inAllLooks(anna)).toEqual([]);
   await anna.route("**/api/multiples", (route) => route.abort("connectionreset"));
-  await press(anna, "Place 11 bets for 11.00");
-  await anna.getByText("No answer yet.").waitFor();
+  await press(anna, "Place 11 bets · 11.00");
+  await anna.getByText("No response yet.").waitFor();
   await anna.reload();
   await anna.unroute("**/api/multiples");
   await anna.getByText("Yankee placed").waitFor();
@@ -108,7 +108,7 @@ test("picks of one match get one price, unless they exclude each other", async (
   await anna.goto(`/matches/${later.fixtureId}`);
   for (const key of ["opt1", "opt2"]) await outcome(anna, later.gameIds[0], key).click();
   await press(anna, "Bet builder");
-  await anna.getByText("These picks cannot all win. Remove one, or choose Singles.").waitFor();
+  await anna.getByText("These selections cannot all win. Remove one or choose Singles.").waitFor();
   expect(await inAllLooks(anna)).toEqual([]);
   await outcome(anna, later.gameIds[0], "opt2").click();
   await outcome(anna, later.gameIds[1]).click();
@@ -131,7 +131,7 @@ test("a live match has no builder, and an accumulator with a live leg has no cas
   await anna.goto(`/matches/${live.fixtureId}`);
   for (const gameId of live.gameIds.slice(0, 2)) await outcome(anna, gameId).click();
   await press(anna, "Bet builder");
-  await anna.getByText("Singles only in play").waitFor();
+  await anna.getByText("Singles only: in-play").waitFor();
   expect(await inAllLooks(anna)).toEqual([]);
 
   await outcome(anna, live.gameIds[1]).click();
@@ -139,10 +139,10 @@ test("a live match has no builder, and an accumulator with a live leg has no cas
   await outcome(anna, later?.gameIds[0] ?? 0).click();
   await press(anna, "Accumulator");
   await stakeField(anna).fill("1");
-  await press(anna, "Place 1.00");
+  await press(anna, "Place bet · 1.00");
   await anna.getByText("Accumulator placed").waitFor();
   await anna.getByRole("link", { name: "My bets" }).click();
-  await anna.locator(".bet-card", { hasText: "Bury" }).getByText("No cash-out now").waitFor();
+  await anna.locator(".bet-card", { hasText: "Bury" }).getByText("Cash out unavailable").waitFor();
   expect(await inAllLooks(anna)).toEqual([]);
 });
 
@@ -165,6 +165,6 @@ test("each-way is one tick, and shows both returns", async () => {
   await anna.getByLabel("Each-way").check();
   await stakeField(anna).fill("5");
   await expect.poll(() => anna.locator(".sums dd").allTextContents()).toEqual(["10.00", "12.00", "52.00"]);
-  await press(anna, "Place 2 bets for 10.00");
+  await press(anna, "Place 2 bets · 10.00");
   await anna.getByText("10.00 returns up to 52.00").waitFor();
 });

@@ -21,7 +21,7 @@ test("the nodes' figures and the chart of commits update without a request", asy
       await suite.call("POST", "/api/admin/bankroll", { amount: 1, reason: "a commit" });
       return await admin.getByTestId("commits").textContent();
     })
-    .toMatch(/p50 [\d.,]+ ms, p99 [\d.,]+ ms of \d+/);
+    .toMatch(/p50 [\d.,]+ ms, p99 [\d.,]+ ms \(commits: \d+/);
   await admin.getByTestId("commits").locator("canvas").waitFor();
   admin.on("request", (request) => asked.push(request.url()));
   await anna.goto(`/games/${gameId}`);
@@ -71,7 +71,7 @@ test("leadership goes to the node whose button is pressed", async () => {
   const name = await follower.getByRole("heading").textContent();
   const card = admin.getByTestId(`node-${name}`);
   await card.getByRole("button", { name: "Make leader" }).click();
-  await admin.getByText(`Leadership goes to ${name}.`).waitFor();
+  await admin.getByText(`Transferring leadership to ${name}.`).waitFor();
   await expect.poll(() => card.locator(".badge").textContent()).toBe("leader");
   // The leader has no such button.
   expect(await card.getByRole("button", { name: "Make leader" }).count()).toBe(0);
@@ -81,9 +81,9 @@ test("a learner is added, and removed after a confirmation", async () => {
   const { admin } = suite;
   await admin.goto("/cluster");
   await admin.getByText("Add a node").click();
-  await admin.getByLabel("Node id").fill("node9");
-  await admin.getByLabel("Address of its Raft transport").fill("127.0.0.1:9");
-  await admin.getByRole("button", { name: "Add without a vote" }).click();
+  await admin.getByLabel("Node ID").fill("node9");
+  await admin.getByLabel("Raft address").fill("127.0.0.1:9");
+  await admin.getByRole("button", { name: "Add as learner" }).click();
   const card = admin.getByTestId("node-node9");
   await card.waitFor();
   expect(await card.textContent()).toContain("Unreachable");
@@ -94,13 +94,13 @@ test("a learner is added, and removed after a confirmation", async () => {
   await admin.evaluate(() => scrollTo(0, 0));
   expect(await inAllLooks(admin)).toEqual([]);
 
-  await card.getByRole("button", { name: "Take out" }).click();
+  await card.getByRole("button", { name: "Remove" }).click();
   await admin.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
   await expect.poll(() => admin.getByRole("dialog").count()).toBe(0);
   expect(await card.count()).toBe(1);
-  await card.getByRole("button", { name: "Take out" }).click();
+  await card.getByRole("button", { name: "Remove" }).click();
   // By keyboard: the dialogue has the focus, and gives it back.
-  await admin.getByRole("dialog").getByRole("button", { name: "Take out" }).focus();
+  await admin.getByRole("dialog").getByRole("button", { name: "Remove" }).focus();
   await admin.keyboard.press("Enter");
   await admin.getByText("node9 is no longer a member.").waitFor();
   await expect.poll(() => card.count()).toBe(0);
@@ -141,6 +141,6 @@ test("only staff load the console, even at its address", async () => {
   };
   const anna = await suite.open(BLANK);
   await register(anna);
-  expect(await loadsConsole(anna, "may not open this page")).toBe(false);
-  expect(await loadsConsole(suite.admin, "Nothing waits for you.")).toBe(true);
+  expect(await loadsConsole(anna, "do not have access to this page")).toBe(false);
+  expect(await loadsConsole(suite.admin, "Your inbox is empty.")).toBe(true);
 });

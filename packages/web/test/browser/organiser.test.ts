@@ -54,7 +54,7 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
     expect(await admin.getByRole("link", { name: /^(Today|Winners)$/ }).count()).toBe(0);
     await admin.getByRole("button", { name: "Close", exact: true }).click();
     await admin.getByRole("button", { name: "Make the club private" }).click();
-    await admin.getByText("Anybody can still join.").waitFor();
+    await admin.getByText("Anyone can still join.").waitFor();
     await look("page", admin);
   });
 
@@ -62,7 +62,7 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
   await step(
     "a stranger sees the name and the way in, and a member who signs in gets the matches",
     async () => {
-      await ann.getByLabel("User name").fill("ann");
+      await ann.getByLabel("Username").fill("ann");
       await expect
         .poll(() => ann.locator("body").innerText())
         .toMatch(/^(?!.*(Ashby|Calder|Leaderboard)).*Friday Kickers/s);
@@ -81,12 +81,12 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
 
   await step("a member proposes a knock-out result, and the organiser enters another", async () => {
     const fill = async (page: Page, goals: string) => {
-      for (const team of ["Ashby", "Barton"]) await page.getByLabel(`Score of ${team}`).fill(goals);
+      for (const team of ["Ashby", "Barton"]) await page.getByLabel(`${team} score`).fill(goals);
       await page.getByLabel("Who went through?").selectOption("Barton");
     };
     await ann.getByText("1 result is missing").click();
     await fill(ann, "2");
-    await ann.getByRole("button", { name: "Propose the result" }).click();
+    await ann.getByRole("button", { name: "Submit result" }).click();
     await ann.getByText("2–2 → Barton proposed by ann").waitFor();
     await look("proposal", ann);
     await admin.goto("/");
@@ -94,7 +94,7 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
     await look("first", admin);
     await admin.getByRole("link", { name: "Enter now" }).click();
     await fill(admin, "1");
-    await admin.getByRole("button", { name: "Save the result" }).click();
+    await admin.getByRole("button", { name: "Save result" }).click();
     await ann.getByTestId("missing-results").waitFor({ state: "detached" });
     expect(await call("GET", `/api/fixtures/${played.fixtureId}`)).toMatchObject({
       facts: { score: [1, 1], winner: 2 },

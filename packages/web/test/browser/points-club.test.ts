@@ -127,7 +127,7 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
   await step(
     "a round's link leads through the sign-in to that round, where a member picks ahead",
     async () => {
-      await ann.getByLabel("User name").fill("ann");
+      await ann.getByLabel("Username").fill("ann");
       await look("guest", ann);
       await ann.getByLabel("Password", { exact: true }).fill(PASSWORD);
       await press(ann, "Sign in");
@@ -152,12 +152,12 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
 
   await step("a postponed match keeps the joker until it is called off", async () => {
     await admin.goto("/matches/2");
-    await press(admin, "Move or postpone");
+    await press(admin, "Reschedule or postpone");
     await press(admin, "Save");
     await textOf(ann, "own-pick").toMatch(/Joker.*Your pick stays/);
     await look("postponed", admin);
-    await press(admin, "Call the match off");
-    await confirm(admin, "Call the match off");
+    await press(admin, "Call off match");
+    await confirm(admin, "Call off match");
     await textOf(ann, "own-pick").toMatch(/Called off X\s*$/);
   });
 
@@ -166,21 +166,21 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
     await admin.getByText("This season:").waitFor();
     await look("club", admin);
     await press(admin, "Paste a table");
-    await admin.getByLabel("One member a line").fill("1. Ben 12,5\n2. Anne 9");
-    await textOf(admin, "pasted").toBe("Ben +12.5Anne no member has this name");
+    await admin.getByLabel("One member per line").fill("1. Ben 12,5\n2. Anne 9");
+    await textOf(admin, "pasted").toBe("Ben +12.5Anne member not found");
     await look("paste", admin);
-    await admin.getByLabel("One member a line").fill("1. Ben 12,5 +3\n2. Ann 9 -1");
+    await admin.getByLabel("One member per line").fill("1. Ben 12,5 +3\n2. Ann 9 -1");
     await textOf(admin, "pasted").toBe("Ben choose a columnAnn choose a column");
     await admin.getByLabel("Which column has the points?").selectOption("12,5 · 9");
     await textOf(admin, "pasted").toBe("Ben +12.5Ann +9");
-    await press(admin, "Save the points");
-    await press(admin, "Give or take points");
+    await press(admin, "Save points");
+    await press(admin, "Adjust points");
     await admin.getByRole("combobox", { name: "Member" }).selectOption("Ben");
     await admin.getByRole("combobox", { name: "Change" }).selectOption("take");
     await admin.getByRole("textbox", { name: "Points" }).fill("1,5");
     await admin.getByLabel("Reason").fill("Counted twice");
     await look("give", admin);
-    await press(admin, "Save the points");
+    await press(admin, "Save points");
     await admin.getByRole("dialog").waitFor({ state: "detached" });
     await ann.goto("/table");
     await textOf(ann, "table").toMatch(/1Ann.*11 pts2Ben.*11 pts/);
@@ -198,7 +198,7 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
     await admin.getByRole("link", { name: "Invite" }).click();
     await press(admin, "Invite people");
     await confirm(admin, "Invite people");
-    await press(admin, "Share the invitation");
+    await press(admin, "Share invitation");
     await expect.poll(() => shared).toMatchObject([{ url: expect.stringContaining("#invitation=") }]);
     await look("invite", admin);
   });
@@ -209,16 +209,16 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
     await admin.getByRole("combobox", { name: "Competition" }).selectOption(MATCHES[0]!.competition);
     await admin.getByRole("combobox", { name: "Ashby" }).waitFor();
     await confirm(admin, "Ask a question");
-    await admin.getByRole("link", { name: "Who is champion?" }).click();
+    await admin.getByRole("link", { name: "Who will win the league?" }).click();
     for (const [button, team] of [
-      ["Give the answer", "Ashby"],
+      ["Enter answer", "Ashby"],
       ["Correct the answer", "Calder"],
     ] as const) {
       await admin.getByTestId("own-pick").waitFor();
       await press(admin, button);
-      await admin.getByRole("combobox", { name: "The answer" }).selectOption(team);
+      await admin.getByRole("combobox", { name: "Correct answer" }).selectOption(team);
       await confirm(admin, button);
-      await textOf(admin, "own-pick").toContain(`Who is champion? ${team}`);
+      await textOf(admin, "own-pick").toContain(`Who will win the league? ${team}`);
     }
     await look("question", admin);
   });
@@ -241,7 +241,7 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
     await textOf(ben, "balance").toMatch(MONEY);
     await suite.callAs("ben")("POST", "/api/bets", { gameId: 3, outcome: "opt1", stake: 100, odds: 2 });
     await press(admin, "Turn side bets off");
-    await admin.getByText("for points alone").waitFor();
+    await admin.getByText("for points only").waitFor();
     await ben.reload();
     await ben.getByRole("link", { name: "My bets" }).tap();
     await ben.getByText("€1.00").first().waitFor();
@@ -277,7 +277,7 @@ test("the organiser runs a match without odds, which is played before it has a n
     const fields = { competition: "Cup", round: "7", home: "Hexley", away: "Irwell", startsAt: typedTime(2) };
     for (const [name, text] of Object.entries(fields)) await dialog.locator(`[name=${name}]`).fill(text);
     await dialog.getByTestId("import-preview").waitFor();
-    await save("Add the match");
+    await save("Add match");
   });
   const { id, ref } = await read();
 
@@ -293,23 +293,23 @@ test("the organiser runs a match without odds, which is played before it has a n
 
   await step("its result comes with its real start, which can be corrected", async () => {
     const [first, second] = [typedTime(-3), typedTime(-4)];
-    await press(admin, "Enter the result");
+    await press(admin, "Enter result");
     for (const side of [0, 1]) await dialog.locator("[name=score]").nth(side).fill("1");
-    await dialog.getByLabel("The match began at").fill(first);
-    await save("Save the result");
+    await dialog.getByLabel("Match started at").fill(first);
+    await save("Save result");
     expect(await read()).toMatchObject({ state: "final", startsAt: new Date(first).toISOString() });
-    await press(admin, "Record the real start");
-    await dialog.getByLabel("The match began at").fill(second);
+    await press(admin, "Set actual start time");
+    await dialog.getByLabel("Match started at").fill(second);
     await dialog.getByLabel("Reason").fill("Another time zone");
     await dialog.getByText("Nobody changed a pick").waitFor();
-    await save("Record the start");
+    await save("Save start time");
     expect(await read()).toMatchObject({ startsAt: new Date(second).toISOString() });
   });
 
   await step("a file corrects its score, although that changes no market", async () => {
     await admin.goto("/admin/club");
     await press(admin, "Import results");
-    await dialog.getByLabel("Paste rows").fill(`ref,homeGoals,awayGoals\n${ref},2,2`);
+    await dialog.getByLabel("Paste spreadsheet rows").fill(`ref,homeGoals,awayGoals\n${ref},2,2`);
     await dialog.getByText("New or corrected results: 1.").waitFor();
     await dialog.getByLabel("Reason").fill("Two late goals");
     await save("Record 1 result");

@@ -18,7 +18,7 @@ test("a member sees the offer at once, and after the end of their session only w
 
   await anna.context().clearCookies();
   await anna.reload();
-  await anna.getByLabel("User name").fill(name);
+  await anna.getByLabel("Username").fill(name);
   expect(await price.count()).toBe(0);
   expect((await testFetch(`${suite.system.origin}/api/first-screen`)).status).toBe(401);
 

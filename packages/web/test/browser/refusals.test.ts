@@ -35,9 +35,9 @@ test("a customer gets the largest stake in play, and staff confirm the score of 
   await step("the slip names the wait, and one press lowers a stake that is too high", async () => {
     await anna.goto(`/matches/${fixtureId}`);
     await home.press("Enter");
-    await anna.getByText("A live bet is accepted or refused after 2 s.").waitFor();
+    await anna.getByText("In-play delay: 2s").waitFor();
     await anna.getByLabel("Stake", { exact: true }).fill("50");
-    await anna.getByRole("button", { name: /Lower to .*20\.00/ }).click();
+    await anna.getByRole("button", { name: /Reduce to .*20\.00/ }).click();
     await anna.getByTestId("place").getByRole("button").click();
     await anna.getByText(/Bet \d+ placed/).waitFor();
   });
@@ -52,7 +52,7 @@ test("a customer gets the largest stake in play, and staff confirm the score of 
     const bet = { gameId, outcome: "opt1", stake: 100, odds: 2 };
     await expect(suite.callAs(name)("POST", "/api/bets", bet)).rejects.toThrow("stake_above_cap");
     await desk.goto("/admin/reports");
-    await desk.getByTestId("refusals").getByText("Above the house's limit").waitFor();
+    await desk.getByTestId("refusals").getByText("Above the maximum stake").waitFor();
   });
 
   await step("a level score settles only once it is confirmed", async () => {
@@ -60,8 +60,8 @@ test("a customer gets the largest stake in play, and staff confirm the score of 
     await desk.getByTestId("match-actions").getByRole("button", { name: "Result", exact: true }).click();
     const dialog = desk.getByRole("dialog");
     await dialog.getByLabel("Full time").fill("2-2");
-    await dialog.getByText("Waits for a confirmation of the score").waitFor();
-    await dialog.getByLabel("I confirm that it is right").check();
+    await dialog.getByText("Awaiting score confirmation").waitFor();
+    await dialog.getByLabel("I confirm it is correct").check();
     await dialog.getByRole("button", { name: /^Settle 1 market/ }).click();
     await dialog.waitFor({ state: "detached" });
   });

@@ -40,21 +40,21 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     await ann.goto("/account");
     await ann.getByLabel("Amount").fill("50");
     await press(ann, "Deposit");
-    await textOf(ann, "how-to-pay").toMatch(/has not set up a way to pay.*:[0-9A-Z]{18}$/);
+    await textOf(ann, "how-to-pay").toMatch(/No payment method has been set up.*:[0-9A-Z]{18}$/);
     await picture("how-to-pay", ann);
   });
 
   await step("staff find it by that reference, and confirm it with the bank's statement", async () => {
     const reference = (await ann.getByTestId("how-to-pay").locator("code").textContent())!;
     await admin.goto("/admin/payments");
-    await admin.getByLabel("The reference in a transfer's text").fill(reference.slice(1));
+    await admin.getByLabel("Payment reference on the transfer").fill(reference.slice(1));
     await press(admin, "Find");
     await admin.getByText("is mistyped").waitFor();
     await picture("find", admin);
-    await admin.getByLabel("The reference in a transfer's text").fill(reference);
+    await admin.getByLabel("Payment reference on the transfer").fill(reference);
     await press(admin, "Find");
     await textOf(admin, "all-payments").toContain("Deposit 1");
-    await press(admin, "Compare with a statement");
+    await press(admin, "Reconcile statement");
     const buffer = Buffer.from(`ID,Description,Money in,Money out\nbank-1,Ann ${reference},50.00,\n`);
     await admin.locator("[type=file]").setInputFiles({ name: "bank.csv", mimeType: "text/csv", buffer });
     await press(admin, "Enter 1 row");
@@ -81,13 +81,13 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     const send = () => dialog.getByRole("button", { name: "Withdraw" }).click();
     await press(ann, "Withdraw");
     await dialog.getByLabel("Amount").fill("180");
-    await dialog.getByLabel("Where should the money go?").fill("Ann Example, account 12345678");
+    await dialog.getByLabel("Bank details").fill("Ann Example, account 12345678");
     await dialog.getByLabel("Your password").fill(PASSWORD);
     await picture("withdraw", ann);
     expect(await inAllLooks(ann)).toEqual([]);
-    await dialog.getByLabel("Make two withdrawals").uncheck();
+    await dialog.getByLabel("Split into two withdrawals").uncheck();
     await send();
-    await textOf(ann, "withdrawal-steps").toContain("We are checking this withdrawal");
+    await textOf(ann, "withdrawal-steps").toContain("We are reviewing this withdrawal");
     await picture("being-checked", ann);
     await press(ann, "Cancel");
     await expectBalance(ann, "180.00");
@@ -100,22 +100,22 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     await press(ann, "Withdraw");
     await dialog.getByText("account 12345678").waitFor();
     await dialog.getByLabel("Amount").fill("170");
-    await dialog.getByText("100.00 need not wait while we check the other 70.00").waitFor();
+    await dialog.getByText("100.00 is not delayed while we review the other 70.00").waitFor();
     await dialog.getByRole("button", { name: "Withdraw" }).click();
     await expectBalance(ann, "10.00");
-    await textOf(ann, "payments").toMatch(/70\.00Being checkedWithdrawal no\. 4.*100\.00Waiting/);
+    await textOf(ann, "payments").toMatch(/70\.00Under reviewWithdrawal no\. 4.*100\.00Pending/);
     await asAnn("POST", "/api/withdrawals", { amount: 1_000 });
   });
 
   await step("she corrects the account, although she has nothing left to withdraw", async () => {
     const dialog = ann.getByRole("dialog");
-    await press(ann, "Check where the money goes");
+    await press(ann, "Check withdrawal account");
     await press(ann, "Use another account");
-    await dialog.getByLabel("Where should the money go?").fill("DE89 3704 0044 0532 0130 01");
+    await dialog.getByLabel("Bank details").fill("DE89 3704 0044 0532 0130 01");
     await dialog.getByLabel("Your password").fill(PASSWORD);
     await press(ann, "Save");
     await dialog.getByText("This IBAN has a wrong").waitFor();
-    await dialog.getByLabel("Where should the money go?").fill("Ann Example, account 12345679");
+    await dialog.getByLabel("Bank details").fill("Ann Example, account 12345679");
     await press(ann, "Save");
     await dialog.waitFor({ state: "hidden" });
     await picture("waiting", ann);
@@ -123,20 +123,20 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
 
   await step("both admins see the evidence, and approve two reviews at once", async () => {
     await admin.goto("/admin/inbox");
-    await admin.getByRole("link", { name: "Review it" }).first().click();
-    await textOf(admin, "review").toMatch(/120\.00.*Early result.*tom.*1 hand-priced cash-out/);
-    for (const place of [0, 1]) await admin.getByLabel("The profit is in order").nth(place).check();
+    await admin.getByRole("link", { name: "Review" }).first().click();
+    await textOf(admin, "review").toMatch(/120\.00.*Early result.*tom.*1 manually priced cash-out/);
+    for (const place of [0, 1]) await admin.getByLabel("Profit is legitimate").nth(place).check();
     await picture("review", admin);
     expect(await inAllLooks(admin)).toEqual([]);
     await press(admin, "Approve 2 reviews");
-    await admin.getByText("No withdrawal waits for a review.").waitFor();
+    await admin.getByText("No withdrawals are awaiting review.").waitFor();
     await suite.system.createAdmin("bob");
     const bob = await suite.open(BLANK, PHONE);
     await signIn(bob, "bob", suite.system.admin.password);
     await bob.goto("/admin/inbox");
     await textOf(bob, "review").toContain("Early result");
     await picture("second-review", bob);
-    await press(bob, "Approve and carry out");
+    await press(bob, "Approve and apply");
   });
 
   await step("the cashier sees a new account, and takes a failed deposit back", async () => {
@@ -144,10 +144,10 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     await admin.goto("/admin/inbox");
     await textOf(admin, "pay-to").toMatch(/account 12345679.*New account/);
     await picture("pay-to", admin);
-    await press(admin, "Take it back");
+    await press(admin, "Reverse deposit");
     await admin.getByRole("dialog").getByLabel("Reason").fill("The debit has bounced");
     await admin.keyboard.press("Enter");
-    await textOf(admin, "inbox").not.toContain("has failed");
+    await textOf(admin, "inbox").not.toContain("reports that");
   });
 
   await step("a withdrawal keeps the account of its claim", async () => {
@@ -156,7 +156,7 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     await call("POST", "/api/admin/payments/4/confirm", { reference: "bank-2" });
     await admin.goto("/admin/payments");
     await textOf(admin, "all-payments").toMatch(
-      /Another account.*bank-2 Account at the claim: Ann Example, account 12345679/,
+      /Another account.*bank-2 Account when claimed: Ann Example, account 12345679/,
     );
     await picture("paid-to", admin);
   });

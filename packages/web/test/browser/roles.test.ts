@@ -77,7 +77,7 @@ async function fill({ system, call: alone, callAs }: Suite): Promise<string[]> {
 
 describe.each([
   { book: "one admin", secondPerson: "" },
-  { book: "two admins", secondPerson: "settle,void,bankroll" },
+  { book: "Two-admin approval", secondPerson: "settle,void,bankroll" },
 ])("in a book of $book", ({ secondPerson }) => {
   const suite = startSuite({
     nodes: 1,
@@ -142,9 +142,9 @@ describe("in a book that demands passkeys of its staff", () => {
     });
     await signIn(page, "tina", PASSWORD);
     await page.goto("/admin");
-    await page.getByText("Your role needs a passkey.").waitFor();
+    await page.getByText("Your role requires a passkey.").waitFor();
     expect(await page.getByText("Keys for programs").count()).toBe(0);
-    await page.getByLabel("Name of the passkey").fill("My laptop");
+    await page.getByLabel("Passkey name").fill("My laptop");
     await page.getByLabel("Your password").fill(PASSWORD);
     await page.keyboard.press("Enter");
     await page.getByTestId("recovery-codes").waitFor();

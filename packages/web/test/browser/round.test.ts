@@ -151,7 +151,7 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
           score,
         });
     await textOf("grid").toMatch(
-      /^As it stands you are number 2 of 5, 3.6 behind Cleo.*SUN2–1Pts1 Cleo.*2 Ann1 2.1 pts2 2 ptsX Joker, 6.4 pts.*12.6/,
+      /^As it stands, you are ranked 2 of 5, 3.6 behind Cleo.*SUN2–1Pts1 Cleo.*2 Ann1 2.1 pts2 2 ptsX Joker, 6.4 pts.*12.6/,
     );
     await look("grid");
   });
@@ -208,7 +208,7 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
       ];
       await offer(fixtures);
       await ann.goto("/");
-      await ann.getByLabel("Score of Spain").tap();
+      await ann.getByLabel("Spain score").tap();
       await ann.keyboard.type("2111");
       await textOf("round-status").toMatch(/^1 of 2 saved · 1 to pick/);
       await ann.getByRole("button", { name: "England", exact: true }).tap();
@@ -230,9 +230,9 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
   await step("the organiser corrects who went through, on the match's own page", async () => {
     await admin.goto("/matches/12");
     await admin.getByRole("button", { name: "Correct the result" }).click();
-    for (const side of ["Italy", "England"]) await admin.getByLabel(`Score of ${side}`).fill("1");
+    for (const side of ["Italy", "England"]) await admin.getByLabel(`${side} score`).fill("1");
     await admin.getByLabel("Who went through?").selectOption("Italy");
-    await admin.getByRole("button", { name: "Save the result" }).click();
+    await admin.getByRole("button", { name: "Save result" }).click();
     await textOf("round-winner").toBe("Ann won Semi-finals 9 pts");
     await textOf("round").toContain("The result was 1–1 → England.");
     await ann.locator("#pick-12 .pick-mark.near").waitFor();
@@ -246,7 +246,7 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
       await suite.callAs("ann")("POST", "/api/fixtures/14/pick", { score: [3, 0] });
       await begin([final]);
       await admin.goto("/matches/14");
-      await admin.getByRole("button", { name: "Move or postpone" }).click();
+      await admin.getByRole("button", { name: "Reschedule or postpone" }).click();
       await admin.getByRole("button", { name: "Save", exact: true }).click();
       await textOf("moved").toMatch(/Postponed 3–0.*may have been seen/);
       await offer([final]);

@@ -69,7 +69,7 @@ test("a club plays a season, and begins the next", { timeout: 900_000 }, async (
   await step("the organiser turns the picks on, and the joining page says so", async () => {
     const { admin } = suite;
     await admin.goto("/admin/payments");
-    await admin.getByRole("button", { name: "Change the club's rules" }).click();
+    await admin.getByRole("button", { name: "Edit club rules" }).click();
     await admin.getByRole("dialog").getByLabel("Members see each other's bets").check();
     for (const [name, value] of Object.entries({ timeZone: "Europe/Rome", saleCutBp: "1,5", reason }))
       await admin.locator(`[name=${name}]`).fill(value);
@@ -80,7 +80,7 @@ test("a club plays a season, and begins the next", { timeout: 900_000 }, async (
     expect(await admin.getByRole("main").textContent()).not.toMatch(/deposit|withdraw/i);
     await look("rules", admin);
     const { url } = await call<{ url: string }>("POST", "/api/auth/invitations", { uses: 1 });
-    await (await suite.open(url, PHONE)).getByText("other members see what you picked").waitFor();
+    await (await suite.open(url, PHONE)).getByText("other members can see your pick").waitFor();
   });
 
   await step("before the first round, every screen leads on, and none speaks of payments", async () => {
@@ -91,13 +91,13 @@ test("a club plays a season, and begins the next", { timeout: 900_000 }, async (
     );
     await look("bets");
     await ann.getByRole("button", { name: "Results" }).click();
-    await ann.getByRole("button", { name: "To the matches" }).click();
+    await ann.getByRole("button", { name: "View matches" }).click();
     await ann.getByRole("link", { name: "Leaderboard", exact: true }).click();
     await ann.getByText(/^This round starts in/).waitFor();
     await look("before");
     await bet("juergen", 0, 3, 1_000);
     await ann.goto(`/matches/${matches[0]!.fixtureId}`);
-    await ann.getByText("Everybody's picks appear here").waitFor();
+    await ann.getByText("Everyone's picks appear here").waitFor();
     await ann.goto("/account");
     await ann.getByText("Open bets stand.").waitFor();
     expect(await ann.getByRole("main").innerText()).not.toMatch(/deposit|withdraw/i);

@@ -99,8 +99,8 @@ test("the crowd moves the odds of a snail race, and long odds are on the ladder"
 test("the link to the desk tells a guest how to get in", async () => {
   await visit();
   await guest.getByRole("link", { name: "Desk" }).click();
-  await guest.getByText("The desk needs the admin's account.").waitFor();
-  await guest.getByLabel("User name").waitFor();
+  await guest.getByText("Sign in as the admin to use the desk.").waitFor();
+  await guest.getByLabel("Username").waitFor();
 });
 
 test("nothing flows for a reader who asks for less motion", async () => {
@@ -116,7 +116,7 @@ test("with two nodes dead, bets wait and the pause counts on", async () => {
   await visit();
   await expect.poll(() => count("bets")).toBeGreaterThan(0);
   for (const node of ["node1", "node2"]) await suite.call("POST", `/api/demo/nodes/${node}/kill`);
-  await guest.getByRole("heading", { name: "Bets wait." }).waitFor();
+  await guest.getByRole("heading", { name: "Bets are on hold." }).waitFor();
   const paused = await count("paused");
   expect(await inAllLooks(guest)).toEqual([]);
   await expect.poll(() => count("paused")).toBeGreaterThan(paused);

@@ -37,12 +37,12 @@ test("Today follows a bet to its result, and leads to a report that sorts and be
     isCounting ? route.fulfill({ json: { progress: 0.4, sum: null, items: [] } }) : route.continue(),
   );
   await tile("Turnover").click();
-  await page.getByText("Adding up the ledger: 40 %").waitFor();
+  await page.getByText("Calculating totals: 40%").waitFor();
   isCounting = false;
   const rows = page.getByTestId("report-rows");
   const names = () => rows.getByRole("rowheader").allTextContents();
   await expect.poll(names).toEqual(["Rhyl – Cork", "Wick – Oban"]);
-  await rows.getByRole("button", { name: "Result" }).click();
+  await rows.getByRole("button", { name: "Gross win" }).click();
   await expect.poll(names).toEqual(["Wick – Oban", "Rhyl – Cork"]);
 
   await page.getByRole("group", { name: "Group by" }).getByRole("button", { name: "Day" }).click();
@@ -51,7 +51,7 @@ test("Today follows a bet to its result, and leads to a report that sorts and be
   await page.getByTestId("betting-report").getByRole("button", { name: "Export as CSV" }).click();
   expect((await readFile(await (await saving).path(), "utf8")).trim().split("\r\n")).toEqual([
     "day,customers,bets,turnover,settled,result,deposits,withdrawals",
-    `${await page.getByLabel("First day").inputValue()},1,2,30.00,10.00,10.00,0.00,0.00`,
+    `${await page.getByLabel("Start date").inputValue()},1,2,30.00,10.00,10.00,0.00,0.00`,
   ]);
 });
 
@@ -84,7 +84,7 @@ test("a trader sees who wins without their names, and can tighten terms but not 
   await page.goto("/admin");
   await openScreen(page, "Winners");
   const first = page.getByTestId("winners").getByRole("row").nth(1);
-  expect(await first.textContent()).toMatch(/\+11\.4%.*Before a move: 3 matches.*Bets with 1 other/);
+  expect(await first.textContent()).toMatch(/\+11\.4%.*Before a price move: 3 matches.*Bets with 1 other/);
   await first.getByRole("link").click();
   expect(await page.getByTestId("together").textContent()).toContain("3 matches");
   const shown = await page.locator("body").textContent();
@@ -93,7 +93,7 @@ test("a trader sees who wins without their names, and can tighten terms but not 
   const dialog = page.getByRole("dialog");
   const limitTo = async (stake: string) => {
     await page.getByRole("button", { name: "Tighten terms" }).click();
-    await dialog.getByLabel("Largest stake").fill(stake);
+    await dialog.getByLabel("Max stake").fill(stake);
     await dialog.getByLabel("Reason").fill("Beats the closing price");
     await dialog.getByRole("button", { name: "Save" }).click();
   };

@@ -44,7 +44,7 @@ test("one outage is one row, and another fault keeps its own", () => {
   expect(rows.map(({ line, items, commands }) => [line, items.length, commands])).toEqual([
     ["The disk is full.", 1, []],
     [
-      "node1 and node2 do not respond, and nobody can bet.",
+      "node1 and node2 are not responding, and nobody can bet.",
       5,
       ["quorumbook cluster restart node1", "quorumbook cluster restart node2"],
     ],
@@ -56,7 +56,7 @@ test("with a leader, a refused write is no consequence of a silent node", () => 
     [silent("node1"), itemOf("write-refused", "A write is refused.", "Look.", "overloaded")],
     false,
   );
-  expect(rows.map(({ line }) => line)).toEqual(["node1 does not respond.", "A write is refused."]);
+  expect(rows.map(({ line }) => line)).toEqual(["node1 is not responding.", "A write is refused."]);
 });
 
 test("a missing backup is a note with play money, and a risk above the daily work with real money", () => {

@@ -56,7 +56,7 @@ async function takeDemoPictures(browser: Browser, take: Take): Promise<void> {
     await signIn(trader, system.admin.username, system.admin.password);
     await trader.goto("/admin");
     await trader.getByTestId("ticker").locator("li").nth(10).waitFor();
-    await trader.getByRole("button", { name: "Goal home" }).nth(2).click();
+    await trader.getByRole("button", { name: "Home goal" }).nth(2).click();
     await trader.locator(".live-line.goal").waitFor();
     await take(trader, "desk-desktop");
     await trader.close();

@@ -42,8 +42,8 @@ export async function takeStaffPictures(browser: Browser, take: Take): Promise<v
     await signIn(page, "bob", password);
 
     await show(page, "/admin/inbox", 392);
-    await page.getByRole("button", { name: "Approve and carry out" }).waitFor();
-    await page.getByText(/^Pays /).waitFor();
+    await page.getByRole("button", { name: "Approve and apply" }).waitFor();
+    await page.getByText(/^Total payout /).waitFor();
     await take(page, "inbox");
 
     await show(page, "/admin/payments", 444);

@@ -28,7 +28,7 @@ const GAME: DrawnGame = {
 test("a draw is right once the house's signature covers its history, and not before", () => {
   expect(drawVerdict(VALUES, GAME, "signed")).toMatchObject({
     tone: "good",
-    title: expect.stringMatching(/^The draw is right: (Red|Black)$/),
+    title: expect.stringMatching(/^Draw verified: (Red|Black)$/),
   });
   for (const closing of [null, "insecure", "unknown"] as const) {
     const { tone, title } = drawVerdict(VALUES, GAME, closing);
@@ -44,16 +44,16 @@ test.each(["unsigned", "other-key"] as const)("a history that is %s makes it bad
 test("a sound draw of another game proves nothing of this one", () => {
   const { tone, title } = drawVerdict(VALUES, { ...GAME, id: 8 }, "signed");
   expect(tone).toBe("bad");
-  expect(title).toContain("another game");
+  expect(title).toContain("a different game");
 });
 
 test("the draw is compared with the winner that was paid, not the one that the values claim", () => {
   const paidOther = drawVerdict({ ...VALUES, winner }, { ...GAME, winner: loser }, "signed");
-  expect(paidOther).toMatchObject({ tone: "bad", title: expect.stringContaining("The draw is wrong") });
+  expect(paidOther).toMatchObject({ tone: "bad", title: expect.stringContaining("Verification failed") });
 });
 
 test("values without a game give a winner, but no verdict on the payout", () => {
   const { tone, title } = drawVerdict({ ...VALUES, winner }, undefined, "signed");
   expect(tone).toBe("good");
-  expect(title).toMatch(/^These values give Outcome \d$/);
+  expect(title).toMatch(/^Result from this data: Outcome \d$/);
 });

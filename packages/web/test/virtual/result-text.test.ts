@@ -13,8 +13,8 @@ const outcomes = ["Alpha", "Bravo", "Charlie"].map((label, at) => ({
 
 test.each([
   ["the one that won", { winner: "opt2" }, "Winner: Bravo"],
-  ["all of a dead heat", { winners: ["opt1", "opt3"] }, "Dead heat of Alpha and Charlie."],
-  ["that nothing was decided", {}, "Nothing was decided: all stakes went back."],
+  ["all of a dead heat", { winners: ["opt1", "opt3"] }, "Dead heat between Alpha and Charlie."],
+  ["that nothing was decided", {}, "Push: all stakes refunded."],
 ])("a result names %s", (_, result, text) => {
   chooseLocale("en", ["en-US"]);
   expect(resultText({ outcomes, ...result })).toBe(text);

@@ -12,8 +12,8 @@ import { type Act, BETTORS, nameOf, type NodeAct, type Place, type Run, type Tim
 const DONE_TO_NODE: Readonly<Record<NodeAct, string>> = {
   kill: "is killed. Its memory is gone, but its disk stays.",
   pause: "is paused. It does not notice that time passes.",
-  resume: "goes on where it was paused.",
-  restart: "starts again from its disk.",
+  resume: "resumes.",
+  restart: "restarts from its disk.",
 };
 
 export class World {
@@ -106,7 +106,7 @@ export class World {
       machine.act(act.type);
     } else {
       const { type, from, to } = act;
-      const done = type === "cut" ? "cut" : "mended";
+      const done = type === "cut" ? "cut" : "reconnected";
       this.journal.note("act", from, `the wire between ${nameOf(from)} and ${nameOf(to)} is ${done}.`);
       this.network[type](from, to);
     }

@@ -19,7 +19,7 @@ const TERMS: readonly [word: string, meaning: string][] = [
   ],
   [
     "Heartbeat and timer",
-    "The small dots are the leader’s heartbeats and their replies. Each winds up a follower’s timer, which is the blue ring around it.",
+    "The small dots are the leader’s heartbeats and their replies. Each resets a follower’s timer, which is the blue ring around it.",
   ],
   [
     "Election",
@@ -35,7 +35,7 @@ const TERMS: readonly [word: string, meaning: string][] = [
   ],
   [
     "Key",
-    "A bettor who gets no answer repeats the bet with the same key. The book remembers each key, and takes its bet once.",
+    "A bettor who gets no answer retries the bet with the same key. The book remembers each key, and takes its bet once.",
   ],
 ];
 
@@ -43,7 +43,7 @@ export function About() {
   return (
     <div class="about">
       <section>
-        <h2>The words in the picture</h2>
+        <h2>Glossary</h2>
         <dl>
           {TERMS.map(([word, meaning]) => (
             <div key={word}>

@@ -16,7 +16,7 @@ export function BrokenRules({ player }: { player: Player }) {
     <section class="lab-panel">
       <h2>Break a rule</h2>
       <p class="quiet">
-        With these switches off, no act of yours can lose or double a bet. A switch plays the same run again
+        With these switches off, nothing you do can lose or double a bet. A switch plays the same run again
         under the other rule, so you can compare.
       </p>
       <ul class="switches">

@@ -13,7 +13,9 @@ export function FollowedBet({ player }: { player: Player }) {
     <section class="lab-panel" data-testid="followed">
       <h2>Follow a bet</h2>
       {ticket === undefined ? (
-        <p class="quiet">Nobody has bet yet. A bet is yellow wherever it goes, and its way is listed here.</p>
+        <p class="quiet">
+          Nobody has bet yet. A bet is yellow wherever it goes, and its progress is listed here.
+        </p>
       ) : (
         <>
           <select
@@ -38,7 +40,7 @@ function Way({ player, ticket: { order, attempts, sentTo, told } }: { player: Pl
   const { world } = player;
   const { disks, disksNeeded, isCommitted, isApplied } = progressOf(world, order.key);
   const lastTo =
-    sentTo === undefined ? "but no node is in reach" : `${attempts > 1 ? "last " : ""}to ${nameOf(sentTo)}`;
+    sentTo === undefined ? "but no node is reachable" : `${attempts > 1 ? "last " : ""}to ${nameOf(sentTo)}`;
   const stages: [isDone: boolean, name: string, detail: string][] = [
     [sentTo !== undefined, "Sent", attempts > 1 ? `${attempts} times, ${lastTo}` : lastTo],
     [

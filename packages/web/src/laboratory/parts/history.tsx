@@ -9,7 +9,7 @@ export function History({ player }: { player: Player }) {
   const latest = notes.slice(skipped).map((note, offset) => ({ ...note, position: skipped + offset }));
   return (
     <section class="lab-panel">
-      <h2>What has happened</h2>
+      <h2>Event history</h2>
       <ol class="history" data-testid="history">
         {latest.toReversed().map(({ position, at, text, key }) => (
           <li key={position} class={key === player.followedKey ? "followed" : undefined}>

@@ -68,8 +68,8 @@ function WireHandles({ player, layout }: { player: Player; layout: RingLayout })
             type="button"
             class={isCut ? "wire-handle cut-off" : "wire-handle"}
             style={{ left: `${(100 * x) / layout.width}%`, top: `${(100 * y) / layout.height}%` }}
-            aria-label={`${isCut ? "Mend" : "Cut"} the wire between ${nameOf(from)} and ${nameOf(to)}`}
-            title={isCut ? "Mend this wire" : "Cut this wire"}
+            aria-label={`${isCut ? "Reconnect" : "Cut"} the wire between ${nameOf(from)} and ${nameOf(to)}`}
+            title={isCut ? "Reconnect this wire" : "Cut this wire"}
             onClick={() => player.act({ type: isCut ? "mend" : "cut", from, to })}
           >
             <Icon name="scissors" />

@@ -21,7 +21,7 @@ export const BROKEN: Readonly<Record<Rule, Story>> = {
         claim: (scene) => scene.saw("elected") && scene.node(2).book?.balances.you === 100,
       },
       {
-        says: "When the wires are mended, the only copy is overwritten. That is why a leader must wait for a majority before it answers.",
+        says: "When the wires are reconnected, the only copy is overwritten. That is why a leader must wait for a majority before it answers.",
         acts: [
           { type: "mend", from: 1, to: 2 },
           { type: "mend", from: 1, to: 3 },
@@ -64,12 +64,12 @@ export const BROKEN: Readonly<Record<Rule, Story>> = {
   },
   "no-keys": {
     id: "no-keys",
-    title: "Forget the keys of bets",
+    title: "Forget idempotency keys",
     seed: 1,
     breaks: "no-keys",
     steps: [
       {
-        says: "These books do not remember the keys of bets. Yours is stored, committed and applied as usual.",
+        says: "These books do not remember idempotency keys. Yours is stored, committed and applied as usual.",
         acts: [YOUR_BET],
         until: (scene) => scene.saw("applied", 1),
         claim: (scene) => scene.agree(90, 1),
@@ -81,7 +81,7 @@ export const BROKEN: Readonly<Record<Rule, Story>> = {
         claim: (scene) => !scene.isAnswered,
       },
       {
-        says: "Your browser sends it again, and the books take it for a new bet, so you pay twice. Raft has made no mistake: only the key can tell a repeat from a second bet.",
+        says: "Your browser sends it again, and the books take it for a new bet, so you pay twice. Raft has made no mistake: only the key can tell a retry from a second bet.",
         acts: [{ type: "repeat", key: 1 }],
         until: (scene) => scene.isAnswered,
         claim: (scene) => scene.agree(80, 1, 2, 3) && scene.counts(1, 0, 1),

@@ -5,7 +5,7 @@ import { type Story, YOUR_BET } from "./story.ts";
 
 const wayOfABet: Story = {
   id: "way-of-a-bet",
-  title: "The way of a bet",
+  title: "The life of a bet",
   seed: 1,
   steps: [
     {
@@ -96,7 +96,7 @@ const cutOffLeader: Story = {
       claim: (scene) => scene.yours(1) === "stored" && scene.yours(2) === "" && scene.yours(3) === "",
     },
     {
-      says: "One disk of three is no majority, so node1 neither commits your bet nor answers you, and it soon resigns. The other two are a majority, and elect a leader for term 2.",
+      says: "One disk of three is not a majority, so node1 neither commits your bet nor answers you, and it soon steps down. The other two are a majority, and elect a leader for term 2.",
       until: (scene) => scene.saw("resigns", 1) && scene.saw("elected"),
       claim: (scene) => scene.yours(1) === "stored" && !scene.isAnswered && scene.node(2).term === 2,
     },
@@ -107,7 +107,7 @@ const cutOffLeader: Story = {
       claim: (scene) => scene.node(1).log[1]?.order?.key === 1 && scene.node(2).log[1]?.term === 2,
     },
     {
-      says: "The wires are mended, and node1 takes over the log of the newer leader. Your entry is overwritten, but no bet is lost, because you were never told that it was accepted.",
+      says: "The wires are reconnected, and node1 adopts the log of the newer leader. Your entry is overwritten, but no bet is lost, because you were never told that it was accepted.",
       acts: [
         { type: "mend", from: 1, to: 2 },
         { type: "mend", from: 1, to: 3 },
@@ -129,7 +129,7 @@ const noMajority: Story = {
   seed: 1,
   steps: [
     {
-      says: "Both followers die, and then you bet. The leader stores your bet, but one disk of three is no majority, so it cannot commit it.",
+      says: "Both followers die, and then you bet. The leader stores your bet, but one disk of three is not a majority, so it cannot commit it.",
       acts: [{ type: "kill", node: 2 }, { type: "kill", node: 3 }, YOUR_BET],
       until: (scene) => scene.ms >= 90,
       claim: (scene) => scene.yours(1) === "stored" && !scene.isAnswered,
@@ -140,7 +140,7 @@ const noMajority: Story = {
       claim: (scene) => !scene.isAnswered && scene.node(1).book?.balances.you === 100,
     },
     {
-      says: "node1 has resigned, and it cannot be elected again with only its own vote. The book confirms no bets at all: it makes you wait rather than risk losing one.",
+      says: "node1 has stepped down, and it cannot be elected again with only its own vote. The book confirms no bets at all: it makes you wait rather than risk losing one.",
       until: (scene) => scene.saw("polls", 1),
       claim: (scene) => !scene.hasLeader && scene.counts(0, 0, 0),
     },
@@ -166,7 +166,7 @@ const noMajority: Story = {
 
 const repeat: Story = {
   id: "repeat",
-  title: "A repeat is not doubled",
+  title: "A retry counts once",
   seed: 1,
   steps: [
     {

@@ -12,16 +12,16 @@ import { NewSeason } from "./new-season.tsx";
 
 const PERCENT_MAX = 50;
 const words = {
-  game: "The club's game",
-  title: "The club's rules",
-  change: "Change the club's rules",
-  showPicks: "Members see each other's bets once a match has begun",
-  hint: "Only bets that are placed from now on are shown, and only with play money.",
-  timeZone: "Time zone of the weeks",
-  overround: "What prices from feeds and files keep, in percent",
-  saleCut: "What a cash-out keeps, in percent",
+  game: "Game format",
+  title: "Club rules",
+  change: "Edit club rules",
+  showPicks: "Members see each other's bets once a match starts",
+  hint: "Only play-money bets placed from now on are shown.",
+  timeZone: "Time zone for weekly rounds",
+  overround: "Margin on feed and imported odds (%)",
+  saleCut: "Cash-out margin (%)",
   badPercent: `A percentage must be a number from 0 to ${PERCENT_MAX}, such as 1 or 2.5.`,
-  unset: "As the source has it, or 6 to 15",
+  unset: "Same as the source, or 6 to 15",
 };
 
 /** The rules of a club's game, and the button for a new season. */
@@ -50,7 +50,7 @@ export function ClubRules() {
             <Field
               name="timeZone"
               label={words.timeZone}
-              hint="Such as Europe/Rome"
+              hint="e.g. Europe/Rome"
               initial={timeZone}
               required
             />

@@ -17,22 +17,22 @@ const KINDS = ["result", "score", "money"] as const;
 const GAMES = {
   result: {
     name: "Pick the result",
-    hint: "One tap a match. An outsider gives more points.",
+    hint: "One tap per match. Outsiders earn more points.",
     numbers: ["cap", "unpriced", "through", "question"],
   },
   score: {
     name: "Pick the score",
-    hint: "The closer the score, the more points it gives.",
+    hint: "The closer the score, the more points you earn.",
     numbers: ["exact", "difference", "winner", "through", "question"],
   },
   money: {
     name: "Bet play money",
-    hint: "The table counts winnings. One lucky bet can decide it.",
+    hint: "The leaderboard ranks by profit. One lucky bet can decide it.",
     numbers: [],
   },
 } as const;
 const NUMBERS = {
-  cap: "Most for a result",
+  cap: "Max per result",
   unpriced: "Result without odds",
   exact: "Exact score",
   difference: "Goal difference",
@@ -61,7 +61,7 @@ export function GameChoice() {
         title="Choose the game"
         action={strings.save}
         reason="none"
-        hint="Your choice applies at once if nobody has played in this season yet, and otherwise from the next season."
+        hint="Your choice applies immediately if no one has played this season yet, and otherwise from the next season."
         send={({ form }) => saveGame(form)}
         onDone={() => undefined}
       >

@@ -9,19 +9,19 @@ export const en = {
       deposit: "Deposit",
       bet: "First bet",
     },
-    verify: "We must check who you are before you can deposit, bet or withdraw.",
+    verify: "We need to verify your identity before you can deposit, bet or withdraw.",
     declined: "We could not verify your account. Please contact us.",
-    waits: "Our staff can see that you are waiting. This page will tell you when it is done.",
-    byMail: "You also get a mail if your account has a confirmed address.",
+    waits: "Your verification is pending. This page will update when it is complete.",
+    byMail: "We will also email you if you have confirmed your email address.",
     verified: "Your account is verified.",
-    limit: "Before your first deposit, decide how much you want to pay in at most.",
+    limit: "Before your first deposit, choose a deposit limit.",
     chooseLimit: "Choose a limit",
-    deposit: "Make a deposit, and you can bet as soon as the money has arrived.",
-    addMoney: "Add money",
+    deposit: "Make a deposit. You can bet as soon as the funds arrive.",
+    addMoney: "Add funds",
     depositWaits: (amount: string) =>
-      `We are waiting for your ${amount}. You can bet as soon as it has arrived.`,
+      `Your deposit of ${amount} is pending. You can bet as soon as it arrives.`,
     howToPay: "See how to pay",
-    bet: "Your account is ready. Press any odds to put them on your bet slip.",
+    bet: "Your account is ready. Select any odds to start your bet slip.",
     findMatch: "Find a match",
     getVerified: "Get verified to bet",
   },
@@ -29,15 +29,15 @@ export const en = {
     title: (amount: string) => `Withdrawal of ${amount}`,
     steps: {
       requested: "Requested",
-      check: "Our check",
+      check: "Review",
       paid: "Paid",
       returned: "Returned",
     },
     waits:
-      "The money is set aside from your balance. We check the request and then pay it, so there is nothing more for you to do.",
-    paid: "We have sent the money. Your bank may need some time to show it.",
+      "The amount has been deducted from your balance and will be paid after our review. You do not need to do anything else.",
+    paid: "Your withdrawal has been sent. It may take some time to reach your bank account.",
     returned:
-      "We could not pay it, for the reason below. The money is back in your balance, and you can ask again.",
+      "We could not pay this withdrawal for the reason below. The funds are back in your balance, and you can try again.",
   },
   exclusion: {
     title: "What happens now",
@@ -45,17 +45,17 @@ export const en = {
     selfExclusion: "Self-exclusion",
     steps: {
       stopped: "Betting stopped",
-      withdraw: "Your money",
-      openBets: "Last results",
+      withdraw: "Your funds",
+      openBets: "Bets settled",
       end: "End",
     },
     withdraw: (amount: string) =>
-      `You still have ${amount} with us. Below you can see how much of it you can withdraw.`,
+      `You still have ${amount} in your account. Your withdrawable balance is shown below.`,
     openBets: (amount: string) =>
-      `Your open bets of ${amount} are settled as usual, and any winnings go to your balance.`,
+      `Your open bets (${amount} staked) will be settled as usual, and any winnings added to your balance.`,
     ends: (at: string) =>
-      `Betting opens again on ${at}. You can extend that below, but you cannot shorten it.`,
+      `You can bet again from ${at}. You can extend this period below, but you cannot shorten it.`,
     waitsForReturn: (at: string) =>
-      `Betting stays closed even after ${at}, unless you then ask on this page to return.`,
+      `Your exclusion continues after ${at} unless you then ask to end it on this page.`,
   },
 };

@@ -1,66 +1,65 @@
 export const en = {
   firstLimit: {
     title: "Set a deposit limit",
-    intro:
-      "Decide how much you want to pay in at most. The limit applies at once, and raising it takes 24 hours.",
+    intro: "Choose the most you want to deposit. The limit applies immediately, and increases take 24 hours.",
     amount: "Deposit limit",
     period: "Period",
-    save: "Set the limit and deposit",
+    save: "Set limit and deposit",
     decline: "Deposit without a limit",
   },
   net: (amount: string, since: string) =>
-    `Since ${since}, your deposits less your withdrawals come to ${amount}.`,
-  review: "Please look at your statement and your limits.",
-  open: "Open my account",
-  reviewed: "I have looked at them",
-  limitsWait: (at: string) => `From ${at} you can confirm the higher limits that you asked for.`,
-  limitsDue: "The higher limits that you asked for apply only if you confirm them.",
+    `Your net deposits (deposits minus withdrawals) since ${since} are ${amount}.`,
+  review: "Please review your statement and limits.",
+  open: "Go to my account",
+  reviewed: "I have reviewed them",
+  limitsWait: (at: string) => `You can confirm your limit increase from ${at}.`,
+  limitsDue: "Your limit increase will only take effect if you confirm it.",
   confirmLimits: "Confirm higher limits",
   keepLimits: "Keep my limits",
-  longBreak: "After that date it goes on until you end it yourself.",
+  longBreak: "After that date, it continues until you choose to end it.",
   endBreak: "End my self-exclusion",
   wantsToReturn: "I have thought about it, and I want to bet again",
   lag: "Live broadcasts and the scores on this page are delayed. Other people may know more than you do.",
   rules: {
     bets: [
-      "When a bet stands",
-      "A bet stands once it has a number under My bets. It gets the odds that you accepted, and you cannot take it back. We may refuse a bet, or limit its stake.",
+      "Bet acceptance",
+      "A bet stands once it appears with a number under My bets. It is placed at the odds you accepted, and you cannot cancel it. We may refuse any bet or limit its stake.",
     ],
     inPlay: [
-      "Betting in play",
-      "A bet in play may have to wait, and the bet slip says for how long. It is refused if the market stops meanwhile, or if the odds move further than you accepted. Television, radio and streams show a match late, so we and other customers may know of a goal before you do. If a goal or a red card is taken back, we may void all bets and cash-outs that were priced with it, whichever side they favour. Until then they stand.",
+      "In-play betting",
+      "In-play bets may be subject to a delay, which is shown on the bet slip. A bet is rejected if the market is suspended or closed during the delay, or if the odds move further than you accepted. TV, radio and streams are delayed, so we and other customers may know about a goal before you do. If a goal or red card is overturned, we may void all bets and cash-outs priced on it, whichever side they favour. They stand unless we do so.",
     ],
     results: [
       "Results",
-      "A bet on a match covers regular time with stoppage time, unless its market names another period. A line counts from the start of the match. A winning bet pays its stake times its odds, rounded down. In a pool the odds are an estimate until betting closes.",
+      "Match bets are settled on regular time plus stoppage time, unless the market states otherwise. Lines apply from the start of the match. A winning bet returns the stake multiplied by the odds, rounded down. Pool odds are estimates until betting closes.",
     ],
     lines: [
       "Lines and dead heats",
-      "If the result is exactly on the line, your stake comes back. A quarter line can be half won or half lost. In a dead heat, those who tie share the remaining places, and the payout is divided accordingly.",
+      "If the result lands exactly on the line, your stake is refunded. A bet on a quarter line can be half won or half lost. In a dead heat, the tied selections share the remaining places, and returns are divided accordingly.",
     ],
     voids: [
       "Void bets",
-      "A void bet returns its stake. In an abandoned match, markets that are already decided stand, and the others are void. A postponed match counts as abandoned if it gets no new start within 48 hours. A bet placed after the real start is void, unless it was placed as a live bet.",
+      "Stakes on void bets are refunded. If a match is abandoned, markets already decided stand and all others are void. A postponed match is treated as abandoned unless a new start time is set within 48 hours. Bets placed after the actual start are void, unless placed as in-play bets.",
     ],
     runners: [
       "Non-runners",
-      "Bets on a withdrawn runner are void. Up to 90 % may be deducted from the winnings of earlier bets on the other runners. Your bet shows any deduction.",
+      "Bets on a withdrawn runner are void. Up to 90% may be deducted from the winnings of earlier bets on the other runners. Any deduction is shown on your bet.",
     ],
     corrections: [
-      "Mistakes",
-      "If a result was wrong, we settle again, and take back what was paid by mistake. We may void a bet that came too late, replace one at wrong odds by one at the right odds, and undo a cash-out at a wrong price. Your statement shows each correction.",
+      "Errors",
+      "If a result was incorrect, we resettle and reclaim anything paid in error. We may void a late bet, replace a bet at incorrect odds with one at the correct odds, and reverse a cash-out at an incorrect price. Every correction appears on your statement.",
     ],
     breaks: [
       "Limits and self-exclusion",
-      "You can limit your deposits, stakes and losses, take a time-out or exclude yourself, under Account. You cannot end a time-out or a self-exclusion early, and open bets stand during both.",
+      "Under Account, you can set deposit, stake and loss limits, take a time-out or self-exclude. You cannot end a time-out or self-exclusion early, and open bets stand during both.",
     ],
   },
   multiples: (most: string) => [
     "Accumulators",
-    `A void leg counts as odds of 1. Picks that depend on each other cannot be separate legs. Your open accumulators together can pay at most ${most}.`,
+    `A void leg is settled at odds of 1. Related selections cannot be combined as separate legs. The maximum total payout across your open accumulators is ${most}.`,
   ],
   cashOut: (cut: string) => [
     "Cash-out",
-    `A cash-out ends your bet at the price shown, and is not always offered. At quoted odds, the price is the present worth of the bet less ${cut}.`,
+    `Cashing out settles your bet for the amount shown and is not always available. At quoted odds, the offer is the current value of the bet minus ${cut}.`,
   ],
 };

@@ -99,7 +99,7 @@ export async function submitNewAccount(page: Page): Promise<string> {
   const username = `bettor-${process.pid}-${++users}`;
   usersOfPages.set(page, { username, password: PASSWORD });
   await page.getByRole("button", { name: "New here? Create an account" }).click();
-  await page.getByLabel("User name").fill(username);
+  await page.getByLabel("Username").fill(username);
   await page.getByLabel("Password", { exact: true }).fill(PASSWORD);
   await page.getByRole("button", { name: "Create account" }).click();
   await page.getByTestId("balance").getByText("100.00").waitFor();
@@ -109,7 +109,7 @@ export async function submitNewAccount(page: Page): Promise<string> {
 export async function signIn(page: Page, username: string, password: string): Promise<void> {
   usersOfPages.set(page, { username, password });
   await page.goto("/login");
-  await page.getByLabel("User name").fill(username);
+  await page.getByLabel("Username").fill(username);
   await page.getByLabel("Password", { exact: true }).fill(password);
   const inside = page.getByTestId(/^(balance|standing|console|lacks-passkey)$/);
   // The page gives a request up after ten seconds, which a busy machine can take.
@@ -159,7 +159,7 @@ export async function createGame(
   await admin.getByText("Pricing").click();
   await admin.getByLabel("Strategy").selectOption("ratio/pre");
   await admin.getByLabel("Virtual stake per outcome").fill("500");
-  await admin.getByLabel("Liability limit: the most the house may lose").fill("500");
+  await admin.getByLabel("Liability limit (maximum house loss)").fill("500");
   await admin.getByLabel("Commission %").fill("6");
   await admin.getByRole("button", { name: "Open for betting" }).click();
   const notice = await admin.getByText(/Game \d+ is open\./).textContent();

@@ -76,7 +76,7 @@ export async function walk(
     doing = path;
     await visit(page, path);
     await untilQuiet();
-    if (!paths.includes(path) && (await page.getByText("may not open this page").count()) > 0)
+    if (!paths.includes(path) && (await page.getByText("do not have access to this page").count()) > 0)
       found.deadLinks.push(path);
     const pressed: string[] = [];
     for (;;) {
@@ -116,7 +116,7 @@ function visit(page: Page, path: string): Promise<void> {
 async function isDrawn(): Promise<boolean> {
   await new Promise((done) => requestAnimationFrame(() => setTimeout(done, 15)));
   return ![...document.querySelectorAll("main p, #app > p")].some(
-    (line) => line.textContent === "Loading …" && line.checkVisibility(),
+    (line) => line.textContent === "Loading…" && line.checkVisibility(),
   );
 }
 

@@ -112,13 +112,13 @@ test("a club opens with init and start, and its members get in by invitation, ma
   await admin.goto(await login(/Open (\S+) and/));
   await admin.getByLabel("Code in your terminal").fill(await login(/the code (\S+)/));
   await admin.getByLabel("Your password").fill(adminPassword);
-  await press(admin, "Confirm a command line");
+  await press(admin, "Confirm command-line sign-in");
   await login(/Signed in as admin \(admin\)/);
   await quorumbook("invite")(/\/join#invitation=/);
 
   const ann = await open(invitation);
   await ann.getByRole("heading", { name: "Join Friday <Kickers>" }).waitFor();
-  await ann.getByText("Other members see your name").waitFor();
+  await ann.getByText("Other members can see your name").waitFor();
   await signIn(ann, "ann", PASSWORD, "Create account");
   await ann.getByTestId("balance").getByText("100.00").waitFor();
 
@@ -142,17 +142,17 @@ test("a club opens with init and start, and its members get in by invitation, ma
   await expect.poll(() => ann.locator(".league .own").innerText()).toMatch(/^1\s.*ann.*-€5\.00$/s);
 
   await ann.goto("/account");
-  await ann.getByText("Mail and other ways in").click();
-  await press(ann, "Set a mail address");
-  await ann.getByRole("textbox", { name: "Mail address" }).fill("ann@example.org");
+  await ann.getByText("Email and sign-in methods").click();
+  await press(ann, "Set email address");
+  await ann.getByRole("textbox", { name: "Email address" }).fill("ann@example.org");
   await ann.getByLabel("Your password").fill(PASSWORD);
-  await press(ann, "Set a mail address");
+  await press(ann, "Set email address");
   const lost = await open((await smtp.nextLink()).href);
   await press(lost, "Confirm my address");
-  await lost.getByText("Your mail address is confirmed.").waitFor();
+  await lost.getByText("Your email address is confirmed.").waitFor();
   await lost.goto("/login");
   await lost.getByRole("link", { name: "Forgot your password?" }).click();
-  await lost.getByLabel("Mail address").fill("ann@example.org");
+  await lost.getByLabel("Email address").fill("ann@example.org");
   await press(lost, "Send me a link");
   await lost.goto((await smtp.nextLink()).href);
   await lost.getByLabel("New password").fill(`${PASSWORD}!`);
@@ -166,7 +166,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
   await bob.locator("[name=password]").fill("any");
   await press(bob, "Sign-in");
   await press(bob, "Continue");
-  await bob.getByText("Other members see your name").waitFor();
+  await bob.getByText("Other members can see your name").waitFor();
   await bob.getByLabel("Username").fill("bob");
   await press(bob, "Create account");
   await bob.getByTestId("balance").getByText("100.00").waitFor();

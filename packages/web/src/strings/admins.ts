@@ -61,7 +61,7 @@ export const admins = {
     entry: "Entry",
     game: "Market",
     house: "House",
-    implied: "Chance",
+    implied: "Probability",
     liability: "Potential payout",
     market: "Market",
     match: "Match",
@@ -107,7 +107,7 @@ export const admins = {
       `These settings let bettors lock in a profit. The highest safe liability limit is ${marginMax}.${example === null ? "" : ` For example ${example}.`}`,
     sureWinLeg: (staked: string, outcome: string, times: number) =>
       times === 1 ? `${staked} on ${outcome}` : `${staked} on ${outcome} in ${times} bets`,
-    sureWinProfit: (legs: string, profit: string) => `${legs} win ${profit} whatever happens`,
+    sureWinProfit: (legs: string, profit: string) => `${legs} would win ${profit} whatever the result`,
     virtualStake: "Virtual stake per outcome",
     margin: "Liability limit (maximum house loss)",
     commission: "Commission %",
@@ -188,12 +188,12 @@ export const admins = {
     unvoid: "Undo void",
     unvoidHint: "Stakes are debited again and winners are paid. Balances may go negative.",
     confirmTitle: (action: string, question: string) => `${action}: ${question}`,
-    done: (action: string) => `${action}: done.`,
+    done: (action: string) => `${action}: completed.`,
     overround: "Overround",
     margins: "Reserve",
     totalStaked: "Total staked",
     includesCashOuts: (amount: string) =>
-      `These stakes include ${amount} from cashed-out bets and any hedges of them.`,
+      `These stakes include ${amount} from cashed-out bets and their hedges.`,
     warnings: { arbitrage: "This market's settings let bettors lock in a profit (arbitrage)." } as Record<
       string,
       string

@@ -36,7 +36,7 @@ export const bettors = {
     push: "Push: all stakes refunded.",
     totalStaked: "Total staked",
     manage: "Manage",
-    history: (since: string) => `Chances since ${since}`,
+    history: (since: string) => `Probability since ${since}`,
     noHistory: "The odds have not moved yet.",
     historyTable: "View as table",
     share: "Share of stakes",

@@ -42,7 +42,7 @@ export const cashier = {
   returned: "Returned",
   failHint: "The customer will see the reason. Withdrawals are returned to their balance.",
   claims: {
-    cashier: "With the provider",
+    cashier: "Sent to provider",
     person: "Claimed by staff",
     restore: "May have been sent to the provider before the restore",
   },
@@ -54,7 +54,7 @@ export const cashier = {
     unclaimed: "Current account:",
     atClaim: "Account when claimed:",
     atConfirmation: "Account when confirmed:",
-    unread: (why: string) => `The account cannot be shown. ${why}`,
+    unread: (why: string) => `Could not load the account. ${why}`,
     noneThen: "(no account on record for that time)",
     replaced: (time: string) => `(replaced by the customer ${time})`,
     none: "(no account provided)",
@@ -106,7 +106,7 @@ export const cashier = {
       minor: "Smallest units, such as cents",
     },
     keepHeld: "Keep withdrawals on hold: I have another file to upload",
-    readAs: (format: string) => `Read as ${format}.`,
+    readAs: (format: string) => `Detected format: ${format}.`,
     skipped: (rows: number) => `Rows that do not affect customer funds, such as fees: ${rows}.`,
     unclear: (names: string) => `Select what these columns contain: ${names}.`,
     meanings: {
@@ -149,7 +149,7 @@ export const cashier = {
     done: {
       moves: (rise: string, fall: string) => `Customers were credited ${rise} and debited ${fall}.`,
       owes: (amount: string) => `now owes ${amount}`,
-      verdicts: { entered: "Entered", confirmed: "Confirmed", failed: "Failed", sent: "With the provider" },
+      verdicts: { entered: "Entered", confirmed: "Confirmed", failed: "Failed", sent: "Sent to provider" },
     },
     dropped: (shown: number, all: number) =>
       `These changes were lost in the restore${shown < all ? ` (${shown} of ${all})` : ""}. Re-enter any that were correct, and reapply each exclusion on the customer's page. Only customers can set their own limits again, so set their max stake to 0 until they do.`,

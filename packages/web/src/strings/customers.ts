@@ -113,7 +113,7 @@ export const customers = {
   breakUntil: "Excluded until",
   noBreak: "No exclusion",
   terms: "Account terms",
-  changeTerms: "Change terms",
+  changeTerms: "Edit terms",
   stakeMax: "Max stake",
   stakeMaxHint: "Per bet. Enter 0 to block bets but still allow withdrawals.",
   share: "Stake factor (%)",
@@ -144,7 +144,7 @@ export const customers = {
   allowed: "Allowed",
   blocked: "Blocked",
   block: "Block this user",
-  changeAccess: "Change access",
+  changeAccess: "Edit access",
   accessHint: "Changing the role or blocking the user signs them out everywhere.",
   onTheServer:
     "Two-admin approval is on, so reset links and admin, trader and cashier accounts must be created from the server's command line.",

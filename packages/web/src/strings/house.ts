@@ -81,7 +81,7 @@ export const house = {
       feed: "Import matches, set prices and record results",
       cashier: "Confirm payments",
       breaks: "Set exclusions for a national register",
-      games: "Run games, from opening to correcting a result",
+      games: "Create, run and settle games",
     } satisfies Record<KeyScope, string>,
     endsSoon: "Expires soon",
     hasEnded: "Expired",

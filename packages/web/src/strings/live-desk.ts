@@ -29,7 +29,7 @@ export const liveDesk = {
   cardsUnknown: "No model prices: the feed does not report red cards",
   changeScore: "Edit score",
   result: "Enter result",
-  starts: { none: "Kick off", halfTime: "Start second half", break: "Play on" },
+  starts: { none: "Kick off", halfTime: "Start second half", break: "Resume play" },
 
   goal: (side: string, score: string) => `Goal for ${side}, ${score}.`,
   noGoal: (side: string, score: string) => `No goal for ${side}, ${score}.`,
@@ -73,7 +73,7 @@ export const liveDesk = {
   addedHint:
     "Model prices stay open until added time ends. If none is set, betting stops at the end of regular time.",
   badAdded: (most: number) => `Enter the added minutes, from 0 to ${most}.`,
-  breakOver: "The break is over",
+  breakOver: "Half-time is over",
   badMinute: "Enter the minute as a whole number.",
 
   limitHint: "Maximum house loss per market",
@@ -101,7 +101,7 @@ export const liveDesk = {
     takesBack: (amount: string) => `Reclaims ${amount}.`,
     reason: (feed: string) => `As proposed by ${feed}`,
     corrected: "The result was corrected",
-    dismiss: "Keep ours",
+    dismiss: "Keep current",
     dismissHint: "Stops feed updates for this match",
     more: (count: number) => `${counted(count, "more proposal")} not shown yet.`,
   },

@@ -8,7 +8,7 @@ export const operators = {
     asOf: (time: string) => `Roles as of ${time}.`,
     live: "Updated every second.",
     term: "Term",
-    leads: (node: string, term: number) => `${node} leads term ${term}.`,
+    leads: (node: string, term: number) => `${node} is the leader for term ${term}.`,
     noLeader: "No leader",
     spare: (count: number) =>
       count === 0
@@ -40,11 +40,11 @@ export const operators = {
     commitIndex: "Committed",
     appliedIndex: "Applied",
     lag: "Lag",
-    queue: "Waiting for commit",
+    queue: "Awaiting commit",
     sockets: "WebSockets",
     snapshotIndex: "Snapshot",
     noSnapshot: "none",
-    heard: "Reported",
+    heard: "Last report",
     ago: (ms: number) => (ms < 1_500 ? "just now" : `${Math.round(ms / 1_000)} s ago`),
     commit: "Commit p50 · p99",
     commitMs: (p50: string, p99: string) => `${p50} · ${p99} ms`,

@@ -122,7 +122,7 @@ export const organiser = {
       longShot: "Long shot",
       out: "Not offered",
     },
-    teamCount: (least: number, most: number) => `Offer ${least} to ${most} teams.`,
+    teamCount: (least: number, most: number) => `Select between ${least} and ${most} teams.`,
     past: "Choose a time in the future.",
     asked: "The question is open.",
     closes: (time: string) => `Open until ${time}`,

@@ -57,7 +57,7 @@ export const owner = {
     leftOf: (left: number, uses: number) => `${left} of ${uses}`,
     end: "Revoke",
     endTitle: "Revoke this invitation?",
-    none: "There are no invitations.",
+    none: "No invitations yet.",
     link: "Send this link or let people scan the code. It will not be shown again.",
     share: "Share invitation",
     qrCode: "Invitation QR code",

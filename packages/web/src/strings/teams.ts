@@ -21,7 +21,7 @@ export const teams = {
   otherName: "Name",
   part: "Split",
   partTitle: (team: string) => `Split a team from ${team}`,
-  partWhat: "What belongs to a different team?",
+  partWhat: "What to split off",
   partName: (name: string) => `The name ${name}`,
   partIn: (competition: string) => `Its matches in ${competition}`,
   competitions: "Competitions",

@@ -19,9 +19,9 @@ export const winners = {
   nobody: {
     closing:
       "No one beat the closing price in this period. This ranking needs odds that move before the start.",
-    moves: "Nobody has bet just before a price move in this period.",
-    goals: "Nobody has bet just before a goal or a red card in this period.",
-    profit: "Nobody has made a profit in this period.",
+    moves: "No bets were placed just before a price move in this period.",
+    goals: "No bets were placed just before a goal or red card in this period.",
+    profit: "No customers made a profit in this period.",
   },
   period: "Period",
   periods: [

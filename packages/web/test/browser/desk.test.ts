@@ -93,7 +93,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
     await page.goto("/admin");
     await page.getByText("There are no matches yet.").waitFor();
     await press("Import matches");
-    await press("Start from an example");
+    await press("Load an example");
     await dialog.getByText("✓ New").waitFor();
 
     const table = [
@@ -250,7 +250,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
     await page.getByText("Your stake is now on bet 3.").waitFor();
     await expectBookBalance(tom, 11_000);
 
-    await press("Change terms");
+    await press("Edit terms");
     await dialog.getByLabel("Max stake").fill("15");
     await confirm("Save", "wins too often");
     await page.getByTestId("customer-terms").getByText("15.00").waitFor();
@@ -280,7 +280,7 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await expect.poll(() => page.getByTestId("book").textContent()).toContain("debts50.00");
 
   await page.goto(`/admin/customers/${second.id}`);
-  await press("Change access");
+  await press("Edit access");
   await expect
     .poll(() => dialog.getByLabel("Role").locator("option").allTextContents())
     .toEqual(["Bettor", "Support", "Operator"]);

@@ -41,7 +41,7 @@ test("an admin takes the majority after a warning, then kills all, and brings th
   await untilShown("node1", /down/);
   await admin
     .getByTestId("verdict")
-    .getByText(/leads term/)
+    .getByText(/is the leader for term/)
     .waitFor();
   await suite.newGame();
   await lane("node1")
@@ -65,7 +65,7 @@ test("an admin takes the majority after a warning, then kills all, and brings th
   await press("node2", "Resume");
   await admin
     .getByTestId("verdict")
-    .getByText(/leads term/)
+    .getByText(/is the leader for term/)
     .waitFor();
 
   await suite.system.cluster("kill", "node2", "node3");

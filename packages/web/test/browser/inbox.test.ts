@@ -189,7 +189,7 @@ test("a result whose bets have changed goes back to the first admin, and late be
     goalTimes,
   });
   await ann.getByText("Bets placed after Wick scored, before the goal was reported").waitFor();
-  await press(ann, "Void them");
+  await press(ann, "Void bets");
   await Promise.all([bob.getByText("Approved and applied.").waitFor(), press(bob, "Approve and apply")]);
   await expectBookBalance(tom, before);
 });
@@ -210,7 +210,7 @@ test("the bets at a disallowed goal are voided from a phone", async () => {
     .waitFor();
   await bob.getByTestId("void-preview").getByText("tom").waitFor();
   expect(await inAllLooks(bob)).toEqual([]);
-  await press(bob, "Void them");
+  await press(bob, "Void bets");
   await Promise.all([ann.getByText("Approved and applied.").waitFor(), press(ann, "Approve and apply")]);
   await expectBookBalance(tom, before);
   await bob.getByText("Your inbox is empty.").waitFor();

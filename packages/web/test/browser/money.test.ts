@@ -69,7 +69,7 @@ test("a book of play money becomes a club, and then takes payments through a cas
 
     const { url } = await call<{ url: string }>("POST", "/api/auth/invitations", { uses: 1 });
     const guest = await suite.open(url, PHONE);
-    for (const fact of ["Play money only.", "100.00 to start.", "Other members see your name"])
+    for (const fact of ["Play money only.", "100.00 to start.", "Other members can see your name"])
       await guest.getByText(fact).waitFor();
     expect(await inAllLooks(guest)).toEqual([]);
 

@@ -143,7 +143,7 @@ describe("in a book that demands passkeys of its staff", () => {
     await signIn(page, "tina", PASSWORD);
     await page.goto("/admin");
     await page.getByText("Your role requires a passkey.").waitFor();
-    expect(await page.getByText("Keys for programs").count()).toBe(0);
+    expect(await page.getByText("API keys").count()).toBe(0);
     await page.getByLabel("Passkey name").fill("My laptop");
     await page.getByLabel("Your password").fill(PASSWORD);
     await page.keyboard.press("Enter");

@@ -117,13 +117,13 @@ test("five phones play three games through a killed leader, and their balances m
   await stakeField(zoe).fill("5");
   await zoe.getByRole("checkbox", { name: "Accept any odds changes", checked: false }).click();
   await look(zoe, "phone-twelve");
-  await press(host, "Call simulated customers");
+  await press(host, "Simulate bettors");
   await host.getByText(/bets checked/).waitFor();
   await press(host, "Kill the leader");
   await Promise.all(phones.map((phone, at) => bet(phone, 2, `opt${at + 1}`, "5")));
   await allPlaced();
   await host.getByTestId("strip-paused").getByText("ms").waitFor();
-  await press(host, "Stop the simulated customers");
+  await press(host, "Stop simulation");
   await look(host, "twelve");
   for (const page of [host, zoe]) await page.emulateMedia({ reducedMotion: "no-preference" });
   await Promise.all([

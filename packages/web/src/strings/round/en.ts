@@ -36,7 +36,7 @@ export const en = {
   asItStands: (rank: number, all: number) => `As it stands, you are ranked ${rank} of ${all}`,
   finished: (rank: number, all: number) => `Your final rank is ${rank} of ${all}`,
   behind: (points: string, name: string) => `${points} behind ${name}`,
-  adjustments: "Points from the organiser",
+  adjustments: "Points adjustments",
   pickStays: "Your pick stands until the match is played or called off.",
   share: "Share as image",
   states: {

@@ -46,7 +46,7 @@ export function jobsOf(
       busyMs: 20,
       retryMs: 500,
       // A book that starts with this server is away for a moment, which is no fault.
-      quietMs: 5_000,
+      quietMs: 30_000,
       run: () => services.linker.catchUp(),
     },
     {

@@ -63,6 +63,8 @@ export class ProgramKeys {
     purpose: "check API keys",
     subject: "accounts",
     everyMs: CHECK_EVERY_MS,
+    // auth-server may come up later than this node.
+    quietMs: 30_000,
     run: () => this.check(),
   };
 

@@ -1,6 +1,7 @@
 // @module-tag feature
 import { hash } from "node:crypto";
-import { expect, it } from "vitest";
+import { Jobs } from "@quorumbook/server-kit";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { ProgramKeys } from "../../src/security/program-keys.ts";
 
 it("while auth-server is down, known keys work until they expire and no use is lost", async () => {
@@ -30,6 +31,19 @@ it("while auth-server is down, known keys work until they expire and no use is l
   await keys.check();
   await keys.check();
   expect(auth.uses).toBe(3);
+});
+
+it("an auth-server that starts late causes no warning, but one that stays away does", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const keys = new ProgramKeys({ now: () => 0, onRevoked: () => undefined, post: undefined });
+  vi.spyOn(keys, "check").mockRejectedValue(new Error("down"));
+  const warnings: string[] = [];
+  new Jobs("The node", (warning) => warnings.push(warning)).start(keys.job);
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(warnings).toEqual([]);
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(warnings).toHaveLength(1);
 });
 
 it("a key warns during its last two weeks, and says when it has ended", async () => {

@@ -57,6 +57,9 @@ test("it needs an admin and a confirmation, and changes nothing without them", a
     err: expect.stringContaining("an admin's login"),
   });
   expect(await drill()).toMatchObject({ code: 1, err: expect.stringContaining("add --yes") });
+  expect((await system.run(["drill", "--url", `${system.origin}/games/1`])).err).toContain(
+    "is not a book's gateway",
+  );
   expect(await admin.commands.book()).toMatchObject({ value: { deposits: 0, openGames: 0 } });
 });
 
@@ -67,6 +70,9 @@ test("it gives its verdict at Ctrl-C, after a fault that somebody else has cause
   await system.control.act("restart", killed);
   expect(await drill.stop("SIGINT"), drill.output).toBe(0);
   expect(drill.out).toContain("all 3 nodes have the same digest");
+  expect((await system.run(["drill", "--url", system.origin])).out).toMatch(
+    /already in use.*\n +Failover drill/,
+  );
 });
 
 const REFUSAL = { status: 409, headers: { "content-type": "application/problem+json" } };

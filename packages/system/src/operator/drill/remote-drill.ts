@@ -1,8 +1,9 @@
 // A drill on somebody's own cluster. It only bets and checks, and the operator causes the faults.
-import { Commands, newKey } from "@quorumbook/client";
+import { Commands, newKey, QuorumbookClient } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import { until } from "../../lib/until.ts";
 import { askTerminal } from "../desk/desk-command.ts";
+import { printable } from "../desk/format-report.ts";
 import { Connection } from "../online/connection.ts";
 import { credentialsFrom } from "../online/credentials.ts";
 import { hasPlayMoney } from "../../playground/conditions.ts";
@@ -27,7 +28,7 @@ export async function remoteDrill(
 ): Promise<DrillReport | undefined> {
   const api = new Connection(url, credentialsFrom(env));
   await unlessAborted(
-    requireFitBook(api).then(() => confirm(url, isConfirmed, print)),
+    requireFitBook(api).then(() => confirm(api, isConfirmed, print)),
     stop,
   );
   if (stop.aborted) return undefined;
@@ -37,7 +38,7 @@ export async function remoteDrill(
       onPause({ fault: null, at: new Date(Date.now() - pauseMs).toISOString(), pauseMs });
       print(`>> bets continue after a pause of ${pauseMs} ms`);
     };
-    print(">> cause your faults now; bring all nodes back, then press Ctrl-C for the verdict");
+    print(">> cause your faults now; with all nodes back, press Ctrl-C for the verdict");
     await until(() => stop.aborted, seconds * 1000);
     if (stop.aborted) print(">> no more bets; another Ctrl-C quits without a verdict");
   };
@@ -46,6 +47,14 @@ export async function remoteDrill(
 }
 
 async function requireFitBook(api: Connection): Promise<void> {
+  // The drill's customers sign up at this address, so a token for a node would not help. The next request reports other failures.
+  const site = await new QuorumbookClient({ url: api.url.href }).commands
+    .call("GET /api/auth/site", {})
+    .catch(() => undefined);
+  if (site?.ok === false && site.problem.code === "not_found")
+    throw new CommandError(
+      `${api.url.href} is not a book's gateway. Give --url the address of its front page`,
+    );
   const { role } = await api.ask((commands) => commands.call("GET /api/auth/me", {}));
   if (role !== "admin")
     throw new CommandError(`a drill needs an admin's login, but this user's role is ${role}`);
@@ -61,8 +70,14 @@ async function requireFitBook(api: Connection): Promise<void> {
   );
 }
 
-async function confirm(url: URL, isConfirmed: boolean, print: Terminal["print"]): Promise<void> {
-  print(`The drill adds ${CUSTOMERS} accounts, a game and up to 100 bets a second to ${url.origin}.`);
+async function confirm(api: Connection, isConfirmed: boolean, print: Terminal["print"]): Promise<void> {
+  // A club's real book has play money too, and only its owner can tell it from a throwaway one.
+  const [newest] = (await api.ask((commands) => commands.games({}))).items;
+  print(
+    `The book at ${api.url.origin} ${newest ? "is already in use. Its newest game is:" : "lists no games."}`,
+  );
+  if (newest) print(printable([`  ${newest.question}`]));
+  print(`The drill adds ${CUSTOMERS} accounts, a game and up to 100 bets a second.`);
   print("They stay in that book permanently, so use a throwaway book.");
   if (isConfirmed) return;
   if (!process.stdin.isTTY)

@@ -1,7 +1,7 @@
 // A game's whole life at the terminal.
 import { QuorumbookClient } from "@quorumbook/client";
 import { startSystem } from "@quorumbook/test-support/system";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { runProgram } from "../../packages/system/test/operator/support/run-program.ts";
 
 it("an admin opens a game, finds it, settles it by a label, and corrects the result", async () => {
@@ -20,6 +20,7 @@ it("an admin opens a game, finds it, settles it by a label, and corrects the res
     return err + out + ((error as Error | undefined)?.message ?? "");
   };
 
+  expect(await game("open", "Will", "it", "rain?", "Yes", "No")).toContain('in quotes: "Will it rain?"');
   // The question stays as it is, although it looks like advice.
   const question = "Who runs quorumbook check?";
   expect(await game("open", question, "The owner", "Nobody")).toMatch(/opt1 +The owner +1.94/);
@@ -44,4 +45,11 @@ it("an admin opens a game, finds it, settles it by a label, and corrects the res
   expect(await game("settle", "1", "Nobody", "--reason", "Typo")).toContain("take back 18.80");
   expect(await game("list")).toContain(`${question} (Nobody wins)`);
   expect(await game("bets", "1")).toMatch(/lost +0.00 +ann$/m);
+
+  const { columns } = process.stdout;
+  onTestFinished(() => void (process.stdout.columns = columns));
+  process.stdout.columns = 40;
+  expect(await game("open", "The best song of this year", "Why?", "Hello", "Help")).toContain(
+    "opt2  Hello  2.",
+  );
 });

@@ -7,6 +7,7 @@ import {
   reserveFor,
 } from "@quorumbook/betting-core/internal";
 import type { NewGame } from "@quorumbook/client";
+import { CommandError } from "../../lib/command-error.ts";
 import type { Desk } from "./desk.ts";
 
 export interface OpenOptions {
@@ -20,6 +21,7 @@ export async function newGame(
   outcomes: readonly string[],
   { closesAt, depth }: OpenOptions,
 ): Promise<NewGame> {
+  requireQuotes(question, outcomes);
   const game: NewGame = { question, category: "real", outcomes, ...(closesAt && { closesAt }) };
   const { payments, hadCashier, currency, pricing } = await desk.ask((commands) => commands.rules());
   // Real money keeps the book's default pricing.
@@ -31,6 +33,16 @@ export async function newGame(
   };
   const reserve = reserveFor(house, depth ?? proposedDepth(house, outcomes.length), outcomes.length);
   return { ...game, pricing: movingPricing(reserve) };
+}
+
+/** Without quotes, `Will it rain? Yes No` would open the game "Will" with four outcomes, and customers could bet on it. */
+function requireQuotes(question: string, outcomes: readonly string[]): void {
+  const words = [question, ...outcomes];
+  const asked = words.slice(0, words.findIndex((word) => word.endsWith("?")) + 1);
+  if (asked.length < 2 || words.length - asked.length < 2 || asked.some((word) => /\s/.test(word))) return;
+  throw new CommandError(
+    `put the question in quotes: "${asked.join(" ")}". If it is only one word, write "${question}?"`,
+  );
 }
 
 /** A trader or an API key may not read all of these, and then gets the smallest reserve. */

@@ -59,15 +59,21 @@ export async function settleGame(
     }
   }
   const { previewHash } = preview.json;
-  const settled = await desk.ask((commands, key) =>
-    isCorrection
-      ? commands.resettle(id, verdict, reason, key, {
-          previewHash,
-          voided: status === "voided",
-          ...(publicReason && { publicReason }),
-        })
-      : commands.settle(id, verdict, previewHash, key),
-  );
+  const settled = await desk
+    .ask((commands, key) =>
+      isCorrection
+        ? commands.resettle(id, verdict, reason, key, {
+            previewHash,
+            voided: status === "voided",
+            ...(publicReason && { publicReason }),
+          })
+        : commands.settle(id, verdict, previewHash, key),
+    )
+    .catch((error: Error) => {
+      // The server speaks only of the settlement, but this command has closed the game.
+      if (isOpen) error.message = error.message.replace("Nothing was changed.", "Nobody is paid yet.");
+      throw error;
+    });
   output.answer(
     settled,
     `${formatGames(desk, [settled.game])}\nPaid: ${desk.money(settled.paid)}. House: ${desk.money(settled.bookResult)}.`,

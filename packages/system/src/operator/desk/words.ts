@@ -89,8 +89,12 @@ export function formatWithdrawal(
     .join("\n");
 }
 
-export function formatGames(desk: Desk, games: readonly Game[]): string {
-  const rows = games.flatMap(
+export function formatGames(
+  desk: Desk,
+  games: readonly Game[],
+  width = process.stdout.columns || Infinity,
+): string {
+  const blocks = games.map(
     ({ id, question, status, outcomes, grades, priceVersion, pricedBy, pricesOutOfDate }) => [
       [
         `game ${id}`,
@@ -112,7 +116,10 @@ export function formatGames(desk: Desk, games: readonly Game[]): string {
       ]),
     ],
   );
-  return table(rows);
+  const aligned = table(blocks.flat());
+  if (aligned.split("\n").every((line) => line.length <= width)) return aligned;
+  // A long question would push the odds of every outcome off the terminal.
+  return blocks.flatMap((rows) => [table(rows.slice(0, 1)), table(rows.slice(1))]).join("\n");
 }
 
 export function formatGameList(desk: Desk, games: readonly Game[]): string {

@@ -52,7 +52,7 @@ function adviceFor(code: string, detail: string, { approval, role, scope }: Prob
     const or = readApproval(approval)?.lacksBody
       ? ""
       : `${typedCommand("approve")} takes the text at the end. Or: `;
-    return `${or}Another admin must repeat this with --approval ${approval}`;
+    return `The approval is valid for 15 minutes. ${or}Another admin must repeat this with --approval ${approval}`;
   }
   // The refusal of a key that has ended says what to do.
   if (code === "unauthenticated" && !detail.startsWith("This key ended"))

@@ -36,6 +36,7 @@ export const admins = {
   notMoney: (field: string) => `${field}: enter an amount like ${editableMoney(1250)}.`,
   notPercent: (field: string) => `${field}: enter a number from 0 to 100.`,
   notOdds: "Enter odds above 1, such as 1.85 or 5/6.",
+  poolOdds: "pool odds",
   names: {
     account: (id: string) => `Account ${id}`,
     bet: (id: number) => `Bet ${id}`,

@@ -1,7 +1,6 @@
 import { commands, games, offer } from "../client.ts";
 import { gradesText, isPriceable } from "../trading/desk-markets.ts";
 import { formatMoney } from "../text/money.ts";
-import { formatOdds } from "../text/odds.ts";
 import { formatTimeExact } from "../text/time.ts";
 import { OddsHistory } from "../parts/match/odds-history.tsx";
 import { StatusBadge } from "../parts/controls/status-badge.tsx";
@@ -15,6 +14,7 @@ import { WithdrawButton } from "../parts/house/withdraw-outcome.tsx";
 import { CustomerLink, MatchLink } from "../parts/staff/links.tsx";
 import { PagedTable } from "../parts/staff/paged.tsx";
 import { Panel, Screen } from "../parts/staff/panel.tsx";
+import { placedOdds } from "../parts/staff/placed-odds.ts";
 import { Pending, Trouble } from "../parts/staff/trouble.tsx";
 import { useThrottled } from "../parts/controls/use-throttled.ts";
 import type { LiveGame } from "../stores/games.ts";
@@ -92,7 +92,7 @@ function GameBets({ game }: { game: LiveGame }) {
           { name: columns.customer, cell: ({ userId }) => <CustomerLink userId={userId} /> },
           { name: columns.outcome, cell: ({ label }) => label },
           { name: columns.stake, kind: "number", cell: ({ stake }) => formatMoney(stake) },
-          { name: columns.odds, kind: "number", cell: ({ odds }) => formatOdds(odds, "decimal") },
+          { name: columns.odds, kind: "number", cell: (bet) => placedOdds(bet) },
           { name: columns.status, cell: ({ status }) => strings.betStatus[status] },
         ]}
       />

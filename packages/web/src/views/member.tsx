@@ -80,7 +80,7 @@ export function MemberPage({ userId }: { userId: string }) {
                   <b class="cut">{pickName(pick.game, pick.label)}</b>
                   <small class="cut">{matchName(pick.game)}</small>
                 </a>
-                <small>{termsOf(pick)}</small>
+                <small>{termsOf(pick, pick.game)}</small>
                 <PickEnd pick={pick} />
               </li>
             ))}

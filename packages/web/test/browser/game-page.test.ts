@@ -148,4 +148,11 @@ test("a pool's button, slip and card show what it pays, and its bet locks no odd
   await ann.getByText("Estimated returns").waitFor({ state: "detached" });
   await suite.call("POST", `/api/games/${gameId}/settle`, { winner: "opt1" });
   await expectBalance(ann, "128.00");
+
+  const { admin } = suite;
+  await admin.goto(`/admin/games/${gameId}`);
+  await admin.getByTestId("exposure").getByText("3.80", { exact: true }).waitFor();
+  const row = admin.getByTestId("game-bets").locator("tr", { hasText: /Wet.*pool odds/ });
+  await admin.goto((await row.getByRole("link").last().getAttribute("href"))!);
+  await admin.getByText("10.00 at pool odds").waitFor();
 });

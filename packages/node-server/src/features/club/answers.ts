@@ -9,6 +9,7 @@ import {
 } from "@quorumbook/betting-core";
 import type { Static } from "typebox";
 import { oddsToWire, QUARTERS } from "../../contract/odds.ts";
+import { poolField } from "../games/game-answer.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { hasResults, type Round } from "./rounds.ts";
 import type { MarketName, PickAnswer, RoundAnswer, SeasonAnswer } from "./schemas.ts";
@@ -63,6 +64,7 @@ export function marketName(game: GameView): Static<typeof MarketName> {
   return {
     id,
     question,
+    ...poolField(game),
     ...(fixtureId !== undefined && { fixtureId }),
     ...(type !== undefined && { type }),
     ...(line !== undefined && { line: line / QUARTERS }),

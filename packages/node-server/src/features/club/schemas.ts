@@ -42,9 +42,9 @@ export const SeasonAnswer = closed({
 
 const Status = Type.String({ description: `A bet's status. ${OPEN_LIST}` });
 
-const { id, question, fixtureId, type, line, period } = GameAnswer.properties;
+const { id, question, fixtureId, type, line, period, pool } = GameAnswer.properties;
 /** What a page needs to name a pick in the reader's language. */
-export const MarketName = closed({ id, question, fixtureId, type, line, period });
+export const MarketName = closed({ id, question, fixtureId, type, line, period, pool });
 
 export const PickAnswer = closed({
   userId: UserId,

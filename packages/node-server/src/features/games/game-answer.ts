@@ -34,7 +34,7 @@ function marketFields(game: GameView) {
   const { pricing, fixtureId, type, line, period, places } = game;
   const { priceVersion, pricesValidUntil, pricedBy, pricesOutOfDate } = game;
   return {
-    ...(pricing.strategy === "tote" && { pool: { commissionBp: pricing.commissionBp, tick: pricing.tick } }),
+    ...poolField(game),
     ...(pricing.stakeMin !== undefined && { stakeMin: pricing.stakeMin }),
     ...(fixtureId !== undefined && { fixtureId }),
     ...(type !== undefined && { type }),
@@ -75,4 +75,8 @@ export function betGameAt({ version, odds, caps, staked }: OddsAfterBet, game: G
     };
   });
   return { id: game.id, version, outcomes };
+}
+
+export function poolField({ pricing: { strategy, commissionBp, tick } }: GameView) {
+  return strategy === "tote" && { pool: { commissionBp, tick } };
 }

@@ -49,7 +49,7 @@ export function MatchPicks({ fixture }: { fixture: Fixture }) {
             {same.map((pick, place) => (
               <li key={`${pick.userId} ${String(place)}`}>
                 <MemberLink userId={pick.userId} />
-                <small>{termsOf(pick)}</small>
+                <small>{termsOf(pick, pick.game)}</small>
                 <PickEnd pick={pick} />
               </li>
             ))}

@@ -41,7 +41,7 @@ export function MoneyRound({ round, fixtureIds }: { round: Round; fixtureIds: re
               <p key={String(place)} class="own-stake">
                 <Icon name="slip" />
                 <b class="cut">{namesOf(bet, games.find(bet.gameId)?.value).name}</b>{" "}
-                <small>{termsOf(bet)}</small> <PickEnd pick={bet} />
+                <small>{termsOf(bet, games.peek(bet.gameId))}</small> <PickEnd pick={bet} />
               </p>
             ))}
           </MatchLine>

@@ -1,7 +1,8 @@
-import type { RouteAnswer } from "@quorumbook/client";
+import type { Game, RouteAnswer } from "@quorumbook/client";
 import { preferences } from "../../client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatOdds } from "../../text/odds.ts";
+import { strings } from "../../strings.ts";
 import { club } from "../../strings/club.ts";
 import { Result } from "./club-parts.tsx";
 
@@ -13,8 +14,9 @@ export type Terms = Pick<
 const words = club.picks;
 
 /** Such as `€10.00 @ 2.10`, or `in a multiple @ 2.10`. */
-export function termsOf({ single, odds }: Terms): string {
+export function termsOf({ single, odds }: Terms, game: Pick<Game, "pool"> | undefined): string {
   const stake = single ? formatMoney(single.stake) : words.inMultiple;
+  if (game?.pool) return `${stake} ${strings.bets.inPool}`;
   return odds === undefined ? stake : `${stake} @ ${formatOdds(odds, preferences.oddsFormat.value)}`;
 }
 

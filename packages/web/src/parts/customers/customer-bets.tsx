@@ -14,6 +14,7 @@ import { Facts } from "../controls/facts.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { VoidBetButton } from "../house/void-bet-dialog.tsx";
 import { May } from "../staff/may.tsx";
+import { usePlacedOdds } from "../staff/placed-odds.ts";
 import { Pending } from "../staff/trouble.tsx";
 import { BetReceipt } from "./customer-receipts.tsx";
 import { type Owner, ReadOut, StoryLine } from "./story-line.tsx";
@@ -24,13 +25,14 @@ const words = strings.customers;
 
 export function BetLine({ bet, owner, startsOpen }: { bet: BetListing; owner: Owner; startsOpen: boolean }) {
   const { id, status, grade = "" } = bet;
+  const odds = usePlacedOdds(bet);
   const isWaiting = status === "open" && bet.gameStatus === "closed";
   const text = isWaiting ? words.awaitsResult : (strings.desk.grades[grade] ?? strings.betStatus[status]);
   return (
     <StoryLine
       title={bet.label}
       about={`${words.kinds.bet}${id} · ${bet.question}`}
-      amount={words.stakeAt(formatMoney(bet.stake), formatOdds(bet.dividend ?? bet.odds, "decimal"))}
+      amount={words.stakeAt(formatMoney(bet.stake), odds)}
       at={bet.placedAt}
       badge={{ text, status }}
       startsOpen={startsOpen}

@@ -2,6 +2,7 @@
 import { signal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { commands, games } from "../../client.ts";
+import { shownOdds } from "../../betting/pool.ts";
 import { isPriceable, overround } from "../../trading/desk-markets.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatOdds, formatPercent, stepOdds } from "../../text/odds.ts";
@@ -34,7 +35,7 @@ export function PriceInput({
     if (typed === undefined && document.activeElement === field.current) field.current?.select();
   }, [text, typed]);
   if (!isPriceable(game) || outcome.withdrawn)
-    return <span class="price-fixed">{priceText(outcome.odds) || "–"}</span>;
+    return <span class="price-fixed">{priceText(shownOdds(game, outcome)) || "–"}</span>;
 
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;

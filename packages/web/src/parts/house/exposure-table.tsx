@@ -2,6 +2,7 @@ import type { Exposure } from "@quorumbook/client";
 import { overround } from "../../trading/desk-markets.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatImplied, formatPercent } from "../../text/odds.ts";
+import { shownOdds } from "../../betting/pool.ts";
 import { isPool } from "../../betting/strategy.ts";
 import { sureWinText } from "../../trading/sure-win.ts";
 import type { LiveGame } from "../../stores/games.ts";
@@ -28,6 +29,7 @@ export function ExposureTable({ game, exposure }: { game: LiveGame; exposure: Ex
     liability: 0,
     result: 0,
     ...exposure.outcomes[position],
+    odds: shownOdds(game, outcome),
   }));
   // The liabilities include the hedges too, so the table adds up only if they stay in its stakes.
   const cashedOut = useDetails(game)?.cashedOut.reduce((sum, amount) => sum + amount, 0) ?? 0;

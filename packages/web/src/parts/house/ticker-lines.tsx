@@ -2,7 +2,6 @@ import type { TakenBet } from "@quorumbook/client";
 import { games } from "../../client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { multipleName } from "../../betting/multiple-name.ts";
-import { formatOdds } from "../../text/odds.ts";
 import { formatClock } from "../../text/time.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { keyOf, type TakenMultiple } from "../../stores/ticker.ts";
@@ -11,6 +10,7 @@ import { strings } from "../../strings/staff.ts";
 import { latestGoal } from "../live-desk/latest-goal.ts";
 import { CustomerLink, GameLink } from "../staff/links.tsx";
 import { May } from "../staff/may.tsx";
+import { placedOdds } from "../staff/placed-odds.ts";
 
 /** Its customer's page has all its legs, and voids it. */
 export function MultipleLine({ multiple }: { multiple: TakenMultiple }) {
@@ -54,7 +54,7 @@ export function BetLine(props: { bet: TakenBet; onVoid: () => void }) {
         {isLate && <mark>{liveDesk.lateMark}</mark>} {label}
       </b>
       <span class="number">
-        <b>{formatMoney(bet.stake)}</b> at {formatOdds(bet.odds, "decimal")}
+        <b>{formatMoney(bet.stake)}</b> at {placedOdds(bet)}
       </span>
       <small>
         <GameLink id={bet.gameId} />

@@ -11,6 +11,7 @@ import { Facts } from "../controls/facts.tsx";
 import { Field } from "../controls/field.tsx";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { userName } from "../staff/links.tsx";
+import { placedOdds } from "../staff/placed-odds.ts";
 
 interface VoidBetProps {
   readonly bet: TakenBet & Partial<Pick<BetListing, "label" | "question">>;
@@ -68,7 +69,7 @@ export function VoidBetDialog({ bet, onEnded, onClose }: VoidBetProps & { onClos
         facts={[
           [columns.customer, userName(bet.userId)],
           [columns.stake, formatMoney(bet.stake)],
-          [columns.odds, formatOdds(bet.odds, "decimal")],
+          [columns.odds, placedOdds(bet)],
           [
             columns.outcome,
             bet.label ?? game?.outcomes.find(({ key }) => key === bet.outcome)?.label ?? bet.outcome,

@@ -3,13 +3,13 @@ import { computed } from "@preact/signals";
 import type { VoidedBets } from "@quorumbook/client";
 import { commands, games, rules } from "../../client.ts";
 import { formatMoney } from "../../text/money.ts";
-import { formatOdds } from "../../text/odds.ts";
 import { formatClock } from "../../text/time.ts";
 import { may } from "../../may.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { strings } from "../../strings/staff.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { userName } from "../staff/links.tsx";
+import { placedOdds } from "../staff/placed-odds.ts";
 
 type Position = NonNullable<VoidedBets["positions"]>[number];
 
@@ -48,7 +48,7 @@ export function VoidPreview({ voiding }: { voiding: VoidedBets & { readonly dedu
 }
 
 function Named({ position }: { position: Position }) {
-  const { kind, at, userId, gameId, outcome, stake, odds, betId, multipleId, price } = position;
+  const { kind, at, userId, gameId, outcome, betId, multipleId, price } = position;
   const label = games.peek(gameId)?.outcomes.find(({ key }) => key === outcome)?.label ?? outcome;
   const parts = [
     words.positions[kind],
@@ -56,7 +56,7 @@ function Named({ position }: { position: Position }) {
     multipleId !== undefined && words.multiple(multipleId),
     formatClock(Date.parse(at)),
     userName(userId),
-    termsOf(label, stake, odds),
+    termsOf(label, position),
     price !== undefined && words.soldFor(formatMoney(price)),
   ];
   return <span>{parts.filter(Boolean).join(" · ")}</span>;
@@ -64,14 +64,10 @@ function Named({ position }: { position: Position }) {
 
 function NamedBet({ id }: { id: number }) {
   const { value: bet } = useAnswer(() => commands.customerBet(id), []);
-  const terms = bet && [
-    formatClock(Date.parse(bet.placedAt)),
-    userName(bet.userId),
-    termsOf(bet.label, bet.stake, bet.odds),
-  ];
+  const terms = bet && [formatClock(Date.parse(bet.placedAt)), userName(bet.userId), termsOf(bet.label, bet)];
   return <span>{[strings.names.bet(id), ...(terms ?? [])].join(" · ")}</span>;
 }
 
-function termsOf(label: string, stake: number, odds: number): string {
-  return `${label}, ${formatMoney(stake)} at ${formatOdds(odds, "decimal")}`;
+function termsOf(label: string, bet: Pick<Position, "gameId" | "stake" | "odds">): string {
+  return `${label}, ${formatMoney(bet.stake)} at ${placedOdds(bet)}`;
 }

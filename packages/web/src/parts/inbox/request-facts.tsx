@@ -15,6 +15,7 @@ import { Facts } from "../controls/facts.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { ReviewCard } from "../reviews/review-card.tsx";
 import { CustomerLink, GameLink, MatchLink, Subject, userName } from "../staff/links.tsx";
+import { placedOdds } from "../staff/placed-odds.ts";
 
 const words = strings.approval;
 
@@ -119,7 +120,7 @@ function CustomerNow({ userId, revision }: { userId: string; revision: unknown }
 
 function BetNow({ betId, revision }: { betId: number; revision: unknown }) {
   const { value: bet } = useAnswer(() => commands.customerBet(betId), [revision]);
-  const terms = bet && strings.customers.stakeAt(formatMoney(bet.stake), formatOdds(bet.odds, "decimal"));
+  const terms = bet && strings.customers.stakeAt(formatMoney(bet.stake), placedOdds(bet));
   return (
     <p>
       <Subject {...bet} betId={betId} />

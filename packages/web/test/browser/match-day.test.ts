@@ -244,7 +244,9 @@ test("a withdrawn runner is struck out, and earlier bets show what they lose", a
       "Alpha was withdrawn. A 25% deduction applies to winnings from earlier bets on the other runners.",
     )
     .waitFor();
-  await expect.poll(() => anna.getByTestId("own-bets").textContent()).toMatch(/70\.00.*takes 25% off/);
+  await expect
+    .poll(() => anna.getByTestId("own-bets").textContent())
+    .toMatch(/70\.00.*25% non-runner deduction/);
   await expectAccessible(anna);
 });
 

@@ -36,7 +36,7 @@ test("an admin fills the fund, without which the slip offers singles only", asyn
   await admin.getByLabel("Amount").fill("20000");
   await admin.getByLabel("Reason").fill("a new season");
   await admin.getByRole("dialog").getByRole("button", { name: "Transfer in" }).click();
-  await expect.poll(() => admin.getByTestId("fund").textContent()).toContain("Free20,000.00");
+  await expect.poll(() => admin.getByTestId("fund").textContent()).toContain("Available20,000.00");
 });
 
 test("nine taps place an accumulator of five, whose legs are then won, and which is cashed out", async () => {

@@ -116,7 +116,7 @@ test("a club plays a season, and begins the next", { timeout: 900_000 }, async (
       await play(0, [2, 0]);
       await play(1, [1, 1]);
       await ann.goto("/");
-      await textOf("visit").toMatch(/\+19\.00 1 won, 0 lost.*number 2 of 4.*Jürgen won Round 1/);
+      await textOf("visit").toMatch(/\+19\.00 1 won, 0 lost.*ranked 2 of 4.*Jürgen won Round 1/);
       await ann.getByRole("button", { name: "Got it" }).click();
       await textOf("visit").not.toContain("Since your last visit");
       await ann.goto(BLANK);
@@ -124,7 +124,7 @@ test("a club plays a season, and begins the next", { timeout: 900_000 }, async (
       await play(3, [0, 0]);
       await ann.goto("/");
       await textOf("visit").toMatch(
-        /\+57\.00 1 won, 1 lost.*Chelsea 0–1 Everton.*number 1 of 4 ▲1Ann won Round 2/,
+        /\+57\.00 1 won, 1 lost.*Chelsea 0–1 Everton.*ranked 1 of 4 ▲1Ann won Round 2/,
       );
       await textOf("round").toMatch(/^Round 3.*0 of 2/);
       await look("visit");

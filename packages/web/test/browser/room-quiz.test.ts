@@ -16,7 +16,7 @@ const QUIZ = [
   ["When is an entry of the current term committed, so that no later leader can lose it?", ...LONG_ANSWERS],
   ["Which snail wins?", ...TWELVE_ANSWERS],
   ["Is there a leader?", "Yes", "No"],
-  ["How fast are you? [8s]", "Fast", "Slow"],
+  ["How fast are you? [12s]", "Fast", "Slow"],
   ["Which two are even?", "Two", "Three", "*Four", "Five"],
 ].map(([question, ...answers]) => `${question}\t*${answers.join("\t")}`);
 
@@ -67,6 +67,11 @@ test("a host runs five pasted questions through a reload and a killed leader, an
   await look(host, "quiz-hidden");
   await press(host, "Cancel");
 
+  // The phone has read the question before its countdown starts.
+  await host.route("**/reschedule", async (route) => {
+    await phone.getByTestId("outcome-4-opt1").waitFor();
+    await route.continue();
+  });
   for (const gameId of [1, 2, 3, 4, 5]) {
     // The book opens the second question, but the page is reloaded before it gets the response.
     if (gameId === 2)

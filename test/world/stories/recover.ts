@@ -1,6 +1,6 @@
 // The accidents of a book on one machine, each mended by `recover` and `start`.
 import assert from "node:assert/strict";
-import { cpSync, readdirSync, rmSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import { STORED_WITHIN_SECONDS } from "../laws.ts";
 import { spoil } from "../lives/faults.ts";
 import { HOME } from "../runtime/host.ts";
@@ -114,15 +114,20 @@ story(
   },
 );
 
-story("recover: the form that names a survivor gives a book that starts", async () => {
-  const site = await openBook(3);
-  const { first } = site;
-  await first.stop();
-  for (const name of ["node1", "node3"]) first.remove(`data/${name}`);
-  await first.must(`${RECOVER} --data data/node2 --node node2 --members node2=127.0.0.1:8102`);
-  site.nodesPerMachine = 1;
-  await expectBack(site);
-});
+for (const numbers of [[2], [1, 2, 3]])
+  story(
+    `recover: the form that names a survivor gives a book that starts, with ${numbers.length} of 3 nodes`,
+    async () => {
+      const site = await openBook(3);
+      const { first } = site;
+      await first.stop();
+      for (const name of ["node1", "node3"]) first.remove(`data/${name}`);
+      const members = numbers.map((number) => `node${number}=127.0.0.1:810${number}`).join(",");
+      await first.must(`${RECOVER} --data data/node2 --node node2 --members ${members}`);
+      site.nodesPerMachine = numbers.length;
+      await expectBack(site);
+    },
+  );
 
 mainStory("recover: an older copy gets the backup's bets, accounts and settings, twice", async () => {
   const site = await openBook();
@@ -286,3 +291,42 @@ story(
     assert.doesNotMatch((await restore(site)).server!.output, /settings seem/);
   },
 );
+
+story("recover: nodes that were copied one after the other are no fork", async () => {
+  const site = await openBook(3);
+  const { first } = site;
+  const earlier = first.image();
+  await bet(site);
+  const later = first.image();
+  await bet(site);
+  await first.stop();
+  // The older two elect a leader, so the shorter logs get the highest term.
+  putBack(first, earlier, "data");
+  first.write("data/node3/log/000000000099.log", "damage");
+  await first.start();
+  await first.stop();
+  putBack(first, later, "data/node3", "data/quorumbook.json");
+  await first.must(RECOVER);
+  await expectBack(site);
+});
+
+story("recover: neither a trial nor a room takes the real book's backup", async () => {
+  const site = await openBook();
+  await site.first.stop();
+  await newHeir(site, `${site.safe.settings}\nQUORUMBOOK_TRIAL=1\n`).refuses(RECOVER, 78, /restore --trial/);
+  const host = newHeir(site);
+  const room = {
+    format: 1,
+    clusterId: "room",
+    clusterSecret: "s".repeat(43),
+    nodes: 1,
+    adminMade: true,
+    isRoom: true,
+  };
+  host.does(() => mkdirSync("data-room"));
+  host.write("data-room/quorumbook.json", JSON.stringify(room));
+  await host.refuses("recover", 1, /set QUORUMBOOK_DATA=.\/data-room/);
+  await host.refuses(RECOVER, 1, /nothing to recover from/, { env: { QUORUMBOOK_DATA: "data-room" } });
+  await site.first.start();
+  await bet(site);
+});

@@ -25,10 +25,12 @@ export function bestOf<Some extends Log>(logs: readonly Some[]): Some | undefine
   )[0];
 }
 
+/** @param stored the backup's history, if it was read */
 export function chooseSource(
   logs: readonly Log[],
   voters: readonly string[],
   backup: BackupRelation,
+  stored?: History,
 ): Choice {
   const best = bestOf(logs);
   if (best === undefined) return backup === "unrelated" ? "backup" : "nothingLeft";
@@ -38,9 +40,10 @@ export function chooseSource(
   const takesBackup = backup === "continues" || backup === "unrelated";
   // A forked book that can start does so, and its health report explains the choice.
   if (2 * intact.length > voters.length && !takesBackup) return "start";
+  // Older copies win a term at each start, so the best log may lack entries that both a node and the backup have.
+  const kept = (backup === "continues" ? stored : undefined) ?? best.history;
   // Uncommitted entries differ after any election, but committed ones only after a fork.
-  if (logs.some(({ history, commitIndex }) => !contains(best.history, history, commitIndex)))
-    return "nodesForked";
+  if (logs.some(({ history, commitIndex }) => !contains(kept, history, commitIndex))) return "nodesForked";
   if (backup === "forked") return "backupForked";
   return takesBackup ? "backup" : "survivor";
 }

@@ -4,6 +4,8 @@ import {
   recoverLostMajority,
   type RecoverLostMajorityOptions,
 } from "@quorumbook/raft-store";
+import { reassignCopy } from "@quorumbook/raft-store/repair";
+import { copyFolder } from "./copy-folder.ts";
 
 /** Gives the survivor new members. At its start, its book gets a new id, fences the old one, and holds payouts. */
 export async function forceSurvivor(
@@ -19,4 +21,10 @@ export async function forceSurvivor(
       completeUntil: forced.unconfirmedFrom - 1,
     });
   return forced;
+}
+
+/** Makes another member from a forced survivor. Any member may lead first, so each needs the origin and the book's new id. */
+export async function copySurvivor(from: string, to: string, nodeId: string): Promise<void> {
+  await copyFolder(from, to, ["lock"]);
+  await reassignCopy(to, nodeId);
 }

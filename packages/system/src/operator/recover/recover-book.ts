@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, rmdirSync } from "node:fs";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
-import { recordIn } from "@quorumbook/server-kit";
+import { readTrial, recordIn } from "@quorumbook/server-kit";
 import { ENV_FILE } from "../../config/env-file.ts";
 import { HOST } from "../../config/ports.ts";
 import { DEFAULT_NODES, readSettings } from "../../config/settings.ts";
@@ -10,9 +10,11 @@ import { asTrial } from "../../config/trial.ts";
 import {
   hasUnfinishedJoin,
   isClusterFolder,
+  isTrialFolder,
   ownEntriesIn,
   readMarker,
 } from "../../data-folder/data-folder.ts";
+import { ROOM_DATA } from "../../data-folder/find-book.ts";
 import { releaseLock, takeLock } from "../../data-folder/folder-lock.ts";
 import { readLastStart, writeLastStart } from "../../data-folder/last-start.ts";
 import { membersOf } from "../../data-folder/members.ts";
@@ -39,7 +41,6 @@ import type { RecoverOptions, Recovery } from "./recovery.ts";
 import { heldSettings, stageBackup } from "./stage-backup.ts";
 import { stageSurvivor } from "./stage-survivor.ts";
 
-const START = "Start the book with: quorumbook start";
 const RUNBOOK = "docs/operate/disaster-recovery.md";
 const IN_CLUSTER =
   "this machine is a member of a cluster, whose other machines may have newer entries. Nothing was changed\n" +
@@ -62,6 +63,13 @@ export async function recoverBook(shell: Shell, options: RecoverOptions, output:
     throw new CommandError(
       "this book is on NATS, whose servers have its log. Nothing was changed. See docs/operate/nats.md",
     );
+  if (readTrial(shell.env) && !isTrialFolder(dataDir))
+    throw new CommandError(
+      "QUORUMBOOK_TRIAL is set, but a recovery would fence the real book. Nothing was changed. To rehearse, use quorumbook restore --trial",
+      exitCodes.config,
+    );
+  if (!shell.env["QUORUMBOOK_DATA"] && existsSync(ROOM_DATA))
+    output.progress(`This reads ${dataDir}. To recover the room instead, set QUORUMBOOK_DATA=${ROOM_DATA}`);
   refuseRunning(dataDir);
   const existed = existsSync(dataDir);
   makeFolderSync(dataDir);
@@ -77,7 +85,9 @@ export async function recoverBook(shell: Shell, options: RecoverOptions, output:
     discardWork(dataDir);
     const marker = readMarker(dataDir);
     const env = marker?.isTrial === true ? asTrial(shell.env) : shell.env;
-    const [address, key] = [env["QUORUMBOOK_BACKUP_URL"] ?? "", options.key ?? shell.readPath("backup.key")];
+    // A room has no backup, so this setting belongs to another book.
+    const address = marker?.isRoom === true ? "" : (env["QUORUMBOOK_BACKUP_URL"] ?? "");
+    const key = options.key ?? shell.readPath("backup.key");
     await recover({ dataDir, marker, env, address, key, options, output });
   }).finally(cleanUp);
 }
@@ -100,7 +110,7 @@ async function recover(recovery: Recovery): Promise<void> {
   if (plan === undefined)
     return output.answer(
       { dataDir, isChanged: false },
-      `A quorum of the nodes is intact, so nothing was changed. ${START}\nIf a problem remains, quorumbook check then says what to do.`,
+      `A quorum of the nodes is intact, so nothing was changed. ${startAdvice(dataDir)}\nIf a problem remains, quorumbook check then says what to do.`,
     );
   output.progress(
     [...plan.loss, `Nothing is deleted: the old files move to a folder inside ${dataDir}.`, ""].join("\n"),
@@ -126,7 +136,14 @@ function finish(
   if (failure !== undefined) writeLastStart(dataDir, lastStart);
   const kept =
     aside === undefined ? [] : [`The old files are in ${aside}. Delete them once the book is healthy.`];
-  output.answer({ dataDir, isChanged: true, ...facts, aside }, [...lines, ...kept, START].join("\n"));
+  output.answer(
+    { dataDir, isChanged: true, ...facts, aside },
+    [...lines, ...kept, startAdvice(dataDir)].join("\n"),
+  );
+}
+
+function startAdvice(dataDir: string): string {
+  return `Start the book with: quorumbook start${readMarker(dataDir)?.isRoom === true ? " --room" : ""}`;
 }
 
 /** Lists what there is. @returns undefined if the book can start as it is */
@@ -151,7 +168,7 @@ async function makePlan(recovery: Recovery): Promise<Plan | undefined> {
   const voters =
     best?.members?.flatMap(({ nodeId, voter }) => (voter ? nodeId : [])) ??
     (marker && membersOf(marker).map(({ id }) => id));
-  const choice = chooseSource(survivors, voters ?? [], backup.relation);
+  const choice = chooseSource(survivors, voters ?? [], backup.relation, backup.book?.history);
   switch (choice) {
     case "start":
       return undefined;

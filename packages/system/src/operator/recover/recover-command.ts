@@ -1,8 +1,15 @@
 // `quorumbook recover`: a whole book in its folder, or one named survivor of a cluster.
-import { basename, dirname } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { type Command, Option } from "commander";
 import { isClusterFolder, readMarker, writeMarker } from "../../data-folder/data-folder.ts";
-import { membersOf } from "../../data-folder/members.ts";
+import { hasData, membersOf } from "../../data-folder/members.ts";
+import {
+  commitReplacement,
+  discardWork,
+  finishReplacement,
+  hasUnfinishedReplacement,
+  stagedFolder,
+} from "../../data-folder/replacement.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { refuseLagging } from "../backup/refuse-lagging.ts";
 import { refuseLiving } from "../backup/refuse-living.ts";
@@ -10,7 +17,7 @@ import type { Output } from "../lib/output.ts";
 import { readMembers } from "../lib/readers.ts";
 import { refuseNatsFolder } from "../offline/refuse-nats-folder.ts";
 import type { Shell } from "../shell.ts";
-import { forceSurvivor } from "./force-survivor.ts";
+import { copySurvivor, forceSurvivor } from "./force-survivor.ts";
 import { recoverBook } from "./recover-book.ts";
 import type { RecoverOptions } from "./recovery.ts";
 
@@ -89,7 +96,7 @@ async function recoverNode(
     : await refuseLiving(dataDir, env, output.progress);
   if (options.discardMissingEntries !== true) await refuseLagging(dataDir, env, output.progress);
   const forced = await forceSurvivor({ dataDir, nodeId, members }, { silentAfter });
-  forgetLostNodes(options);
+  await alignLocalNodes(options);
   output.answer(
     forced,
     `${nodeId} continues from entry ${forced.index}, term ${forced.term}, as a cluster of its own (epoch ` +
@@ -97,18 +104,25 @@ async function recoverNode(
   );
 }
 
-/** `quorumbook start` has its own list of the nodes on its machine, and would wait for a quorum of those. */
-function forgetLostNodes({ data, node, members }: NamedSurvivor): void {
+/** `quorumbook start` has its own list of the nodes on its machine, and needs a quorum of those with their files. */
+async function alignLocalNodes({ data, node, members }: NamedSurvivor): Promise<void> {
   const dataDir = dirname(data);
   const marker = isClusterFolder(dataDir) ? undefined : readMarker(dataDir);
   if (marker === undefined) return;
   const nodes = membersOf(marker);
+  if (!nodes.some(({ name, id }) => name === basename(data) && id === node)) return;
   const lost = nodes.filter(({ id }) => !Object.hasOwn(members, id)).map(({ name }) => name);
-  if (lost.length > 0 && nodes.some(({ name, id }) => name === basename(data) && id === node))
+  if (lost.length > 0)
     writeMarker(dataDir, {
       ...marker,
       format: 2,
       rebuilding: undefined,
       removed: [...(marker.removed ?? []), ...lost],
     });
+  const empty = nodes.filter(({ name }) => !lost.includes(name) && !hasData(join(dataDir, name)));
+  if (empty.length === 0 || hasUnfinishedReplacement(dataDir)) return;
+  discardWork(dataDir);
+  for (const { name, id } of empty) await copySurvivor(data, join(stagedFolder(dataDir), name), id);
+  commitReplacement(dataDir, []);
+  finishReplacement(dataDir);
 }

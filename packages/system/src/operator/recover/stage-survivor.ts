@@ -1,7 +1,6 @@
 // Prepares all nodes of a book from one survivor.
 import { join } from "node:path";
 import { makeFolderSync, renameFileSync } from "@quorumbook/raft-store/platform";
-import { reassignCopy } from "@quorumbook/raft-store/repair";
 import { HOST, portsFrom } from "../../config/ports.ts";
 import { readSettings } from "../../config/settings.ts";
 import { type Marker, writeMarker } from "../../data-folder/data-folder.ts";
@@ -13,8 +12,7 @@ import { archiveIn } from "../archive/needed-segments.ts";
 import { afterRestoreLines, gapLines } from "../backup/after-restore.ts";
 import { refuseLiving } from "../backup/refuse-living.ts";
 import { replayFolder } from "../offline/load-book.ts";
-import { copyFolder } from "./copy-folder.ts";
-import { forceSurvivor } from "./force-survivor.ts";
+import { copySurvivor, forceSurvivor } from "./force-survivor.ts";
 import type { Survivor } from "./read-nodes.ts";
 import { readStorage } from "./read-storage.ts";
 import type { Recovery } from "./recovery.ts";
@@ -51,13 +49,12 @@ export async function stageSurvivor(
     { silentAfter, ...(marker.isTrial === true && { isTrial: true }) },
   );
 
-  // The others keep nothing of their own. Any of them may lead first, so each needs the origin and the book's new id.
+  // The others keep nothing of their own.
   const staged = stagedFolder(dataDir);
   makeFolderSync(staged);
   for (const { name, id } of nodes.filter(({ id }) => id !== nodeId)) {
     output.progress(`writing ${name} …`);
-    await copyFolder(copy, join(staged, name), ["lock"]);
-    await reassignCopy(join(staged, name), id);
+    await copySurvivor(copy, join(staged, name), id);
   }
   renameFileSync(copy, join(staged, survivor.name));
   writeMarker(staged, { ...marker, rebuilding: undefined });

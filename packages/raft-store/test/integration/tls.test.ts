@@ -132,6 +132,7 @@ describe("nodes with certificates", () => {
         socket.on("error", () => socket.destroy());
         socket.resume();
       },
+      onTimedOut: () => undefined,
       onRefused: () => {},
     });
     const { host, port } = parseAddress(other.transport.address());

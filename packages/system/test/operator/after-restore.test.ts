@@ -69,5 +69,5 @@ it("the list of what is dropped has the longest break of each source, and every 
 });
 
 it("a restore says that a book before version 4 holds nothing", () => {
-  expect(afterRestoreLines({ book: createBook(), at: 0 } as never).at(-1)).toContain("holds no withdrawal");
+  expect(afterRestoreLines({ book: createBook(), at: 0 }).at(-1)).toContain("holds no withdrawal");
 });

@@ -35,6 +35,8 @@ export class Forwarding {
   readonly #open = new Map<Upstream, () => void>();
   /** Whether an attempt that has ended may have taken effect. */
   #isInDoubt = false;
+  /** Whether a node was unable to decide its copy, while another copy was still open. */
+  #wasRefused = false;
   /** A node searches for seconds before it refuses, so there is time for only one more. */
   #mayAskForArchive = true;
   #hasEnded = false;
@@ -72,8 +74,10 @@ export class Forwarding {
     const open = [...this.#open.keys()];
     if (this.#kind === "once" || !open.every(({ isSilent }) => isSilent)) return;
     const upstream = this.#targets.pick(this.#tried);
-    if (upstream?.isSilent !== false) return;
-    if (open.every(({ isHung }) => isHung) || this.#hedges.take()) this.#attempt(upstream);
+    const areHung = open.every(({ isHung }) => isHung);
+    // No node is asked twice, so the client must retry to reach those that have refused.
+    if (areHung && this.#wasRefused) this.#giveUp(502);
+    else if (upstream?.isSilent === false && (areHung || this.#hedges.take())) this.#attempt(upstream);
   }
 
   #attempt(upstream: Upstream): void {
@@ -91,9 +95,9 @@ export class Forwarding {
         this.#open.delete(upstream);
         endWait("answered");
         if (this.#kind === "read" && answer.status === 503 && this.#asksAnotherNode(answer.body)) return;
-        // A refused copy leaves the other one as it was.
-        if (this.#open.size > 0 && answer.status === 503 && isOverloaded(answer.body)) return;
-        if (!this.#isFinal(answer.status, answer.lines.includes("\nbook-command-index: "))) return;
+        const didNothing = answer.status === 503 && isOverloaded(answer.body);
+        if (!this.#isFinal(answer.status, answer.lines.includes("\nbook-command-index: "), didNothing))
+          return;
         this.#end(answer);
         this.#reply.send(answer);
       },
@@ -207,14 +211,13 @@ export class Forwarding {
   }
 
   /** Whether the client gets this answer. If not, and no better one can come, this gives up. */
-  #isFinal(status: number, hasCommandIndex: boolean): boolean {
+  #isFinal(status: number, hasCommandIndex: boolean, didNothing = false): boolean {
     const isOnlyCopy = this.#open.size === 0 && !this.#isInDoubt;
     if (isOnlyCopy || this.#kind === "read" || holdsForAllCopies(status, hasCommandIndex)) return true;
-    // A 503 can be `outcome_unknown`. The client should repeat soon, and not wait for a silent node.
-    const mayHaveHappened = status >= 500;
-    this.#isInDoubt ||= mayHaveHappened;
-    const open = [...this.#open.keys()];
-    if (open.length === 0 || (mayHaveHappened && open.every(({ isSilent }) => isSilent))) this.#giveUp(502);
+    // A 503 can be `outcome_unknown`.
+    this.#isInDoubt ||= status >= 500 && !didNothing;
+    this.#wasRefused ||= status >= 500;
+    if (this.#open.size === 0) this.#giveUp(502);
     return false;
   }
 

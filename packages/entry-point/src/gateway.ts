@@ -32,6 +32,8 @@ export class Gateway {
   readonly #port: Port;
   readonly #pool: NodePool;
   readonly #hedges = new HedgeBudget();
+  /** Anybody can use this one up, so it is separate. */
+  readonly #clientHedges = new HedgeBudget();
   readonly #keptOfBook = new GuestAnswers(OF_THE_BOOK);
   readonly #keptOfSite = new GuestAnswers(
     ofTheSite((incoming) => clientOf(incoming, this.#isBalancer).protocol),
@@ -126,8 +128,12 @@ export class Gateway {
       reply.send(problemAnswer(route === "nowhere" ? "not_found" : "payload_too_large", requestId));
       return;
     }
-    // A client's copy of a bet that waits on its WebSocket counts against the same budget.
-    if (incoming.header("book-hedge") !== undefined && !this.#pool.hasHungNode && !this.#hedges.take()) {
+    // A client's copy of a bet that waits on its WebSocket has a budget too.
+    if (
+      incoming.header("book-hedge") !== undefined &&
+      !this.#pool.hasHungNode &&
+      !this.#clientHedges.take()
+    ) {
       reply.send(problemAnswer("overloaded", requestId));
       return;
     }

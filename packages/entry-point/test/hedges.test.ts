@@ -48,14 +48,27 @@ it.each(["hangs", "is replaced"])("few of a busy leader's bets are copied, but a
   expect(follower.requests).toHaveLength(300);
 });
 
+const refusal = (code: string) => ({ status: 503, lines: "", body: JSON.stringify({ code }) });
+
 it.each([
-  ["overloaded", 201],
-  ["outcome_unknown", 502],
-])("a bet whose copy gets %s ends with %i", (code, status) => {
+  ["overloaded", 201, 201],
+  ["outcome_unknown", 201, 201],
+  ["overloaded", 503, 503],
+  ["outcome_unknown", 503, 502],
+])("a bet whose copy gets %s, and whose busy leader responds %i, ends with %i", (code, status, end) => {
   const { leader, follower, statuses } = atSilentLeader(1);
-  follower.requests[0]!.onAnswer({ status: 503, lines: "", body: JSON.stringify({ code }) });
-  leader.requests[0]!.onAnswer({ status: 201, lines: "", body: "{}" });
-  expect(statuses[0]).toBe(status);
+  follower.requests[0]!.onAnswer(refusal(code));
+  leader.waiting[0]!();
+  leader.requests[0]!.onAnswer({ ...refusal("overloaded"), status });
+  expect(statuses).toEqual([end]);
+});
+
+it("a bet whose copy was refused does not wait for a hung leader", () => {
+  const { leader, follower, statuses } = atSilentLeader(1);
+  follower.requests[0]!.onAnswer(refusal("overloaded"));
+  leader.isHung = true;
+  leader.waiting[0]!();
+  expect(statuses).toEqual([502]);
 });
 
 it("the budget refills slowly, and saves up no more than it began with", () => {

@@ -16,10 +16,11 @@ export class SignatureQueue {
    * @returns undefined if a check may begin at once, or else a promise of its turn
    * @throws ProblemError `overloaded`
    */
-  enter(): Promise<void> | undefined {
+  enter(mayBeRefused = true): Promise<void> | undefined {
     if (this.#begun === 0) setImmediate(() => this.#nextTurn());
     if (this.#begun++ < CHECKS_PER_TURN) return undefined;
-    if (this.#waiting.length < CHECKS_WAITING_MAX) return new Promise((begin) => this.#waiting.push(begin));
+    if (!mayBeRefused || this.#waiting.length < CHECKS_WAITING_MAX)
+      return new Promise((begin) => this.#waiting.push(begin));
     const detail = "Too many tokens are waiting to be verified; nothing was changed. Try again.";
     throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 });
   }

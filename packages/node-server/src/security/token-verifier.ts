@@ -194,11 +194,12 @@ export class TokenVerifier {
 
   /**
    * @param beforeWork is called before a signature is checked; if it throws, nothing is checked
+   * @param isOfSocket a socket has no deadline and only one token at a time, so it waits even behind a full queue
    * @returns the identity, and without a promise if the token was verified before
    * @throws ProblemError `unauthenticated` for anything but a valid token; `overloaded` if auth-server's keys
    * are needed and cannot be fetched, or too many tokens wait
    */
-  verify(token: string, beforeWork?: () => void): Identity | Promise<Identity> {
+  verify(token: string, beforeWork?: () => void, isOfSocket = false): Identity | Promise<Identity> {
     const { programKeys } = this.#options;
     if (programKeys !== undefined && PROGRAM_KEY.test(token)) return programKeys.verify(token, beforeWork);
     const cached = this.#cached(token);
@@ -208,7 +209,7 @@ export class TokenVerifier {
     }
     if (token.length > TOKEN_LENGTH_MAX || !COMPACT_JWS.test(token)) throw unauthenticated();
     beforeWork?.();
-    return this.#verifyUncached(token);
+    return this.#verifyUncached(token, isOfSocket);
   }
 
   /** Returns the identity of a token or a program's key that was verified before and is still valid. */
@@ -225,8 +226,8 @@ export class TokenVerifier {
     return cached.identity.expiresAt <= this.#options.now() ? undefined : cached.identity;
   }
 
-  async #verifyUncached(token: string): Promise<Identity> {
-    const turn = this.#queue.enter();
+  async #verifyUncached(token: string, isOfSocket: boolean): Promise<Identity> {
+    const turn = this.#queue.enter(!isOfSocket);
     if (turn !== undefined) await turn;
     const now = this.#options.now();
     const identity = await this.#check(token, now);

@@ -8,7 +8,7 @@ const INTERVAL_MS_MAX = 1_000;
 
 /**
  * How long odds are held back after this many sockets got some. Twenty updates a second for thousands of sockets would
- * leave no CPU time for the bets that cause them, so a crowd gets about a thousand messages a second in all.
+ * leave no CPU time for the bets that cause them, so the interval grows by a millisecond for each socket.
  */
 export function intervalAfter(sockets: number): number {
   return Math.min(INTERVAL_MS_MAX, Math.max(INTERVAL_MS_MIN, sockets));

@@ -223,7 +223,7 @@ export class Session implements ConnectionListener {
     let verified: Identity | Promise<Identity>;
     try {
       const { tokens, rates } = this.#context.services;
-      verified = tokens.verify(token, () => rates.takeTokenCheck(this.address));
+      verified = tokens.verify(token, () => rates.takeTokenCheck(this.address), true);
       verified = verified instanceof Promise ? verified.then(allowStream) : allowStream(verified);
     } catch (error) {
       this.#refuseToken(error);

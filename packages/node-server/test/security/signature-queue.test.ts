@@ -10,9 +10,12 @@ it("a burst of tokens is verified a few in each turn, in order, and what cannot 
   expect(() => queue.enter()).toThrow(
     expect.objectContaining({ refusal: expect.objectContaining({ code: "overloaded", retryAfter: 1 }) }),
   );
+  const ofSocket = queue.enter(false);
+  expect(ofSocket).toBeInstanceOf(Promise);
   await nextTurn();
   expect(begun).toHaveLength(2 * CHECKS_PER_TURN);
   await Promise.all(checks);
+  await ofSocket;
   expect(begun).toEqual(numbers);
   await nextTurn();
   expect(queue.enter()).toBeUndefined();

@@ -110,7 +110,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
 
   const login = quorumbook("login");
   await admin.goto(await login(/Open (\S+) and/));
-  await admin.getByLabel("Code in your terminal").fill(await login(/the code (\S+)/));
+  await admin.getByLabel("Code shown in your terminal").fill(await login(/the code (\S+)/));
   await admin.getByLabel("Your password").fill(adminPassword);
   await press(admin, "Confirm command-line sign-in");
   await login(/Signed in as admin \(admin\)/);

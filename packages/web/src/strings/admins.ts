@@ -103,9 +103,10 @@ export const admins = {
     priorExample: "50, 50",
     prior: "Opening probabilities (%), one per outcome",
     badPrior: (outcomes: number) => `Enter ${outcomes} probabilities that add up to 100.`,
-    badFigure: () => `Enter amounts like ${editableMoney(1250)}, and percentages with at most two decimals.`,
+    badFigure: () =>
+      `Enter amounts like ${editableMoney(1250)}, and percentages with up to two decimal places.`,
     sureWin: (marginMax: string, example: string | null) =>
-      `These settings let bettors lock in a profit. The highest safe liability limit is ${marginMax}.${example === null ? "" : ` For example ${example}.`}`,
+      `These settings let bettors lock in a profit. The highest safe liability limit is ${marginMax}.${example === null ? "" : ` For example, ${example}.`}`,
     sureWinLeg: (staked: string, outcome: string, times: number) =>
       times === 1 ? `${staked} on ${outcome}` : `${staked} on ${outcome} in ${times} bets`,
     sureWinProfit: (legs: string, profit: string) => `${legs} would win ${profit} whatever the result`,
@@ -162,7 +163,7 @@ export const admins = {
     multiplesEffect: (changed: number, open: number, paid: string) =>
       `Accumulators: ${changed} settled, ${open} still open. Pays ${paid}. House:`,
     multiplesUncounted: "These totals exclude accumulators, as there are too many to preview.",
-    multiplesTakenBack: (amount: string) => `Reclaims ${amount}.`,
+    multiplesTakenBack: (amount: string) => `To reclaim: ${amount}.`,
     legsResult: "Accumulators (worst case)",
     wouldDeduct: (percent: number) =>
       `A ${percent}% deduction applies to winnings from earlier bets on the other outcomes.`,
@@ -228,8 +229,8 @@ export const admins = {
     outcome: "Selection",
     odds: "Odds taken",
     notTaken: "This bet would currently be rejected.",
-    noSuchBet: "That exceeds the total of the bets on this outcome.",
-    payout: (payout: string) => `It would pay ${payout}.`,
+    noSuchBet: "This exceeds the total staked on this outcome.",
+    payout: (payout: string) => `Potential payout: ${payout}.`,
     worst: (worst: string, margin: string) =>
       `The worst case would be ${worst} against a reserve of ${margin}.`,
     over: "That is more than the reserve allows.",
@@ -242,8 +243,8 @@ export const admins = {
     atLeast: "Min stake",
     of: "Customer",
     everybody: "everyone",
-    noAccount: (name: string) => `There is no account named ${name}.`,
-    none: "New bets appear here.",
+    noAccount: (name: string) => `No account found for ${name}.`,
+    none: "New bets will appear here.",
     multiple: (name: string, picks: number) => `${name} (${picks} selections)`,
     returns: (most: string) => `to return ${most}`,
     left: (count: number) => `${count} more bets not shown.`,

@@ -10,7 +10,7 @@ const OWN_ROW = "Accumulators can span several matches, so they are listed separ
 const groups: Readonly<Record<string, string>> = {
   ...sportNames("en"),
   multiples: ALL_MULTIPLES,
-  otherGames: "Markets without a match",
+  otherGames: "Standalone markets",
   single: "Singles",
   accumulator: "Accumulators",
   system: "System bets",
@@ -45,7 +45,7 @@ export const business = {
   noLiability: "No liability on open bets.",
   otherMarkets: "All other singles",
   allMultiples: ALL_MULTIPLES,
-  recent: "The last 30 days",
+  recent: "Last 30 days",
   allDays: "View report",
 
   report: "Turnover and gross win",

@@ -7,14 +7,14 @@ export const caller = {
     `If ${label} wins, you get your share of the pool, currently an estimated ${amount}.`,
   won: (label: string, paid: string) => `Your bet on ${label} won. We paid ${paid} into your account.`,
   halfWon: (label: string, paid: string) =>
-    `Half of your bet on ${label} won, and the other half was returned. We paid you ${paid}.`,
+    `Half of your bet on ${label} won, and the other half was refunded. We paid you ${paid}.`,
   deadHeat: (label: string, part: string, paid: string) =>
     `${label} finished in a dead heat, so your bet pays ${part} of the full amount. We paid you ${paid}.`,
   lost: (label: string, winner: string | undefined) =>
     `Your bet on ${label} lost.${winner === undefined ? "" : ` The result was: ${winner}.`}`,
   halfLost: (label: string, paid: string) =>
-    `Half of your bet on ${label} lost. We returned the other half, ${paid}.`,
-  cashedOut: (paid: string) => `You cashed this bet out for ${paid}. The result does not change that.`,
+    `Half of your bet on ${label} lost. We refunded the other half (${paid}).`,
+  cashedOut: (paid: string) => `You cashed out this bet for ${paid}, so the result does not affect it.`,
   partSold: (stake: string, price: string, time: string) =>
     `You cashed out ${stake} of your stake for ${price} (${time}).`,
   withdrawn: (label: string) => `${label} was withdrawn.`,
@@ -24,7 +24,7 @@ export const caller = {
   legsVoid: "Every leg of this bet was void.",
   betVoid: "We voided this bet.",
   refunded: (stake: string) => `Your stake of ${stake} is back in your account.`,
-  replaced: (id: number) => `We corrected the odds of this bet. Your stake is now on bet ${id}.`,
+  replaced: (id: number) => `We corrected the odds on this bet. Your stake has moved to bet ${id}.`,
   byKey: (id: string) => `This bet was placed with your API key ${id}.`,
   replaces: (id: number) => `This bet replaces bet ${id}, with corrected odds.`,
   corrected: (time: string) => `We amended this bet on ${time}.`,
@@ -45,7 +45,7 @@ export const caller = {
       requested: (amount: string) =>
         `Your deposit of ${amount} is pending. It will be credited once our cashier confirms it.`,
       confirmed: (amount: string) => `Your deposit of ${amount} has been credited to your account.`,
-      failed: (amount: string) => `Your deposit of ${amount} did not reach us.`,
+      failed: (amount: string) => `We did not receive your deposit of ${amount}.`,
       cancelled: (amount: string) => `Your request to deposit ${amount} was cancelled.`,
     },
     withdrawal: {
@@ -64,12 +64,12 @@ export const caller = {
     offered: (price: string) => `You can cash out for ${price} now.`,
     stopped: "You cannot cash out while betting on a selection is suspended or closed.",
     pool: "Pool bets cannot be cashed out.",
-    noOdds: "You cannot cash out while an outcome of this market has no odds.",
+    noOdds: "You cannot cash out while a selection in this market is unpriced.",
     noOffer:
       "Cash out is not available for this bet at the current odds. The bet stands until it is settled.",
   },
   most: {
-    single: (amount: string) => `You can stake up to ${amount} on this now.`,
+    single: (amount: string) => `You can currently stake up to ${amount} on this selection.`,
     combined: (amount: string) => `You can combine these selections and stake up to ${amount} on them now.`,
     stopped: "This market is not accepting bets right now.",
     onBreak: "You cannot bet during your time-out or self-exclusion.",
@@ -77,12 +77,12 @@ export const caller = {
       price: "That is the current maximum for all customers.",
       terms: "That is the maximum for your account.",
       balance: "That is your balance.",
-      limit: "That is what remains of the limit you set.",
+      limit: "That is the amount left under the limit you set.",
     },
   },
   notCombined: (why: string) => `You cannot combine these selections. ${why}`,
   cutLegs:
     "A void selection is settled at odds of 1. Half wins, half losses, dead heats and deductions reduce a selection's odds.",
   deduction: (percent: number) =>
-    `That is after a deduction of ${percent}% from the winnings, because another runner was withdrawn.`,
+    `That is after a ${percent}% deduction from your winnings, because another runner was withdrawn.`,
 } as const;

@@ -9,10 +9,10 @@ export const desk = {
   toSettle: (count: number) => `To settle ${count}`,
   search: "Find any match",
   empty: {
-    live: "No matches start in the next 12 hours. See “All days” for upcoming matches.",
+    live: "No matches starting in the next 12 hours. See “All days” for upcoming matches.",
     today: "No matches today. See “All days” for upcoming matches.",
-    ahead: "There are no matches yet. Add one, import a file, or follow a league with “quorumbook feed”.",
-    toSettle: "No matches are awaiting a result.",
+    ahead: "No matches yet. Add one, import a file, or follow a league with “quorumbook feed”.",
+    toSettle: "No matches awaiting a result.",
   },
   noHit: (query: string) => `No matches found for “${query}”.`,
   onlyFirst: (count: number) => `First ${count} matches only`,
@@ -37,8 +37,8 @@ export const desk = {
   stakesBack: "Stakes refunded",
   nobody: "Nobody",
   worst: "Worst score",
-  ofMargin: (percent: number) => `${percent}% of the limit`,
-  ofLimit: (percent: number) => `${percent}% of the limit`,
+  ofMargin: (percent: number) => `${percent}% of limit`,
+  ofLimit: (percent: number) => `${percent}% of limit`,
   ofOldPrices: (percent: number) => `${percent}% of stale-price limit`,
   betting: "Betting",
   states: {
@@ -92,18 +92,18 @@ export const desk = {
 export const result = {
   open: "Result",
   correct: "Correct",
-  title: (match: string) => `Result of ${match}`,
+  title: (match: string) => `Result: ${match}`,
   correctionHint:
     "A correction reverses the original payouts and resettles the bets. Balances may go negative.",
   score: "Full time",
-  scoreHint: "The score after regular time, without extra time or penalties.",
+  scoreHint: "The score after regular time, excluding extra time and penalties.",
   scoreThen: "Score when play stopped",
   halfTime: "Half-time",
   withOvertime: "Including overtime",
   sets: "Sets",
   winner: "Overall winner",
   drawn: "Draw or tie",
-  byScore: "Based on the score",
+  byScore: "Based on score",
   places: "Places",
   ending: "Match status",
   endings: {
@@ -117,7 +117,7 @@ export const result = {
   wrongPlace: (expected: number, found: number) => `The next place must be ${expected}, not ${found}.`,
   wins: "Winner",
   pays: "Payout",
-  unchanged: { open: "Not decided yet", same: "No change" },
+  unchanged: { open: "Undecided", same: "No change" },
   lacks: {
     score: "the score",
     halfTime: "the half-time score",
@@ -128,16 +128,16 @@ export const result = {
     confirmation: "score confirmation",
   },
   confirmScore: "This score is unusual for this sport. I confirm it is correct.",
-  shortened: "The match was shortened, so undecided markets on runs are void",
+  shortened: "The match was shortened, so undecided runs markets are void",
   raiseFirst: (markets: readonly string[]) =>
     `The score has already decided these markets, but this version of the book voids them: ${markets.join(", ")}. To keep them in line with your betting rules, run "quorumbook raise-version" first.`,
   waitsFor: (thing: string) => `Awaiting ${thing}`,
   voidLater:
     "Markets still missing result data after 72 hours are voided. They are resettled if the data arrives later.",
   complete: "Complete",
-  qualifier: "Goes through",
+  qualifier: "Qualifying team",
   moved: "Changed",
-  total: (paid: string) => `Total payout ${paid}. House:`,
+  total: (paid: string) => `Total payout: ${paid}. House P&L:`,
   confirm: (action: string, count: number, paid: string) =>
     `${action} ${counted(count, "market")}, pay ${paid}`,
   takesBack: (amount: string, customers: number) =>
@@ -185,7 +185,7 @@ export const importing = {
       time: "Start time",
       competition: "Competition",
       score: "Score after regular time",
-      sides: "Both teams, such as North v South",
+      sides: "Both teams (e.g. North v South)",
       opponent: "Opponent",
       team: "Team (playing the opponent)",
       homeOrAway: "Home or away",
@@ -194,7 +194,7 @@ export const importing = {
       awayGoals: "Away goals",
       halfTime: "Half-time score",
       overtime: "Score after extra time",
-      state: "Status, such as postponed",
+      state: "Status (e.g. postponed)",
       "1": "Odds: home win",
       X: "Odds: draw",
       "2": "Odds: away win",
@@ -203,9 +203,9 @@ export const importing = {
     patternHint:
       "For example, {competition}: {home} - {away}. Use {*} to skip words, and {home=North} for a team missing from the title.",
   },
-  detail: "In the file",
+  detail: "Source data",
   amounts: { stakeMax: "max stake", paid: "pays", takenBack: "reclaims" },
-  more: (count: number) => `${count} more rows are not shown.`,
+  more: (count: number) => `${count} more rows not shown.`,
   outcome: "Status",
   results: {
     created: "✓ New",
@@ -236,7 +236,7 @@ export const addMatch = {
   sport: "Sport",
   model: "Also open the other standard markets at model prices",
   inPlayHint:
-    "Manual odds do not update in-play. Change them yourself, or switch to model prices on the match page.",
+    "Manual odds do not update in-play. Update them manually, or switch to model prices on the match page.",
   incomplete: "Complete the form to see a preview.",
   noModel: "No model fits these odds. Check them, or add the match without the other markets.",
   fields: {

@@ -34,10 +34,10 @@ export const drawWords = {
     malformed: "Paste the full server response.",
   } satisfies Record<Extract<DrawVerdict, { valid: false }>["fault"], string>,
   steps: {
-    seeds: "Every party reveals its seed",
+    seeds: "Each party reveals its seed",
     seedsText:
       "Before the first bet, each party published the SHA-256 hash of a secret seed. The revealed seed must match that hash.",
-    history: "All bets are mixed in",
+    history: "The bet history is included",
     historyText: "The size and root hash of the bet history when betting closed.",
     mix: "The inputs produce one number",
     mixText: "The game, bet history and seeds are hashed with SHA-256 to produce an unbiased number.",
@@ -52,7 +52,7 @@ export const drawWords = {
   differs: "Does not match the commitment.",
   sealed: "Not revealed yet",
   noSeed: "The seed must be 32 bytes.",
-  revealBy: (at: string) => `Seeds may be revealed until ${at}.`,
+  revealBy: (at: string) => `Seeds must be revealed by ${at}.`,
   size: "Entries",
   root: "Root",
   bettingGoesOn: "Betting has not closed yet.",

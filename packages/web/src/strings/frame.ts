@@ -38,10 +38,11 @@ export const frame = {
     shortcutsHint: "Press / to search or S to open the bet slip.",
     notifications: "Notify me when a bet is settled",
     notificationsBlocked: "Notifications are blocked. Allow them for this site in your browser settings.",
-    install: "To install this page as an app, choose “Add to Home Screen” in the browser's menu.",
+    install: "To install this page as an app, choose “Add to Home Screen” from your browser menu.",
     account: "Account, limits and self-exclusion",
     status: "Server status",
-    notificationsHint: "Works while this page is open on a computer. Phones pause pages in the background.",
+    notificationsHint:
+      "Keep this page open on a computer to receive notifications. Mobile browsers pause background tabs.",
     noNotifications: "Notifications are not available in this browser.",
   },
   status: {

@@ -16,5 +16,5 @@ export const fund = {
   olderBook: "Accumulators will be available once all nodes run this release.",
   results: "Largest liabilities by result",
   customers: "Largest liabilities by customer",
-  couldWin: "Potential win",
+  couldWin: "Potential winnings",
 } as const;

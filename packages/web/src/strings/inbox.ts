@@ -5,7 +5,7 @@ import { counted } from "./counted.ts";
 export const inbox = {
   title: "Inbox",
   empty: "Your inbox is empty.",
-  more: (count: number) => `${counted(count, "more entry", "more entries")} not shown yet.`,
+  more: (count: number) => `${counted(count, "more entry", "more entries")} not shown.`,
   columns: {
     kind: "Type",
     subject: "Customer",
@@ -76,8 +76,8 @@ export const inbox = {
   wouldRefuse: (count: number) => `${counted(count, "result")} would be rejected.`,
   partlyDone: (count: number) => `${counted(count, "item")} in this request could not be applied.`,
   balanceNow: (balance: string) => `has a balance of ${balance}.`,
-  oddsNow: (odds: string) => `The odds are now ${odds}.`,
-  stakedNow: (staked: string) => `Staked in singles: ${staked}.`,
+  oddsNow: (odds: string) => `Current odds: ${odds}.`,
+  stakedNow: (staked: string) => `Staked on singles: ${staked}.`,
   results: (count: number) => `${counted(count, "result")} proposed by feeds`,
   settleAll: (count: number) => `Settle all ${count}`,
   late: (team: string) => `Bets placed after ${team} scored, before the goal was reported`,
@@ -103,7 +103,7 @@ export const inbox = {
   pass: "Let bets stand",
   gains: {
     title: (sum: string) => `Customers won ${sum} at prices that a single staff member could have set`,
-    waiting: (sum: string) => `${sum} of that cannot be staked or withdrawn until you approve it.`,
+    waiting: (sum: string) => `${sum} of this cannot be staked or withdrawn until you approve it.`,
     early: "Nothing is on hold yet. Winnings above the default limit will be held unless you approve these.",
     hint: "To reject winnings, open the bet and void it or its cash-out.",
     cashOut: (gain: string, stake: string) => `made ${gain} on ${stake} by cashing out`,
@@ -119,7 +119,7 @@ export const inbox = {
   },
   freeze: {
     title: (time: string) => `Frozen since ${time}`,
-    advice: "Ask your server operator to run quorumbook check for the next steps.",
+    advice: "Ask your server operator to run quorumbook check for next steps.",
     release: "Unfreeze",
     hint: "Only unfreeze after an upgrade has fixed the bug. Otherwise it will fail and be frozen again.",
     released: "Freeze lifted.",

@@ -73,7 +73,7 @@ export const liveDesk = {
   addedHint:
     "Model prices stay open until added time ends. If none is set, betting stops at the end of regular time.",
   badAdded: (most: number) => `Enter the added minutes, from 0 to ${most}.`,
-  breakOver: "Half-time is over",
+  breakOver: "Second half due",
   badMinute: "Enter the minute as a whole number.",
 
   limitHint: "Maximum house loss per market",
@@ -83,7 +83,7 @@ export const liveDesk = {
   lags: {
     title: "In-play bet delay",
     change: "Edit bet delay",
-    hint: "Enter how long a goal or red card can take to be reported. In-play bets are delayed by this long.",
+    hint: "Enter the maximum time it takes to report a goal or red card. In-play bets are delayed by this amount.",
     isOn: "Delay bets to cover source latency",
     off: "Only each match's own bet delay applies.",
     names: { feedLagMs: "Feed latency (seconds)", handLagMs: "Trader latency (seconds)" },
@@ -98,12 +98,12 @@ export const liveDesk = {
     stopped: (time: string) => `No updates since ${time}.`,
     accept: { result: "Settle", addition: "Add to result", correction: "Correct", start: "Save start time" },
     pays: (paid: string) => `Pays out ${paid}.`,
-    takesBack: (amount: string) => `Reclaims ${amount}.`,
+    takesBack: (amount: string) => `To reclaim: ${amount}.`,
     reason: (feed: string) => `As proposed by ${feed}`,
     corrected: "The result was corrected",
     dismiss: "Keep current",
     dismissHint: "Stops feed updates for this match",
-    more: (count: number) => `${counted(count, "more proposal")} not shown yet.`,
+    more: (count: number) => `${counted(count, "more proposal")} not shown.`,
   },
   provisional: "Start time unconfirmed (betting closes 48 hours early)",
   realStart: {

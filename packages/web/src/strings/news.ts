@@ -8,7 +8,7 @@ const en = {
   topics: {
     reminder: "Remind me before each match day if I have picks missing",
     result: "Send me the result of each round",
-    overdue: "Tell me when a result is overdue",
+    overdue: "Notify me when a result is overdue",
   },
   noPush:
     "Push notifications are not available in this browser. On an iPhone, add this page to your Home Screen and open it from there.",

@@ -13,7 +13,7 @@ export const operators = {
     spare: (count: number) =>
       count === 0
         ? "One more node failure would stop betting."
-        : `The cluster tolerates ${count === 1 ? "one failure" : `${count} failures`}.`,
+        : `The cluster can tolerate ${count === 1 ? "one failure" : `${count} failures`}.`,
     nats: {
       available: (servers: string, spare: number) =>
         `One node is enough, because the NATS servers hold the log: ${servers}. ${spare === 0 ? "If another server fails, bets stop." : `Bets continue if ${spare} of them ${spare === 1 ? "fails" : "fail"}.`}`,
@@ -52,7 +52,7 @@ export const operators = {
     commitTitle: "Commit latency",
     commitNow: (p50: string, p99: string, count: string) =>
       `Last second: p50 ${p50} ms, p99 ${p99} ms (commits: ${count}).`,
-    noCommits: "Nothing was committed in the last second.",
+    noCommits: "No commits in the last second.",
     digest: "State hash",
     digestAt: (index: number) => `at ${index}`,
     unreachable: (from = "the node serving this page") => `Unreachable from ${from}`,

@@ -9,10 +9,10 @@ export const organiser = {
   members: { name: "Name", joined: "Joined" },
   sideBets: {
     title: "Side bets",
-    off: { state: "The club plays for points only.", change: "Turn side bets on" },
+    off: { state: "The club plays for points only.", change: "Turn on side bets" },
     on: {
       state: "Members can also bet play money. Side bets do not earn points.",
-      change: "Turn side bets off",
+      change: "Turn off side bets",
     },
     needsVersion: "To change this, first run “quorumbook raise-version” on the server.",
   },
@@ -29,9 +29,9 @@ export const organiser = {
     seasonOnly: "Season total only",
     reason: "Reason (visible to all members)",
     table: "One member per line, with the points to add",
-    column: "Which column has the points?",
-    chooseColumn: "Choose the column that has the points.",
-    unreadable: (why: string) => `The table cannot be read: ${why}.`,
+    column: "Which column contains the points?",
+    chooseColumn: "Select the points column.",
+    unreadable: (why: string) => `Could not read the table: ${why}.`,
     example: "Ann 41.5\nBen 38",
     moved: "Points carried over",
     faults: {
@@ -41,14 +41,14 @@ export const organiser = {
       unclear: "matches several members",
       twice: "listed twice",
     },
-    badPoints: "Enter points above 0 with at most one decimal, such as 4 or 2.5.",
+    badPoints: "Enter a number above 0 with up to one decimal place, such as 4 or 2.5.",
     badRows: "Correct or delete the marked lines. Members must join before they can receive points.",
     noRows: "No points found.",
     save: "Save points",
     saved: "Leaderboard updated.",
   },
   source: {
-    title: "Changes from the feed",
+    title: "Feed updates",
     differs: (count: number) => `The feed suggests ${counted(count, "change")}.`,
     compare: "Compare",
   },
@@ -57,11 +57,11 @@ export const organiser = {
     off: {
       state:
         "Anyone with the link can see matches and results. Only members can see the leaderboard and picks.",
-      change: "Make the club private",
+      change: "Make club private",
     },
     on: {
       state: "The club is private. Non-members can only see its name and the sign-up page.",
-      change: "Make the club public",
+      change: "Make club public",
     },
     anybodyJoins:
       "Anyone can still join. To require an invitation, set QUORUMBOOK_REGISTRATION=invited on the server.",
@@ -71,7 +71,7 @@ export const organiser = {
   held: "Notifications have been paused since the restore.",
   results: {
     title: "Results to enter",
-    none: "No matches are awaiting a result.",
+    none: "No matches awaiting a result.",
     proposed: "Results to confirm",
     confirm: "Confirm",
     ending: (winner: string | undefined) => (winner === undefined ? "in a draw" : `in a win for ${winner}`),
@@ -140,8 +140,8 @@ export const organiser = {
     connect: "Connect",
     services: { discord: "Discord", slack: "Slack", telegram: "Telegram" },
     connected: (service: string) => `Connected to ${service}.`,
-    failed: (problem: string) => `The last message did not reach the chat: ${problem}.`,
-    test: "Send a test message",
+    failed: (problem: string) => `The last message could not be delivered: ${problem}.`,
+    test: "Send test message",
     tested: "Test message sent.",
     remove: "Disconnect",
     own: "Your reminders",

@@ -22,8 +22,8 @@ export const people = {
     opened: "Joined",
   },
   anyTime: "Any time",
-  betWithinDays: (days: number) => (days === 1 ? "In the last day" : `In the last ${days} days`),
-  noBetForDays: (days: number) => (days === 1 ? "Not in the last day" : `Not in the last ${days} days`),
+  betWithinDays: (days: number) => (days === 1 ? "In the last 24 hours" : `In the last ${days} days`),
+  noBetForDays: (days: number) => (days === 1 ? "Not in the last 24 hours" : `Not in the last ${days} days`),
   nobody: "No customers found.",
   range: (first: number, last: number, total: number) =>
     `${formatCount(first)}–${formatCount(last)} of ${formatCount(total)}`,
@@ -31,11 +31,11 @@ export const people = {
   next: "Next",
   work: "Responsibilities",
   works: {
-    admin: "Manages everything",
+    admin: "Has full access",
     trader: "Sets prices and enters results",
     cashier: "Confirms payments",
     support: "Handles customer queries",
-    operator: "Looks after the servers",
+    operator: "Maintains the servers",
     bettor: "",
   } satisfies Record<Role, string>,
   addStaff:

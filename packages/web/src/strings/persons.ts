@@ -8,7 +8,7 @@ export const persons = {
     register: "Exclusion from a register",
   },
   until: (time: string) => `until ${time}`,
-  waits: ", and then until the customer ends it",
+  waits: ", then until the customer ends it",
   on: ", on account ",
   setBreak: "Set an exclusion",
   setHint:

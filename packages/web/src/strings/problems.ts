@@ -31,7 +31,7 @@ export const problems = {
     outcome_withdrawn: "This selection has been withdrawn.",
     stake_too_small: "Your stake is below the minimum.",
     unknown_seed: "This seed does not match any commitment in this draw.",
-    reveal_too_late: "It is too late to reveal seeds: the market is void.",
+    reveal_too_late: "The seed reveal deadline has passed, so the market is void.",
     part_not_offered: "Partial cash out is unavailable for this amount. Try cashing out in full.",
     no_cash_out: "Cash out is currently unavailable for this bet.",
     price_changed: "The price has changed.",
@@ -51,7 +51,7 @@ export const problems = {
       `Insufficient funds: your balance is ${balance}, of which you can withdraw ${free}.`,
     badPassword: "Choose a password that has at least 10 characters and is hard to guess.",
     badName:
-      "Usernames must be 3 to 32 letters (A to Z), digits, dots, dashes or underscores, and cannot be an email address.",
+      "Usernames must be 3 to 32 letters (A to Z), numbers, dots, hyphens or underscores, and cannot be an email address.",
     badInput: "Please check your details and try again.",
     other: "Something went wrong. Try again or contact support.",
   },

@@ -26,7 +26,7 @@ export const reports = {
       { value: "7", text: "7 days" },
       { value: "31", text: "31 days" },
     ],
-    since: (time: string) => `Counted since ${formatTime(time)}.`,
+    since: (time: string) => `Data since ${formatTime(time)}.`,
     none: (time: string) => `No rejections since ${formatTime(time)}.`,
     why: "Reason",
     reason: (code: string, hasWaited: boolean) =>
@@ -39,7 +39,7 @@ export const reports = {
   breaks: "Active exclusions",
   noBreaks: "No customers are excluded.",
   setBy: { own: "Customer", staff: "Staff", register: "Exclusion register" },
-  untilReturn: (time: string) => `${formatTime(time)}, and until the customer asks to return`,
+  untilReturn: (time: string) => `${formatTime(time)}, then until the customer asks to return`,
   largeWins: "Large wins",
   noWins: "No wins of that size in this period.",
   kind: "Bet type",

@@ -5,7 +5,7 @@ const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 
 export const reviews = {
   title: "Reviews",
   open: "Review",
-  empty: "No withdrawals are awaiting review.",
+  empty: "No withdrawals awaiting review.",
   more: (count: number) => `${count} more will appear as you clear these.`,
   withdraws: (amount: string) => `is withdrawing ${amount}`,
   chargesBack: (amount: string) => `has had ${amount} charged back`,
@@ -35,7 +35,7 @@ export const reviews = {
   },
   people: (priced: string, settled: string) => `Priced by ${priced}. ${settled && `Settled by ${settled}.`}`,
   toMatch: "View match",
-  byFeed: "the feed alone",
+  byFeed: "the feed only",
   byUnknown: "staff or a feed (see the audit log)",
   early: (at: string, end: string) =>
     `The result was entered at ${at}, but the match could not have ended before ${end}.`,
@@ -62,7 +62,7 @@ export const reviews = {
   request: "Approve withdrawals",
   decline: "Decline",
   declineHint:
-    "The funds return to the customer's balance, and they will see your reason. To reclaim invalid winnings, also correct the result or void the bet.",
+    "The funds will be returned to the customer's balance, and they will see your reason. To reclaim invalid winnings, also correct the result or void the bet.",
   deposit: {
     failed: "This deposit was credited, but the provider reports that it failed.",
     attempt: (failed: string, credited: string) =>

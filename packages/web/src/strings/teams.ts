@@ -8,7 +8,7 @@ export const teams = {
   team: "Team",
   shortName: "Short name",
   colours: "Colours",
-  coloursHint: "Up to two, such as #ef0107 #ffffff",
+  coloursHint: "Up to two, e.g. #ef0107 #ffffff",
   aliases: "Other names",
   actions: "Actions",
   onlyIn: (competition: string) => `only in ${competition}`,

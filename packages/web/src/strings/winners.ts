@@ -14,7 +14,7 @@ export const winners = {
     closing: "These customers beat the closing odds. A score above 4 is rarely down to luck.",
     moves: "These customers took odds at least 5% higher than the price ten minutes later.",
     goals: "These customers bet in the minute before a goal or a red card, or before it was reported.",
-    profit: "These customers have won the most. Over a few bets, that is mostly luck.",
+    profit: "These customers have won the most. Over a small sample, this is mostly luck.",
   },
   nobody: {
     closing:
@@ -41,7 +41,7 @@ export const winners = {
   beforeMove: "Before a price move",
   beforeGoal: "Before a goal or card",
   inMatches: (sign: string, count: number) => `${sign}: ${matches(count)}`,
-  withOthers: (count: number) => (count === 1 ? "Bets with 1 other" : `Bets with ${count} others`),
+  withOthers: (count: number) => (count === 1 ? "Bets alongside 1 other" : `Bets alongside ${count} others`),
   accounts: (count: number) => `${count} linked accounts`,
   hasTerms: "Custom terms",
   back: "All winners",
@@ -51,7 +51,7 @@ export const winners = {
   together: "Takes the same price within a minute",
   sharedMatches: matches,
   picks: "Latest selections",
-  noPicks: "The customer has not bet in this period.",
+  noPicks: "This customer placed no bets in this period.",
   pick: "Selection",
   single: (id: number) => `Bet ${id}`,
   leg: (id: number) => `Leg of accumulator ${id}`,

@@ -21,7 +21,7 @@ const POOL: Partial<Game> = {
 
 test.each<[RegExp, Partial<BetListing>, Partial<Game>?]>([
   [/waiting for the result.*you get 22.50/, { gameStatus: "closed" }],
-  [/you get 16.87.*deduction of 45%/, { deduction: 45 }],
+  [/you get 16.87.*45% deduction/, { deduction: 45 }],
   [/your share of the pool.*estimated 15.00/, {}, POOL],
   [/you get 15.00/, { gameStatus: "closed" }, POOL],
   [/Nobody in the pool backed the winner.*10.00/, { status: "void" }, { strategy: "tote", winner: "opt2" }],
@@ -31,7 +31,7 @@ test.each<[RegExp, Partial<BetListing>, Partial<Game>?]>([
   [/dead heat.*1\/3.*7.50/, { status: "won", grade: "1/3", payout: 750 }],
   [/Half of your bet on Swift won.*16.25/, { status: "won", grade: "halfWon", payout: 1_625 }],
   [/lost. The result was: Comet.$/, { status: "lost", deduction: 45 }, { winner: "opt2" }],
-  [/cashed this bet out for 8.00/, { status: "cashedOut", payout: 800 }],
+  [/cashed out this bet for 8.00/, { status: "cashedOut", payout: 800 }],
   [/Swift was withdrawn.*10.00/, { status: "void" }, { outcomes: [{ ...SWIFT, withdrawn: true }] }],
   [/no winner.*10.00/, { status: "void" }, { push: true }],
   [/voided all bets/, { status: "void", gameStatus: "voided" }],

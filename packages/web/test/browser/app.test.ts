@@ -215,7 +215,7 @@ test("an admin sees stakes come in, and what a bet would mean before it is made"
   await suite.admin.goto(`/admin/games/${gameId}`);
   const whatIf = suite.admin.getByTestId("what-if");
   await whatIf.getByLabel("Stake").fill("10");
-  const promised = /It would pay ([\d.]+)\./.exec(
+  const promised = /Potential payout: ([\d.]+)\./.exec(
     (await whatIf.getByRole("status").textContent()) ?? "",
   )?.[1];
   await bet(anna, gameId, "opt1", "10");

@@ -205,7 +205,7 @@ describe("a bettor", () => {
     const confirm = cashOut.getByRole("button", { name: /^Confirm 3\.\d\d/ });
     const price = /\d\.\d\d/.exec((await confirm.textContent()) ?? "")?.[0] ?? "";
     await confirm.click();
-    await card.getByText(`4.00 of the stake cashed out for ${price}`).waitFor();
+    await card.getByText(`4.00 of your stake cashed out for ${price}`).waitFor();
     await expectBalance(anna, (90 + Number(price)).toFixed(2));
     expect(await card.getAttribute("data-status")).toBe("open");
 

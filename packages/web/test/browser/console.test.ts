@@ -36,7 +36,7 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
   const ticker = admin.getByTestId("ticker");
   const lines = ticker.locator("li");
   await openTicker(admin);
-  await ticker.getByText("New bets appear here.").waitFor();
+  await ticker.getByText("New bets will appear here.").waitFor();
 
   await place(anna, gameId, "opt1", "4");
   await ticker.getByText("4.00").waitFor();
@@ -49,10 +49,10 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
   await ticker.getByLabel("Min stake").fill("");
   await ticker.getByLabel("Customer").fill("nobody-at-all");
   await ticker.getByLabel("Customer").press("Enter");
-  await ticker.getByText("There is no account named nobody-at-all.").waitFor();
+  await ticker.getByText("No account found for nobody-at-all.").waitFor();
   await ticker.getByLabel("Customer").fill(bertName.toUpperCase());
   await ticker.getByLabel("Customer").press("Enter");
-  await expect.poll(() => ticker.getByText("There is no account").count()).toBe(0);
+  await expect.poll(() => ticker.getByText("No account found").count()).toBe(0);
   await place(anna, gameId, "opt1", "7");
   await place(bert, gameId, "opt2", "8");
   await ticker.getByText("8.00").waitFor();
@@ -321,7 +321,7 @@ test("what if: a bet, a void and other terms are worked out before anything is d
   const rows = async () => await whatIf.locator("tbody tr").allTextContents();
 
   await whatIf.getByLabel("Stake").fill("10");
-  await whatIf.getByText(/It would pay/).waitFor();
+  await whatIf.getByText(/Potential payout:/).waitFor();
   await whatIf.getByLabel("Stake").fill("99999");
   await whatIf.getByText("This bet would currently be rejected.").waitFor();
 

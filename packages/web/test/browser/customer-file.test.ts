@@ -94,7 +94,7 @@ test("the file says how much the book takes from a customer on their picks, and 
     await panel.getByRole("button", { name, exact: true }).last().click();
   };
   await pick("Fife", "Fife");
-  await panel.getByText("up to 7.00 on this now. That is the maximum for your account.").waitFor();
+  await panel.getByText("up to 7.00 on this selection. That is the maximum for your account.").waitFor();
   const bet = { gameId: first.gameIds[0], outcome: "opt3", odds: 2, accept: "any" };
   await expect(una("POST", "/api/bets", { ...bet, stake: 701 })).rejects.toThrow("stake_above_cap");
   await pick("Hove", "Hove");
@@ -105,7 +105,7 @@ test("the file says how much the book takes from a customer on their picks, and 
     .waitFor();
   await panel.getByRole("button", { name: /^Remove Ince/ }).click();
   await una("PUT", "/api/limits", { deposit: {}, stake: { day: 300 }, loss: {} });
-  await panel.getByText("up to 3.00 on them now. That is what remains of the limit you set.").waitFor();
+  await panel.getByText("up to 3.00 on them now. That is the amount left under the limit you set.").waitFor();
 });
 
 test("the file has the odds before a bet, the customer's own receipts, and the way to a draw", async () => {

@@ -91,7 +91,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
 
   await step("pasted rows become matches after a preview that names what is wrong", async () => {
     await page.goto("/admin");
-    await page.getByText("There are no matches yet.").waitFor();
+    await page.getByText("No matches yet.").waitFor();
     await press("Import matches");
     await press("Load an example");
     await dialog.getByText("✓ New").waitFor();
@@ -227,7 +227,9 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
       await page.getByLabel("Find anything").fill("TO");
       await page.getByTestId("hits").getByText("tom").click();
       await page.getByTestId("customer-story").getByText("Over 2.25").click();
-      await page.getByText("Half of your bet on Over 2.25 lost. We returned the other half, 5.00.").waitFor();
+      await page
+        .getByText("Half of your bet on Over 2.25 lost. We refunded the other half (5.00).")
+        .waitFor();
       await expectAccessible();
       expect(await exported()).toMatch(/,stake,1,\d+,-10\.00,90\.00,,\r\n/);
 
@@ -247,7 +249,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
     await dialog.getByLabel("Correct odds").fill("2,5");
     await expectAccessible();
     await confirm("Rebook at 2.50", "agreed by phone");
-    await page.getByText("Your stake is now on bet 3.").waitFor();
+    await page.getByText("Your stake has moved to bet 3.").waitFor();
     await expectBookBalance(tom, 11_000);
 
     await press("Edit terms");
@@ -376,7 +378,7 @@ test("a closed market is reopened, and a mistaken void is undone with grades by 
   await confirmWithDeputy("Reopen", "closed by mistake");
   await stake(max, id, "opt3", 1_000);
   await page.getByTestId("what-if").getByLabel("Stake").fill("1");
-  await page.getByText("It would pay 1.80.").waitFor();
+  await page.getByText("Potential payout: 1.80.").waitFor();
   await expectAccessible();
   await press("Void");
   await confirm("Void", "wrong market");
@@ -436,7 +438,7 @@ test("a passkey or a recovery code completes a sign-in, and a user ends another 
   await Promise.all([signIn(laptop, name, PASSWORD), useCodes()]);
 
   await phone.goto("/account");
-  for (const part of ["Passkeys", "Where you are signed in"]) await phone.getByText(part).click();
+  for (const part of ["Passkeys", "Active sessions"]) await phone.getByText(part).click();
   await phone.getByTestId("sessions").waitFor();
   await expectAccessible(phone);
   await press("End session", phone);
@@ -531,7 +533,7 @@ test("a voided cash-out takes its price back, and the bet stands again", async (
   const badge = page.getByTestId(`customer-bet-${id}`).locator(".badge");
   await badge.getByText("Cashed out").waitFor();
   await press("Void cash-out");
-  await dialog.getByText(`${price} is deducted from the customer`).waitFor();
+  await dialog.getByText(`${price} will be deducted from the customer`).waitFor();
   await expectAccessible();
   await confirm("Void", "sold at a wrong price");
   await page.getByText(`Cash-out voided, ${price} reclaimed.`).waitFor();

@@ -107,13 +107,13 @@ test("a feed's results are settled by two admins, and support finds what they pa
           result: { state: "final", score: at < 5 ? [0, 0] : [2, 1], halfTime: [0, 0] },
         })),
       );
-      await entries(ann).first().getByText("Total payout 36.00.").waitFor();
+      await entries(ann).first().getByText("Total payout: 36.00.").waitFor();
       expect(await inAllLooks(ann)).toEqual([]);
       await press(ann, "Settle all 10");
       await ann.getByText("Awaiting approval by another admin.").waitFor();
       await bob.getByText("Requested by").waitFor();
       await entries(bob).getByText("Truro – York: 2–1 (0–0)").waitFor();
-      await entries(bob).getByText("Total payout 36.00.").waitFor();
+      await entries(bob).getByText("Total payout: 36.00.").waitFor();
       expect(await entries(bob).count()).toBe(1);
       await expectBookBalance(tom, before);
       expect(await inAllLooks(bob)).toEqual([]);
@@ -134,7 +134,7 @@ test("a feed's results are settled by two admins, and support finds what they pa
       await ann.goto("/admin/customers");
       await field.fill("receipt 1");
       await field.press("Enter");
-      await ann.getByText("Several results found.").waitFor();
+      await ann.getByText("Multiple results found.").waitFor();
       await expect
         .poll(() => ann.getByTestId("hits").locator("strong").allTextContents())
         .toEqual(["Single 1 · tom", "Accumulator M1 · tom"]);
@@ -143,7 +143,7 @@ test("a feed's results are settled by two admins, and support finds what they pa
       await field.press("Enter");
       await ann.getByText("Your bet has been settled. We paid 25.92 into your account.").waitFor();
 
-      await press(ann, "Add a note");
+      await press(ann, "Add note");
       await ann.getByRole("textbox", { name: "Note" }).fill("He asked about his <b>double</b>.");
       await press(ann, "Save");
       await ann.getByTestId("customer-story").getByText("He asked about his <b>double</b>.").waitFor();
@@ -176,7 +176,7 @@ test("a result whose bets have changed goes back to the first admin, and late be
   await bob.getByText("Bets have changed since this request was made.").waitFor();
   await press(bob, "Resubmit with these figures");
   await ann.getByRole("button", { name: "Decline" }).waitFor();
-  await ann.getByText("Total payout 7.20.").waitFor();
+  await ann.getByText("Total payout: 7.20.").waitFor();
   await press(bob, "Retract");
   await ann.getByText("Your inbox is empty.").waitFor();
 

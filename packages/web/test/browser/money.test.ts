@@ -62,7 +62,7 @@ test("a book of play money becomes a club, and then takes payments through a cas
     await admin.goto("/admin/payments");
     await press(admin, "Edit payment and club settings");
     await admin.getByLabel("Payment mode").selectOption("none");
-    await admin.getByLabel("Members see a leaderboard").check();
+    await admin.getByLabel("Show members a leaderboard").check();
     expect(await inAllLooks(admin)).toEqual([]);
     await send(admin, "Save", { allowance: "100", reason });
     await textOf(admin, "payment-rules").toContain("Up to 100.00 every 7 days");
@@ -195,7 +195,7 @@ test("a book of play money becomes a club, and then takes payments through a cas
     const actions = () => support.getByRole("main").locator(".button").allTextContents();
     await expect
       .poll(actions)
-      .toEqual(["Add a note", "Set an exclusion", "Export as CSV", "Create reset link"]);
+      .toEqual(["Add note", "Set an exclusion", "Export as CSV", "Create reset link"]);
 
     await textOf(support, "customer-statement").toMatch(/Chargeback.*Withdrawal returned.*Allowance/);
 

@@ -53,7 +53,7 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
     await admin.getByRole("dialog").getByRole("link", { name: "Audit log" }).waitFor();
     expect(await admin.getByRole("link", { name: /^(Today|Winners)$/ }).count()).toBe(0);
     await admin.getByRole("button", { name: "Close", exact: true }).click();
-    await admin.getByRole("button", { name: "Make the club private" }).click();
+    await admin.getByRole("button", { name: "Make club private" }).click();
     await admin.getByText("Anyone can still join.").waitFor();
     await look("page", admin);
   });

@@ -171,7 +171,7 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
     await look("paste", admin);
     await admin.getByLabel("One member per line").fill("1. Ben 12,5 +3\n2. Ann 9 -1");
     await textOf(admin, "pasted").toBe("Ben choose a columnAnn choose a column");
-    await admin.getByLabel("Which column has the points?").selectOption("12,5 · 9");
+    await admin.getByLabel("Which column contains the points?").selectOption("12,5 · 9");
     await textOf(admin, "pasted").toBe("Ben +12.5Ann +9");
     await press(admin, "Save points");
     await press(admin, "Adjust points");
@@ -235,12 +235,12 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
 
   await step("side bets bring the money back, and an open bet stays in sight without them", async () => {
     await admin.goto("/admin/club");
-    await press(admin, "Turn side bets on");
+    await press(admin, "Turn on side bets");
     await admin.getByText("Members can also bet").waitFor();
     const ben = await member("ben");
     await textOf(ben, "balance").toMatch(MONEY);
     await suite.callAs("ben")("POST", "/api/bets", { gameId: 3, outcome: "opt1", stake: 100, odds: 2 });
-    await press(admin, "Turn side bets off");
+    await press(admin, "Turn off side bets");
     await admin.getByText("for points only").waitFor();
     await ben.reload();
     await ben.getByRole("link", { name: "My bets" }).tap();

@@ -114,7 +114,7 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     await dialog.getByLabel("Bank details").fill("DE89 3704 0044 0532 0130 01");
     await dialog.getByLabel("Your password").fill(PASSWORD);
     await press(ann, "Save");
-    await dialog.getByText("This IBAN has a wrong").waitFor();
+    await dialog.getByText("This IBAN has an incorrect").waitFor();
     await dialog.getByLabel("Bank details").fill("Ann Example, account 12345679");
     await press(ann, "Save");
     await dialog.waitFor({ state: "hidden" });
@@ -129,7 +129,7 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     await picture("review", admin);
     expect(await inAllLooks(admin)).toEqual([]);
     await press(admin, "Approve 2 reviews");
-    await admin.getByText("No withdrawals are awaiting review.").waitFor();
+    await admin.getByText("No withdrawals awaiting review.").waitFor();
     await suite.system.createAdmin("bob");
     const bob = await suite.open(BLANK, PHONE);
     await signIn(bob, "bob", suite.system.admin.password);

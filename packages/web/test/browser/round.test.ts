@@ -234,7 +234,7 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
     await admin.getByLabel("Who went through?").selectOption("Italy");
     await admin.getByRole("button", { name: "Save result" }).click();
     await textOf("round-winner").toBe("Ann won Semi-finals 9 pts");
-    await textOf("round").toContain("The result was 1–1 → England.");
+    await textOf("round").toContain("Previous result: 1–1 → England.");
     await ann.locator("#pick-12 .pick-mark.near").waitFor();
   });
 

@@ -84,7 +84,9 @@ test("a trader sees who wins without their names, and can tighten terms but not 
   await page.goto("/admin");
   await openScreen(page, "Winners");
   const first = page.getByTestId("winners").getByRole("row").nth(1);
-  expect(await first.textContent()).toMatch(/\+11\.4%.*Before a price move: 3 matches.*Bets with 1 other/);
+  expect(await first.textContent()).toMatch(
+    /\+11\.4%.*Before a price move: 3 matches.*Bets alongside 1 other/,
+  );
   await first.getByRole("link").click();
   expect(await page.getByTestId("together").textContent()).toContain("3 matches");
   const shown = await page.locator("body").textContent();

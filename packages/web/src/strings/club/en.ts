@@ -49,7 +49,7 @@ export const en = {
     multiple: (legs: number) => `${legs}-leg accumulator`,
     seen: "Got it",
     rank: (rank: number, members: number) => `You are ranked ${rank} of ${members}`,
-    noRank: "Your first result puts you on the leaderboard",
+    noRank: "You will appear on the leaderboard after your first result",
     newSeason: (number: number) => `Season ${number} is under way, and everyone starts level.`,
     covered: (count: number, all: number) =>
       `You have a bet on ${count} of ${all} ${all === 1 ? "match" : "matches"}`,

@@ -15,7 +15,7 @@ export const en = {
   allAnswers: (count: number) => `All ${count} answers`,
   moves: "Latest odds changes",
   noMoves: "The first bet will move these odds.",
-  drawIgnoresStakes: "Bets move the odds and the chart, but not the chances in the draw.",
+  drawIgnoresStakes: "Bets move the odds and the chart, but do not affect the chances in the draw.",
   drawnByHouse: "This result was drawn at random using the opening probabilities.",
   ofPool: "of pool",
   howDecided: "How this game is decided",

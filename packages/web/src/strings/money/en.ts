@@ -32,7 +32,7 @@ export const en = {
     signInAgain: "To change the account, sign out and sign in again first.",
     doubtfulIban: "This IBAN may contain a typo. Please check it.",
     pressAgain: "Your details have been saved. Correct them, or submit again to confirm.",
-    wrongIban: "This IBAN has a wrong, missing or extra character. Please check it.",
+    wrongIban: "This IBAN has an incorrect, missing or extra character. Please check it.",
     inTwo: (free: string, rest: string) =>
       `Split into two withdrawals, so ${free} is not delayed while we review the other ${rest}.`,
     restFailed: (amount: string) => `There was a problem with the second withdrawal (${amount}).`,

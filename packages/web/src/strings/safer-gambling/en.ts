@@ -1,7 +1,8 @@
 export const en = {
   firstLimit: {
     title: "Set a deposit limit",
-    intro: "Choose the most you want to deposit. The limit applies immediately, and increases take 24 hours.",
+    intro:
+      "Choose the maximum amount you want to deposit. The limit applies immediately, and increases take 24 hours.",
     amount: "Deposit limit",
     period: "Period",
     save: "Set limit and deposit",
@@ -18,8 +19,8 @@ export const en = {
   keepLimits: "Keep my limits",
   longBreak: "After that date, it continues until you choose to end it.",
   endBreak: "End my self-exclusion",
-  wantsToReturn: "I have thought about it, and I want to bet again",
-  lag: "Live broadcasts and the scores on this page are delayed. Other people may know more than you do.",
+  wantsToReturn: "I have considered this carefully and want to resume betting",
+  lag: "Live broadcasts and the scores on this page are delayed. Others may have more up-to-date information.",
   rules: {
     bets: [
       "Bet acceptance",

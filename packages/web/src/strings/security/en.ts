@@ -9,7 +9,7 @@ export const en = {
     wrongPasskey: "The passkey was not accepted. Try again.",
   },
   sessions: {
-    title: "Where you are signed in",
+    title: "Active sessions",
     device: "Device",
     address: "IP address",
     started: "Signed in",
@@ -48,6 +48,6 @@ export const en = {
     unsupported:
       "Passkeys require an up-to-date browser and HTTPS or localhost. IP addresses are not supported.",
     duplicate: "This device already has a passkey for your account.",
-    cancelled: "No passkey was received from your device. Try again.",
+    cancelled: "Your device did not provide a passkey. Try again.",
   },
 };

@@ -1,5 +1,5 @@
 export const en = {
-  invited: "You are invited",
+  invited: "You’re invited",
   join: (name: string) => `Join ${name}`,
   forPoints: "Make your picks each round to earn points.",
   freeChanges: "You can change a pick until the match starts.",
@@ -13,10 +13,11 @@ export const en = {
   saveName: "Save name",
   shownAs: (name: string) => `Other members now see you as ${name}.`,
   nameTaken: "Another member has a very similar name. Add an initial or choose a different one.",
-  nameBad: "Display names can have up to 32 characters and must include a letter, digit or emoji.",
+  nameBad: "Display names can be up to 32 characters and must include a letter, number or emoji.",
   invitation: "Invitation code",
   invitationHint: "Registration is by invitation only. Open your invitation link or enter the code.",
-  invitationBad: "This invitation is used up or has expired. Ask the person who invited you for a new one.",
+  invitationBad:
+    "This invitation has expired or reached its limit. Ask the person who invited you for a new one.",
   closed: "Registration is closed.",
   ofAge: (age: number) => `I am ${age} or older.`,
   acceptTerms: "I accept the terms.",
@@ -24,7 +25,8 @@ export const en = {
   forgot: "Forgot your password?",
   email: "Email address",
   sendLink: "Send me a link",
-  linkSent: "If this is the confirmed address of an account, we have sent a link. It is valid for one hour.",
+  linkSent:
+    "If an account has this confirmed address, we have sent it a link. The link is valid for one hour.",
   askStaff: "No confirmed email address? Contact support for a reset link.",
   help: "Get help",
   newPassword: "Choose a new password",
@@ -53,7 +55,7 @@ export const en = {
   keyName: "App name",
   keyMay: "Permissions",
   mayRead: "Read only",
-  mayBet: "Bet with my money",
+  mayBet: "Place bets on my behalf",
   keyEnds: "Expires",
   createKey: "Create a key",
   endKey: "Revoke",
@@ -61,6 +63,6 @@ export const en = {
   terminal: "Confirm command-line sign-in",
   terminalHint:
     "Only enter the code if you just ran “quorumbook login” yourself. That terminal will have access to your account for one day.",
-  terminalCode: "Code in your terminal",
-  terminalDone: "Confirmed. If your terminal keeps waiting, check the code and enter it again.",
+  terminalCode: "Code shown in your terminal",
+  terminalDone: "Confirmed. If your terminal is still waiting, check the code and enter it again.",
 };

@@ -40,6 +40,10 @@ const BULLET = /^[-–•] /;
 /** A star before an answer, or after its letter: `*Paris`, `B) *Paris`. */
 const STAR_BEFORE = /^(\w[.)] )?\* ?(?=.)/;
 const STAR_AFTER = /(.) ?\*$/;
+const BOLD = /^(\w+[.)] )?\*\*([^*]+)\*\*/;
+const CORRECT_NOTE = /(.) [([]correct(?: answer)?[)\]]$/i;
+const TICK = /^[✓✔✅]\uFE0F? ?(?=[^\uFE0F])|(\S) ?[✓✔✅]\uFE0F?$/u;
+const OTHER_SYMBOL = /(?![✔✅])[✗✘\p{Extended_Pictographic}]/u;
 
 export function readQuestions(pasted: string): ListEntry[] {
   if (pasted.length > LIST_LENGTH_MAX)
@@ -126,10 +130,9 @@ function fromParagraphs(text: string): Draft[] {
 
 function check(draft: Draft): Question | string {
   if (draft.fault !== undefined) return draft.fault;
-  const [, question = draft.question, time = draft.time] =
-    /^(.*?) ?\[(\d+) ?s\]$/i.exec(draft.question) ?? [];
-  const star = draft.answers.some((cell) => STAR_BEFORE.test(cell)) ? STAR_BEFORE : STAR_AFTER;
-  const cells = draft.answers.map((cell) => (draft.solution ? cell : cell.replace(star, "$1")));
+  const heading = draft.question.replace(BOLD, "$1$2");
+  const [, question = heading, time = draft.time] = /^(.*?) ?\[(\d+) ?s\]$/i.exec(heading) ?? [];
+  const cells = draft.solution ? draft.answers : withoutMarks(draft.answers);
   const answers = cells.filter(Boolean);
   const fault = faultOfTexts(question, answers);
   if (fault !== undefined) return fault;
@@ -144,6 +147,18 @@ function check(draft: Draft): Question | string {
   return seconds >= SECONDS_MIN && seconds <= SECONDS_MAX
     ? { question, answers, correct, seconds }
     : `The countdown is “${time}”, but must be ${SECONDS_MIN} to ${SECONDS_MAX} seconds.`;
+}
+
+/** A mark that stayed in its answer would give it away to the room. */
+function withoutMarks(answers: readonly string[]): string[] {
+  const unbold = answers.filter((cell) => !BOLD.test(cell));
+  const star = [STAR_BEFORE, STAR_AFTER].find((each) => unbold.some((cell) => each.test(cell)));
+  if (star) return answers.map((cell) => (BOLD.test(cell) ? cell : cell.replace(star, "$1")));
+  // In "Yes ✅" next to "No ❌", the tick is decoration.
+  const isDecorated = answers.some((cell) => OTHER_SYMBOL.test(cell));
+  return answers.map((cell) =>
+    (isDecorated ? cell : cell.replace(TICK, "$1")).replace(BOLD, "$1$2").replace(CORRECT_NOTE, "$1"),
+  );
 }
 
 function faultOfTexts(question: string, answers: readonly string[]): string | undefined {

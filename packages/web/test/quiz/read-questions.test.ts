@@ -6,6 +6,11 @@ test.each([
   "Red, or blue? [30s]\nRed\n*Blue",
   "\uFEFF\r\nRed, or blue? [30 s]\r\n- Red\r\n- Blue *\r\n \r\n",
   "Red, or blue? [30s]\nRed\nBlue\nANSWER: B",
+  "Red, or blue? [30s]\nRed\nBlue (correct)",
+  "Red, or blue? [30s]\nRed\n✓ Blue",
+  "Red, or blue? [30s]\nRed\nBlue ✔️",
+  "**Red, or blue?** [30s]\nRed\n**Blue**",
+  "Red, or blue? [30s]\n- Red\n- **Blue** ✅",
   "Red, or blue? [30s] | Red | *Blue",
   "Red, or blue? [30s]\tRed\t*Blue\t\t\n\t\t\t\t",
   'Question\tA\tB\tAnswer\tSeconds\n"Red,\nor blue?"\tRed\tBlue\tblue\t30',
@@ -24,6 +29,10 @@ test("marks are optional, and other stars, signs and quotes stay text", () => {
   ]);
   expect(readQuestions('"Help" is by?\tThe "Who"\t*Others')).toMatchObject([
     { question: '"Help" is by?', answers: ['The "Who"', "Others"] },
+  ]);
+  expect(readQuestions("Rain?\nYes ✅\nNo ❌\n\nWhich?\n✓\nCorrect")).toMatchObject([
+    { answers: ["Yes ✅", "No ❌"], correct: [] },
+    { answers: ["✓", "Correct"], correct: [] },
   ]);
   expect(readQuestions(" \n")).toEqual([]);
 });

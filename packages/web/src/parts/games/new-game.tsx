@@ -12,8 +12,8 @@ export function FirstGame() {
       <h2>{runGame.open}</h2>
       <CreateGameForm />
       <p class="hint">
-        For sport, <a href="/admin">add a match, or import a file</a> on the desk.{" "}
-        <code>quorumbook feed --help</code> shows how to follow a league.
+        For sport, <a href="/admin">add a match, or import a file</a> on the desk. The terminal shows the{" "}
+        <code>feed</code> command, which follows a league.
       </p>
     </section>
   );

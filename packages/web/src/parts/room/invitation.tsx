@@ -47,6 +47,12 @@ export function useInvitation(): RoomInvitation {
   };
 }
 
+/** A long address wraps before a dot or its port, and not within a word or number. */
+function Address({ origin }: { origin: string }) {
+  const parts = origin.replace("http://", "").split(/(?=\.|:\d+$)/);
+  return <span translate={false}>{parts.flatMap((part, at) => [part, <wbr key={at} />])}</span>;
+}
+
 export function Invitation({ current, origins, origin }: RoomInvitation) {
   if (current === undefined) return null;
   if (current.placesLeft === 0)
@@ -62,7 +68,7 @@ export function Invitation({ current, origins, origin }: RoomInvitation) {
       ) : (
         <>
           <QrCode text={link} label={words.joinTitle} />
-          <span translate={false}>{origin.replace("http://", "")}</span>
+          <Address origin={origin} />
         </>
       )}
       <span>

@@ -285,7 +285,7 @@ test("four members play three rounds and begin a new season, and each message ar
   await picture(boss.page, "club-organiser");
   expect(await onPhone(boss.page)).toEqual([]);
   await press(boss.page, "Confirm");
-  await boss.page.getByText("Southfield – Westhaven ended 2–1. Bets have been settled.").first().waitFor();
+  await boss.page.getByText("Southfield – Westhaven finished 2–1. Bets have been settled.").first().waitFor();
   await arrives("3 result", "juergen", "chat");
 
   // The source's late result is another one.

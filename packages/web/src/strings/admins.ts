@@ -161,7 +161,7 @@ export const admins = {
     multiple: (id: number) => `Accumulator ${id}`,
     soldFor: (price: string) => `for ${price}`,
     multiplesEffect: (changed: number, open: number, paid: string) =>
-      `Accumulators: ${changed} settled, ${open} still open. Pays ${paid}. House:`,
+      `Accumulators: ${changed} settled, ${open} still open. Payout: ${paid}. House P&L:`,
     multiplesUncounted: "These totals exclude accumulators, as there are too many to preview.",
     multiplesTakenBack: (amount: string) => `To reclaim: ${amount}.`,
     legsResult: "Accumulators (worst case)",

@@ -71,7 +71,7 @@ export const cashier = {
     question: "Which of these rows are cleared incoming payments, excluding refunds and returns?",
     kind: (row: number, rows: number, example: string) =>
       `Similar to row ${row} (${rows} in total). ${example}`,
-    hint: "This browser remembers your answers for this layout.",
+    hint: "This browser remembers your answers for statements in this format.",
     forget: "Clear saved answers",
     credit: (amount: string) => `Credit ${amount} as a new deposit`,
     credited: (id: number) => `Credited as payment ${id}.`,

@@ -49,7 +49,7 @@ export const customers = {
   number: "Receipt number",
   logEntry: "Log entry",
   couldPay: "Potential returns",
-  earlierOdds: "Earlier odds",
+  earlierOdds: "Previous odds",
   oddsAt: (odds: string, time: string) => `${odds} on ${time}`,
   picks: {
     title: "Test this bet slip",

@@ -50,7 +50,7 @@ export const de: typeof strings = {
     settled: "Abgerechnet",
     voided: "Ungültig",
   },
-  category: { real: "Real", virtual: "Virtuell" },
+  category: { real: "Reales Ereignis", virtual: "Virtuell" },
   notFound: { title: "Seite nicht gefunden", back: "Zu den Spielen" },
   notices: { dismiss: "Schließen" },
   forbidden: "Ihr Konto darf diese Seite nicht öffnen.",
@@ -177,7 +177,7 @@ export const de: typeof strings = {
     allDecided: "Diese Märkte sind entschieden.",
   },
   outcome: {
-    noBets: "Keine Wetten",
+    noBets: "0 Wetten",
     notOffered: "Keine Quote",
     withdrawn: "Nichtstarter",
     deduction: (label, percent) =>
@@ -232,7 +232,7 @@ export const de: typeof strings = {
         ? "Einer der geteilten Tipps wird nicht mehr angeboten."
         : `${count} der geteilten Tipps werden nicht mehr angeboten.`,
     title: "Schein",
-    empty: "Wählen Sie eine Quote.",
+    empty: "Ihr Wettschein ist leer.",
     stake: "Einsatz",
     stakeMovesOdds: "Höhere Einsätze erhalten niedrigere Quoten.",
     pool: "Totalisator: Die Quote ist geschätzt. Gewinner teilen den Topf und erhalten mindestens ihren Einsatz.",
@@ -480,7 +480,7 @@ export const de: typeof strings = {
     voided: "Das Spiel ist ungültig: Es gibt kein Ergebnis.",
     again: "Noch einmal zeigen",
     verify: "Ziehung prüfen",
-    fixed: "Die Animation zeigt ein Ergebnis, das schon feststeht.",
+    fixed: "Aufzeichnung der Ziehung",
   },
   problems: {
     payments_off: "Hier wird mit Spielgeld gewettet. Ein- und Auszahlungen gibt es nicht.",

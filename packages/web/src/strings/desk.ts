@@ -52,7 +52,7 @@ export const desk = {
   awaitsResult: "Awaiting result",
   lacking: (count: number, things: string) =>
     `${count === 1 ? "1 market" : `${count} markets`} awaiting ${things}`,
-  voidsAt: (time: string) => `Void on ${time}`,
+  voidsAt: (time: string) => `Auto-void: ${time}`,
   leg: (leg: number, bestOf: number | undefined) =>
     bestOf ? `Game ${leg}, best of ${bestOf}` : `Leg ${leg} of 2`,
 

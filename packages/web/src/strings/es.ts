@@ -49,7 +49,7 @@ export const es: typeof strings = {
     settled: "Resuelto",
     voided: "Anulado",
   },
-  category: { real: "Real", virtual: "Virtual" },
+  category: { real: "Evento real", virtual: "Virtual" },
   notFound: { title: "Página no encontrada", back: "Ir a los partidos" },
   notices: { dismiss: "Cerrar" },
   forbidden: "Tu cuenta no puede abrir esta página.",
@@ -176,7 +176,7 @@ export const es: typeof strings = {
     allDecided: "Estos mercados ya están decididos.",
   },
   outcome: {
-    noBets: "Sin apuestas",
+    noBets: "0 apuestas",
     notOffered: "Sin cuota",
     withdrawn: "Retirado",
     deduction: (label, percent) =>
@@ -231,7 +231,7 @@ export const es: typeof strings = {
         ? "Una de las selecciones compartidas ya no está disponible."
         : `${count} de las selecciones compartidas ya no están disponibles.`,
     title: "Cupón",
-    empty: "Pulsa una cuota para empezar.",
+    empty: "Tu cupón está vacío.",
     stake: "Importe",
     stakeMovesOdds: "A mayor importe, menor cuota.",
     pool: "Apuesta mutua: la cuota es estimada. Los ganadores se reparten el bote y recuperan al menos lo apostado.",
@@ -478,7 +478,7 @@ export const es: typeof strings = {
     voided: "Evento anulado: no hay resultado.",
     again: "Repetir",
     verify: "Verificar el sorteo",
-    fixed: "La animación muestra un resultado ya decidido.",
+    fixed: "Repetición del sorteo",
   },
   problems: {
     payments_off: "Aquí se juega con dinero ficticio. No hay depósitos ni retiradas.",

@@ -49,7 +49,7 @@ export const it: typeof strings = {
     settled: "Concluso",
     voided: "Annullato",
   },
-  category: { real: "Reale", virtual: "Virtuale" },
+  category: { real: "Evento reale", virtual: "Virtuale" },
   notFound: { title: "Pagina non trovata", back: "Vai alle partite" },
   notices: { dismiss: "Chiudi" },
   forbidden: "Il tuo conto non può aprire questa pagina.",
@@ -231,7 +231,7 @@ export const it: typeof strings = {
         ? "Una delle selezioni condivise non è più disponibile."
         : `${count} delle selezioni condivise non sono più disponibili.`,
     title: "Schedina",
-    empty: "Scegli una quota per iniziare.",
+    empty: "La tua schedina è vuota.",
     stake: "Puntata",
     stakeMovesOdds: "Puntate più alte ottengono quote più basse.",
     pool: "Totalizzatore: la quota è stimata. I vincitori dividono il montepremi e ricevono almeno la puntata.",
@@ -479,7 +479,7 @@ export const it: typeof strings = {
     voided: "Evento annullato: nessun risultato.",
     again: "Rivedi",
     verify: "Verifica l'estrazione",
-    fixed: "L'animazione mostra un risultato già deciso.",
+    fixed: "Replay dell'estrazione",
   },
   problems: {
     payments_off: "Qui si gioca con denaro virtuale. Non ci sono depositi né prelievi.",

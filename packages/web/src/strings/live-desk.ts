@@ -68,7 +68,7 @@ export const liveDesk = {
   minute: "Minute",
   badScore: "Enter a score such as 2-1, home team first.",
   addTime: "Set added time",
-  added: (minutes: number, isOver: boolean) => (isOver ? `+${minutes}: time is up` : `+${minutes} added`),
+  added: (minutes: number, isOver: boolean) => (isOver ? `+${minutes} min (elapsed)` : `+${minutes} min`),
   addedMinutes: "Added minutes",
   addedHint:
     "Model prices stay open until added time ends. If none is set, betting stops at the end of regular time.",

@@ -138,7 +138,7 @@ export const matchDay = {
   },
   pause: {
     title: "Time-out or self-exclusion",
-    goesOn: "Your exclusion continues until you end it on your account page.",
+    goesOn: "Your exclusion stays in place until you end it on your account page.",
     until: (at: string) => `You are excluded from betting until ${at}.`,
     ends: (at: string) => `The exclusion will end on ${at}.`,
     effectOnPlay: "During a time-out or self-exclusion you cannot bet. Open bets stand.",
@@ -150,7 +150,7 @@ export const matchDay = {
   },
   foot: {
     label: "Help",
-    adults: (name: string) => `${name} is for adults.`,
+    adults: (name: string) => `${name} is for adults only.`,
     advice: "If betting stops being fun, set a limit or take a time-out.",
     help: "Get help",
     limits: "Limits and self-exclusion",

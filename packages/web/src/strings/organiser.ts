@@ -18,7 +18,7 @@ export const organiser = {
   },
   points: {
     title: "Points",
-    hint: "Help a late joiner, count a pick sent by message or import your old standings. All members can see each adjustment and its reason.",
+    hint: "Give a late joiner starting points, credit a pick sent by message or import previous standings. All members can see each adjustment and its reason.",
     give: "Adjust points",
     paste: "Paste a table",
     member: "Member",
@@ -78,9 +78,9 @@ export const organiser = {
     save: "Save result",
     other: "More",
     hint: "Results count immediately. To postpone a match, choose “More”.",
-    counted: (match: string, score: string) => `${match} ended ${score}. Points have been awarded.`,
+    counted: (match: string, score: string) => `${match} finished ${score}. Points have been awarded.`,
     saved: (match: string, score: string, waiting: number) =>
-      `${match} ended ${score}. Bets have been settled${waiting === 0 ? "" : `, except on ${counted(waiting, "market")}. Complete the result under Club, Desk`}.`,
+      `${match} finished ${score}. Bets have been settled${waiting === 0 ? "" : `, except on ${counted(waiting, "market")}. Complete the result under Club, Desk`}.`,
   },
   matches: {
     title: "Matches",

@@ -555,7 +555,7 @@ describe("in a browser", () => {
     await stakeField(anna).fill("5");
     for (const odds of [1.81, 1.87]) {
       await reprice(gameId, odds);
-      await expect.poll(() => placeButton(anna).textContent()).toBe(`ACCEPT ${odds} AND PLACE`);
+      await expect.poll(() => placeButton(anna).textContent()).toBe(`ACCEPT ${odds} AND PLACE BET`);
     }
     await placeButton(anna).click();
     await anna

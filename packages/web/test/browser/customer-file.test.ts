@@ -146,7 +146,7 @@ test("the file has the odds before a bet, the customer's own receipts, and the w
   }
   await expect
     .poll(() => sue.getByTestId("bet-times").innerText())
-    .toMatch(/Earlier odds\s+1\.95 on [^;]*; 1\.80 on [^;]*\nPotential returns/);
+    .toMatch(/Previous odds\s+1\.95 on [^;]*; 1\.80 on [^;]*\nPotential returns/);
   await sue.getByTestId(`customer-bet-${drawn}`).locator("summary").click();
   await sue.getByRole("link", { name: "Verify the draw" }).click();
   await expect.poll(() => sue.getByTestId("draw-verdict").getAttribute("data-tone")).toBe("good");

@@ -303,7 +303,7 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
   await press("Set added time");
   await dialog().getByLabel("Added minutes").fill("+4");
   await press("Save", dialog());
-  await row().getByRole("button", { name: "+4 added" }).waitFor();
+  await row().getByRole("button", { name: "+4 min" }).waitFor();
 
   await anna.goto("/");
   await bet(anna, match.gameIds[0] ?? 0, "opt1", "1");

@@ -83,7 +83,7 @@ export function ExposureTable({ game, exposure }: { game: LiveGame; exposure: Ex
               kind: "number",
               cell: ({ odds }) => (odds === null ? "–" : formatImplied(odds)),
             },
-            { name: columns.cap, kind: "number", cell: ({ cap }) => formatMoney(cap) },
+            { name: columns.cap, kind: "number", cell: ({ cap }) => (game.pool ? "–" : formatMoney(cap)) },
             { name: columns.staked, kind: "number", cell: ({ staked }) => formatMoney(staked) },
             { name: columns.liability, kind: "number", cell: ({ liability }) => formatMoney(liability) },
             { name: columns.result, kind: "number", cell: ({ result }) => <Signed amount={result} /> },

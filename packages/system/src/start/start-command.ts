@@ -513,7 +513,7 @@ function printBanner(
       ...(adminLink === undefined
         ? []
         : [
-            "  Open this link to sign in. It works once, for ten minutes, on this machine:",
+            "  Start here. This link signs you in once, within ten minutes, on this machine:",
             `  ${adminLink}`,
             "",
           ]),
@@ -524,7 +524,8 @@ function printBanner(
             `  room    ${typedCommand("start --room")} lets a room full of phones play`,
           ]
         : []),
-      `  matches ${typedCommand("import FILE")} or ${typedCommand("feed NAME")}; ${typedCommand("demo")} shows a live Saturday`,
+      `  matches ${typedCommand("import FILE")}`,
+      `  demo    ${typedCommand("demo")} shows a live Saturday`,
       `  data    ${folder.path}`,
       `  logs    ${typedCommand("logs")}, or ${join(folder.path, "logs", "*.log")}`,
       `  nodes   ${typedCommand("cluster status")}`,

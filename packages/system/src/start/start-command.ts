@@ -525,6 +525,7 @@ function printBanner(
           ]
         : []),
       `  matches ${typedCommand("import FILE")}`,
+      `  feeds   ${typedCommand("feed --help")}`,
       `  demo    ${typedCommand("demo")} shows a live Saturday`,
       `  data    ${folder.path}`,
       `  logs    ${typedCommand("logs")}, or ${join(folder.path, "logs", "*.log")}`,

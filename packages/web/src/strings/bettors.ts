@@ -79,7 +79,7 @@ export const bettors = {
     downTo: (odds: string) => `Minimum odds ${odds}`,
     eachMayFall: "If the odds change, you accept up to 5% lower winnings per selection.",
     lowersOdds: (name: string, from: string, to: string) =>
-      `Your stake lowers the odds of ${name} from ${from} to ${to}.`,
+      `Your stake lowers your odds on ${name} from ${from} to ${to}.`,
     stakeOn: (name: string) => `Stake on ${name}`,
     together: "combined",
     placing: "Placing bet…",

@@ -248,7 +248,7 @@ export const de: typeof strings = {
     allowMoves: "Alle Quotenänderungen akzeptieren",
     downTo: (odds) => `Ändert sich die Quote, akzeptieren Sie ab ${odds}.`,
     eachMayFall: "Ändern sich die Quoten, akzeptieren Sie je Tipp 5 % weniger Gewinn.",
-    lowersOdds: (name, from, to) => `Ihr Einsatz senkt die Quote für ${name} von ${from} auf ${to}.`,
+    lowersOdds: (name, from, to) => `Ihr Einsatz senkt Ihre Quote für ${name} von ${from} auf ${to}.`,
     stakeOn: (name) => `Einsatz auf ${name}`,
     together: "zusammen",
     placing: "Wird platziert …",

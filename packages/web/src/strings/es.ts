@@ -247,7 +247,7 @@ export const es: typeof strings = {
     allowMoves: "Aceptar cualquier cambio de cuota",
     downTo: (odds) => `Si la cuota cambia, aceptas desde ${odds}.`,
     eachMayFall: "Si las cuotas cambian, aceptas un 5 % menos de ganancia por selección.",
-    lowersOdds: (name, from, to) => `Tu importe baja la cuota de ${name} de ${from} a ${to}.`,
+    lowersOdds: (name, from, to) => `Tu importe baja tu cuota de ${name} de ${from} a ${to}.`,
     stakeOn: (name) => `Importe para ${name}`,
     together: "juntas",
     placing: "Enviando…",

@@ -247,7 +247,7 @@ export const it: typeof strings = {
     allowMoves: "Accetta qualsiasi variazione di quota",
     downTo: (odds) => `Se la quota cambia, accetti a partire da ${odds}.`,
     eachMayFall: "Se le quote cambiano, accetti il 5% di vincita in meno per selezione.",
-    lowersOdds: (name, from, to) => `La tua puntata abbassa la quota di ${name} da ${from} a ${to}.`,
+    lowersOdds: (name, from, to) => `La puntata abbassa la tua quota su ${name} da ${from} a ${to}.`,
     stakeOn: (name) => `Puntata su ${name}`,
     together: "insieme",
     placing: "Invio in corso…",

@@ -77,7 +77,7 @@ export const liveDesk = {
   badMinute: "Enter the minute as a whole number.",
 
   limitHint: "Maximum house loss per market",
-  limitReason: "Set on the desk",
+  limitReason: "Set from the live desk",
   limitSet: (match: string, limit: string) => `${match}: liability limit set to ${limit} per market.`,
 
   lags: {

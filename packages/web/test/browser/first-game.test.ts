@@ -82,7 +82,7 @@ async function look(name: string, page: Page): Promise<void> {
   }
   expect.soft(await violations(page), name).toEqual([]);
   // The desk's ticker shortens any username, including those of simulated customers.
-  expect.soft(await illegibleTexts(page, /^demo\.[\da-f]{6}$/), name).toEqual([]);
+  expect.soft(await illegibleTexts(page, /^(?:demo\.[\da-f]{6}|bettor-[\d-]+)$/), name).toEqual([]);
   expect
     .soft(await page.evaluate(() => document.documentElement.scrollWidth), name)
     .toBeLessThanOrEqual(page.viewportSize()!.width);
@@ -127,7 +127,7 @@ test(
         await act(ann.getByTestId("outcome-1-opt1"));
         await act(stakeField(ann), "10");
         await ann.getByTestId("returns").getByText("18.80").waitFor();
-        await ann.getByText("Your stake lowers the odds of Yes from 1.94 to 1.88.").waitFor();
+        await ann.getByText("Your stake lowers your odds on Yes from 1.94 to 1.88.").waitFor();
         await look("phone-slip", ann);
         await act(placeButton(ann));
         await ann.getByText("Bet 1 placed").waitFor();
@@ -219,7 +219,7 @@ test(
     await admin.setViewportSize(PHONE.viewport);
 
     await stakeField(bob).fill("100");
-    await bob.getByTestId("own-move").getByText("Your stake lowers the odds of Turbo").waitFor();
+    await bob.getByTestId("own-move").getByText("Your stake lowers your odds on Turbo").waitFor();
     // On a busy machine, the crowd can move the odds beyond the slip's tolerance before the bet arrives.
     await expect
       .poll(async () => {

@@ -5,6 +5,7 @@ export const SHARED_SHAPES = {
   CashOut: "Bet.cashOuts",
   Correction: "Bet.corrections",
   GameOdds: "Placed.game",
+  PoolTerms: "Game.pool",
   Leg: "Multiple.legs",
   SlipLeg: "MultipleBody.legs",
   OutcomePick: "MultipleBody.legs.picks",

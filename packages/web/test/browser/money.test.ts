@@ -43,7 +43,8 @@ async function ask(action: "Deposit" | "Withdraw", amount: string): Promise<void
     }
     await send(ann, action, isFirst ? { destination: "IBAN 1", password: PASSWORD } : {});
   }
-  await ann.getByText(new RegExp(`^Your \\w+ of ${amount}\\.00`)).waitFor();
+  const state = action === "Deposit" ? "will be credited" : "is pending";
+  await ann.getByText(`Your ${action.toLowerCase()} of ${amount}.00 ${state}`).waitFor();
 }
 
 beforeAll(async () => {

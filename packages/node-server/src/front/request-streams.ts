@@ -19,6 +19,8 @@ const BATCH_BYTES = 1 << 18;
 const BACKLOG_BYTES_MAX = 4 << 20;
 /** After so many bytes, probes and heartbeats get a turn. libuv would read up to 2 MiB in a row, which are 4 000 bets. */
 const TURN_BYTES = 1 << 16;
+/** With fewer running requests, a pause would only split the batch of one commit. */
+const BURST_REQUESTS = 200;
 
 export class RequestStreams {
   readonly #shortWay: ShortWay;
@@ -84,7 +86,7 @@ class RequestStream {
       if (request === undefined) this.#socket.destroy();
       else this.#take(request);
     }
-    if (bytes.length < TURN_BYTES) return;
+    if (bytes.length < TURN_BYTES || this.#running < BURST_REQUESTS) return;
     this.#socket.pause();
     setImmediate(() => this.#socket.writableNeedDrain || this.#socket.resume());
   }

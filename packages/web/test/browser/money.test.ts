@@ -43,8 +43,8 @@ async function ask(action: "Deposit" | "Withdraw", amount: string): Promise<void
     }
     await send(ann, action, isFirst ? { destination: "IBAN 1", password: PASSWORD } : {});
   }
-  const state = action === "Deposit" ? "will be credited" : "is pending";
-  await ann.getByText(`Your ${action.toLowerCase()} of ${amount}.00 ${state}`).waitFor();
+  const [kind, state] = action === "Deposit" ? ["deposit", "will be credited"] : ["withdrawal", "is pending"];
+  await ann.getByText(`Your ${kind} of ${amount}.00 ${state}`).waitFor();
 }
 
 beforeAll(async () => {

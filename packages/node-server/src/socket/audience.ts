@@ -4,8 +4,9 @@
 import type { OddsChanged } from "@quorumbook/betting-core";
 import { priceToWire } from "../contract/odds.ts";
 import type { PublicItem } from "../replication/feed/event-feed.ts";
-import { type ConflationClock, intervalAfter } from "./conflation.ts";
+import type { ConflationClock } from "./conflation.ts";
 import { publicText } from "./messages.ts";
+import { INTERVAL_MS_MIN, OddsInterval } from "./odds-interval.ts";
 import { Pace } from "./pace.ts";
 
 /** A message costs a system call at the node and two at the entry point, so this decides how many pages a core serves. */
@@ -68,6 +69,7 @@ interface Viewer {
 }
 
 export class Audience {
+  readonly #clock: ConflationClock;
   readonly #onError: (error: unknown) => void;
   readonly #viewers = new Map<Page, Viewer>();
   /** The markets that at least one page shows, by id. */
@@ -83,12 +85,14 @@ export class Audience {
   readonly #movedInFull = new Set<Market>();
   readonly #rounds: Pace;
   readonly #fullRounds: Pace;
+  readonly #fullInterval = new OddsInterval();
   #isServing = false;
 
   constructor(clock: ConflationClock, onError: (error: unknown) => void) {
+    this.#clock = clock;
     this.#onError = onError;
     this.#rounds = new Pace(clock, SHOWN_INTERVAL_MS, () => this.#beginRound());
-    this.#fullRounds = new Pace(clock, intervalAfter(0), () => this.#hurryMovedInFull());
+    this.#fullRounds = new Pace(clock, INTERVAL_MS_MIN, () => this.#hurryMovedInFull());
   }
 
   get isEmpty(): boolean {
@@ -162,6 +166,7 @@ export class Audience {
     market.price = new Change(++this.#changes, item, market);
     this.#rounds.request();
     if (market.inFull.size === 0) return;
+    this.#fullInterval.countChange(gameId, this.#clock.now());
     this.#movedInFull.add(market);
     this.#fullRounds.request();
   }
@@ -169,7 +174,7 @@ export class Audience {
   #hurryMovedInFull(): void {
     for (const { inFull } of this.#movedInFull) for (const viewer of inFull) this.#urgent.add(viewer);
     this.#movedInFull.clear();
-    this.#fullRounds.intervalMs = intervalAfter(this.#urgent.size);
+    this.#fullRounds.intervalMs = this.#fullInterval.after(this.#urgent.size, this.#clock.now());
     this.#serveSoon();
   }
 

@@ -1,18 +1,7 @@
 // Odds that change faster than anybody reads are merged: at most twenty messages a second a game, and never one
 // out of order.
 import type { PublicItem } from "../replication/feed/event-feed.ts";
-
-/** This interval allows at most 20 messages a second, even with inexact timers. */
-const INTERVAL_MS_MIN = 52;
-const INTERVAL_MS_MAX = 1_000;
-
-/**
- * How long odds are held back after this many sockets got some. Twenty updates a second for thousands of sockets would
- * leave no CPU time for the bets that cause them, so the interval grows by a millisecond for each socket.
- */
-export function intervalAfter(sockets: number): number {
-  return Math.min(INTERVAL_MS_MAX, Math.max(INTERVAL_MS_MIN, sockets));
-}
+import { INTERVAL_MS_MIN, OddsInterval } from "./odds-interval.ts";
 
 export interface ConflationClock {
   /** Returns the time of a monotonic clock, in milliseconds. */
@@ -30,6 +19,7 @@ export class Conflation {
   readonly #clock: ConflationClock;
   /** The held change of each game. A newer one moves to the end, so the map is in the order of the log. */
   readonly #held = new Map<number, PublicItem>();
+  readonly #interval = new OddsInterval();
   #lastSentAt = Number.NEGATIVE_INFINITY;
   #intervalMs = INTERVAL_MS_MIN;
   #cancel: (() => void) | undefined;
@@ -43,6 +33,7 @@ export class Conflation {
   add(item: PublicItem): void {
     if (item.event.type === "oddsChanged") {
       const { gameId } = item.event;
+      this.#interval.countChange(gameId, this.#clock.now());
       this.#held.delete(gameId);
       this.#held.set(gameId, item);
       this.#sendWhenDue();
@@ -70,7 +61,7 @@ export class Conflation {
     this.#restart();
     const items = [...this.#held.values()];
     this.#held.clear();
-    this.#intervalMs = intervalAfter(this.#send(items));
+    this.#intervalMs = this.#interval.after(this.#send(items), this.#lastSentAt);
   }
 
   /** Forgets what is held back: a snapshot takes its place. */

@@ -2,6 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { expect, it } from "vitest";
 import type { PublicItem } from "../../src/replication/feed/event-feed.ts";
 import { Audience, type Shown, SHOWN_INTERVAL_MS } from "../../src/socket/audience.ts";
+import { BURST_CHANGES } from "../../src/socket/odds-interval.ts";
 import { Clock } from "../support/clock.ts";
 
 function start() {
@@ -94,14 +95,17 @@ it("every page of a crowd is served once, also one that changes its markets or l
   expect(leaving!.heard).toEqual([]);
 });
 
-it("a crowd that shows a market in full gets its odds less often", async () => {
+it.each([
+  [1, 52],
+  [BURST_CHANGES, 300],
+])("after %i changes, a crowd gets its next odds in %i ms", async (changes, intervalMs) => {
   const { price, page, pass } = start();
   const crowd = Array.from({ length: 300 }, () => page({ inFull: [1] }));
   const counts = () => [...new Set(crowd.map(({ heard }) => heard.length))];
-  price(1);
+  for (let change = 0; change < changes; change++) price(1);
   await pass(0);
   price(1);
-  await pass(299);
+  await pass(intervalMs - 1);
   expect(counts()).toEqual([1]);
   await pass(1);
   expect(counts()).toEqual([2]);

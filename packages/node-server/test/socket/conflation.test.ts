@@ -3,6 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { PublicItem } from "../../src/replication/feed/event-feed.ts";
 import { Conflation } from "../../src/socket/conflation.ts";
+import { BURST_CHANGES } from "../../src/socket/odds-interval.ts";
 import { Clock } from "../support/clock.ts";
 
 function odds(index: number, gameId: number): PublicItem {
@@ -49,15 +50,29 @@ describe("conflation", () => {
     [30, 52],
     [400, 400],
     [5_000, 1_000],
-  ])("gives %i sockets new odds every %i ms, and a close at once", (sockets, intervalMs) => {
+  ])("in a burst, gives %i sockets new odds every %i ms, and a close at once", (sockets, intervalMs) => {
     const { clock, conflation, indexes } = conflated(sockets);
-    for (const index of [1, 2]) conflation.add(odds(index, 7));
+    for (let index = 1; index <= 100; index++) conflation.add(odds(index, 7));
+    clock.advance(52);
+    conflation.add(odds(101, 7));
     clock.advance(intervalMs - 1);
-    expect(indexes()).toEqual([1]);
+    expect(indexes()).toEqual([1, 100]);
     clock.advance(1);
-    expect(indexes()).toEqual([1, 2]);
-    conflation.add(closed(3, 7));
-    expect(indexes()).toEqual([1, 2, 3]);
+    expect(indexes()).toEqual([1, 100, 101]);
+    conflation.add(closed(102, 7));
+    expect(indexes()).toEqual([1, 100, 101, 102]);
+  });
+
+  it("after a burst, gives a large audience the steady changes of many games without delay", () => {
+    const { clock, conflation, indexes } = conflated(5_000);
+    let index = 0;
+    while (index < BURST_CHANGES) conflation.add(odds(++index, 7));
+    clock.advance(2_000);
+    for (let round = 0; round < 2 * BURST_CHANGES; round++) {
+      for (let game = 1; game <= 10; game++) conflation.add(odds(++index, game));
+      clock.advance(52);
+      expect(indexes().at(-1)).toBe(index);
+    }
   });
 
   it("sends what is held back before any other message of a higher index", () => {

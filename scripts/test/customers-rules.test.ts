@@ -327,7 +327,7 @@ rule("The maximum total payout across your open accumulators is N.", () => {
   expect(preview(desk, orderOf(desk, 1, DOUBLE)).cap).toBe(1_500);
 });
 
-rule("Cashing out settles your bet for the amount shown and is not always available.", () => {
+rule("Cashing out settles your bet for the amount shown, but is not always available.", () => {
   const [desk, stopped] = [backed(), backed()];
   const shown = priceOf(desk);
   desk.accept("cashOut", SALE);
@@ -337,7 +337,7 @@ rule("Cashing out settles your bet for the amount shown and is not always availa
   expect(stopped.answer("cashOut", SALE)).toBe("betting_closed");
 });
 
-rule("At quoted odds, the offer is the current value of the bet minus N.", () => {
+rule("On fixed-odds markets, we offer the current value of your bet less a N margin.", () => {
   const desk = backed(match([market("total", [3, 1.4], 2.5)]));
   desk.accept("setPrices", { gameId: 1, odds: prices(2, 2) });
   expect(priceOf(desk)).toMatchObject({ price: 0.96 * 1_500 });

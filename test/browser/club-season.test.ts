@@ -150,7 +150,7 @@ test("four members play three rounds and begin a new season, and each message ar
     currentPassword: PASSWORD,
   });
   await ann.page.goto((await smtp.nextLink()).href);
-  await ann.page.getByRole("button", { name: "Confirm my address" }).click();
+  await ann.page.getByRole("button", { name: "Confirm my email" }).click();
   await ann.page.getByText("Your email address is confirmed.").waitFor();
   await tick(ann.page, "By email", /Remind me/, /result of each/);
   expect(await onPhone(ann.page)).toEqual([]);

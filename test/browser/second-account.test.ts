@@ -115,7 +115,7 @@ test("a break reaches every account with the same mailbox or reference, also aft
     await phone.page.getByText("Live broadcasts").waitFor();
   }
   await phone.page.getByRole("link", { name: "Betting rules" }).click();
-  await phone.page.getByText("current value of the bet minus 4%").waitFor();
+  await phone.page.getByText("current value of your bet less a 4% margin").waitFor();
   expect(await onPhone(phone.page)).toEqual([]);
 
   // The slip knows the limit of a person, which only the book can tell it.

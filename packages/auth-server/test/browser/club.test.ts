@@ -148,7 +148,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
   await ann.getByLabel("Your password").fill(PASSWORD);
   await press(ann, "Set email address");
   const lost = await open((await smtp.nextLink()).href);
-  await press(lost, "Confirm my address");
+  await press(lost, "Confirm my email");
   await lost.getByText("Your email address is confirmed.").waitFor();
   await lost.goto("/login");
   await lost.getByRole("link", { name: "Forgot your password?" }).click();

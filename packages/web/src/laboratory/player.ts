@@ -122,7 +122,7 @@ export class Player {
   act(act: Act): void {
     const run = this.#runSoFar();
     if (run.acts.length >= ACTS_MAX) {
-      this.trouble.value = `A run has at most ${ACTS_MAX} acts. Rewind it, or start again.`;
+      this.trouble.value = `A run is limited to ${ACTS_MAX} actions. Rewind or start again.`;
       return;
     }
     this.#world.act(act);
@@ -164,7 +164,7 @@ export class Player {
     if (this.time.value < stop) return;
     this.isPlaying.value = false;
     if (stop === RUN_MS_MAX)
-      this.trouble.value = "A run ends after one simulated minute. Rewind it, or start again.";
+      this.trouble.value = "A run ends after one simulated minute. Rewind or start again.";
   }
 
   stepForward(): void {
@@ -242,6 +242,6 @@ export class Player {
 function storyOf(id: string | null): Story {
   const story = STORIES.find((one) => id === null || one.id === id);
   if (story === undefined)
-    throw new AddressError(`The stories are ${STORIES.map((one) => one.id).join(", ")}.`);
+    throw new AddressError(`Available stories: ${STORIES.map((one) => one.id).join(", ")}.`);
   return story;
 }

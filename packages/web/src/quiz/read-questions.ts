@@ -57,7 +57,7 @@ export function readQuestions(pasted: string): ListEntry[] {
     });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return [{ line: error.row ?? 1, fault: `This cannot be read as a table: ${error.reason}.` }];
+    return [{ line: error.row ?? 1, fault: `Could not read the table: ${error.reason}.` }];
   }
 }
 

@@ -77,9 +77,9 @@ export const bettors = {
     allowSmallMoves: "Accept small odds changes",
     allowMoves: "Accept any odds changes",
     downTo: (odds: string) => `Minimum odds ${odds}`,
-    eachMayFall: "If the odds change, you accept up to 5% lower winnings per selection.",
+    eachMayFall: "If the odds change, your winnings may be up to 5% lower per selection.",
     lowersOdds: (name: string, from: string, to: string) =>
-      `Your stake lowers your odds on ${name} from ${from} to ${to}.`,
+      `This stake lowers the odds on ${name} from ${from} to ${to}.`,
     stakeOn: (name: string) => `Stake on ${name}`,
     together: "combined",
     placing: "Placing bet…",
@@ -87,7 +87,7 @@ export const bettors = {
     untouched: "You have not been charged.",
     unknown: "We could not confirm your bet. Check “My bets” to see if it was placed.",
     remove: (label: string) => `Remove ${label}`,
-    placed: (id: number) => `Bet ${id} placed`,
+    placed: (id: number) => `Bet #${id} placed`,
     placedEstimate: (stake: string, odds: string, returns: string) =>
       `${stake} at ${odds}, est. returns ${returns}`,
     placedReturns: (stake: string, odds: string, returns: string) => `${stake} at ${odds} returns ${returns}`,
@@ -113,7 +113,7 @@ export const bettors = {
     lowerTo: (amount: string) => `Reduce to ${amount}`,
     willWait: (seconds: number) => `In-play delay: ${seconds}s`,
     waiting: "Processing your in-play bet…",
-    held: "Your stake is on hold and will be released if the bet is rejected.",
+    held: "Your stake is on hold and will be returned if the bet is rejected.",
   },
   bets: {
     filter: "Show",
@@ -173,7 +173,7 @@ export const bettors = {
     paidLess: (less: string) => `returned (loss ${less})`,
     myResult: "Profit and loss",
     notPlaced: "Not placed",
-    keptStake: "Your stake was not taken.",
+    keptStake: "No stake was deducted.",
     stoppedMeanwhile: "Betting was suspended during the in-play delay, for example after a goal.",
     thisWeek: "Now",
     weekLink: "This week",
@@ -196,7 +196,7 @@ export const bettors = {
       `${stake} of your stake cashed out for ${price} (${time}).`,
     left: (stake: string) => `Remaining stake: ${stake}.`,
     notNow: "Cash out unavailable",
-    alreadyWon: "Won, pays at full time",
+    alreadyWon: "Won (paid at full time)",
   },
   account: {
     balance: "Balance",
@@ -304,7 +304,7 @@ export const bettors = {
     doubles: "doubles the stake",
     eachWayOf: (win: string, places: number, place: string) =>
       `to win at ${win} and to place in the top ${places} at ${place}.`,
-    againToPlace: "Plus the same again to place.",
+    againToPlace: "An equal stake goes on the place part.",
     oneBetAt: (odds: string) => `1 bet at ${odds}:`,
     allMustWin: (count: number) =>
       count === 2 ? "both selections must win." : `all ${count} selections must win.`,
@@ -344,7 +344,7 @@ export const bettors = {
     pause: "Pause animation",
     move: "Play animation",
     copies: "each node’s copy of the bets",
-    newLeader: (milliseconds: number) => `new leader after ${milliseconds} ms`,
+    newLeader: (milliseconds: number) => `bets paused for ${milliseconds} ms`,
     roles: {
       leader: "leader",
       follows: "follower",
@@ -359,7 +359,7 @@ export const bettors = {
     placed: (count: number): string => (count === 1 ? "bet placed" : "bets placed"),
     checked: (count: number): string => (count === 1 ? "bet checked" : "bets checked"),
     outOf: (count: string) => `of ${count}`,
-    counts: { lost: "missing", doubled: "duplicated", paused: "failover" },
+    counts: { lost: "missing", doubled: "duplicated", paused: "downtime" },
   },
   corrections: {
     underReview: "This bet is under review and will not change until the review is complete.",

@@ -2,9 +2,9 @@
 export const caller = {
   open: "Your bet is open.",
   awaitsResult: "Your bet is open. We are waiting for the result.",
-  pays: (label: string, amount: string) => `If ${label} wins, you get ${amount}.`,
+  pays: (label: string, amount: string) => `If ${label} wins, you will receive ${amount}.`,
   poolPays: (label: string, amount: string) =>
-    `If ${label} wins, you get your share of the pool, currently an estimated ${amount}.`,
+    `If ${label} wins, you will receive a share of the pool, currently estimated at ${amount}.`,
   won: (label: string, paid: string) => `Your bet on ${label} won. We paid ${paid} into your account.`,
   halfWon: (label: string, paid: string) =>
     `Half of your bet on ${label} won, and the other half was refunded. We paid you ${paid}.`,
@@ -35,11 +35,11 @@ export const caller = {
   refused: (label: string, stake: string) => `Your in-play bet of ${stake} on ${label} was not placed.`,
   stopped: "Betting was suspended during the in-play delay, for example after a goal.",
   priceFell: "The odds changed during the in-play delay.",
-  keptStake: "Your stake was not taken.",
+  keptStake: "No stake was deducted.",
   multipleOpen: (decided: number, count: number, most: string) =>
-    `Your bet is open, with ${decided} of ${count} selections settled. It returns up to ${most}.`,
+    `Your bet is open, with ${decided} of ${count} selections settled. It could return up to ${most}.`,
   multiplePaid: (paid: string) => `Your bet has been settled. We paid ${paid} into your account.`,
-  multipleLost: (labels: string) => `Your bet lost because of ${labels}.`,
+  multipleLost: (labels: string) => `Your bet lost because ${labels} did not win.`,
   payments: {
     deposit: {
       requested: (amount: string) =>
@@ -50,7 +50,7 @@ export const caller = {
     },
     withdrawal: {
       requested: (amount: string) =>
-        `Your withdrawal of ${amount} has been deducted from your balance and is waiting to be processed.`,
+        `Your withdrawal of ${amount} has been deducted from your balance and is awaiting processing.`,
       confirmed: (amount: string) => `We have paid out your withdrawal of ${amount}.`,
       failed: (amount: string) =>
         `Your withdrawal of ${amount} could not be paid. It is back in your account.`,
@@ -76,7 +76,7 @@ export const caller = {
     setBy: {
       price: "That is the current maximum for all customers.",
       terms: "That is the maximum for your account.",
-      balance: "That is your balance.",
+      balance: "That is your available balance.",
       limit: "That is the amount left under the limit you set.",
     },
   },

@@ -52,8 +52,8 @@ export const cashier = {
   payTo: {
     label: "Pay to",
     unclaimed: "Current account:",
-    atClaim: "Account when claimed:",
-    atConfirmation: "Account when confirmed:",
+    atClaim: "Account at time of claim:",
+    atConfirmation: "Account at time of confirmation:",
     unread: (why: string) => `Could not load the account. ${why}`,
     noneThen: "(no account on record for that time)",
     replaced: (time: string) => `(replaced by the customer ${time})`,
@@ -65,7 +65,7 @@ export const cashier = {
   release: "Release",
   releaseHint:
     "Only release this withdrawal if the provider confirms it has no record of it. It can then be paid.",
-  despiteClaim: "The provider has confirmed it will not pay this",
+  despiteClaim: "The provider has confirmed it will not pay this withdrawal",
   lost: "Lost in a restore (bypasses the rules and may leave a negative balance)",
   bank: {
     question: "Which of these rows are cleared incoming payments, excluding refunds and returns?",
@@ -130,7 +130,8 @@ export const cashier = {
     acceptHint:
       "Withdrawals will resume even if records are still missing. A payout lost in the restore could then be withdrawn again.",
     resume: "Resume these markets",
-    resumeHint: "Enter the results and prices for the missing period first. Customers may already know them.",
+    resumeHint:
+      "Enter the results and prices for the missing period first. Customers may already know the results.",
     compared: (agreeing: number, differing: number) =>
       `Matched transactions: ${agreeing}. Discrepancies: ${differing}.`,
     row: "Row",
@@ -153,7 +154,7 @@ export const cashier = {
       verdicts: { entered: "Entered", confirmed: "Confirmed", failed: "Failed", sent: "Sent to provider" },
     },
     dropped: (shown: number, all: number) =>
-      `These changes were lost in the restore${shown < all ? ` (${shown} of ${all})` : ""}. Re-enter any that were correct, and reapply each exclusion on the customer's page. Only customers can set their own limits again, so set their max stake to 0 until they do.`,
+      `These changes were lost in the restore${shown < all ? ` (${shown} of ${all})` : ""}. Re-enter any that were correct, and reapply each exclusion on the customer's page. Customers must restore their own limits, so set their max stake to 0 until they do.`,
     droppedKinds: { exclusion: "Exclusion", limits: "Limits", result: "Result" },
     subject: "Applies to",
     detail: "Details",
@@ -187,13 +188,13 @@ export const cashier = {
       none: "No payments (play money)",
     },
     verifiedOnly: "Require verification for bets and payments",
-    pendingMoney: "Cash-outs are pending until the result, or for 24 hours",
+    pendingMoney: "Cash-outs stay pending until settlement (up to 24 hours)",
     reviewGains: "Unusual winnings need admin approval (legacy rule)",
     reviewProfit: "Review withdrawals of large winnings",
     personMax: "Unreviewed profit limit per person",
     weekMax: "Total unreviewed profit limit over 7 days",
     profitLimits: (person: string, week: string) => `Above ${person} per person or ${week} per week`,
-    holdSaleGains: "Cash-out profits can only be withdrawn after the result or after 24 hours",
+    holdSaleGains: "Cash-out profits cannot be withdrawn until settlement (up to 24 hours)",
     payoutsByClaim: "Payment integrations must claim withdrawals first",
     finalWithdrawals: "Customers cannot cancel withdrawals",
     table: "Show members a leaderboard with names and results",

@@ -38,7 +38,7 @@ export const customers = {
     approval: (amount: string) =>
       `${amount} in winnings is awaiting approval in the inbox and cannot be staked.`,
   },
-  giftFirst: "The bonus must first be wagered on bets that have settled.",
+  giftFirst: "The bonus must be wagered first. Only settled bets count.",
   before: "Show activity before",
   story: "Activity",
   bets: "Bets",
@@ -108,7 +108,7 @@ export const customers = {
   limit: (kind: string, period: string) => `${kind} per ${period}`,
   limitFrom: (limit: string, time: string) => `${limit}, from ${time}`,
   limitIfConfirmed: (limit: string, time: string) => `${limit}, once the customer confirms it after ${time}`,
-  left: (limit: string) => `${limit}, remaining`,
+  left: (limit: string) => `${limit} (remaining)`,
   noLimit: "No limit",
   breakUntil: "Excluded until",
   noBreak: "No exclusion",
@@ -139,7 +139,8 @@ export const customers = {
     count: (count: number, time: string) => `${count}, most recently on ${time}`,
     noPasskey: "Correct password, but no passkey",
     locked: "Locked out",
-    wait: (seconds: number) => `For another ${seconds}s, except where the customer has signed in before`,
+    wait: (seconds: number) =>
+      `For another ${seconds}s, except from locations the customer has signed in from before`,
   },
   allowed: "Allowed",
   blocked: "Blocked",

@@ -609,7 +609,7 @@ export const de: typeof strings = {
     pause: "Bild anhalten",
     move: "Bild fortsetzen",
     copies: "die Kopie jedes Knotens",
-    newLeader: (milliseconds) => `neuer Leader nach ${milliseconds} ms`,
+    newLeader: (milliseconds) => `Wettpause von ${milliseconds} ms`,
     roles: {
       leader: "führt",
       follows: "folgt",
@@ -624,7 +624,7 @@ export const de: typeof strings = {
     placed: (count) => (count === 1 ? "Wette" : "Wetten"),
     checked: (count) => (count === 1 ? "Wette geprüft" : "Wetten geprüft"),
     outOf: (count) => `von ${count}`,
-    counts: { lost: "fehlen", doubled: "doppelt", paused: "Failover" },
+    counts: { lost: "fehlen", doubled: "doppelt", paused: "Pause" },
   },
   welcome: {
     title: (name) => `Mitspielen bei ${name}`,

@@ -36,7 +36,7 @@ export const desk = {
   grades: { lost: "Lost", won: "Won", halfWon: "Half won", halfLost: "Half lost" } as Record<string, string>,
   stakesBack: "Stakes refunded",
   nobody: "Nobody",
-  worst: "Worst score",
+  worst: "Worst-case score",
   ofMargin: (percent: number) => `${percent}% of limit`,
   ofLimit: (percent: number) => `${percent}% of limit`,
   ofOldPrices: (percent: number) => `${percent}% of stale-price limit`,
@@ -67,7 +67,7 @@ export const desk = {
   tick: (match: string) => `Select ${match}`,
   tickAll: "Select all matches shown",
   ticked: (action: string, count: number) => `${action} ${count} selected`,
-  stopReason: "Suspend for",
+  stopReason: "Suspend due to",
   reasons: ["Prices under review", "Goal", "Penalty", "Red card", "Video review", "Team news", "Feed down"],
   suspended: (reason: string | undefined) => (reason ? `Suspended: ${reason}` : "Suspended"),
   someSuspended: (count: number) => `${counted(count, "market")} suspended`,
@@ -128,7 +128,7 @@ export const result = {
     confirmation: "score confirmation",
   },
   confirmScore: "This score is unusual for this sport. I confirm it is correct.",
-  shortened: "The match was shortened, so undecided runs markets are void",
+  shortened: "The match was shortened, so undecided markets on runs are void",
   raiseFirst: (markets: readonly string[]) =>
     `The score has already decided these markets, but this version of the book voids them: ${markets.join(", ")}. To keep them in line with your betting rules, run "quorumbook raise-version" first.`,
   waitsFor: (thing: string) => `Awaiting ${thing}`,
@@ -167,7 +167,7 @@ export const importing = {
   updatePrices: "Also update prices for existing matches",
   regularTime: "These are regular-time scores",
   sport: "Sport for these matches",
-  team: "Team these fixtures belong to",
+  team: "Team for these fixtures",
   dateOrder: "Date format",
   dateOrders: { "": "Choose…", dmy: "Day first: 31/12", mdy: "Month first: 12/31" },
   form: {
@@ -187,7 +187,7 @@ export const importing = {
       score: "Score after regular time",
       sides: "Both teams (e.g. North v South)",
       opponent: "Opponent",
-      team: "Team (playing the opponent)",
+      team: "Team (paired with Opponent)",
       homeOrAway: "Home or away",
       winner: "Winner",
       homeGoals: "Home goals",
@@ -236,7 +236,7 @@ export const addMatch = {
   sport: "Sport",
   model: "Also open the other standard markets at model prices",
   inPlayHint:
-    "Manual odds do not update in-play. Update them manually, or switch to model prices on the match page.",
+    "Manual odds do not move in-play. Update them yourself, or switch to model prices on the match page.",
   incomplete: "Complete the form to see a preview.",
   noModel: "No model fits these odds. Check them, or add the match without the other markets.",
   fields: {

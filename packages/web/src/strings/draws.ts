@@ -39,7 +39,7 @@ export const drawWords = {
       "Before the first bet, each party published the SHA-256 hash of a secret seed. The revealed seed must match that hash.",
     history: "The bet history is included",
     historyText: "The size and root hash of the bet history when betting closed.",
-    mix: "The inputs produce one number",
+    mix: "The inputs are combined into one number",
     mixText: "The game, bet history and seeds are hashed with SHA-256 to produce an unbiased number.",
     shares: "The number selects the winner",
     sharesText: "Each outcome has a range of numbers proportional to its opening probability.",

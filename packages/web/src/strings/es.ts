@@ -603,7 +603,7 @@ export const es: typeof strings = {
     pause: "Pausar la imagen",
     move: "Reanudar la imagen",
     copies: "la copia de cada nodo",
-    newLeader: (milliseconds) => `nuevo líder tras ${milliseconds} ms`,
+    newLeader: (milliseconds) => `sin apuestas por ${milliseconds} ms`,
     roles: {
       leader: "líder",
       follows: "sigue",

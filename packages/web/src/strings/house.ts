@@ -62,8 +62,8 @@ export const house = {
     names: {
       matchMax: "Max house loss per match",
       personMax: "Max win per person per match",
-      dayMax: "Max win per person on one day’s bets",
-      smallStake: "Stake still accepted at stale prices",
+      dayMax: "Max win per person per betting day",
+      smallStake: "Stake allowed at stale prices",
     },
   },
   keys: {
@@ -80,7 +80,7 @@ export const house = {
       read: "Read only",
       feed: "Import matches, set prices and record results",
       cashier: "Confirm payments",
-      breaks: "Set exclusions for a national register",
+      breaks: "Set exclusions from a national register",
       games: "Create, run and settle games",
     } satisfies Record<KeyScope, string>,
     endsSoon: "Expires soon",

@@ -84,7 +84,7 @@ export const inbox = {
   foreseen: (team: string) => `Bets placed just before ${team} scored`,
   favoured: {
     large: "had large bets or cash-outs that benefited from the goal.",
-    recurring: "has recently backed the right side just before at least four goals.",
+    recurring: "has recently backed the scoring team just before at least four goals.",
   },
   foreseenHint:
     "They may have seen a penalty or the goal itself ahead of a slow feed. Open a customer to restrict them or void only their bets. The button below voids everyone's bets in that period.",
@@ -102,7 +102,7 @@ export const inbox = {
   lateReason: "Placed after a goal, before it was reported",
   pass: "Let bets stand",
   gains: {
-    title: (sum: string) => `Customers won ${sum} at prices that a single staff member could have set`,
+    title: (sum: string) => `Customers won ${sum} at prices that one staff member could have set alone`,
     waiting: (sum: string) => `${sum} of this cannot be staked or withdrawn until you approve it.`,
     early: "Nothing is on hold yet. Winnings above the default limit will be held unless you approve these.",
     hint: "To reject winnings, open the bet and void it or its cash-out.",
@@ -121,7 +121,7 @@ export const inbox = {
     title: (time: string) => `Frozen since ${time}`,
     advice: "Ask your server operator to run quorumbook check for next steps.",
     release: "Unfreeze",
-    hint: "Only unfreeze after an upgrade has fixed the bug. Otherwise it will fail and be frozen again.",
+    hint: "Only unfreeze after an upgrade has fixed the bug. Otherwise the error will recur and trigger another freeze.",
     released: "Freeze lifted.",
   },
 } as const;

@@ -605,7 +605,7 @@ export const it: typeof strings = {
     pause: "Ferma l'immagine",
     move: "Riprendi l'immagine",
     copies: "la copia di ogni nodo",
-    newLeader: (milliseconds) => `nuovo leader dopo ${milliseconds} ms`,
+    newLeader: (milliseconds) => `puntate ferme per ${milliseconds} ms`,
     roles: {
       leader: "leader",
       follows: "segue",

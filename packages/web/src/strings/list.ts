@@ -12,7 +12,7 @@ export const list = {
     advice: "Advice",
   },
   outage: (nodes: readonly string[], isLeaderless: boolean) =>
-    `${new Intl.ListFormat("en-GB").format(nodes)} ${nodes.length === 1 ? "is" : "are"} not responding${isLeaderless ? ", and nobody can bet" : ""}.`,
+    `${new Intl.ListFormat("en-GB").format(nodes)} ${nodes.length === 1 ? "is" : "are"} not responding${isLeaderless ? ", and betting is unavailable" : ""}.`,
   manual: "Read more in the manual",
   theManual: "the manual",
   open: (screen: string) => `Open ${screen}`,

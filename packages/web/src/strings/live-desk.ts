@@ -22,7 +22,7 @@ export const liveDesk = {
   goalOf: ["Home goal", "Away goal"],
   undo: "Undo goal",
   stopFor: { penalty: "Penalty", review: "Video review" },
-  playOnAfter: { penalty: "Penalty over", review: "Review over" },
+  playOnAfter: { penalty: "Penalty taken", review: "Review ended" },
   redCardOf: ["Home red card", "Away red card"],
   undoCardOf: ["Undo home card", "Undo away card"],
   manyCards: "No model prices after two red cards",
@@ -32,7 +32,7 @@ export const liveDesk = {
   starts: { none: "Kick off", halfTime: "Start second half", break: "Resume play" },
 
   goal: (side: string, score: string) => `Goal for ${side}, ${score}.`,
-  noGoal: (side: string, score: string) => `No goal for ${side}, ${score}.`,
+  noGoal: (side: string, score: string) => `Goal disallowed for ${side}, ${score}.`,
   opensIn: (seconds: number) => `Betting reopens at new prices in ${seconds}s.`,
   needsPrices: "Each market reopens once it is repriced.",
   staysSuspended: "Betting stays suspended until you resume it.",
@@ -46,7 +46,7 @@ export const liveDesk = {
     card: ", red card",
     fell: "Occurred",
     reported: "Reported",
-    late: "Bets, legs and cash-outs in between",
+    late: "Late bets, legs and cash-outs",
     unknown: "–",
     count: (count: number) => (count === 0 ? "None" : `${count} late`),
   },
@@ -97,7 +97,7 @@ export const liveDesk = {
     quota: (left: string) => `${left} requests remaining.`,
     stopped: (time: string) => `No updates since ${time}.`,
     accept: { result: "Settle", addition: "Add to result", correction: "Correct", start: "Save start time" },
-    pays: (paid: string) => `Pays out ${paid}.`,
+    pays: (paid: string) => `Total payout: ${paid}.`,
     takesBack: (amount: string) => `To reclaim: ${amount}.`,
     reason: (feed: string) => `As proposed by ${feed}`,
     corrected: "The result was corrected",
@@ -111,7 +111,7 @@ export const liveDesk = {
     hint: "Bets placed from this time are voided. Moving it later reinstates bets voided by the earlier time.",
     time: "Match started at",
     effect: (voided: number, restored: number, hasMore: boolean) =>
-      `This voids ${voided} and reinstates ${restored}${hasMore ? ", and more beyond the first 1000 singles" : ""}.`,
+      `This voids ${voided} and reinstates ${restored}${hasMore ? ", counting only the first 1,000 singles" : ""}.`,
     done: (voided: number, restored: number) =>
       `Start time saved. Voided: ${voided}. Reinstated: ${restored}.`,
     forPoints: {

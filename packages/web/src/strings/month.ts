@@ -2,7 +2,8 @@
 export const month = {
   title: "Month end",
   month: "Month",
-  basis: (timeZone: string, index: number) => `Time zone ${timeZone}, up to log index ${index}.`,
+  basis: (timeZone: string, index: number) =>
+    `Time zone: ${timeZone}. Includes entries up to log index ${index}.`,
   link: "Permanent link",
   notFinal: "These figures do not cover the full month, so do not post them yet.",
   owed: "Owed to customers",
@@ -34,10 +35,10 @@ export const month = {
     closing: "Closing balance",
   },
   files: {
-    close: "Balances as CSV",
-    journal: "Journal as CSV",
-    bets: "All bets as CSV",
-    "open-bets": "Open bets as CSV",
+    close: "Export balances as CSV",
+    journal: "Export journal as CSV",
+    bets: "Export all bets as CSV",
+    "open-bets": "Export open bets as CSV",
   },
   openBets: "Open bets at month end",
   noOpenBets: "No open bets.",

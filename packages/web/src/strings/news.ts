@@ -6,7 +6,7 @@ const en = {
   here: "On this device",
   byMail: "By email",
   topics: {
-    reminder: "Remind me before each match day if I have picks missing",
+    reminder: "Remind me before each match day if I still have picks to make",
     result: "Send me the result of each round",
     overdue: "Notify me when a result is overdue",
   },

@@ -18,10 +18,10 @@ export const operators = {
       available: (servers: string, spare: number) =>
         `One node is enough, because the NATS servers hold the log: ${servers}. ${spare === 0 ? "If another server fails, bets stop." : `Bets continue if ${spare} of them ${spare === 1 ? "fails" : "fail"}.`}`,
       unavailable: "Bets are on hold until the NATS servers regain quorum.",
-      deleted: "The NATS servers have lost the book’s stream, so nobody can bet.",
+      deleted: "The NATS servers have lost the book’s stream, so betting is unavailable.",
     },
     noMajority: "Bets are on hold until a majority of nodes is available.",
-    laboratory: "Watch a failover in slow motion in the laboratory",
+    laboratory: "Watch a slow-motion failover in the laboratory",
     states: { down: "down", paused: "paused", starting: "starting", silent: "no response" },
     logEnds: (index: number, entriesEach: number) =>
       `Logs up to entry ${index}, as last reported${entriesEach > 1 ? `, with ${entriesEach} entries per column` : ""}:`,
@@ -86,7 +86,7 @@ export const operators = {
   demo: {
     title: "Demo",
     intro:
-      "Simulated bettors place bets and check each response against the book. Kill or pause nodes while they do.",
+      "Simulated bettors place bets and check each response against the book. Try killing or pausing nodes while they run.",
     start: "Start bettors",
     stop: "Stop bettors",
     failed: "Something went wrong.",

@@ -104,7 +104,7 @@ export const organiser = {
   },
   question: {
     title: "Season questions",
-    none: "Members can answer a question such as “Who will win the league?” until you close it.",
+    none: "Ask something like “Who will win the league?” Members can answer until the question closes.",
     ask: "Ask a question",
     noMatches: "There are no upcoming matches, so there are no teams to choose from.",
     text: "Question",

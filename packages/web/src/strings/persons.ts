@@ -26,7 +26,7 @@ export const persons = {
     address: "confirmed the same email address",
     identity: "used the same external sign-in",
     reference: "has the same reference",
-    olderAddress: "has the same email address, confirmed earlier",
+    olderAddress: "may share this email address (confirmed by an older method)",
   },
   link: "Link",
   linkAccounts: "Link two accounts",

@@ -7,7 +7,7 @@ export const problems = {
     too_many_payments: "You have too many pending payments. Cancel one or try again later.",
     payment_closed: "This payment is no longer pending.",
     set_aside: "Something went wrong on our side and your request was not processed. We are looking into it.",
-    frozen: "We are looking into this. Please try again later.",
+    frozen: "This is temporarily unavailable while we investigate a problem. Please try again later.",
     season_changing: "A new season is starting. Try again in a moment.",
     allowance_not_due: "Your next allowance is not due yet.",
     network_failed: "No connection. Try again in a moment.",

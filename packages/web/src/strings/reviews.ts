@@ -8,7 +8,7 @@ export const reviews = {
   empty: "No withdrawals awaiting review.",
   more: (count: number) => `${count} more will appear as you clear these.`,
   withdraws: (amount: string) => `is withdrawing ${amount}`,
-  chargesBack: (amount: string) => `has had ${amount} charged back`,
+  chargesBack: (amount: string) => `has a chargeback of ${amount}`,
   profit: (amount: string) => `${amount} of profit to review`,
   causes: {
     person: "This customer's unreviewed profit is over the limit.",
@@ -16,7 +16,7 @@ export const reviews = {
   },
   sent: "This withdrawal has already been sent to the provider, so the review cannot stop it.",
   chargeback:
-    "The customer had already withdrawn this deposit or asked to. Approving releases their pending withdrawals, so first go to Payments and reject any that should not be paid.",
+    "The customer had already withdrawn this deposit or requested a withdrawal. Approving releases their pending withdrawals, so first go to Payments and reject any that should not be paid.",
   figures: {
     profit: "Profit to approve",
     earlier: "Of which already withdrawn",

@@ -17,7 +17,7 @@ export const runGame = {
     "Bets have been placed, so the existing description is locked. Your addition will be shown with a timestamp.",
   notDescribed:
     "The game is open, but its description was not saved. Use “Edit description” on the game page.",
-  whoBets: "Who will bet?",
+  whoBets: "Who will be betting?",
   depths: { few: "A few people", room: "A room", crowd: "A crowd" },
   losesAtMost: (amount: string) => `The house can lose up to ${amount}.`,
   depthHint: "The more people you expect, the less one bet moves the odds. This cannot be changed later.",

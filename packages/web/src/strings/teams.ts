@@ -21,7 +21,7 @@ export const teams = {
   otherName: "Name",
   part: "Split",
   partTitle: (team: string) => `Split a team from ${team}`,
-  partWhat: "What to split off",
+  partWhat: "Split by",
   partName: (name: string) => `The name ${name}`,
   partIn: (competition: string) => `Its matches in ${competition}`,
   competitions: "Competitions",

@@ -18,7 +18,7 @@ export const winners = {
   },
   nobody: {
     closing:
-      "No one beat the closing price in this period. This ranking needs odds that move before the start.",
+      "No one beat the closing price in this period. This ranking only covers markets whose odds moved before the start.",
     moves: "No bets were placed just before a price move in this period.",
     goals: "No bets were placed just before a goal or red card in this period.",
     profit: "No customers made a profit in this period.",
@@ -47,8 +47,8 @@ export const winners = {
   back: "All winners",
   file: "View customer",
   tighten: "Tighten terms",
-  tightenHint: "The terms apply to new bets. Only an admin can loosen them again.",
-  together: "Takes the same price within a minute",
+  tightenHint: "The terms apply to new bets. Only an admin can relax them.",
+  together: "Took the same price within a minute",
   sharedMatches: matches,
   picks: "Latest selections",
   noPicks: "This customer placed no bets in this period.",

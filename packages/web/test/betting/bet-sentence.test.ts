@@ -20,10 +20,10 @@ const POOL: Partial<Game> = {
 };
 
 test.each<[RegExp, Partial<BetListing>, Partial<Game>?]>([
-  [/waiting for the result.*you get 22.50/, { gameStatus: "closed" }],
-  [/you get 16.87.*45% deduction/, { deduction: 45 }],
-  [/your share of the pool.*estimated 15.00/, {}, POOL],
-  [/you get 15.00/, { gameStatus: "closed" }, POOL],
+  [/waiting for the result.*you will receive 22.50/, { gameStatus: "closed" }],
+  [/you will receive 16.87.*45% deduction/, { deduction: 45 }],
+  [/a share of the pool.*estimated at 15.00/, {}, POOL],
+  [/you will receive 15.00/, { gameStatus: "closed" }, POOL],
   [/Nobody in the pool backed the winner.*10.00/, { status: "void" }, { strategy: "tote", winner: "opt2" }],
   [/voided this bet/, { status: "void" }, { strategy: "tote", winner: "opt1" }],
   [/voided this bet/, { status: "void" }, { winner: "opt2" }],

@@ -42,7 +42,7 @@ describe.each(["light", "dark"] as const)("in %s", (colorScheme) => {
 
     await register(anna);
     await bet(anna, open, "opt1", "5");
-    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByText(/Bet #\d+ placed/).waitFor();
     await anna.getByTestId(`outcome-${open}-opt2`).click();
     await stakeField(anna).fill("1000000");
     found.push(...(await violations(anna)));

@@ -30,7 +30,7 @@ describe("two bettors and an admin", () => {
 
     const before = await oddsOf(bert, gameId, "opt1");
     await bet(anna, gameId, "opt1", "20");
-    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByText(/Bet #\d+ placed/).waitFor();
     await expectBalance(anna, "80.00");
     await expect.poll(() => oddsOf(bert, gameId, "opt1")).toBeLessThan(before);
     // The movement is shown as text too, not only by colour.
@@ -38,7 +38,7 @@ describe("two bettors and an admin", () => {
     await expect.poll(() => bert.getByTestId(`outcome-${gameId}-opt2`).textContent()).toContain("up");
 
     await bet(bert, gameId, "opt2", "10");
-    await bert.getByText(/Bet \d+ placed/).waitFor();
+    await bert.getByText(/Bet #\d+ placed/).waitFor();
     const entry = bert.getByTestId(`slip-${gameId}:opt2`);
     const promised = /returns ([\d.,]+)/.exec((await entry.textContent()) ?? "")?.[1] ?? "";
 
@@ -73,7 +73,7 @@ describe("two bettors and an admin", () => {
     await stakeField(anna).focus();
 
     await bet(bert, gameId, "opt1", "60");
-    await bert.getByText(/Bet \d+ placed/).waitFor();
+    await bert.getByText(/Bet #\d+ placed/).waitFor();
     await placeButton(anna).getByText("Accept").waitFor();
     expect(await stakeField(anna).evaluate((field) => field === document.activeElement)).toBe(true);
 
@@ -106,7 +106,7 @@ test("a wrong result is corrected, and a void game returns the stakes", async ()
   await register(anna);
   const settled = await newGame(["Yes", "No"]);
   await bet(anna, settled, "opt1", "10");
-  await anna.getByText(/Bet \d+ placed/).waitFor();
+  await anna.getByText(/Bet #\d+ placed/).waitFor();
   const returns = /returns ([\d.]+)/.exec(
     (await anna.getByTestId(`slip-${settled}:opt1`).textContent()) ?? "",
   )?.[1];
@@ -139,7 +139,7 @@ test("a wrong result is corrected, and a void game returns the stakes", async ()
   const voided = await newGame(["Yes", "No"]);
   await bet(anna, voided, "opt2", "20");
   await anna
-    .getByText(/Bet \d+ placed/)
+    .getByText(/Bet #\d+ placed/)
     .last()
     .waitFor();
   await suite.admin.goto(`/admin/games/${voided}`);
@@ -205,7 +205,7 @@ test("an admin sees stakes come in, and what a bet would mean before it is made"
   await openTicker(suite.admin);
   await suite.admin.getByTestId("ticker").waitFor();
   await bet(anna, gameId, "opt1", "20");
-  await anna.getByText(/Bet \d+ placed/).waitFor();
+  await anna.getByText(/Bet #\d+ placed/).waitFor();
   const ticker = suite.admin.getByTestId("ticker");
   await expect.poll(() => ticker.textContent()).toMatch(/Yes20\.00 at [\d.]+Match/);
   await ticker.getByRole("textbox", { name: "Min stake" }).fill("20.01");

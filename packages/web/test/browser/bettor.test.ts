@@ -180,7 +180,7 @@ describe("a bettor", () => {
     await register(anna);
     const gameId = await newGame();
     await bet(anna, gameId, "opt3", "3");
-    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByText(/Bet #\d+ placed/).waitFor();
     await anna.goto("/bets");
     await anna.getByText("Receipt", { exact: true }).click();
     await anna.getByRole("button", { name: "Verify" }).click();
@@ -196,7 +196,7 @@ describe("a bettor", () => {
     const anna = await open(BLANK, PHONE);
     await register(anna);
     await bet(anna, await newGame(["Yes", "No"]), "opt1", "10");
-    const id = /\d+/.exec((await anna.getByText(/Bet \d+ placed/).textContent()) ?? "")?.[0] ?? "";
+    const id = /\d+/.exec((await anna.getByText(/Bet #\d+ placed/).textContent()) ?? "")?.[0] ?? "";
     await anna.goto("/bets");
     const [card, cashOut] = [anna.getByTestId(`bet-${id}`), anna.getByTestId(`cash-out-${id}`)];
     await cashOut.getByRole("button", { name: /^Cash out \d/ }).click();
@@ -220,7 +220,7 @@ describe("a bettor", () => {
     await Promise.all([register(anna), register(bert)]);
     const gameId = await newGame(["Yes", "No"]);
     await bet(anna, gameId, "opt1", "10");
-    const placed = await anna.getByText(/Bet \d+ placed/).textContent();
+    const placed = await anna.getByText(/Bet #\d+ placed/).textContent();
     const id = /\d+/.exec(placed ?? "")?.[0] ?? "";
     await anna.goto("/bets");
     const cashOut = anna.getByTestId(`cash-out-${id}`);
@@ -232,7 +232,7 @@ describe("a bettor", () => {
 
     await cashOut.getByText(`Confirm ${price}`).waitFor();
     await bet(bert, gameId, "opt2", "30");
-    await bert.getByText(/Bet \d+ placed/).waitFor();
+    await bert.getByText(/Bet #\d+ placed/).waitFor();
     await cashOut.getByRole("button", { name: `Confirm ${price}` }).click();
     const moved = await cashOut.getByText(`Offer changed ${price} →`).textContent();
     const now = /→ (\d+\.\d\d)/.exec(moved ?? "")?.[1] ?? "";
@@ -276,7 +276,7 @@ describe("a bettor", () => {
     const gameId = await newGame(["Home", "Draw", "Away"]);
     // It pays two cents, which is what the bets against it would cost.
     await bet(anna, gameId, "opt1", "0.01");
-    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByText(/Bet #\d+ placed/).waitFor();
     await anna.goto(`/games/${gameId}`);
     await anna.getByText("Cash out unavailable").waitFor();
     expect(await anna.getByRole("button", { name: "Cash out" }).count()).toBe(0);
@@ -294,7 +294,7 @@ describe("a bettor", () => {
       return route.abort("connectionreset");
     });
     await bet(anna, gameId, "opt1", "6");
-    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByText(/Bet #\d+ placed/).waitFor();
     await expectBalance(anna, "94.00");
     await anna.goto("/bets");
     await expect.poll(() => anna.getByTestId("bets").locator(".bet-card").count()).toBe(1);
@@ -332,7 +332,7 @@ describe("a bettor", () => {
     await register(anna);
     const gameId = await newGame();
     await bet(anna, gameId, "opt1", "6");
-    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByText(/Bet #\d+ placed/).waitFor();
     await anna.goto("/account");
     await anna.getByLabel("Amount").fill("10");
     await untilAccepted(anna, "/api/deposits", () => anna.getByRole("button", { name: "Deposit" }).click());
@@ -351,7 +351,7 @@ describe("a bettor", () => {
       return keys.length === 1 ? undefined : route.fallback();
     });
     await bet(anna, gameId, "opt1", "6");
-    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByText(/Bet #\d+ placed/).waitFor();
     expect(keys.length).toBeGreaterThan(1);
     assertNo("lost or doubled write", () => expect(new Set(keys).size).toBe(1));
     await expectBalance(anna, "94.00");
@@ -369,7 +369,7 @@ describe("a bettor", () => {
     // In the other order, the old page might still get its answer.
     await anna.reload();
     await anna.unroute("**/api/bets");
-    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByText(/Bet #\d+ placed/).waitFor();
     await expectBalance(anna, "94.00");
   });
 
@@ -429,7 +429,7 @@ describe("a bettor", () => {
     await anna.keyboard.press("s");
     await anna.keyboard.type("4");
     await anna.keyboard.press("Enter");
-    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByText(/Bet #\d+ placed/).waitFor();
     // The field is gone, and later the pressed button. Each time the focus moves to the slip.
     const hasFocus = () => anna.getByTestId("slip").evaluate((box) => box === document.activeElement);
     await expect.poll(hasFocus).toBe(true);
@@ -615,7 +615,7 @@ describe("in a browser", () => {
     await expect.poll(opacity).toBe("0");
     isOffline = false;
     await anna.context().setOffline(false);
-    await anna.getByText(/Bet \d+ placed/).waitFor({ state: "attached" });
+    await anna.getByText(/Bet #\d+ placed/).waitFor({ state: "attached" });
     await expectBalance(anna, "94.00");
   });
 
@@ -683,7 +683,7 @@ describe("in a browser", () => {
       data: expect.stringContaining("standalone"),
     });
     await bet(anna, gameId, "opt1", "10");
-    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByText(/Bet #\d+ placed/).waitFor();
     await anna.getByRole("link", { name: "Settings" }).click();
     // A headless browser is always in front, and its shell denies notifications whatever was granted.
     await anna.evaluate(() => {

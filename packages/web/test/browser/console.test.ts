@@ -17,7 +17,7 @@ async function place(page: Page, gameId: number, outcome: string, stake: string)
   await bet(page, gameId, outcome, stake);
   const placed = await page
     .getByTestId(`slip-${gameId}:${outcome}`)
-    .getByText(/Bet \d+ placed/)
+    .getByText(/Bet #\d+ placed/)
     .textContent();
   return Number(/Bet (\d+)/.exec(placed ?? "")?.[1]);
 }
@@ -409,7 +409,7 @@ test("everybody sees the reason of a suspension, the winners of a dead heat, and
   const gameId = await newGame(["Home", "Draw", "Away"]);
   await place(anna, gameId, "opt1", "10");
   const slip = anna.getByTestId(`slip-${gameId}:opt1`);
-  await slip.getByText(/Bet \d+ placed/).waitFor();
+  await slip.getByText(/Bet #\d+ placed/).waitFor();
   const returns = Number(/returns ([\d.]+)/.exec((await slip.textContent()) ?? "")?.[1]);
   await guest.goto(`/games/${gameId}`);
   await admin.goto(`/admin/games/${gameId}`);

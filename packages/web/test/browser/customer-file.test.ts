@@ -75,7 +75,7 @@ test("the file says why a bet cannot be cashed out, and what the customer's limi
   await sue.locator("details", { hasText: "M1" }).getByText("is suspended or closed").waitFor();
   await sue.getByTestId("customer-access").getByText("None confirmed").waitFor();
   const limits = await sue.getByTestId("customer-limits").innerText();
-  expect(limits).toMatch(/Deposits per day, remaining\s+20\.00\s+Stakes per week, remaining\s+168\.00/);
+  expect(limits).toMatch(/Deposits per day \(remaining\)\s+20\.00\s+Stakes per week \(remaining\)\s+168\.00/);
 });
 
 test("the file says how much the book takes from a customer on their picks, and why they cannot be combined", async () => {

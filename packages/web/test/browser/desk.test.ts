@@ -174,7 +174,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
     "one, some or all matches stop, and one press resumes only what Suspend all stopped",
     async () => {
       const stopped = () => page.locator(".all-stopped").allTextContents();
-      await page.getByLabel("Suspend for").selectOption("Goal");
+      await page.getByLabel("Suspend due to").selectOption("Goal");
       for (const name of ["Bremen", "Köln"]) await row(name).getByRole("checkbox").check();
       await press("Suspend 2 selected");
       await expect.poll(stopped).toEqual(["Suspended: Goal", "Suspended: Goal"]);

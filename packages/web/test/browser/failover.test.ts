@@ -60,7 +60,7 @@ test("an admin takes the majority after a warning, then kills all, and brings th
   const problems = admin.getByTestId("needs-you").locator("[data-weight=fault]");
   await expect
     .poll(() => problems.locator("summary").allTextContents())
-    .toEqual(["Problemnode1 and node2 are not responding, and nobody can bet."]);
+    .toEqual(["Problemnode1 and node2 are not responding, and betting is unavailable."]);
   expect(await inFourLooks(admin)).toEqual([]);
   await press("node2", "Resume");
   await admin

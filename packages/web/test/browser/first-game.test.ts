@@ -127,10 +127,10 @@ test(
         await act(ann.getByTestId("outcome-1-opt1"));
         await act(stakeField(ann), "10");
         await ann.getByTestId("returns").getByText("18.80").waitFor();
-        await ann.getByText("Your stake lowers your odds on Yes from 1.94 to 1.88.").waitFor();
+        await ann.getByText("This stake lowers the odds on Yes from 1.94 to 1.88.").waitFor();
         await look("phone-slip", ann);
         await act(placeButton(ann));
-        await ann.getByText("Bet 1 placed").waitFor();
+        await ann.getByText("Bet #1 placed").waitFor();
         await admin.getByTestId("latest-stakes").getByText("10.00 at 1.88").waitFor();
         expect(await oddsOf(admin, 1, "opt1")).toBeLessThanOrEqual(opening - 0.05);
         expect(await oddsOf(admin, 1, "opt2")).toBeGreaterThanOrEqual(opening + 0.05);
@@ -219,14 +219,14 @@ test(
     await admin.setViewportSize(PHONE.viewport);
 
     await stakeField(bob).fill("100");
-    await bob.getByTestId("own-move").getByText("Your stake lowers your odds on Turbo").waitFor();
+    await bob.getByTestId("own-move").getByText("This stake lowers the odds on Turbo").waitFor();
     // On a busy machine, the crowd can move the odds beyond the slip's tolerance before the bet arrives.
     await expect
       .poll(async () => {
         await bob
           .locator("[data-testid=place] [aria-disabled=false]")
           .evaluateAll((ready: HTMLElement[]) => ready[0]?.click());
-        return await bob.getByText(/Bet \d+ placed/).count();
+        return await bob.getByText(/Bet #\d+ placed/).count();
       })
       .toBe(1);
     await bob.getByRole("link", { name: "Which snail wins the race?" }).click();

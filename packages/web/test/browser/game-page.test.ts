@@ -46,7 +46,7 @@ test("nothing gives a virtual game's winner away before its race has ended", asy
     await ann.getByTestId(`outcome-${gameId}-${outcome}`).click();
     await stakeField(ann).fill("10");
     await placeButton(ann).click();
-    await ann.getByText(/Bet \d+ placed/).waitFor();
+    await ann.getByText(/Bet #\d+ placed/).waitFor();
     await ann.goto(`/games/${gameId}`);
   }
   await expectBalance(ann, "80.00");

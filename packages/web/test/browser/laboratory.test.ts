@@ -116,13 +116,13 @@ test("a visitor bets, breaks things and steps by keyboard, and the link repeats 
   const press = (name: string) => button(page, name).press("Enter");
   for (const name of [
     "Bet 10.00 on Yes",
-    "One step forward",
+    "Step forward",
     "Cut the wire between node1 and node2",
     "Pause node3",
   ])
     await press(name);
   await timeline(page).fill("380");
-  for (const name of ["Kill node1", "Resume node3", "Send it again, with the same key"]) await press(name);
+  for (const name of ["Kill node1", "Resume node3", "Resend with the same key"]) await press(name);
   await timeline(page).fill("1800");
   await page.getByTestId("followed").getByText("accepted at 1.88").waitFor();
   const run = runAt(new URL(page.url()).hash.slice(1));

@@ -110,7 +110,7 @@ test("a match is played from the form that adds it to the correction of its resu
 
   await step("the match's page has the score first, and leaves out what the score has decided", async () => {
     await bet(anna, match.gameIds[0] ?? 0, "opt1", "10");
-    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByText(/Bet #\d+ placed/).waitFor();
     await line().getByRole("link").tap();
     await expect.poll(() => anna.getByTestId("score").textContent()).toBe("1 – 0");
     expect((await anna.getByTestId("own-bets").boundingBox())?.y).toBeLessThanOrEqual(200);
@@ -191,7 +191,7 @@ test("a match is played from the form that adds it to the correction of its resu
       const bets = anna.getByTestId("bets");
       await bets.getByText(told).waitFor();
       await bets.getByText("Leeds 1–1 Hull").waitFor();
-      await bets.getByText("Your stake was not taken.").waitFor();
+      await bets.getByText("No stake was deducted.").waitFor();
       await expect.poll(() => anna.getByTestId("own-result").textContent()).toMatch(/^-10\.00/);
       expect(await anna.getByText("trader slept").count()).toBe(0);
       expect(await inFourLooks(anna)).toEqual([]);
@@ -249,7 +249,7 @@ test("a provisional match says so, and one press each records its start and corr
     await desk.getByTestId("feeds").getByText("3 results are overdue.").waitFor();
     await desk
       .getByTestId("proposal")
-      .getByText(/This voids|Pays out/)
+      .getByText(/This voids|Total payout/)
       .waitFor();
     expect(await inAllLooks(desk)).toEqual([]);
     await press(button, desk.getByTestId("proposal"));
@@ -307,7 +307,7 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
 
   await anna.goto("/");
   await bet(anna, match.gameIds[0] ?? 0, "opt1", "1");
-  await anna.getByText(/Bet \d+ placed/).waitFor();
+  await anna.getByText(/Bet #\d+ placed/).waitFor();
   await call("PUT", `${api}/live`, {
     phase: "firstHalf",
     minute: 46,
@@ -327,8 +327,8 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
   await press(/Clock and score/);
   await press("Penalty", dialog());
   await line().getByText("Suspended: Penalty").waitFor();
-  await press("Penalty over");
-  await row().getByText("Penalty over").waitFor({ state: "detached" });
+  await press("Penalty taken");
+  await row().getByText("Penalty taken").waitFor({ state: "detached" });
   await press(/Clock and score/);
   await press("Away red card", dialog());
   await row().locator(".away .red-card").waitFor();

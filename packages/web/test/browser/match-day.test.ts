@@ -187,7 +187,7 @@ test("one button places several picks, within the limits that the slip names", a
   await accept.waitFor();
   await expectAccessible(anna);
   await accept.click();
-  await expect.poll(() => anna.getByText(/Bet \d+ placed/).count()).toBe(2);
+  await expect.poll(() => anna.getByText(/Bet #\d+ placed/).count()).toBe(2);
   await expectBalance(anna, "74.50");
   await pick(result, "Max stake 4.50 (your weekly stake limit)");
 });
@@ -214,7 +214,7 @@ test("a bet in play counts down, is refused after a goal, and is graded by the s
 
   await call("POST", `${api}/resume`, {});
   await placeButton(anna).click();
-  await anna.getByText(/Bet \d+ placed/).waitFor();
+  await anna.getByText(/Bet #\d+ placed/).waitFor();
   await call("POST", `${api}/facts`, { facts: { state: "final", score: [1, 1], halfTime: [1, 0] } });
   await anna.getByText("Half lost: Over 2.25 (Wigan – Bolton). 5.00 returned.").waitFor();
   await anna.getByTestId("own-bets").getByText("Half your stake lost and half was refunded.").waitFor();
@@ -233,7 +233,7 @@ test("a withdrawn runner is struck out, and earlier bets show what they lose", a
   await anna.getByRole("link", { name: "4 prices from 2.00" }).click();
   await anna.waitForURL(path);
   await bet(anna, result, "opt2", "10");
-  await anna.getByText(/Bet \d+ placed/).waitFor();
+  await anna.getByText(/Bet #\d+ placed/).waitFor();
   await call("POST", `/api/games/${result}/withdraw`, {
     outcome: "opt1",
     reason: "lame",

@@ -269,7 +269,7 @@ test("a new customer always sees the next step, up to the first bet, a withdrawa
   await ann.getByRole("dialog", { name: "Self-exclusion: 6 months" }).getByRole("checkbox").check();
   await send(ann, "Exclude me", {});
   await textOf(ann, "exclusion-steps").toMatch(
-    /still have 25\.00.*open bets \(5\.00 staked.*exclusion continues after/,
+    /still have 25\.00.*open bets \(5\.00 staked.*exclusion will not end automatically/,
   );
   await ask("Withdraw", "25");
   await nextStep("withdrawal-steps").toContain("Review");

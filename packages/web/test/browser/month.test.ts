@@ -35,11 +35,11 @@ test("a credit and an open bet show in the month's figures and in its files", as
   await page.getByRole("row", { name: /^Manual credits.*\+12.50/ }).waitFor();
   await page.getByTestId("month-open-bets").getByRole("link", { name: "ann" }).waitFor();
   for (const [name, text] of [
-    ["Balances", ",credits,12.50,0.00,0.00,-12.50,0.00,,"],
-    ["Journal", `,stakes,'${user.id},1,,,-10.00,0.00,10.00,0.00,0.00`],
-    ["All bets", ",open,10.00,10.00,0.00,0.00"],
+    ["balances", ",credits,12.50,0.00,0.00,-12.50,0.00,,"],
+    ["journal", `,stakes,'${user.id},1,,,-10.00,0.00,10.00,0.00,0.00`],
+    ["all bets", ",open,10.00,10.00,0.00,0.00"],
   ]) {
-    const [file] = await Promise.all([page.waitForEvent("download"), press(`${name} as CSV`)]);
+    const [file] = await Promise.all([page.waitForEvent("download"), press(`Export ${name} as CSV`)]);
     expect(await readFile(await file.path(), "utf8")).toContain(text);
   }
 

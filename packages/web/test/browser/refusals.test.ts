@@ -39,7 +39,7 @@ test("a customer gets the largest stake in play, and staff confirm the score of 
     await anna.getByLabel("Stake", { exact: true }).fill("50");
     await anna.getByRole("button", { name: /Reduce to .*20\.00/ }).click();
     await anna.getByTestId("place").getByRole("button").click();
-    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByText(/Bet #\d+ placed/).waitFor();
   });
 
   await step("the side on which the match is full shows no price", async () => {

@@ -109,7 +109,7 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
 
   await step("she corrects the account, although she has nothing left to withdraw", async () => {
     const dialog = ann.getByRole("dialog");
-    await press(ann, "Check withdrawal account");
+    await press(ann, "View withdrawal account");
     await press(ann, "Use another account");
     await dialog.getByLabel("Bank details").fill("DE89 3704 0044 0532 0130 01");
     await dialog.getByLabel("Your password").fill(PASSWORD);
@@ -156,7 +156,7 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     await call("POST", "/api/admin/payments/4/confirm", { reference: "bank-2" });
     await admin.goto("/admin/payments");
     await textOf(admin, "all-payments").toMatch(
-      /Another account.*bank-2 Account when claimed: Ann Example, account 12345679/,
+      /Another account.*bank-2 Account at time of claim: Ann Example, account 12345679/,
     );
     await picture("paid-to", admin);
   });

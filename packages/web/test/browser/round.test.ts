@@ -248,11 +248,11 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
       await admin.goto("/matches/14");
       await admin.getByRole("button", { name: "Reschedule or postpone" }).click();
       await admin.getByRole("button", { name: "Save", exact: true }).click();
-      await textOf("moved").toMatch(/Postponed 3–0.*may have been seen/);
+      await textOf("moved").toMatch(/Postponed 3–0.*may have seen each other’s picks/);
       await offer([final]);
       await suite.callAs("ben")("POST", "/api/fixtures/14/pick", { score: [3, 0] });
       await ann.reload();
-      await textOf("round").toContain("Pick or joker changed since: Ben.");
+      await textOf("round").toContain("Pick or joker changed since then: Ben.");
     },
   );
 });

@@ -87,7 +87,7 @@ test("a club plays a season, and begins the next", { timeout: 900_000 }, async (
     await bet("ann", 0, 1, 2_000);
     await ann.goto("/");
     await textOf("round").toMatch(
-      /^Round 1starts in 1 d \d hYou have a bet on 1 of 2 matches.*Arsenal 20\.00 @ 1\.95.*Everton/,
+      /^Round 1starts in 1 d \d hYou have bet on 1 of 2 matches.*Arsenal 20\.00 @ 1\.95.*Everton/,
     );
     await look("bets");
     await ann.getByRole("button", { name: "Results" }).click();

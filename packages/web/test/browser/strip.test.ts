@@ -74,7 +74,7 @@ test("a guest kills the leader with one press, sees no bet lost, and bets withou
   await guest.locator(".match-line:has(time.clock):has(.team) .outcome").last().click();
   await stakeField(guest).fill("1");
   await placeButton(guest).click();
-  await guest.getByText(/Bet \d+ placed/).waitFor();
+  await guest.getByText(/Bet #\d+ placed/).waitFor();
 });
 
 test("the crowd moves the odds of a snail race, and long odds are on the ladder", async () => {

@@ -102,5 +102,5 @@ test("a trader sees who wins without their names, and can tighten terms but not 
   await limitTo("5");
   await expect.poll(() => page.getByTestId("customer-terms").textContent()).toContain("5.00");
   await limitTo("50");
-  expect(await dialog.getByRole("alert").textContent()).toContain("Only an admin can loosen");
+  expect(await dialog.getByRole("alert").textContent()).toContain("Only an admin can relax");
 });

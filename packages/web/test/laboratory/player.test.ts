@@ -60,7 +60,7 @@ test("with reduced motion nothing plays by itself, and a step of a story shows i
 });
 
 test("a faulty link begins a new run and says why, and so does an act too many", () => {
-  expect(opened("story=none").trouble.value).toContain("The stories are way-of-a-bet,");
+  expect(opened("story=none").trouble.value).toContain("Available stories: way-of-a-bet,");
   const player = opened("seed=x");
   expect([player.trouble.value, player.address.value]).toEqual([
     expect.stringContaining("The seed"),
@@ -69,6 +69,6 @@ test("a faulty link begins a new run and says why, and so does an act too many",
   for (let count = 0; count <= ACTS_MAX; count++) player.act({ type: "mend", from: 1, to: 2 });
   expect([player.run.value.acts.length, player.trouble.value]).toEqual([
     ACTS_MAX,
-    expect.stringContaining("at most"),
+    expect.stringContaining("limited to"),
   ]);
 });

@@ -44,7 +44,7 @@ test("one outage is one row, and another fault keeps its own", () => {
   expect(rows.map(({ line, items, commands }) => [line, items.length, commands])).toEqual([
     ["The disk is full.", 1, []],
     [
-      "node1 and node2 are not responding, and nobody can bet.",
+      "node1 and node2 are not responding, and betting is unavailable.",
       5,
       ["quorumbook cluster restart node1", "quorumbook cluster restart node2"],
     ],

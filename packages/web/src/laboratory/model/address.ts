@@ -41,7 +41,7 @@ export function runAt(address: string): Run {
   const listOf = (name: string) => (fields.get(name) ?? "").split(",").filter((word) => word !== "");
   const size = oneOf(SIZES, fields.get("nodes") ?? "3", "The number of nodes");
   const acts = listOf("acts");
-  if (acts.length > ACTS_MAX) throw new AddressError(`A run has at most ${ACTS_MAX} acts.`);
+  if (acts.length > ACTS_MAX) throw new AddressError(`A run is limited to ${ACTS_MAX} actions.`);
   return {
     seed: wholeIn(0, SEED_MAX, fields.get("seed") ?? "1", "The seed"),
     size,
@@ -52,8 +52,8 @@ export function runAt(address: string): Run {
 
 function actIn(text: string, size: number): TimedAct {
   const [time, verb, first, second, third, fourth] = text.split(".");
-  const at = wholeIn(0, RUN_MS_MAX, time, "The time of an act");
-  const type = oneOf(["bet", "repeat", "cut", "mend", ...NODE_ACTS] as const, verb, "An act");
+  const at = wholeIn(0, RUN_MS_MAX, time, "The time of an action");
+  const type = oneOf(["bet", "repeat", "cut", "mend", ...NODE_ACTS] as const, verb, "An action");
   switch (type) {
     case "bet":
       return {
@@ -65,7 +65,7 @@ function actIn(text: string, size: number): TimedAct {
         ...(fourth !== undefined && { via: wholeIn(1, size, fourth, "A node") }),
       };
     case "repeat":
-      return { at, type, key: wholeIn(1, ACTS_MAX, first, "The number of a bet") };
+      return { at, type, key: wholeIn(1, ACTS_MAX, first, "A bet number") };
     case "cut":
     case "mend": {
       const endOf = (word?: string) => wholeIn(BETTORS, size, word, "The end of a wire");

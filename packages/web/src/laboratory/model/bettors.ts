@@ -53,10 +53,10 @@ export class Bettors {
       if (ticket.told === undefined && ticket.attempts === attempt) this.send(ticket);
     });
     if (machine === undefined)
-      return journal.note("sent", BETTORS, `${whose(order)} finds no node to go to.`, order);
+      return journal.note("sent", BETTORS, `${whose(order)} cannot reach any node.`, order);
     const to = nameOf(machine.place);
     const text =
-      attempt === 1 ? `of ${termsOf(order)} is sent to ${to}` : `is sent again with the same key, to ${to}`;
+      attempt === 1 ? `of ${termsOf(order)} is sent to ${to}` : `is resent to ${to} with the same key`;
     journal.note("sent", BETTORS, `${whose(order)} ${text}.`, order);
     ticket.sentTo = machine.place;
     const look = { kind: "bet", label: attempt === 1 ? "bet" : "bet again", keys: [order.key] } as const;
@@ -67,7 +67,7 @@ export class Bettors {
     const { order, verdict } = reply;
     const ticket = this.tickets[order.key - 1] as Ticket;
     ticket.told ??= reply;
-    const text = `the answer of ${nameOf(from)} arrives: ${whose(order)} is ${verdictText(verdict)}.`;
+    const text = `${nameOf(from)}’s response arrives: ${whose(order)} is ${verdictText(verdict)}.`;
     this.#around.journal.note("answered", BETTORS, text, order);
   }
 

@@ -37,7 +37,8 @@ export class Narrator {
         return { kind: "ask", label: "vote?" };
       case "PreVoteReply":
       case "RequestVoteReply": {
-        if (!message.granted) this.#say("refuses", `says no to ${nameOf(to)}${this.#differenceTo(to, log)}.`);
+        if (!message.granted)
+          this.#say("refuses", `refuses to vote for ${nameOf(to)}${this.#differenceTo(to, log)}.`);
         else if (message.type === "RequestVoteReply") this.#say("votes", `votes for ${nameOf(to)}.`);
         const yes = message.type === "PreVoteReply" ? "yes" : "vote";
         return message.granted ? { kind: "yes", label: yes } : { kind: "no", label: "no" };
@@ -67,58 +68,58 @@ export class Narrator {
   }
 
   becomes(role: Role, term: number): void {
-    if (this.#role === "leader") this.#say("resigns", "stops being the leader.");
+    if (this.#role === "leader") this.#say("resigns", "steps down as leader.");
     this.#role = role;
     if (role === "pre-candidate")
-      this.#say("polls", "hears no leader, and asks whether the others would vote for it.");
-    if (role === "candidate") this.#say("campaigns", `begins term ${term}, and asks for votes.`);
-    if (role === "leader") this.#say("elected", `has the votes of a majority, and leads term ${term}.`);
+      this.#say("polls", "has not heard from a leader and asks whether the others would vote for it.");
+    if (role === "candidate") this.#say("campaigns", `starts term ${term} and requests votes.`);
+    if (role === "leader") this.#say("elected", `wins a majority and becomes leader for term ${term}.`);
   }
 
   received(order: Order, leader: string | null): void {
     const next =
       leader === null
-        ? "but knows no leader"
+        ? "but does not know of a leader"
         : this.#role === "leader"
-          ? "and adds it to its log"
+          ? "and appends it to its log"
           : `and forwards it to ${leader}`;
     this.#say("received", `receives ${whose(order)}, ${next}.`, order);
   }
 
   stored({ order, index }: Logged): void {
-    if (order) this.#say("stored", `has stored ${whose(order)} on its disk, as entry ${index}.`, order);
+    if (order) this.#say("stored", `has written ${whose(order)} to disk as entry ${index}.`, order);
   }
 
   overwritten({ order, index }: Logged): void {
     const what = order ? `${whose(order)} in entry ${index}` : `entry ${index}`;
-    this.#say("overwritten", `deletes ${what}, because the leader’s log differs.`, order);
+    this.#say("overwritten", `deletes ${what} because it conflicts with the leader’s log.`, order);
   }
 
   committed({ order }: Logged): void {
     if (!order) return;
     const text =
       this.#role === "leader"
-        ? `commits ${whose(order)}: a majority has stored the log up to an entry of the current term.`
+        ? `commits ${whose(order)}: a majority has stored the log up to an entry from the current term.`
         : `learns that the leader has committed ${whose(order)}.`;
     this.#say("committed", text, order);
   }
 
   applied(order: Order, verdict: Verdict): void {
     const text = verdict.isRepeat
-      ? `applies a repeat of ${whose(order)}. Its book knows the key, and changes nothing.`
+      ? `applies a retry of ${whose(order)}. Its book recognises the key, so nothing changes.`
       : `applies ${whose(order)} to its book: ${verdictText(verdict)}.`;
     this.#say("applied", text, order);
   }
 
   halts(promise: string): void {
-    this.#say("halts", `halts, because its core finds a promise of Raft broken: “${promise}”.`);
+    this.#say("halts", `halts because a Raft invariant has been violated: “${promise}”.`);
   }
 
   #differenceTo(candidate: Place, log: readonly Logged[]): string {
     const [theirs, ours] = [this.#candidates.get(candidate), log.at(-1)];
     if (!theirs || !ours || (theirs.index === ours.index && theirs.term === ours.term)) return "";
-    const end = ({ index, term }: typeof theirs) => `entry ${index} of term ${term}`;
-    return `. Its own log ends with ${end(ours)}, and that of ${nameOf(candidate)} with ${end(theirs)}`;
+    const end = ({ index, term }: typeof theirs) => `entry ${index} from term ${term}`;
+    return `. Its own log ends with ${end(ours)}, while ${nameOf(candidate)}’s ends with ${end(theirs)}`;
   }
 
   #isNews(fact: "committed" | "stored", to: Place, index: number): boolean {

@@ -10,10 +10,10 @@ import type { Reply } from "./node-process.ts";
 import { type Act, BETTORS, nameOf, type NodeAct, type Place, type Run, type TimedAct } from "./run.ts";
 
 const DONE_TO_NODE: Readonly<Record<NodeAct, string>> = {
-  kill: "is killed. Its memory is gone, but its disk stays.",
-  pause: "is paused. It does not notice that time passes.",
+  kill: "is killed. It loses everything in memory, but its disk survives.",
+  pause: "is paused and will not notice time passing.",
   resume: "resumes.",
-  restart: "restarts from its disk.",
+  restart: "restarts from disk.",
 };
 
 export class World {

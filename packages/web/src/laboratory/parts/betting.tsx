@@ -35,7 +35,8 @@ export function BetBar({ player }: { player: Player }) {
           ))}
         </h2>
         <p>
-          Place a bet, and then try to lose it. Kill or pause a node, or press the scissors to cut a wire.
+          Place a bet, then try to make the cluster lose it. Kill or pause a node, or use the scissors to cut
+          a wire.
         </p>
       </div>
       <div class="guide-buttons">
@@ -56,7 +57,7 @@ export function SetUp({ player }: { player: Player }) {
   const change = (part: Partial<typeof slip.value>) => (slip.value = { ...slip.value, ...part });
   return (
     <section class="lab-panel set-up">
-      <h2>Set-up</h2>
+      <h2>Setup</h2>
       <div>
         <Choice
           label="Bettor"
@@ -105,8 +106,8 @@ export function SetUp({ player }: { player: Player }) {
         <CopyLink address={player.address.value} />
       </div>
       <p class="hint">
-        The seed decides the delays and the timers. The address of this page holds it, with all that you have
-        done, so a link repeats your run. Its hash so far is <Hash player={player} />.
+        The seed determines the delays and timers. This page’s URL includes the seed and your actions, so
+        anyone with the link can replay your run. Current run hash: <Hash player={player} />.
       </p>
     </section>
   );
@@ -127,7 +128,7 @@ function CopyLink({ address }: { address: string }) {
     );
   return (
     <button type="button" class="button" onClick={() => void copy()}>
-      {copied === address ? "Copied" : "Copy the link"}
+      {copied === address ? "Copied" : "Copy link"}
     </button>
   );
 }

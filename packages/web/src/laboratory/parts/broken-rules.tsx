@@ -16,8 +16,8 @@ export function BrokenRules({ player }: { player: Player }) {
     <section class="lab-panel">
       <h2>Break a rule</h2>
       <p class="quiet">
-        With these switches off, nothing you do can lose or double a bet. A switch plays the same run again
-        under the other rule, so you can compare.
+        With these switches off, nothing you do can lose or double a bet. Flip one to replay the same run with
+        that rule broken.
       </p>
       <ul class="switches">
         {RULES.map((rule) => (

@@ -14,12 +14,12 @@ export function FollowedBet({ player }: { player: Player }) {
       <h2>Follow a bet</h2>
       {ticket === undefined ? (
         <p class="quiet">
-          Nobody has bet yet. A bet is yellow wherever it goes, and its progress is listed here.
+          No bets yet. Place one to see it highlighted in yellow and track its progress here.
         </p>
       ) : (
         <>
           <select
-            aria-label="The bet to follow"
+            aria-label="Bet to follow"
             value={ticket.order.key}
             onChange={(event) => (player.followed.value = Number(event.currentTarget.value))}
           >
@@ -46,14 +46,14 @@ function Way({ player, ticket: { order, attempts, sentTo, told } }: { player: Pl
     [
       disks >= disksNeeded,
       "Stored",
-      `on ${disks} of ${world.machines.length} disks; a majority is ${disksNeeded}`,
+      `on ${disks} of ${world.machines.length} disks (${disksNeeded} needed for a majority)`,
     ],
     [isCommitted, "Committed", isCommitted ? "by the leader" : "not yet"],
     [isApplied, "Applied", isApplied ? "to a book" : "not yet"],
     [
       told !== undefined,
       "Answered",
-      told ? verdictText(told.verdict) : "not yet; it is retried within a second",
+      told ? verdictText(told.verdict) : "not yet (will retry within a second)",
     ],
   ];
   return (
@@ -69,10 +69,10 @@ function Way({ player, ticket: { order, attempts, sentTo, told } }: { player: Pl
         ))}
       </ol>
       {world.audit.lost.has(order.key) && (
-        <p class="verdict">Lost: it was accepted, but a book has gone on without it.</p>
+        <p class="verdict">Lost: this bet was accepted but is missing from a node’s book.</p>
       )}
       {world.audit.doubled.has(order.key) && (
-        <p class="verdict">Doubled: a book has taken its stake more than once.</p>
+        <p class="verdict">Doubled: the stake was taken more than once.</p>
       )}
       {player.staged.value === undefined && (
         <button
@@ -80,7 +80,7 @@ function Way({ player, ticket: { order, attempts, sentTo, told } }: { player: Pl
           class="button small"
           onClick={() => player.act({ type: "repeat", key: order.key })}
         >
-          Send it again, with the same key
+          Resend with the same key
         </button>
       )}
     </>

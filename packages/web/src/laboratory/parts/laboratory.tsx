@@ -21,7 +21,7 @@ export function Laboratory({ player }: { player: Player }) {
       <header class="lab-top">
         <div>
           <h1>The Raft laboratory</h1>
-          <p>Try to lose a bet. This cluster runs in your browser, on the code that Quorumbook ships.</p>
+          <p>Try to make this cluster lose a bet. It runs Quorumbook’s real code in your browser.</p>
         </div>
         <Chapters current={staged?.story.id} />
       </header>

@@ -100,7 +100,7 @@ function Lane({ player, node, indexes }: { player: Player; node: NodeView; index
         </small>
       </div>
       {player.staged.value === undefined && <NodeButtons player={player} node={node} />}
-      <ol class="log" aria-label={`The log of ${name}`}>
+      <ol class="log" aria-label={`${name}’s log`}>
         {indexes.map((index) => {
           const entry = log[index - 1];
           if (entry === undefined) return <li key={index} class="no-entry" aria-hidden="true" />;
@@ -137,7 +137,7 @@ function NodeButtons({ player, node: { place, state } }: { player: Player; node:
 }
 
 function Entry({ entry: { order, term, state, verdict }, followed }: { entry: EntryView; followed: number }) {
-  const fate = verdict?.isRepeat ? "a repeat" : verdict?.type === "refused" ? "refused" : state;
+  const fate = verdict?.isRepeat ? "retry" : verdict?.type === "refused" ? "refused" : state;
   const kind = order === undefined ? " empty" : order.key === followed ? " followed" : "";
   return (
     <li class={`log-entry${kind}`} data-entry={state}>
@@ -150,7 +150,7 @@ function Entry({ entry: { order, term, state, verdict }, followed }: { entry: En
 }
 
 function Book({ book }: { book: BookView | undefined }) {
-  if (book === undefined) return <p class="book none">Only its disk is left.</p>;
+  if (book === undefined) return <p class="book none">Only its disk remains.</p>;
   const figures = [
     ...ANSWERS.map((answer, position) => [ANSWER_NAMES[answer], book.odds[position]?.toFixed(2) ?? "–"]),
     ...CUSTOMERS.map((customer) => [CUSTOMER_NAMES[customer], book.balances[customer].toFixed(2)]),

@@ -11,8 +11,8 @@ export function Transport({ player }: { player: Player }) {
       <button
         type="button"
         class="button"
-        aria-label="One step back"
-        title="One step back"
+        aria-label="Step back"
+        title="Step back"
         onClick={() => player.stepBack()}
       >
         <Icon name="stepBack" />
@@ -20,7 +20,7 @@ export function Transport({ player }: { player: Player }) {
       <button
         type="button"
         class="button strong"
-        aria-label={isPlaying ? "Stop time" : "Play"}
+        aria-label={isPlaying ? "Freeze time" : "Play"}
         onClick={() => player.togglePlaying()}
       >
         <Icon name={isPlaying ? "pause" : "play"} />
@@ -28,8 +28,8 @@ export function Transport({ player }: { player: Player }) {
       <button
         type="button"
         class="button"
-        aria-label="One step forward"
-        title="One step forward"
+        aria-label="Step forward"
+        title="Step forward"
         onClick={() => player.stepForward()}
       >
         <Icon name="stepForward" />

@@ -25,19 +25,19 @@ export const FIGURE_8: Story = {
   size: 5,
   steps: [
     {
-      says: "Figure 8 of the Raft paper shows why a majority of disks is not always enough. node1 leads term 1, and can copy your bet only to node2: two disks of five.",
+      says: "Figure 8 of the Raft paper shows why a majority of disks is not always enough. node1, the leader for term 1, can only replicate your bet to node2: two disks out of five.",
       acts: [...wires("cut", 1, 3, 4, 5), YOUR_BET],
       until: (scene) => scene.saw("stored", 2),
       claim: (scene) => isUncommittedOn(scene, 2),
     },
     {
-      says: "node1 dies. node5 wins term 2 with the votes of node3 and node4, which have never seen your bet.",
+      says: "node1 dies. node5 wins term 2 with votes from node3 and node4, which have never seen your bet.",
       acts: [{ type: "kill", node: 1 }],
       until: (scene) => scene.hasLeader,
       claim: (scene) => scene.saw("elected", 5) && scene.saw("votes", 3) && scene.saw("votes", 4),
     },
     {
-      says: "node5 stores the first entry of its term, but is cut off before any copy arrives. Entry 2 is now your bet of term 1 on two disks, and an entry of term 2 on one.",
+      says: "node5 stores the first entry of its term but is cut off before it can replicate it. Entry 2 is now your term 1 bet on two disks, and a term 2 entry on another.",
       acts: wires("cut", 5, 2, 3, 4),
       until: (scene) => scene.node(5).log[1]?.state === "stored",
       claim: (scene) => termsAt(scene, 5) === "1,2" && isUncommittedOn(scene, 2),
@@ -49,7 +49,7 @@ export const FIGURE_8: Story = {
       claim: (scene) => scene.saw("elected", 2) && scene.node(2).term === 3,
     },
     {
-      says: "node2 reaches only node3, and your bet is now on three disks of five: a majority. Yet it is not committed, because a leader counts only the copies of an entry of its own term, and that entry has two.",
+      says: "node2 can only reach node3, which puts your bet on three disks out of five: a majority. It is still not committed, because a leader only counts copies of an entry from its own term, and that entry has just two.",
       acts: wires("cut", 2, 4),
       until: (scene) => scene.ms >= 113,
       claim: (scene) =>
@@ -69,12 +69,12 @@ export const FIGURE_8: Story = {
         scene.saw("elected", 5) && scene.node(1).votedFor === "node5" && isUncommittedOn(scene, 3),
     },
     {
-      says: "node5 overwrites entry 2 on node1, although a majority had stored it. If that majority had been enough to answer you, an accepted bet would now be lost.",
+      says: "node5 overwrites entry 2 on node1, even though a majority had stored it. Had that majority been enough to confirm your bet, an accepted bet would now be lost.",
       until: (scene) => scene.saw("overwritten", 1),
       claim: (scene) => scene.node(1).log[1]?.term === 2 && !scene.isAnswered,
     },
     {
-      says: "You had no answer, so your browser has retried, and your bet is now an entry of node5’s own term. This time a majority does commit it, and it counts exactly once.",
+      says: "With no response, your browser has retried, and your bet is now an entry from node5’s own term. This time a majority is enough to commit it, and it counts exactly once.",
       until: (scene) => scene.isAnswered && scene.agree(90, 1, 4, 5),
       claim: (scene) => scene.counts(1, 0, 0) && termsAt(scene, 5) === "1,2,4,4",
     },

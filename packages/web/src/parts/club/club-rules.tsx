@@ -20,7 +20,7 @@ const words = {
   timeZone: "Time zone for weekly rounds",
   overround: "Margin on feed and imported odds (%)",
   saleCut: "Cash-out margin (%)",
-  badPercent: `A percentage must be a number from 0 to ${PERCENT_MAX}, such as 1 or 2.5.`,
+  badPercent: `Enter a percentage from 0 to ${PERCENT_MAX}, such as 1 or 2.5.`,
   unset: "Same as the source, or 6 to 15",
 };
 

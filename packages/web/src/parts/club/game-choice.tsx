@@ -109,11 +109,15 @@ export function GameFields() {
               </label>
             ))}
           </fieldset>
-          <Checkbox name="joker" label="A joker doubles one match in each round" initial={game.joker} />
+          <Checkbox
+            name="joker"
+            label="A joker doubles the points for one match per round"
+            initial={game.joker}
+          />
           {(rules.value?.version ?? 1) >= SINCE.adjustedPoints && (
             <Checkbox
               name="tiesByRounds"
-              label="Rounds won break a tie in the season"
+              label="Break season ties by rounds won"
               initial={game.tiesByRounds === true}
             />
           )}

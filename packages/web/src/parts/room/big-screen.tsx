@@ -40,7 +40,7 @@ export function BigScreen({ game }: { game: LiveGame | undefined }) {
   const tools = (
     <div class="room-tools">
       {!isAtHostMachine() && (
-        <small>“Kill the leader” appears only at the link that the terminal printed.</small>
+        <small>“Kill the leader” is only available from the link shown in the terminal.</small>
       )}
       <QuestionsButton />
       {game && hasEnded(game) && (

@@ -96,7 +96,7 @@ export function JoinRoom({ scanned, wasSignedOut }: { scanned: string | null; wa
         </form>
         {!scanned && (
           <p class="quiet" lang="en">
-            Are you the host? Open the link that the terminal printed, or <a href="/login">sign in</a>.
+            Are you the host? Open the link shown in the terminal, or <a href="/login">sign in</a>.
           </p>
         )}
       </main>

@@ -106,7 +106,7 @@ function QuestionList({ onClose }: { onClose: () => void }) {
 function Preview({ entries }: { entries: readonly ListEntry[] }) {
   return (
     <section aria-label="Preview" tabIndex={0}>
-      {entries.length === 0 && <p class="quiet">The preview appears here.</p>}
+      {entries.length === 0 && <p class="quiet">A preview will appear here.</p>}
       {entries.map((entry) =>
         "fault" in entry ? (
           <p key={entry.line} class="trouble">

@@ -52,7 +52,7 @@ export const en = {
     noRank: "You will appear on the leaderboard after your first result",
     newSeason: (number: number) => `Season ${number} is under way, and everyone starts level.`,
     covered: (count: number, all: number) =>
-      `You have a bet on ${count} of ${all} ${all === 1 ? "match" : "matches"}`,
+      `You have bet on ${count} of ${all} ${all === 1 ? "match" : "matches"}`,
     nothingOpen: "No matches are open for betting right now.",
   },
   results: { none: "No results yet." },

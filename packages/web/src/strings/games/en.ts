@@ -8,7 +8,7 @@ export const en = {
   none: "No games are open. New games appear here automatically.",
   password: "Running this site? The admin username and password were printed in the terminal on first start.",
   lostPassword: "If you have lost them, run",
-  inCheckout: "in a checkout:",
+  inCheckout: "from a source checkout:",
   signIn: "Sign in to open a game",
   chance: "chance",
   staked: (amount: string) => `${amount} staked`,

@@ -47,7 +47,7 @@ export const en = {
       stopped: "Betting stopped",
       withdraw: "Your funds",
       openBets: "Bets settled",
-      end: "End",
+      end: "End date",
     },
     withdraw: (amount: string) =>
       `You still have ${amount} in your account. Your withdrawable balance is shown below.`,
@@ -56,6 +56,6 @@ export const en = {
     ends: (at: string) =>
       `You can bet again from ${at}. You can extend this period below, but you cannot shorten it.`,
     waitsForReturn: (at: string) =>
-      `Your exclusion continues after ${at} unless you then ask to end it on this page.`,
+      `Your exclusion will not end automatically. From ${at}, you can ask to end it on this page.`,
   },
 };

@@ -26,7 +26,7 @@ export const en = {
     whereHint: "Account holder's name and IBAN or account number.",
     change: "Use another account",
     password: "Your password",
-    check: "Check withdrawal account",
+    check: "View withdrawal account",
     unsentOnly: "Changes only apply to withdrawals we have not started processing.",
     save: "Save",
     signInAgain: "To change the account, sign out and sign in again first.",

@@ -26,8 +26,8 @@ export const en = {
   toCome: "Still to come",
   moved: "Rescheduled matches",
   reopened: (time: string, times: number) =>
-    `Picks had closed and may have been seen before this match was rescheduled on ${time}${times > 1 ? `, ${times} times in total` : ""}.`,
-  changedSince: (names: string) => `Pick or joker changed since: ${names}.`,
+    `This match was rescheduled on ${time}${times > 1 ? ` (${times} times in total)` : ""} after picks had closed, so members may have seen each other’s picks.`,
+  changedSince: (names: string) => `Pick or joker changed since then: ${names}.`,
   corrected: (time: string, before: string) => `Corrected on ${time}. Previous result: ${before}.`,
   pickedSoFar: (names: string) => `Picked so far: ${names}`,
   questions: "Season questions",

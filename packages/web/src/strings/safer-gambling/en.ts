@@ -17,7 +17,7 @@ export const en = {
   limitsDue: "Your limit increase will only take effect if you confirm it.",
   confirmLimits: "Confirm higher limits",
   keepLimits: "Keep my limits",
-  longBreak: "After that date, it continues until you choose to end it.",
+  longBreak: "After that date, your exclusion continues until you choose to end it.",
   endBreak: "End my self-exclusion",
   wantsToReturn: "I have considered this carefully and want to resume betting",
   lag: "Live broadcasts and the scores on this page are delayed. Others may have more up-to-date information.",
@@ -61,6 +61,6 @@ export const en = {
   ],
   cashOut: (cut: string) => [
     "Cash-out",
-    `Cashing out settles your bet for the amount shown and is not always available. At quoted odds, the offer is the current value of the bet minus ${cut}.`,
+    `Cashing out settles your bet for the amount shown, but is not always available. On fixed-odds markets, we offer the current value of your bet less a ${cut} margin.`,
   ],
 };

@@ -4,16 +4,20 @@ import { FIGURES } from "./compare/figures.ts";
 import { type Costs, costRows, inLockStep, type Load } from "./compare/lock-step.ts";
 import { type Pair, ratioRows, takePairs, type Turn } from "./compare/pairs.ts";
 import { ownRelease, withRelease } from "./compare/release.ts";
+import { together } from "./compare/together.ts";
 import { sized } from "./lib/brief.ts";
 import { type Row, table } from "./lib/report.ts";
 
-type Side = readonly [turn: Turn, load?: Load | undefined];
+interface Side {
+  readonly turn: Turn;
+  readonly load: Load | undefined;
+}
 
 interface CompareOptions {
   /** A revision, or the folder of a checkout. */
   readonly against?: string;
   readonly only?: readonly string[];
-  /** Both sides start afresh this often, and take turns at starting first. */
+  /** All sides start afresh this often. */
   readonly rounds?: number;
   readonly pairs?: number;
   readonly seconds?: number;
@@ -44,25 +48,27 @@ export async function benchCompare(options: CompareOptions): Promise<Row[]> {
       const figure = FIGURES.get(name)!;
       const measured: Pair[] = [];
       const costs: Costs[] = [];
-      const { prepare, warming, swaps, sampleTurns = 3 } = figure;
+      const { prepare, warming, swaps, sampleTurns } = figure;
       const count = pairs ?? figure.pairs;
-      const compare = async ([ours, ourLoad]: Side, [theirs, theirLoad]: Side): Promise<void> => {
-        if (ourLoad && theirLoad) {
-          await prepare(own, size, async (_, twinLoad) => {
-            for (let sample = -warming; sample < count; sample++) {
-              const until = performance.now() + sampleTurns * size.turnMs;
-              const us = await inLockStep([ourLoad, theirLoad, twinLoad!], () => performance.now() < until);
-              if (sample >= 0) costs.push({ ours: us[0]!, theirs: us[1]!, twin: us[2]! });
-            }
-          });
+      const starts = (sampleTurns === undefined ? [own, other] : [own, other, own]).map(
+        (release) => (use: (side: Side) => Promise<void>) =>
+          prepare(release, size, (turn, load) => use({ turn, load })),
+      );
+      const compare = async (sides: Side[]): Promise<void> => {
+        if (sampleTurns !== undefined) {
+          const loads = sides.map(({ load }) => load!);
+          for (let sample = -warming; sample < count; sample++) {
+            const until = performance.now() + sampleTurns * size.turnMs;
+            const us = await inLockStep(loads, () => performance.now() < until);
+            if (sample >= 0) costs.push({ ours: us[0]!, theirs: us[1]!, twin: us[2]! });
+          }
         }
-        measured.push(...(await takePairs(ours, theirs, ourLoad ? 1 : warming, count, swaps)));
+        const coldPairs = sampleTurns === undefined ? warming : 1;
+        measured.push(...(await takePairs(sides[0]!.turn, sides[1]!.turn, coldPairs, count, swaps)));
       };
-      for (let round = 0; round < rounds; round++) {
-        process.stderr.write(`${name}: round ${round + 1} of ${rounds}\n`);
-        await (round % 2 === 0
-          ? prepare(own, size, (...ours) => prepare(other, size, (...theirs) => compare(ours, theirs)))
-          : prepare(other, size, (...theirs) => prepare(own, size, (...ours) => compare(ours, theirs))));
+      for (let round = 1; round <= rounds; round++) {
+        process.stderr.write(`${name}: round ${round} of ${rounds}\n`);
+        await together(starts, compare);
       }
       const found = [
         ...(costs.length > 0 ? costRows(`compare.${name}`, costs) : []),

@@ -142,23 +142,23 @@ const restart: Prepare = ({ built }, { bets }, use) =>
   }, built);
 
 /**
- * Each has its number of pairs that only warm up, and of pairs that count by default. A sample in lock step lasts
- * three turns by default, and at least one wave.
+ * Each has its number of pairs that only warm up, and of pairs that count by default. One with a load has
+ * `sampleTurns`: a sample in lock step lasts that many turns, and at least one wave.
  */
 export const FIGURES = new Map<
   string,
   { prepare: Prepare; warming: number; pairs: number; swaps?: false; sampleTurns?: number }
 >([
   ["core", { prepare: core, warming: 3, pairs: 40, sampleTurns: 0 }],
-  ["singles", { prepare: singlesWith({}), warming: 3, pairs: 8 }],
-  ["refusals", { prepare: singlesWith({}, true), warming: 3, pairs: 8 }],
+  ["singles", { prepare: singlesWith({}), warming: 3, pairs: 8, sampleTurns: 3 }],
+  ["refusals", { prepare: singlesWith({}, true), warming: 3, pairs: 8, sampleTurns: 3 }],
   // A book in one process gives up its compiled code if it rests for four seconds.
-  ["visits", { prepare: visits, warming: 8, pairs: 8, swaps: false }],
+  ["visits", { prepare: visits, warming: 8, pairs: 8, swaps: false, sampleTurns: 3 }],
   ["crowd", { prepare: crowd, warming: 1, pairs: 8 }],
-  ["raft", { prepare: raft, warming: 1, pairs: 8 }],
+  ["raft", { prepare: raft, warming: 1, pairs: 8, sampleTurns: 3 }],
   ["memory", { prepare: memory, warming: 0, pairs: 3 }],
   ["restart", { prepare: restart, warming: 1, pairs: 8 }],
-  ["nats", { prepare: nats, warming: 3, pairs: 8 }],
+  ["nats", { prepare: nats, warming: 3, pairs: 8, sampleTurns: 3 }],
 ]);
 
 /** Returns a function that places singles through the entry point, and gives their number. An unexpected status ends the bench. */

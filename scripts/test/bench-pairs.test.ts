@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { ratioRows, takePairs, type Turn } from "../../bench/compare/pairs.ts";
 import { costRows, inLockStep } from "../../bench/compare/lock-step.ts";
+import { together } from "../../bench/compare/together.ts";
 
 it("two releases go first in turn, and each is compared with its partner of the same pair", async () => {
   let order = "";
@@ -41,4 +42,20 @@ it("a rare cost counts in the ratio of CPU time", () => {
     { name: "singles.cpu_us", ratio: 2, ratios: [1, 4] },
     { name: "singles.cpu_us.against_itself", ratio: 1 },
   ]);
+});
+
+it("sides start at the same time, and one that fails to start stops the others", async () => {
+  const events: string[] = [];
+  const startOf = (name: string) => async (use: (side: string) => Promise<void>) => {
+    events.push(`start ${name}`);
+    await Promise.resolve();
+    if (name === "broken") throw new Error("no port");
+    await use(name);
+    events.push(`stop ${name}`);
+  };
+  const use = async (sides: string[]) => void events.push(`use ${sides.join()}`);
+  await together([startOf("a"), startOf("b")], use);
+  expect(events.splice(0)).toEqual(["start a", "start b", "use a,b", "stop a", "stop b"]);
+  await expect(together([startOf("a"), startOf("broken")], use)).rejects.toThrow("no port");
+  expect(events).toEqual(["start a", "start broken", "stop a"]);
 });

@@ -2,6 +2,7 @@
 // SIGHUP, SIGSTOP and SIGCONT (libuv: `uv__kill` in src/win/process.c). Only the console raises SIGINT and SIGHUP
 // (libuv's docs/src/signal.rst). So a parent writes a signal's name to the standard input of its child there.
 import type { ChildProcess } from "node:child_process";
+import { fstatSync } from "node:fs";
 import { isatty } from "node:tty";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
@@ -65,10 +66,12 @@ export function passSignalsOn(child: ChildProcess): void {
 
 /**
  * Whether the process may run under `nohup`. Node resets the signals that `nohup` has told it to ignore, so this looks
- * at what `nohup` redirects: both outputs, and on Linux also the input.
+ * at what `nohup` redirects: both outputs, and on Linux also the input. The input counts only in a pipeline, whose other
+ * commands end with the terminal. A book that logs to a file keeps running.
  */
 export function survivesHangUp(): boolean {
-  return !(SYSTEM === "linux" ? [0, 1, 2] : [1, 2]).some((descriptor) => isatty(descriptor));
+  if (isatty(1) || isatty(2)) return false;
+  return !(SYSTEM === "linux" && isatty(0) && fstatSync(1).isFIFO());
 }
 
 /** @param parent an earlier `process.ppid`. That changes when the parent ends, except on Windows */

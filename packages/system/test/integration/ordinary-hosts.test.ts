@@ -29,11 +29,15 @@ test("without a terminal it survives a hang-up, and names the signal that stops 
 });
 
 test.each([
-  ["", "false"],
-  ["nohup", "true"],
-])("at a terminal, whether `%s COMMAND 2>&1 | tee` survives a hang-up is %s", (prefix, survives) => {
+  ["COMMAND 2>&1 | tee", "false"],
+  ["nohup COMMAND 2>&1 | tee", "true"],
+  ["COMMAND >/dev/null 2>&1", "true"],
+])("at a terminal, whether `%s` survives a hang-up is %s", (typed, survives) => {
   const question = `require('${fileURLToPath(import.meta.resolve("@quorumbook/raft-store/platform"))}').survivesHangUp()`;
-  const line = `${prefix} "${process.execPath}" -p "${question}" 2>&1 | tee`;
+  const line = typed.replace(
+    "COMMAND",
+    `"${process.execPath}" -e "fs.writeFileSync('/dev/tty', String(${question}))"`,
+  );
   expect(execFileSync("script", ["-qc", line, "/dev/null"], { encoding: "utf8" })).toContain(survives);
 });
 

@@ -5,6 +5,8 @@ import type { RaftState } from "./raft-state.ts";
 
 /** A write may queue behind another sync, so even equal disks differ by a factor of two. */
 const SLOWER_TIMES = 4;
+/** However long all disks have stalled, the leader's may take only this much longer than another. In `stallTicks`. */
+const LAG_STALLS_MAX = 15;
 /** After a disk has hung for a minute, a lost vote must not delay the next election by minutes. In `stallTicks`. */
 const PATIENCE_STALLS_MAX = 4;
 
@@ -17,7 +19,8 @@ export function hasSlowerDisk({ out, voters, progress, ticks, options }: RaftSta
   if (write === undefined) return false;
   out.noteCopied(Math.max(...voters.map((voter) => progress.get(voter)?.matchIndex ?? 0)), ticks);
   const copyTicks = (write.copiedAt ?? ticks) - write.issuedAt;
-  return ticks - write.issuedAt > Math.max(options.stallTicks, SLOWER_TIMES * copyTicks);
+  const allowedTicks = Math.min(SLOWER_TIMES * copyTicks, copyTicks + LAG_STALLS_MAX * options.stallTicks);
+  return ticks - write.issuedAt > Math.max(options.stallTicks, allowedTicks);
 }
 
 /**

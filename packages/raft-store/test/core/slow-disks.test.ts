@@ -34,6 +34,18 @@ test("a leader stays while all disks stall, also if a follower's returns a littl
   expect(group.core("a").status().role).not.toBe("leader");
 });
 
+test("after a long stall of all disks, a leader whose own still hangs resigns within a bound", () => {
+  const group = ledByA();
+  for (const id of ["a", "b", "c"]) group.stalled.add(id);
+  group.propose("a", 1);
+  group.run(100 * ELECTION_TICKS);
+  group.stalled.delete("b");
+  group.run(55 * ELECTION_TICKS);
+  expect(group.core("a").status()).toMatchObject({ role: "leader", term: 1 });
+  group.run(10 * ELECTION_TICKS);
+  expect(group.core("a").status().role).not.toBe("leader");
+});
+
 test.each([[["b", "c"]], [["c"]]])(
   "a leader is elected although the syncs of %j outlast the time-out",
   (slow) => {

@@ -40,3 +40,9 @@ it("never calls all well while real money has no backup, even if that is dismiss
       /\nNo problem was found\..*\nBut this book has no .*$/,
     );
 });
+
+it("does not call an empty book well beside another's backup, until that is dismissed", () => {
+  const item = itemOf("other-book", "There is another.", "Recover it.");
+  expect(describeList([item])).toMatch(/\nNo problem was found\..*\nBut this empty book .*$/);
+  expect(describeList([{ ...item, isDismissed: true }])).toMatch(/\nAll is well\..*$/);
+});

@@ -189,7 +189,8 @@ story("recover: a copy with torn logs keeps their readable part", async () => {
   const marks = first.image();
   putBack(first, image, "data");
   putBack(first, marks, ...[1, 2, 3].map((number) => `data/node${number}/log/mark`));
-  await first.refuses("start", 65, /quorumbook recover/);
+  // The advice of raft-store would lead away from that command.
+  await first.refuses("start", 65, /^(?![^]*remove this member)[^]*quorumbook recover/);
   await first.refuses("recover", 1, /torn[^]*restore the backup/);
   const { aside } = JSON.parse(await first.must(`${RECOVER} --discard-missing-entries --json`)) as {
     aside: string;

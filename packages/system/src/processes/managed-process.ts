@@ -49,6 +49,8 @@ export interface ProcessEvents {
   changed(): void;
   /** A message for the operator's terminal. */
   said(line: string): void;
+  /** It serves again after a crash. */
+  recovered?(name: string): void;
   /** It gets each line of the log. */
   readonly logged?: OnLogged | undefined;
   /** Whether the whole system is stopping. */
@@ -70,6 +72,7 @@ export const STABLE_MS = 30_000;
 export const STOP_GRACE_MS = 12_000;
 const READ_LOG_EVERY_MS = 2_000;
 const READY_PROBE_MS = 1_000;
+const RECOVERY_POLL_MS = 500;
 
 /** One supervised process, which is restarted when it crashes. */
 export class ManagedProcess {
@@ -251,7 +254,15 @@ export class ManagedProcess {
         this.#events.said(`${name} stopped unexpectedly (${how}); restarting; its log: ${logFile}`);
       this.#restarts += 1;
       this.start();
+      if (this.#events.recovered) void this.#reportRecovery();
     }, waitMs);
+  }
+
+  async #reportRecovery(): Promise<void> {
+    const child = this.#child;
+    const hasEnded = (): boolean => this.#child !== child || this.#expectExit;
+    await until(() => hasEnded() || this.isReady().catch(() => false), Infinity, RECOVERY_POLL_MS);
+    if (!hasEnded()) this.#events.recovered?.(this.spec.name);
   }
 
   #setState(state: ProcessState): void {
@@ -264,6 +275,11 @@ export class ManagedProcess {
 export function adviceAfter(code: ProcessExit["code"] | undefined, spec: Partial<ProcessSpec>): string {
   const advice = code === exitCodes.damaged ? spec.ifDamaged : spec.advice;
   return advice === undefined ? "" : `\n  ${advice}`;
+}
+
+/** raft-store advises replacing a corrupt member manually. With several nodes, the launcher or `recover` does that. */
+export function withoutReplaceAdvice(text: string): string {
+  return text.replace(/ (?:Nothing was changed\. Do not delete parts of it|Otherwise delete nothing):.*/, "");
 }
 
 export function restartPauseMs(crashesInARow: number): number {

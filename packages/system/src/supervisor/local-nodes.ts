@@ -4,7 +4,12 @@ import { exitCodes } from "../lib/exit-codes.ts";
 import { ownerAdviceAfter } from "../data-folder/owner-advice.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { type DataFolder } from "../data-folder/data-folder.ts";
-import type { Managed, ProcessEvents, ProcessExit } from "../processes/managed-process.ts";
+import {
+  type Managed,
+  type ProcessEvents,
+  type ProcessExit,
+  withoutReplaceAdvice,
+} from "../processes/managed-process.ts";
 import { hasData, membersOf } from "../data-folder/members.ts";
 import { HOST } from "../config/ports.ts";
 import type { NodeSpec, ProcessPlan } from "./process-plan.ts";
@@ -49,7 +54,9 @@ export class LocalNodes {
     const mayRestart = ({ code, lastWords }: ProcessExit, livedMs: number): boolean => {
       if (this.#isOnNats || !this.#nodes.includes(node)) return true;
       if (code === exitCodes.damaged) {
-        say(`${spec.name} is damaged: ${lastWords}`);
+        say(
+          `${spec.name} is damaged: ${this.#nodes.length > 1 ? withoutReplaceAdvice(lastWords) : lastWords}`,
+        );
         onDamaged(node);
         return false;
       }

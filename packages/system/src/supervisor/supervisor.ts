@@ -113,6 +113,7 @@ export class Supervisor {
     const events = {
       changed: () => this.#tryToPublish(),
       said: warn,
+      recovered: (name: string) => say(`${name} is back`),
       logged,
       isStopping: () => stop.aborted,
     };

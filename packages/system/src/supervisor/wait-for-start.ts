@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import type { Say } from "../processes/launcher-log.ts";
-import { adviceAfter, type Managed, whyHalted } from "../processes/managed-process.ts";
+import { adviceAfter, type Managed, whyHalted, withoutReplaceAdvice } from "../processes/managed-process.ts";
 import { ProgressDeadline, READY_MS } from "./progress-deadline.ts";
 import { startProgress } from "./start-progress.ts";
 
@@ -103,7 +103,8 @@ function refuseFailed(all: readonly Managed[], { nodes, awaitingOthers, couldSer
     lines.push(
       `The other nodes do not form a quorum, so nothing was changed${isDamage ? ". To bring the book back, run: quorumbook recover" : ""}`,
     );
-  throw new CommandError(lines.join("\n"), isDamage ? exitCodes.damaged : exitCodes.failed);
+  const shown = isDamage && nodes.length > 1 ? lines.map(withoutReplaceAdvice) : lines;
+  throw new CommandError(shown.join("\n"), isDamage ? exitCodes.damaged : exitCodes.failed);
 }
 
 export function describeFailed({ spec: { name, logFile }, lastExit }: Managed): string {

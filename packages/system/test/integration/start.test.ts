@@ -274,6 +274,7 @@ describe("npm start", () => {
     await expect.poll(async () => (await httpJson(`http://127.0.0.1:${port}/api/cluster`)).status).toBe(200);
     await expect(standIn("node1", "/api/crash")).rejects.toThrow("socket hang up");
     await expect.poll(() => said("node1")).toBe(2);
+    await expect.poll(() => system.output).toContain("node1 is back");
     expect(said("gateway")).toBe(0);
     writeFileSync(join(folder, "may-listen"), "");
     await expect.poll(() => said("gateway")).toBe(1);

@@ -38,7 +38,7 @@ export const SHARED_VARIABLES = {
   apiOrigins: [
     "QUORUMBOOK_API_ORIGINS",
     "",
-    "other sites whose pages may [use the API](docs/guides/clients.md#use-the-api-from-your-own-site), without cookies: `https://club.example,https://www.club.example`",
+    "other sites whose pages may [use the API](docs/guides/clients.md#use-the-api-from-your-own-site), without cookies: `https://a.example,https://b.example`",
   ],
   rateLimit: ["QUORUMBOOK_RATE_LIMIT", "1", "factor on all rate limits; 0 switches them off"],
   trustedProxies: [

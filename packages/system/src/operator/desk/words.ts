@@ -1,7 +1,7 @@
 // Fixtures, games and bets as a terminal shows them.
 import type { BetListing, Facts, Fixture, Game, WithdrawalPreview, SettlePreview } from "@quorumbook/client";
 import { lackingInWords } from "@quorumbook/sources";
-import { table } from "../../lib/table.ts";
+import { fittedTable, table } from "../../lib/table.ts";
 import type { Desk } from "./desk.ts";
 import { namesOf } from "./names-of.ts";
 
@@ -155,7 +155,7 @@ export async function betsWords(
   const nameOf = await namesOf(desk, bets);
   const customer = bets.some(({ userId }) => userId !== undefined) ? "customer" : "";
   const sender = bets.some(({ keyId }) => keyId !== undefined) ? "placed by" : "";
-  return table([
+  return fittedTable([
     ["bet", "placed", "game", "outcome", "stake", "odds", "status", "paid", customer, sender],
     ...bets.map((bet) => [
       String(bet.id),

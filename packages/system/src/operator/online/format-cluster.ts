@@ -1,14 +1,20 @@
 import type { Cluster } from "@quorumbook/client";
+import { fitHelp } from "../../lib/help/fit-help.ts";
 import { fittedTable } from "../../lib/table.ts";
 
 /** The cluster as a table, and one sentence on its health. */
 export function formatCluster(view: Cluster, addresses: ReadonlyMap<string, string> = new Map()): string {
-  return `${tableOf(view, addresses)}\n\n${[...versionLines(view), ...archiveLines(view), ...streamLines(view), ...backupLines(view), ...accountsLines(view), ...standingLines(view), healthOf(view)].join("\n")}\n`;
+  return `${tableOf(view, addresses)}\n\n${[...versionLines(view), ...archiveLines(view), ...streamLines(view), ...backupLines(view), ...accountsLines(view), ...standingLines(view), healthOf(view)].map(fitted).join("\n")}\n`;
 }
 
 /** Only a leader reports on the backup, and the last report of a new one is still that of a follower. */
 export function formatAfterTransfer(view: Cluster): string {
-  return `${tableOf(view, new Map())}\n\n${healthOf(view)}\n`;
+  return `${tableOf(view, new Map())}\n\n${fitted(healthOf(view))}\n`;
+}
+
+/** A pipe has no width, so a script gets each line whole. */
+function fitted(line: string): string {
+  return fitHelp(line, process.stdout.columns || Infinity);
 }
 
 function tableOf(view: Cluster, addresses: ReadonlyMap<string, string>): string {

@@ -17,7 +17,7 @@ import { isSetUp } from "../../config/plain-start.ts";
 import { asTrial } from "../../config/trial.ts";
 import { storeOf } from "../accounts/account-commands.ts";
 import type { CopiedArchive } from "../archive/copy-archive.ts";
-import { askTerminal } from "../desk/desk-command.ts";
+import { askYesOrNo } from "../desk/desk-command.ts";
 import type { Output } from "../lib/output.ts";
 import { readMembers } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
@@ -162,10 +162,7 @@ async function refuseMovedAt(
 /** A script gets no question, and its database stays as it is. */
 async function mayOverwrite({ options }: Job): Promise<boolean> {
   if (options.overwriteAccounts) return true;
-  return (
-    process.stdin.isTTY &&
-    /^y(es)?$/i.test(await askTerminal("Replace them with the backup's accounts? [y/N] "))
-  );
+  return process.stdin.isTTY && (await askYesOrNo("Replace them with the backup's accounts?"));
 }
 
 async function addressToTake({ options, env, output }: Job, opened: Source) {
@@ -230,7 +227,7 @@ async function confirmOtherSettings(
       `To get the same book back, put its ${ENV_FILE} into this folder before you restore.`,
     ].join("\n"),
   );
-  if (canAsk() && !/^y(es)?$/i.test(await askTerminal("Restore without those settings? [y/N] ")))
+  if (canAsk() && !(await askYesOrNo("Restore without those settings?")))
     throw new CommandError("nothing was restored");
 }
 

@@ -73,8 +73,12 @@ export async function confirm(
   }
   output.progress(preview.words);
   if (yes || !process.stdin.isTTY) return true;
-  if (/^y(es)?$/i.test(await askTerminal(`${question} [y/N] `))) return true;
+  if (await askYesOrNo(question)) return true;
   throw new CommandError(CANCELLED);
+}
+
+export async function askYesOrNo(question: string): Promise<boolean> {
+  return /^y(es)?$/i.test(await askTerminal(`${question} [y/N] `));
 }
 
 /** @throws CommandError if the person ends the input instead */

@@ -2,7 +2,7 @@
 import { Commands, newKey, QuorumbookClient } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import { until } from "../../lib/until.ts";
-import { askTerminal } from "../desk/desk-command.ts";
+import { askYesOrNo } from "../desk/desk-command.ts";
 import { printable } from "../desk/format-report.ts";
 import { Connection } from "../online/connection.ts";
 import { credentialsFrom } from "../online/credentials.ts";
@@ -82,6 +82,5 @@ async function confirm(api: Connection, isConfirmed: boolean, print: Terminal["p
   if (isConfirmed) return;
   if (!process.stdin.isTTY)
     throw new CommandError("nothing was changed. To go ahead without a terminal, add --yes");
-  if (!/^y(?:es)?$/i.test(await askTerminal("Go ahead? [y/N] ")))
-    throw new CommandError("nothing was changed");
+  if (!(await askYesOrNo("Go ahead?"))) throw new CommandError("nothing was changed");
 }

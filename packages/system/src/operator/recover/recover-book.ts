@@ -31,7 +31,7 @@ import { table } from "../../lib/table.ts";
 import { isAlive } from "../../processes/process-identity.ts";
 import { canAsk } from "../backup/restore-command.ts";
 import { undoIfInterrupted } from "../backup/undo-if-interrupted.ts";
-import { askTerminal } from "../desk/desk-command.ts";
+import { askYesOrNo } from "../desk/desk-command.ts";
 import type { Output } from "../lib/output.ts";
 import type { Shell } from "../shell.ts";
 import { bestOf, chooseSource } from "./choose-source.ts";
@@ -117,8 +117,7 @@ async function recover(recovery: Recovery): Promise<void> {
   );
   if (options.acceptDataLoss !== true) {
     if (!canAsk()) throw new CommandError("nothing was changed. To go ahead, add --accept-data-loss");
-    if (!/^y(es)?$/i.test(await askTerminal("Recover the book? [y/N] ")))
-      throw new CommandError("nothing was changed");
+    if (!(await askYesOrNo("Recover the book?"))) throw new CommandError("nothing was changed");
   }
   const lines = await plan.stage();
   commitReplacement(dataDir, plan.obsolete);

@@ -16,11 +16,9 @@ export class UwsUnavailableError extends Error {
   }
 }
 
-/** What `loadUws` returned in the first release. Programs written for it still find these fields. */
+/** What `loadUws` returned in the first release. Programs written for it still find this field. */
 export interface LoadedUws {
   readonly uws: UwsModule;
-  /** This is always false, because the module is never changed. */
-  readonly rebound: boolean;
 }
 
 /** @throws UwsUnavailableError */
@@ -29,7 +27,7 @@ export function loadUws(): UwsModule & LoadedUws {
   process.env["UWS_HTTP_MAX_HEADERS_SIZE"] = String(HEAD_BYTES_MAX);
   const uws = requireUws();
   uws._cfg?.(SAY_NO_NAME);
-  return Object.assign(uws, { uws, rebound: false });
+  return Object.assign(uws, { uws });
 }
 
 function requireUws(): UwsModule & { readonly _cfg?: (key: string) => void } {

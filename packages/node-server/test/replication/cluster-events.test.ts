@@ -1,15 +1,15 @@
-import type { RaftEvent, StoreStatus } from "@quorumbook/raft-store";
+import { nodeId, type RaftEvent, term } from "@quorumbook/raft-store";
 import { expect, test } from "vitest";
 import { ClusterEvents } from "../../src/replication/log/cluster-events.ts";
 import { SlowSyncs } from "../../src/replication/log/slow-syncs.ts";
 
-const A = { nodeId: "a", address: "a:1", voter: true };
+const A = { nodeId: nodeId("a"), address: "a:1", voter: true };
 
 /** The lines for events that come 100 ms apart. */
 function linesFor(...events: readonly object[]): string[] {
   const lines: string[] = [];
   let now = 0;
-  const status = { leader: "a", term: 1, members: [A] } as unknown as StoreStatus;
+  const status = { leader: A.nodeId, term: term(1), members: [A] };
   const log = new ClusterEvents(
     status,
     (_facts, line) => lines.push(line),

@@ -6,7 +6,7 @@ const EARLY_WARNINGS_MAX = 100;
 
 /** A node's listeners. The first one for warnings also receives earlier ones, and every one receives an earlier failure. */
 export class Listeners {
-  readonly #scheduler: Scheduler;
+  readonly #scheduler: Pick<Scheduler, "endOfTurn">;
   /** Each listener takes one type of event, or all. */
   readonly #listeners = new Map<RaftListener, RaftEvent["type"] | undefined>();
   readonly #earlyWarnings: RaftEvent[] = [];
@@ -16,7 +16,7 @@ export class Listeners {
   /** What no listener has taken before the fallback was set. */
   #unhandled: RaftEvent[] = [];
 
-  constructor(scheduler: Scheduler) {
+  constructor(scheduler: Pick<Scheduler, "endOfTurn">) {
     this.#scheduler = scheduler;
   }
 

@@ -4,7 +4,7 @@ import type { RaftEvent } from "../../src/index.ts";
 import { printUnhandled } from "../../src/print-unhandled.ts";
 
 test("early warnings wait for a listener that takes warnings", () => {
-  const listeners = new Listeners({ endOfTurn: (work: () => void) => work() } as never);
+  const listeners = new Listeners({ endOfTurn: (work) => work() });
   const fatal: RaftEvent[] = [];
   const all: RaftEvent[] = [];
   listeners.warn("first");
@@ -21,7 +21,7 @@ test.each([
   ["fatal", ["warning", "warning"]],
   [undefined, []],
 ] as const)("with a listener for %s, the fallback gets %j", (only, expected) => {
-  const listeners = new Listeners({ endOfTurn: (work: () => void) => work() } as never);
+  const listeners = new Listeners({ endOfTurn: (work) => work() });
   const unhandled: string[] = [];
   listeners.warn("during the start");
   listeners.emit({ type: "fatal", error: new Error("during the start") });

@@ -34,7 +34,7 @@ export class ClusterEvents {
   #ended: { readonly leader: string; readonly cause: LeaderLoss; readonly at: number } | undefined;
 
   constructor(
-    { leader, term, members }: Pick<StoreStatus, "leader" | "term" | "members">,
+    { leader, term, members }: Pick<StoreStatus, "leader" | "term"> & Pick<EventOf<"membership">, "members">,
     log: OnClusterEvent,
     now = (): number => performance.now(),
   ) {

@@ -36,7 +36,7 @@ export const bettors = {
     push: "Push: all stakes refunded.",
     totalStaked: "Total staked",
     manage: "Manage",
-    history: (since: string) => `Probability since ${since}`,
+    history: (since: string) => `Implied probability since ${since}`,
     noHistory: "No odds movement yet.",
     historyTable: "View as table",
     share: "Share of stakes",
@@ -130,10 +130,11 @@ export const bettors = {
     fate: {
       waiting: "Awaiting result",
       result: (winner: string) => `Result: ${winner}`,
-      deadHeat: (winners: string) => `Dead heat between ${winners}: returns are divided.`,
+      deadHeat: (winners: string) =>
+        `Dead heat between ${winners}: returns are reduced under dead-heat rules.`,
       withdrawn: (label: string) => `${label} was withdrawn: stake refunded.`,
       halfWon: "Half your stake won and half was refunded.",
-      halfLost: "Half your stake lost and half was refunded.",
+      halfLost: "Half your stake was lost and half was refunded.",
       share: (part: string) => `Dead heat: the bet pays ${part} of its full return.`,
       replaced: (id: number) => `The odds were corrected. Your stake has moved to bet ${id}.`,
       gameVoid: "Market voided: stake refunded.",
@@ -151,10 +152,10 @@ export const bettors = {
     receipt: "Receipt",
     verify: "Verify",
     verifying: "Verifying…",
-    proven: "Verified: this bet is in our signed betting history.",
+    proven: "Verified: this bet is in our digitally signed records.",
     provenPicks: (picks: string) => `You backed ${picks}.`,
     renamed:
-      "These names have since changed. If they now refer to different teams, save the receipt and contact support.",
+      "The names have changed since you placed this bet. If the new names refer to different teams, save the receipt and contact support.",
     unproven: {
       differs: "The receipt does not match this bet. Save the receipt and reload the page.",
       unproven: "This bet could not be verified. Save the receipt and contact support.",
@@ -186,7 +187,7 @@ export const bettors = {
     asking: "Getting cash-out value…",
     selling: "Cashing out…",
     checking: "No response yet. Checking whether your bet was cashed out…",
-    moved: (from: string, to: string) => `Offer changed ${from} → ${to}`,
+    moved: (from: string, to: string) => `Offer changed: ${from} → ${to}`,
     confirm: (price: string) => `Confirm ${price}`,
     keep: "Keep bet",
     howMuch: "Stake to cash out",
@@ -204,15 +205,15 @@ export const bettors = {
     locked: "You must wager your welcome bonus once before you can withdraw it.",
     pending: {
       result: (amount: string, until: string) =>
-        `${amount} from cash-outs is available to bet now. You can withdraw it once the matches are settled, or from ${until}.`,
+        `${amount} from cash-outs is available to bet now. You can withdraw it once the matches are settled or from ${until}, whichever is sooner.`,
       review: (amount: string) =>
-        `${amount} from cash-outs is available to bet now. You can withdraw it after our review.`,
+        `${amount} from cash-outs is available to bet now. You can withdraw it once we have completed our review.`,
       approval: (amount: string) =>
         `${amount} of your winnings is on hold while we review the odds. You cannot bet with it or withdraw it until it is approved.`,
     },
     pendingSum: "Pending",
     heldGains: (amount: string, until: string) =>
-      `Your cash-out profit of ${amount} is available to bet now. You can withdraw it once the markets are settled, or from ${until}.`,
+      `Your cash-out profit of ${amount} is available to bet now. You can withdraw it once the markets are settled or from ${until}, whichever is sooner.`,
     openStake: "In open bets",
     deposit: "Deposit",
     withdraw: "Withdraw",
@@ -304,7 +305,7 @@ export const bettors = {
     doubles: "doubles the stake",
     eachWayOf: (win: string, places: number, place: string) =>
       `to win at ${win} and to place in the top ${places} at ${place}.`,
-    againToPlace: "An equal stake goes on the place part.",
+    againToPlace: "The same stake goes on the place part of the bet.",
     oneBetAt: (odds: string) => `1 bet at ${odds}:`,
     allMustWin: (count: number) =>
       count === 2 ? "both selections must win." : `all ${count} selections must win.`,
@@ -312,7 +313,7 @@ export const bettors = {
     everyFrom: (size: number, count: number) =>
       `all combinations of ${size} or more from your ${count} selections.`,
     unless: (least: number) => `At least ${least} must win for a return.`,
-    returnPlaced: "Place-only returns",
+    returnPlaced: "Returns if only placed",
     onePrice: (count: number) => `${count} selections from the same match`,
     asOne: (count: number) => `${count} selections in one bet`,
     notAllWin: "These selections cannot all win. Remove one or choose Singles.",
@@ -362,7 +363,7 @@ export const bettors = {
     counts: { lost: "missing", doubled: "duplicated", paused: "downtime" },
   },
   corrections: {
-    underReview: "This bet is under review and will not change until the review is complete.",
+    underReview: "This bet is on hold while we review it.",
     mark: "Corrected",
     at: (time: string) => `We amended this bet on ${time}.`,
     score: (from: string, to: string) => `We corrected the score from ${from} to ${to}.`,

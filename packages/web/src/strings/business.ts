@@ -81,10 +81,10 @@ export const business = {
     "Turnover is the total staked, counted on the day each bet was placed.",
     "Settled stakes count on the day of settlement or cash-out. Refunded stakes are excluded.",
     "Gross win is settled stakes minus payouts. Hold is gross win as a percentage of settled stakes.",
-    "Corrections count on the day they are made, so past days never change. Bonuses, credits and write-offs are excluded.",
+    "Corrections count on the day they are made, so figures for past days never change. Bonuses, credits and write-offs are excluded.",
   ],
   howBy: {
-    day: "A customer is active on any day they place a bet. Withdrawals count when requested.",
+    day: "A customer counts as active on any day they place a bet. Withdrawals count when requested.",
     sport: OWN_ROW,
     competition: OWN_ROW,
     match: OWN_ROW,

@@ -10,9 +10,9 @@ export const drawWords = {
   loading: "Loading draw data…",
   notDrawn: "This game is settled by an admin, not by a draw.",
   right: (winner: string) => `Draw verified: ${winner}`,
-  rightText: "The seeds match the commitments made before the first bet and produce this result.",
+  rightText: "The seeds produce this result and match the commitments published before the first bet.",
   wrong: (told: string, drawn: string) =>
-    `Verification failed: ${told} was paid out, but the seeds produce ${drawn}`,
+    `Verification failed: ${told} was settled as the winner, but the seeds produce ${drawn}`,
   wrongText: "Download the data and contact support.",
   otherGame: (id: number) => `This data is for a different game (${id})`,
   notSigned: {
@@ -20,7 +20,7 @@ export const drawWords = {
     "other-key": "Draw not verified: the house is using a different signing key",
   } satisfies Partial<Record<ClosingVerdict, string>>,
   gives: (winner: string) => `Result from this data: ${winner}`,
-  givesText: "Compare it with the result that was paid out.",
+  givesText: "Compare it with the result used to settle bets.",
   voided: "Game voided: no result",
   voidedText: "If a seed is not revealed in time, the game is voided and all stakes are refunded.",
   faults: {
@@ -38,11 +38,11 @@ export const drawWords = {
     seedsText:
       "Before the first bet, each party published the SHA-256 hash of a secret seed. The revealed seed must match that hash.",
     history: "The bet history is included",
-    historyText: "The size and root hash of the bet history when betting closed.",
+    historyText: "The draw uses the size and root hash of the bet history as it stood when betting closed.",
     mix: "The inputs are combined into one number",
     mixText: "The game, bet history and seeds are hashed with SHA-256 to produce an unbiased number.",
     shares: "The number selects the winner",
-    sharesText: "Each outcome has a range of numbers proportional to its opening probability.",
+    sharesText: "Each outcome is given a share of the numbers in proportion to its opening probability.",
   },
   party: (position: number) => (position === 1 ? "The house" : `Party ${position}`),
   commitment: "Commitment",

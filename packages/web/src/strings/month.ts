@@ -5,12 +5,12 @@ export const month = {
   basis: (timeZone: string, index: number) =>
     `Time zone: ${timeZone}. Includes entries up to log index ${index}.`,
   link: "Permanent link",
-  notFinal: "These figures do not cover the full month, so do not post them yet.",
+  notFinal: "These figures do not cover the full month, so do not post them to your ledger yet.",
   owed: "Owed to customers",
   debts: "Customer debts",
   result: "Gross win on settled bets",
   sheet: "Balances and movements",
-  how: "In each row, the first four amounts add up to the last. The house bankroll is excluded. Customers are owed their positive balances and their unpaid withdrawals.",
+  how: "In each row, the first four amounts add up to the last. The house bankroll is excluded. “Owed to customers” is the total of positive balances and unpaid withdrawals.",
   accounts: {
     balances: "Customer balances",
     unpaidWithdrawals: "Unpaid withdrawals",

@@ -3,7 +3,7 @@ import { inLanguage } from "./in-language.ts";
 
 const en = {
   missing: (count: number) => (count === 1 ? "1 result is missing" : `${count} results are missing`),
-  hint: "Know the result? Submit it, and it will count once the organiser confirms it.",
+  hint: "Know the result? Submit it here. It will count once the organiser has confirmed it.",
   goalsOf: (team: string) => `${team} score`,
   halfTime: "Half-time score (optional)",
   halfTimeOf: (team: string) => `${team} at half-time`,

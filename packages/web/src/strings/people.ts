@@ -39,5 +39,5 @@ export const people = {
     bettor: "",
   } satisfies Record<Role, string>,
   addStaff:
-    "To add a staff member, run quorumbook create-admin NAME --role ROLE on the server. Select a name to change their access.",
+    "To add a staff member, run quorumbook create-admin NAME --role ROLE on the server. To change someone’s access, select their name.",
 } as const;

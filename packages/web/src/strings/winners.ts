@@ -11,9 +11,10 @@ export const winners = {
     { value: "profit", text: "Profit" },
   ],
   explained: {
-    closing: "These customers beat the closing odds. A score above 4 is rarely down to luck.",
-    moves: "These customers took odds at least 5% higher than the price ten minutes later.",
-    goals: "These customers bet in the minute before a goal or a red card, or before it was reported.",
+    closing: "These customers beat the closing price. A score above 4 is rarely down to luck.",
+    moves: "These customers took odds at least 5% higher than those on offer ten minutes later.",
+    goals:
+      "These customers bet in the minute before a goal or red card, or after it happened but before it was reported.",
     profit: "These customers have won the most. Over a small sample, this is mostly luck.",
   },
   nobody: {
@@ -30,7 +31,7 @@ export const winners = {
     { value: "30", text: "30 days" },
   ],
   shortened: (from: string) =>
-    `This period has over a million selections, so only those since ${from} are included.`,
+    `Over a million selections were backed in this period, so only those since ${from} are included.`,
   customer: "Customer",
   score: "Score",
   edge: "Closing line value",
@@ -39,16 +40,17 @@ export const winners = {
   profit: "Profit",
   signs: "Flags",
   beforeMove: "Before a price move",
-  beforeGoal: "Before a goal or card",
+  beforeGoal: "Before a goal or red card",
   inMatches: (sign: string, count: number) => `${sign}: ${matches(count)}`,
-  withOthers: (count: number) => (count === 1 ? "Bets alongside 1 other" : `Bets alongside ${count} others`),
+  withOthers: (count: number) =>
+    count === 1 ? "Similar bets to 1 other customer" : `Similar bets to ${count} other customers`,
   accounts: (count: number) => `${count} linked accounts`,
   hasTerms: "Custom terms",
   back: "All winners",
   file: "View customer",
   tighten: "Tighten terms",
   tightenHint: "The terms apply to new bets. Only an admin can relax them.",
-  together: "Took the same price within a minute",
+  together: "Others who took the same price within a minute",
   sharedMatches: matches,
   picks: "Latest selections",
   noPicks: "This customer placed no bets in this period.",

@@ -184,7 +184,7 @@ describe("a bettor", () => {
     await anna.goto("/bets");
     await anna.getByText("Receipt", { exact: true }).click();
     await anna.getByRole("button", { name: "Verify" }).click();
-    await anna.getByText(/Verified: this bet is in our signed betting history/).waitFor();
+    await anna.getByText(/Verified: this bet is in our digitally signed records/).waitFor();
     const [download] = await Promise.all([
       anna.waitForEvent("download"),
       anna.getByRole("button", { name: "Receipt" }).click(),
@@ -234,7 +234,7 @@ describe("a bettor", () => {
     await bet(bert, gameId, "opt2", "30");
     await bert.getByText(/Bet #\d+ placed/).waitFor();
     await cashOut.getByRole("button", { name: `Confirm ${price}` }).click();
-    const moved = await cashOut.getByText(`Offer changed ${price} →`).textContent();
+    const moved = await cashOut.getByText(`Offer changed: ${price} →`).textContent();
     const now = /→ (\d+\.\d\d)/.exec(moved ?? "")?.[1] ?? "";
     expect(now).not.toBe(price);
     // A second Enter must not accept the new price.

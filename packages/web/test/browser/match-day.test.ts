@@ -217,7 +217,7 @@ test("a bet in play counts down, is refused after a goal, and is graded by the s
   await anna.getByText(/Bet #\d+ placed/).waitFor();
   await call("POST", `${api}/facts`, { facts: { state: "final", score: [1, 1], halfTime: [1, 0] } });
   await anna.getByText("Half lost: Over 2.25 (Wigan – Bolton). 5.00 returned.").waitFor();
-  await anna.getByTestId("own-bets").getByText("Half your stake lost and half was refunded.").waitFor();
+  await anna.getByTestId("own-bets").getByText("Half your stake was lost and half was refunded.").waitFor();
   await anna.getByText("Result: 1–1.").waitFor();
 });
 

@@ -176,7 +176,7 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
     await press(admin, "Save points");
     await press(admin, "Adjust points");
     await admin.getByRole("combobox", { name: "Member" }).selectOption("Ben");
-    await admin.getByRole("combobox", { name: "Change" }).selectOption("take");
+    await admin.getByRole("combobox", { name: "Adjustment" }).selectOption("take");
     await admin.getByRole("textbox", { name: "Points" }).fill("1,5");
     await admin.getByLabel("Reason").fill("Counted twice");
     await look("give", admin);
@@ -212,7 +212,7 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
     await admin.getByRole("link", { name: "Who will win the league?" }).click();
     for (const [button, team] of [
       ["Enter answer", "Ashby"],
-      ["Correct the answer", "Calder"],
+      ["Change the answer", "Calder"],
     ] as const) {
       await admin.getByTestId("own-pick").waitFor();
       await press(admin, button);

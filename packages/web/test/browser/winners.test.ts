@@ -85,7 +85,7 @@ test("a trader sees who wins without their names, and can tighten terms but not 
   await openScreen(page, "Winners");
   const first = page.getByTestId("winners").getByRole("row").nth(1);
   expect(await first.textContent()).toMatch(
-    /\+11\.4%.*Before a price move: 3 matches.*Bets alongside 1 other/,
+    /\+11\.4%.*Before a price move: 3 matches.*Similar bets to 1 other customer/,
   );
   await first.getByRole("link").click();
   expect(await page.getByTestId("together").textContent()).toContain("3 matches");

@@ -6,7 +6,8 @@ export const en = {
   startsIn: (remaining: string) => `starts in ${remaining}`,
   rose: (ranks: number) => `up ${ranks}`,
   fell: (ranks: number) => `down ${ranks}`,
-  won: (names: string, count: number, what: string) => `${names} ${count > 1 ? "share" : "won"} ${what}`,
+  won: (names: string, count: number, what: string) =>
+    `${names} ${count > 1 ? "jointly won" : "won"} ${what}`,
   toMatches: "View matches",
   table: {
     views: { round: "Round", season: "Season" },
@@ -15,7 +16,7 @@ export const en = {
     inSeason: "Season",
     startsIn: (remaining: string) => `This round starts in ${remaining}.`,
     nobody: "No bets have been settled yet.",
-    how: "Profit is returns minus stakes on settled bets. Bonuses and void bets do not count. An accumulator counts in the round in which it is decided. Arrows show movement on the season leaderboard.",
+    how: "Profit is returns minus stakes on settled bets. Bonuses and void bets do not count. An accumulator counts towards the round in which it is decided. Arrows show movement on the season leaderboard.",
   },
   honours: {
     title: "Honours",

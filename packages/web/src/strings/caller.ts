@@ -19,7 +19,7 @@ export const caller = {
     `You cashed out ${stake} of your stake for ${price} (${time}).`,
   withdrawn: (label: string) => `${label} was withdrawn.`,
   marketVoid: "We voided all bets on this market.",
-  push: "This market was a push, so there was no winner.",
+  push: "The result was a push, so your bet neither won nor lost.",
   noWinningBets: "Nobody in the pool backed the winner.",
   legsVoid: "Every leg of this bet was void.",
   betVoid: "We voided this bet.",
@@ -53,18 +53,18 @@ export const caller = {
         `Your withdrawal of ${amount} has been deducted from your balance and is awaiting processing.`,
       confirmed: (amount: string) => `We have paid out your withdrawal of ${amount}.`,
       failed: (amount: string) =>
-        `Your withdrawal of ${amount} could not be paid. It is back in your account.`,
+        `Your withdrawal of ${amount} could not be paid. The money is back in your account.`,
       cancelled: (amount: string) =>
-        `Your withdrawal of ${amount} was cancelled. It is back in your account.`,
+        `Your withdrawal of ${amount} was cancelled. The money is back in your account.`,
     },
   },
   chargeback: (amount: string) =>
     `Your bank or card issuer reversed a payment of ${amount}, so we deducted it from your balance.`,
   cashOut: {
     offered: (price: string) => `You can cash out for ${price} now.`,
-    stopped: "You cannot cash out while betting on a selection is suspended or closed.",
+    stopped: "You cannot cash out while betting is suspended or closed on any of your selections.",
     pool: "Pool bets cannot be cashed out.",
-    noOdds: "You cannot cash out while a selection in this market is unpriced.",
+    noOdds: "You cannot cash out until every selection in this market has odds.",
     noOffer:
       "Cash out is not available for this bet at the current odds. The bet stands until it is settled.",
   },
@@ -82,7 +82,7 @@ export const caller = {
   },
   notCombined: (why: string) => `You cannot combine these selections. ${why}`,
   cutLegs:
-    "A void selection is settled at odds of 1. Half wins, half losses, dead heats and deductions reduce a selection's odds.",
+    "A void selection is settled at odds of 1.00. Half wins, half losses, dead heats and deductions reduce a selection's odds.",
   deduction: (percent: number) =>
     `That is after a ${percent}% deduction from your winnings, because another runner was withdrawn.`,
 } as const;

@@ -10,7 +10,7 @@ export const customers = {
   moreHits: "Keep typing to narrow the results.",
   since: (time: string) => `Since ${time}`,
   noAccount:
-    "This user has no betting account yet. One is created on their first visit, or when staff first make a change for them.",
+    "This user has no betting account yet. One is created on their first visit, or when staff first act on their behalf.",
   withdrawable: "Withdrawable",
   heldGains: "Cash-out profit on hold",
   openStake: "In open bets",
@@ -29,7 +29,7 @@ export const customers = {
   writtenOff: (amount: string) => `${amount} written off.`,
   notWithdrawable: (amount: string) => `${amount} of the balance cannot be withdrawn yet.`,
   heldUntil: (amount: string, time: string) =>
-    `${amount} of cash-out profit is on hold until settlement or ${time}.`,
+    `${amount} of cash-out profit is on hold until settlement or ${time}, whichever comes first.`,
   pending: "Pending",
   pendingFor: {
     result: (amount: string, time: string) =>
@@ -45,7 +45,7 @@ export const customers = {
   noBets: "No bets.",
   all: "All",
   payments: "Payments",
-  notTheirs: "This number belongs to another customer.",
+  notTheirs: "This bet or payment belongs to another customer.",
   number: "Receipt number",
   logEntry: "Log entry",
   couldPay: "Potential returns",
@@ -74,7 +74,7 @@ export const customers = {
   voidSale: "Void cash-out",
   voidSaleHint: (price: string) =>
     `${price} will be deducted from the customer's balance and the bet reinstated. If the result is already in, the bet will be settled.`,
-  saleVoided: (price: string) => `Cash-out voided, ${price} reclaimed.`,
+  saleVoided: (price: string) => `Cash-out voided and ${price} reclaimed.`,
   refused: "Rejected in-play",
   nothing: "No activity.",
   stakeAt: (stake: string, odds: string) => `${stake} at ${odds}`,
@@ -117,7 +117,7 @@ export const customers = {
   stakeMax: "Max stake",
   stakeMaxHint: "Per bet. Enter 0 to block bets but still allow withdrawals.",
   share: "Stake factor (%)",
-  shareHint: "The percentage of an outcome's maximum stake allowed on one bet.",
+  shareHint: "The most this customer can stake per bet, as a percentage of the usual maximum.",
   asForAll: "Default",
   access: "Access",
   role: "Role",
@@ -130,7 +130,7 @@ export const customers = {
     admin: "Admin",
   } satisfies Record<Role, string>,
   email: "Email address",
-  noEmail: "None confirmed",
+  noEmail: "No confirmed address",
   signIn: "Sign-in",
   logins: {
     last: "Last sign-in",
@@ -146,9 +146,9 @@ export const customers = {
   blocked: "Blocked",
   block: "Block user",
   changeAccess: "Edit access",
-  accessHint: "Changing the role or blocking the user signs them out everywhere.",
+  accessHint: "Blocking a user or changing their role signs them out everywhere.",
   onTheServer:
-    "Two-admin approval is on, so reset links and admin, trader and cashier accounts must be created from the server's command line.",
+    "Two-admin approval is on, so use the server's command line to create reset links or to add admins, traders and cashiers.",
   resetPasskeys: "Remove all passkeys",
   resetHint:
     "For users who have lost all their passkeys and recovery codes. Verify their identity first, as the password alone will then be enough to sign in.",

@@ -11,7 +11,7 @@ export const inbox = {
     subject: "Customer",
     amount: "Amount",
     note: "Details",
-    since: "Age",
+    since: "Waiting",
     actions: "Actions",
   },
   kinds: { freeze: "Freeze", request: "Approval", late: "Late bets", gains: "Winnings", feed: "Feed" },
@@ -27,7 +27,7 @@ export const inbox = {
     ["J", "down"],
     ["K", "up"],
     ["X", "select"],
-    ["Shift X", "all"],
+    ["Shift X", "select all"],
   ],
   verbs: {
     approve: {
@@ -67,7 +67,7 @@ export const inbox = {
   notes: {
     own: "Awaiting approval by another admin.",
     changed:
-      "Bets have changed since this request was made. Resubmit it so both admins see the same figures.",
+      "Bets have changed since this request was made. Resubmit the request so both admins see the same figures.",
     byKey:
       "Requested with an API key. One admin must resubmit it in their own name, and another must approve it.",
     outdated: "This request has expired because the match has changed.",
@@ -84,10 +84,10 @@ export const inbox = {
   foreseen: (team: string) => `Bets placed just before ${team} scored`,
   favoured: {
     large: "had large bets or cash-outs that benefited from the goal.",
-    recurring: "has recently backed the scoring team just before at least four goals.",
+    recurring: "has backed a team just before it scored at least four times recently.",
   },
   foreseenHint:
-    "They may have seen a penalty or the goal itself ahead of a slow feed. Open a customer to restrict them or void only their bets. The button below voids everyone's bets in that period.",
+    "They may have seen a penalty or the goal itself ahead of a slow feed. Open a customer's account to restrict them or void only their bets. The button below voids everyone's bets in that period.",
   foreseenReason: "Placed when a goal was imminent, before it was reported",
   lateCard: (team: string) => `Bets placed after a red card for ${team}, before it was reported`,
   lateCardReason: "Placed after a red card, before it was reported",
@@ -95,7 +95,7 @@ export const inbox = {
   takenBack: (incident: string) => `Bets priced before ${incident} was overturned`,
   returned: (incident: string) => `Bets priced while ${incident} was missing from the live score`,
   reversalHint:
-    "Check the actual score first, as feeds can be briefly wrong. The button voids all bets and cash-outs in that period, whichever side they favour.",
+    "Check the actual score first, as feeds can be briefly wrong. The button below voids all bets and cash-outs in that period, whichever side they favour.",
   reversalReason: "Priced on a score or red card that was later corrected",
   moreSlices: "Only the earliest are shown. All others in this period will also be voided.",
   voidLate: "Void bets",
@@ -104,14 +104,15 @@ export const inbox = {
   gains: {
     title: (sum: string) => `Customers won ${sum} at prices that one staff member could have set alone`,
     waiting: (sum: string) => `${sum} of this cannot be staked or withdrawn until you approve it.`,
-    early: "Nothing is on hold yet. Winnings above the default limit will be held unless you approve these.",
+    early:
+      "Nothing is on hold yet. Unless you approve these winnings, anything above the default limit will be held.",
     hint: "To reject winnings, open the bet and void it or its cash-out.",
-    cashOut: (gain: string, stake: string) => `made ${gain} on ${stake} by cashing out`,
-    win: (gain: string, stake: string) => `won ${gain} on ${stake}`,
+    cashOut: (gain: string, stake: string) => `made ${gain} by cashing out a stake of ${stake}`,
+    win: (gain: string, stake: string) => `won ${gain} from a stake of ${stake}`,
     movedOdds: (odds: number, usual: number) =>
-      `took ${odds.toFixed(2)} on a selection also priced at ${usual.toFixed(2)}`,
+      `took odds of ${odds.toFixed(2)} on a selection also priced at ${usual.toFixed(2)}`,
     streak: (profit: string) => `after a profit of ${profit} in seven days`,
-    earlier: (count: number) => `with ${counted(count, "earlier win")}`,
+    earlier: (count: number) => `including ${counted(count, "earlier win")}`,
     pricedBy: (names: string) => `priced by ${names}`,
     waits: "on hold",
     approve: "Approve",
@@ -119,7 +120,7 @@ export const inbox = {
   },
   freeze: {
     title: (time: string) => `Frozen since ${time}`,
-    advice: "Ask your server operator to run quorumbook check for next steps.",
+    advice: "Ask your server operator to run “quorumbook check”, which explains what to do next.",
     release: "Unfreeze",
     hint: "Only unfreeze after an upgrade has fixed the bug. Otherwise the error will recur and trigger another freeze.",
     released: "Freeze lifted.",

@@ -12,7 +12,7 @@ const en = {
   },
   noPush:
     "Push notifications are not available in this browser. On an iPhone, add this page to your Home Screen and open it from there.",
-  noAddress: "Confirm your email address in your account first.",
+  noAddress: "First confirm your email address on your account page.",
   stop: "Unsubscribe",
   stopped: "You have unsubscribed from reminder and result emails.",
 };

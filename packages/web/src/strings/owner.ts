@@ -14,10 +14,10 @@ export const owner = {
     brand: "Brand",
     defaults: "Visitor defaults",
     language: "Default language",
-    browsersLanguage: "Browser language",
+    browsersLanguage: "Visitor's browser language",
     oddsFormat: "Default odds format",
     featured: "Featured matches",
-    featuredHint: "Choose up to 12. The first three still on offer appear above the match list.",
+    featuredHint: "Choose up to 12. The first three that are still on offer appear above the match list.",
     findMatch: "Find a match to feature",
     feature: "Feature",
     noMatch: "No other matches available.",
@@ -58,11 +58,11 @@ export const owner = {
     end: "Revoke",
     endTitle: "Revoke this invitation?",
     none: "No invitations yet.",
-    link: "Send this link or let people scan the code. It will not be shown again.",
+    link: "Send this link or let people scan the code. Neither will be shown again.",
     share: "Share invitation",
     qrCode: "Invitation QR code",
     onlyHere:
-      "This link only works on this machine. Start the server with --domain or --host and open the site at that address.",
+      "This link only works on this machine. To invite others, start the server with --domain or --host and open the site at that address.",
     modes: {
       open: "Anyone can sign up. To require an invitation, set QUORUMBOOK_REGISTRATION=invited.",
       invited: "Registration is by invitation only.",
@@ -71,7 +71,7 @@ export const owner = {
   },
   resetLink: {
     create: "Create reset link",
-    hint: "Anyone with the link can reset this account's password. It works once and expires in an hour. Verify the customer's identity first.",
+    hint: "Anyone with the link can reset this account's password. The link works once and expires in an hour. Verify the customer's identity first.",
     link: "Send this link to the customer. It will not be shown again.",
   },
 };

@@ -12,13 +12,13 @@ export const persons = {
   on: ", on account ",
   setBreak: "Set an exclusion",
   setHint:
-    "Applies to all of this person's accounts. It can be extended, but lifting it requires two admins.",
+    "Applies to all of this person's accounts. An exclusion can be extended, but lifting it requires two admins.",
   end: "Exclusion end date",
   lift: "Lift",
   liftBreak: "Lift an exclusion",
   liftHint:
     "Only do this if the exclusion was set by mistake. An exclusion requested by the customer must run its full term.",
-  keepUntil: "Shorten to this date instead (optional)",
+  keepUntil: "End on this date instead (optional)",
   noAccounts: "No linked accounts.",
   linked: "Same person",
   notLinked: "Not linked",
@@ -30,7 +30,8 @@ export const persons = {
   },
   link: "Link",
   linkAccounts: "Link two accounts",
-  linkHint: "Exclusions and the lowest limits will apply to both accounts. Unlinking requires two admins.",
+  linkHint:
+    "Any exclusion will apply to both accounts, as will the stricter limits. Unlinking requires two admins.",
   part: "Unlink this account",
   partHint: "Use this if different people share an email address. Each account keeps its own exclusions.",
   together: (name: string) => `${name} belongs to the same person as this account`,
@@ -39,7 +40,7 @@ export const persons = {
   noReference: "Not set",
   setReference: "Set reference",
   referenceHint:
-    "Enter a unique identifier for this person, such as a national ID number. Accounts with the same reference are linked. It is stored as a hash and cannot be viewed later.",
+    "Enter a unique identifier for this person, such as a national ID number. Accounts with the same reference are linked. The reference is stored as a hash and cannot be viewed later.",
   netDeposits: "Net deposits",
   since: (amount: string, time: string) => `${amount} since ${time}`,
   kept: (time: string) =>

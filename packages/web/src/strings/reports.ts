@@ -5,7 +5,7 @@ const REASONS: Readonly<Record<string, string>> = {
   stake_above_cap: "Above the maximum stake",
   stake_too_small: "Below the minimum stake",
   odds_changed: "Odds changed",
-  price_changed: "Price changed",
+  price_changed: "Cash-out value changed",
   betting_closed: "Market suspended or closed",
   outcome_not_offered: "Selection unavailable",
   no_cash_out: "Cash out unavailable",
@@ -20,7 +20,7 @@ export const reports = {
   title: "Reports",
   refusals: {
     title: "Rejected bets and cash-outs",
-    period: "Rejected within",
+    period: "Rejected in the last",
     periods: [
       { value: "1", text: "24 hours" },
       { value: "7", text: "7 days" },
@@ -30,8 +30,8 @@ export const reports = {
     none: (time: string) => `No rejections since ${formatTime(time)}.`,
     why: "Reason",
     reason: (code: string, hasWaited: boolean) =>
-      `${REASONS[code] ?? code.replaceAll("_", " ")}${hasWaited ? " during the bet delay" : ""}`,
-    kind: "Request",
+      `${REASONS[code] ?? code.replaceAll("_", " ")}${hasWaited ? " during the in-play delay" : ""}`,
+    kind: "Type",
     kinds: { single: "Singles", multiple: "Accumulators", cashOut: "Cash-outs" },
     count: "Rejected",
     share: "Rejection rate",
@@ -47,7 +47,7 @@ export const reports = {
     { value: "bets", text: "Singles" },
     { value: "multiples", text: "Accumulators" },
   ],
-  period: "Placed within",
+  period: "Placed in the last",
   periods: [
     { value: "7", text: "Week" },
     { value: "31", text: "Month" },

@@ -33,7 +33,7 @@ test.each<[RegExp, Partial<BetListing>, Partial<Game>?]>([
   [/lost. The result was: Comet.$/, { status: "lost", deduction: 45 }, { winner: "opt2" }],
   [/cashed out this bet for 8.00/, { status: "cashedOut", payout: 800 }],
   [/Swift was withdrawn.*10.00/, { status: "void" }, { outcomes: [{ ...SWIFT, withdrawn: true }] }],
-  [/no winner.*10.00/, { status: "void" }, { push: true }],
+  [/neither won nor lost.*10.00/, { status: "void" }, { push: true }],
   [/voided all bets/, { status: "void", gameStatus: "voided" }],
 ])("support reads out %s", (sentence, bet, game = {}) => {
   const outcomes = [SWIFT, { ...SWIFT, key: "opt2", label: "Comet" }];

@@ -73,7 +73,7 @@ test("the file says why a bet cannot be cashed out, and what the customer's limi
   await says(3, "Pool bets cannot be cashed out.");
   await says(4, /is back in your account\. We amended this bet on [^.]*\.$/);
   await sue.locator("details", { hasText: "M1" }).getByText("is suspended or closed").waitFor();
-  await sue.getByTestId("customer-access").getByText("None confirmed").waitFor();
+  await sue.getByTestId("customer-access").getByText("No confirmed address").waitFor();
   const limits = await sue.getByTestId("customer-limits").innerText();
   expect(limits).toMatch(/Deposits per day \(remaining\)\s+20\.00\s+Stakes per week \(remaining\)\s+168\.00/);
 });

@@ -536,7 +536,7 @@ test("a voided cash-out takes its price back, and the bet stands again", async (
   await dialog.getByText(`${price} will be deducted from the customer`).waitFor();
   await expectAccessible();
   await confirm("Void", "sold at a wrong price");
-  await page.getByText(`Cash-out voided, ${price} reclaimed.`).waitFor();
+  await page.getByText(`Cash-out voided and ${price} reclaimed.`).waitFor();
   await badge.getByText("Open").waitFor();
   expect(await page.getByRole("button", { name: "Void cash-out" }).count()).toBe(0);
   await expectBookBalance(sam.call, before);

@@ -3,7 +3,7 @@ export const en = {
     title: "Two-step verification",
     usePasskey: "Use my passkey",
     code: "Recovery code",
-    codeHint: "Use a code if you do not have your passkey. Each code works once.",
+    codeHint: "Use a recovery code if you do not have your passkey. Each code works once.",
     useCode: "Use this code",
     wrongCode: "This recovery code is incorrect or has already been used.",
     wrongPasskey: "The passkey was not accepted. Try again.",
@@ -29,7 +29,8 @@ export const en = {
   },
   passkeys: {
     title: "Passkeys",
-    intro: "With a passkey, you need your phone, laptop or security key as well as your password to sign in.",
+    intro:
+      "Once you add a passkey, you will need your phone, laptop or security key as well as your password to sign in.",
     required: "Staff must use a passkey. Without one, they only have customer access.",
     name: "Passkey name",
     nameExample: "My phone",
@@ -46,7 +47,7 @@ export const en = {
       "Keep these recovery codes somewhere safe. Each can be used once instead of your passkey. They will not be shown again.",
     save: "Download codes",
     unsupported:
-      "Passkeys require an up-to-date browser and HTTPS or localhost. IP addresses are not supported.",
+      "Passkeys require an up-to-date browser and either HTTPS or localhost. They do not work if you open the site by its IP address.",
     duplicate: "This device already has a passkey for your account.",
     cancelled: "Your device did not provide a passkey. Try again.",
   },

@@ -118,6 +118,8 @@ test("under every pricing, a single pays what was shown when betting stopped", (
     expect(singleReturn(read, gameIn(desk))).toEqual({ ...card, isEstimate: false });
     settle(desk, 1, { winner: "opt1" });
     expect(shown).toEqual(shown.map(() => paidOnRest(desk.bet(1))));
+    const unread = remoteTicketOf(betAnswer(bet), game, "alice");
+    if (game.pool) expect(unread.potentialReturnCents).toBeLessThanOrEqual(card.amount);
     seen.add(pricing.strategy);
     if (bet.deduction && bet.cashOuts) seen.add("deducted and partly sold");
     if (game.pool && game.outcomes.some(({ withdrawn }) => withdrawn)) seen.add("withdrawn from a pool");

@@ -7,6 +7,7 @@ import { jointResultOf } from "./betting/joint-result.ts";
 import { multipleName } from "./betting/multiple-name.ts";
 import { type ScoreCorrection, scoreCorrectionOf } from "./betting/score-correction.ts";
 import { shorten } from "./text/shorten.ts";
+import { router } from "./routing.ts";
 import { isRoom } from "./site.ts";
 import type { BetRecord } from "./stores/bets.ts";
 import type { Tone } from "./stores/notices.ts";
@@ -39,7 +40,9 @@ export async function announceBet(bet: BetRecord, paidBefore: number | null): Pr
     .filter(({ key }) => keys.includes(key))
     .map(({ label }) => pickName(game, label));
   const name = game && picks ? `${picks.join(", ")} (${matchName(game)})` : strings.bets.reference(bet.id);
-  announce(settledNotice(name, joint ?? bet, paidBefore, scores), `bet-${bet.id}`);
+  const route = router.route.peek();
+  const hasBanner = isResult && route.page === "game" && route.gameId === bet.gameId;
+  announce(settledNotice(name, joint ?? bet, paidBefore, scores), `bet-${bet.id}`, hasBanner);
 }
 
 export function announceMultiple(multiple: Multiple, paidBefore: number | null): void {
@@ -57,7 +60,8 @@ async function readScores({ gameId, corrections }: BetRecord): Promise<ScoreCorr
   return scoreCorrectionOf(fixtures.find(game.fixtureId), game, latest.at);
 }
 
-function announce([tone, text]: [Tone, string], tag: string): void {
-  notices.show(tone, text);
+/** @param hasBanner the page in view announces this result itself */
+function announce([tone, text]: [Tone, string], tag: string, hasBanner = false): void {
+  if (!hasBanner) notices.show(tone, text);
   if (preferences.notifications.peek() === "on" && !document.hasFocus()) void notifyDevice(text, tag);
 }

@@ -69,6 +69,18 @@ test("a result is early by the feed's start, although a trader has moved that fo
   expect(evidence(desk).matches[0]!.earlyResult?.earliestEnd).toBe(KICK_OFF + 100 * MINUTE);
 });
 
+test.each([
+  ["tote", true],
+  ["lmsr", undefined],
+])("only a win in a pool is marked as one: %s", (strategy, isPool) => {
+  const desk = deskWith();
+  const pricing = { strategy, virtualStake: 10_000, margin: 10_000 };
+  desk.accept("createGame", { question: "Who?", category: "real", outcomes: ["A", "B"], pricing });
+  for (const outcome of [1, 2]) desk.accept("placeBet", desk.slip(1, outcome, 100, { accept: "any" }));
+  byHand(desk);
+  expect(evidence(desk).matches[0]!.wins.map((win) => win.isPool)).toEqual([isPool]);
+});
+
 test("a game without a match is early until its start, and nobody knows who has priced it", () => {
   const desk = deskWith();
   desk.accept("createGame", {

@@ -135,7 +135,8 @@ export interface Ticket {
   readonly potentialPayoutCents: number;
   /**
    * What the bet pays now if it wins, after deductions and partial cash-outs. Show this to
-   * the customer. In a pool it is an estimate until betting closes. It is null once the bet has ended.
+   * the customer. In a pool it is an estimate until betting closes, or just the stake if the pool could not be read.
+   * It is null once the bet has ended.
    */
   readonly potentialReturnCents: number | null;
   readonly status: BetStatus;

@@ -74,7 +74,11 @@ export function questionOf(game: Game): Question {
 
 /** @param now the bet as it was last read. The response to a new bet does not say what its pool pays. */
 export function ticketOf(bet: Bet, game: Game, customer: string, now: Partial<BetListing> = bet): Ticket {
-  const { dividend, potentialReturn = bet.potentialPayoutLeft ?? bet.potentialPayout } = now;
+  // Without a dividend, all that is known is that a pool's winner gets the stake back.
+  const lacksDividend = game.pool !== undefined && now.status === "open" && now.dividend === undefined;
+  const { dividend, potentialReturn = bet.potentialPayoutLeft ?? bet.potentialPayout } = lacksDividend
+    ? { dividend: 1, potentialReturn: bet.stake }
+    : now;
   const { label } = game.outcomes.find(({ key }) => key === bet.outcome)!;
   return {
     id: `single-${bet.id}`,

@@ -77,7 +77,7 @@ test("nothing gives a virtual game's winner away before its race has ended", asy
       (text) => /wins|You won|You lost|Won|Lost|Settled:|Winner/.test(text) || !text.includes("80.00"),
     ),
   ).toEqual([]);
-  await ann.getByText(winner === "opt1" ? "Settled: Turbo, Comet" : "Won: Comet").waitFor();
+  expect(await ann.getByText(/^(Settled|Won): /).count(), "notices beside the banner").toBe(0);
   expect(await ann.getByTestId(`chance-${gameId}-opt1`).count()).toBe(0);
 });
 
@@ -155,4 +155,6 @@ test("a pool's button, slip and card show what it pays, and its bet locks no odd
   const row = admin.getByTestId("game-bets").locator("tr", { hasText: /Wet.*pool odds/ });
   await admin.goto((await row.getByRole("link").last().getAttribute("href"))!);
   await admin.getByText("10.00 at pool odds").waitFor();
+  await admin.goto(`/admin/winners/${new URL(admin.url()).pathname.split("/")[3]}`);
+  await admin.getByTestId("winner-picks").getByText("pool odds").waitFor();
 });

@@ -168,3 +168,23 @@ test("each-way is one tick, and shows both returns", async () => {
   await press(anna, "Place 2 bets · 10.00");
   await anna.getByText("10.00 returns up to 52.00").waitFor();
 });
+
+test("a leg that staff void lowers the return on a page that stays open", async () => {
+  await fillFund();
+  const matches = await importMatches(
+    call,
+    ["Bath", "York"].map((side) => matchOf(side, `Old ${side}`, {}, [2, 3.5, 4])),
+  );
+  const anna = await suite.open(BLANK, DESKTOP);
+  await register(anna);
+  for (const { gameIds } of matches) await outcome(anna, gameIds[0]).click();
+  await press(anna, "Accumulator");
+  await stakeField(anna).fill("5");
+  await placeButton(anna).click();
+  await expectBalance(anna, "95.00");
+  await anna.goto("/bets");
+  const sum = anna.locator(".bet-sum:visible").first();
+  await sum.getByText("20.00").waitFor();
+  await call("POST", `/api/games/${matches[0]?.gameIds[0]}/void-bets`, { from: inHours(-1), reason: "Late" });
+  await sum.getByText("10.00").waitFor();
+});

@@ -99,6 +99,7 @@ test("five phones play three games through a killed leader, and their balances m
     .getByText(/You won 9\./)
     .waitFor();
   await omar.getByTestId("verdict").getByText("You lost 100.00").waitFor();
+  await omar.getByTestId("verdict").getByText("If the host opens another game").waitFor();
   await look(host, "result");
   await look(zoe, "phone-won");
   await look(omar, "phone-lost");

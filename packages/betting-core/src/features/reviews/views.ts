@@ -59,6 +59,8 @@ export interface WinEvidence {
   readonly profit: number;
   readonly isCashedOut: boolean;
   readonly odds: Odds;
+  /** The bet was in a pool, so its payout ignored `odds`. */
+  readonly isPool?: true;
   /** The closing price, if the odds were at least a fifth above it. */
   readonly farAbove?: Odds;
 }

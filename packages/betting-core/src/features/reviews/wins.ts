@@ -3,6 +3,7 @@
 import { type Odds, trusted, type UserId } from "../../kernel/base/units.ts";
 import type { BookState } from "../../all-features/book-state.ts";
 import { betView } from "../../kernel/bets/bet-view.ts";
+import { strategyOf } from "../../kernel/games/market-prices.ts";
 import type { TransactionView } from "../../kernel/views.ts";
 import { transactionsPage } from "../lists/transactions-page.ts";
 import { recordOf } from "../multiples/multiple-row.ts";
@@ -89,6 +90,7 @@ export function picksOfWin(
       ...bet,
       profit,
       odds: trusted(pick.odds),
+      ...(strategyOf(game).pool && { isPool: true }),
     };
     const isFar = closingOdds !== null && pick.odds * 100 >= closingOdds * (100 + FAR_PERCENT);
     return [pick.game, isFar ? { ...win, farAbove: trusted<Odds>(closingOdds) } : win];

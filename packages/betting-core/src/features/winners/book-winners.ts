@@ -3,6 +3,7 @@
 import { countWhile } from "../../kernel/base/numbers/count-while.ts";
 import { present } from "../../kernel/base/present.ts";
 import { type Odds, trusted, type UserId } from "../../kernel/base/units.ts";
+import { strategyOf } from "../../kernel/games/market-prices.ts";
 import type { BookState } from "../../all-features/book-state.ts";
 import { termsOfPerson } from "../customers/terms.ts";
 import type { Steps } from "../positions/steps.ts";
@@ -136,6 +137,7 @@ function pickView(state: BookState, picks: PickList, row: number, now: number): 
     placedAt: trusted(pick.at),
     stake: trusted(pick.stake),
     odds: trusted(pick.odds),
+    ...(strategyOf(game).pool && { isPool: true }),
     closingOdds: closingOdds as Odds | null,
     ...early,
   };

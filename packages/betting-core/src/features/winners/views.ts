@@ -42,6 +42,8 @@ export interface JudgedPickView {
   /** The legs of a multiple share its cost equally. */
   readonly stake: MinorUnits;
   readonly odds: Odds;
+  /** The bet is in a pool, so its payout ignores `odds`. */
+  readonly isPool?: true;
   readonly closingOdds: Odds | null;
   readonly beforeMove: boolean;
   readonly beforeGoal: boolean;

@@ -23,6 +23,9 @@ const Win = closed({
   profit: money("That of the whole bet. An accumulator is listed with each of its picks"),
   isCashedOut: Type.Boolean(),
   odds: Odds,
+  isPool: Type.Optional(
+    Type.Literal(true, { description: "The bet was in a pool, so its payout ignored `odds`" }),
+  ),
   farAbove: Type.Optional(
     Type.Number({ description: "The closing price, if the odds were at least a fifth above it" }),
   ),

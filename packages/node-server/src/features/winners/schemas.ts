@@ -43,6 +43,9 @@ const JudgedPick = closed({
   placedAt: Time,
   stake: Type.With(Count, { description: "The legs of an accumulator share its cost equally" }),
   odds: Type.Number({ description: "Decimal odds" }),
+  isPool: Type.Optional(
+    Type.Literal(true, { description: "The bet is in a pool, so its payout ignores `odds`" }),
+  ),
   closingOdds: OddsOrNull,
   beforeMove: Type.Boolean(),
   beforeGoal: Type.Boolean(),

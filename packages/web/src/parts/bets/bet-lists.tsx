@@ -1,7 +1,7 @@
 // The user's bets as cards: the open ones, and those that have ended.
 import { useSignal } from "@preact/signals";
 import type { BetStatus, Multiple, RefusedBet } from "@quorumbook/client";
-import { useMemo } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
 import { bets, commands, multiples, session, slip } from "../../client.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import { PagedList } from "../../stores/paged-list.ts";
@@ -15,6 +15,8 @@ import { RefusedCard } from "./refused-card.tsx";
 
 /** Bets are shown in steps, because each may have to read its game. */
 const STEP = 15;
+/** The stream reports a multiple only when its status or payout changes, so not when staff void one of its legs. */
+const READ_MULTIPLES_EVERY_MS = 15_000;
 
 const NONE_REFUSED = { ok: true, value: { items: [], nextCursor: null }, index: 0 } as const;
 
@@ -33,6 +35,11 @@ async function readMultiples(filter: { status: BetStatus | undefined; cursor: st
   const answer = await commands.multiples(filter);
   if (answer.ok && session.user.peek() === user) multiples.putAll(answer.value.items, answer.index);
   return answer;
+}
+
+function refreshOpenMultiples(): void {
+  if (!document.hidden && multiples.all.peek().some(({ status }) => status === "open"))
+    void readMultiples({ status: "open", cursor: null });
 }
 
 export function OpenBets() {
@@ -58,6 +65,10 @@ export function BetList({ shown }: { shown: Shown }) {
     await Promise.all(lists.map((list) => list.readNewest()));
     return lists.every((list) => list.trouble.peek() === null);
   }, [lists]);
+  useEffect(() => {
+    const timer = status === "open" ? setInterval(refreshOpenMultiples, READ_MULTIPLES_EVERY_MS) : undefined;
+    return () => clearInterval(timer);
+  }, [status]);
   const refused = useAnswer(
     async () => (shown === "ended" ? commands.call("GET /api/bets/refused", { query: {} }) : NONE_REFUSED),
     [shown, slip.entries.value.some(({ state }) => state.type === "waiting")],

@@ -73,9 +73,9 @@ const WINS: readonly Column<Match["wins"][number]>[] = [
   {
     name: columns.odds,
     kind: "number",
-    cell: ({ odds, farAbove }) => (
+    cell: ({ odds, farAbove, isPool }) => (
       <span>
-        {formatOdds(odds, "decimal")}{" "}
+        {isPool ? strings.poolOdds : formatOdds(odds, "decimal")}{" "}
         {farAbove && <b class="loss">{words.closedAt(formatOdds(farAbove, "decimal"))}</b>}
       </span>
     ),

@@ -96,7 +96,7 @@ function Game({ latest }: { latest: LiveGame }) {
       {isOver && (
         <Verdict gameId={game.id}>
           {board?.own && <b>{words.rank(board.own.rank, board.ranked)}</b>}
-          <p>{words.waitForGame}</p>
+          <p>{words.afterGame}</p>
         </Verdict>
       )}
       <SlipPanel />

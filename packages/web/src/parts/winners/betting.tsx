@@ -100,7 +100,11 @@ function Picks({ picks }: Pick<Answer, "picks">) {
           ),
         },
         { name: words.stake, kind: "number", cell: ({ stake }) => formatMoney(stake) },
-        { name: words.odds, kind: "number", cell: ({ odds }) => formatOdds(odds, "decimal") },
+        {
+          name: words.odds,
+          kind: "number",
+          cell: ({ odds, isPool }) => (isPool ? strings.poolOdds : formatOdds(odds, "decimal")),
+        },
         {
           name: words.closingOdds,
           kind: "number",

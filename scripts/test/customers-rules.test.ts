@@ -163,7 +163,7 @@ rule(
   },
 );
 
-rule("They stand unless we do so.", () => {
+rule("Unless we void them, those bets and cash-outs stand.", () => {
   const desk = cancelledGoal();
   finish(desk, 1, 2, 0);
   expect([1, 2].map((id) => desk.bet(id).status)).toEqual(["won", "lost"]);
@@ -176,7 +176,7 @@ rule("Match bets are settled on regular time plus stoppage time, unless the mark
   ]);
 });
 
-rule("Lines apply from the start of the match.", () => {
+rule("Handicaps and totals count from the start of the match.", () => {
   const desk = inPlay([market("handicap", [1.9, 1.9], -1.5)]);
   desk.accept("setLive", firstHalf([1, 0]));
   desk.accept("resumeGame", { gameId: 1, keepPrices: true });
@@ -208,7 +208,7 @@ rule("A bet on a quarter line can be half won or half lost.", () => {
 });
 
 rule(
-  "In a dead heat, the tied selections share the remaining places, and returns are divided accordingly.",
+  "In a dead heat, the tied selections share the remaining places, and returns are reduced in proportion.",
   () => {
     const desk = backed(race(3, [market("outright", [1.4, 1.4, 1.4], 2)]));
     desk.record({ state: "final", order: [[3], [1, 2]] });
@@ -261,7 +261,7 @@ rule("Any deduction is shown on your bet.", () => {
   expect(withdrawn(2, 25).bet(1)).toMatchObject({ deduction: 25 });
 });
 
-rule("If a result was incorrect, we resettle and reclaim anything paid in error.", () => {
+rule("If a result was incorrect, we resettle the affected bets and reclaim anything paid in error.", () => {
   expect(corrected().gain()).toBe(-1_000);
 });
 

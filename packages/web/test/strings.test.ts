@@ -25,7 +25,7 @@ test("an unknown refusal is not shown in the server's words", () => {
 
 test("a mail address as a user name is refused with the rule for names", () => {
   const errors = [{ path: "/username", message: 'must match pattern "^[a-z]+$"' }];
-  expect(problemText(problem("invalid_request", { errors }))).toMatch(/^Usernames must be 3 to 32 letters/);
+  expect(problemText(problem("invalid_request", { errors }))).toMatch(/^Your username must be 3 to 32/);
 });
 
 test("names of built-in properties are not taken for codes", () => {

@@ -443,7 +443,7 @@ export const de: typeof strings = {
     title: "Spielpause oder Selbstsperre",
     goesOn: "Ihre Sperre läuft weiter, bis Sie sie auf Ihrer Kontoseite beenden.",
     until: (at) => `Sie sind bis ${at} für Wetten gesperrt.`,
-    ends: (at) => `Die Sperre endet am ${at}.`,
+    ends: (at) => `Die Sperre gilt bis ${at}.`,
     effectOnPlay:
       "Während einer Spielpause oder Selbstsperre können Sie nicht wetten. Offene Wetten gelten weiter.",
     effect:

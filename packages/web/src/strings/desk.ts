@@ -6,7 +6,7 @@ export const desk = {
   title: "Trading desk",
   view: "Matches to show",
   views: { live: "Live", today: "Today", ahead: "All days" },
-  toSettle: (count: number) => `To settle ${count}`,
+  toSettle: (count: number) => `To settle (${count})`,
   search: "Find any match",
   empty: {
     live: "No matches starting in the next 12 hours. See “All days” for upcoming matches.",
@@ -43,7 +43,7 @@ export const desk = {
   betting: "Betting",
   states: {
     halfTime: "Half-time",
-    final: "Final",
+    final: "Finished",
     abandoned: "Abandoned",
     postponed: "Postponed",
   } satisfies Record<Facts["state"], string>,
@@ -61,7 +61,8 @@ export const desk = {
   send: "Send",
   undo: "Undo",
   notOffered: "not offered",
-  sureWin: (book: string) => `Not sent: a ${book} book lets bettors lock in a profit. Send again to confirm.`,
+  sureWin: (book: string) =>
+    `Not sent: with the book at ${book}, customers could lock in a profit. Send again to confirm.`,
   overtaken: "Not sent: someone else has changed this market's prices. Send again to overwrite them.",
 
   tick: (match: string) => `Select ${match}`,
@@ -121,8 +122,8 @@ export const result = {
   lacks: {
     score: "the score",
     halfTime: "the half-time score",
-    order: "more places",
-    sets: "the set score",
+    order: "more finishing positions",
+    sets: "the score in sets",
     winner: "the winner",
     tie: "the rest of the tie",
     confirmation: "score confirmation",
@@ -130,7 +131,7 @@ export const result = {
   confirmScore: "This score is unusual for this sport. I confirm it is correct.",
   shortened: "The match was shortened, so undecided markets on runs are void",
   raiseFirst: (markets: readonly string[]) =>
-    `The score has already decided these markets, but this version of the book voids them: ${markets.join(", ")}. To keep them in line with your betting rules, run "quorumbook raise-version" first.`,
+    `The score has already decided these markets, but this version of the book voids them: ${markets.join(", ")}. To settle them under your betting rules, run "quorumbook raise-version" first.`,
   waitsFor: (thing: string) => `Awaiting ${thing}`,
   voidLater:
     "Markets still missing result data after 72 hours are voided. They are resettled if the data arrives later.",
@@ -144,7 +145,7 @@ export const result = {
     `This reclaims ${amount} from ${counted(customers, "customer")}.`,
   recordOnly: "Save (no markets affected)",
   postpone: "Postpone (bets stand for 48 hours)",
-  recorded: (match: string, paid: string) => `${match}: recorded, ${paid} paid out.`,
+  recorded: (match: string, paid: string) => `${match}: result saved, ${paid} paid out.`,
 } as const;
 
 type Counts = Readonly<{
@@ -161,13 +162,14 @@ export const importing = {
   hint: {
     import:
       "Include a header row, then the home team, away team and start time of each match. Published fixture lists can be imported unchanged.",
-    results: "Each result needs the score after regular time, plus either the teams and date or a ref.",
+    results:
+      "Each result needs the score after regular time, plus either the teams and date or your match ID (ref).",
   },
   example: "Load an example",
   updatePrices: "Also update prices for existing matches",
   regularTime: "These are regular-time scores",
   sport: "Sport for these matches",
-  team: "Team for these fixtures",
+  team: "Whose fixtures are these?",
   dateOrder: "Date format",
   dateOrders: { "": "Choose…", dmy: "Day first: 31/12", mdy: "Month first: 12/31" },
   form: {
@@ -205,7 +207,7 @@ export const importing = {
   },
   detail: "Source data",
   amounts: { stakeMax: "max stake", paid: "pays", takenBack: "reclaims" },
-  more: (count: number) => `${count} more rows not shown.`,
+  more: (count: number) => `${counted(count, "more row")} not shown.`,
   outcome: "Status",
   results: {
     created: "✓ New",
@@ -238,7 +240,8 @@ export const addMatch = {
   inPlayHint:
     "Manual odds do not move in-play. Update them yourself, or switch to model prices on the match page.",
   incomplete: "Complete the form to see a preview.",
-  noModel: "No model fits these odds. Check them, or add the match without the other markets.",
+  noModel:
+    "The other markets cannot be priced from these odds. Check the odds, or add the match without those markets.",
   fields: {
     home: "Home team",
     away: "Away team",

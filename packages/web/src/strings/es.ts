@@ -437,7 +437,7 @@ export const es: typeof strings = {
     title: "Pausa o autoexclusión",
     goesOn: "Tu exclusión continúa hasta que la termines en la página de tu cuenta.",
     until: (at) => `No puedes apostar hasta el ${at}.`,
-    ends: (at) => `La exclusión terminará el ${at}.`,
+    ends: (at) => `La exclusión durará hasta el ${at}.`,
     effectOnPlay: "Durante una pausa o autoexclusión no puedes apostar. Las apuestas abiertas siguen.",
     effect:
       "Durante una pausa o autoexclusión no puedes apostar ni ingresar. Las apuestas abiertas siguen y puedes retirar dinero.",

@@ -12,9 +12,9 @@ export const fund = {
     open: "Open accumulators",
   },
   bound: "The reserved amount covers all open accumulators, whatever the results.",
-  full: "No funds are available, so accumulators are not being accepted. Transfer funds in to offer them.",
+  full: "No funds are available, so accumulators are not being accepted. To accept them, transfer money into the fund.",
   olderBook: "Accumulators will be available once all nodes run this release.",
   results: "Largest liabilities by result",
   customers: "Largest liabilities by customer",
-  couldWin: "Potential winnings",
+  couldWin: "Potential payout",
 } as const;

@@ -437,7 +437,7 @@ export const it: typeof strings = {
     title: "Pausa o autoesclusione",
     goesOn: "La tua esclusione continua finché non la termini nella pagina del tuo conto.",
     until: (at) => `Non puoi scommettere fino al ${at}.`,
-    ends: (at) => `L'esclusione finirà il ${at}.`,
+    ends: (at) => `L'esclusione durerà fino al ${at}.`,
     effectOnPlay:
       "Durante una pausa o un'autoesclusione non puoi scommettere. Le scommesse aperte restano valide.",
     effect:

@@ -12,7 +12,7 @@ export const liveDesk = {
     source: "Control",
     betting: "Betting",
   },
-  keys: "Prices are based on expected goals, score and minute. Use the arrow keys to move, +/− to adjust and Enter to send.",
+  keys: "Prices are based on expected goals, the score and the time played. Use the arrow keys to move, +/− to adjust and Enter to send.",
   feed: "Feed",
   hand: "Manual",
   takeOver: "Take over",
@@ -36,7 +36,8 @@ export const liveDesk = {
   opensIn: (seconds: number) => `Betting reopens at new prices in ${seconds}s.`,
   needsPrices: "Each market reopens once it is repriced.",
   staysSuspended: "Betting stays suspended until you resume it.",
-  late: (count: number, staked: string) => `${counted(count, "bet")} may be late (${staked}).`,
+  late: (count: number, staked: string) =>
+    `${counted(count, "bet")} may have been placed late (${staked} staked).`,
   seeLate: "View late bets",
   lateMark: "Late?",
   goals: {
@@ -71,7 +72,7 @@ export const liveDesk = {
   added: (minutes: number, isOver: boolean) => (isOver ? `+${minutes} min (elapsed)` : `+${minutes} min`),
   addedMinutes: "Added minutes",
   addedHint:
-    "Model prices stay open until added time ends. If none is set, betting stops at the end of regular time.",
+    "Betting at model prices stays open until added time ends. If no added time is set, betting stops at the end of regular time.",
   badAdded: (most: number) => `Enter the added minutes, from 0 to ${most}.`,
   breakOver: "Second half due",
   badMinute: "Enter the minute as a whole number.",
@@ -83,7 +84,7 @@ export const liveDesk = {
   lags: {
     title: "In-play bet delay",
     change: "Edit bet delay",
-    hint: "Enter the maximum time it takes to report a goal or red card. In-play bets are delayed by this amount.",
+    hint: "Enter the longest it can take for a goal or red card to be reported. In-play bets are delayed for that long.",
     isOn: "Delay bets to cover source latency",
     off: "Only each match's own bet delay applies.",
     names: { feedLagMs: "Feed latency (seconds)", handLagMs: "Trader latency (seconds)" },
@@ -108,10 +109,10 @@ export const liveDesk = {
   provisional: "Start time unconfirmed (betting closes 48 hours early)",
   realStart: {
     title: "Actual start",
-    hint: "Bets placed from this time are voided. Moving it later reinstates bets voided by the earlier time.",
+    hint: "Bets placed from this time onwards are voided. If you then set a later time, bets placed before the new time are reinstated.",
     time: "Match started at",
     effect: (voided: number, restored: number, hasMore: boolean) =>
-      `This voids ${voided} and reinstates ${restored}${hasMore ? ", counting only the first 1,000 singles" : ""}.`,
+      `This voids ${counted(voided, "bet")} and reinstates ${restored}${hasMore ? ", counting only the first 1,000 singles" : ""}.`,
     done: (voided: number, restored: number) =>
       `Start time saved. Voided: ${voided}. Reinstated: ${restored}.`,
     forPoints: {

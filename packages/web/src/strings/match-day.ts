@@ -18,7 +18,7 @@ export const matchDay = {
     specials: "Specials",
     columns: ["Home", "Draw", "Away"],
     markets: (count: number): string => (count === 1 ? "market" : "markets"),
-    pricesFrom: (count: number, odds: string) => `${count} prices from ${odds}`,
+    pricesFrom: (count: number, odds: string) => `${count} selections from ${odds}`,
     loading: "Loading matches…",
     none: "No matches yet. They will appear here as soon as betting opens.",
     noneToday: (remaining: string) => `No matches today. The next one starts in ${remaining}.`,
@@ -37,7 +37,7 @@ export const matchDay = {
     provisional: {
       time: "TBC",
       short: "Start time TBC",
-      long: "The start time is unconfirmed. Betting closes two days early and reopens once it is confirmed.",
+      long: "The start time is unconfirmed. Betting closes two days early and reopens once the time is confirmed.",
     },
     postponed: "Postponed. Bets stand for 48 hours after the scheduled start.",
     liveBets: (seconds: number): string => (seconds === 0 ? "In-play" : `In-play delay: ${seconds}s`),
@@ -140,12 +140,12 @@ export const matchDay = {
     title: "Time-out or self-exclusion",
     goesOn: "Your exclusion stays in place until you end it on your account page.",
     until: (at: string) => `You are excluded from betting until ${at}.`,
-    ends: (at: string) => `The exclusion will end on ${at}.`,
+    ends: (at: string) => `You will be excluded until ${at}.`,
     effectOnPlay: "During a time-out or self-exclusion you cannot bet. Open bets stand.",
     effect:
       "During a time-out or self-exclusion you cannot bet or deposit. Open bets stand, and you can still withdraw funds.",
     help: "Talk to someone",
-    understood: "I understand that I cannot end it early",
+    understood: "I understand that I cannot end my exclusion early",
     start: "Exclude me",
   },
   foot: {

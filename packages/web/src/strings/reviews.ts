@@ -21,11 +21,11 @@ export const reviews = {
     profit: "Profit to approve",
     earlier: "Of which already withdrawn",
     won: "Won",
-    spent: "Lost or still staked",
+    spent: "Lost or in open bets",
     given: "Bonuses, credits and write-offs",
   },
   incomplete:
-    "This history is incomplete because it is too long or partly deleted. Check the customer's page too.",
+    "This history is incomplete because it is too long to show or has been partly deleted. Check the customer's page too.",
   unlisted: (amount: string) => `Smaller wins totalling ${amount} are not listed.`,
   won: (amount: string) => `won ${amount}`,
   signs: {
@@ -48,7 +48,7 @@ export const reviews = {
     stake: "Stake",
     profit: "Profit",
     customer: "Refunded to",
-    how: "Refund",
+    how: "Refund type",
     paid: "Paid",
     onLosers: "On losing selections",
   },
@@ -62,11 +62,11 @@ export const reviews = {
   request: "Approve withdrawals",
   decline: "Decline",
   declineHint:
-    "The funds will be returned to the customer's balance, and they will see your reason. To reclaim invalid winnings, also correct the result or void the bet.",
+    "The customer will see your reason, and the funds will be returned to their balance. To reclaim invalid winnings, also correct the result or void the bet.",
   deposit: {
     failed: "This deposit was credited, but the provider reports that it failed.",
     attempt: (failed: string, credited: string) =>
-      `Credited as ${credited}, but the provider reports that ${failed} failed. That may have been an earlier attempt.`,
+      `Credited under reference ${credited}, but the provider reports that payment ${failed} failed. That may have been an earlier attempt.`,
     takeBack: "Reverse deposit",
     takeBackHint: "This records a chargeback, which may leave the customer in debt.",
     keep: "Let it stand",

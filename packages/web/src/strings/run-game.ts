@@ -4,9 +4,9 @@ export const runGame = {
   example: "Fill in an example",
   examples: {
     real: { question: "Will it rain here tomorrow?", answers: ["Yes", "No"] },
-    virtual: { question: "Which snail wins the race?", answers: ["Turbo", "Comet", "Slowcoach"] },
+    virtual: { question: "Which snail will win the race?", answers: ["Turbo", "Comet", "Slowcoach"] },
   },
-  kinds: { real: "You enter the result.", virtual: "Drawn at random." },
+  kinds: { real: "You enter the result.", virtual: "The winner is drawn at random." },
   description: "How will it be decided? (optional)",
   describe: "Edit description",
   addition: "What do you want to add?",
@@ -18,9 +18,9 @@ export const runGame = {
   notDescribed:
     "The game is open, but its description was not saved. Use “Edit description” on the game page.",
   whoBets: "Who will be betting?",
-  depths: { few: "A few people", room: "A room", crowd: "A crowd" },
+  depths: { few: "A few people", room: "A roomful of people", crowd: "A crowd" },
   losesAtMost: (amount: string) => `The house can lose up to ${amount}.`,
-  depthHint: "The more people you expect, the less one bet moves the odds. This cannot be changed later.",
+  depthHint: "The more people you expect, the less each bet moves the odds. This cannot be changed later.",
   options: "More options",
   pastStart:
     "The start time is in the past, so betting would already be closed. Choose a later start or set a closing time.",

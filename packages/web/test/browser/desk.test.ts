@@ -131,7 +131,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
     ]);
     const sides = async () =>
       (await page.getByTestId("sheet").locator("th a").allTextContents()).map((name) => name.split(" ")[0]);
-    await press("To settle 2");
+    await press("To settle (2)");
     await expect.poll(sides).toEqual(["Arsenal", "Köln"]);
     await press("Today");
     await expect.poll(sides).toEqual(["Arsenal", "Köln", "Bremen"]);
@@ -158,7 +158,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
       await expect.poll(prices).toEqual([2.2, 3.5, 2.8]);
       await expect.poll(() => page.locator(".drafted").count()).toBe(0);
       await keys("3", "5", "Enter");
-      await page.getByText("lets bettors lock in a profit").waitFor();
+      await page.getByText("customers could lock in a profit").waitFor();
       await keys("Escape", "-");
       await call("PUT", `/api/games/${koeln.id}/prices`, { odds: [2.1, 3.3, 3] });
       await keys("Enter");

@@ -200,7 +200,7 @@ test(
   async () => {
     const [admin, bob] = [await open(PHONE, BLANK), await open(LAPTOP, BLANK)];
     await Promise.all([signIn(admin, "admin", password), register(bob)]);
-    await admin.getByLabel("Virtual Drawn at random").check();
+    await admin.getByLabel("Virtual The winner is drawn at random").check();
     await button(admin, "Fill in an example").click();
     await look("new-game-phone", admin);
     await button(admin, "Open for betting").click();
@@ -229,7 +229,7 @@ test(
         return await bob.getByText(/Bet #\d+ placed/).count();
       })
       .toBe(1);
-    await bob.getByRole("link", { name: "Which snail wins the race?" }).click();
+    await bob.getByRole("link", { name: "Which snail will win the race?" }).click();
     await look("game-phone", admin);
 
     await button(admin, "Close betting").click();

@@ -95,7 +95,7 @@ test("a match is played from the form that adds it to the correction of its resu
       await line().getByText("No goal").waitFor();
       expect(await line().locator(".score").textContent()).toBe("0 0 ");
       expect(await inAllLooks(anna)).toEqual([]);
-      await anna.getByText("Betting was suspended or closed. You have not been charged.").waitFor();
+      await anna.getByText("Betting has been suspended or closed. You have not been charged.").waitFor();
       await anna.getByRole("button", { name: "Remove Leeds" }).tap();
 
       await press("Home goal");

@@ -207,7 +207,7 @@ test("a bet in play counts down, is refused after a goal, and is graded by the s
   const countdown = anna.getByTestId("countdown").textContent();
   await Promise.all([goal, bet(anna, total, "opt1", "10")]);
   expect(Number(await countdown)).toBeGreaterThan(0);
-  await anna.getByText("Betting was suspended or closed. You have not been charged.").waitFor();
+  await anna.getByText("Betting has been suspended or closed. You have not been charged.").waitFor();
   await anna.getByTestId("match-state").getByText("Suspended: Goal").waitFor();
   await expectBalance(anna, "100.00");
   await expectAccessible(anna);
@@ -230,7 +230,7 @@ test("a withdrawn runner is struck out, and earlier bets show what they lose", a
   });
   const anna = await open(BLANK);
   await register(anna);
-  await anna.getByRole("link", { name: "4 prices from 2.00" }).click();
+  await anna.getByRole("link", { name: "4 selections from 2.00" }).click();
   await anna.waitForURL(path);
   await bet(anna, result, "opt2", "10");
   await anna.getByText(/Bet #\d+ placed/).waitFor();

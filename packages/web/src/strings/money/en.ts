@@ -29,16 +29,16 @@ export const en = {
     check: "View withdrawal account",
     unsentOnly: "Changes only apply to withdrawals we have not started processing.",
     save: "Save",
-    signInAgain: "To change the account, sign out and sign in again first.",
+    signInAgain: "To change your withdrawal account, first sign out and sign back in.",
     doubtfulIban: "This IBAN may contain a typo. Please check it.",
-    pressAgain: "Your details have been saved. Correct them, or submit again to confirm.",
+    pressAgain: "Your details have been saved. If they are correct, submit again to confirm.",
     wrongIban: "This IBAN has an incorrect, missing or extra character. Please check it.",
     inTwo: (free: string, rest: string) =>
       `Split into two withdrawals, so ${free} is not delayed while we review the other ${rest}.`,
     restFailed: (amount: string) => `There was a problem with the second withdrawal (${amount}).`,
     final: "The amount is deducted from your balance immediately. Withdrawals cannot be cancelled.",
     finalUnlessChecked:
-      "The amount is deducted from your balance immediately. You can only cancel if we hold it for review.",
+      "The amount is deducted from your balance immediately. You can only cancel if we hold the withdrawal for review.",
   },
   seasonRows: { start: "New season", offset: "Past season adjustment" },
   rows: {
@@ -50,7 +50,7 @@ export const en = {
   },
   allowance: {
     rule: (amount: string, days: number) =>
-      `Once ${days === 1 ? "a day" : `every ${days} days`} you can top up your play money to ${amount}. Open bets count towards this.`,
+      `Once ${days === 1 ? "a day" : `every ${days} days`} you can top up your play money to ${amount}. Stakes on open bets count towards this amount.`,
     claim: (amount: string) => `Add ${amount}`,
     claimed: (amount: string) => `${amount} added.`,
     next: (time: string) => `Your next top-up is available from ${time}.`,

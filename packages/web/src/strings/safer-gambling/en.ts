@@ -2,7 +2,7 @@ export const en = {
   firstLimit: {
     title: "Set a deposit limit",
     intro:
-      "Choose the maximum amount you want to deposit. The limit applies immediately, and increases take 24 hours.",
+      "Choose the maximum amount you want to deposit. The limit applies immediately, but you must wait 24 hours for any increase.",
     amount: "Deposit limit",
     period: "Period",
     save: "Set limit and deposit",
@@ -28,15 +28,15 @@ export const en = {
     ],
     inPlay: [
       "In-play betting",
-      "In-play bets may be subject to a delay, which is shown on the bet slip. A bet is rejected if the market is suspended or closed during the delay, or if the odds move further than you accepted. TV, radio and streams are delayed, so we and other customers may know about a goal before you do. If a goal or red card is overturned, we may void all bets and cash-outs priced on it, whichever side they favour. They stand unless we do so.",
+      "In-play bets may be subject to a delay, which is shown on the bet slip. A bet is rejected if the market is suspended or closed during the delay, or if the odds move further than you accepted. TV, radio and streams are delayed, so we and other customers may know about a goal before you do. If a goal or red card is overturned, we may void all bets and cash-outs priced on it, whichever side they favour. Unless we void them, those bets and cash-outs stand.",
     ],
     results: [
       "Results",
-      "Match bets are settled on regular time plus stoppage time, unless the market states otherwise. Lines apply from the start of the match. A winning bet returns the stake multiplied by the odds, rounded down. Pool odds are estimates until betting closes.",
+      "Match bets are settled on regular time plus stoppage time, unless the market states otherwise. Handicaps and totals count from the start of the match. A winning bet returns the stake multiplied by the odds, rounded down. Pool odds are estimates until betting closes.",
     ],
     lines: [
       "Lines and dead heats",
-      "If the result lands exactly on the line, your stake is refunded. A bet on a quarter line can be half won or half lost. In a dead heat, the tied selections share the remaining places, and returns are divided accordingly.",
+      "If the result lands exactly on the line, your stake is refunded. A bet on a quarter line can be half won or half lost. In a dead heat, the tied selections share the remaining places, and returns are reduced in proportion.",
     ],
     voids: [
       "Void bets",
@@ -48,7 +48,7 @@ export const en = {
     ],
     corrections: [
       "Errors",
-      "If a result was incorrect, we resettle and reclaim anything paid in error. We may void a late bet, replace a bet at incorrect odds with one at the correct odds, and reverse a cash-out at an incorrect price. Every correction appears on your statement.",
+      "If a result was incorrect, we resettle the affected bets and reclaim anything paid in error. We may void a late bet, replace a bet at incorrect odds with one at the correct odds, and reverse a cash-out at an incorrect price. Every correction appears on your statement.",
     ],
     breaks: [
       "Limits and self-exclusion",

@@ -35,7 +35,7 @@ export const admins = {
   notExported: (why: string) => `Export cancelled because the file would be incomplete. ${why}`,
   notMoney: (field: string) => `${field}: enter an amount like ${editableMoney(1250)}.`,
   notPercent: (field: string) => `${field}: enter a number from 0 to 100.`,
-  notOdds: "Enter odds above 1, such as 1.85 or 5/6.",
+  notOdds: "Enter decimal odds above 1 (e.g. 1.85) or fractional odds (e.g. 5/6).",
   poolOdds: "pool odds",
   names: {
     account: (id: string) => `Account ${id}`,
@@ -108,14 +108,14 @@ export const admins = {
     sureWin: (marginMax: string, example: string | null) =>
       `These settings let bettors lock in a profit. The highest safe liability limit is ${marginMax}.${example === null ? "" : ` For example, ${example}.`}`,
     sureWinLeg: (staked: string, outcome: string, times: number) =>
-      times === 1 ? `${staked} on ${outcome}` : `${staked} on ${outcome} in ${times} bets`,
+      times === 1 ? `${staked} on ${outcome}` : `${staked} on ${outcome} across ${times} bets`,
     sureWinProfit: (legs: string, profit: string) => `${legs} would win ${profit} whatever the result`,
     virtualStake: "Virtual stake per outcome",
     margin: "Liability limit (maximum house loss)",
     commission: "Commission %",
     drawn: "Multi-party draw",
     drawnHint:
-      "For virtual games. Each party provides the SHA-256 hash of a secret seed before the first bet. After betting closes, they reveal their seeds, which decide the result.",
+      "For virtual games. Each party provides the SHA-256 hash of a secret seed before the first bet. After betting closes, the seeds are revealed and together decide the result.",
     commitments: "Commitments (one per line, house first)",
     revealBy: "Seed reveal deadline",
     badDraw: "Enter two to four commitments of 64 hexadecimal digits each, and a reveal deadline.",
@@ -130,20 +130,21 @@ export const admins = {
     reschedule: "Reschedule",
     reopen: "Reopen",
     timesHint:
-      "Betting closes at the start time unless you set a closing time. Leave both blank to keep it open.",
+      "Betting closes at the start time unless you set a closing time. Leave both blank to keep betting open.",
     force: "Proceed anyway. The house could lose more than the reserve.",
     voidOrCorrect: "Void or correct",
     voidBet: "Void this bet",
     voidBetTitle: (id: number) => `Void or correct bet ${id}`,
     voidBetHint: "Voiding refunds the stake and reverses any payout. This cannot be undone.",
-    rightOdds: "Correct odds",
-    rightOddsHint: "The bet will be replaced with a new one at these odds. Leave blank to void it.",
+    rightOdds: "Corrected odds",
+    rightOddsHint:
+      "The bet will be replaced with a new one at these odds. Leave blank to void the bet instead.",
     correctBet: (odds: string) => `Rebook at ${odds}`,
     betVoided: (id: number, stake: string) => `Bet ${id} voided, ${stake} refunded.`,
     betReplaced: (id: number, newId: number) => `Bet ${newId} replaces bet ${id}.`,
     voidBets: "Void late bets",
     voidBetsHint:
-      "Voids every bet, leg and cash-out in this period, for example after a goal. This cannot be undone.",
+      "Voids every bet, leg and cash-out in this period, such as those accepted just after a goal. This cannot be undone.",
     publicReason: "Message to customers",
     publicReasonHint: "Optional. Shown on the affected bets.",
     wouldVoid: (count: number, refunded: string) =>
@@ -164,7 +165,7 @@ export const admins = {
     multiplesEffect: (changed: number, open: number, paid: string) =>
       `Accumulators: ${changed} settled, ${open} still open. Payout: ${paid}. House P&L:`,
     multiplesUncounted: "These totals exclude accumulators, as there are too many to preview.",
-    multiplesTakenBack: (amount: string) => `To reclaim: ${amount}.`,
+    multiplesTakenBack: (amount: string) => `To be reclaimed from customers: ${amount}.`,
     legsResult: "Accumulators (worst case)",
     wouldDeduct: (percent: number) =>
       `A ${percent}% deduction applies to winnings from earlier bets on the other outcomes.`,
@@ -203,7 +204,7 @@ export const admins = {
     >,
     resultChart: "House P&L by outcome. The dashed line is the reserve.",
     result: "Result",
-    results: { winner: "One winner", winners: "Dead heat", push: "Push", grades: "Grades" },
+    results: { winner: "One winner", winners: "Dead heat", push: "Push", grades: "By outcome" },
     placed: "Winners",
     pickWinner: "Which outcome won?",
     pickWinners: "Which outcomes won? If there are more winners than places, dead-heat rules apply.",
@@ -230,7 +231,7 @@ export const admins = {
     outcome: "Selection",
     odds: "Odds taken",
     notTaken: "This bet would currently be rejected.",
-    noSuchBet: "This exceeds the total staked on this outcome.",
+    noSuchBet: "That is more than the total staked on this outcome.",
     payout: (payout: string) => `Potential payout: ${payout}.`,
     worst: (worst: string, margin: string) =>
       `The worst case would be ${worst} against a reserve of ${margin}.`,
@@ -248,8 +249,8 @@ export const admins = {
     none: "New bets will appear here.",
     multiple: (name: string, picks: number) => `${name} (${picks} selections)`,
     returns: (most: string) => `to return ${most}`,
-    left: (count: number) => `${count} more bets not shown.`,
+    left: (count: number) => `${counted(count, "more bet")} not shown.`,
     waiting: (count: number) =>
-      `${count === 1 ? "1 new bet" : `${count} new bets`}. Updates are paused while you hover.`,
+      `${count === 1 ? "1 new bet" : `${count} new bets`}. Updates are paused while you hover over the list.`,
   },
 } as const;

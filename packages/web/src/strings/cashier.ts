@@ -40,7 +40,8 @@ export const cashier = {
   referenceHint: "The transaction ID from the bank or provider. Each ID can only be used once.",
   fail: "Reject",
   returned: "Returned",
-  failHint: "The customer will see the reason. Withdrawals are returned to their balance.",
+  failHint:
+    "The customer will see the reason. For a withdrawal, the money goes back to the customer's balance.",
   claims: {
     cashier: "Sent to provider",
     person: "Claimed by staff",
@@ -51,9 +52,9 @@ export const cashier = {
   underReview: "Under review.",
   payTo: {
     label: "Pay to",
-    unclaimed: "Current account:",
-    atClaim: "Account at time of claim:",
-    atConfirmation: "Account at time of confirmation:",
+    unclaimed: "Account on file:",
+    atClaim: "Account on file when claimed:",
+    atConfirmation: "Account on file when confirmed:",
     unread: (why: string) => `Could not load the account. ${why}`,
     noneThen: "(no account on record for that time)",
     replaced: (time: string) => `(replaced by the customer ${time})`,
@@ -61,16 +62,16 @@ export const cashier = {
     isNew: (time: string) => `New account, entered ${time}`,
   },
   claimHint:
-    "Claim a withdrawal before paying it manually, so that no payment integration picks it up. Then pay the account shown in its row, using the reference next to it.",
+    "Claim a withdrawal before paying it manually, so that no payment integration picks it up. Then send the money using the account and reference shown in the withdrawal's row.",
   release: "Release",
   releaseHint:
-    "Only release this withdrawal if the provider confirms it has no record of it. It can then be paid.",
+    "Only release this withdrawal after confirming that the provider has no record of it. Once released, it can be paid.",
   despiteClaim: "The provider has confirmed it will not pay this withdrawal",
   lost: "Lost in a restore (bypasses the rules and may leave a negative balance)",
   bank: {
     question: "Which of these rows are cleared incoming payments, excluding refunds and returns?",
     kind: (row: number, rows: number, example: string) =>
-      `Similar to row ${row} (${rows} in total). ${example}`,
+      `Rows like row ${row} (${rows} in total). ${example}`,
     hint: "This browser remembers your answers for statements in this format.",
     forget: "Clear saved answers",
     credit: (amount: string) => `Credit ${amount} as a new deposit`,
@@ -79,13 +80,14 @@ export const cashier = {
     mayBe: (id: number, amount: string, at: string, reference: string) =>
       `Possible duplicate of payment ${id}: ${amount}, credited ${at} under ${reference}`,
     assumed: (rows: readonly number[]) =>
-      `Treated as already credited: row ${rows.slice(0, 20).join(", ")}${rows.length > 20 ? " and more" : ""}. Another transfer of the same amount would look identical. Make sure this file covers whole days, including the days of the earlier credits.`,
+      `Treated as already credited: ${rows.length === 1 ? "row" : "rows"} ${rows.slice(0, 20).join(", ")}${rows.length > 20 ? " and more" : ""}. Another transfer of the same amount would look identical. Make sure this file covers whole days, including the days of the earlier credits.`,
     progress: (entered: number, all: number) => `Entered ${entered} of ${all} rows…`,
-    notListed: (rows: number) => `${rows} more rows need no action and are not listed.`,
+    notListed: (rows: number) =>
+      `${rows} more ${rows === 1 ? "row needs no action and is" : "rows need no action and are"} not listed.`,
   },
   restore: {
     title: "After the restore",
-    notice: "This book was restored. Review the missing data and next steps.",
+    notice: "This book was restored. See what data is missing and what to do next.",
     lacks: (from: string, until: string) => `Data is missing from ${from} to ${until}.`,
     held: "Withdrawals are on hold until the book is reconciled with the provider.",
     goOn: "Withdrawals are not on hold.",
@@ -96,7 +98,7 @@ export const cashier = {
     compareAction: (rows: number) =>
       rows === 0 ? "Confirm" : `Enter ${rows} ${rows === 1 ? "row" : "rows"}`,
     compareHint: (from: string) =>
-      `Export the provider's statement as CSV or Excel, from before ${from} until now. You will see a preview before any money moves.`,
+      `Export the provider's statement as CSV or Excel. It must start before ${from} and run up to now. You will see a preview before any money moves.`,
     dailyHint:
       "Export your bank or provider statement as CSV, CAMT.053 or Excel. You will see a preview before any money moves.",
     file: "Statement",
@@ -128,7 +130,7 @@ export const cashier = {
     },
     accept: "Skip reconciliation",
     acceptHint:
-      "Withdrawals will resume even if records are still missing. A payout lost in the restore could then be withdrawn again.",
+      "Withdrawals will resume even if records are still missing. If the record of a payout was lost in the restore, the customer could withdraw that money again.",
     resume: "Resume these markets",
     resumeHint:
       "Enter the results and prices for the missing period first. Customers may already know the results.",
@@ -140,10 +142,10 @@ export const cashier = {
       moves: (rise: string, fall: string) => `Customers will be credited ${rise} and debited ${fall}.`,
       owes: (amount: string) => `will owe ${amount}`,
       verdicts: {
-        entered: "To enter",
-        confirmed: "To confirm",
-        failed: "To mark as failed",
-        sent: "To mark as sent",
+        entered: "To be entered",
+        confirmed: "To be confirmed",
+        failed: "To be marked as failed",
+        sent: "To be marked as sent",
       },
       held: "Withdrawals will stay on hold.",
       goOn: "Withdrawals will resume.",
@@ -154,7 +156,7 @@ export const cashier = {
       verdicts: { entered: "Entered", confirmed: "Confirmed", failed: "Failed", sent: "Sent to provider" },
     },
     dropped: (shown: number, all: number) =>
-      `These changes were lost in the restore${shown < all ? ` (${shown} of ${all})` : ""}. Re-enter any that were correct, and reapply each exclusion on the customer's page. Customers must restore their own limits, so set their max stake to 0 until they do.`,
+      `These changes were lost in the restore${shown < all ? ` (${shown} of ${all})` : ""}. Re-enter any that were correct, and reapply each exclusion on the customer's page. Customers whose limits were lost must set them again. Until they do, set their max stake to 0.`,
     droppedKinds: { exclusion: "Exclusion", limits: "Limits", result: "Result" },
     subject: "Applies to",
     detail: "Details",
@@ -180,7 +182,7 @@ export const cashier = {
   rules: {
     title: "Payments and club",
     change: "Edit payment and club settings",
-    hint: "Existing balances are kept, so start a new book to switch to real money.",
+    hint: "Changing these settings does not reset balances. To switch to real money, start a new book.",
     payments: "Payment mode",
     modes: {
       self: "Instant self-service (for testing)",
@@ -191,9 +193,10 @@ export const cashier = {
     pendingMoney: "Cash-outs stay pending until settlement (up to 24 hours)",
     reviewGains: "Unusual winnings need admin approval (legacy rule)",
     reviewProfit: "Review withdrawals of large winnings",
-    personMax: "Unreviewed profit limit per person",
-    weekMax: "Total unreviewed profit limit over 7 days",
-    profitLimits: (person: string, week: string) => `Above ${person} per person or ${week} per week`,
+    personMax: "Max profit withdrawn without review, per person",
+    weekMax: "Max profit withdrawn without review, total over 7 days",
+    profitLimits: (person: string, week: string) =>
+      `Above ${person} per person or ${week} in total over 7 days`,
     holdSaleGains: "Cash-out profits cannot be withdrawn until settlement (up to 24 hours)",
     payoutsByClaim: "Payment integrations must claim withdrawals first",
     finalWithdrawals: "Customers cannot cancel withdrawals",
@@ -202,7 +205,8 @@ export const cashier = {
     allowanceHint: "Members can top up their play money to this amount. Leave blank for no allowance.",
     everyDays: "Days between top-ups",
     badDays: "Enter a whole number of days from 1 to 365.",
-    allowanceOf: (amount: string, days: number) => `Up to ${amount} every ${days} days`,
+    allowanceOf: (amount: string, days: number) =>
+      `Up to ${amount} every ${days === 1 ? "day" : `${days} days`}`,
     yes: "Yes",
     no: "No",
     none: "None",

@@ -16,7 +16,7 @@ export const operators = {
         : `The cluster can tolerate ${count === 1 ? "one failure" : `${count} failures`}.`,
     nats: {
       available: (servers: string, spare: number) =>
-        `One node is enough, because the NATS servers hold the log: ${servers}. ${spare === 0 ? "If another server fails, bets stop." : `Bets continue if ${spare} of them ${spare === 1 ? "fails" : "fail"}.`}`,
+        `One node is enough, because the NATS servers hold the log: ${servers}. ${spare === 0 ? "If another server fails, betting stops." : `Betting continues if ${spare} of them ${spare === 1 ? "fails" : "fail"}.`}`,
       unavailable: "Bets are on hold until the NATS servers regain quorum.",
       deleted: "The NATS servers have lost the book’s stream, so betting is unavailable.",
     },
@@ -86,7 +86,7 @@ export const operators = {
   demo: {
     title: "Demo",
     intro:
-      "Simulated bettors place bets and check each response against the book. Try killing or pausing nodes while they run.",
+      "Simulated bettors place bets and check each response against the book. Try killing or pausing nodes while the bets come in.",
     start: "Start bettors",
     stop: "Stop bettors",
     failed: "Something went wrong.",

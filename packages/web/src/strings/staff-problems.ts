@@ -11,7 +11,7 @@ const SENTENCES = new Map(
       "The bets have changed since the preview. Check the new figures, or suspend betting first.",
     prices_out_of_date: "These prices predate the last match event. The market reopens once it is repriced.",
     no_fit: "The model cannot fit these prices.",
-    drawn_game: "This result can only be decided by a draw using the parties' seeds.",
+    drawn_game: "This result can only be decided by a random draw using the parties' seeds.",
     bet_not_found: "No bet found with that number.",
     already_settled: "A different result has already been recorded. Enter a reason to correct it.",
     second_person_required: "Pending: a second admin must approve this.",

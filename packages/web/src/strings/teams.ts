@@ -17,11 +17,11 @@ export const teams = {
   join: "Merge",
   joinTitle: (team: string) => `Add another name for ${team}`,
   joinHint:
-    "If another team has this name, the two are merged. Results under either name will settle its matches.",
+    "If another team has this name, the two are merged. Results under either name will settle this team's matches.",
   otherName: "Name",
   part: "Split",
   partTitle: (team: string) => `Split a team from ${team}`,
-  partWhat: "Split by",
+  partWhat: "What to split off",
   partName: (name: string) => `The name ${name}`,
   partIn: (competition: string) => `Its matches in ${competition}`,
   competitions: "Competitions",

@@ -65,7 +65,7 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
     .first()
     .hover();
   await place(bert, gameId, "opt1", "9");
-  await ticker.getByText("1 new bet. Updates are paused while you hover.").waitFor();
+  await ticker.getByText("1 new bet. Updates are paused while you hover over the list.").waitFor();
   expect(await lines.count()).toBe(2);
   await ticker
     .getByRole("button", { name: /^Void: Bet/ })

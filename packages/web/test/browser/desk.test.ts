@@ -246,7 +246,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
 
   await step("support corrects the odds of a bet, and sets a customer's terms", async () => {
     await press("Void or correct");
-    await dialog.getByLabel("Correct odds").fill("2,5");
+    await dialog.getByLabel("Corrected odds").fill("2,5");
     await expectAccessible();
     await confirm("Rebook at 2.50", "agreed by phone");
     await page.getByText("Your stake has moved to bet 3.").waitFor();
@@ -383,7 +383,7 @@ test("a closed market is reopened, and a mistaken void is undone with grades by 
   await press("Void");
   await confirm("Void", "wrong market");
   await press("Undo void");
-  await press("Grades", dialog);
+  await press("By outcome", dialog);
   await dialog.getByLabel("Bochum").selectOption("1/2");
   await dialog.getByTestId("settle-preview").getByText("22.50").waitFor();
   await confirm("Settle now", "the void was a mistake");

@@ -70,7 +70,7 @@ test("a book of play money becomes a club, and then takes payments through a cas
 
     const { url } = await call<{ url: string }>("POST", "/api/auth/invitations", { uses: 1 });
     const guest = await suite.open(url, PHONE);
-    for (const fact of ["Play money only.", "100.00 to start.", "Other members can see your name"])
+    for (const fact of ["Play money only.", "You start with 100.00.", "Other members can see your name"])
       await guest.getByText(fact).waitFor();
     expect(await inAllLooks(guest)).toEqual([]);
 
@@ -344,7 +344,7 @@ test("after a recovery the desk compares the book with a statement, and an admin
     .getByRole("dialog")
     .getByLabel(/^Route/)
     .selectOption("ignore");
-  await textOf(admin, "statement-preview").toMatch(/po-1.*25\.00.*To enter/);
+  await textOf(admin, "statement-preview").toMatch(/po-1.*25\.00.*To be entered/);
   expect(await inAllLooks(admin)).toEqual([]);
   await send(admin, "Enter 1 row", {});
   await textOf(admin, "differences").toMatch(/Entered.*The type "riddle" is not known/);

@@ -132,7 +132,7 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
       await ann.getByLabel("Password", { exact: true }).fill(PASSWORD);
       await press(ann, "Sign in");
       await ann.locator("#pick-4 button").first().tap();
-      await textOf(ann, "round-status").toContain("1 of 1 saved · 3 to pick elsewhere");
+      await textOf(ann, "round-status").toContain("1 of 1 saved · 3 left in other rounds");
       await textOf(ann, "standing").toBe("2 pts · Rank 1");
       await look("ahead", ann);
     },

@@ -156,7 +156,7 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     await call("POST", "/api/admin/payments/4/confirm", { reference: "bank-2" });
     await admin.goto("/admin/payments");
     await textOf(admin, "all-payments").toMatch(
-      /Another account.*bank-2 Account at time of claim: Ann Example, account 12345679/,
+      /Another account.*bank-2 Account on file when claimed: Ann Example, account 12345679/,
     );
     await picture("paid-to", admin);
   });

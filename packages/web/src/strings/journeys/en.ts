@@ -21,7 +21,7 @@ export const en = {
     depositWaits: (amount: string) =>
       `Your deposit of ${amount} is pending. You can bet as soon as it arrives.`,
     howToPay: "See how to pay",
-    bet: "Your account is ready. Select any odds to add them to your bet slip.",
+    bet: "Your account is ready. Choose any price to add that selection to your bet slip.",
     findMatch: "Find a match",
     getVerified: "Get verified to bet",
   },
@@ -37,7 +37,7 @@ export const en = {
       "The amount has been deducted from your balance and will be paid after our review. No further action is needed.",
     paid: "Your withdrawal has been sent. It may take some time to reach your bank account.",
     returned:
-      "We could not pay this withdrawal for the reason below. The funds are back in your balance, and you can try again.",
+      "We could not process this withdrawal. The reason is shown below. The funds are back in your balance, and you can try again.",
   },
   exclusion: {
     title: "What happens next",

@@ -33,7 +33,7 @@ it("an admin opens a game, finds it, settles it by a label, and corrects the res
     "wrong_status: Game 1 is open. To close betting and settle it, add --close",
   );
   expect(await game("settle", "1", "Ann", "--close")).toBe(
-    'there is no outcome "Ann". Game 1 has opt1 "The owner", opt2 "Nobody"',
+    'unknown_outcome: there is no outcome "Ann". Game 1 has opt1 "The owner", opt2 "Nobody"',
   );
   expect(await game("settle", "1", "opt1", "--close", "--dry-run")).toContain(
     "Result: The owner wins.\nThis would pay 18.80. House: -8.80.",

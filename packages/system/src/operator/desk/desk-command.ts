@@ -35,8 +35,8 @@ export function onDeskOf(shell: Shell): OnDesk {
 
 export async function contextOf(shell: Shell, command: Command): Promise<Context> {
   const { api, verbatim: output } = shell.of(command);
-  const { approval = [] } = command.opts<{ approval?: string[] }>();
-  const desk = await Desk.open({ api, approvals: approval, warn: output.progress });
+  const { approval = [], json = false } = command.opts<{ approval?: string[]; json?: boolean }>();
+  const desk = await Desk.open({ api, approvals: approval, printsJson: json, warn: output.progress });
   return { desk, output, env: shell.env };
 }
 

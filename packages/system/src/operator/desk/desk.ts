@@ -1,6 +1,6 @@
 // The connection that the commands of traders and support share. It turns refusals into errors for the terminal.
 import { setTimeout as wait } from "node:timers/promises";
-import { type Answer, Commands, newKey, type Page, untilDecided } from "@quorumbook/client";
+import { type Answer, Commands, type HttpClient, newKey, type Page, untilDecided } from "@quorumbook/client";
 import { decimalText } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import type { Connection } from "../online/connection.ts";
@@ -17,21 +17,27 @@ export interface DeskOptions {
   readonly api: Connection;
   /** From the first admin's requests, where an action needs two people. Each approves one request. */
   readonly approvals: readonly string[];
+  readonly printsJson: boolean;
   /** Called once if the key ends soon. */
   readonly warn?: (line: string) => void;
 }
 
 export class Desk {
   readonly commands: Commands;
+  /** For a request with its own retries or time limit. */
+  readonly http: HttpClient;
+  readonly printsJson: boolean;
   /** Decimals of the book's currency. */
   readonly decimals: number;
 
-  private constructor(commands: Commands, decimals: number) {
+  private constructor(commands: Commands, http: HttpClient, decimals: number, printsJson: boolean) {
     this.commands = commands;
+    this.http = http;
+    this.printsJson = printsJson;
     this.decimals = decimals;
   }
 
-  static async open({ api, approvals, warn }: DeskOptions): Promise<Desk> {
+  static async open({ api, approvals, printsJson, warn }: DeskOptions): Promise<Desk> {
     let hasWarned = false;
     const send = async (path: string, init: RequestInit): Promise<Response> => {
       const response = await sendApproved((more) => api.fetch(path, more), path, init, approvals);
@@ -46,7 +52,7 @@ export class Desk {
     await http.get("/api/games?limit=1&consistency=linearizable");
     const commands = new Commands(http, newKey);
     const rules = await commands.rules();
-    if (rules.ok) return new Desk(commands, rules.value.currency.exponent);
+    if (rules.ok) return new Desk(commands, http, rules.value.currency.exponent, printsJson);
     if (rules.problem.status !== 0) throw refusalOf(rules.problem);
     throw new CommandError(`${api.url.origin} does not respond. Start the system, or name it with --url`);
   }

@@ -23,7 +23,7 @@ export function outcomeKeys(
   return (isOneLabel ? [joined] : typed).map((word) => {
     const [match, other] = matchesOf(word);
     if (other !== undefined) refuse(`several outcomes are called "${word}", so give a key`);
-    return match?.key ?? refuse(`there is no outcome "${word}"`);
+    return match?.key ?? refuse(`unknown_outcome: there is no outcome "${word}"`);
   });
 }
 

@@ -13,7 +13,7 @@ test("an admin opens a game for a room, and can only add to its description afte
   await admin.getByRole("button", { name: "Fill in an example" }).click();
   await admin.getByText("More options").click();
   expect(await admin.getByLabel("A few people The house can lose up to 100.00.").isChecked()).toBe(true);
-  await admin.getByLabel("A room The house can lose up to 1,000.00.").check();
+  await admin.getByLabel("A roomful of people The house can lose up to 1,000.00.").check();
   await admin.getByLabel("How will it be decided?").fill("By the <b>airport</b>’s gauge.");
   await admin.getByRole("button", { name: "Open for betting" }).click();
   await admin.getByTestId("description").getByText("By the <b>airport</b>’s gauge.").waitFor();

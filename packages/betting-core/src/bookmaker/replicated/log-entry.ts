@@ -62,8 +62,6 @@ export function decodeEntry(bytes: Uint8Array): LogEntry {
   const [version, ticksFirst, starts] = [from.integer(), from.choice(2) === 1, from.optionalText(TEXT_MAX)];
   const lengths: number[] = [];
   for (let left = from.integer(); left > 0; left--) lengths.push(from.integer());
-  const rest = from.rest();
-  let end = 0;
-  const commands: Command[] = lengths.map((length) => decodeCommand(rest.subarray(end, (end += length))));
+  const commands: Command[] = lengths.map((length) => decodeCommand(from.slice(length)));
   return { transaction: { version, ticksFirst, starts, commands }, precondition };
 }

@@ -64,6 +64,8 @@ export class ResultsTable implements StoredTable {
   readonly #groupRevisions = new Map<number, number>();
   readonly #days = new Map<number, Partial<Record<Holder, List>>>();
   #newestDay = EARLIER;
+  /** False once `mergingDay` has found none, until a day is added or a merge begins. Every write asks for it. */
+  #mayBeMerging = false;
   readonly #sheets = new ObjectColumn<Sheet>();
   #newestSheet = 0;
   /** The answers of `totalOf`, which `add` keeps current. They are in no snapshot or digest. */
@@ -143,8 +145,10 @@ export class ResultsTable implements StoredTable {
 
   /** The oldest day whose merge has begun and not ended. */
   get mergingDay(): number | undefined {
+    if (!this.#mayBeMerging) return undefined;
     let oldest: number | undefined;
     for (const day of this.days()) if (this.#isMerging(day)) oldest = Math.min(day, oldest ?? day);
+    this.#mayBeMerging = oldest !== undefined;
     return oldest;
   }
 
@@ -231,6 +235,7 @@ export class ResultsTable implements StoredTable {
     let both = this.#days.get(day);
     if (both === undefined) {
       this.#days.set(day, (both = {}));
+      this.#mayBeMerging = true;
       this.#newestDay = Math.max(this.#newestDay, day);
     }
     return (both[of] ??= { day, of, rows: new KeyedRows(FIELDS), sheets: [] });
@@ -253,6 +258,7 @@ export class ResultsTable implements StoredTable {
       const [accounts, matches] = [this.#listOf(day, "accounts"), this.#listOf(day, "matches")];
       this.#drop(matches);
       this.#days.set(day, { accounts });
+      this.#mayBeMerging = true;
       if (accounts.rows.size > rowsMax) continue;
       this.each(day, "accounts", (account, sums) => this.#add(EARLIER, "accounts", account, sums));
       this.#drop(accounts);

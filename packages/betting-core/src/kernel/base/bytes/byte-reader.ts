@@ -101,6 +101,13 @@ export class ByteReader {
     return value;
   }
 
+  /** The next bytes, or all that are left. For a view of a short array, V8 would first move that out of its heap. */
+  slice(length: number): Uint8Array {
+    const bytes = this.#bytes.slice(this.#at, this.#at + length);
+    this.#at += bytes.length;
+    return bytes;
+  }
+
   /** All that is left. */
   rest(): Uint8Array {
     const rest = this.#bytes.subarray(this.#at);

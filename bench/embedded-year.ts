@@ -1,7 +1,9 @@
 // A year of a chat game on one replicated `Bookmaker`: what its snapshots cost, and what they save at a restart.
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { bundleLibrary } from "../scripts/released/bundles.ts";
+import { type Library, storedText } from "../scripts/released/releases.ts";
 import type { YearOptions, YearReport } from "./embedded/year.ts";
 import { sized } from "./lib/brief.ts";
 import { startChild } from "./lib/child.ts";
@@ -9,6 +11,7 @@ import { type Row, rowOf } from "./lib/report.ts";
 
 /** The last release whose book waited for 64 MiB of log. */
 const BASELINE = "0.7.0";
+const ROOT = join(import.meta.dirname, "..");
 
 type Year = Readonly<Record<"filled" | "restarted", YearReport>>;
 
@@ -16,10 +19,13 @@ export async function benchEmbeddedYear(
   bets: number = sized(367_000, 200),
   rounds: number = sized(3, 1),
 ): Promise<Row[]> {
+  const ownBundles = await writeBundles("own", (library) => bundleLibrary(ROOT, library));
+  const baselineBundles = await writeBundles(BASELINE, (library) => storedText(BASELINE, `${library}.js.gz`));
   const [own, baseline]: [Year[], Year[]] = [[], []];
   for (let round = 0; round < rounds; round++) {
-    own.push(await playYear(bets, undefined));
-    baseline.push(await playYear(bets, BASELINE));
+    const years = await playYears(bets, [ownBundles, baselineBundles]);
+    own.push(years[0]!);
+    baseline.push(years[1]!);
   }
   const row = (name: string, unit: string, valueOf: (year: Year) => number): Row =>
     rowOf(`embedded-year.${name}`, unit, own.map(valueOf), baseline.map(valueOf));
@@ -31,15 +37,32 @@ export async function benchEmbeddedYear(
   ];
 }
 
-async function playYear(bets: number, release: string | undefined): Promise<Year> {
-  const dataDir = mkdtempSync(join(tmpdir(), "embedded-year-"));
+/** @returns a folder in `node_modules`, where the bundles find their dependencies */
+async function writeBundles(
+  name: string,
+  codeOf: (library: Library) => string | Promise<string>,
+): Promise<string> {
+  const folder = join(ROOT, "node_modules/.cache/embedded-year", name);
+  mkdirSync(folder, { recursive: true });
+  for (const library of ["betting-core", "raft-store"] as const)
+    writeFileSync(join(folder, `${library}.mjs`), await codeOf(library));
+  return folder;
+}
+
+/** All sides run at once, so that whatever slows the machine slows each of them alike. */
+async function playYears(bets: number, sides: readonly string[]): Promise<Year[]> {
+  const folder = mkdtempSync(join(tmpdir(), "embedded-year-"));
+  const nodes = sides.map((bundles, side) => ({ bundles, dataDir: join(folder, String(side)) }));
   try {
-    const filled = await runNode({ dataDir, release, bets });
-    const restarted = await runNode({ dataDir, release, bets: 0 });
-    if (restarted.digest !== filled.digest) throw new Error("The restart has changed the book.");
-    return { filled, restarted };
+    const fills = await Promise.all(nodes.map((node) => runNode({ ...node, bets })));
+    const restarts = await Promise.all(nodes.map((node) => runNode({ ...node, bets: 0 })));
+    return fills.map((filled, side) => {
+      const restarted = restarts[side]!;
+      if (restarted.digest !== filled.digest) throw new Error("The restart has changed the book.");
+      return { filled, restarted };
+    });
   } finally {
-    rmSync(dataDir, { recursive: true });
+    rmSync(folder, { recursive: true });
   }
 }
 

@@ -1,13 +1,15 @@
 // The node of the bench `embedded-year`. It opens the book, places the bets if there are any, and reports the time of both.
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import type * as Core from "@quorumbook/betting-core";
 import type * as Raft from "@quorumbook/raft-store";
-import { type Library, releasedLibrary } from "../../scripts/released/releases.ts";
+import type { Library } from "../../scripts/released/releases.ts";
 import { childOptions } from "../lib/child.ts";
 
 export interface YearOptions {
   readonly dataDir: string;
-  /** A stored release, or undefined for this checkout. */
-  readonly release: string | undefined;
+  /** The folder of the bundled libraries. */
+  readonly bundles: string;
   readonly bets: number;
 }
 
@@ -20,9 +22,8 @@ export interface YearReport {
 
 const [CUSTOMERS, BETS_PER_QUESTION, QUESTIONS_PER_DAY] = [2000, 50, 20];
 
-const { dataDir, release, bets } = childOptions() as YearOptions;
-const load = (name: Library): Promise<unknown> =>
-  release === undefined ? import(`@quorumbook/${name}`) : releasedLibrary(release, name);
+const { dataDir, bundles, bets } = childOptions() as YearOptions;
+const load = (name: Library): Promise<unknown> => import(pathToFileURL(join(bundles, `${name}.mjs`)).href);
 const { openReplicatedBookmaker } = (await load("betting-core")) as typeof Core;
 const { RaftStore } = (await load("raft-store")) as typeof Raft;
 

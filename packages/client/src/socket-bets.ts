@@ -15,11 +15,12 @@ interface OpenBet {
   readonly bet: BetOrder;
   readonly settle: (answer: Answer<BetConfirmed>) => void;
   isCopied: boolean;
+  droppedCopies: number;
 }
 
 /** The entry point needs 200 ms to notice a hung node. After that it sends the copy to another one. */
 const SILENT_AFTER_MS = 225;
-/** By then the gateway knows whether a node hangs, and lets all copies pass if one does. */
+/** By then the gateway knows whether a node hangs, and lets all copies pass if one does. Each further wait doubles. */
 const COPY_AGAIN_MS = 500;
 /** A node ends its own wait within 5 s. */
 const ANSWER_WITHIN_MS = 8_000;
@@ -47,6 +48,7 @@ export class SocketBets {
       const open: OpenBet = {
         bet,
         isCopied: false,
+        droppedCopies: 0,
         settle: (answer) => {
           cancel();
           if (this.#open.get(key) === open) this.#open.delete(key);
@@ -127,8 +129,8 @@ export class SocketBets {
       return open.settle(answer);
     // The book is busy, and has dropped the copy. A retry would add to its load, so the bet waits for its socket.
     open.isCopied = false;
-    if (this.#open.size > 0)
-      this.#cancelCheck ??= this.#ports.after(COPY_AGAIN_MS, () => this.#checkSilence());
+    const waitMs = COPY_AGAIN_MS * 2 ** open.droppedCopies++;
+    if (this.#open.size > 0) this.#cancelCheck ??= this.#ports.after(waitMs, () => this.#checkSilence());
   }
 
   /** Places the bet by request, and gives the answer the socket's form. */

@@ -128,12 +128,10 @@ export class Gateway {
       reply.send(problemAnswer(route === "nowhere" ? "not_found" : "payload_too_large", requestId));
       return;
     }
-    // A client's copy of a bet that waits on its WebSocket has a budget too.
-    if (
-      incoming.header("book-hedge") !== undefined &&
-      !this.#pool.hasHungNode &&
-      !this.#clientHedges.take()
-    ) {
+    // A client's copy of a bet that waits on its WebSocket has a budget too, which also pays for any copy of that copy.
+    const isHedge = incoming.header("book-hedge") !== undefined;
+    const hedges = isHedge ? this.#clientHedges : this.#hedges;
+    if (isHedge && !this.#pool.hasHungNode && !hedges.take()) {
       reply.send(problemAnswer("overloaded", requestId));
       return;
     }
@@ -155,7 +153,7 @@ export class Gateway {
     const client = clientOf(incoming, this.#isBalancer);
     const outgoing = { incoming, body, requestId, lane, client };
     const onEnded = isRead ? guests.keeperOf(incoming) : guests.onWrite;
-    new Forwarding(reply, outgoing, this.#targetsOf(route, outgoing), this.#hedges, onEnded).start();
+    new Forwarding(reply, outgoing, this.#targetsOf(route, outgoing), hedges, onEnded).start();
   }
 
   #targetsOf(route: Exclude<Route, "nowhere">, { incoming, lane }: Outgoing): Targets {

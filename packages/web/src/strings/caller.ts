@@ -77,7 +77,7 @@ export const caller = {
       price: "That is the current maximum for all customers.",
       terms: "That is the maximum for your account.",
       balance: "That is your available balance.",
-      limit: "That is the amount left under the limit you set.",
+      limit: "That is the most you can stake within the limit you set.",
     },
   },
   notCombined: (why: string) => `You cannot combine these selections. ${why}`,

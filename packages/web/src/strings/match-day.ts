@@ -159,7 +159,7 @@ export const matchDay = {
     terms: "Rules",
     bettingRules: "Betting rules",
     runsOn: "Powered by Quorumbook",
-    licenses: "Licences",
+    licenses: "Open-source licences",
   },
   welcome: {
     title: (name: string) => `Welcome to ${name}`,

@@ -105,7 +105,9 @@ test("the file says how much the book takes from a customer on their picks, and 
     .waitFor();
   await panel.getByRole("button", { name: /^Remove Ince/ }).click();
   await una("PUT", "/api/limits", { deposit: {}, stake: { day: 300 }, loss: {} });
-  await panel.getByText("up to 3.00 on them now. That is the amount left under the limit you set.").waitFor();
+  await panel
+    .getByText("up to 3.00 on them now. That is the most you can stake within the limit you set.")
+    .waitFor();
 });
 
 test("the file has the odds before a bet, the customer's own receipts, and the way to a draw", async () => {

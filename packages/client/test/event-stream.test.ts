@@ -538,13 +538,15 @@ describe("a bet over the socket", () => {
   test("keeps waiting for its socket if a busy book refuses the copy, and sends another later", async () => {
     const { socket, advance, requests, answer } = await withOpenBet();
     advance(250);
-    requests.get("first")!(OVERLOADED);
-    requests.clear();
-    await settle();
-    advance(499);
-    expect(requests.size).toBe(0);
-    advance(1);
-    expect(requests.size).toBe(1);
+    for (const waitMs of [500, 1_000, 2_000]) {
+      requests.get("first")!(OVERLOADED);
+      requests.clear();
+      await settle();
+      advance(waitMs - 1);
+      expect(requests.size).toBe(0);
+      advance(1);
+      expect(requests.size).toBe(1);
+    }
     socket().say(confirmed("first"));
     expect(await answer).toMatchObject({ ok: true });
   });

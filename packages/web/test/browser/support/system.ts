@@ -28,6 +28,8 @@ export interface SystemOptions {
   readonly onClock?: (clock: ReturnType<KitSystem["falseClock"]>) => void;
   /** Further variables. It gets the system's address, and a folder that ends with the system. */
   readonly settings?: (origin: string, folder: string) => Promise<NodeJS.ProcessEnv>;
+  /** The warnings that the test causes. Any other one in the logs fails it. */
+  readonly warnings?: readonly RegExp[];
 }
 
 const ROOT = resolve(import.meta.dirname, "../../../../..");
@@ -40,6 +42,7 @@ export async function startSystem({
   demo = false,
   settings,
   onClock,
+  warnings = [],
 }: SystemOptions = {}): Promise<System> {
   await buildPage();
   const running = process.env["QUORUMBOOK_ENTRY_POINT"];
@@ -48,6 +51,7 @@ export async function startSystem({
     return { ...withStaff(new KitSystem(Number(new URL(running).port), { dataDir })), origin: running };
   }
   const system = await newSystem();
+  system.forbidWarnings(...warnings, ...(onClock ? [/clock has jumped/] : []));
   mkdirSync(system.dataDir);
   system.env = {
     ...system.env,

@@ -59,6 +59,7 @@ test("four members play three rounds and begin a new season, and each message ar
   onTestFinished(() => browser.close());
   let data = "";
   const system = await startSystem({
+    warnings: [/auth crashed \(signal SIGKILL\)/],
     async settings(origin, folder) {
       data = folder;
       const init = [

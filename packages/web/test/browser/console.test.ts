@@ -19,7 +19,7 @@ async function place(page: Page, gameId: number, outcome: string, stake: string)
     .getByTestId(`slip-${gameId}:${outcome}`)
     .getByText(/Bet #\d+ placed/)
     .textContent();
-  return Number(/Bet (\d+)/.exec(placed ?? "")?.[1]);
+  return Number(/Bet #(\d+)/.exec(placed ?? "")?.[1]);
 }
 
 /** Stakes the cap of the second outcome. Without the earlier bets, the game then costs more than its margin. */

@@ -154,7 +154,7 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
     await admin.goto("/matches/2");
     await press(admin, "Reschedule or postpone");
     await press(admin, "Save");
-    await textOf(ann, "own-pick").toMatch(/Joker.*Your pick stays/);
+    await textOf(ann, "own-pick").toMatch(/Joker.*Your pick stands/);
     await look("postponed", admin);
     await press(admin, "Call off match");
     await confirm(admin, "Call off match");

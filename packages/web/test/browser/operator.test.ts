@@ -38,9 +38,10 @@ test("the nodes' figures and the chart of commits update without a request", asy
     }
   }
   // The stream brought all changes. Only the session, the console, the strip and the findings ask by their own timers.
-  expect(
-    asked.filter((path) => !/\/(refresh|inbox(\?.*)?|restore|check|demo|playground(\/stream)?)$/.test(path)),
-  ).toEqual([]);
+  const byTimer = /\/(refresh|inbox(\?.*)?|restore|check|demo|playground(\/stream)?)$/;
+  // The strip also reads each new bet, to look for it after a failover.
+  const betCheck = "/api/admin/bets?limit=200&consistency=linearizable";
+  expect(asked.filter((path) => !byTimer.test(path) && !path.endsWith(betCheck))).toEqual([]);
   await admin.getByRole("button", { name: "Take snapshot" }).click();
   await expect
     .poll(async () => {

@@ -35,7 +35,7 @@ test("a customer gets the largest stake in play, and staff confirm the score of 
   await step("the slip names the wait, and one press lowers a stake that is too high", async () => {
     await anna.goto(`/matches/${fixtureId}`);
     await home.press("Enter");
-    await anna.getByText("In-play delay: 2s").waitFor();
+    await anna.getByTestId("wait").getByText("In-play delay: 2s").waitFor();
     await anna.getByLabel("Stake", { exact: true }).fill("50");
     await anna.getByRole("button", { name: /Reduce to .*20\.00/ }).click();
     await anna.getByTestId("place").getByRole("button").click();

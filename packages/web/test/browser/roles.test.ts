@@ -77,7 +77,7 @@ async function fill({ system, call: alone, callAs }: Suite): Promise<string[]> {
 
 describe.each([
   { book: "one admin", secondPerson: "" },
-  { book: "Two-admin approval", secondPerson: "settle,void,bankroll" },
+  { book: "two admins", secondPerson: "settle,void,bankroll" },
 ])("in a book of $book", ({ secondPerson }) => {
   const suite = startSuite({
     nodes: 1,

@@ -27,7 +27,7 @@ test("Today follows a bet to its result, and leads to a report that sorts and be
     });
   await call("POST", `/api/games/${matches[0].gameIds[0]}/close`, {});
   await call("POST", `/api/games/${matches[0].gameIds[0]}/settle`, { winner: "opt1" });
-  for (const name of ["Turnover 30.00", "Result +10.00", "Open liability 52.00", "Active customers 1"])
+  for (const name of ["Turnover 30.00", "Gross win +10.00", "Open liability 52.00", "Active customers 1"])
     await tile(name).waitFor();
   expect(await inAllLooks(page)).toEqual([]);
 
@@ -102,5 +102,5 @@ test("a trader sees who wins without their names, and can tighten terms but not 
   await limitTo("5");
   await expect.poll(() => page.getByTestId("customer-terms").textContent()).toContain("5.00");
   await limitTo("50");
-  expect(await dialog.getByRole("alert").textContent()).toContain("Only an admin can relax");
+  expect(await dialog.getByRole("alert").textContent()).toContain("Only an admin can loosen");
 });

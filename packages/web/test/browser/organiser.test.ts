@@ -14,6 +14,8 @@ const PLAYED = matchOf("Ashby", "Barton", { round: "1", startsAt: inHours(1), st
 const COMING = matchOf("Calder", "Dunmore", { round: "2", startsAt: inHours(30) });
 
 async function look(name: string, page: Page): Promise<void> {
+  // A field that is scrolled half under the header would count as too small.
+  await page.evaluate(() => scrollTo(0, 0));
   const folder = process.env["QUORUMBOOK_PICTURES"];
   if (folder !== undefined)
     writeFileSync(`${folder}/organiser-${name}.png`, await page.screenshot({ fullPage: true }));
@@ -87,10 +89,10 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
     await ann.getByText("1 result is missing").click();
     await fill(ann, "2");
     await ann.getByRole("button", { name: "Submit result" }).click();
-    await ann.getByText("2–2 → Barton proposed by ann").waitFor();
+    await ann.getByText("2–2 → Barton submitted by ann").waitFor();
     await look("proposal", ann);
     await admin.goto("/");
-    await admin.getByText("2–2 → Barton proposed by ann").waitFor();
+    await admin.getByText("2–2 → Barton submitted by ann").waitFor();
     await look("first", admin);
     await admin.getByRole("link", { name: "Enter now" }).click();
     await fill(admin, "1");

@@ -51,7 +51,7 @@ export async function startSystem({
     return { ...withStaff(new KitSystem(Number(new URL(running).port), { dataDir })), origin: running };
   }
   const system = await newSystem();
-  system.forbidWarnings(...warnings, ...(onClock ? [/clock has jumped/] : []));
+  system.forbidWarnings(...warnings, ...(onClock ? [/clock has jumped|time agree again/] : []));
   mkdirSync(system.dataDir);
   system.env = {
     ...system.env,

@@ -209,13 +209,12 @@ test(
     await expect.poll(() => admin.getByTestId("latest-stakes").locator("li").count()).toBeGreaterThan(2);
     await look("cards", bob);
 
-    // The README's picture shows the whole chart.
     await admin.setViewportSize({ width: 1280, height: 860 });
     await expect
       .poll(async () => Number(await admin.getByTestId("strip-bets").textContent()))
-      .toBeGreaterThan(process.env["QUORUMBOOK_PICTURES"] ? 75 : 7);
+      .toBeGreaterThan(7);
     await killLeader(admin);
-    await look("first-game", admin);
+    await look("virtual-game", admin);
     await admin.setViewportSize(PHONE.viewport);
 
     await stakeField(bob).fill("100");

@@ -15,7 +15,7 @@ const TWELVE_ANSWERS = SNAILS.map((name) => `${name} from the Northern Meadows`)
 const QUIZ = [
   ["When is an entry of the current term committed, so that no later leader can lose it?", ...LONG_ANSWERS],
   ["Which snail wins?", ...TWELVE_ANSWERS],
-  ["Is there a leader?", "Yes", "No"],
+  ["Will this talk end on time?", "Yes", "No"],
   ["How fast are you? [12s]", "Fast", "Slow"],
   ["Which two are even?", "Two", "Three", "*Four", "Five"],
 ].map(([question, ...answers]) => `${question}\t*${answers.join("\t")}`);
@@ -84,14 +84,15 @@ test("a host runs five pasted questions through a reload and a killed leader, an
     if (gameId === 4) await phone.locator(".countdown").waitFor();
     else {
       const order = { gameId, stake: 10_000, odds: 4, accept: "any" };
+      const disagrees = (at: number) => (gameId === 3 ? at % 3 === 2 : at >= 27);
       await Promise.all(
         guests
           .slice(0, gameId === 1 ? 30 : 27)
           .map(({ accessToken }, at) =>
-            call("/api/bets", accessToken, { ...order, outcome: at < 27 ? "opt1" : "opt2" }),
+            call("/api/bets", accessToken, { ...order, outcome: disagrees(at) ? "opt2" : "opt1" }),
           ),
       );
-      await host.locator(".answer", { hasText: gameId === 1 ? "90% 27" : "100% 27" }).waitFor();
+      await host.locator(".answer", { hasText: { 1: "90% 27", 3: "67% 18" }[gameId] ?? "100% 27" }).waitFor();
       await look(host, `quiz-${gameId}`);
       const sent = phone.locator("[data-state=placed]");
       await bet(phone, gameId, "opt2", "10");

@@ -50,6 +50,8 @@ const finish = (id: number, facts: object) =>
 async function picture(name: string, page = ann): Promise<void> {
   if (PICTURES === undefined) return;
   await page.evaluate(() => scrollTo(0, 0));
+  // The browser highlights a tapped button for a moment.
+  await page.waitForTimeout(1_000);
   writeFileSync(`${PICTURES}/club-${name}.png`, shrinkPng(await page.screenshot({ animations: "disabled" })));
 }
 

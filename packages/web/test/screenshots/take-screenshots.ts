@@ -6,6 +6,7 @@ import { DESKTOP, launchChromium, openPage, PHONE, placeButton, signIn } from ".
 import { noonZone } from "../browser/support/matches.ts";
 import { startSystem } from "../browser/support/system.ts";
 import { shrinkPng } from "./shrink-png.ts";
+import { takeFirstGame } from "./take-first-game.ts";
 import { type Take, takeStaffPictures } from "./take-staff-pictures.ts";
 
 export interface ScreenshotOptions {
@@ -35,6 +36,7 @@ export async function takeScreenshots(
   try {
     if (!staff) await takeDemoPictures(browser, take);
     await takeStaffPictures(browser, take);
+    if (!staff) await takeFirstGame(browser, take);
   } finally {
     await browser.close();
   }

@@ -26,6 +26,7 @@ export async function takeStaffPictures(browser: Browser, take: Take): Promise<v
   let clock!: Clock;
   const system = await startSystem({
     nodes: 1,
+    warnings: [/clock has jumped|time agree again/],
     settings: async (_, folder) => {
       clock = new Clock(folder);
       clock.set(-DAYS_BEFORE * DAY_MS);
@@ -42,7 +43,7 @@ export async function takeStaffPictures(browser: Browser, take: Take): Promise<v
     await signIn(page, "bob", password);
 
     await show(page, "/admin/inbox", 392);
-    await page.getByRole("button", { name: "Approve and apply" }).waitFor();
+    await page.getByRole("button", { name: "Approve and apply", disabled: false }).waitFor();
     await page.getByText(/^Total payout: /).waitFor();
     await take(page, "inbox");
 

@@ -95,7 +95,10 @@ export class SocketBets {
       outcome.status === "waiting"
         ? betWaitingText(commandIndex, requestId, outcome.waiting)
         : betConfirmedText({
-            ...outcome,
+            // A new bet's outcome has getters, which a spread would drop.
+            bet: outcome.bet,
+            balance: outcome.balance,
+            seq: outcome.seq,
             index: commandIndex,
             requestId,
             game: betGame(outcome.bet.gameId, book),

@@ -614,6 +614,23 @@ describe("a bet over the socket", () => {
     await expectOneBet("sam");
   });
 
+  it("is confirmed although its user's stream has stopped before the commit", async () => {
+    const gameId = await node.openGame();
+    const socket = await member("leaver");
+    const mayCommit = Promise.withResolvers<void>();
+    const submit = node.log.submit.bind(node.log);
+    const held = vi.spyOn(node.log, "submit").mockImplementation(async (...given) => {
+      await mayCommit.promise;
+      return await submit(...given);
+    });
+    const message = { type: "placeBet", requestId: freshKey(), gameId, outcome: "opt1", stake: 300, odds: 2 };
+    const confirmed = socket.ask(message, "betConfirmed");
+    await socket.ask({ type: "authenticate", token: await node.token("admin", "admin") }, "authenticated");
+    held.mockRestore();
+    mayCommit.resolve();
+    expect(await confirmed).toMatchObject({ bet: { stake: 300 }, balance: 9_700, seq: expect.any(Number) });
+  });
+
   it("opens the account of a new user", async () => {
     const gameId = await node.openGame();
     const socket = await member("brandnew");

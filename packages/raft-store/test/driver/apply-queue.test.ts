@@ -98,6 +98,18 @@ describe("the apply queue", () => {
     );
   });
 
+  test("gives a backlog as much time as other work takes, within bounds", async () => {
+    const { queue: applies, runtime } = queue(1);
+    applies.entries(entries(1, 200), "at-once");
+    const slicesMs: number[] = [];
+    for (const othersMs of [0, 20, 500, 1]) {
+      const began = (runtime.nowMs += othersMs);
+      await runtime.endTurn();
+      slicesMs.push(runtime.nowMs - began);
+    }
+    expect(slicesMs).toEqual([4, 20, 32, 4]);
+  });
+
   test("keeps to its time budget per turn, for any entry cost and batching", async () => {
     for (const costMs of [0.01, 0.3, 1.5, 30]) {
       const { queue: applies, log, runtime } = queue(costMs);

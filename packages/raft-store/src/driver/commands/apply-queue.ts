@@ -8,6 +8,11 @@ const ENTRIES_EXPECTED = 64;
 /** The time budget for applying in one event-loop turn. */
 const TURN_MS = 4;
 /**
+ * A backlog gets as much time as other work has taken since its last slice, up to this. With a fixed budget, a flood of
+ * new requests would leave almost no time to finish those that are committed.
+ */
+const BACKLOG_TURN_MS_MAX = 32;
+/**
  * The maximum number of entries between two clock checks, since one entry may cost a hundred times more than the last.
  * With `applyRun` this is also the batch size, and larger batches are worth an occasional late turn.
  */
@@ -62,6 +67,8 @@ export class ApplyQueue {
   #stopped = false;
   /** Time spent applying in this turn, plus any carried over (`SPENT_MS_MIN`). */
   #spentMs = 0;
+  /** When the last slice ended, if it left a backlog. */
+  #yieldedAtMs: number | undefined;
   /** The average time per entry at the last clock check. */
   #msPerEntry = Number.POSITIVE_INFINITY;
 
@@ -131,8 +138,11 @@ export class ApplyQueue {
 
   #slice(): void {
     const startMs = this.#clock.monotonicMs();
+    const othersMs = startMs - (this.#yieldedAtMs ?? startMs);
+    const budgetMs = Math.min(BACKLOG_TURN_MS_MAX, Math.max(TURN_MS, othersMs));
+    this.#yieldedAtMs = undefined;
     let count = 0;
-    let nextCheck = Math.max(1, this.#entriesUntilCheck(0));
+    let nextCheck = Math.max(1, this.#entriesUntilCheck(budgetMs));
     for (let work = this.#work[0]; work !== undefined; work = this.#work[0]) {
       if (work.type === "restore") {
         if (work.ready) void this.#restore(work.meta);
@@ -142,10 +152,11 @@ export class ApplyQueue {
         if (count === nextCheck) {
           const spentMs = this.#clock.monotonicMs() - startMs;
           this.#msPerEntry = spentMs / count;
-          nextCheck += this.#entriesUntilCheck(spentMs);
+          nextCheck += this.#entriesUntilCheck(budgetMs - spentMs);
         }
         if (nextCheck === count || count >= SLICE_ENTRIES_MAX) {
           this.#handler.applied();
+          this.#yieldedAtMs = this.#clock.monotonicMs();
           this.#runLast();
           return;
         }
@@ -166,8 +177,8 @@ export class ApplyQueue {
   }
 
   /** How many entries to apply before the next clock check, based on their cost so far; 0 if the budget is spent. */
-  #entriesUntilCheck(spentMs: number): number {
-    const left = TURN_MS - this.#spentMs - spentMs;
+  #entriesUntilCheck(budgetMs: number): number {
+    const left = budgetMs - this.#spentMs;
     if (left <= 0) return 0;
     const halfWay = left / 2 / this.#msPerEntry;
     return Math.max(1, Math.min(CHECK_INTERVAL_MAX[this.#mode], Math.floor(halfWay)));

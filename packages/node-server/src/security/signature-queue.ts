@@ -4,11 +4,20 @@ import { ProblemError } from "../contract/problem-codes.ts";
 
 /** A turn applies about as many bets while their code is not compiled yet. With more, the book would fall behind its log. */
 export const CHECKS_PER_TURN = 16;
-/** A node works off this many within a request's deadline. */
 export const CHECKS_WAITING_MAX = 2_048;
+/** A request that has waited longer is refused. It might not finish before the gateway's timeout, which leaves its outcome open. */
+export const WAIT_MS_MAX = 4_000;
+/** In seconds. A full queue takes about this long, so earlier retries would only add refusals to the load. */
+const RETRY_AFTER = 3;
+
+interface Check {
+  readonly deadline: number;
+  readonly begin: () => void;
+  readonly refuse: (error: ProblemError) => void;
+}
 
 export class SignatureQueue {
-  readonly #waiting: (() => void)[] = [];
+  readonly #waiting: Check[] = [];
   /** The checks that have begun in this turn of the event loop. */
   #begun = 0;
 
@@ -19,16 +28,29 @@ export class SignatureQueue {
   enter(mayBeRefused = true): Promise<void> | undefined {
     if (this.#begun === 0) setImmediate(() => this.#nextTurn());
     if (this.#begun++ < CHECKS_PER_TURN) return undefined;
-    if (!mayBeRefused || this.#waiting.length < CHECKS_WAITING_MAX)
-      return new Promise((begin) => this.#waiting.push(begin));
-    const detail = "Too many tokens are waiting to be verified; nothing was changed. Try again.";
-    throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 });
+    if (mayBeRefused && this.#waiting.length >= CHECKS_WAITING_MAX) throw overloaded();
+    const deadline = mayBeRefused ? performance.now() + WAIT_MS_MAX : Number.POSITIVE_INFINITY;
+    return new Promise((begin, refuse) => this.#waiting.push({ deadline, begin, refuse }));
   }
 
   #nextTurn(): void {
-    const due = this.#waiting.splice(0, CHECKS_PER_TURN);
-    this.#begun = due.length;
-    if (due.length > 0) setImmediate(() => this.#nextTurn());
-    for (const begin of due) begin();
+    const now = performance.now();
+    this.#begun = 0;
+    while (this.#begun < CHECKS_PER_TURN) {
+      const check = this.#waiting.shift();
+      if (check === undefined) break;
+      if (now > check.deadline) {
+        check.refuse(overloaded());
+      } else {
+        this.#begun += 1;
+        check.begin();
+      }
+    }
+    if (this.#begun > 0) setImmediate(() => this.#nextTurn());
   }
+}
+
+function overloaded(): ProblemError {
+  const detail = "Too many tokens are waiting to be verified; nothing was changed. Try again.";
+  return new ProblemError({ code: "overloaded", detail, retryAfter: RETRY_AFTER });
 }

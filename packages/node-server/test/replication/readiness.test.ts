@@ -67,3 +67,17 @@ it("a node that has a leader and does not reach its read points is behind", asyn
   await vi.advanceTimersByTimeAsync(1_000);
   expect(watch.readiness).toBe("ready");
 });
+
+it.each([
+  [2_000, ["ready"]],
+  [4_000, ["behind"]],
+])("a busy node that reaches each read point after %i ms reports %j", async (lagMs, states) => {
+  vi.spyOn(log, "barrier").mockImplementation(async (timeoutMs) => {
+    await new Promise((resolve) => setTimeout(resolve, Math.min(lagMs, timeoutMs)));
+    if (lagMs > timeoutMs) throw new LogError("replica_behind", "not there yet");
+    return 0;
+  });
+  watch.start();
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(told).toEqual(states);
+});

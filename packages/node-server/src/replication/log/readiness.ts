@@ -18,7 +18,6 @@ export type Readiness =
 
 /** The node asks for this many read points within `outageMsMax`. */
 const ASKED_IN_AN_OUTAGE = 6;
-const ANSWER_MS_MAX = 1_000;
 
 export interface ReadinessOptions {
   readonly log: ReplicatedLog;
@@ -56,21 +55,23 @@ export class ReadinessWatch {
   start(): void {
     this.#watching = true;
     this.#currentAt = performance.now();
-    void this.#watch();
+    void this.#ask();
+    this.#timer = setInterval(() => void this.#ask(), this.#options.log.outageMsMax / ASKED_IN_AN_OUTAGE);
   }
 
   stop(): void {
     this.#watching = false;
     this.#stopped = true;
-    clearTimeout(this.#timer);
+    clearInterval(this.#timer);
   }
 
-  async #watch(): Promise<void> {
+  /** The requests overlap, so that a busy node stays ready while it reaches each read point a second or two late. */
+  async #ask(): Promise<void> {
     const askedAt = performance.now();
     try {
       const { log } = this.#options;
-      await (log.keepsUp?.(ANSWER_MS_MAX) ?? log.barrier(ANSWER_MS_MAX));
-      this.#currentAt = askedAt;
+      await (log.keepsUp?.(log.outageMsMax) ?? log.barrier(log.outageMsMax));
+      this.#currentAt = Math.max(this.#currentAt, askedAt);
     } catch (error) {
       if (!(error instanceof LogError)) throw error;
     }
@@ -78,10 +79,5 @@ export class ReadinessWatch {
     const now = this.readiness;
     if (now !== this.#reported) this.#options.onChange(now);
     this.#reported = now;
-    const askEveryMs = this.#options.log.outageMsMax / ASKED_IN_AN_OUTAGE;
-    this.#timer = setTimeout(
-      () => void this.#watch(),
-      Math.max(0, askEveryMs - (performance.now() - askedAt)),
-    );
   }
 }

@@ -76,7 +76,7 @@ export function startBackgroundWork(
           machine: machines.id,
           witnesses: () => machines.witnesses(),
           isSynchronized: async () => isSynchronized(await askTimeService()),
-          say: (message) => logger.warn(message),
+          say: (message, level = "warn") => logger[level](message),
         },
         isPlayground ? playground : undefined,
       ),

@@ -23,7 +23,7 @@ export interface Jury {
   readonly machine: string;
   readonly witnesses: () => Promise<readonly Witness[]>;
   readonly isSynchronized: () => Promise<boolean>;
-  readonly say: (message: string) => void;
+  readonly say: (message: string, level?: "info" | "warn") => void;
 }
 
 /** Asks once about the present jump, if there is one. */
@@ -86,6 +86,7 @@ export function clockJob(jury: Jury, playground?: Playground): Job {
         jumpMs === 0
           ? "The machine's clock and the book's time agree again."
           : `The machine's clock has ${describeJump(jumpMs)}. Bets are refused until a time is confirmed. See quorumbook check.`,
+        jumpMs === 0 ? "info" : "warn",
       );
     toldMs = jumpMs;
     await settleJump({ ...jury, isSynchronized });

@@ -128,6 +128,14 @@ it("a book of version 4 follows the node's settings, and the check says so", asy
   expect(judgeGuards(services)).toMatchObject([{ id: "settings: guards of one machine" }]);
 });
 
+it("the check asks for a second admin only while there is none", async () => {
+  const { services } = await start({ rules: { payments: "cashier" } });
+  const adviceWith = (admins: number) =>
+    JSON.stringify(judgeGuards({ ...services, machines: { setup: { admins } } as never }));
+  expect(adviceWith(1)).toContain("create-admin NAME, and then run quorumbook guards");
+  expect(adviceWith(2)).toContain('"Run quorumbook guards --second-admin all');
+});
+
 it("the check warns a book with real money until every action takes two admins", async () => {
   const { node, put } = await start({ rules: { payments: "cashier" } });
   const checked = async () => (await node.get("/api/cluster/check", ANN)).text;

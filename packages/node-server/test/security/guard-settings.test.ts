@@ -27,6 +27,7 @@ function start(
   const parts = {
     machine: { book, opened: true, version: SINCE.guards, ...machine },
     gateway: { submit: (command: object) => logged.push(command) },
+    machines: {},
     log: { status: () => ({ ready, nodeId: "node1" }) },
   } as unknown as Services;
   const guards = new NodeGuards(own, parts);

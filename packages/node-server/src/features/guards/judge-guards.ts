@@ -4,14 +4,15 @@ import { type Item, itemOf } from "@quorumbook/server-kit";
 import { GUARDED_ACTIONS } from "../../contract/route.ts";
 import type { Services } from "../../services.ts";
 
-export function judgeGuards({ machine, guards, secondPerson }: Services): Item[] {
+export function judgeGuards({ machine, machines, guards, secondPerson }: Services): Item[] {
   if (!machine.opened) return [];
   const findings: Item[] = [];
   const open = GUARDED_ACTIONS.filter((action) => !secondPerson.isRequiredFor(action));
   if (machine.book.rules().payments === "cashier" && open.length > 0) {
     const text = `This book has real money, and one admin alone can take it. No second admin is needed for: ${open.join(", ")}.`;
-    const remedy =
-      "Create a second admin with quorumbook create-admin NAME, and then run quorumbook guards --second-admin all --reason TEXT.";
+    const hasSecond = (machines.setup?.admins ?? 0) > 1;
+    const lead = hasSecond ? "Run" : "Create a second admin with quorumbook create-admin NAME, and then run";
+    const remedy = `${lead} quorumbook guards --second-admin all --reason TEXT.`;
     findings.push(itemOf("no-second-admin", text, remedy));
   }
   if (machine.version < SINCE.guards && (secondPerson.isOn || guards.now.staffPasskeys)) {

@@ -1,5 +1,6 @@
 import { assertNo } from "@quorumbook/test-support";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { AWAY_MS } from "../../../src/replication/log/nats/roster.ts";
 import { BuggyLogs, DEPOSIT_BUG, deposit, unluckyDeposit, WAIT_MS } from "../support/buggy-logs.ts";
 import { hasNats, startNats, type TestNats } from "../support/nats.ts";
 
@@ -54,6 +55,16 @@ describe.skipIf(!hasNats)("a failed entry on NATS", () => {
     await logs.start("node2");
     const restarted = await logs.settle();
     assertNo("differing digests", () => expect(restarted).toBe(digest));
+  });
+
+  test("leaves no readiness check waiting in the outbox, where it would hold up heartbeats", async () => {
+    await using logs = await start(1);
+    const { log } = logs.of("node1");
+    log.submit(unluckyDeposit("bob"), WAIT_MS).catch(() => undefined);
+    await logs.halted("node1");
+    const barrier = vi.spyOn(log, "barrier").mockResolvedValue(0);
+    await log.keepsUp?.(log.outageMsMax);
+    expect(barrier.mock.lastCall?.[0]).toBeLessThan(AWAY_MS);
   });
 
   test("stops a node that fails alone, and nobody can set it aside", async () => {

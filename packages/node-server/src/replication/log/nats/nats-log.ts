@@ -50,6 +50,8 @@ export interface NatsLogOptions {
 
 /** NATS waits 4 to 9 s for a leader that is gone before it elects another one. */
 const OUTAGE_MS_MAX = 12_000;
+/** A readiness check holds a slot of the outbox. Longer checks would overlap, and leave a stalled node none for heartbeats. */
+const KEEP_UP_MS_MAX = 1_000;
 /** The time limit of this node's first message, which marks the end of its catch-up. */
 const READY_TRY_MS = 2_000;
 /** How long a stopping node tries to announce that. */
@@ -196,17 +198,18 @@ export class NatsLog implements ReplicatedLog {
 
   /** An idle node asks the servers for the stream's end instead of writing to it. */
   async keepsUp(timeoutMs: number): Promise<void> {
+    const waitMs = Math.min(timeoutMs, KEEP_UP_MS_MAX);
     if (this.#isQuiet && this.#stream !== undefined) {
       const end = await Promise.race([
         this.#stream.extent().catch(() => undefined),
-        sleep(timeoutMs, undefined, { ref: false }),
+        sleep(waitMs, undefined, { ref: false }),
       ]);
       if (end !== undefined && end.last <= this.#replica.position) {
         this.#inTouchAt = performance.now();
         return;
       }
     }
-    await this.barrier(timeoutMs);
+    await this.barrier(waitMs);
   }
 
   async committedAfter(index: number, bytesMax: number): Promise<readonly CommittedEntry[] | undefined> {

@@ -51,7 +51,7 @@ export interface NatsLogOptions {
 /** NATS waits 4 to 9 s for a leader that is gone before it elects another one. */
 const OUTAGE_MS_MAX = 12_000;
 /** A readiness check holds a slot of the outbox. Longer checks would overlap, and leave a stalled node none for heartbeats. */
-const KEEP_UP_MS_MAX = 1_000;
+const KEEP_UP_MS_MAX = HEARTBEAT_MS;
 /** The time limit of this node's first message, which marks the end of its catch-up. */
 const READY_TRY_MS = 2_000;
 /** How long a stopping node tries to announce that. */

@@ -72,7 +72,7 @@ it.each([
   [2_000, ["ready"]],
   [4_000, ["behind"]],
 ])("a busy node that reaches each read point after %i ms reports %j", async (lagMs, states) => {
-  vi.spyOn(log, "barrier").mockImplementation(async (timeoutMs) => {
+  vi.spyOn(log, "barrier").mockImplementation(async (timeoutMs = 0) => {
     await new Promise((resolve) => setTimeout(resolve, Math.min(lagMs, timeoutMs)));
     if (lagMs > timeoutMs) throw new LogError("replica_behind", "not there yet");
     return 0;

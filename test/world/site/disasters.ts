@@ -6,6 +6,8 @@ import { pass, within } from "../wait.ts";
 import type { Machine } from "./machine.ts";
 import type { Site } from "./site.ts";
 
+const VERIFY_SECONDS = 30;
+
 /** Puts the present settings into the safe. */
 export async function saveSettings({ first, safe }: Site): Promise<void> {
   const file = `copy-${Math.round(world.now)}.env`;
@@ -73,7 +75,12 @@ export function recoverCommand({ nodeId, address }: Machine): string {
 /** Restores the store in memory, as `verify` does, and compares the result with the nodes and the customers' answers. */
 export async function verifyStore(site: Site): Promise<void> {
   const acknowledged = Math.max(...site.customers.map(({ newestIndex }) => newestIndex));
+  await pass(1);
+  // The deadline is for the start of `verify`. It reads every archive file, and a long run has a thousand.
+  const startSeconds = 2 * STORED_WITHIN_SECONDS;
+  const lastStart = world.now + startSeconds * 1_000;
   const verify = async () => {
+    if (world.now >= lastStart) return false;
     const out = await site.desk.must(`verify ${site.store.url} --key backup.key --json`, { isQuiet: true });
     const found = JSON.parse(out) as { index: number; at: string; digest: string };
     assert.ok(
@@ -82,10 +89,9 @@ export async function verifyStore(site: Site): Promise<void> {
     );
     return found;
   };
-  await pass(1);
   const { index, digest } = await within(
-    2 * STORED_WITHIN_SECONDS,
-    "the store is whole",
+    VERIFY_SECONDS,
+    `a verify that starts within ${startSeconds} s finds the store whole`,
     verify,
     "whole store",
   );

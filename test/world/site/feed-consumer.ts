@@ -40,7 +40,7 @@ export class FeedConsumer {
   async audit(): Promise<void> {
     const fresh = new FeedConsumer(this.#site, this.#key);
     for (const each of [fresh, this])
-      await within(60, "the change feed is read to its end", () => each.#readPage(), "true feed");
+      await within(60, "the change feed is read to its end", () => each.#readToEnd(), "true feed");
     const wrong = fresh.#items.find((item, place) => !isDeepStrictEqual(item, this.#items[place]));
     demand("true feed", wrong === undefined, `the consumer lacks ${JSON.stringify(wrong)}`);
     const sums = new Map<string, number>();
@@ -53,6 +53,15 @@ export class FeedConsumer {
         sums.get(userId) === balance,
         `at ${id} it has ${sums.get(userId)}, and the book ${balance}`,
       );
+    }
+  }
+
+  /** Returns false if a request brings no progress. Pages from the archive are short, so it does not pause between them. */
+  async #readToEnd(): Promise<boolean> {
+    for (;;) {
+      const cursor = this.#cursor;
+      if (await this.#readPage()) return true;
+      if (this.#cursor === cursor) return false;
     }
   }
 

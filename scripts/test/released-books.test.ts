@@ -22,7 +22,16 @@ function opensAbove(version: number, { log }: RecordedBook): boolean {
   return "type" in first && first.type === "openBook" && first.version === version + 1;
 }
 
-describe.each(releasesWith("books.json.br"))("release %s", (release) => {
+const RELEASES = releasesWith("books.json.br");
+const versionOf = (release: string): number => JSON.parse(storedText(release, "commands.json")).version;
+
+/** A release that keeps the book's version records most books again, and those are replayed only once. */
+function fewestNewBooks(release: string): number {
+  const first = RELEASES.find((each) => versionOf(each) === versionOf(release));
+  return release === first ? 1_000 : 400;
+}
+
+describe.each(RELEASES)("release %s", (release) => {
   const stored = (file: string): unknown => JSON.parse(storedText(release, file));
   const { version, fields } = stored("commands.json") as { version: number; fields: string[] };
 
@@ -38,7 +47,7 @@ describe.each(releasesWith("books.json.br"))("release %s", (release) => {
         `${changed.length} of ${books.length} books replay differently.\n${differences.join("\n")}`,
       );
     }
-    expect(books.length).toBeGreaterThan(1_000 / stride(7));
+    expect(books.length).toBeGreaterThan(fewestNewBooks(release) / stride(7));
   });
 
   test("its versions of the book neither gain nor lose a command, a field or a word", async () => {

@@ -115,6 +115,7 @@ export function waitingSaleView(
   { decideAt, betId, price, stake }: WaitingSale,
 ): WaitingSaleView {
   const { gameId, outcome, odds, stake: placed } = betViewAsPlaced(state, betId);
-  const sold = stake ?? trusted<MinorUnits>(standingStakeOf(state, betId) || placed);
+  // esbuild would inline `trusted` in `stake ?? trusted(a || b)` without the parentheses, which does not parse.
+  const sold = trusted<MinorUnits>(stake ?? (standingStakeOf(state, betId) || placed));
   return { decideAt, gameId, outcome, stake: sold, odds, betId, price };
 }

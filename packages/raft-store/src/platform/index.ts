@@ -21,6 +21,7 @@ export { pinnedNode } from "./pinned-node.mjs";
 export { withSlashes } from "./paths.mjs";
 export { exitAtOnce, replaceProcess } from "./replace-process.ts";
 export { execProgram, runScript } from "./scripts.mjs";
+export { shellWord, withVariables } from "./shell.ts";
 export {
   CANNOT_PAUSE,
   hasSignals,

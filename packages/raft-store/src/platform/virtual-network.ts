@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { release } from "node:os";
 
@@ -9,5 +10,11 @@ export type VirtualNetwork = "container" | "wsl2";
  */
 export function virtualNetwork(): VirtualNetwork | undefined {
   if (existsSync("/.dockerenv") || existsSync("/run/.containerenv")) return "container";
-  return /microsoft-standard|WSL2/i.test(release()) ? "wsl2" : undefined;
+  return /microsoft-standard|WSL2/i.test(release()) && !isMirrored() ? "wsl2" : undefined;
+}
+
+/** In this mode, WSL2 has the addresses of Windows. A version without `wslinfo` has no such mode either. */
+function isMirrored(): boolean {
+  const { stdout } = spawnSync("wslinfo", ["--networking-mode"], { encoding: "utf8", timeout: 2_000 });
+  return /^mirrored/i.test(stdout ?? "");
 }

@@ -1,4 +1,5 @@
 import { createServer } from "node:net";
+import { withVariables } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../lib/command-error.ts";
 import { until } from "../lib/until.ts";
 
@@ -71,9 +72,10 @@ export async function requireFreePorts(ports: Ports, nodes: number, natsServers 
     if (!(await portIsFree(port))) taken.push(`${port} (for ${owner})`);
   }
   if (taken.length === 0) return;
+  const other = withVariables({ PORT: ports.entry === 9000 ? "9100" : "9000" }, "");
   throw new CommandError(
     `cannot listen on ${HOST} port ${taken.join(", ")}: in use or not permitted; ` +
-      "stop what listens there, or choose others with PORT=<entry port>",
+      `stop what listens there, or choose others by putting this before the command: ${other}`,
   );
 }
 

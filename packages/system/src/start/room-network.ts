@@ -1,6 +1,8 @@
 // The address at which phones reach a room, and what its host must know about it.
-import type { VirtualNetwork } from "@quorumbook/raft-store/platform";
+import { type VirtualNetwork, withVariables } from "@quorumbook/raft-store/platform";
 import type { Settings } from "../config/settings.ts";
+import { ROOM_DATA } from "../data-folder/find-book.ts";
+import { typedCommand } from "../lib/typed-command.ts";
 import { networkOrigins } from "./outside.ts";
 
 type Listener = Pick<Settings, "host" | "port">;
@@ -17,6 +19,18 @@ export function networkAdvice(
   inside: VirtualNetwork | undefined,
 ): string[] {
   const { port } = listener;
+  const startWith = (variables: Record<string, string>): string => {
+    const { PORT, QUORUMBOOK_DATA } = env;
+    const place = {
+      ...(PORT && { PORT }),
+      ...(QUORUMBOOK_DATA && QUORUMBOOK_DATA !== ROOM_DATA && { QUORUMBOOK_DATA }),
+    };
+    return `  ${withVariables({ ...place, ...variables }, typedCommand("start --room"))}`;
+  };
+  const tunnel = [
+    `To use a tunnel to port ${port}, start again with its address:`,
+    startWith({ QUORUMBOOK_ORIGIN: "https://ADDRESS", QUORUMBOOK_GATEWAY_BALANCERS: "127.0.0.1" }),
+  ];
   const signIn =
     inside === "container"
       ? [
@@ -37,13 +51,16 @@ export function networkAdvice(
     ];
   if (inside === "wsl2")
     return [
-      "This is WSL2, whose default network phones cannot reach. Set networkingMode=mirrored in .wslconfig, and allow",
-      `port ${port} in the firewall. Or run a tunnel to that port, and start again with its address in QUORUMBOOK_ORIGIN.`,
+      "This is WSL2, whose default network phones cannot reach. On Windows 11, add networkingMode=mirrored under [wsl2] in",
+      String.raw`%UserProfile%\.wslconfig. Then run these in PowerShell as an administrator, and start the room again:`,
+      `  New-NetFirewallHyperVRule -DisplayName Quorumbook -Direction Inbound -LocalPorts ${port} -Action Allow`,
+      "  wsl --shutdown",
+      ...tunnel,
     ];
   return [
     networkOrigins(listener).length === 0
       ? "Phones cannot reach this room, because it has no address on a local network."
       : "The room listens on the local network over plain HTTP. Phones must be on the same network.",
-    "To use a tunnel or a proxy, start again with its address in QUORUMBOOK_ORIGIN.",
+    ...tunnel,
   ];
 }

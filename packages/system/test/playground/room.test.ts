@@ -64,8 +64,22 @@ it("the host can name the phones' address", () => {
 });
 
 it("under WSL2 and in a container, the terminal says how phones can reach the room", () => {
-  expect(networkAdvice(LISTENER, {}, "wsl2").join()).toMatch(/mirrored.*QUORUMBOOK_ORIGIN/);
+  expect(networkAdvice(LISTENER, {}, "wsl2").join()).toMatch(
+    /Windows 11.*mirrored.*HyperVRule.*8080.*wsl --shutdown.*QUORUMBOOK_ORIGIN/,
+  );
   expect(networkAdvice(LISTENER, {}, "container").join()).toMatch(/QUORUMBOOK_ORIGIN.*QUORUMBOOK_ADMIN/);
+});
+
+it("the command for a tunnel has both of its variables, and keeps the room's port and folder", () => {
+  const commandFor = (given: NodeJS.ProcessEnv) =>
+    networkAdvice(LISTENER, withRoomSettings(["--room"], given), undefined)
+      .at(-1)!
+      .trim();
+  const tunnel = "QUORUMBOOK_ORIGIN=https://ADDRESS QUORUMBOOK_GATEWAY_BALANCERS=127.0.0.1 npm run room";
+  expect(commandFor({})).toBe(tunnel);
+  expect(commandFor({ PORT: "9000", QUORUMBOOK_DATA: "pub quiz" })).toBe(
+    `PORT=9000 QUORUMBOOK_DATA='pub quiz' ${tunnel}`,
+  );
 });
 
 it("a checkout starts a room by its own script", () => {

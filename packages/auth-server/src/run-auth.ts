@@ -12,7 +12,7 @@ import { createAuthServer } from "./serve.ts";
 
 /** @throws ConfigError for a wrong setting */
 export async function runAuth(
-  { env, output, onFatal }: PartHost,
+  { env, output, onFatal, isStopping }: PartHost,
   say = (line: string): void => output.write(line),
 ): Promise<RunningPart> {
   limitLookups();
@@ -25,7 +25,10 @@ export async function runAuth(
     logger: { level: config.logLevel, stream: output },
     onFatal,
     awaitsSecret: env["QUORUMBOOK_IN_CLUSTER"] === "1",
-    onWait: (error) => say(`auth-server: waiting for the database: ${error.message}\n`),
+    onWait(error) {
+      if (isStopping?.() === true) throw error;
+      say(`auth-server: waiting for the database: ${error.message}\n`);
+    },
   });
   for (const { text } of misspelt) server.app.log.warn(text);
   await server.app.listen({ host: config.host, port: config.port }).catch(async (error: unknown) => {

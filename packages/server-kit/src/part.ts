@@ -8,6 +8,8 @@ export interface PartHost {
   readonly output: LogOutput;
   /** It is called for a failure after which the part must not go on. */
   readonly onFatal: (error: unknown) => void;
+  /** Whether the server was told to stop while it is still starting. */
+  readonly isStopping?: () => boolean;
 }
 
 export interface RunningPart {

@@ -36,6 +36,9 @@ const UNAVAILABLE = new Set([
   4031, // idle connection closed (MySQL)
 ]);
 
+/** A wrong user or password, a missing database or grant, or a host that may not connect. */
+const REFUSED = new Set([1044, 1045, 1049, 1130, 1142, 1698]);
+
 /** EAI_AGAIN and similar codes come from the name server. */
 const NETWORK = /^(?:E[A-Z]+|EAI_[A-Z]+|PROTOCOL_CONNECTION_LOST|PROTOCOL_SEQUENCE_TIMEOUT|POOL_CLOSED)$/;
 
@@ -52,6 +55,13 @@ export function toStoreError(error: unknown): StoreError | undefined {
   const advice = messageOf(error).includes("does not match certificate") ? NAME_ADVICE : TLS_ADVICE;
   const message = isTls ? `${messageOf(error)}. ${advice}` : messageOf(error);
   return new StoreError("STORE_UNAVAILABLE", message, { cause: error });
+}
+
+/** At the start, such a refusal is a fault of the set-up, and needs no stack trace. Any other error is returned as it is. */
+export function explainRefusal(error: unknown): unknown {
+  if (!REFUSED.has(numberOf(error) ?? 0)) return error;
+  const message = `the database says: ${messageOf(error)}. Check DATABASE_URL, and the grants of its user`;
+  return new StoreError("STORE_FAILED", message, { cause: error });
 }
 
 export function numberOf(error: unknown): number | undefined {

@@ -7,6 +7,7 @@ import { hasEnded } from "./ended/ended-file.ts";
 import { onlyLoginsOnce } from "./ended/only-logins.ts";
 import { isUnavailable, messageOf, StoreError } from "../errors.ts";
 import { migrate } from "./migrate.ts";
+import { explainRefusal } from "./mysql-errors.ts";
 import type { SqlDatabase } from "./schema.ts";
 import { openSqliteDatabase } from "./sqlite-database.ts";
 
@@ -33,7 +34,7 @@ export async function openDatabase(
     return { ...database, queries: database.queries.withPlugin(onlyLoginsOnce(() => hasEnded(dataDir))) };
   } catch (error) {
     await database.close();
-    throw error;
+    throw database.kind === "mysql" ? explainRefusal(error) : error;
   }
 }
 

@@ -16,11 +16,14 @@ export interface LogLine {
 /** The feeds write plain text. */
 const TIMED_TEXT = /^(\d{4}-\S+Z) (.*)$/;
 
+/** The auth server says the second before it has a logger. */
+const PLAIN_WARNING = /^\S+: (?:warning|waiting for the database): /;
+
 export function readLogLine(part: string, text: string): LogLine {
   const fields = fieldsOf(text);
   if (fields === undefined) {
     const [, time, message = text] = TIMED_TEXT.exec(text) ?? [];
-    const level = /^\S+: warning: /.test(message) ? "warn" : "info";
+    const level = PLAIN_WARNING.test(message) ? "warn" : "info";
     return { time: timeOf(time), level, part, message, facts: {} };
   }
   const { time, ts: seconds, level, msg, ...facts } = fields;

@@ -8,7 +8,7 @@ const OF_A_KIND_MAX = 3;
 const WARNINGS_MAX = 100;
 const LINE_LENGTH_MAX = 1_000;
 /** Most lines need not be parsed. */
-const MAY_WARN = /"level":(?:40|50|"warn"|"error")|: warning: /;
+const MAY_WARN = /"level":(?:40|50|"warn"|"error")|: (?:warning|waiting for the database): /;
 
 export type OnLogged = (part: string, text: string) => void;
 
@@ -26,7 +26,7 @@ export function warningsTo(show: (line: string) => void, now = () => performance
     const alike = shown.filter((one) => one.kind === kind);
     if (alike.length === OF_A_KIND_MAX || alike.some((one) => one.words === words)) return;
     shown.push({ words, kind });
-    show(formatLogLine({ ...line, message: words }));
+    show(formatLogLine({ ...line, time: line.time ?? Date.now(), message: words }));
     if (shown.length === WARNINGS_MAX) show("for some minutes, further warnings go only to the logs");
   };
 }

@@ -85,7 +85,8 @@ export class LogFile {
 
 export function lastLine(file: string): string {
   const text = (unlessDiskFails(() => readFileSync(file, "utf8")) ?? "").trimEnd();
-  const line = text.slice(text.lastIndexOf("\n") + 1);
+  // The frames of a stack trace follow the line that says what went wrong.
+  const line = text.split("\n").findLast((one) => !/^\s+at /.test(one)) ?? "";
   return (errorIn(line) ?? line).slice(0, LAST_LINE_CHARS_MAX);
 }
 

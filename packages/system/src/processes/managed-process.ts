@@ -245,8 +245,7 @@ export class ManagedProcess {
     const { name, logFile } = this.spec;
     // A process manager such as pm2 signals all processes at once, so a server may stop just before its launcher does.
     const hasStopped = code === exitCodes.ok;
-    if (!hasStopped)
-      this.#events.said(`${name} crashed (${how}); restarting in ${waitMs} ms; its log: ${logFile}`);
+    if (!hasStopped) this.#events.said(describeCrash(this, this.#lastExit, waitMs));
     this.#setState("waiting");
     this.#restartTimer = setTimeout(() => {
       if (this.#events.isStopping?.() === true) return;
@@ -269,6 +268,16 @@ export class ManagedProcess {
     this.#state = state;
     this.#events.changed();
   }
+}
+
+/** A server that ends with a fatal error has named it. The first crash in a row shows that reason. */
+export function describeCrash(
+  { spec, crashesInARow }: Pick<Managed, "spec" | "crashesInARow">,
+  { how, code, lastWords }: ProcessExit,
+  waitMs: number,
+): string {
+  const reason = code === exitCodes.broken && crashesInARow === 1 ? `\n  ${lastWords}` : "";
+  return `${spec.name} crashed (${how}); restarting in ${waitMs} ms; its log: ${spec.logFile}${reason}`;
 }
 
 /** The line that follows the report of a failed server, if there is any advice for that failure. */

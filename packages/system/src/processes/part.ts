@@ -5,6 +5,7 @@ import { until } from "../lib/until.ts";
 import { LogFile } from "./log-file.ts";
 import {
   answersReady,
+  describeCrash,
   restartPauseMs,
   type Managed,
   type ProcessEvents,
@@ -82,6 +83,7 @@ export class Part implements Managed {
         env: this.spec.env,
         output: this.#log,
         onFatal: (error) => this.#fail(error, isWanted()),
+        isStopping: () => !isWanted(),
       });
       if (isWanted()) this.#running = running;
       return running;
@@ -121,7 +123,7 @@ export class Part implements Managed {
 
   #goDown(exit: ProcessExit): void {
     if (this.#state !== "up") return;
-    const { name, logFile } = this.spec;
+    const { name } = this.spec;
     this.#lastExit = exit;
     if (exit.code === exitCodes.config || this.#events.collapsed !== undefined) {
       this.#events.said(`${name} has stopped (${exit.how}): ${exit.lastWords}`);
@@ -130,7 +132,7 @@ export class Part implements Managed {
     }
     this.crashesInARow = performance.now() - this.#startedAt > STABLE_MS ? 1 : this.crashesInARow + 1;
     const waitMs = restartPauseMs(this.crashesInARow);
-    this.#events.said(`${name} crashed (${exit.how}); restarting in ${waitMs} ms; its log: ${logFile}`);
+    this.#events.said(describeCrash(this, exit, waitMs));
     this.#setState("waiting");
     this.#restartTimer = setTimeout(() => {
       this.restarts += 1;

@@ -1,6 +1,7 @@
 // A slow start says what it has seen so far. It gives no advice, because nothing is known to be wrong.
 import type { Cluster } from "@quorumbook/client";
 import { httpJson } from "../lib/http-json.ts";
+import { lastLine } from "../processes/log-file.ts";
 import type { Managed } from "../processes/managed-process.ts";
 import { loadOf } from "./progress-deadline.ts";
 
@@ -28,9 +29,16 @@ export function startProgress(
   };
 }
 
-async function stateOf({ state, spec }: Managed, isNode: boolean): Promise<string> {
+/** Says why a server waits for its database, if that is the last thing in its log. */
+export function databaseWait({ spec }: Managed): string | undefined {
+  const reason = /(?:waiting for the database|STORE_UNAVAILABLE): (.*)/.exec(lastLine(spec.logFile))?.[1];
+  return reason && `waits for the database: ${reason}`;
+}
+
+async function stateOf(one: Managed, isNode: boolean): Promise<string> {
+  const { state, spec } = one;
   if (state !== "up") return "does not run";
-  if (!isNode) return spec.name === "gateway" ? "waits for the others" : "is starting";
+  if (!isNode) return spec.name === "gateway" ? "waits for the others" : (databaseWait(one) ?? "is starting");
   const { activity } = await loadOf(spec.readyUrl);
   if (activity !== undefined) return activity;
   const answer = await httpJson(new URL("/api/cluster", spec.readyUrl).href, { timeoutMs: ANSWER_MS }).catch(

@@ -5,7 +5,7 @@ import { exitCodes } from "../lib/exit-codes.ts";
 import type { Say } from "../processes/launcher-log.ts";
 import { adviceAfter, type Managed, whyHalted, withoutReplaceAdvice } from "../processes/managed-process.ts";
 import { ProgressDeadline, READY_MS } from "./progress-deadline.ts";
-import { startProgress } from "./start-progress.ts";
+import { databaseWait, startProgress } from "./start-progress.ts";
 
 /** The start does not wait for a process after so many crashes. */
 const CRASHES_AT_START_MAX = 4;
@@ -77,7 +77,9 @@ export async function waitForStart(system: Starting, signal: AbortSignal): Promi
       deadline.renew();
     else if (!serves && (await deadline.hasPassed())) {
       const names = left.map((one) => `${one.spec.name} (log: ${one.spec.logFile})`);
-      throw new CommandError(`not ready within ${READY_MS / 1000} s: ${names.join(", ")}`);
+      throw new CommandError(
+        `not ready within ${READY_MS / 1000} s: ${names.join(", ")}${left.map(whyLate).join("")}`,
+      );
     }
     await sleep(50);
   }
@@ -112,8 +114,14 @@ export function describeFailed({ spec: { name, logFile }, lastExit }: Managed): 
   return `${name} does not start (${how}): ${lastWords}\n  its log: ${logFile}`;
 }
 
-export function describeLate({ spec: { name, logFile } }: Managed): string {
-  return `${name} is not ready within ${READY_MS / 1000} s; its log: ${logFile}`;
+export function describeLate(one: Managed): string {
+  const { name, logFile } = one.spec;
+  return `${name} is not ready within ${READY_MS / 1000} s; its log: ${logFile}${whyLate(one)}`;
+}
+
+function whyLate(one: Managed): string {
+  const wait = databaseWait(one);
+  return wait === undefined ? "" : `\n  ${one.spec.name} ${wait}`;
 }
 
 function describe(one: Managed): string {

@@ -1,24 +1,20 @@
 // Set-up before the first run: installs the locked dependencies (the pinned Node among them) and builds the
 // web app, each only when its input changed. Plain JavaScript that any Node >= 20 runs, with no dependency,
 // because it must work before there is a node_modules.
+//
+//   --runtime     installs only what a book needs, without the tools for tests, types and lint
+//   --no-web      does not build the web app
+//   --if-missing  does nothing if there is any install
+//   --check       only exits with 1 if the install does not match the lockfile, for callers that are using it
 import { spawnSync } from "node:child_process";
-import { createHash } from "node:crypto";
-import {
-  existsSync,
-  linkSync,
-  lstatSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  unlinkSync,
-  writeFileSync,
-} from "node:fs";
-import { delimiter, dirname, join, relative } from "node:path";
+import { existsSync, linkSync, lstatSync, readFileSync, rmSync, unlinkSync, writeFileSync } from "node:fs";
+import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { installWords, provideExec, runScript } from "../packages/raft-store/src/platform/scripts.mjs";
 import { startTimeOf } from "../packages/raft-store/src/platform/start-time.mjs";
 import { PROCESSOR, SYSTEM } from "../packages/raft-store/src/platform/system.mjs";
+import { hashFiles } from "./set-up/hash-files.mjs";
+import { installedByNpm, toolFolders } from "./set-up/installed-by-npm.mjs";
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const modules = join(root, "node_modules");
@@ -30,21 +26,43 @@ const major = Number(process.versions.node.split(".")[0]);
 if (major < 20)
   fail(`Node ${process.versions.node} is too old: Quorumbook needs Node 20 or newer to set itself up.`);
 
-// Only checks whether the dependencies match the lockfile, for callers that are using them.
+const wanted = process.argv.includes("--runtime") ? "runtime" : "tools";
+
 if (process.argv.includes("--check")) process.exit(installIsCurrent() ? 0 : 1);
+if (process.argv.includes("--if-missing") && existsSync(join(modules, ".bin"))) process.exit(0);
 
 // The page bundles the book, so a tool that serves no page would wait for its build after each change of a rule.
 const needsWeb = () => !process.argv.includes("--no-web") && !webIsCurrent();
 
 if (!installIsCurrent() || needsWeb()) {
   await withLock(() => {
+    if (!installIsCurrent()) adoptInstall();
     if (!installIsCurrent()) install();
     if (needsWeb()) buildWeb();
   });
 }
+requirePinnedNode();
 
 function installIsCurrent() {
-  return readOr(installStamp) === lockfileHash();
+  return [wanted, "tools"].includes(stamped());
+}
+
+/** What the last complete install has, unless the lockfile or the system has changed since. */
+function stamped() {
+  const level = ["tools", "runtime"].find((one) => readOr(installStamp) === `${lockfileHash()} ${one}`);
+  // `npm prune --omit=dev` removes the tools, and leaves the stamp.
+  return level === "tools" && !existsSync(join(modules, "typescript")) ? "runtime" : level;
+}
+
+function stamp(level) {
+  provideExec(modules);
+  writeFileSync(installStamp, `${lockfileHash()} ${level}`);
+}
+
+/** Takes what `npm install` or `npm ci` has installed, if that is complete. */
+function adoptInstall() {
+  const level = installedByNpm(root);
+  if (level !== undefined && isNewEnough(pinnedVersion())) stamp(level);
 }
 
 function webIsCurrent() {
@@ -52,22 +70,30 @@ function webIsCurrent() {
 }
 
 function install() {
-  if (existsSync(installStamp)) say("node_modules is from another system or an older lockfile");
-  say("installing dependencies (npm ci) …");
-  rmSync(installStamp, { force: true });
-  // NODE_ENV=production or the user's npm settings would omit these.
-  const everything = ["--include=dev", "--include=optional"];
+  // `npm ci` would empty node_modules under a book that runs from it.
+  const isAdding = stamped() === "runtime";
+  if (isAdding) {
+    say("installing the tools for development …");
+    // npm would take the half of a package, which a killed install has left, for a whole one.
+    for (const folder of toolFolders(root)) rmSync(folder, { recursive: true, force: true });
+    stamp("runtime");
+  } else {
+    if (existsSync(installStamp)) say("node_modules is from another system or an older lockfile");
+    say("installing dependencies (npm ci) …");
+    rmSync(installStamp, { force: true });
+  }
   runNpm([
-    ...installWords(modules),
-    ...everything,
+    ...(isAdding ? ["install", "--no-save"] : installWords(modules)),
+    // NODE_ENV=production or the user's npm settings would omit these.
+    wanted === "tools" ? "--include=dev" : "--omit=dev",
+    "--include=optional",
     "--ignore-scripts",
     "--no-audit",
     "--no-fund",
     "--loglevel=error",
   ]);
   requireUsable();
-  provideExec(modules);
-  writeFileSync(installStamp, lockfileHash());
+  stamp(wanted);
 }
 
 /** npm reports success even if optional packages are missing, and the pinned Node is optional. */
@@ -75,19 +101,38 @@ function requireUsable() {
   if (!existsSync(join(root, "node_modules/vite"))) {
     fail("npm ci has left out vite, which builds the web app; look for `omit` in the settings of npm.");
   }
-  const version = String(runPinnedNode(["--version"]).stdout);
-  const [major, minor] = version.slice(1).split(".").map(Number);
-  if (major > 22 || (major === 22 && minor >= 18)) return;
+  const version = pinnedVersion();
+  if (isNewEnough(version)) return;
   fail(
-    `Quorumbook runs on Node 22.18 or newer, which npm ci could not install here (node is ${version.trim()}): ` +
+    `Quorumbook runs on Node 22.18 or newer, which npm ci could not install here (node is ${version}): ` +
       "try again, or install it yourself.",
   );
 }
 
-function runPinnedNode(args) {
-  // The PATH that npm run uses.
-  const PATH = [join(modules, ".bin"), process.env.PATH].join(delimiter);
-  return runScript("node", args, { cwd: root, env: { ...process.env, PATH } });
+/** yarn puts its own Node before the pinned one. Only the package's build runs on any Node. */
+function requirePinnedNode() {
+  const [manager = "npm"] = process.env.npm_config_user_agent?.split("/") ?? [];
+  const script = process.env.npm_lifecycle_event;
+  if (manager === "npm" || script === undefined || script === "prepare") return;
+  const version = nodeVersion(process.env.PATH);
+  if (!isNewEnough(version))
+    fail(
+      `${manager} runs Node ${version} instead of the one that is installed here. Use npm: npm run ${script}`,
+    );
+}
+
+/** The version of the Node on the PATH that npm run uses. */
+function pinnedVersion() {
+  return nodeVersion([join(modules, ".bin"), process.env.PATH].join(delimiter));
+}
+
+function nodeVersion(PATH) {
+  return String(runScript("node", ["--version"], { cwd: root, env: { ...process.env, PATH } }).stdout).trim();
+}
+
+function isNewEnough(version) {
+  const [major, minor] = version.slice(1).split(".").map(Number);
+  return major > 22 || (major === 22 && minor >= 18);
 }
 
 function buildWeb() {
@@ -166,34 +211,19 @@ function readLock() {
 }
 
 function lockfileHash() {
-  const hash = createHash("sha256").update(readFileSync(join(root, "package-lock.json")));
-  return hash.update(`${SYSTEM}-${PROCESSOR}`).digest("hex");
+  return `${hashFiles(root, ["package-lock.json"])} ${SYSTEM}-${PROCESSOR}`;
 }
 
 function webHash() {
-  const hash = createHash("sha256").update(lockfileHash());
-  const add = (path) => {
-    if (!existsSync(path)) return;
-    if (statSync(path).isDirectory()) {
-      for (const name of readdirSync(path).sort()) add(join(path, name));
-    } else {
-      hash.update(relative(root, path)).update(readFileSync(path));
-    }
-  };
-  for (const name of [
-    "src",
-    "public",
-    "index.html",
-    "vite.config.ts",
-    "laboratory.config.ts",
-    "package.json",
-  ]) {
-    add(join(root, "packages/web", name));
-  }
+  const own = ["src", "public", "index.html", "package.json"];
+  const build = ["vite.config.ts", "laboratory.config.ts", "oldest-browsers.ts"];
   // The page and its laboratory also bundle these packages.
-  for (const name of ["betting-core", "client", "raft-store", "server-kit", "sources"])
-    add(join(root, "packages", name, "src"));
-  return hash.digest("hex");
+  const bundled = ["betting-core", "client", "raft-store", "server-kit", "sources"];
+  return hashFiles(root, [
+    "package-lock.json",
+    ...[...own, ...build].map((name) => `packages/web/${name}`),
+    ...bundled.map((name) => `packages/${name}/src`),
+  ]);
 }
 
 function readOr(path) {

@@ -30,8 +30,8 @@ const ITERATOR_HELPER =
 const LOOKBEHIND = /\(\?<[=!]/g;
 const CALL = /(?<![\w$])(?:([\w$]*)(\.))?([\w$]+)\(|\.([\w$]+)\(/g;
 
-const { api, javascript } = createRequire(import.meta.url)("@mdn/browser-compat-data") as CompatData;
-const owners = Object.entries({ ...api, ...javascript["builtins"] }) as [string, Identifier][];
+const data = compatData();
+const owners = Object.entries({ ...data?.api, ...data?.javascript["builtins"] }) as [string, Identifier][];
 const members = owners.flatMap(([owner, all]) =>
   Object.entries(all).map(([name, member]) => ({
     owner,
@@ -46,6 +46,16 @@ const TOO_NEW = new Set([
   ...newMembers.map(({ owner, name }) => `${owner}.${name}`),
   ...newMembers.map(({ name }) => name).filter((name) => !oldNames.has(name)),
 ]);
+
+/** `npm start` does not install the data, and its build then checks no function. Tests and the package have them. */
+function compatData(): CompatData | undefined {
+  try {
+    return createRequire(import.meta.url)("@mdn/browser-compat-data") as CompatData;
+  } catch (error) {
+    if (error instanceof Error && "code" in error && error.code === "MODULE_NOT_FOUND") return undefined;
+    throw error;
+  }
+}
 
 function isOld({ __compat: facts }: Identifier): boolean {
   return OLDEST.every(([browser, oldest]) =>

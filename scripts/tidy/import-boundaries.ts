@@ -242,6 +242,7 @@ export const importBoundaries: Rule = {
 /** These run on Node 20, which cannot load the TypeScript behind a package's name. */
 const SETUP = new Set([
   "scripts/bootstrap.mjs",
+  "scripts/set-up/installed-by-npm.mjs",
   "scripts/run.mjs",
   "scripts/build-package.mjs",
   "scripts/bundle-libraries.mjs",

@@ -11,3 +11,9 @@ export const hasSystemd = SYSTEM === "linux";
 
 /** Whether to try the program `flock` on a folder. Git's shell for Windows has one that cannot use our descriptor. */
 export const hasFlock = !isWindows;
+
+/** The C library of Linux, as npm names it. */
+export function libcName() {
+  const { header } = /** @type {{ header: object }} */ (process.report.getReport());
+  return "glibcVersionRuntime" in header ? "glibc" : "musl";
+}

@@ -3,6 +3,8 @@
 // failover, the same request goes out again, so no question is skipped or opened twice.
 import { computed, signal } from "@preact/signals";
 import type { Decision, Game, NewGame, Problem } from "@quorumbook/client";
+import { withoutMarks } from "./marks.ts";
+import { plain } from "./markup.ts";
 import { type Question, readQuestions } from "./read-questions.ts";
 
 export interface QuizPorts {
@@ -148,6 +150,34 @@ function questionsOf({ text, asked }: Stored): QuizQuestion[] {
     // A list may ask "Heads or tails?" several times.
     const id = texts + questions.filter((earlier) => earlier.id.startsWith(texts)).length;
     questions.push({ ...entry, id, number: questions.length + 1, gameId: gameIds.get(id) });
+    gameIds.delete(id);
   }
-  return questions;
+  const others = [...gameIds].map(([id, gameId]) => ({ gameId, texts: textsOf(id) }));
+  return questions.map((question) => (question.gameId === undefined ? asAsked(question, others) : question));
+}
+
+/**
+ * A question stays asked if its answers were in another order then, or were read with their decoration. It takes the
+ * game's order, because the correct answers are settled by their positions. Each game is taken out of `others` once.
+ */
+function asAsked(question: QuizQuestion, others: { gameId: number; texts: string[] }[]): QuizQuestion {
+  for (const [
+    at,
+    {
+      gameId,
+      texts: [heading = "", ...answers],
+    },
+  ] of others.entries()) {
+    if (plain(heading) !== question.question) continue;
+    const shown = withoutMarks(answers, true).texts;
+    const places = question.answers.map((answer) => Math.max(answers.indexOf(answer), shown.indexOf(answer)));
+    if (places.includes(-1)) continue;
+    others.splice(at, 1);
+    return { ...question, gameId, answers, correct: question.correct.map((place) => places[place]!) };
+  }
+  return question;
+}
+
+function textsOf(id: string): string[] {
+  return JSON.parse(id.replace(/\d+$/, "")) as string[];
 }

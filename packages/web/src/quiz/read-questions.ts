@@ -1,5 +1,13 @@
-// Reads the list that a room's host has pasted: paragraphs of typed text, or rows of a spreadsheet.
-import { cleanText, findGrid, type GridRow, InputError } from "@quorumbook/server-kit/text";
+// Reads the list that a room's host has pasted: typed text, or rows of a spreadsheet. It never guesses silently. A line
+// or a column is understood, or skipped with a note, or refused with the form that would work.
+import { InputError } from "@quorumbook/server-kit/text";
+import { type Draft, type Note, quoted, type Reading, refusal } from "./draft.ts";
+import { withoutMarks } from "./marks.ts";
+import { isSame, plain } from "./markup.ts";
+import { mixAnswers } from "./mix-answers.ts";
+import { readSheet } from "./read-sheet.ts";
+import { readTyped } from "./read-typed.ts";
+import { namedBy } from "./solution.ts";
 
 export interface Question {
   readonly question: string;
@@ -12,153 +20,152 @@ export interface Question {
 /** A question or what is wrong with it, and the line where it begins. */
 export type ListEntry = { readonly line: number } & (Question | { readonly fault: string });
 
-/** A question's texts, before they are checked. */
-interface Draft {
-  readonly line: number;
-  readonly question: string;
-  readonly answers: readonly string[];
-  readonly solution?: string | undefined;
-  readonly time?: string | undefined;
-  readonly fault?: string;
+export interface ReadList {
+  readonly entries: readonly ListEntry[];
+  readonly notes: readonly Note[];
 }
+
+type Solved = Pick<Question, "answers" | "correct">;
 
 /** These keep the preview quick, and the list within the browser's storage. */
 const LIST_LENGTH_MAX = 200_000;
+const LINES_MAX = 10_000;
 const QUESTIONS_MAX = 200;
 /** The book's limits. */
 const TEXT_LENGTH_MAX = 200;
 const ANSWERS_MAX = 32;
 const SECONDS_MIN = 5;
 const SECONDS_MAX = 3_600;
+/** With fewer questions, the correct answer may always be the first by chance. */
+const PATTERN_MIN = 3;
 
-const QUESTION_TITLE = /^questions?(?: text)?(?: [-(].*)?$/i;
-const ANSWER_TITLE = /^(?:answer|option|choice|wrong|incorrect|[a-z]$)/i;
-const SOLUTION_TITLE = /^(?:correct|right|solution)/i;
-const TIME_TITLE = /^(?:time|seconds|countdown)/i;
-const SOLUTION_LINE = /^(?:answer|correct(?: answer)?|solution) ?: ?/i;
-const BULLET = /^[-–•] /;
-/** A star before an answer, or after its letter: `*Paris`, `B) *Paris`. */
-const STAR_BEFORE = /^(\w[.)] )?\* ?(?=.)/;
-const STAR_AFTER = /(.) ?\*$/;
-const BOLD = /^(\w+[.)] )?\*\*([^*]+)\*\*/;
-const CORRECT_NOTE = /(.) [([]correct(?: answer)?[)\]]$/i;
-const TICK = /^[✓✔✅]\uFE0F? ?(?=[^\uFE0F])|(\S) ?[✓✔✅]\uFE0F?$/u;
-const OTHER_SYMBOL = /(?![✔✅])[✗✘\p{Extended_Pictographic}]/u;
+const GIFT = /\{\s*[=~][^{}=~]*[=~][^{}]*\}|^::[^:\n]+::[^\n{]*\{|[.?] ?\{(?:T|F|TRUE|FALSE)\}$/m;
+const JSON_FIELD = /"(?:question|correct_answer)" ?:/i;
+const FORM = "Write each question with its answers below it, and put * before the correct one.";
 
-export function readQuestions(pasted: string): ListEntry[] {
-  if (pasted.length > LIST_LENGTH_MAX)
-    return [{ line: 1, fault: "The list has more than 200,000 characters." }];
-  const text = pasted.replaceAll(/\r\n?/g, "\n");
-  try {
-    const drafts = fromRows(text) ?? fromParagraphs(text);
-    return drafts.slice(0, QUESTIONS_MAX + 1).map((draft, at) => {
-      const read = at < QUESTIONS_MAX ? check(draft) : `A list can have at most ${QUESTIONS_MAX} questions.`;
-      return Object.assign({ line: draft.line }, typeof read === "string" ? { fault: read } : read);
+export function readQuestions(pasted: string): readonly ListEntry[] {
+  return readList(pasted).entries;
+}
+
+export function readList(pasted: string): ReadList {
+  const { drafts, notes, isSheet } = draftsOf(pasted);
+  const entries = drafts.slice(0, QUESTIONS_MAX + 1).map((draft, at): ListEntry => {
+    const read =
+      at < QUESTIONS_MAX ? check(draft, notes) : `A list can have at most ${QUESTIONS_MAX} questions.`;
+    return Object.assign({ line: draft.line }, typeof read === "string" ? { fault: read } : read);
+  });
+  if (entries.length === 0 && notes[0])
+    return {
+      entries: [{ line: notes[0].line, fault: `No question with two answers was found. ${FORM}` }],
+      notes: [],
+    };
+  const solved = entries.flatMap((entry) => ("correct" in entry && entry.correct.length > 0 ? entry : []));
+  const isAlwaysFirst =
+    drafts.some(({ solvedBy }) => solvedBy === "first") ||
+    (solved.length >= PATTERN_MIN && solved.every(({ correct }) => correct.join() === "0"));
+  const isMixed = isSheet && isAlwaysFirst && solved[0] !== undefined;
+  if (isMixed)
+    notes.push({
+      line: solved[0]!.line,
+      note: "The correct answer always came first, so the answers were mixed.",
     });
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-    return [{ line: error.row ?? 1, fault: `Could not read the table: ${error.reason}.` }];
-  }
-}
-
-/** Sentences have commas and semicolons too, so those separate cells only under a header. */
-function fromRows(text: string): Draft[] | undefined {
-  const isHeader = (cells: readonly string[]): boolean =>
-    [QUESTION_TITLE, ANSWER_TITLE].every((title) => cells.some((cell) => title.test(cell)));
-  const [header, ...body] = [...(findGrid(text, isHeader).rows ?? [])].filter(isFilled);
-  if (header)
-    return body
-      .map((row) => underHeader(row, header.cells))
-      .filter(({ question, answers }) => question || answers.some(Boolean));
-  const lines = text
-    .split("\n")
-    .map((line) => line.trim())
-    .filter(Boolean);
-  const separator = ["\t", "|"].find(
-    (each) => 2 * lines.filter((line) => line.split(each).length > 2).length >= lines.length,
-  );
-  if (separator === undefined) return undefined;
-  const { above, rows = [] } = findGrid(text, (_, each) => each === separator);
-  return [...above, ...rows]
-    .filter(isFilled)
-    .map(({ number, cells: [question = "", ...answers] }) => ({ line: number, question, answers }));
-}
-
-function isFilled({ cells }: GridRow): boolean {
-  return cells.some(Boolean);
-}
-
-/** Columns with other titles, such as notes, are left out. */
-function underHeader({ number, cells }: GridRow, titles: readonly string[]): Draft {
-  const questionAt = titles.findIndex((title) => QUESTION_TITLE.test(title));
-  // Next to columns such as "A" or "Option 1", a lone "Answer" is the solution.
-  const isLone =
-    titles.filter((title) => /^answer/i.test(title)).length === 1 &&
-    titles.filter((title) => ANSWER_TITLE.test(title)).length > 2;
-  const solutionAt = titles.findIndex(
-    (title) => SOLUTION_TITLE.test(title) || (isLone && /^answer$/i.test(title)),
-  );
   return {
-    line: number,
-    question: cells[questionAt] ?? "",
-    answers: cells.filter(
-      (_, at) => at > questionAt && at !== solutionAt && ANSWER_TITLE.test(titles[at] || "answer"),
-    ),
-    solution: cells[solutionAt],
-    time: cells[titles.findIndex((title) => TIME_TITLE.test(title))],
+    entries: entries.map((entry) => (isMixed && "correct" in entry ? mixAnswers(entry) : entry)),
+    notes: notes.toSorted((a, b) => a.line - b.line),
   };
 }
 
-function fromParagraphs(text: string): Draft[] {
-  const lines = [...text.split("\n").map(cleanText), ""];
-  return lines.flatMap((question, at) => {
-    if (question === "" || lines[at - 1]) return [];
-    const rest = lines.slice(at + 1, lines.indexOf("", at));
-    // As an answer, the next question would be shown to the room too early.
-    const strayAt = rest.slice(0, -2).findIndex((line) => /^[^-–•*].*\?(?: \[.*\])?$/.test(line));
-    return {
-      line: at + 1 + (strayAt + 1),
-      question,
-      answers: rest.filter((line) => !SOLUTION_LINE.test(line)).map((line) => line.replace(BULLET, "")),
-      solution: rest.find((line) => SOLUTION_LINE.test(line))?.replace(SOLUTION_LINE, ""),
-      ...(strayAt >= 0 && {
-        fault: "Put an empty line before a new question. If this is an answer, begin it with “- ”.",
-      }),
-    };
+function draftsOf(pasted: string): Reading & { readonly isSheet: boolean } {
+  const refused = (line: number, fault: string) => ({
+    drafts: [refusal(line, fault)],
+    notes: [],
+    isSheet: false,
   });
+  if (pasted.length > LIST_LENGTH_MAX) return refused(1, "The list has more than 200,000 characters.");
+  const text = pasted.replaceAll(/\r\n?/g, "\n");
+  if (text.split(/\n\s*/, LINES_MAX + 1).length > LINES_MAX)
+    return refused(1, "The list has more than 10,000 lines.");
+  const gift = GIFT.exec(text);
+  if (gift)
+    return refused(
+      text.slice(0, gift.index).split("\n").length,
+      `Moodle's GIFT format is not supported. ${FORM}`,
+    );
+  if (/^\s*(?:```\w*\s*)?[[{]/.test(text) && JSON_FIELD.test(text))
+    return refused(1, `JSON is not supported. ${FORM}`);
+  try {
+    const sheet = readSheet(text);
+    return { ...(sheet ?? readTyped(text)), isSheet: sheet !== undefined };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return refused(error.row ?? 1, `Could not read the table: ${error.reason}.`);
+  }
 }
 
-function check(draft: Draft): Question | string {
+function check(draft: Draft, notes: Note[]): Question | string {
   if (draft.fault !== undefined) return draft.fault;
-  const heading = draft.question.replace(BOLD, "$1$2");
+  const heading = plain(draft.question);
   const [, question = heading, time = draft.time] = /^(.*?) ?\[(\d+) ?s\]$/i.exec(heading) ?? [];
-  const cells = draft.solution ? draft.answers : withoutMarks(draft.answers);
+  if (draft.answers.filter(Boolean).length > ANSWERS_MAX)
+    return `${quoted(question)} has more than ${ANSWERS_MAX} answers.`;
+  const solved = solve(draft, notes);
+  const cells = typeof solved === "string" ? draft.answers : solved.answers;
   const answers = cells.filter(Boolean);
   const fault = faultOfTexts(question, answers);
   if (fault !== undefined) return fault;
-  const marked = draft.solution
-    ? namedBy(draft.solution, cells)
-    : cells.filter((cell, at) => cell !== draft.answers[at]);
-  if (typeof marked === "string") return marked;
-  const correct = answers.flatMap((answer, at) => (marked.includes(answer) ? at : []));
+  if (typeof solved === "string") return solved;
+  const correct = solved.correct.map((at) => answers.indexOf(cells[at]!));
   if (correct.length === answers.length) return "Every answer is marked. Put * only before the correct one.";
   if (!time) return { question, answers, correct };
-  const seconds = Number(/^(\d+) ?(?:s|secs?|seconds)?$/i.exec(time)?.[1]);
+  const seconds = Number(/^(\d+)(?:[.,]0+)? ?(?:s|secs?|seconds)?$/i.exec(time)?.[1]);
   return seconds >= SECONDS_MIN && seconds <= SECONDS_MAX
     ? { question, answers, correct, seconds }
     : `The countdown is “${time}”, but must be ${SECONDS_MIN} to ${SECONDS_MAX} seconds.`;
 }
 
-/** A mark that stayed in its answer would give it away to the room. */
-function withoutMarks(answers: readonly string[]): string[] {
-  const unbold = answers.filter((cell) => !BOLD.test(cell));
-  const star = [STAR_BEFORE, STAR_AFTER].find((each) => unbold.some((cell) => each.test(cell)));
-  if (star) return answers.map((cell) => (BOLD.test(cell) ? cell : cell.replace(star, "$1")));
-  // In "Yes ✅" next to "No ❌", the tick is decoration.
-  const isDecorated = answers.some((cell) => OTHER_SYMBOL.test(cell));
-  return answers.map((cell) =>
-    (isDecorated ? cell : cell.replace(TICK, "$1")).replace(BOLD, "$1$2").replace(CORRECT_NOTE, "$1"),
+/** Finds the correct answers, and takes their marks away. Marks and solutions must agree. */
+function solve(draft: Draft, notes: Note[]): Solved | string {
+  if (draft.solvedBy === "first") return { answers: draft.answers.map(plain), correct: [0] };
+  // A worksheet leaves a blank for the pupil's answer.
+  const solutions = draft.solutions.filter((solution) => !/^(?:_{2,}|\.{4,})?$/.test(solution));
+  const isStatement = draft.answers.length === 0 && /^\W*(?:true|false)\b/i.test(solutions[0] ?? "");
+  const written = isStatement ? ["True", "False"] : draft.answers;
+  const { texts, marked, kind } = withoutMarks(written, solutions.length > 0);
+  const note = (text: string): void => void notes.push({ line: draft.line, note: text });
+  if (solutions.length === 0) {
+    const ticked = kind === "none" && texts.find((text) => /.[✓✔✅]|[✓✔✅] ./.test(text));
+    if (ticked)
+      note(`The tick in ${quoted(ticked)} is shown to the room. To mark an answer, put * before it.`);
+    return { answers: texts, correct: marked };
+  }
+  const namedIn = (cells: readonly string[], solvedBy = draft.solvedBy): readonly number[] | string => {
+    const [first = [], ...others] = solutions.map((solution) => namedBy(solution, cells, solvedBy));
+    const other = others.find((each) => each.toString() !== first.toString());
+    if (other === undefined || typeof first === "string") return first;
+    return typeof other === "string"
+      ? other
+      : `${quoted(draft.question)} has two different solutions. Remove one.`;
+  };
+  // A mark settles whether "2" is an answer or its position.
+  const isAgreed = (["text", "position"] as const).some(
+    (by) => namedIn(texts, by).toString() === marked.join(),
   );
+  if (isAgreed && new Set(texts).size === new Set(written).size) return { answers: texts, correct: marked };
+  const named = namedIn(texts);
+  const starred = written[marked[0]!] ?? "";
+  const asWritten = kind === "star" && !/ \*$|^\* /.test(starred) && namedIn(written);
+  if (typeof asWritten === "object" && (typeof named === "object" || asWritten.includes(marked[0]!))) {
+    // As in "A*" or "*args", the star is part of the answer.
+    note(`The * in ${quoted(starred)} is shown to the room, because the solution decides.`);
+    return { answers: written, correct: asWritten };
+  }
+  if (typeof named === "string") return named;
+  if (kind === "none") return { answers: texts, correct: named };
+  const mark = quoted(texts[marked[0]!]!);
+  if (kind !== "emphasis")
+    return `${mark} is marked, but the solution names another answer. Remove one of the two.`;
+  note(`${mark} is emphasised, but the solution names another answer, and decides.`);
+  return { answers: texts, correct: named };
 }
 
 function faultOfTexts(question: string, answers: readonly string[]): string | undefined {
@@ -169,30 +176,6 @@ function faultOfTexts(question: string, answers: readonly string[]): string | un
   }
   if (answers.length < 2)
     return `${quoted(question)} needs at least two answers, each in its own line or cell.`;
-  if (answers.length > ANSWERS_MAX) return `${quoted(question)} has more than ${ANSWERS_MAX} answers.`;
   const twice = answers.find((answer, at) => answers.slice(0, at).some((other) => isSame(answer, other)));
   return twice && `The answer ${quoted(twice)} appears twice. To mark it as correct, put * before it.`;
-}
-
-/** The answers that a solution names by their text, or by numbers or letters such as "1, 3" or "B". It never guesses. */
-function namedBy(solution: string, cells: readonly string[]): string[] | string {
-  const byText = cells.find((cell) => isSame(cell, solution));
-  const byPlace = solution
-    .toLowerCase()
-    .split(/[ ,;]+/)
-    .map(
-      (word) => cells[/^[a-z]$/.test(word) ? word.charCodeAt(0) - "a".charCodeAt(0) : Number(word) - 1] ?? "",
-    );
-  if (byPlace.includes(""))
-    return byText ? [byText] : `The correct answer ${quoted(solution)} is not among the answers.`;
-  if (byText === undefined || byText === byPlace.join()) return byPlace;
-  return `${quoted(solution)} could be an answer or its position. Remove it, and put * before the correct answer.`;
-}
-
-function isSame(one: string, other: string): boolean {
-  return one.toLowerCase() === other.toLowerCase();
-}
-
-function quoted(text: string): string {
-  return `“${text.replace(/^(.{40}).+/u, "$1…")}”`;
 }

@@ -1,6 +1,7 @@
 import type { Game, Problem } from "@quorumbook/client";
 import { expect, test } from "vitest";
-import { Quiz } from "../../src/quiz/quiz.ts";
+import { Quiz, type QuizPorts } from "../../src/quiz/quiz.ts";
+import { readQuestions } from "../../src/quiz/read-questions.ts";
 
 const FAULTS = ["none", "refused", "lost request", "lost response", "reload"] as const;
 const LIST = { text: "One?|A|*B\nToss? [9s]|A|B\nToss?|A|B", seconds: 30 };
@@ -64,4 +65,17 @@ test("an edited list keeps its progress, and a fresh room starts it again", asyn
   expect(page("none", "2").questions.map(({ gameId }) => gameId)).toEqual([undefined, undefined]);
   page().save(LIST, true);
   expect(page().next?.question).toBe("One?");
+});
+
+test("an evening that began before its answers were mixed goes on, and pays by the order of its games", () => {
+  const text = ["### One?", "Two?", "Three?"].map((question) => `${question}|*Right|B|C|D|E`).join("\n");
+  const asked = ["### One?", "Two?"].map((question, at) => [
+    `["${question}","Right","B","C","D","E"]0`,
+    at + 1,
+  ]);
+  const json = JSON.stringify({ text, seconds: 0, hostId: "1", asked });
+  const quiz = new Quiz({ storage: { getItem: () => json }, hostId: () => "1" } as unknown as QuizPorts);
+  expect([1, 2].map((gameId) => quiz.questionOf(gameId)?.correct)).toEqual([[0], [0]]);
+  expect(quiz.next?.question).toBe("Three?");
+  expect(readQuestions(text)).not.toMatchObject([{ correct: [0] }, { correct: [0] }, {}]);
 });

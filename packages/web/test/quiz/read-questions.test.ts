@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { EXAMPLE_QUIZ } from "../../src/quiz/example-quiz.ts";
-import { readQuestions } from "../../src/quiz/read-questions.ts";
+import { readList, readQuestions } from "../../src/quiz/read-questions.ts";
 
 test.each([
   "Red, or blue? [30s]\nRed\n*Blue",
@@ -59,4 +59,102 @@ test("each question of the example has one marked answer", () => {
   expect(readQuestions(EXAMPLE_QUIZ).map((entry) => "correct" in entry && entry.correct.length)).toEqual([
     1, 1, 1, 1, 1,
   ]);
+});
+
+/** Each question in one line, with «» around its correct answers. */
+const shown = (text: string) =>
+  readQuestions(text).map((entry) =>
+    "fault" in entry
+      ? entry.fault
+      : [
+          entry.question,
+          ...entry.answers.map((each, at) => (entry.correct.includes(at) ? `«${each}»` : each)),
+        ].join(" / "),
+  );
+
+test.each([
+  "1. Where?\nA) Rome\nB) Oslo\n\n<details><summary>Show answer</summary>\n\n**B) Oslo**\n\n</details>",
+  "1. Where?\nA) Rome\nB) Oslo\n**Answer:**\nB",
+  "1. Where?\nA) Rome\nB) Oslo\n👉 B",
+  "1. Where?\nA) Rome\nB) Oslo\n(Answer: B – it lies on a fjord.)\nIt was founded in 1040.",
+  "1. Where? A) Rome B) Oslo Answer: B",
+  "1. Where? (B)\nA) Rome\tB) Oslo",
+  "Ready?\n\n## Round 1\n1. Where?\nOptions:\nA) Rome\nB) Oslo ✅ – on a fjord",
+  "Instructions:\n1. No phones\n2. Have fun\n\n1. Where?\nHint: north\nA) Rome\nB) Oslo\n\nAnswers: 1-B",
+  "1. Where?\nA) Rome\nB) Oslo\n\n| Question | Answer |\n|---|---|\n| 1 | B |",
+  "1. Where?\n- [ ] A) Rome\n- [x] B) Oslo\n\nWould you like me to:\n- add more\n- make it harder",
+  "| # | Question | Options |\n|--|--|--|\n| 1 | 1. Where? | A) Rome<br>B) Oslo |\n\nAnswer key: 1. B",
+])("letters give the structure of %j", (text) => {
+  expect(shown(text)).toEqual(["1. Where? / A) Rome / «B) Oslo»"]);
+});
+
+test.each([
+  ["Who?\nJ. Austen\n*A. Christie\nB. Stoker", "Who? / J. Austen / «A. Christie» / B. Stoker"],
+  ["Which?\nA) One\nB) Two\nD) Four\nAnswer: D", "Which? / A) One / B) Two / «D) Four»"],
+  [
+    "Which?\nA) One\nB) Two\nC) Both A) and B)\nAnswer: A and B",
+    "Which? / «A) One» / «B) Two» / C) Both A) and B)",
+  ],
+  ["Which?\nA) *Hamlet*\nB) The Bible\nAnswer: A", "Which? / «A) Hamlet» / B) The Bible"],
+  ["Which?\nA*\nBFS\nAnswer: BFS", "Which? / A* / «BFS»"],
+  ["Which?\nOslo ❌\nRome ✅\nBonn ❌", "Which? / Oslo / «Rome» / Bonn"],
+  ["Which?\nA*\nBFS\nAnswer: A*", "Which? / «A*» / BFS"],
+  ["Which?\n2\n*1\nAnswer: 1", "Which? / 2 / «1»"],
+  ["___ 1. Which?\na. W\tc. Y\nb. X\td. Z ⭐", "1. Which? / a. W / b. X / c. Y / «d. Z»"],
+  ["Which?\nA) X\nB) Y\nAnswer: A\nA) is right.\nB) is wrong.", "Which? / «A) X» / B) Y"],
+  ["Morse for S?\n*...\n---\n.-", "Morse for S? / «...» / --- / .-"],
+  ["Question 1\nYes\nNo\nMaybe", "Question 1 / Yes / No / Maybe"],
+  ["Goals?|None|1|2", "Goals? / None / 1 / 2"],
+  ["True or false: bats are blind.\nAnswer: False", "True or false: bats are blind. / True / «False»"],
+  ["What is it?\n```js\n1 + 1\n```\nA) 2\nB) 11\nAnswer: A", "What is it? 1 + 1 / «A) 2» / B) 11"],
+  ["#Q Where?\n^ Oslo\nA Rome\nB Oslo", "Where? / A Rome / «B Oslo»"],
+  [
+    `question,correct_answer,incorrect_answers\nWho&#039;s it?,Ren&eacute;,"['Al', 'Bo']"`,
+    /^Who's it\? (?=.*«René»)(?=.*Al)(?=.*Bo)/,
+  ],
+])("reads %j as it is meant", (text, expected) => {
+  expect(shown(text)).toEqual([typeof expected === "string" ? expected : expect.stringMatching(expected)]);
+});
+
+test.each([
+  ["Where? {\n=Oslo\n~Rome\n}", "GIFT"],
+  ['[{ "question": "Where?" }]', "JSON"],
+  ["Hello", "No question"],
+  ["Where?\nA) Rome\nB) Oslo\nAnswer: B) Rome", "not among"],
+  ["Where?\nA) Rome ✅\nB) Oslo\nAnswer: B", "names another"],
+  ["1. Where?\nA) Rome\nB) Oslo\nAnswer: B\n\nAnswer key\n1. A", "two different"],
+  ["1. Where?\nA) Rome\nB) Oslo\n\nAnswer key\n1. A\n2. B", "does not fit"],
+  ["Where?\nA) In\nRome\nB) Oslo", "has no letter"],
+  ["Where?\nRome\nOslo\nSvar: B", "“Answer: B”"],
+  ["Where?,Rome,Oslo\nWhen?,Now,Then\nWho?,I,You", "header"],
+  ["Where?\tRome\tOslo\t20\t2", "header"],
+  ["Vraag\tAntwoord 1\tAntwoord 2\nWaar?\tRome\t*Oslo", "header"],
+])("refuses %j", (text, cause) => {
+  expect(shown(text).join()).toContain(cause);
+});
+
+test.each([
+  "1. One?\n- *Yes\n- No\n2. Two is\n- Yes\n- **No**",
+  "1. One?\nA) Yes\nB) No\n2. Two is\nA) Yes\nB) No\n\nFor the teacher\n1. Yes\n2. No",
+  "Round 1\n1. One?\nYes\nNo\nAnswers: 1A\n\nRound 2\n1. Two?\nYes\nNo\n\nAnswers\n1. B",
+])("finds both questions of %j", (text) => {
+  expect(readQuestions(text)).toMatchObject([{ correct: [0] }, { correct: [1] }]);
+});
+
+test("each line and column that is left out has a note", () => {
+  expect(readList("# Quiz\n\nWhere?\nA) Rome\nB) Oslo\nSvar: B").notes).toEqual([
+    { line: 1, note: "Skipped “# Quiz”." },
+    { line: 6, note: "Skipped “Svar: B”." },
+  ]);
+  expect(readList("Question,A,B,Answer explanation\nWhere?,Rome,Oslo,North").notes).toEqual([
+    { line: 1, note: "Skipped the column “Answer explanation”." },
+  ]);
+});
+
+test("a sheet with the correct answer always first is mixed, and each question keeps its order", () => {
+  const rows = Array.from({ length: 40 }, (_, at) => `Number ${at}?\t*Right\tOne\tTwo\tNone of the above`);
+  const questions = readQuestions(rows.join("\n")).flatMap((entry) => ("fault" in entry ? [] : entry));
+  expect(new Set(questions.map(({ correct }) => correct.join()))).toEqual(new Set(["0", "1", "2"]));
+  expect(new Set(questions.map(({ answers, correct }) => answers[correct[0]!]))).toEqual(new Set(["Right"]));
+  expect(shown(rows.slice(30).join("\n"))).toEqual(shown(rows.join("\n")).slice(30));
 });

@@ -1,12 +1,13 @@
 // The host pastes and checks their questions. The screen may be on the projector, so a saved list is shown only on request.
 import { useMemo, useState } from "preact/hooks";
 import { EXAMPLE_QUIZ } from "../../quiz/example-quiz.ts";
-import { type ListEntry, readQuestions } from "../../quiz/read-questions.ts";
+import { type ReadList, readList } from "../../quiz/read-questions.ts";
 import { DialogButton } from "../controls/dialog-button.tsx";
 import { Dialog } from "../controls/dialog.tsx";
 import { quiz } from "./host-quiz.ts";
 
 const COUNTDOWNS = [20, 30, 45, 60, 120];
+const PREVIEW_ITEMS_MAX = 2_000;
 const PLACEHOLDER =
   "What is the capital of Australia?\nSydney\n*Canberra\n\nWill this talk end on time? [30s]\nYes\nNo";
 
@@ -25,7 +26,8 @@ function QuestionList({ onClose }: { onClose: () => void }) {
   const [seconds, setSeconds] = useState(quiz.list.seconds);
   const [isShown, setShown] = useState(quiz.questions.length === 0);
   const [startsOver, setStartsOver] = useState(false);
-  const entries = useMemo(() => readQuestions(text), [text]);
+  const list = useMemo(() => readList(text), [text]);
+  const { entries } = list;
   const faults = entries.filter((entry) => "fault" in entry);
   const asked = quiz.questions.filter(({ gameId }) => gameId !== undefined).length;
   const save = (event: SubmitEvent): void => {
@@ -43,8 +45,8 @@ function QuestionList({ onClose }: { onClose: () => void }) {
         {isShown ? (
           <>
             <p class="hint">
-              Write each question with its answers below it, and an empty line before the next. Or paste rows
-              from a spreadsheet: the question, then its answers. Put * before a correct answer.{" "}
+              Write each question with its answers below it, and an empty line before the next. Put * before a
+              correct answer. Or paste a quiz with lettered answers, or a spreadsheet with its header.{" "}
               <b>Keep this off the projector.</b>
             </p>
             <div class="question-editor">
@@ -55,7 +57,7 @@ function QuestionList({ onClose }: { onClose: () => void }) {
                 value={text}
                 onInput={(event) => setText(event.currentTarget.value)}
               />
-              <Preview entries={[...faults, ...entries.filter((entry) => !("fault" in entry))]} />
+              <Preview {...list} />
             </div>
           </>
         ) : (
@@ -66,7 +68,7 @@ function QuestionList({ onClose }: { onClose: () => void }) {
             </button>
           </p>
         )}
-        <p role="status">{summaryOf(entries)}</p>
+        <p role="status">{summaryOf(list)}</p>
         {asked > 0 && (
           <label class="tick">
             <input type="checkbox" checked={startsOver} onChange={() => setStartsOver(!startsOver)} />
@@ -103,17 +105,21 @@ function QuestionList({ onClose }: { onClose: () => void }) {
   );
 }
 
-function Preview({ entries }: { entries: readonly ListEntry[] }) {
+/** Faults come first. Notes stand where their lines stood, between the questions. */
+function Preview({ entries, notes }: ReadList) {
+  const items = [...entries, ...notes].toSorted(
+    (a, b) => Number("fault" in b) - Number("fault" in a) || a.line - b.line,
+  );
   return (
     <section aria-label="Preview" tabIndex={0}>
       {entries.length === 0 && <p class="quiet">A preview will appear here.</p>}
-      {entries.map((entry) =>
-        "fault" in entry ? (
-          <p key={entry.line} class="trouble">
-            <b>Line {entry.line}:</b> {entry.fault}
+      {items.slice(0, PREVIEW_ITEMS_MAX).map((entry, place) =>
+        !("question" in entry) ? (
+          <p key={place} class={"fault" in entry ? "trouble" : "quiet"}>
+            <b>Line {entry.line}:</b> {"fault" in entry ? entry.fault : entry.note}
           </p>
         ) : (
-          <div key={entry.line}>
+          <div key={place}>
             <b>{entry.question}</b> {entry.seconds && <small>{entry.seconds} seconds</small>}
             <ul>
               {entry.answers.map((answer, at) => (
@@ -129,10 +135,12 @@ function Preview({ entries }: { entries: readonly ListEntry[] }) {
   );
 }
 
-function summaryOf(entries: readonly ListEntry[]): string {
+function summaryOf({ entries, notes }: ReadList): string {
   const bad = entries.find((entry) => "fault" in entry);
   if (bad) return `Correct line ${bad.line} before you save.`;
   const marked = entries.filter((entry) => "correct" in entry && entry.correct.length > 0).length;
   const count = `${entries.length} ${entries.length === 1 ? "question" : "questions"}, ${marked} with a marked answer. `;
-  return `${entries.length > 0 ? count : ""}The list is saved only in this browser.`;
+  const noted =
+    notes.length > 0 ? `The preview has ${notes.length} ${notes.length === 1 ? "note" : "notes"}. ` : "";
+  return `${entries.length > 0 ? count : ""}${noted}The list is saved only in this browser.`;
 }

@@ -1,0 +1,71 @@
+// What the columns of a sheet hold, by their whole titles. A column with an unknown title is never an answer.
+import { plain } from "./markup.ts";
+
+export type Role = "question" | "answer" | "wrong" | "solution" | "time" | "type" | "number" | "unknown";
+
+export const NEEDS_HEADER =
+  "This looks like a table without a known header. Put a row such as “Question, Answer 1, Answer 2, Answer 3, Correct” above it, with one title for each column.";
+
+const ANSWER =
+  "(?:answers?|ans|options?|opt|choices?|alternative|antwort|respuesta|opci[oó]n|risposta|opzione|r[ée]ponse)";
+const COUNT = "(?: ?#?\\d+| ?[a-h]| one| two| three| four| five)?";
+const TITLES: readonly (readonly [Role, RegExp])[] = [
+  ["question", /^(?:questions?(?: ?text| title)?|frage|pregunta|domanda)$/],
+  ["number", /^(?:(?:question |q ?)?(?:#|no\.?|nr\.?|number|id))$/],
+  ["type", /^(?:question )?type$/],
+  ["unknown", /explanation|feedback|rationale|comment|image|count$/],
+  ["wrong", new RegExp(`^(?:wrong|incorrect|distractors?|falsche?)(?: ?${ANSWER})?${COUNT}$`)],
+  [
+    "solution",
+    /^(?:correct|right|solution|richtig|lösung|soluci|soluzi|bonne )|^(?:answer ?)?key$|^answer (?:letter|number)$| (?:correcta|corretta|esatta)$/,
+  ],
+  ["answer", new RegExp(`^(?:${ANSWER}(?: ${ANSWER})?${COUNT}(?: text)?|[a-z][.)]?|[1-9])$`)],
+  ["time", /^(?:time|seconds|countdown|zeit|sekunden)/],
+];
+
+export function isHeader(cells: readonly string[]): boolean {
+  const roles = cells.map(roleOf);
+  return roles.includes("question") && (roles.includes("answer") || roles.includes("wrong"));
+}
+
+export function rolesOf(titles: readonly string[]): Role[] {
+  const roles = titles.map(roleOf);
+  const words = titles.map(wordsOf);
+  // Next to columns such as "A", "Option 1" or "Wrong 1", a lone "Answer" is the solution.
+  const lone = words.flatMap((title, at) =>
+    /^(?:answer|ans|antwort|respuesta|risposta|r[ée]ponse)$/.test(title) ? at : [],
+  );
+  const hasFirst = words.some((title) => /(?:\b(?:a|one|options|choices)|(?:^|\D)1)\W?$/.test(title));
+  if (lone.length === 1 && (hasFirst || roles.includes("wrong")))
+    roles[lone[0]!] = roles.includes("solution") ? "unknown" : "solution";
+  const questionAt = roles.indexOf("question");
+  return roles.map((role, at) => {
+    if (role === "answer" && at < questionAt && /^[i-z]$/.test(words[at]!)) return "unknown";
+    const isRepeated = ["question", "solution", "time"].includes(role) && roles.indexOf(role) < at;
+    return isRepeated ? "unknown" : role;
+  });
+}
+
+/** The templates of Kahoot, Blooket and Quizizz always give the correct answer's position. */
+export function holdsPositions(titles: readonly string[]): boolean {
+  const all = titles.join("|");
+  return /choose at least one|only include answer|time limit \(sec\)|question type\|option 1\|.*time in seconds/i.test(
+    all,
+  );
+}
+
+function roleOf(title: string): Role {
+  const words = wordsOf(title);
+  return TITLES.find(([, pattern]) => pattern.test(words))?.[0] ?? "unknown";
+}
+
+/** "Answer 1 - max 75 characters", "answer_1" and "answer1" are one title. */
+function wordsOf(title: string): string {
+  return plain(title)
+    .replaceAll(/(\p{Ll})(?=\p{Lu})|[_/]/gu, "$1 ")
+    .toLowerCase()
+    .replace(/(.)(?: - .*| ?\(.*|[:?*])$/, "$1")
+    .replaceAll(/["[\]]/g, " ")
+    .replaceAll(/[- ]+/g, " ")
+    .trim();
+}

@@ -12,3 +12,4 @@ export { knownLanguage, type Language, LANGUAGE_NAMES, LANGUAGES } from "./langu
 export { readDecimal, readWhole } from "./read-decimal.ts";
 export { someOf } from "./some-of.ts";
 export { refuseOtherStatement } from "./other-statements.ts";
+export { zoneWarning } from "./zone-warning.ts";

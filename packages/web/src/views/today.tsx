@@ -9,6 +9,7 @@ import { hasPayments, holdOf } from "../parts/business/report-columns.tsx";
 import { ResultChart } from "../parts/business/result-chart.tsx";
 import { Panel, Screen, Signed } from "../parts/staff/panel.tsx";
 import { Pending, Trouble } from "../parts/staff/trouble.tsx";
+import { ZoneNotice } from "../parts/staff/zone-notice.tsx";
 import { business as words } from "../strings/business.ts";
 import { formatMoney } from "../text/money.ts";
 import { formatCount } from "../text/number.ts";
@@ -30,6 +31,7 @@ export function TodayPage() {
       tools={today && <p class="quiet">{`${dayName(today.day, "long")} · ${value?.timeZone}`}</p>}
     >
       {value ? <Trouble of={problem} /> : <Pending problem={problem} />}
+      <ZoneNotice />
       <Progress of={value} />
       {value && today && <Tiles {...value} />}
       <div class="today-lists">

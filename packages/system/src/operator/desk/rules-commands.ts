@@ -1,5 +1,6 @@
 // `quorumbook rules`: the book's currency, welcome gift and default pricing.
 import { type Command, InvalidArgumentError } from "commander";
+import { warnOfZone } from "../lib/warn-of-zone.ts";
 import { adoptRules } from "./adopt-rules.ts";
 import { type Context, type OnDesk, withApproval } from "./desk-command.ts";
 
@@ -11,6 +12,7 @@ export function rulesCommands(program: Command, onDesk: OnDesk): void {
     rules.command("show", { isDefault: true }).description("show the rules"),
     async ({ desk, output }) => {
       const shown = await desk.ask((commands) => commands.rules());
+      warnOfZone(shown.timeZone, output);
       output.answer(shown, JSON.stringify(shown, undefined, 2));
     },
   );
@@ -44,6 +46,8 @@ async function setRules(
   change: object,
   { reason }: { reason: string },
 ): Promise<void> {
+  // It comes first, because the request may have to wait for a second admin.
+  if ("timeZone" in change) warnOfZone(String(change.timeZone), output);
   const rules = await desk.ask((commands, key) => commands.setRules({ ...change, reason }, key));
   output.answer(rules, JSON.stringify(rules, undefined, 2));
 }

@@ -6,7 +6,7 @@ import type { Context, OnDesk } from "../desk/desk-command.ts";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { type Close, sheetOf, whenCounted, writeMonthFiles } from "./month-files.ts";
-import { LOCALE, ownLocale, readTimeZone } from "./report-options.ts";
+import { LOCALE, ownLocale, readTimeZone, zoneUsed } from "./report-options.ts";
 import { dayReader } from "./sum-ledger.ts";
 import { withTypedCommands } from "../../lib/typed-command.ts";
 
@@ -50,7 +50,8 @@ async function closeMonth(
 ): Promise<void> {
   const { desk, output } = context;
   const { currency, timeZone: ofBook = "UTC" } = await desk.ask((commands) => commands.rules());
-  const { timeZone = ofBook, index, locale = ownLocale() } = options;
+  const { index, locale = ownLocale() } = options;
+  const timeZone = zoneUsed(options.timeZone ?? ofBook, output);
   const params = { month: asked ?? lastMonthIn(timeZone) };
   const query = { timeZone, ...(index !== undefined && { index }) };
   const counted = await whenCounted(context, (commands) =>

@@ -19,7 +19,7 @@ import { backupOf } from "../online/backup-of.ts";
 import { takeSnapshot } from "../online/take-snapshot.ts";
 import type { Shell } from "../shell.ts";
 import { PAYMENT_FIGURES, paymentRows } from "./payments.ts";
-import { LOCALE, ownLocale, readTimeZone } from "./report-options.ts";
+import { LOCALE, ownLocale, readTimeZone, zoneUsed } from "./report-options.ts";
 import {
   ACCOUNT_FIGURES,
   BETTING_FIGURES,
@@ -97,13 +97,14 @@ export function reportCommand(program: Command, shell: Shell): void {
       shell.readPath,
     )
     .addHelpText("after", COLUMNS_HELP)
-    .action(async (options: Options, command: Command) => {
-      const { from = "", to = from, out } = options;
+    .action(async (given: Options, command: Command) => {
+      const { from = "", to = from, out } = given;
       if (from > to) throw new CommandError(`--from ${from} is after --to ${to}`);
       const context = shell.of(command);
+      const options = { ...given, timeZone: zoneUsed(given.timeZone, context.output) };
       const { json, csv } = await withBook(options, context, (book, last) => {
         const { timeZone = "UTC" } = book.rules();
-        if (timeZone !== options.timeZone)
+        if (timeZone !== options.timeZone && timeZone !== given.timeZone)
           context.output.progress(
             `This report's days follow ${options.timeZone}, but the book's follow ${timeZone}. To match the console, pass --time-zone ${timeZone}.`,
           );

@@ -9,6 +9,7 @@ import { Table } from "../controls/table.tsx";
 import { ExportButton } from "../staff/export-button.tsx";
 import { Figures, Panel } from "../staff/panel.tsx";
 import { Pending, Trouble } from "../staff/trouble.tsx";
+import { ZoneNotice } from "../staff/zone-notice.tsx";
 import { Progress, useCounted, whenCounted } from "./counted.tsx";
 import { dayIn, dayName, daysOf, lengthOf, usualPeriods } from "./periods.ts";
 import { choiceIn, type ReportChoice } from "./report-choice.ts";
@@ -47,6 +48,7 @@ export function BettingReport() {
         />
       }
     >
+      <ZoneNotice />
       <ReportFilters choice={choice} today={today} />
       {report ? <Trouble of={problem} /> : <Pending problem={problem} />}
       <Progress of={report} />

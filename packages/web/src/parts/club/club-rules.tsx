@@ -6,6 +6,7 @@ import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Field } from "../controls/field.tsx";
 import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
+import { ZoneNotice } from "../staff/zone-notice.tsx";
 import { GameChoice } from "./game-choice.tsx";
 import { hasPoints, hasRounds, isPointsOnly } from "./has-rounds.ts";
 import { NewSeason } from "./new-season.tsx";
@@ -72,6 +73,7 @@ export function ClubRules() {
           </ActionButton>
         }
       >
+        <ZoneNotice />
         <Facts
           testId="club-rules"
           facts={

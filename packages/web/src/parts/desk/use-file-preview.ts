@@ -4,6 +4,7 @@ import type { FileForm, FormAnswers, KnownForm, Preview, Report, Sport } from "@
 import { useEffect, useState } from "preact/hooks";
 import { SafeStorage } from "../../api/storage.ts";
 import { commands } from "../../client.ts";
+import { ownZone } from "../../input/own-zone.ts";
 import { usePreview } from "../staff/use-preview.ts";
 
 export interface FileInput extends FormAnswers {
@@ -61,8 +62,7 @@ async function previewOf(input: FileInput, onRead: (reading: Reading) => void): 
     previewResults,
     UnclearForm,
   } = await import("@quorumbook/sources");
-  const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
-  const options = { ...answers, zone, knownForms: knownForms.load() };
+  const options = { ...answers, zone: ownZone(), knownForms: knownForms.load() };
   const file = await readSourceFile(content, options).catch((error: unknown) => {
     if (error instanceof UnclearForm) onRead({ form: error.form, meanings, isUnclear: true });
     throw error;

@@ -62,6 +62,7 @@ test("a returning customer's page asks what the bench's customer asks", async ()
       .tap();
   await limits;
   await page.getByTestId("folded-slip").tap();
+  await page.getByRole("button", { name: "Singles", exact: true }).tap();
   await stakeField(page).fill("1");
   await placeButton(page).tap();
   await untilBalance(page, `${100 - BETS_A_VISIT}.00`);

@@ -39,13 +39,13 @@ test("an admin fills the fund, without which the slip offers singles only", asyn
   await expect.poll(() => admin.getByTestId("fund").textContent()).toContain("Available20,000.00");
 });
 
-test("nine taps place an accumulator of five, whose legs are then won, and which is cashed out", async () => {
+test("eight taps place an accumulator of five, whose legs are then won, and which is cashed out", async () => {
   await fillFund();
   const anna = await suite.open(BLANK, PHONE);
   await register(anna);
   for (const { gameIds } of five) await outcome(anna, gameIds[0]).tap();
-  await anna.getByTestId("folded-slip").tap();
-  await press(anna, "Accumulator");
+  await anna.getByTestId("folded-slip").getByText("combined 32").tap();
+  expect(await anna.getByTestId("slip").locator(".stake input").inputValue()).toBe("");
   await press(anna, "5");
   await anna.getByText("1 bet at 32: all 5 selections must win.").waitFor();
   expect(await countInSight(anna, ".slip-row")).toBe(5);

@@ -17,6 +17,8 @@ export interface SlipLeg {
 
 interface Wanted {
   readonly kind: Kind;
+  /** Singles are also what the slip begins with, so this tells whether the customer has asked for them. */
+  readonly isChosen?: boolean;
   readonly folds?: readonly number[];
   readonly isEachWay?: boolean;
 }
@@ -34,7 +36,7 @@ export const choice = computed(() => {
     legOf(picks as [CheckedPick]),
   );
   const kinds = kindsOf(legs);
-  const { kind: asked, folds: askedFolds, isEachWay = false } = wanted.value;
+  const { kind: asked, folds: askedFolds, isChosen = false, isEachWay = false } = wanted.value;
   const kind = kinds.includes(asked) ? asked : (kinds[1] ?? "singles");
   const systems = kind === "system" ? systemsOf(legs.length) : [];
   const mayEachWay =
@@ -43,6 +45,7 @@ export const choice = computed(() => {
     legs,
     kinds,
     kind,
+    isChosen: isChosen && kind === asked,
     systems,
     folds: systems.find((folds) => String(folds) === String(askedFolds)) ?? systems[0] ?? [legs.length],
     mayEachWay,
@@ -54,9 +57,11 @@ export type Choice = typeof choice.value;
 
 /** The stake does not carry over to another kind of bet, because the total would grow unseen. */
 export function chooseKind(kind: Kind, folds?: readonly number[]): void {
-  if (kind === choice.peek().kind && String(folds ?? choice.peek().folds) === String(choice.peek().folds))
+  if (kind === choice.peek().kind && String(folds ?? choice.peek().folds) === String(choice.peek().folds)) {
+    wanted.value = { ...wanted.peek(), kind, isChosen: true };
     return;
-  wanted.value = { ...wanted.peek(), kind, folds: folds ?? [] };
+  }
+  wanted.value = { ...wanted.peek(), kind, isChosen: true, folds: folds ?? [] };
   slip.setStake("");
 }
 

@@ -12,11 +12,13 @@ import { showSlip } from "./slip-view.ts";
 export function FoldedSlip() {
   const picks = checkedPicks.value;
   if (picks.length === 0) return null;
-  // Several picks of one match show their joint price, so a builder needs no page of its own.
-  const joint = jointOdds(choice.value);
-  const isBuilder = joint !== undefined && choice.value.kinds.includes("builder");
+  // The bar opens as the bet whose price it shows. So it shows none once the customer has chosen another kind.
+  const { kind, kinds, isChosen } = choice.value;
+  const together = kinds.includes("builder") ? "builder" : "accumulator";
+  const joint = kind === together || !isChosen ? jointOdds(choice.value) : undefined;
+  const isBuilder = joint !== undefined && together === "builder";
   const open = (): void => {
-    if (isBuilder) chooseKind("builder");
+    if (joint !== undefined) chooseKind(together);
     showSlip();
   };
   return (

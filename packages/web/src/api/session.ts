@@ -166,11 +166,12 @@ export class Session {
   }
 
   /**
-   * Another tab signed in or out, so this tab's cookie is gone. The tab signs out and does not switch to the new user,
-   * who may be another person.
+   * Another tab signed in or out. A guest's tab follows the sign-in. A user's tab has lost its cookie, so it signs out,
+   * and does not switch to the new user, who may be another person.
    */
   heardOf(userId: string | null): void {
     if (this.user.peek() && this.user.peek()?.id !== userId) this.#signOut();
+    else if (this.#state.peek().type === "guest" && userId !== null) void this.#refresh();
   }
 
   async #signIn(
@@ -215,7 +216,8 @@ export class Session {
       }
       // 5xx and 429 do not mean that the session has ended, so the token is kept.
       if (response.status >= 500 || response.status === 429) return "unreachable";
-      this.forget();
+      // A guest's tab that could not follow a sign-in must not end it in the other tab.
+      if (this.#state.peek().type !== "guest") this.forget();
       return "ended";
     } catch (cause) {
       console.warn("the session could not be renewed", cause);

@@ -173,6 +173,18 @@ describe("a session", () => {
     }
   });
 
+  test("follows a sign-in in another tab, and leaves that alone if it cannot", async () => {
+    const { session, hints, paths } = sessionOf([refusal(401), answer(tokenOf("7"))]);
+    await session.restore();
+    hints.userId = "7";
+    await waitFor("the tab has signed in", () => {
+      expect(hints.userId).toBe("7");
+      session.heardOf("7");
+      return session.user.value?.id === "7";
+    });
+    expect(paths).toHaveLength(2);
+  });
+
   test("stays ended if the user signs out during a renewal", async () => {
     const { promise: late, resolve } = Promise.withResolvers<Response>();
     const { session, hints, clock } = sessionOf([answer(tokenOf("7")), late, new Response()]);

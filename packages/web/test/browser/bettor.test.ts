@@ -119,6 +119,8 @@ describe("a bettor", () => {
   test("is signed out when another person signs in in another tab, who stays signed in", async () => {
     const anna = await open();
     const other = await anna.context().newPage();
+    // Otherwise this tab would follow her sign-in.
+    await other.route("**/api/auth/refresh", (route) => route.fulfill({ status: 503 }));
     await other.goto("/login");
     await register(anna);
     const { username, password } = suite.system.admin;

@@ -58,6 +58,10 @@ test("a host runs five pasted questions through a reload and a killed leader, an
 
   await press(host, "Paste questions");
   await host.getByLabel("List of questions").fill([...QUIZ, "And this?\tOnly one"].join("\n"));
+  // The draft survives Escape and a reload.
+  await host.keyboard.press("Escape");
+  await host.reload();
+  await press(host, "Paste questions");
   await host.getByText("Line 6:").waitFor();
   await look(host, "quiz-preview");
   await host.getByLabel("List of questions").fill(QUIZ.join("\n"));
@@ -65,7 +69,7 @@ test("a host runs five pasted questions through a reload and a killed leader, an
   await press(host, "Questions (5)");
   expect(await host.content()).not.toContain("Which snail");
   await look(host, "quiz-hidden");
-  await press(host, "Cancel");
+  await press(host, "Close");
 
   // The phone has read the question before its countdown starts.
   await host.route("**/reschedule", async (route) => {

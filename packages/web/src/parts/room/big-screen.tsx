@@ -24,6 +24,7 @@ import { QuestionsButton } from "./question-list.tsx";
 import { Ranking } from "./ranking.tsx";
 import { roomBoard, useRoomBoard } from "./room-board.ts";
 import { Tally } from "./tally.tsx";
+import { useWakeLock } from "./use-wake-lock.ts";
 
 const READ_EVERY_MS = 1_500;
 /** More names than fit on the screen. */
@@ -37,6 +38,8 @@ const SHORT_ANSWER = 16;
 
 export function BigScreen({ game }: { game: LiveGame | undefined }) {
   const invitation = useInvitation();
+  // The laptop is the server too, so the room would stop with it.
+  useWakeLock();
   const tools = (
     <div class="room-tools">
       {!isAtHostMachine() && (

@@ -1,5 +1,6 @@
 // The host pastes and checks their questions. The screen may be on the projector, so a saved list is shown only on request.
 import { useMemo, useState } from "preact/hooks";
+import { browserStorage } from "../../client.ts";
 import { EXAMPLE_QUIZ } from "../../quiz/example-quiz.ts";
 import { type ReadList, readList } from "../../quiz/read-questions.ts";
 import { DialogButton } from "../controls/dialog-button.tsx";
@@ -7,6 +8,8 @@ import { Dialog } from "../controls/dialog.tsx";
 import { quiz } from "./host-quiz.ts";
 
 const COUNTDOWNS = [20, 30, 45, 60, 120];
+/** What the host has typed but not saved. It outlives the dialog and the page. */
+const DRAFT_KEY = "quorumbook.quizDraft";
 const PREVIEW_ITEMS_MAX = 2_000;
 const PLACEHOLDER =
   "What is the capital of Australia?\nSydney\n*Canberra\n\nWill this talk end on time? [30s]\nYes\nNo";
@@ -22,7 +25,11 @@ export function QuestionsButton() {
 }
 
 function QuestionList({ onClose }: { onClose: () => void }) {
-  const [text, setText] = useState(quiz.list.text);
+  const [text, showText] = useState(() => browserStorage.getItem(DRAFT_KEY) ?? quiz.list.text);
+  const setText = (typed: string): void => {
+    showText(typed);
+    browserStorage.setItem(DRAFT_KEY, typed === quiz.list.text ? null : typed);
+  };
   const [seconds, setSeconds] = useState(quiz.list.seconds);
   const [isShown, setShown] = useState(quiz.questions.length === 0);
   const [startsOver, setStartsOver] = useState(false);
@@ -33,6 +40,7 @@ function QuestionList({ onClose }: { onClose: () => void }) {
   const save = (event: SubmitEvent): void => {
     event.preventDefault();
     quiz.save({ text, seconds }, startsOver);
+    browserStorage.setItem(DRAFT_KEY, null);
     onClose();
   };
   const loadExample = (): void => {
@@ -80,8 +88,13 @@ function QuestionList({ onClose }: { onClose: () => void }) {
             Save
           </button>
           <button type="button" class="button" onClick={onClose}>
-            Cancel
+            Close
           </button>
+          {text !== quiz.list.text && quiz.list.text !== "" && (
+            <button type="button" class="button" onClick={() => setText(quiz.list.text)}>
+              Discard unsaved changes
+            </button>
+          )}
           {entries.length === 0 && (
             <button type="button" class="button" onClick={loadExample}>
               Use the example quiz about Raft

@@ -1,5 +1,5 @@
 # For a book of one node, and for each machine of a cluster, with the default PORT. The servers listen on loopback, so
-# Prometheus runs beside them. When a machine dies, the one on the leader's machine raises the alarm.
+# Prometheus runs beside them. When a machine dies, those on the others raise the alarm.
 global:
   scrape_interval: 5s
   evaluation_interval: 15s

@@ -37,6 +37,7 @@ import { RateLimiter } from "./security/rate-limiter.ts";
 import { SecondPerson } from "./security/second-person.ts";
 import type { Services } from "./services.ts";
 import type { Broadcaster } from "./socket/broadcaster.ts";
+import { problemCounter } from "./features/check/known-problems.ts";
 
 export interface GameNode<Log extends ReplicatedLog = ReplicatedLog> {
   readonly app: App;
@@ -145,6 +146,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     followers: () => broadcaster.subscriptions.followers,
     isReady: () => readiness.readiness === "ready",
   });
+  const countProblems = problemCounter();
   const moneyWatch = new MoneyWatch({
     log,
     book: () => machine.book,
@@ -212,7 +214,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     refusals: replica.refusals,
     ...createReports(replica, { peers, backup, store, history, succession, accountsWatch, connections }),
     readiness: () => readiness.readiness,
-    metrics: async () => (await metrics.text()) + jobs.metrics(),
+    metrics: async () => (await metrics.text(await countProblems(services))) + jobs.metrics(),
   };
   started = services;
   const broadcaster = createBroadcaster(services, logger);

@@ -25,7 +25,8 @@ export interface Measured {
 }
 
 export interface Metrics {
-  readonly text: () => Promise<string>;
+  /** @param problems how many of each kind the node knows */
+  readonly text: (problems: ReadonlyMap<string, number>) => Promise<string>;
   /** Call this when a REST request was answered. */
   readonly onResponse: (method: string, route: string, status: number, seconds: number) => void;
   /** Call this when a bet over REST has missed the fast path. */
@@ -48,6 +49,14 @@ export function createMetrics(measured: Measured): Metrics {
   watchBackup(registry, measured);
   watchCommands(registry, measured);
   const registers = [registry];
+  const startSeconds = Math.floor(Date.now() / 1000);
+  const start = "When this node started, since 1970. The label has its id, by which alerts name it";
+  addLabelledGauge(registry, ["quorumbook_node_start_seconds", "node", start], () => [
+    [measured.log.status().nodeId, startSeconds],
+  ]);
+  let known: ReadonlyMap<string, number> = new Map();
+  const found = "Problems of quorumbook check that this node knows without asking another server, by kind";
+  addLabelledGauge(registry, ["quorumbook_problems", "kind", found], () => known);
   const requests = new TimeHistogram({
     name: "quorumbook_http_request_seconds",
     help: "Latency of REST requests",
@@ -70,7 +79,8 @@ export function createMetrics(measured: Measured): Metrics {
   /** The maps are nested by route, method and status, because building one key costs more than three look-ups. */
   const tallies = new Map<string, Map<string, Map<number, TimeTally>>>();
   return {
-    text() {
+    text(problems) {
+      known = problems;
       // Measuring the event loop wakes the process a hundred times a second, so it begins with the first scrape.
       if (!isScraped) collectDefaultMetrics({ register: registry });
       isScraped = true;

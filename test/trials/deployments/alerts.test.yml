@@ -148,6 +148,7 @@ tests:
     interval: 1m
     input_series:
       - { series: 'quorumbook_backup_age_seconds{part="accounts"}', values: 0+60x10 stale }
+      - { series: 'quorumbook_raft_leader', values: 1x20 }
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertname=~"QuorumbookBackup.*", alertstate="firing"})
         eval_time: 10m

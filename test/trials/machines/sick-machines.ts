@@ -43,11 +43,7 @@ export async function trySickMachines(ward: Ward): Promise<void> {
   await lead();
   await network.runOn(host, "quorumbook cluster kill node1");
   await expectService(ward, host, "its node");
-  await eventually("an alert", async () => {
-    // Only a leader has this alert, and with two nodes left a stall of either causes an election.
-    await lead();
-    await expectAlerts(folder, leader, ["QuorumbookMemberSilent"]);
-  });
+  await eventually("an alert", () => expectAlerts(folder, leader, ["QuorumbookMemberSilent"]));
   await network.runOn(host, "quorumbook cluster restart node1");
   await expectRecovery(ward);
   await tryBalancer(ward);

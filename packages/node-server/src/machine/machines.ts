@@ -133,7 +133,7 @@ export class Machines {
   }
 
   async #ownFindings(): Promise<readonly Item[]> {
-    const { own, log, postToAuth, jobs } = this.#options;
+    const { own, log, postToAuth } = this.#options;
     const [answer, ofPage, ofWrite] = await Promise.all([
       postToAuth("check", {}).catch(() => undefined),
       own?.page === undefined ? [] : tryPage(own.page, log.now(), TRIAL_MS_MAX),
@@ -143,11 +143,15 @@ export class Machines {
     return [
       ...ofPage,
       ...ofWrite,
-      ...(this.#options.claimFindings?.() ?? []),
-      ...this.#slowDisk(),
-      ...jobs.findings(),
+      ...this.knownFindings(),
       ...(isFindings(answer) ? receivedItems(answer) : [NO_ACCOUNTS, ACCOUNTS_UNCHECKED]),
     ];
+  }
+
+  /** The findings that need no trial, and no other server. */
+  knownFindings(): Item[] {
+    const { claimFindings, jobs } = this.#options;
+    return [...(claimFindings?.() ?? []), ...this.#slowDisk(), ...jobs.findings()];
   }
 
   #slowDisk(): Item[] {

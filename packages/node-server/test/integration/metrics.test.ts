@@ -28,7 +28,9 @@ beforeAll(async () => {
   const { text } = await node.get("/metrics");
   for (const line of text.split("\n")) {
     // Without a backup or an archive, their figures have names but no values.
-    const found = /^(?:# TYPE (?=quorumbook_(?:backup|job)_))?([a-z_0-9]+)(?:\{(.*)\})? /.exec(line);
+    const found = /^(?:# TYPE (?=quorumbook_(?:backup_|job_|problems)))?([a-z_0-9]+)(?:\{(.*)\})? /.exec(
+      line,
+    );
     if (found === null) continue;
     const [, name = "", labels = ""] = found;
     const known = told.get(name) ?? new Set();
@@ -44,6 +46,7 @@ const ADDED = new Set(["job", "instance"]);
 const NOT_IN_MEMORY = new Set([
   "quorumbook_backup_age_seconds",
   "quorumbook_job_failing_seconds",
+  "quorumbook_problems",
   "quorumbook_raft_persist_seconds_bucket",
   "quorumbook_raft_leader_changes_total",
 ]);

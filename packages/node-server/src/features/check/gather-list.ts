@@ -1,9 +1,11 @@
 // Gathers the one list of what needs a person, from the members, auth-server and the book.
 import { byUrgency, type Item, itemOf, type Kind } from "@quorumbook/server-kit";
 import { withAlarm } from "../../backup/history/alarm.ts";
+import type { MachineReport } from "../../machine/machines.ts";
 import type { Identity } from "../../security/identity.ts";
 import type { Services } from "../../services.ts";
 import { clusterNow } from "../cluster/cluster-answer.ts";
+import type { ClusterAnswer } from "../cluster/schemas.ts";
 import { judgeRecords } from "../cluster-settings/judge-records.ts";
 import { judgeFreezes } from "../freezes/freeze-answers.ts";
 import { judgeGuards } from "../guards/judge-guards.ts";
@@ -41,6 +43,28 @@ export async function gatherList(
 ): Promise<Item[]> {
   const [machines, notCustomers] = await Promise.all([services.machines.all(confirmedMs), others()]);
   const trials = await services.machines.findingsAt([...machines.keys()]);
+  const listed = listOf(services, machines, trials, (cluster) => [
+    ...(identity?.role === "admin" ? dailyWork(services, identity, notCustomers) : []),
+    ...adviceFor(services, cluster),
+  ]);
+  const dismissed = new Set(services.machines.setup?.dismissed);
+  const { members } = services.log.status();
+  return byUrgency(withAddresses(await withMissingUsers(listed, services), members)).map((item) =>
+    item.isDismissed === undefined ? item : { ...item, isDismissed: dismissed.has(item.id) },
+  );
+}
+
+/**
+ * Judges the reports of some machines together with what this node knows. It asks nobody.
+ *
+ * @param forPeople adds work and advice, which are never problems
+ */
+export function listOf(
+  services: Services,
+  machines: ReadonlyMap<string, MachineReport>,
+  trials: ReadonlyMap<string, readonly Item[]>,
+  forPeople: (cluster: ClusterAnswer) => Item[] = () => [],
+): Item[] {
   const { book, isRebuilding, opened } = services.machine;
   const { members, halt } = services.log.status();
   const cluster = clusterNow(services);
@@ -50,8 +74,7 @@ export async function gatherList(
     ...judgeFreezes(book, services.moneyFault()),
     ...judgeGuards(services),
     ...(services.storeKeeper?.findings() ?? []),
-    ...(identity?.role === "admin" ? dailyWork(services, identity, notCustomers) : []),
-    ...adviceFor(services, cluster),
+    ...forPeople(cluster),
   ];
   const found = [
     ...(isRebuilding ? [BOOK_UNCHECKED] : ofBook()),
@@ -72,7 +95,6 @@ export async function gatherList(
     ...merged(trials),
     ...members.filter(({ nodeId }) => !trials.has(nodeId)).map(({ nodeId }) => unchecked(nodeId)),
   ];
-  const dismissed = new Set(services.machines.setup?.dismissed);
   const explained = withRollbacks(
     withStream(withoutRepeats(found), cluster.stream),
     services,
@@ -83,13 +105,10 @@ export async function gatherList(
     isBackupPaused: !services.permissions.allows("upload"),
     isOnOneMachine: hasOneLauncher(members) && cluster.stream === undefined,
   };
-  const listed = withoutConsequences(withAlarm(explained, services.history.alarm, circumstances), {
+  return withoutConsequences(withAlarm(explained, services.history.alarm, circumstances), {
     cluster,
     sighting,
   });
-  return byUrgency(withAddresses(await withMissingUsers(listed, services), members)).map((item) =>
-    item.isDismissed === undefined ? item : { ...item, isDismissed: dismissed.has(item.id) },
-  );
 }
 
 function unchecked(nodeId: string): Item {

@@ -78,7 +78,7 @@ function silent(nodeId: string, observed: Observed): Item {
     itemOf("node-silent", `${nodeId} does not respond.`, remedy, nodeId);
   if (hasOneLauncher(observed.members))
     return itemWith(
-      `Run quorumbook cluster restart ${nodeId} in the book's folder. If it stops again, quorumbook logs ${nodeId.split("-")[0]} says why.`,
+      `Run quorumbook cluster restart ${nodeId} in the book's folder. If it stops again, quorumbook logs ${nodeId} says why.`,
     );
   const start =
     "Go to its machine, and start it. The command is quorumbook start in the book's folder, unless it has a service. If it does not start, its output says what to do, and so does quorumbook check there. If it runs already, see quorumbook cluster status there, and check the network. If that machine no longer exists,";

@@ -1,0 +1,33 @@
+// The problems of `quorumbook check` that a node knows by itself, for its metrics. It asks no server, and makes no trial.
+import { setTimeout as pause } from "node:timers/promises";
+import type { MachineReport } from "../../machine/machines.ts";
+import type { Services } from "../../services.ts";
+import { listOf } from "./gather-list.ts";
+
+/** If the disk takes longer to tell its free space, the scrape uses the last report. */
+const REPORT_MS_MAX = 500;
+
+/** Returns a function that counts the problems of each kind. */
+export function problemCounter(): (services: Services) => Promise<ReadonlyMap<string, number>> {
+  /** Scrapes share one reading, so that a disk that hangs blocks only one of Node's threads. */
+  let reading: Promise<unknown> | undefined;
+  let report: MachineReport | undefined;
+  return async (services) => {
+    reading ??= services.machines
+      .own()
+      .then((own) => (report = own))
+      .finally(() => (reading = undefined));
+    await Promise.race([reading, pause(REPORT_MS_MAX, undefined, { ref: false })]);
+    const { nodeId } = services.log.status();
+    const items = listOf(
+      services,
+      new Map(report && [[nodeId, report]]),
+      new Map([[nodeId, services.machines.knownFindings()]]),
+    );
+    const byKind = Map.groupBy(
+      items.filter(({ isProblem }) => isProblem),
+      ({ kind }) => kind,
+    );
+    return new Map([...byKind].map(([kind, { length }]) => [kind, length]));
+  };
+}

@@ -1,5 +1,5 @@
 // The system as a library: for the trials, tests and benches of this repository.
-export { findLeader } from "./control/cluster-command.ts";
+export { findLeader } from "./control/choose-targets.ts";
 export { ControlClient } from "./control/control-client.ts";
 export { type AdminCredentials, createAdmin } from "./supervisor/create-admin.ts";
 export { ManagedProcess } from "./processes/managed-process.ts";

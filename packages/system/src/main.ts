@@ -4,6 +4,7 @@ import { bypassProxy } from "@quorumbook/server-kit";
 import { loadEnvFile } from "./config/env-file.ts";
 import { readDataDir } from "./config/settings.ts";
 import { withOwnerAdvice } from "./data-folder/owner-advice.ts";
+import { adviseOn } from "./data-folder/this-book.ts";
 import { endSoon } from "./lib/end-soon.ts";
 import { explained, runCommand } from "./lib/run-command.ts";
 import { withSourceLines } from "./lib/source-lines.ts";
@@ -32,6 +33,12 @@ async function run(): Promise<number> {
     !partCommands.some((part) => part === command)
   )
     loadSettings(process.env);
+  // Help speaks of no particular book, and a temporary book names itself.
+  if (
+    !/^(?:help|demo|drill|)$/.test(name) &&
+    !process.argv.some((word) => word === "--help" || word === "-h")
+  )
+    adviseOn(process.env);
   bypassProxy();
   if (command !== undefined) return await command.run(words);
   await import("./operator/main.ts");

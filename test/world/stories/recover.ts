@@ -11,6 +11,7 @@ import { claimAt, copyOf, expectAlarm, requestWithdrawal } from "../site/rollbac
 import { settle } from "../site/settle.ts";
 import { Site } from "../site/site.ts";
 import { signIn } from "../site/visits.ts";
+import { Store } from "../stand-ins/store.ts";
 import { mainStory, story } from "../story.ts";
 import { pass } from "../wait.ts";
 
@@ -178,6 +179,69 @@ for (const hasDatabase of [false, true])
       }
     },
   );
+
+mainStory("recover: a book comes back after --fresh, by the command that it prints", async () => {
+  const site = await openBook();
+  const { first } = site;
+  await first.stop();
+  await first.start("start --fresh");
+  await first.says(/the old book .* has moved to .*\n.*To get it back.*\n +quorumbook recover\n/);
+  assert.doesNotMatch(first.server!.output, /--fresh/);
+  await pass(STORED_WITHIN_SECONDS);
+  await first.stop();
+  await first.must(RECOVER);
+  await expectBack(site);
+});
+
+mainStory("recover: a cluster's machine with a new disk is told to join, and fences nothing", async () => {
+  const site = await Site.open();
+  const [first, second, third] = site.three;
+  await bet(site);
+  for (const machine of site.three) await machine.stop();
+  third.remove("data");
+  third.write("backup.key", site.safe.key);
+  const advice = /join --replace[^]*no other machine is left.*quorumbook restore \S+ --key backup.key/;
+  await third.refuses(RECOVER, 1, advice);
+  await Promise.all([first.start(), second.start()]);
+  await first.must("game open Rain? Yes No");
+});
+
+story("recover: a lost data folder comes back from a backup that has moved", async () => {
+  const site = await openBook();
+  const { first } = site;
+  site.store = new Store();
+  await first.must(`settings set BACKUP_URL=${site.store.url}`);
+  await settle(site);
+  await bet(site);
+  await first.stop();
+  first.remove("data");
+  assert.match(await first.must(RECOVER), /has moved its backup to/);
+  await expectBack(site);
+  await first.must("settings set SITE_NAME=Moved");
+});
+
+story("recover: among the books of one storage, it takes the one that the key opens", async () => {
+  const site = await openBook();
+  const { first } = site;
+  const other = site.newMachine();
+  const [publicKey] = /age1\w+/.exec(await other.must("backup-key backup.key"))!;
+  other.configure({
+    QUORUMBOOK_BACKUP_URL: site.store.url,
+    QUORUMBOOK_BACKUP_KEY: publicKey,
+    QUORUMBOOK_NODES: "1",
+  });
+  await other.start();
+  await pass(STORED_WITHIN_SECONDS);
+  await other.stop();
+  await first.stop();
+  first.remove("data");
+  await first.must("backup-key third.key");
+  await first.refuses(`${RECOVER} --key third.key`, 65, /opens no book/);
+  assert.doesNotMatch(await first.must(RECOVER), /--accept-gaps/);
+  await first.start();
+  await resumeAt(site, first);
+  assert.equal(await site.ann.bet(), "accepted");
+});
 
 story("recover: a copy with torn logs keeps their readable part", async () => {
   const site = await openBook(3);

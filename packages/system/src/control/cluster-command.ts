@@ -1,12 +1,13 @@
 import { CommandError } from "../lib/command-error.ts";
 import { ownCommand, parseOptions } from "../lib/options.ts";
 import { fittedTable } from "../lib/table.ts";
-import { typedCommand } from "../lib/typed-command.ts";
-import { until } from "../lib/until.ts";
+import { typedCommand, withTypedCommands } from "../lib/typed-command.ts";
+import { chooseTargets, type Target } from "./choose-targets.ts";
 import { ControlClient } from "./control-client.ts";
-import { leaderOf, type NodeStatus } from "./node-status.ts";
+import { type NodeStatus } from "./node-status.ts";
 import { readDataDir } from "../config/settings.ts";
-import { commandFor, findBook } from "../data-folder/find-book.ts";
+import { isClusterFolder } from "../data-folder/data-folder.ts";
+import { findBook } from "../data-folder/find-book.ts";
 import { shrink } from "./shrink-command.ts";
 import { type NodeAction, nodeActions } from "../supervisor/supervisor.ts";
 import { shownHelp } from "../lib/help/shown-help.ts";
@@ -35,11 +36,10 @@ Commands:
 restart does not check for a quorum. If one of three nodes is down and you restart a second, writes stop until one
 of them is back.
 
-NODE is a node id (node1, node2, …), a NATS server (nats1, …), "leader", or "all" for all game nodes.
+NODE is a node's id as status shows it, a NATS server (nats1, …), "leader", or "all" for this machine's game nodes.
+For a member on another machine, it only says where to go. A folder's name, such as node1, also works. If that is
+another member's id too, a terminal asks, and a script gets this machine's node and a warning.
 The system is found by its data folder, QUORUMBOOK_DATA (./data unless set). Where there is no such book, status shows a running room or demo.`;
-
-/** How long to wait for an election when the target is `leader`. */
-const LEADER_MS = 15_000;
 
 /** `quorumbook cluster`. Documents go to `out`, everything for people to `tell`. */
 export async function clusterCommand(
@@ -67,13 +67,15 @@ export async function clusterCommand(
       "shrink changes the settings of the book in this folder, so it does not take --data",
     );
   const request = { named, words: ["cluster", ...argv].join(" "), onlyReads: verb === "status" };
-  const dataDir = verb === "shrink" ? readDataDir(env) : findBook(request, env, (line) => tell(`${line}\n`));
+  const say = (line: string): void => tell(`${withTypedCommands(line)}\n`);
+  const hints: string[] = [];
+  const dataDir = verb === "shrink" ? readDataDir(env) : findBook(request, env, (line) => hints.push(line));
   const control = ControlClient.find(dataDir);
   if (control === undefined) {
-    throw new CommandError(
-      `no system runs on the data folder ${dataDir}; start one with ${typedCommand("start")}`,
-    );
+    const advice = hints.length > 0 ? `. ${hints.join("\n")}` : `; start one with ${typedCommand("start")}`;
+    throw new CommandError(`no system runs on the data folder ${dataDir}${advice}`);
   }
+  for (const hint of hints) tell(`${hint}\n`);
   if (verb === "join" || verb === "shrink") {
     const message = await (verb === "join"
       ? control.join(options.has("voter"))
@@ -85,57 +87,35 @@ export async function clusterCommand(
   if (action === undefined) {
     const statuses = await control.statuses();
     if (options.has("json")) out(`${JSON.stringify(statuses)}\n`);
-    else out(statusTable(statuses));
+    else {
+      out(statusTable(statuses));
+      if (isClusterFolder(dataDir))
+        say("This is only this machine's node. To see all members, run: quorumbook status");
+    }
     return 0;
   }
   if (targets.length === 0) throw new CommandError(`${verb} which node? Give its id, "leader" or "all"`);
-  const said = (await actOn(control, action, targets)).join("\n");
-  // The advice on how to restart a node must lead to the same book.
-  const message =
-    named === undefined
-      ? said
-      : said.replaceAll(/(?<= with: ).* (restart \S+)$/gm, (_, rest: string) =>
-          commandFor(dataDir, `cluster ${rest}`),
-        );
-  if (options.has("json")) out(`${JSON.stringify({ message })}\n`);
-  else tell(`${message}\n`);
+  const chosen = await chooseTargets(control, { dataDir, action, targets, warn: say });
+  const message = withTypedCommands((await actOn(control, action, chosen)).join("\n"));
+  if (options.has("json")) {
+    const nodeIds = chosen.map(({ name, nodeId = name }) => nodeId);
+    out(`${JSON.stringify({ message, nodeIds })}\n`);
+  } else tell(`${message}\n`);
   return 0;
 }
 
-/** Checks all names before it touches a node. Returns one sentence for each node. */
+/** Returns one sentence for each server. */
 async function actOn(
   control: ControlClient,
   action: NodeAction,
-  targets: readonly string[],
+  chosen: readonly Target[],
 ): Promise<string[]> {
-  const { nodes, processes } = await control.report();
-  const leader = targets.includes("leader") ? await findLeader(control) : "";
-  const groups = new Map([
-    ["all", nodes.map(({ name }) => name)],
-    ["leader", [leader]],
-  ]);
-  const servers = [...nodes, ...processes.filter(({ name }) => name.startsWith("nats"))];
-  const chosen = [...new Set(targets.flatMap((target) => groups.get(target) ?? [target]))].map((target) => {
-    const server =
-      servers.find(({ name }) => name === target) ?? nodes.find(({ nodeId }) => nodeId === target);
-    if (server !== undefined) return server;
-    throw new CommandError(
-      `there is no node ${target}; there are ${servers.map(({ name }) => name).join(", ")}`,
-    );
-  });
   // Dead nodes need each other for a majority. Running nodes keep it only if they restart one by one.
   const oneByOne = action === "restart" ? chosen.filter(({ state }) => state === "up") : [];
   const together = chosen.filter((server) => !oneByOne.includes(server));
   const messages = await Promise.all(together.map(({ name }) => control.act(action, name)));
   for (const { name } of oneByOne) messages.push(await control.act(action, name));
   return messages;
-}
-
-/** The current leader's id; waits out an election. */
-export async function findLeader(control: ControlClient): Promise<string> {
-  const leader = await until(async () => leaderOf(await control.statuses())?.nodeId, LEADER_MS);
-  if (leader === undefined) throw new CommandError(`there was no leader within ${LEADER_MS / 1000} s`);
-  return leader;
 }
 
 /** The rows as a table for people. */

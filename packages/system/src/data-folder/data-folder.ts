@@ -13,7 +13,14 @@ import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { releaseLock, takeLock } from "./folder-lock.ts";
 import { isSystemError } from "../processes/process-identity.ts";
-import { hasUnfinishedReplacement } from "./replacement.ts";
+import {
+  commitReplacement,
+  discardWork,
+  finishReplacement,
+  hasUnfinishedReplacement,
+  readJournal,
+  stagedFolder,
+} from "./replacement.ts";
 
 /** The file that marks a data folder and describes its system. */
 export interface Marker {
@@ -47,7 +54,7 @@ export interface Marker {
   readonly isPlain?: boolean;
   /** Whether `start --room` began the book. */
   readonly isRoom?: boolean;
-  /** Set until the folder is emptied for new data, so that an interrupted emptying is finished by the next start. */
+  /** Set until the new book has begun. Releases up to 0.8.0 stored it while they deleted the old one. */
   readonly emptying?: boolean;
 }
 
@@ -61,9 +68,14 @@ const JOINING = "join.unfinished";
 export const SECRETS_FILE = "secrets.json";
 /** Only a system that was restored or rotated has it. Others make the key of their secret. */
 export const RECEIPT_KEY_FILE = "receipts.key";
-/** Everything that a system puts into its data folder. `--fresh` deletes these names and no others. */
+/** Everything that a system puts into its data folder. `--fresh` moves these names and no others. */
 const OWN_ENTRIES =
   /^(node[1-9](\.aside-[\dTZ-]+)?|nats[1-9]|auth|machine|held|gateway|logs|cluster\.json|control\.token|receipts\.key|secrets\.json)$/;
+
+/** `--fresh` moves the old book into a subfolder whose name has this prefix, and then the time. */
+export const COPY_PREFIX = "before-fresh-";
+/** Such a copy has this empty file until somebody starts it. */
+export const UNUSED_COPY = "unused-copy";
 
 /** One system's data folder, held by this process until `release`. */
 export class DataFolder {
@@ -95,15 +107,17 @@ export class DataFolder {
     makeFolder(path);
     takeLock(path);
     try {
-      if (hasUnfinishedReplacement(path))
+      // `begin` finishes a `--fresh` that was interrupted.
+      const isMoving = readJournal(path)?.aside.startsWith(COPY_PREFIX) === true;
+      if (hasUnfinishedReplacement(path) && !isMoving)
         throw new CommandError(
           `a recovery of ${path} was interrupted. To finish it, run: ${typedCommand("recover")}`,
           exitCodes.config,
         );
       const found = readMarker(path);
       if (hasUnfinishedJoin(path)) throw unfinishedJoin(path);
-      if (found === undefined) refuseForeignData(path);
-      const fresh = options.fresh || found?.emptying === true;
+      if (found === undefined && !isMoving) refuseForeignData(path);
+      const fresh = options.fresh || isMoving || found?.emptying === true;
       if (found !== undefined && !fresh) {
         refuseOtherSize(path, found, options.nodes);
         refuseOtherLog(path, found, options.log);
@@ -112,7 +126,7 @@ export class DataFolder {
       return new DataFolder(path, {
         format: 1,
         clusterId:
-          (found === undefined ? options.clusterId : undefined) ??
+          (found === undefined && !isMoving ? options.clusterId : undefined) ??
           `quorumbook-${randomBytes(6).toString("hex")}`,
         clusterSecret: randomBytes(32).toString("base64url"),
         nodes: options.nodes ?? options.nodesDefault,
@@ -131,17 +145,30 @@ export class DataFolder {
     return this.#marker;
   }
 
-  /** Deletes the old data if the system starts fresh. A book stays plain only as long as each of its starts is. */
-  begin({ isPlain = false } = {}): void {
+  /**
+   * Moves the old book aside if the system starts fresh. A book stays plain only as long as each of its starts is.
+   *
+   * @returns the old book's folder, if it was moved
+   */
+  begin({ isPlain = false } = {}): string | undefined {
+    const { path } = this;
+    rmSync(join(path, UNUSED_COPY), { force: true });
     if (!isPlain && this.#marker.isPlain === true) this.remember({ isPlain });
     const { emptying, ...marker } = this.#marker;
-    if (emptying !== true) return;
-    writeMarker(this.path, this.#marker);
-    for (const name of readdirSync(this.path)) {
-      if (OWN_ENTRIES.test(name)) rmSync(join(this.path, name), { recursive: true, force: true });
+    if (emptying !== true) return undefined;
+    const next = { ...marker, ...(isPlain && { isPlain }) };
+    const old = ownEntriesIn(path);
+    if (old.length > 0 && !hasUnfinishedReplacement(path)) {
+      discardWork(path);
+      makeFolderSync(stagedFolder(path));
+      writeMarker(stagedFolder(path), next);
+      commitReplacement(path, old, COPY_PREFIX);
     }
-    this.#marker = { ...marker, ...(isPlain && { isPlain }) };
-    writeMarker(this.path, this.#marker);
+    const copy = finishReplacement(path);
+    if (copy !== undefined) writeDurablySync(join(copy, UNUSED_COPY), "");
+    writeMarker(path, next);
+    this.#marker = next;
+    return copy;
   }
 
   /** Takes what a restore has put into the folder as the data of a new system. */
@@ -220,7 +247,7 @@ export function hasUnfinishedJoin(path: string): boolean {
 function unfinishedJoin(path: string): CommandError {
   return new CommandError(
     `this machine has not finished joining a cluster, so no book is created in ${path}\n` +
-      `  Print a new token on a member with ${typedCommand("join-token")}, and give it to ${typedCommand("join")} here\n` +
+      `  Print a new token on a member with quorumbook join-token, and give it to ${typedCommand("join")} here\n` +
       "  For a book of its own, empty that folder",
     exitCodes.config,
   );
@@ -271,7 +298,7 @@ function refuseOtherSize(path: string, marker: Marker, nodes: number | undefined
   if (nodes === undefined || nodes === marker.nodes || nodes === present) return;
   throw new CommandError(
     `QUORUMBOOK_NODES is ${nodes}, but the book in ${path} was created with ${marker.nodes} nodes; ` +
-      "leave the variable unset, choose another QUORUMBOOK_DATA, or delete the data with --fresh",
+      "leave the variable unset, choose another QUORUMBOOK_DATA, or move that book aside with --fresh",
     exitCodes.config,
   );
 }
@@ -285,7 +312,7 @@ function refuseOtherLog(path: string, { log = "raft-store" }: Marker, wanted: Lo
   };
   throw new CommandError(
     `the book in ${path} is on ${names[log]}, but this start asks for ${names[wanted]}; ` +
-      "choose another QUORUMBOOK_DATA, or delete the data with --fresh",
+      "choose another QUORUMBOOK_DATA, or move that book aside with --fresh",
     exitCodes.config,
   );
 }
@@ -298,7 +325,7 @@ export function readMarker(path: string): Marker | undefined {
   throw new CommandError(`${file} has an unknown format; use the release that created it`, exitCodes.config);
 }
 
-/** An old marker could tell a start to delete the book. */
+/** An old marker could tell a start to begin a new book. */
 export function writeMarker(path: string, marker: Marker): void {
   writeDurablySync(join(path, MARKER), `${JSON.stringify(marker, null, 2)}\n`);
 }

@@ -5,11 +5,10 @@ import { join, resolve } from "node:path";
 import { ownUserId } from "@quorumbook/raft-store/platform";
 import { ENV_FILE } from "../config/env-file.ts";
 import { readDataDir } from "../config/settings.ts";
-import { typedCommand } from "../lib/typed-command.ts";
 import { unlessDiskFails } from "../processes/log-file.ts";
 import { isRunning } from "./running-system.ts";
+import { adviseOn, commandFor, inFolder, ROOM_DATA } from "./this-book.ts";
 
-export const ROOM_DATA = "./data-room";
 export const DEMO_FOLDER_PREFIX = "quorumbook-demo-";
 
 export interface BookRequest {
@@ -29,7 +28,11 @@ export function findBook(
   env: NodeJS.ProcessEnv,
   tell: (line: string) => void,
 ): string {
-  if (named !== undefined) return resolve(named);
+  const take = (dataDir: string): string => {
+    adviseOn(inFolder(dataDir));
+    return dataDir;
+  };
+  if (named !== undefined) return take(resolve(named));
   const own = readDataDir(env);
   if (isRunning(own)) return own;
   const others = runningBooks(env);
@@ -37,17 +40,11 @@ export function findBook(
   const hasOwn = Boolean(env["QUORUMBOOK_DATA"]) || existsSync(own) || existsSync(ENV_FILE);
   if (only !== undefined && others.length === 1 && onlyReads && !hasOwn) {
     tell(`This is the ${only.kind} that runs in ${only.dataDir}.`);
-    return only.dataDir;
+    return take(only.dataDir);
   }
   for (const { kind, dataDir } of others)
     tell(`A ${kind} is running. To use it, type: ${commandFor(dataDir, words)}`);
   return own;
-}
-
-/** A command for the book in that folder, ready to be pasted into a shell. */
-export function commandFor(dataDir: string, words: string): string {
-  const quoted = /^[\w/.:-]+$/.test(dataDir) ? dataDir : `"${dataDir.replaceAll(/["$`]/g, String.raw`\$&`)}"`;
-  return typedCommand(`${words} --data ${quoted}`);
 }
 
 function runningBooks(

@@ -12,7 +12,7 @@ import {
 
 const JOURNAL = "recover.unfinished";
 
-interface Journal {
+export interface Journal {
   readonly aside: string;
   readonly names: readonly string[];
 }
@@ -30,16 +30,20 @@ export function hasUnfinishedReplacement(dataDir: string): boolean {
   return existsSync(join(dataDir, JOURNAL));
 }
 
+export function readJournal(dataDir: string): Journal | undefined {
+  return readDurable<Journal>(join(dataDir, JOURNAL), "Keep the whole data folder, and restore a backup");
+}
+
 export function discardWork(dataDir: string): void {
   if (!hasUnfinishedReplacement(dataDir))
     rmSync(workFolder(dataDir), { recursive: true, force: true, maxRetries: 3 });
 }
 
 /** @param obsolete these go aside too, although no staged file replaces them */
-export function commitReplacement(dataDir: string, obsolete: readonly string[]): void {
+export function commitReplacement(dataDir: string, obsolete: readonly string[], prefix = "aside-"): void {
   const all = new Set([...obsolete, ...readdirSync(stagedFolder(dataDir))]);
   const journal: Journal = {
-    aside: `aside-${new Date().toISOString().replaceAll(/[:.]/g, "-")}`,
+    aside: `${prefix}${new Date().toISOString().replaceAll(/[:.]/g, "-")}`,
     names: readdirSync(dataDir).filter((name) => all.has(name)),
   };
   syncFolderSync(stagedFolder(dataDir));
@@ -48,10 +52,7 @@ export function commitReplacement(dataDir: string, obsolete: readonly string[]):
 
 /** It can be repeated after a crash at any step. @returns the folder of the old files, if there were any */
 export function finishReplacement(dataDir: string): string | undefined {
-  const journal = readDurable<Journal>(
-    join(dataDir, JOURNAL),
-    "Keep the whole data folder, and restore a backup",
-  );
+  const journal = readJournal(dataDir);
   if (journal === undefined) return undefined;
   const [aside, staged] = [join(dataDir, journal.aside), stagedFolder(dataDir)];
   const move = (name: string, from: string, to: string): void => {

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { serveControl } from "../control/control-server.ts";
 import type { AdminCredentials } from "../supervisor/create-admin.ts";
-import { commandFor, DEMO_FOLDER_PREFIX } from "../data-folder/find-book.ts";
+import { DEMO_FOLDER_PREFIX } from "../data-folder/find-book.ts";
 import { HOST, portsFrom } from "../config/ports.ts";
 import { failoversTo } from "../logs/failovers.ts";
 import type { Programs } from "../processes/programs.ts";
@@ -14,9 +14,11 @@ import { readSettings } from "../config/settings.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { stopSignals } from "../lib/stop-signals.ts";
 import { ownCommand, parseOptions, wholeNumber } from "../lib/options.ts";
+import { commandFor } from "../data-folder/this-book.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { Demonstration, type SeasonOptions } from "./demonstration.ts";
 import { prepareTemporaryBook, temporaryEnv } from "./temporary-book.ts";
+import { commandTable } from "../lib/command-table.ts";
 
 const command = () =>
   ownCommand("demo")
@@ -128,11 +130,14 @@ function printBanner(port: number, { username, password }: AdminCredentials, dat
     "",
     "  Bet as a guest, then kill the leader: no bet goes missing. The matches are simulated, and the money is play money.",
     "",
-    `  desk    sign in as admin: ${username}, password: ${password}`,
-    `  data    ${dataDir}`,
-    `  break   ${commandFor(dataDir, "cluster kill leader")}`,
-    `  test    ${typedCommand("drill")} breaks a book of its own, and gives a verdict`,
-    `  stop    Ctrl-C; the data are deleted (a book of your own: ${typedCommand("start")})`,
+    `  To run the desk, sign in as admin: ${username}, password: ${password}`,
+    `  Ctrl-C stops the demo, and deletes its data in ${dataDir}`,
+    "",
+    ...commandTable([
+      ["test a failover", commandFor(dataDir, "cluster kill leader")],
+      ["get a verdict on another book", typedCommand("drill")],
+      ["run a book of your own", typedCommand("start")],
+    ]),
     "",
   ];
   process.stdout.write(`${lines.join("\n")}\n`);

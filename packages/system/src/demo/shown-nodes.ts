@@ -5,6 +5,7 @@ import { HOST } from "../config/ports.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { httpJson } from "../lib/http-json.ts";
 import type { NodeAction, NodeReport, Supervisor } from "../supervisor/supervisor.ts";
+import { withTypedCommands } from "../lib/typed-command.ts";
 
 /** A killed leader stays down for so long, which is enough to see the hole in its log. */
 const DOWN_MS = 5_000;
@@ -65,7 +66,7 @@ export class ShownNodes {
     const nodes = mayStopLeader ? await this.#nodes(0) : [];
     const done = this.#supervisor.act(action, node);
     if (nodes.some(({ name, role }) => name === node && role === "leader")) this.#timePause(node);
-    return await done;
+    return withTypedCommands(await done);
   }
 
   /** Kills the leader with SIGKILL. It comes back by itself. @throws CommandError while another node is down */
@@ -101,12 +102,13 @@ export class ShownNodes {
 
   async #killAndRestart(node: string): Promise<void> {
     await this.#supervisor.act("kill", node);
+    this.#options.say(`the leader was killed from the page, and comes back in ${DOWN_MS / 1000} s`);
     await sleep(DOWN_MS, undefined, { signal: this.#options.closed });
     // An operator may have been quicker.
     const isDown = this.#supervisor
       .report()
       .nodes.some(({ name, state }) => name === node && state === "down");
-    if (isDown) await this.#supervisor.act("restart", node);
+    if (isDown) this.#options.say(withTypedCommands(await this.#supervisor.act("restart", node)));
   }
 
   /** Call it right after the leader was told to stop. */

@@ -6,9 +6,27 @@ import { CommandError } from "../lib/command-error.ts";
 const DEFAULT_BANKROLL = 100_000_000;
 /** One part in so many pays multiples. A book without a fund takes none. */
 const FUND_PARTS = 5;
+const EXAMPLE_BANKROLL = "50000";
 
-export const NO_BANKROLL =
-  "The house begins with a bankroll that nobody has paid in. Name the real one with --bankroll before the first start.";
+/** A second `init` would replace the whole file, and a cluster refuses one. So this names the lines to edit. */
+export function adviceOnMoney(
+  currency: string,
+  file: string,
+  lacks: Record<"bankroll" | "currency", boolean>,
+): string[] {
+  const exponent = decimalsOf(currency);
+  const unpaid = (DEFAULT_BANKROLL / 10 ** exponent).toLocaleString("en");
+  const bankroll = [
+    `The house begins with a bankroll of ${unpaid} ${currency} that nobody has paid in, and that cannot be lowered later.`,
+    `Before the first start, put yours into ${file}, in minor units, and a fifth of it as the fund. For ${EXAMPLE_BANKROLL} ${currency}:`,
+    ...bankrollLines(EXAMPLE_BANKROLL, currency).map((line) => `  ${line}`),
+  ];
+  const ofCurrency = [
+    `The currency is ${currency}. For another, change its code and its number of decimals before the first start, in QUORUMBOOK_RULES of ${file}:`,
+    `  "currency":${JSON.stringify({ code: currency, exponent })}`,
+  ];
+  return [...(lacks.bankroll ? bankroll : []), ...(lacks.currency ? ofCurrency : [])];
+}
 
 export function decimalsOf(currency: string): number {
   return (

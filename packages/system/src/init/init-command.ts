@@ -2,7 +2,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { writeDurablySync } from "@quorumbook/raft-store/platform";
 import { cleanText } from "@quorumbook/server-kit";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
@@ -23,7 +22,8 @@ import {
 import { readPlacement } from "../config/placement.ts";
 import { GAMES, type Habit, ONE_NODE, OPERATOR_RULES, RECOMMENDED } from "../config/recommended.ts";
 import { readDataDir } from "../config/settings.ts";
-import { bankrollLines, decimalsOf, NO_BANKROLL, readBankroll } from "./bankroll.ts";
+import { adviceOnMoney, bankrollLines, decimalsOf, readBankroll } from "./bankroll.ts";
+import { replaceSettings } from "./replace-file.ts";
 
 const command = () =>
   ownCommand("init")
@@ -70,7 +70,7 @@ const command = () =>
       "turn on what is recommended for that kind; a terminal that asks does so by itself",
     )
     .option("--yes", "take the default for each question that has no option")
-    .option("--force", `replace an existing ${ENV_FILE}`);
+    .option("--force", `replace an existing ${ENV_FILE}, and save the old one next to it`);
 
 type Answers = Record<
   "name" | "kind" | "currency" | "domain" | "feeds" | "backup" | "admins" | "bankroll",
@@ -191,8 +191,7 @@ export async function initCommand(
   // A script must get the file that it always got.
   const isTaken = options.has("recommended") || (terminal.input.isTTY === true && willAsk(options));
   const database = isTaken && !hasBook ? databaseLines(env) : [];
-  // It may get passwords later, so only its owner reads it.
-  writeDurablySync(
+  const replaced = replaceSettings(
     file,
     fileOf(answers, keys, (isTaken ? habits : []).concat(game ?? []), [...backup.lines, ...database]),
   );
@@ -200,6 +199,7 @@ export async function initCommand(
   terminal.output.write(
     `Wrote ${file}.${isContainer ? "" : ` Start the book with: ${typedCommand("start")}`}\n`,
   );
+  for (const line of replaced) terminal.output.write(`${line}\n`);
   if (env["DATABASE_URL"])
     terminal.output.write(
       database.length > 0
@@ -219,11 +219,16 @@ export async function initCommand(
     terminal.output.write(`${NO_BACKUP}\n`);
   if (hasBook) {
     terminal.output.write(
-      `The book in ${dataDir} keeps its currency and rules. For a new book, start with --fresh, which deletes it.\n`,
+      `The book in ${dataDir} keeps its currency and rules. For a new book, start with --fresh, which moves this one aside.\n`,
     );
   }
-  if (isTaken && !hasBook && answers.kind === "operator" && !(answers.bankroll || env["QUORUMBOOK_BANKROLL"]))
-    terminal.output.write(`${NO_BANKROLL}\n`);
+  if (!hasBook && answers.kind === "operator") {
+    const lacks = {
+      bankroll: !(answers.bankroll || env["QUORUMBOOK_BANKROLL"]),
+      currency: !options.has("currency") && !willAsk(options),
+    };
+    for (const line of adviceOnMoney(answers.currency, file, lacks)) terminal.output.write(`${line}\n`);
+  }
   if (answers.admins === "2")
     terminal.output.write(
       `After the start, create the second admin with: ${typedCommand("create-admin NAME")}\n`,

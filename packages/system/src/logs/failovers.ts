@@ -1,5 +1,5 @@
 // Every node logs an election. The launcher's terminal gets one line for it.
-import { formatClusterEvent, readLogLine } from "./log-line.ts";
+import { readLogLine, wordsOf } from "./log-line.ts";
 import type { OnLogged } from "./warnings.ts";
 
 export function failoversTo(show: (line: string) => void): OnLogged {
@@ -16,6 +16,6 @@ export function failoversTo(show: (line: string) => void): OnLogged {
     // Of several nodes here, one has seen the former leader fail, and can say why.
     if (term <= lastTerm || (cause === undefined && parts.size > 1)) return;
     lastTerm = term;
-    show(formatClusterEvent(line));
+    show(wordsOf(line).replace("this node", part));
   };
 }

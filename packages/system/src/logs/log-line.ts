@@ -39,20 +39,13 @@ export function readLogLine(part: string, text: string): LogLine {
   };
 }
 
-/** A message may quote a stranger, so no control character reaches the terminal. */
-export function formatLogLine({ time, level, part, message }: LogLine): string {
-  const words = message.replaceAll(/\p{Cc}+ */gu, " ");
-  return `${new Date(time ?? 0).toISOString()} ${level.padEnd(5)} ${part}: ${words}`;
+export function formatLogLine(line: LogLine): string {
+  return `${new Date(line.time ?? 0).toISOString()} ${line.level.padEnd(5)} ${line.part}: ${wordsOf(line)}`;
 }
 
-/** Such a line names nodes by their ids, but every machine of a cluster calls its own program node1. */
-export function formatClusterEvent(line: LogLine): string {
-  const { node } = line.facts;
-  return formatLogLine(
-    typeof node === "string" && node !== line.part
-      ? { ...line, message: `(as ${node}) ${line.message}` }
-      : line,
-  );
+/** A message may quote a stranger, so no control character reaches the terminal. */
+export function wordsOf({ message }: LogLine): string {
+  return message.replaceAll(/\p{Cc}+ */gu, " ");
 }
 
 function fieldsOf(text: string): Readonly<Record<string, unknown>> | undefined {

@@ -1,6 +1,7 @@
 // What all commands share: the cluster's address, paths and output.
 import { resolve } from "node:path";
 import type { Command } from "commander";
+import { adviseOn } from "../data-folder/this-book.ts";
 import { type Output, outputTo } from "./lib/output.ts";
 import { readUrl } from "./lib/readers.ts";
 import { Connection } from "./online/connection.ts";
@@ -52,6 +53,7 @@ export function createShell(
     readPath: (text) => resolve(callersFolder(env), text),
     of: (command) => {
       const { json, url } = command.opts<{ readonly json?: true; readonly url?: URL }>();
+      if (url !== undefined) adviseOn({ ...env, QUORUMBOOK_URL: url.href.replace(/\/$/, "") });
       return {
         output: outputTo(out, progress, json === true, (text) => withTypedCommands(text, env)),
         verbatim: outputTo(out, progress, json === true),

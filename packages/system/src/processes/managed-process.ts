@@ -12,7 +12,10 @@ import { identityOf, type ProcessIdentity } from "./process-identity.ts";
 
 /** How to run one process of the system. */
 export interface ProcessSpec {
+  /** It names the folder and the log. */
   readonly name: string;
+  /** A node's id in its cluster. */
+  readonly memberId?: string;
   /** Undefined stands for Node, whose `args` then have `childFlags`. */
   readonly program?: string;
   readonly args: readonly string[];
@@ -27,6 +30,11 @@ export interface ProcessSpec {
   readonly advice?: string;
   /** What to do once it has found its files damaged. That may destroy data, so no other failure gets this advice. */
   readonly ifDamaged?: string;
+}
+
+/** Every machine of a cluster has a folder node1, so messages name a node by its id. */
+export function nameOf({ name, memberId = name }: Pick<ProcessSpec, "name" | "memberId">): string {
+  return memberId;
 }
 
 /**
@@ -126,7 +134,7 @@ export class ManagedProcess {
     const log = openLog(this.spec.logFile);
     const newLines = followLog(this.spec.logFile);
     const readLog = (): void => {
-      for (const line of newLines()) this.#events.logged?.(this.spec.name, line);
+      for (const line of newLines()) this.#events.logged?.(nameOf(this.spec), line);
     };
     try {
       const { through = [], program = process.execPath, args } = this.spec;
@@ -203,7 +211,7 @@ export class ManagedProcess {
     this.#signal("SIGTERM");
     this.#signal("SIGCONT");
     if (!(await this.#waitForExit(STOP_GRACE_MS))) {
-      this.#events.said(`${this.spec.name} did not stop within ${STOP_GRACE_MS / 1000} s; killing it`);
+      this.#events.said(`${nameOf(this.spec)} did not stop within ${STOP_GRACE_MS / 1000} s; killing it`);
       this.#signal("SIGKILL");
       await this.#waitForExit(STOP_GRACE_MS);
     }
@@ -230,7 +238,7 @@ export class ManagedProcess {
     }
     if (code === exitCodes.config) {
       // The same settings would be refused again.
-      this.#events.said(`${this.spec.name} has an invalid setting: ${this.#lastExit.lastWords}`);
+      this.#events.said(`${nameOf(this.spec)} has an invalid setting: ${this.#lastExit.lastWords}`);
       this.#crashesInARow += 1;
       this.#setState("down");
       return;
@@ -242,7 +250,7 @@ export class ManagedProcess {
       return;
     }
     const waitMs = restartPauseMs(this.#crashesInARow);
-    const { name, logFile } = this.spec;
+    const [name, { logFile }] = [nameOf(this.spec), this.spec];
     // A process manager such as pm2 signals all processes at once, so a server may stop just before its launcher does.
     const hasStopped = code === exitCodes.ok;
     if (!hasStopped) this.#events.said(describeCrash(this, this.#lastExit, waitMs));
@@ -261,7 +269,7 @@ export class ManagedProcess {
     const child = this.#child;
     const hasEnded = (): boolean => this.#child !== child || this.#expectExit;
     await until(() => hasEnded() || this.isReady().catch(() => false), Infinity, RECOVERY_POLL_MS);
-    if (!hasEnded()) this.#events.recovered?.(this.spec.name);
+    if (!hasEnded()) this.#events.recovered?.(nameOf(this.spec));
   }
 
   #setState(state: ProcessState): void {
@@ -277,7 +285,7 @@ export function describeCrash(
   waitMs: number,
 ): string {
   const reason = code === exitCodes.broken && crashesInARow === 1 ? `\n  ${lastWords}` : "";
-  return `${spec.name} crashed (${how}); restarting in ${waitMs} ms; its log: ${spec.logFile}${reason}`;
+  return `${nameOf(spec)} crashed (${how}); restarting in ${waitMs} ms; its log: ${spec.logFile}${reason}`;
 }
 
 /** The line that follows the report of a failed server, if there is any advice for that failure. */
@@ -296,10 +304,10 @@ export function restartPauseMs(crashesInARow: number): number {
 }
 
 /** If it is a node that waits for an operator's decision, says why. */
-export async function whyHalted({
-  name,
-  readyUrl,
-}: Pick<ProcessSpec, "name" | "readyUrl">): Promise<string | undefined> {
+export async function whyHalted(
+  spec: Pick<ProcessSpec, "name" | "memberId" | "readyUrl">,
+): Promise<string | undefined> {
+  const [name, { readyUrl }] = [nameOf(spec), spec];
   const answer = await httpJson(readyUrl, { timeoutMs: READY_PROBE_MS }).catch(() => undefined);
   const { status, reason } = (answer?.json ?? {}) as { status?: unknown; reason?: string };
   if (status !== "halted") return undefined;

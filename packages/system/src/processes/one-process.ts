@@ -5,7 +5,13 @@ import { replaceProcess } from "@quorumbook/raft-store/platform";
 import { exitCodes } from "../lib/exit-codes.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
 import { keepContainerOpen } from "./open-container.ts";
-import { adviceAfter, restartPauseMs, type ProcessExit, type ProcessSpec } from "./managed-process.ts";
+import {
+  adviceAfter,
+  nameOf,
+  restartPauseMs,
+  type ProcessExit,
+  type ProcessSpec,
+} from "./managed-process.ts";
 import { THREAD_POOL, v8PoolFlags } from "@quorumbook/server-kit";
 import { THRIFTY_ALLOCATOR } from "./memory.ts";
 import { FAILURES_FORGOTTEN_MS, FAILURES_MAX, waitForRoom } from "./restart-limit.ts";
@@ -72,16 +78,16 @@ export class OneProcess {
 
   /** Ends the process at once, as a crash would, and starts it again unless that cannot help. */
   readonly collapse = (
-    { name, logFile, ...spec }: Pick<ProcessSpec, "name"> & Partial<ProcessSpec>,
+    { logFile, ...spec }: Pick<ProcessSpec, "name"> & Partial<ProcessSpec>,
     { how, code, lastWords }: ProcessExit,
   ): never => {
     const crashes = (process.uptime() * 1000 > FAILURES_FORGOTTEN_MS ? 0 : (this.#crashes ?? 0)) + 1;
     this.#say(
-      `${name} crashed (${how}): ${lastWords}${logFile === undefined ? "" : `\n  its log: ${logFile}`}`,
+      `${nameOf(spec)} crashed (${how}): ${lastWords}${logFile === undefined ? "" : `\n  its log: ${logFile}`}`,
     );
     this.#folder.release();
     if (!this.#stop.aborted && code !== exitCodes.damaged && crashes < FAILURES_MAX) {
-      // `--fresh` would now delete the book.
+      // `--fresh` would now move the book aside.
       const words = this.#call.words.filter((word) => word !== "--fresh" && !isCrashesOption(word));
       this.#replace({}, words, crashes);
     }

@@ -6,6 +6,7 @@ import { LogFile } from "./log-file.ts";
 import {
   answersReady,
   describeCrash,
+  nameOf,
   restartPauseMs,
   type Managed,
   type ProcessEvents,
@@ -49,7 +50,7 @@ export class Part implements Managed {
     this.spec = spec;
     this.#load = load;
     this.#events = events;
-    this.#log = new LogFile(spec.logFile, (line) => events.logged?.(spec.name, line));
+    this.#log = new LogFile(spec.logFile, (line) => events.logged?.(nameOf(spec), line));
   }
 
   get state(): ProcessState {
@@ -111,7 +112,7 @@ export class Part implements Managed {
     }: NodeJS.ErrnoException = error instanceof Error ? error : new Error(String(error));
     const err = { message, stack, code: name };
     this.#log.write(
-      `${JSON.stringify({ level: 60, time: Date.now(), err, msg: `${this.spec.name} stops` })}\n`,
+      `${JSON.stringify({ level: 60, time: Date.now(), err, msg: `${nameOf(this.spec)} stops` })}\n`,
     );
     if (error instanceof ConfigError)
       return { how: "a wrong setting", code: exitCodes.config, lastWords: message };
@@ -123,7 +124,7 @@ export class Part implements Managed {
 
   #goDown(exit: ProcessExit): void {
     if (this.#state !== "up") return;
-    const { name } = this.spec;
+    const name = nameOf(this.spec);
     this.#lastExit = exit;
     if (exit.code === exitCodes.config || this.#events.collapsed !== undefined) {
       this.#events.said(`${name} has stopped (${exit.how}): ${exit.lastWords}`);
@@ -190,7 +191,7 @@ export class Part implements Managed {
       .catch((error: unknown) => this.#record(error))
       .finally(() => (isClosed = true));
     if (await until(() => isClosed, STOP_GRACE_MS, 10)) return;
-    this.#events.said(`${this.spec.name} did not stop within ${STOP_GRACE_MS / 1000} s`);
+    this.#events.said(`${nameOf(this.spec)} did not stop within ${STOP_GRACE_MS / 1000} s`);
     this.#events.hung?.(this.spec);
   }
 

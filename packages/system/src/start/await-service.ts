@@ -15,9 +15,10 @@ export async function awaitService(
   stop: AbortSignal,
 ): Promise<void> {
   const probes = () =>
-    supervisor
-      .report()
-      .nodes.map(({ name, httpPort }) => ({ name, readyUrl: `http://${HOST}:${httpPort}/readyz` }));
+    supervisor.report().nodes.map(({ name, nodeId = name, httpPort }) => ({
+      name: nodeId,
+      readyUrl: `http://${HOST}:${httpPort}/readyz`,
+    }));
   const serves = async (): Promise<boolean> => (await Promise.all(probes().map(answersReady))).includes(true);
   const problem = (await Promise.all(probes().map(whyHalted))).find((one) => one !== undefined);
   if (problem === undefined || (await serves())) return;

@@ -3,7 +3,7 @@ import { HOST, portsFrom } from "../config/ports.ts";
 import { isRoom } from "../config/plain-start.ts";
 import { readSettings } from "../config/settings.ts";
 import { ControlClient } from "../control/control-client.ts";
-import { ROOM_DATA } from "../data-folder/find-book.ts";
+import { adviseOn, inFolder, ROOM_DATA } from "../data-folder/this-book.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { httpJson } from "../lib/http-json.ts";
@@ -30,6 +30,7 @@ export async function hostLinkCommand(
   const options = parseOptions(command, argv, write);
   if (options === undefined) return exitCodes.ok;
   const dataDir = options.get("data") ?? (env["QUORUMBOOK_DATA"] || ROOM_DATA);
+  adviseOn({ ...inFolder(dataDir), QUORUMBOOK_ROOM: "1" });
   const settings = await ControlClient.find(dataDir)?.ownSettings();
   if (settings === undefined || !isRoom(settings))
     throw new CommandError(

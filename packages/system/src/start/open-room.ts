@@ -2,8 +2,8 @@
 import { virtualNetwork } from "@quorumbook/raft-store/platform";
 import { HOST } from "../config/ports.ts";
 import type { Settings } from "../config/settings.ts";
-import { commandFor, ROOM_DATA } from "../data-folder/find-book.ts";
 import { CommandError } from "../lib/command-error.ts";
+import { commandTable } from "../lib/command-table.ts";
 import { type HttpCall, httpJson } from "../lib/http-json.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { hostLink } from "./host-link.ts";
@@ -24,20 +24,13 @@ export async function openRoom(settings: Settings, env: NodeJS.ProcessEnv, isNew
   const headers = { authorization: `Bearer ${accessToken}` };
   const { code } = await call("code", { headers, ...(isNew && { method: "PUT", body: { open: true } }) });
   const [origin, ...others] = roomOrigins(settings, env);
-  const newLink =
-    env["QUORUMBOOK_DATA"] === ROOM_DATA
-      ? typedCommand("host-link")
-      : commandFor(settings.dataDir, "host-link");
   return [
     "",
     `  Quorumbook is ready:  ${await hostLink(env)}`,
     "",
     "  Open that link on this machine. It signs you in as the host, and shows the big screen with the QR code.",
     ...(env["QUORUMBOOK_ORIGIN"]
-      ? [
-          "  It works once, for ten minutes. Open it before the audience sees this terminal.",
-          `  For a new link, type: ${newLink}`,
-        ]
+      ? ["  It works once, for ten minutes. Open it before the audience sees this terminal."]
       : []),
     "",
     ...networkAdvice(settings, env, virtualNetwork()).map((line) => `  ${line}`),
@@ -45,7 +38,13 @@ export async function openRoom(settings: Settings, env: NodeJS.ProcessEnv, isNew
     `  phones  ${code ? `${origin ?? local}/join#invitation=${code}` : "the room is closed; open it on the big screen"}`,
     ...others.map((other) => `          this machine is also at ${other}; the big screen lets you choose`),
     `  data    ${settings.dataDir}`,
-    `  stop    Ctrl-C; guests and scores stay (an empty room: ${typedCommand("start --room --fresh")})`,
+    "",
+    "  Ctrl-C stops the room. Its guests and scores stay.",
+    "",
+    ...commandTable([
+      ["print a new link for the host", typedCommand("host-link")],
+      ["empty the room, once stopped", typedCommand("start --room --fresh")],
+    ]),
     "",
   ].join("\n");
 }

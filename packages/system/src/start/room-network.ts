@@ -1,8 +1,7 @@
 // The address at which phones reach a room, and what its host must know about it.
 import { type VirtualNetwork, withVariables } from "@quorumbook/raft-store/platform";
 import type { Settings } from "../config/settings.ts";
-import { ROOM_DATA } from "../data-folder/find-book.ts";
-import { typedCommand } from "../lib/typed-command.ts";
+import { commandFor, ROOM_DATA } from "../data-folder/this-book.ts";
 import { networkOrigins } from "./outside.ts";
 
 type Listener = Pick<Settings, "host" | "port">;
@@ -19,14 +18,9 @@ export function networkAdvice(
   inside: VirtualNetwork | undefined,
 ): string[] {
   const { port } = listener;
-  const startWith = (variables: Record<string, string>): string => {
-    const { PORT, QUORUMBOOK_DATA } = env;
-    const place = {
-      ...(PORT && { PORT }),
-      ...(QUORUMBOOK_DATA && QUORUMBOOK_DATA !== ROOM_DATA && { QUORUMBOOK_DATA }),
-    };
-    return `  ${withVariables({ ...place, ...variables }, typedCommand("start --room"))}`;
-  };
+  const room = { QUORUMBOOK_DATA: ROOM_DATA, ...env, QUORUMBOOK_ROOM: "1" };
+  const startWith = (variables: Record<string, string>): string =>
+    `  ${withVariables(variables, commandFor(room, "start --room"))}`;
   const tunnel = [
     `To use a tunnel to port ${port}, start again with its address:`,
     startWith({ QUORUMBOOK_ORIGIN: "https://ADDRESS", QUORUMBOOK_GATEWAY_BALANCERS: "127.0.0.1" }),

@@ -5,7 +5,7 @@ import { isSetting } from "../config/env-file.ts";
 import { isRoom } from "../config/plain-start.ts";
 import { readDataDir } from "../config/settings.ts";
 import { readMarker } from "../data-folder/data-folder.ts";
-import { ROOM_DATA } from "../data-folder/find-book.ts";
+import { ROOM_DATA } from "../data-folder/this-book.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";

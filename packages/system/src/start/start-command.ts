@@ -34,13 +34,14 @@ import type { AdminCredentials } from "../supervisor/create-admin.ts";
 import { serveControl } from "../control/control-server.ts";
 import { DataFolder, hasEndedBook, isTrialFolder } from "../data-folder/data-folder.ts";
 import { ENV_FILE, isSetting, warningsOnNames } from "../config/env-file.ts";
-import { ROOM_DATA } from "../data-folder/find-book.ts";
+import { pruneCopies } from "../data-folder/old-books.ts";
+import { adviseOn, ROOM_DATA } from "../data-folder/this-book.ts";
 import { announceStop, waitForStoppingSystem } from "../data-folder/folder-lock.ts";
 import { membersEver, membersOf } from "../data-folder/members.ts";
 import { giveMemoryBack } from "../processes/memory.ts";
 import { CRASHES_OPTION, OneProcess } from "../processes/one-process.ts";
 import { waitForRoom } from "../processes/restart-limit.ts";
-import { addressOf, outsideNotes, relayLoopback } from "./outside.ts";
+import { outsideNotes, relayLoopback } from "./outside.ts";
 import { isPlainStart, isRoom, isSetUp } from "../config/plain-start.ts";
 import { playgroundRoutes } from "../playground/playground-routes.ts";
 import { SignInLink } from "../playground/sign-in-link.ts";
@@ -48,7 +49,7 @@ import { readPlacement } from "../config/placement.ts";
 import { HOST, portsFrom, requireFreePorts } from "../config/ports.ts";
 import { NATS_SERVERS, planProcesses } from "../supervisor/process-plan.ts";
 import type { Programs } from "../processes/programs.ts";
-import { DEFAULT_NODES, readDataDir, readSettings, type Settings } from "../config/settings.ts";
+import { DEFAULT_NODES, DEFAULT_PORT, readDataDir, readSettings, type Settings } from "../config/settings.ts";
 import { stopOrphans, Supervisor, type Together } from "../supervisor/supervisor.ts";
 import { asTrial, TRIAL_WORDS } from "../config/trial.ts";
 import { installSecrets } from "../cluster-machine/secrets/install-secrets.ts";
@@ -59,6 +60,7 @@ import { REVERTIBLE } from "../cluster-machine/settings/holdable.ts";
 import { withoutSecrets } from "../cluster-machine/settings/secret-parts.ts";
 import { noteStart } from "../data-folder/last-start.ts";
 import { awaitService } from "./await-service.ts";
+import { bannerOf } from "./banner.ts";
 import { noteFailure } from "./note-failure.ts";
 import { OwnServers } from "./own-servers.ts";
 import { reportJobs } from "./report-jobs.ts";
@@ -72,7 +74,7 @@ const command = () =>
     .description(
       `Runs the whole system on ${HOST}: game nodes, auth-server and the gateway. A book of one node is one process. With more nodes, each server has its own.`,
     )
-    .option("--fresh", "begin with empty data; without it, the data of the last run are used")
+    .option("--fresh", "begin an empty book, and move the old one into a subfolder of the data folder")
     .option(
       "--room",
       `host a game for a room full of phones: play money on the local network, with its own data in ${ROOM_DATA}. QUORUMBOOK_ORIGIN names another address for the phones`,
@@ -153,6 +155,8 @@ async function runUntilStopped(
   process.stderr.on("error", () => process.stderr.destroy());
   const options = parseOptions(command(), argv, (text) => process.stdout.write(text));
   if (options === undefined) return exitCodes.ok;
+  // The file's address is that of another book, if this one has its own folder or port.
+  adviseOn({ ...given, PORT: given["PORT"] || String(DEFAULT_PORT), QUORUMBOOK_URL: undefined });
   // From here on, any number of signals causes one orderly stop.
   const stop = new AbortController();
   for (const signal of stopSignals()) process.on(signal, () => stop.abort(new SignalReceived(signal)));
@@ -292,7 +296,11 @@ async function runSystem(
   const nats = settings.log === "nats" ? findNats(env["PATH"] ?? "") : undefined;
   const nodes = membersOf(folder.marker).length;
   await requireFreePorts(ports, membersEver(folder.marker).length, nats === undefined ? 0 : NATS_SERVERS);
-  folder.begin({ isPlain: !isSetUp(env) });
+  const copy = folder.begin({ isPlain: !isSetUp(env) });
+  if (copy !== undefined) {
+    const { describeOldBook } = await import("./describe-old-book.ts");
+    say(await describeOldBook(copy, pruneCopies(folder.path, copy), env));
+  }
   await installSecrets(folder, readHeld(folder.path).values);
   if (env["DATABASE_URL"] && existsSync(keptDatabaseFile(folder.path)))
     await (await import("../cluster-machine/secrets/inherit-keys.ts")).inheritKeys(
@@ -400,7 +408,7 @@ async function runSystem(
       if (isRoom(env)) {
         print(await openRoom(settings, env, !folder.marker.adminMade));
         folder.rememberAdminMade();
-      } else printBanner(settings, folder, await outsideNotes(settings, env), isPlain(), adminLink);
+      } else print(bannerOf(settings, folder, await outsideNotes(settings, env), isPlain(), adminLink));
       demo?.playOneSeason();
     }
     if (!stop.aborted) await once(stop, "abort");
@@ -494,49 +502,6 @@ async function createFirstAdmin(supervisor: Supervisor): Promise<AdminCredential
     if (!(error instanceof CommandError)) throw error;
     return supervisor.createAdmin(`${ADMIN_NAME}.${randomBytes(4).toString("hex")}`);
   }
-}
-
-function printBanner(
-  settings: Settings,
-  folder: DataFolder,
-  notes: readonly string[],
-  isPlain: boolean,
-  adminLink: string | undefined,
-): void {
-  // A machine of a cluster refuses that option.
-  const fresh = readMachine(folder.path) ? "" : ` (start with empty data: ${typedCommand("start --fresh")})`;
-  print(
-    [
-      "",
-      `  Quorumbook is ready:  ${addressOf(settings)}`,
-      "",
-      ...(adminLink === undefined
-        ? []
-        : [
-            "  Start here. This link signs you in once, within ten minutes, on this machine:",
-            `  ${adminLink}`,
-            "",
-          ]),
-      ...notes.map((note) => `  ${note}`.trimEnd()),
-      ...(isPlain
-        ? [
-            `  games   ${adminLink ? "" : "sign in there as the admin, and "}open a game on the first page`,
-            `  room    ${typedCommand("start --room")} lets a room full of phones play`,
-          ]
-        : []),
-      `  matches ${typedCommand("import FILE")}`,
-      `  feeds   ${typedCommand("feed --help")}`,
-      `  demo    ${typedCommand("demo")} shows a live Saturday`,
-      `  data    ${folder.path}`,
-      `  logs    ${typedCommand("logs")}, or ${join(folder.path, "logs", "*.log")}`,
-      `  nodes   ${typedCommand("cluster status")}`,
-      ...(membersOf(folder.marker).length > 1
-        ? [`  break   ${typedCommand("cluster kill leader")}    (it says how to bring the node back)`]
-        : []),
-      `  stop    Ctrl-C; the data stay${fresh}`,
-      "",
-    ].join("\n"),
-  );
 }
 
 function print(line: string): void {

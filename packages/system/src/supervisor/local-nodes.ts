@@ -54,9 +54,7 @@ export class LocalNodes {
     const mayRestart = ({ code, lastWords }: ProcessExit, livedMs: number): boolean => {
       if (this.#isOnNats || !this.#nodes.includes(node)) return true;
       if (code === exitCodes.damaged) {
-        say(
-          `${spec.name} is damaged: ${this.#nodes.length > 1 ? withoutReplaceAdvice(lastWords) : lastWords}`,
-        );
+        say(`${node.id} is damaged: ${this.#nodes.length > 1 ? withoutReplaceAdvice(lastWords) : lastWords}`);
         onDamaged(node);
         return false;
       }
@@ -120,14 +118,17 @@ export class LocalNodes {
     if (this.#isOnNats || !adminMade || isNew || hasData(nodeFolder)) return false;
     const lastWords = `its files are missing from ${nodeFolder}`;
     node.server.refuse({ how: "no data", code: exitCodes.damaged, lastWords });
-    say(`${name} is damaged: ${lastWords}`);
+    say(`${node.id} is damaged: ${lastWords}`);
     onDamaged(node);
     return true;
   }
 
   async #giveUp(node: LocalNode, lastWords: string): Promise<void> {
     const { folder, say, stop } = this.#options;
-    const { name, logFile } = node.spec;
+    const {
+      id: name,
+      spec: { logFile },
+    } = node;
     if (await waitForRoom(folder.path, say, stop)) {
       if (!stop.aborted && this.#nodes.includes(node)) this.start(node);
       return;

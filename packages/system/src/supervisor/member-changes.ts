@@ -1,6 +1,5 @@
 // Changes which nodes of this machine are members: adds one, rebuilds a damaged one, or removes all but the first.
 // One change runs at a time. Each asks the cluster what is left to do, so a change that was interrupted can run again.
-import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { CommandError } from "../lib/command-error.ts";
@@ -16,6 +15,7 @@ import type { NodeSpec } from "./process-plan.ts";
 import { hasRoom, ROOM_BYTES_MIN } from "../processes/restart-limit.ts";
 import { NODES_MAX } from "../config/settings.ts";
 import { ProgressDeadline } from "./progress-deadline.ts";
+import { bytesIn } from "../data-folder/folder-size.ts";
 
 const AGAIN_MS = 250;
 /** A sound node can miss a probe during an election, or on a busy machine. */
@@ -88,9 +88,7 @@ export class MemberChanges {
       if (kept === undefined || leaving.length === 0)
         throw new CommandError("this machine has only one node");
       if (folder.marker.rebuilding !== undefined || !(await until(() => kept.server.isReady(), SETTLE_MS)))
-        throw new CommandError(
-          `${kept.spec.name} would be the only node, and is not ready. No member was removed`,
-        );
+        throw new CommandError(`${kept.id} would be the only node, and is not ready. No member was removed`);
       const view = await this.#linkTo(kept).members();
       const stranger = view?.members.find(({ nodeId }) => !nodes.all.some(({ id }) => id === nodeId));
       if (stranger !== undefined)
@@ -110,7 +108,7 @@ export class MemberChanges {
       const places = [];
       for (const node of leaving) places.push(await this.#forget(node));
       return [
-        `${kept.spec.name} is the only node now. From the next start on, the book is one process.`,
+        `${kept.id} is the only node now. From the next start on, the book is one process.`,
         `Once a backup has been verified, you can delete ${places.filter((one) => one !== undefined).join(", ")}`,
       ].join("\n");
     });
@@ -280,12 +278,4 @@ function admit(
   const member = members.get(id);
   if (member === undefined) return { type: "add-learner", nodeId: id, address: `${HOST}:${spec.raftPort}` };
   return votes && !member.voter ? { type: "promote", nodeId: id } : undefined;
-}
-
-async function bytesIn(folder: string): Promise<number> {
-  let bytes = 0;
-  // A running node deletes files.
-  for (const name of await readdir(folder, { recursive: true }))
-    bytes += (await stat(join(folder, name)).catch(() => undefined))?.size ?? 0;
-  return bytes;
 }

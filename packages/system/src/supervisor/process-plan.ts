@@ -52,6 +52,8 @@ export interface ProcessPlan {
   readonly isInCluster?: true;
   /** On a machine of a cluster: whether it has joined and never voted, so that its node may begin without files. */
   readonly isNewcomer?: () => boolean;
+  /** On a machine of a cluster: the other voters, as it last saw them. */
+  readonly peers?: () => Readonly<Record<string, string>>;
 }
 
 /**
@@ -125,6 +127,7 @@ export function planProcesses(
   const isRotated = existsSync(receiptKey) && /^retired: /m.test(readFileSync(receiptKey, "utf8"));
   const planNode = (i: number, known: Marker): NodeSpec => ({
     name: `node${i}`,
+    memberId: memberOf(known, i).id,
     args: [...v8PoolFlags(), ...childFlags, run.node, "--name-damage"],
     env: {
       ...(existsSync(receiptKey) && { QUORUMBOOK_RECEIPT_KEY: receiptKey }),

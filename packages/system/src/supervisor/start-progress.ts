@@ -2,7 +2,7 @@
 import type { Cluster } from "@quorumbook/client";
 import { httpJson } from "../lib/http-json.ts";
 import { lastLine } from "../processes/log-file.ts";
-import type { Managed } from "../processes/managed-process.ts";
+import { type Managed, nameOf } from "../processes/managed-process.ts";
 import { loadOf } from "./progress-deadline.ts";
 
 const LOOK_EVERY_MS = 10_000;
@@ -20,7 +20,7 @@ export function startProgress(
     const ms = performance.now() - began;
     if (ms < lookedMs + LOOK_EVERY_MS) return;
     lookedMs = ms;
-    const describe = async (one: Managed) => `${one.spec.name} ${await stateOf(one, nodes.includes(one))}`;
+    const describe = async (one: Managed) => `${nameOf(one.spec)} ${await stateOf(one, nodes.includes(one))}`;
     const words = (await Promise.all(waiting.map(describe))).join("; ");
     // Without news, each pause is twice as long as the last.
     if (words === last.words && ms < 2 * last.ms) return;

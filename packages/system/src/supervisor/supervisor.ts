@@ -13,6 +13,7 @@ import { unlessDiskFails } from "../processes/log-file.ts";
 import {
   type Managed,
   ManagedProcess,
+  nameOf,
   type ProcessEvents,
   type ProcessSpec,
   type ProcessState,
@@ -41,7 +42,7 @@ export interface ProcessReport {
 }
 
 export interface NodeReport extends ProcessReport {
-  /** Its id in the cluster, which is its name until it is rebuilt. */
+  /** Its id in the cluster. `name` is that of its folder. */
   readonly nodeId?: string;
   readonly httpPort: number;
   readonly raftPort: number;
@@ -51,6 +52,8 @@ export interface SystemReport {
   readonly entryPort: number;
   readonly processes: readonly ProcessReport[];
   readonly nodes: readonly NodeReport[];
+  /** On a machine of a cluster: the ids and addresses of the other voters. */
+  readonly peers?: Readonly<Record<string, string>>;
 }
 
 export const nodeActions = ["kill", "pause", "resume", "restart"] as const;
@@ -278,6 +281,7 @@ export class Supervisor {
   report(): SystemReport {
     return {
       entryPort: this.#ports.entry,
+      ...(this.#plan.peers && { peers: this.#plan.peers() }),
       processes: this.#all().map(reportOf),
       nodes: this.#nodes.all.map(({ id, spec: { httpPort, raftPort }, server }) => ({
         ...reportOf(server),
@@ -300,7 +304,7 @@ export class Supervisor {
       servers.find((one) => one.spec.name === nodeId) ??
       this.#nodes.all.find(({ id }) => id === nodeId)?.server;
     if (node === undefined) {
-      const names = servers.map((one) => one.spec.name).join(", ");
+      const names = servers.map((one) => nameOf(one.spec)).join(", ");
       throw new CommandError(`there is no node ${nodeId}; there are ${names}`);
     }
     if (this.#stopping) throw new CommandError("the system is stopping");
@@ -308,7 +312,7 @@ export class Supervisor {
     const perform = (): Promise<void> => {
       // The caller gets the outcome, so the terminal needs no line. The log's line must come before the consequences.
       if (action === "restart" || node.state === "up" || node.state === "paused")
-        launcherLog(this.#folder.path)(`${node.spec.name} is ${DONE[action]} on request`);
+        launcherLog(this.#folder.path)(`${nameOf(node.spec)} is ${DONE[action]} on request`);
       return this.#perform(action, node);
     };
     const next = previous.then(perform, perform);
@@ -324,7 +328,7 @@ export class Supervisor {
   }
 
   async #perform(action: NodeAction, node: Managed): Promise<void> {
-    const { name } = node.spec;
+    const name = nameOf(node.spec);
     switch (action) {
       case "kill":
         return node.kill();
@@ -345,10 +349,10 @@ export class Supervisor {
   }
 
   async #describe(action: NodeAction, node: Managed): Promise<string> {
-    const { name } = node.spec;
+    const name = nameOf(node.spec);
     switch (action) {
       case "kill":
-        return `${name} was killed and stays down; start it with: ${typedCommand(`cluster restart ${name}`)}`;
+        return `${name} was killed and stays down; start it with: quorumbook cluster restart ${name}`;
       case "pause":
         return `${name} is paused`;
       case "resume":
@@ -361,11 +365,11 @@ export class Supervisor {
   }
 
   async #describeRestart(node: Managed): Promise<string> {
-    const { name, logFile } = node.spec;
+    const [name, { logFile }] = [nameOf(node.spec), node.spec];
     // Other nodes of the same command may be starting at this moment.
     const canTell = () => node.state === "down" || this.#mayHaveMajority() || node.isReady();
     if ((await until(canTell, OTHERS_START_MS)) !== true) {
-      return `${name} is started, but a majority of the nodes is down; start them with: ${typedCommand("cluster restart all")}`;
+      return `${name} is started, but a majority of the nodes is down; start them with: quorumbook cluster restart all`;
     }
     await until(() => this.#stopping || node.state === "down" || node.isReady(), RESTART_READY_MS);
     if (node.state === "down") return `${name} does not start: ${node.lastExit?.lastWords}`;

@@ -3,7 +3,13 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import type { Say } from "../processes/launcher-log.ts";
-import { adviceAfter, type Managed, whyHalted, withoutReplaceAdvice } from "../processes/managed-process.ts";
+import {
+  adviceAfter,
+  type Managed,
+  nameOf,
+  whyHalted,
+  withoutReplaceAdvice,
+} from "../processes/managed-process.ts";
 import { ProgressDeadline, READY_MS } from "./progress-deadline.ts";
 import { databaseWait, startProgress } from "./start-progress.ts";
 
@@ -52,7 +58,7 @@ export async function waitForStart(system: Starting, signal: AbortSignal): Promi
       if (!isReady && halt === undefined) continue;
       waiting.delete(one);
       restartsWhenReady.set(one, one.restarts);
-      say(halt ?? `${one.spec.name} is ready (process ${one.identity?.pid})`, isReady ? "info" : "warn");
+      say(halt ?? `${nameOf(one.spec)} is ready (process ${one.identity?.pid})`, isReady ? "info" : "warn");
     }
     // A process that was ready may have crashed while the others started.
     for (const [one, restarts] of restartsWhenReady)
@@ -69,14 +75,14 @@ export async function waitForStart(system: Starting, signal: AbortSignal): Promi
       (left.every(hasFailed) || performance.now() - servesSince > STRAGGLERS_MS)
     ) {
       for (const { spec } of left)
-        say(`${spec.name} is not ready, and the others serve; its log: ${spec.logFile}`, "warn");
+        say(`${nameOf(spec)} is not ready, and the others serve; its log: ${spec.logFile}`, "warn");
       return;
     }
     await showProgress(left);
     if (!system.hasTimeLimit && (!system.canFallBack || nodes.some((one) => waiting.has(one))))
       deadline.renew();
     else if (!serves && (await deadline.hasPassed())) {
-      const names = left.map((one) => `${one.spec.name} (log: ${one.spec.logFile})`);
+      const names = left.map((one) => `${nameOf(one.spec)} (log: ${one.spec.logFile})`);
       throw new CommandError(
         `not ready within ${READY_MS / 1000} s: ${names.join(", ")}${left.map(whyLate).join("")}`,
       );
@@ -109,19 +115,18 @@ function refuseFailed(all: readonly Managed[], { nodes, awaitingOthers, couldSer
   throw new CommandError(shown.join("\n"), isDamage ? exitCodes.damaged : exitCodes.failed);
 }
 
-export function describeFailed({ spec: { name, logFile }, lastExit }: Managed): string {
+export function describeFailed({ spec, lastExit }: Managed): string {
   const { how = "", lastWords = "" } = lastExit ?? {};
-  return `${name} does not start (${how}): ${lastWords}\n  its log: ${logFile}`;
+  return `${nameOf(spec)} does not start (${how}): ${lastWords}\n  its log: ${spec.logFile}`;
 }
 
 export function describeLate(one: Managed): string {
-  const { name, logFile } = one.spec;
-  return `${name} is not ready within ${READY_MS / 1000} s; its log: ${logFile}${whyLate(one)}`;
+  return `${nameOf(one.spec)} is not ready within ${READY_MS / 1000} s; its log: ${one.spec.logFile}${whyLate(one)}`;
 }
 
 function whyLate(one: Managed): string {
   const wait = databaseWait(one);
-  return wait === undefined ? "" : `\n  ${one.spec.name} ${wait}`;
+  return wait === undefined ? "" : `\n  ${nameOf(one.spec)} ${wait}`;
 }
 
 function describe(one: Managed): string {

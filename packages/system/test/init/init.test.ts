@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
@@ -165,6 +165,35 @@ describe("quorumbook init", () => {
     expect(await init(["--yes", "--force", "--name", "B"], "", file)).toMatchObject({
       QUORUMBOOK_SITE_NAME: "B",
     });
+  });
+
+  const outputOfInit = async (words: string, file: string): Promise<string> => {
+    const output = new PassThrough();
+    await initCommand(words.split(" "), withoutBook(file), { input: Readable.from([]), output }, file);
+    return String(output.read());
+  };
+
+  it("saves the file that --force replaces, with its permissions, and names the settings that it drops", async () => {
+    const file = newFile();
+    const old = "QUORUMBOOK_SITE_NAME=A\nDATABASE_URL=mysql://book:hush@db/book\n";
+    writeFileSync(file, old);
+    chmodSync(file, 0o640);
+    const { mode } = statSync(file);
+    const said = await outputOfInit("--yes --force", file);
+    const [, copy = ""] = /saved as (.+)\.$/m.exec(said) ?? [];
+    expect([readFileSync(copy, "utf8"), statSync(copy).mode]).toEqual([old, mode]);
+    expect(said).toContain("settings of the old one: DATABASE_URL.");
+    expect(said).not.toContain("hush");
+  });
+
+  it("prints the lines for an operator's bankroll and currency, unless they were named", async () => {
+    const file = newFile();
+    const said = await outputOfInit("--kind operator --yes", file);
+    expect(said).toContain("\n  QUORUMBOOK_BANKROLL=5000000\n  QUORUMBOOK_FUND=1000000\n");
+    expect(readFileSync(file, "utf8")).toContain(/^ +("currency":.*)$/m.exec(said)![1]);
+    expect(await outputOfInit("--kind operator --yes --currency JPY --bankroll 9", newFile())).not.toContain(
+      "first start",
+    );
   });
 });
 

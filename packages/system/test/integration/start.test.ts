@@ -211,12 +211,15 @@ describe("npm start", () => {
     expect(family.filter(isAlive)).toEqual([]);
   });
 
-  it("begins with empty data when asked to, and deletes nothing that is not its own", async () => {
+  it("begins with empty data when asked to, and moves only the old book aside", async () => {
     await stop(await start(), "SIGTERM");
     writeFileSync(join(dataDir, "node1/old"), "x");
     writeFileSync(join(dataDir, "notes.txt"), "mine");
     const marker = readFileSync(join(dataDir, "quorumbook.json"), "utf8");
-    await stop(await start(["--fresh"]), "SIGTERM");
+    const fresh = await start(["--fresh"]);
+    await stop(fresh, "SIGTERM");
+    const [, copy = ""] = /the old book \([\d.]+ MiB\) has moved to (.+)/.exec(fresh.output) ?? [];
+    expect(readFileSync(join(copy, "node1/old"), "utf8")).toBe("x");
     expect(existsSync(join(dataDir, "node1/old"))).toBe(false);
     expect(readFileSync(join(dataDir, "notes.txt"), "utf8")).toBe("mine");
     expect(readFileSync(join(dataDir, "quorumbook.json"), "utf8")).not.toBe(marker);

@@ -69,15 +69,18 @@ test("the terminal gets warnings without their repeats, and a bounded number in 
 
 test("the terminal gets one line for a failover, from a node that knows its cause", () => {
   const shown: string[] = [];
-  const logged = failoversTo((line) => shown.push(line.slice(31)));
+  const logged = failoversTo((line) => shown.push(line));
   const leads = (part: string, term: number, cause?: string) =>
-    logged(part, JSON.stringify({ level: 30, time: 1, event: "leader", term, cause, msg: `term ${term}` }));
+    logged(
+      part,
+      JSON.stringify({ level: 30, time: 1, event: "leader", term, cause, msg: `this node saw term ${term}` }),
+    );
   leads("node1", 4);
   leads("node2", 4, "silent");
   leads("node1", 5);
   leads("node2", 5, "silent");
   leads("node3", 5, "silent");
-  expect(shown).toEqual(["node2: term 5"]);
+  expect(shown).toEqual(["node2 saw term 5"]);
 });
 
 test("each new line of a child is read once and whole, also across a rotation", () => {

@@ -77,8 +77,8 @@ it("the command for a tunnel has both of its variables, and keeps the room's por
       .trim();
   const tunnel = "QUORUMBOOK_ORIGIN=https://ADDRESS QUORUMBOOK_GATEWAY_BALANCERS=127.0.0.1 npm run room";
   expect(commandFor({})).toBe(tunnel);
-  expect(commandFor({ PORT: "9000", QUORUMBOOK_DATA: "pub quiz" })).toBe(
-    `PORT=9000 QUORUMBOOK_DATA='pub quiz' ${tunnel}`,
+  expect(commandFor({ PORT: "9000", QUORUMBOOK_DATA: "/srv/pub quiz" })).toBe(
+    tunnel.replace("npm run", "PORT=9000 QUORUMBOOK_DATA='/srv/pub quiz' npm run"),
   );
 });
 

@@ -119,6 +119,7 @@ export class ClusterMachine {
     const address = raftAddress(host, port);
     const planNode = (node: NodeSpec): NodeSpec => ({
       ...node,
+      memberId: nodeId,
       ifDamaged: this.#ifDamaged,
       raftPort: addressIn(address).port,
       env: {
@@ -142,6 +143,7 @@ export class ClusterMachine {
       joining: undefined,
       isNewcomer: () => Object.keys(peers).length > 0 && this.#machine.hasVoted !== true,
       isInCluster: true,
+      peers: () => this.#machine.peers,
       auth: this.hasAccounts ? plan.auth : undefined,
       caddy:
         domain === undefined ? [] : [planCaddy(this.#settings, domain, portsFrom(port), this.#env, true)],

@@ -62,7 +62,7 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
   if (machine !== undefined)
     throw new CommandError(
       placement === undefined
-        ? `this machine belongs to a cluster already. ${typedCommand("join-token")} lets another join`
+        ? `this machine belongs to a cluster already. ${typedCommand("join-token")} lets another join. Before the first start, you change a setting in ${file}`
         : "this machine has a book already, so no second one is created",
     );
   if (placement !== undefined) {

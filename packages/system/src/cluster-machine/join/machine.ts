@@ -23,7 +23,8 @@ export interface Machine {
   readonly accountsAt?: string | undefined;
 }
 
-const JOIN_AGAIN = `Let this machine join again from an empty folder, with ${typedCommand("join --replace ADDRESS")}. If it is the only one, restore a backup`;
+const JOIN_AGAIN =
+  "Let this machine join again from an empty folder, with quorumbook join --replace ADDRESS. If it is the only one, restore a backup";
 
 /** A certificate and its private key, in PEM. */
 export interface KeyPair {
@@ -34,6 +35,10 @@ export interface KeyPair {
 /** Every machine of a cluster has these settings. A restore with them gives a book of one node, which can grow again. */
 export const MACHINE_SETTINGS = { QUORUMBOOK_NODES: "1", QUORUMBOOK_IN_CLUSTER: "1" } as const;
 
+export function isClusterMachine(env: NodeJS.ProcessEnv): boolean {
+  return env["QUORUMBOOK_IN_CLUSTER"] === "1";
+}
+
 /**
  * The settings outlive a data folder that is lost or not mounted. A new book would take bets under the cluster's name,
  * from the cluster's accounts.
@@ -41,7 +46,7 @@ export const MACHINE_SETTINGS = { QUORUMBOOK_NODES: "1", QUORUMBOOK_IN_CLUSTER: 
  * @throws CommandError (exit 65)
  */
 export function refuseSecondBook(env: NodeJS.ProcessEnv, { path, marker }: DataFolder): void {
-  if (marker.emptying !== true || env["QUORUMBOOK_IN_CLUSTER"] !== "1") return;
+  if (marker.emptying !== true || !isClusterMachine(env)) return;
   throw new CommandError(
     `these are the settings of a cluster, so no new book is created in ${path}. Is its disk mounted?\n` +
       `  If its data are lost, let this machine join again from an empty folder: ${typedCommand("join --replace ADDRESS")}\n` +

@@ -1,6 +1,5 @@
 // The cluster sends nothing to a machine that it has removed, so that machine can only suspect it.
 import { connect } from "node:net";
-import { typedCommand } from "../../lib/typed-command.ts";
 import { hasLeader, type Membership } from "../../supervisor/own-node.ts";
 import { joinAddressBeside } from "./addresses.ts";
 import type { Machine } from "./machine.ts";
@@ -26,7 +25,7 @@ export function removalWatch(
     if (since === undefined || performance.now() - since < LEFT_OUT_MS) return;
     hasWarned = true;
     warn(
-      `other machines run, but no leader contacts this one, so it may have been removed from the cluster. Run ${typedCommand("status")} on another machine. If that does not list ${seen.nodeId}, stop this one`,
+      `other machines run, but no leader contacts this one, so it may have been removed from the cluster. Run quorumbook status on another machine. If that does not list ${seen.nodeId}, stop this one`,
     );
   };
 }

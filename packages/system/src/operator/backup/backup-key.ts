@@ -30,6 +30,8 @@ export function backupKeyCommand(program: Command, shell: Shell): void {
     });
 }
 
+const OTHER_KEY = "no identity matched";
+
 /** Decrypts one object of a backup. @throws CommandError that names it */
 export type Opener = (name: string, data: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
 
@@ -52,7 +54,7 @@ export async function openerOf(file: string): Promise<Opener> {
       const { message } = cause as Error;
       if (failedSource !== undefined)
         throw new CommandError(`${name} cannot be read: ${message}`, undefined, { cause });
-      const what = message.includes("no identity matched")
+      const what = message.includes(OTHER_KEY)
         ? `is not encrypted to the key in ${file}`
         : `is damaged (${message})`;
       throw new CommandError(`${name} ${what}`, exitCodes.damaged, { cause });
@@ -80,6 +82,11 @@ async function readPrivateKeys(file: string): Promise<string[]> {
         `a key in ${file} has a wrong or missing character. Compare it with your other copy`,
       );
   return keys;
+}
+
+/** Whether an `Opener` has failed because the object is encrypted to another key. */
+export function isForOtherKey(error: unknown): boolean {
+  return error instanceof Error && error.cause instanceof Error && error.cause.message.includes(OTHER_KEY);
 }
 
 /** Whether the error shows that an object is unusable, and not that the place is out of reach. */

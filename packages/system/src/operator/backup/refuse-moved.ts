@@ -5,7 +5,17 @@ import type { Opener } from "./backup-key.ts";
 import { lineOf } from "./line-of-books.ts";
 import type { Source } from "./open-source.ts";
 
-/** @throws CommandError if the last book of the source's line has left this place */
+export class BackupMoved extends CommandError {
+  /** The new address, if the book has signed the note and still has a backup. */
+  readonly to: string | undefined;
+
+  constructor(message: string, to: string | undefined) {
+    super(message);
+    this.to = to;
+  }
+}
+
+/** @throws BackupMoved if the last book of the source's line has left this place */
 export async function refuseMoved(
   place: Place,
   source: Pick<Source, "keys" | "bookId">,
@@ -32,13 +42,15 @@ export async function refuseMoved(
   if (last?.says.movedTo === undefined) return;
   const { at, movedTo } = last.says;
   // A rotation may have come between the last copy and the note, so even an unknown signature stops the restore.
-  const advice = !rivals.some(({ key }) => last.isSignedBy(key))
+  const isSigned = rivals.some(({ key }) => last.isSignedBy(key));
+  const advice = !isSigned
     ? "The note's signature cannot be checked, so look the new address up in your own records"
     : movedTo === ""
       ? "The book has continued without a backup"
       : `Restore from ${movedTo}, with that address as QUORUMBOOK_BACKUP_URL`;
-  throw new CommandError(
+  throw new BackupMoved(
     `a note says that the backup has moved away from ${place.address} at ${new Date(at).toISOString()}. Nothing was changed. ${advice}.\n` +
       "Only if that book will never run again, and you have no newer copy, add --ignore-move",
+    (isSigned && movedTo) || undefined,
   );
 }

@@ -8,8 +8,10 @@ import { type Command, Option } from "commander";
 import { beginRollCall, readStoreConfig, restoreAccounts } from "@quorumbook/auth-server";
 import { type Origin, type Place, placeOf, receiptKeyOf } from "@quorumbook/node-server/operations";
 import { readTrial } from "@quorumbook/server-kit";
+import { askYesOrNo, canAsk } from "../../lib/ask.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { RECEIPT_KEY_FILE } from "../../data-folder/data-folder.ts";
+import { adviseOn } from "../../data-folder/this-book.ts";
 import { programs } from "../../processes/programs.ts";
 import { DEFAULT_NODES, readSettings, type Settings } from "../../config/settings.ts";
 import { ENV_FILE } from "../../config/env-file.ts";
@@ -17,7 +19,6 @@ import { isSetUp } from "../../config/plain-start.ts";
 import { asTrial } from "../../config/trial.ts";
 import { storeOf } from "../accounts/account-commands.ts";
 import type { CopiedArchive } from "../archive/copy-archive.ts";
-import { askYesOrNo } from "../desk/desk-command.ts";
 import type { Output } from "../lib/output.ts";
 import { readMembers } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
@@ -192,6 +193,7 @@ async function restoreAndStart(job: Job): Promise<void> {
   };
   const settings = readSettings(env, { nats: options.nats === true });
   const { dataDir } = settings;
+  adviseOn({ ...env, QUORUMBOOK_URL: undefined });
   requireEmpty(dataDir);
   if (options.key === undefined && existsSync(secretBeside(source, "accounts")))
     throw new CommandError("the backup's accounts are encrypted: name the private key with --key FILE");
@@ -200,7 +202,8 @@ async function restoreAndStart(job: Job): Promise<void> {
     mayOverwrite: () => mayOverwrite(job),
     accountsOf: ({ accounts }) => Promise.resolve(accounts),
   });
-  output.answer(json, [`${dataDir} has ${state}`, ...lines].join("\n"));
+  const next = options.start ? [] : [`start it with: quorumbook start${options.nats ? " --nats" : ""}`];
+  output.answer(json, [`${dataDir} has ${state}`, ...lines, ...next].join("\n"));
   if (!options.start) return;
   const { startCommand } = await import("../../start/start-command.ts");
   process.exitCode = await startCommand(options.nats ? ["--nats"] : [], env, programs);
@@ -229,11 +232,6 @@ async function confirmOtherSettings(
   );
   if (canAsk() && !(await askYesOrNo("Restore without those settings?")))
     throw new CommandError("nothing was restored");
-}
-
-/** A script that was started at a terminal inherits its input, but nobody sees a question in redirected output. */
-export function canAsk(): boolean {
-  return process.stdin.isTTY && process.stderr.isTTY;
 }
 
 interface AccountChoices {

@@ -4,8 +4,9 @@ import { dirname, join } from "node:path";
 import type { RouteAnswer, RouteRequest } from "@quorumbook/client";
 import { configFolder, readDisposable, writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { incomingOf, type KnownLayout, layoutKey, withLayout } from "@quorumbook/sources";
-import { askTerminal, type Context, type PreviewOptions } from "./desk-command.ts";
+import { type Context, type PreviewOptions } from "./desk-command.ts";
 import { printable } from "./format-report.ts";
+import { askTerminal } from "../../lib/ask.ts";
 
 type Body = RouteRequest<"POST /api/admin/payments/reconcile">["body"];
 type Compared = RouteAnswer<"POST /api/admin/payments/reconcile">;

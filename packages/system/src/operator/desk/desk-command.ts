@@ -1,12 +1,10 @@
 // Wiring for the commands of traders and support: common options, the connection, and the question before a change.
-import { createInterface } from "node:readline/promises";
 import type { Command } from "commander";
+import { askYesOrNo, CANCELLED } from "../../lib/ask.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import type { Output } from "../lib/output.ts";
 import type { Shell } from "../shell.ts";
 import { Desk } from "./desk.ts";
-
-const CANCELLED = "cancelled; nothing was changed";
 
 export interface Context {
   readonly desk: Desk;
@@ -75,17 +73,4 @@ export async function confirm(
   if (yes || !process.stdin.isTTY) return true;
   if (await askYesOrNo(question)) return true;
   throw new CommandError(CANCELLED);
-}
-
-export async function askYesOrNo(question: string): Promise<boolean> {
-  return /^y(es)?$/i.test(await askTerminal(`${question} [y/N] `));
-}
-
-/** @throws CommandError if the person ends the input instead */
-export async function askTerminal(question: string): Promise<string> {
-  const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  const typed = await terminal.question(question).catch(() => undefined);
-  terminal.close();
-  if (typed === undefined) throw new CommandError(CANCELLED);
-  return typed.trim();
 }

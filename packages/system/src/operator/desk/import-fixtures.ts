@@ -10,9 +10,10 @@ import {
   type Sport,
 } from "@quorumbook/sources";
 import { CommandError } from "../../lib/command-error.ts";
-import { askTerminal, confirm, type Context, type PreviewOptions } from "./desk-command.ts";
+import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
 import { formatPreview, printable, refusalLines } from "./format-report.ts";
 import { type FileFlags, formAdvice, withListing } from "./input-file.ts";
+import { askTerminal } from "../../lib/ask.ts";
 
 type Options = PreviewOptions & FileFlags & { readonly updatePrices?: true; readonly model: boolean };
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { commandFor } from "../../data-folder/find-book.ts";
+import { commandFor } from "../../data-folder/this-book.ts";
 import { endSoon } from "../../lib/end-soon.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { readUrl } from "../lib/readers.ts";
@@ -27,7 +27,7 @@ const RESULTS = {
 interface Options {
   readonly json?: true;
   readonly keep?: true;
-  readonly url?: URL;
+  readonly url?: readonly [URL, ...URL[]];
   readonly seconds?: number;
   readonly yes?: true;
 }
@@ -40,7 +40,11 @@ export function drillCommand(program: Command, { env }: Shell): void {
     .addOption(
       new Option("--keep", "keep the temporary book and its logs, also if the drill passes").conflicts("url"),
     )
-    .option("--url <address>", "test your own throwaway book instead, while you cause the faults", readUrl)
+    .option(
+      "--url <address>",
+      "test your own throwaway book instead, while you cause the faults; repeat it for each machine",
+      (text, earlier: readonly URL[] | undefined) => [...(earlier ?? []), readUrl(text)],
+    )
     .option(
       "--seconds <n>",
       `with --url: give the verdict after this time, or at Ctrl-C (at most ${SECONDS_MAX}, the default)`,
@@ -55,8 +59,9 @@ one, takes the quorum away, and kills everything at once. Then it checks every
 bet, balance and node. That takes about a minute.
 
 With --url, customers must credit themselves, and the book must never have had
-a cashier. To sign in as an admin, run quorumbook login with the same --url, or
-set QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.
+a cashier. To sign in as an admin, run quorumbook login with the first --url, or
+set QUORUMBOOK_USER and QUORUMBOOK_PASSWORD. With several addresses, the
+customers move on to the next when one fails, or is silent for a second.
 
 Exit codes:
   0  everything was checked, and is right
@@ -85,7 +90,7 @@ async function drill(options: Options, env: Shell["env"]): Promise<number> {
   try {
     if (url === undefined) return await inTemporaryFolder(options, env, terminal);
     const { remoteDrill } = await import("./remote-drill.ts");
-    const report = await remoteDrill({ url, seconds, isConfirmed: yes }, env, terminal);
+    const report = await remoteDrill({ urls: url, seconds, isConfirmed: yes }, env, terminal);
     return conclude(report, options, terminal);
   } finally {
     // Customers may still be waiting for a book that is gone.

@@ -1,13 +1,14 @@
 // A drill on somebody's own cluster. It only bets and checks, and the operator causes the faults.
-import { Commands, newKey, QuorumbookClient } from "@quorumbook/client";
+import { Commands, type HttpClient, newKey, QuorumbookClient } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import { until } from "../../lib/until.ts";
-import { askYesOrNo } from "../desk/desk-command.ts";
+import { askYesOrNo } from "../../lib/ask.ts";
 import { printable } from "../desk/format-report.ts";
 import { Connection } from "../online/connection.ts";
 import { credentialsFrom } from "../online/credentials.ts";
 import { hasPlayMoney } from "../../playground/conditions.ts";
 import { CUSTOMERS } from "./drill-load.ts";
+import { openRelay } from "./failover-relay.ts";
 import { type DrillOptions, type DrillReport, runDrill } from "./run-drill.ts";
 import { type Terminal, unlessAborted } from "./terminal.ts";
 
@@ -15,20 +16,24 @@ import { type Terminal, unlessAborted } from "./terminal.ts";
 const PAUSE_MS_MIN = 250;
 
 export interface RemoteOptions {
-  readonly url: URL;
+  /** The gateways of one book. */
+  readonly urls: readonly [URL, ...URL[]];
   readonly seconds: number;
   readonly isConfirmed: boolean;
 }
 
 /** @returns undefined if it was interrupted before a verdict @throws CommandError if the book is not fit for a drill */
 export async function remoteDrill(
-  { url, seconds, isConfirmed }: RemoteOptions,
+  { urls, seconds, isConfirmed }: RemoteOptions,
   env: NodeJS.ProcessEnv,
   { print, stop, quit }: Terminal,
 ): Promise<DrillReport | undefined> {
+  const [url] = urls;
   const api = new Connection(url, credentialsFrom(env));
   await unlessAborted(
-    requireFitBook(api).then(() => confirm(api, isConfirmed, print)),
+    requireFitBook(api)
+      .then(() => requireOneBook(api, urls))
+      .then(() => confirm(api, isConfirmed, print)),
     stop,
   );
   if (stop.aborted) return undefined;
@@ -42,8 +47,42 @@ export async function remoteDrill(
     await until(() => stop.aborted, seconds * 1000);
     if (stop.aborted) print(">> no more bets; another Ctrl-C quits without a verdict");
   };
-  const admin = new Commands(api.client(), newKey);
-  return await unlessAborted(runDrill({ url: url.href, admin, faults, print }), quit);
+  const relay = urls.length > 1 ? await openRelay(urls) : undefined;
+  try {
+    const admin = new Commands(
+      relay === undefined ? api.client() : clientThrough(relay.url, api, env),
+      newKey,
+    );
+    return await unlessAborted(runDrill({ url: (relay?.url ?? url).href, admin, faults, print }), quit);
+  } finally {
+    relay?.close();
+  }
+}
+
+/** A saved login belongs to the first address, but a password also works while that machine is down. */
+function clientThrough(relay: URL, first: Connection, env: NodeJS.ProcessEnv): HttpClient {
+  const api = new Connection(relay, credentialsFrom(env));
+  return env["QUORUMBOOK_PASSWORD"]
+    ? api.client()
+    : first.client({ fetch: (path, init) => api.fetch(path, init) });
+}
+
+/** Only the first address is checked and confirmed, so no other may lead to another book. */
+async function requireOneBook(api: Connection, [first, ...others]: RemoteOptions["urls"]): Promise<void> {
+  const bookAt = async (url: URL): Promise<string | null> => {
+    const response = await api.fetch("/api/games", {}, url).catch((error: Error) => {
+      throw new CommandError(
+        `${error.message}. Start its machine with --host, so that this computer can reach it`,
+      );
+    });
+    await response.arrayBuffer();
+    return response.headers.get("book-id");
+  };
+  for (const url of others) {
+    const [wanted, found] = await Promise.all([bookAt(first), bookAt(url)]);
+    if (found === null || found !== wanted)
+      throw new CommandError(`${url.href} does not serve the book of ${first.href}. Nothing was changed`);
+  }
 }
 
 async function requireFitBook(api: Connection): Promise<void> {

@@ -33,10 +33,11 @@ export async function withLoadingNodes(
   if (!runsHere(url, env)) return undefined;
   const remedy = "Wait, and check again. A restart would begin the load from the start.";
   const items: Item[] = [];
-  for (const { name, httpPort } of (await ControlClient.find(readDataDir(env))?.report())?.nodes ?? []) {
+  for (const { name, nodeId = name, httpPort } of (await ControlClient.find(readDataDir(env))?.report())
+    ?.nodes ?? []) {
     const { activity } = await loadOf(`http://${HOST}:${httpPort}/readyz`);
     if (activity !== undefined)
-      items.push({ ...OWN_NODE_SILENT, id: `loading:${name}`, text: `${name} ${activity}.`, remedy });
+      items.push({ ...OWN_NODE_SILENT, id: `loading:${name}`, text: `${nodeId} ${activity}.`, remedy });
   }
   if (items.length === 0) return undefined;
   return [...items, ...found.map((item) => (item.remedy === LOOK_AGAIN ? { ...item, remedy } : item))];
@@ -78,12 +79,11 @@ function isHere({ origin }: URL, env: Shell["env"]): boolean {
 function stepsToRejoin(dataDir: string, env: Shell["env"]): string[] | undefined {
   const machine = readMachine(dataDir);
   if (machine === undefined || Object.keys(machine.peers).length === 0 || env[ADDRESS]) return undefined;
-  const port = env["PORT"] ? `PORT=${env["PORT"]} ` : "";
   return [
     "Run quorumbook check on another machine. If it finds no leader, change nothing here, and follow that list first.",
     `Stop the service here. Move ${dataDir} and ${ENV_FILE} to another folder, and keep them until all is well.`,
     "In the book's folder on another machine, run: quorumbook join-token",
-    `Here, give that token to this command on standard input: ${port}quorumbook join --replace ${machine.nodeId} --address ${machine.host}`,
+    `Here, give that token to this command on standard input: quorumbook join --replace ${machine.nodeId} --address ${machine.host}`,
     `${START} It fetches the book from the others. Then run quorumbook check again.`,
   ];
 }

@@ -4,9 +4,13 @@ import { BookCopy, BookNotes, type Place, PlaceError, placeOf } from "@quorumboo
 import { recordIn } from "@quorumbook/server-kit";
 import { workFolder } from "../../data-folder/replacement.ts";
 import { CommandError } from "../../lib/command-error.ts";
+import { exitCodes } from "../../lib/exit-codes.ts";
+import { isForOtherKey, openerOf } from "../backup/backup-key.ts";
 import { booksIn, type Extent, SeveralBooks } from "../backup/choose-book.ts";
+import { receiptKeyFileOf } from "../backup/line-of-books.ts";
 import { useSource } from "../backup/open-source.ts";
 import { missingFrom } from "../backup/refuse-lagging.ts";
+import { BackupMoved, refuseMoved } from "../backup/refuse-moved.ts";
 import { type BackupRelation, contains } from "./choose-source.ts";
 import { type Contents, contentsOf, describeContents } from "./contents.ts";
 import type { Survivor } from "./read-nodes.ts";
@@ -27,7 +31,30 @@ export interface FoundBackup {
   readonly isFenced?: boolean;
 }
 
-/** @throws CommandError if a backup is configured, and cannot be read */
+/** A book that has moved its backup more often than this has notes that lead in a circle. */
+const MOVES_MAX = 8;
+
+/**
+ * Reads the backup, and follows it if it has moved. The file of settings keeps the old address then.
+ *
+ * @returns the recovery with the backup's present address
+ * @throws CommandError if a backup is configured, and cannot be read
+ */
+export async function findBackup(
+  recovery: Recovery,
+  best: Survivor | undefined,
+  moves = 0,
+): Promise<[Recovery, FoundBackup]> {
+  try {
+    return [recovery, await readStorage(recovery, best)];
+  } catch (error) {
+    if (!(error instanceof BackupMoved) || error.to === undefined || moves === MOVES_MAX) throw error;
+    recovery.output.progress(`the book has moved its backup to ${error.to}`);
+    const env = { ...recovery.env, QUORUMBOOK_BACKUP_URL: error.to };
+    return await findBackup({ ...recovery, env, address: error.to, hasBackupMoved: true }, best, moves + 1);
+  }
+}
+
 export async function readStorage(recovery: Recovery, best: Survivor | undefined): Promise<FoundBackup> {
   const { address, env, options, output } = recovery;
   const mayDiscard = options.discardMissingEntries === true && best !== undefined;
@@ -83,8 +110,14 @@ async function compare(
   const line = new Set([own]);
   for (const one of line) line.add(successorOf(one, books) ?? one);
   const { copy, end } = [...line].at(-1) ?? own;
-  if ((await new BookNotes(place, copy.id).read("store"))?.says.movedTo !== undefined)
+  if ((await new BookNotes(place, copy.id).read("store"))?.says.movedTo !== undefined) {
+    // Only the key shows whether the book has signed that note.
+    if (existsSync(recovery.key))
+      await readBook(recovery, copy.id).catch((error: unknown) => {
+        if (error instanceof BackupMoved && error.to !== undefined) throw error;
+      });
     throw new PlaceError(`the book has moved its backup away from ${recovery.address}`);
+  }
   const missing = await missingFrom(best.copy, { history: best.history, end: best }, place, own.copy.id);
   const found = { relation: "nothingMore", isFenced: own.mark !== undefined } as const;
   if (missing === undefined)
@@ -101,13 +134,16 @@ async function compare(
 /** Each start on a lost data folder leaves an empty book in the storage, so those count only if there is no other. */
 async function findLostBook(recovery: Recovery, books: readonly Extent[]): Promise<StoredBook | undefined> {
   const { options, marker } = recovery;
-  const heads = books.filter((one) => one.end > 0 && successorOf(one, books) === undefined);
+  const heads = await openedByKey(
+    recovery,
+    books.filter((one) => one.end > 0 && successorOf(one, books) === undefined),
+  );
   const named = heads.filter(({ copy }) => copy.id === (options.book?.toLowerCase() ?? copy.id));
   if (named.length === 0 && heads.length > 0) throw new SeveralBooks(heads);
   const all = await Array.fromAsync(named, ({ copy }) =>
     readBook(recovery, copy.id).catch((error: Error) => {
-      // It may be a stranger's book, or the wanted one.
-      if (named.length === 1 || !existsSync(recovery.key)) throw error;
+      // It may be the wanted one.
+      if (named.length === 1 || !existsSync(recovery.key) || error instanceof BackupMoved) throw error;
       recovery.output.progress(`book ${copy.id} cannot be read: ${error.message}`);
       throw new SeveralBooks(heads);
     }),
@@ -120,6 +156,24 @@ async function findLostBook(recovery: Recovery, books: readonly Extent[]): Promi
   return candidates?.[0];
 }
 
+/** Several books may share one storage. @throws CommandError if the key opens none of them */
+async function openedByKey({ key, address, output }: Recovery, books: readonly Extent[]): Promise<Extent[]> {
+  if (books.length === 0 || !existsSync(key)) return [...books];
+  const open = await openerOf(key);
+  const opened: Extent[] = [];
+  for (const book of books) {
+    // Reading the whole book reports any other failure.
+    if (await receiptKeyFileOf(book.copy, open).then(() => false, isForOtherKey))
+      output.progress(`book ${book.copy.id} is left out, because it is not encrypted to the key in ${key}`);
+    else opened.push(book);
+  }
+  if (opened.length > 0) return opened;
+  throw new CommandError(
+    `the key in ${key} opens no book at ${address}. Nothing was changed\n  Name this book's backup key with --key FILE`,
+    exitCodes.damaged,
+  );
+}
+
 async function readBook(recovery: Recovery, id: string): Promise<StoredBook> {
   const { address, key, env, dataDir, output } = recovery;
   if (!existsSync(key))
@@ -129,6 +183,7 @@ async function readBook(recovery: Recovery, id: string): Promise<StoredBook> {
     );
   const context = { env, progress: output.progress, workIn: workFolder(dataDir) };
   return await useSource(address, { key, book: id }, context, async (source) => {
+    if (source.place !== undefined) await refuseMoved(source.place, source, await openerOf(key));
     const state = await source.state();
     return { ...contentsOf(state), id, clusterId: state.clusterId, isFenced: state.life?.hasEnded === true };
   }).catch(namingRestore(recovery, id));

@@ -1,9 +1,10 @@
 // `quorumbook recover` in the folder of a stopped book that runs on one machine: it reads, proposes, asks, and replaces.
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, rmdirSync } from "node:fs";
-import { makeFolderSync } from "@quorumbook/raft-store/platform";
+import { makeFolderSync, shellWord } from "@quorumbook/raft-store/platform";
 import { readTrial, recordIn } from "@quorumbook/server-kit";
-import { ENV_FILE } from "../../config/env-file.ts";
+import { isClusterMachine } from "../../cluster-machine/join/machine.ts";
+import { ENV_FILE, envLine } from "../../config/env-file.ts";
 import { HOST } from "../../config/ports.ts";
 import { DEFAULT_NODES, readSettings } from "../../config/settings.ts";
 import { asTrial } from "../../config/trial.ts";
@@ -14,7 +15,7 @@ import {
   ownEntriesIn,
   readMarker,
 } from "../../data-folder/data-folder.ts";
-import { ROOM_DATA } from "../../data-folder/find-book.ts";
+import { ROOM_DATA } from "../../data-folder/this-book.ts";
 import { releaseLock, takeLock } from "../../data-folder/folder-lock.ts";
 import { readLastStart, writeLastStart } from "../../data-folder/last-start.ts";
 import { membersOf } from "../../data-folder/members.ts";
@@ -25,18 +26,18 @@ import {
   hasUnfinishedReplacement,
 } from "../../data-folder/replacement.ts";
 import { readRunningSystem } from "../../data-folder/running-system.ts";
+import { askYesOrNo, canAsk } from "../../lib/ask.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { table } from "../../lib/table.ts";
+import { typedCommand } from "../../lib/typed-command.ts";
 import { isAlive } from "../../processes/process-identity.ts";
-import { canAsk } from "../backup/restore-command.ts";
 import { undoIfInterrupted } from "../backup/undo-if-interrupted.ts";
-import { askYesOrNo } from "../desk/desk-command.ts";
 import type { Output } from "../lib/output.ts";
 import type { Shell } from "../shell.ts";
 import { bestOf, chooseSource } from "./choose-source.ts";
 import { readNodes, type Survivor } from "./read-nodes.ts";
-import { type FoundBackup, readStorage, type StoredBook } from "./read-storage.ts";
+import { findBackup, type FoundBackup, type StoredBook } from "./read-storage.ts";
 import type { RecoverOptions, Recovery } from "./recovery.ts";
 import { heldSettings, stageBackup } from "./stage-backup.ts";
 import { stageSurvivor } from "./stage-survivor.ts";
@@ -59,6 +60,8 @@ export async function recoverBook(shell: Shell, options: RecoverOptions, output:
   const { dataDir, log, placement } = readSettings(shell.env, {});
   if (placement !== undefined || isClusterFolder(dataDir) || hasUnfinishedJoin(dataDir))
     throw new CommandError(IN_CLUSTER);
+  if (isClusterMachine(shell.env) && readMarker(dataDir) === undefined && !hasUnfinishedReplacement(dataDir))
+    throw new CommandError(lostMachineAdvice(dataDir, shell.env, options.key));
   if (log !== "raft-store" || readMarker(dataDir)?.log !== undefined)
     throw new CommandError(
       "this book is on NATS, whose servers have its log. Nothing was changed. See docs/operate/nats.md",
@@ -90,6 +93,17 @@ export async function recoverBook(shell: Shell, options: RecoverOptions, output:
     const key = options.key ?? shell.readPath("backup.key");
     await recover({ dataDir, marker, env, address, key, options, output });
   }).finally(cleanUp);
+}
+
+/** The other machines may be intact, and only switched off. A restore would fence them. */
+function lostMachineAdvice(dataDir: string, env: Shell["env"], key = "backup.key"): string {
+  const source = env["QUORUMBOOK_BACKUP_URL"] ? shellWord(env["QUORUMBOOK_BACKUP_URL"]) : "BACKUP";
+  return [
+    `these are the settings of a cluster, and ${dataDir} has no book, so nothing was changed. Is its disk mounted?`,
+    `If its data are lost, start the other machines, and let this one join again from an empty folder: ${typedCommand("join --replace ADDRESS")}`,
+    `If they have lost their quorum permanently, see ${RUNBOOK}#recover-from-a-loss-of-quorum`,
+    `Only if no other machine is left, restore the backup. That fences the cluster: ${typedCommand(`restore ${source} --key ${shellWord(key)}`)}`,
+  ].join("\n  ");
 }
 
 /** The nodes may have outlived a killed launcher. */
@@ -146,8 +160,8 @@ function startAdvice(dataDir: string): string {
 }
 
 /** Lists what there is. @returns undefined if the book can start as it is */
-async function makePlan(recovery: Recovery): Promise<Plan | undefined> {
-  const { dataDir, marker, output } = recovery;
+async function makePlan(given: Recovery): Promise<Plan | undefined> {
+  const { dataDir, marker, output } = given;
   if (marker === undefined && ownEntriesIn(dataDir).some((name) => name !== "logs"))
     throw new CommandError(
       `${dataDir} lacks its file quorumbook.json, so nothing was changed. Put that file back, or rename the folder and run this again to take the backup`,
@@ -158,12 +172,16 @@ async function makePlan(recovery: Recovery): Promise<Plan | undefined> {
   const best = bestOf(survivors);
   if (best?.members?.some(({ address }) => !address.startsWith(`${HOST}:`)) === true)
     throw new CommandError(IN_CLUSTER);
-  const backup = await readStorage(recovery, best);
+  const [recovery, backup] = await findBackup(given, best);
   const rows =
     marker === undefined
       ? [["nodes", `nothing: ${dataDir} has no book`]]
       : nodes.map(({ name, has }) => [name, has]);
   output.progress(`\n${table([["source", "has"], ...rows, ["backup", backup.has]])}\n`);
+  if (recovery.hasBackupMoved)
+    output.progress(
+      `Correct the backup's address in ${ENV_FILE}: ${envLine("QUORUMBOOK_BACKUP_URL", recovery.address)}\n`,
+    );
   const voters =
     best?.members?.flatMap(({ nodeId, voter }) => (voter ? nodeId : [])) ??
     (marker && membersOf(marker).map(({ id }) => id));

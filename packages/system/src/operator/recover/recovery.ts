@@ -1,6 +1,8 @@
 // What the steps of `quorumbook recover` in a book's folder share.
 import type { Marker } from "../../data-folder/data-folder.ts";
 import { CommandError } from "../../lib/command-error.ts";
+import { typedCommand } from "../../lib/typed-command.ts";
+import { BackupMoved } from "../backup/refuse-moved.ts";
 import type { Output } from "../lib/output.ts";
 
 export interface RecoverOptions {
@@ -18,6 +20,8 @@ export interface Recovery {
   readonly env: NodeJS.ProcessEnv;
   /** The backup's URL. It is empty without a backup. */
   readonly address: string;
+  /** The settings still have an earlier address. */
+  readonly hasBackupMoved?: true;
   /** The file of the backup key, which need not exist. */
   readonly key: string;
   readonly options: RecoverOptions;
@@ -31,13 +35,14 @@ export function namingRestore(
 ): (error: unknown) => never {
   return (error) => {
     if (
+      (error instanceof BackupMoved && error.to !== undefined) ||
       !(error instanceof CommandError) ||
       !/ --(?:accept-gaps|history|replace|ignore-move|trial)/.test(error.message)
     )
       throw error;
     throw new CommandError(
       `${error.message}\nOnly restore has such options. To use one, rename ${dataDir}, and add the option to this command:\n` +
-        `  quorumbook restore "${address}" --key "${key}" --book ${bookId}`,
+        `  ${typedCommand(`restore "${address}" --key "${key}" --book ${bookId}`)}`,
       error.exitCode,
       { cause: error },
     );

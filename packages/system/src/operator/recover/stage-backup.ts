@@ -42,12 +42,16 @@ export async function stageBackup(
 }
 
 /** The newest values of `quorumbook settings set` that this folder has, or can decrypt. The old cluster's secrets end with it. */
-export async function heldSettings({ dataDir }: Recovery, { records }: StoredBook): Promise<Held> {
+export async function heldSettings(
+  { dataDir, address, hasBackupMoved }: Recovery,
+  { records }: StoredBook,
+): Promise<Held> {
   const { revision, values } = await ClusterValues.at(dataDir).newest(
     records.find(({ name }) => name === "values")?.text,
   );
   const settings = Object.entries(values).filter(([name]) => isSetting(name) || name.startsWith("file-"));
-  return { revision, values: withChanges(Object.fromEntries(settings), {}), sealed: "" };
+  const moved = hasBackupMoved ? { QUORUMBOOK_BACKUP_URL: address } : {};
+  return { revision, values: withChanges(Object.fromEntries(settings), moved), sealed: "" };
 }
 
 /** The folder's own user database may have sign-ups and revocations that have not reached the backup. */

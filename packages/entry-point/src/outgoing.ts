@@ -16,7 +16,7 @@ export interface Outgoing {
 /** Bets, multiples and cash-outs have a stream of their own, so that their answers never queue behind long lists. */
 export type Lane = "bets" | "others";
 
-const BET_PATH = /^\/api\/(?:bets|multiples)(?:\/\d+\/cash-out)?$/;
+const BET_PATH = /^\/api\/(?:bets|multiples)(?:\/\d+\/cash-out)?(?:\?|$)/;
 /** JSON writes a character in six at most. The rest of a line is for the client's address and the request's id. */
 const STREAMED_LENGTH_MAX = Math.floor((REQUEST_STREAM.lineLengthMax - 512) / 6);
 
@@ -29,7 +29,16 @@ export function laneOf(incoming: Incoming, body: Buffer): Lane | undefined {
   let length = url.length + body.length;
   for (const name of STREAMED_HEADERS) length += incoming.header(name)?.length ?? 0;
   if (length > STREAMED_LENGTH_MAX) return undefined;
-  return method === "POST" && BET_PATH.test(url) ? "bets" : "others";
+  return isBet(incoming) ? "bets" : "others";
+}
+
+export function isBet({ method, url }: Incoming): boolean {
+  return method === "POST" && BET_PATH.test(url);
+}
+
+/** The memory that a request holds while it is queued, roughly. */
+export function bytesOf({ url, rawHeaders }: Pick<Incoming, "url" | "rawHeaders">, body: Buffer): number {
+  return rawHeaders.reduce((sum, text) => sum + text.length, url.length + body.length);
 }
 
 /** A node reads the store of the backup before it offers a payout. The leader does so anyway, so asking it costs no request. */

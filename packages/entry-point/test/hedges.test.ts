@@ -1,8 +1,11 @@
-import { expect, it, onTestFinished } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Forwarding } from "../src/forward.ts";
 import { HedgeBudget, HEDGES_AT_ONCE } from "../src/hedge-budget.ts";
 import type { StreamListener } from "../src/request-stream.ts";
 import { type OnStuck, Upstream } from "../src/upstream.ts";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
 
 /** A node that keeps its requests until the test responds. */
 class Node extends Upstream {
@@ -25,10 +28,13 @@ class Node extends Upstream {
 }
 
 /** So many bets wait at a leader that has fallen silent, while time stands still. */
-function atSilentLeader(bets: number) {
+function atSilentLeader(bets: number, leadsIn = 0) {
   const [leader, follower, budget] = [new Node(), new Node(), new HedgeBudget()];
   const statuses: number[] = [];
-  const reply = { send: ({ status }: { status: number }) => statuses.push(status), whenGone: onTestFinished };
+  const reply = {
+    send: ({ status }: { status: number }) => statuses.push(status),
+    whenGone: () => undefined,
+  };
   const bet = { lane: "bets", incoming: { method: "POST", url: "/api/bets", header: () => "a-key" } };
   const pick = (tried: ReadonlySet<Upstream>) => [leader, follower].find((node) => !tried.has(node));
   for (let sent = 0; sent < bets; sent++)
@@ -36,15 +42,26 @@ function atSilentLeader(bets: number) {
       take: () => budget.take(0),
     } as never).start();
   leader.isSilent = true;
+  leader.leadsIn = leadsIn;
   for (const onStuck of leader.waiting) onStuck();
   return { leader, follower, statuses };
 }
 
-it.each(["hangs", "is replaced"])("few of a busy leader's bets are copied, but all once it %s", (fate) => {
+it.each(["hangs", "is replaced"])("few of a busy node's bets are copied, but all once it %s", (fate) => {
   const { leader, follower } = atSilentLeader(300);
   expect(follower.requests).toHaveLength(HEDGES_AT_ONCE);
   leader.isHung = fate === "hangs";
   for (const onStuck of leader.waiting) onStuck(leader.isHung ? undefined : follower);
+  expect(follower.requests).toHaveLength(300);
+});
+
+it("bets at a known leader are copied only once it hangs, and all of them only for its successor", () => {
+  const { leader, follower } = atSilentLeader(300, 1);
+  expect(follower.requests).toHaveLength(0);
+  leader.isHung = true;
+  for (const onStuck of leader.waiting) onStuck();
+  expect(follower.requests).toHaveLength(HEDGES_AT_ONCE);
+  for (const onStuck of leader.waiting) onStuck(follower);
   expect(follower.requests).toHaveLength(300);
 });
 

@@ -46,6 +46,7 @@ export {
   type Refusal,
 } from "./problem.ts";
 export { localSockets, type LocalUpgrade } from "./local-sockets.ts";
+export { type Leave, WorkWindow } from "./window/work-window.ts";
 export { upgradeOptions } from "./upgrade-options.ts";
 export { inSlices } from "./in-slices.ts";
 export { cleanText } from "./text/clean-text.ts";

@@ -1,4 +1,5 @@
 // The node's port: one of two HTTP servers, and a session for each WebSocket.
+import { WorkWindow } from "@quorumbook/server-kit";
 import type { Front } from "../front/front.ts";
 import { createNodeFront } from "../front/node-front.ts";
 import { createSocketGate } from "../front/socket-gate.ts";
@@ -11,6 +12,9 @@ import type { Services } from "../services.ts";
 import type { Broadcaster } from "../socket/broadcaster.ts";
 import { Session } from "../socket/session.ts";
 import type { GameNodeOptions } from "./options.ts";
+
+/** The minimum size of the window for bets over sockets. It is half the gateway's, because every node has one. */
+const BETS_IN_FLIGHT = 128;
 
 interface Parts {
   readonly app: App;
@@ -27,6 +31,7 @@ export function createFront(
   const now = (): number => services.log.now();
   const onRefused = requestLog.refusedOnSocket.bind(requestLog);
   const gate = createSocketGate(services);
+  const betWindow = new WorkWindow(BETS_IN_FLIGHT);
   const front =
     uws === undefined
       ? createNodeFront(app, services, requestLog, gate)
@@ -38,6 +43,7 @@ export function createFront(
         userAgent: userAgentOf(userAgent),
         services,
         broadcaster,
+        betWindow,
         now,
         onError: (error) => logger.error({ err: error }, "a WebSocket request failed"),
         onRefused,

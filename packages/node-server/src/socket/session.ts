@@ -1,4 +1,5 @@
 // One WebSocket connection: takes its client's messages in order, and owns its two streams and its bets.
+import type { WorkWindow } from "@quorumbook/server-kit";
 import { INTERNAL_ERROR, ProblemError } from "../contract/problem-codes.ts";
 import {
   type AuthenticateMessage,
@@ -34,6 +35,8 @@ export interface SessionContext {
   readonly userAgent?: string;
   readonly services: Services;
   readonly broadcaster: Broadcaster;
+  /** The bets of all sessions share it. */
+  readonly betWindow: WorkWindow;
   /** Milliseconds since 1970. */
   readonly now: () => number;
   readonly onError: (error: unknown) => void;

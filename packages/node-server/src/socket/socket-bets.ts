@@ -1,12 +1,14 @@
 // Bets over one connection: the same rules and outcomes as over REST.
 import type { Applied, CommandOf } from "@quorumbook/betting-core";
+import type { Leave } from "@quorumbook/server-kit";
 import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
 import type { PlaceBetMessage } from "./socket-messages.ts";
 import { betCommand, placedBy } from "../features/bets/bet-command.ts";
 import { BET_ROUTES } from "../features/bets/contract.ts";
 import { rejectionProblem } from "../contract/rejection-problem.ts";
 import { authorize } from "../http/authorize.ts";
-import { expiredToken, unauthenticated } from "../security/identity.ts";
+import { LOG_REFUSALS } from "../replication/log/log-refusals.ts";
+import { expiredToken, type Identity, unauthenticated } from "../security/identity.ts";
 import { asReplay, betConfirmedText, betGame, betRejectedText, betWaitingText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
 import type { PersonalStream } from "./personal-stream.ts";
@@ -62,13 +64,37 @@ export class SocketBets {
         key: requestId,
         ...placedBy(identity, services),
       });
-      this.#answer(await services.gateway.submit(command), command, requestId);
+      this.#answer(await this.#submit(command, identity), command, requestId);
     } catch (error) {
       if (!(error instanceof ProblemError)) onError(error);
       this.reject(requestId, error instanceof ProblemError ? error.refusal : FAILED);
     } finally {
       this.#waiting -= 1;
     }
+  }
+
+  /** Submits the bet once it has a place in the window. The log gives it its time and its price only then. */
+  #submit(command: CommandOf<"placeBet">, identity: Identity): Promise<Applied<"placeBet">> {
+    const { services, betWindow, address } = this.#context;
+    const submit = async (leave: Leave): Promise<Applied<"placeBet">> => {
+      let decided: Applied<"placeBet"> | undefined;
+      try {
+        if (services.isRevoked(identity)) throw unauthenticated();
+        decided = await services.gateway.submit(command);
+        return decided;
+      } finally {
+        leave(decided !== undefined);
+      }
+    };
+    return new Promise((resolve, reject) =>
+      betWindow.enter({
+        address,
+        // A valid bet is small.
+        bytes: 0,
+        start: (leave) => resolve(submit(leave)),
+        refuse: () => reject(new ProblemError(LOG_REFUSALS.overloaded)),
+      }),
+    );
   }
 
   #answer(decided: Applied<"placeBet">, { actor, gameId }: CommandOf<"placeBet">, requestId: string): void {

@@ -1,14 +1,14 @@
 // @module-tag slow
-// More bets at once than three nodes can take: each is told at once whether it waits, and none is lost or doubled.
+// More bets at once than three nodes can take: they wait or are refused, and none is lost or doubled.
 import { assertNo, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freshKey } from "../support/memory-node.ts";
 import { TestCluster } from "./support/cluster.ts";
 import { SocketClient } from "./support/socket-client.ts";
 
-/** At each node; together more than may wait there initially. */
-const CONNECTIONS = 4;
-const BETS_EACH = 500;
+/** At each node. Each sends more bets than a connection may have waiting. */
+const CONNECTIONS = 1;
+const BETS_EACH = 2_000;
 /** Repeating what was refused, a client gets it in sooner or later. */
 const ROUNDS_MAX = 60;
 

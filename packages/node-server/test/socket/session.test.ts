@@ -1,6 +1,7 @@
 // One session over a connection that a test holds: what is left of it once it has closed, and how much it may be sent.
 import type { Command } from "@quorumbook/betting-core";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { type Leave, WorkWindow } from "@quorumbook/server-kit";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { unauthenticated } from "../../src/security/identity.ts";
 import { Session } from "../../src/socket/session.ts";
 import type { FragmentPosition, SocketConnection } from "../../src/socket/socket-server.ts";
@@ -47,11 +48,13 @@ const ADDRESS = "192.0.2.1";
 let node: TestNode;
 let connection: Connection;
 let session: Session;
+let betWindow: WorkWindow;
 
 beforeEach(async () => {
   node = await startMemoryNode({ rateLimit: 1 });
   const { services, broadcaster } = node.node;
   connection = new Connection();
+  betWindow = new WorkWindow(2);
   const onError = (error: unknown): never => {
     throw error;
   };
@@ -59,6 +62,7 @@ beforeEach(async () => {
     address: ADDRESS,
     services,
     broadcaster,
+    betWindow,
     now: () => node.log.now(),
     onError,
   });
@@ -97,6 +101,30 @@ describe("a closed connection leaves nothing behind", () => {
     await expect.poll(() => connection.closedWith).toBe(1013);
     expect([subscriptions.ofUser("admin").size, subscriptions.admins.size]).toEqual([0, 0]);
   });
+});
+
+it("bets beyond the window wait outside the log, where a suspension overtakes them and a revocation stops them", async () => {
+  const { services } = node.node;
+  const gameId = await node.openGame();
+  await node.post("/api/deposits", { amount: 10_000 }, { as: "ann" });
+  say({ type: "authenticate", token: await node.token("ann") });
+  await expect.poll(() => connection.sent).toContain("authenticated");
+  const leaves: Leave[] = [];
+  for (let place = 0; place < 2; place++)
+    betWindow.enter({ address: ADDRESS, bytes: 0, start: (leave) => leaves.push(leave), refuse: vi.fn() });
+  // The queue must not expire on a slow machine.
+  const clock = vi.spyOn(performance, "now").mockReturnValue(performance.now());
+  onTestFinished(() => clock.mockRestore());
+  const send = vi.spyOn(connection, "send");
+  const bet = { type: "placeBet", gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" };
+  for (let bets = 0; bets < 2; bets++) say({ ...bet, requestId: freshKey() });
+  expect((await node.post(`/api/games/${gameId}/suspend`, {}, { as: "admin" })).status).toBe(200);
+  vi.spyOn(services, "isRevoked").mockReturnValueOnce(true);
+  for (const leave of leaves) leave(false);
+  await expect
+    .poll(() => send.mock.calls.map(([text]) => (JSON.parse(String(text)) as { code: string }).code))
+    .toEqual(["unauthenticated", "betting_closed"]);
+  expect(betWindow.inFlight).toBe(0);
 });
 
 it("a customer with many long multiples gets them only as fast as the client reads", async () => {

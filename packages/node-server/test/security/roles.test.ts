@@ -83,6 +83,14 @@ it.each(ROLES)("the rights of the role %s name exactly the routes that it is not
   expect(guarded.toSorted()).toEqual((await routesOf(role)).toSorted());
 });
 
+it("the rights name the routes that always need a second admin", async () => {
+  const { body } = await node.get("/api/rights", { as: "cass", role: "cashier" });
+  expect(body["needApproval"]).toContain("POST /api/admin/payments/:id/confirm");
+  const { body: ofAdmin } = await node.get("/api/rights", { as: "admin" });
+  expect(ofAdmin["needApproval"]).not.toContain("POST /api/admin/payments/:id/confirm");
+  expect(ofAdmin["needApproval"]).not.toContain("PUT /api/admin/rules");
+});
+
 it("an admin approves each write of a cashier, also where their own would need nobody", async () => {
   const cass = { as: "cass", role: "cashier" };
   await node.get("/api/balance", { as: "ann" });

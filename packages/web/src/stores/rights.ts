@@ -6,6 +6,7 @@ type OfAccounts = RouteAnswer<"GET /api/auth/me/rights">;
 
 interface Known {
   readonly ofBook?: readonly string[] | undefined;
+  readonly needApproval?: readonly string[] | undefined;
   readonly ofAccounts?: OfAccounts | undefined;
   /** Both servers were asked, whether they answered or not. */
   readonly wasAsked: boolean;
@@ -28,6 +29,11 @@ export class Rights {
     );
   }
 
+  /** Whether every call of this route waits for a second admin. Others may wait too, by what they ask for. */
+  needsApproval(route: RouteName): boolean {
+    return this.#known.value.needApproval?.includes(route) ?? false;
+  }
+
   get wasAsked(): boolean {
     return this.#known.value.wasAsked;
   }
@@ -46,6 +52,7 @@ export class Rights {
     const before = this.#known.peek();
     this.#known.value = {
       ofBook: book.ok ? book.value.routes : before.ofBook,
+      needApproval: book.ok ? book.value.needApproval : before.needApproval,
       ofAccounts: accounts.ok ? accounts.value : before.ofAccounts,
       wasAsked: true,
     };

@@ -6,7 +6,8 @@ export const desk = {
   title: "Trading desk",
   view: "Matches to show",
   views: { live: "Live", today: "Today", ahead: "All days" },
-  toSettle: (count: number) => `To settle (${count})`,
+  toSettle: (count: number, awaited: number) =>
+    `To settle (${count})${awaited > 0 ? ` · ${awaited} awaiting approval` : ""}`,
   search: "Find any match",
   empty: {
     live: "No matches starting in the next 12 hours. See “All days” for upcoming matches.",
@@ -135,6 +136,7 @@ export const result = {
   waitsFor: (thing: string) => `Awaiting ${thing}`,
   voidLater:
     "Markets still missing result data after 72 hours are voided. They are resettled if the data arrives later.",
+  replace: "Replace",
   complete: "Complete",
   qualifier: "Qualifying team",
   moved: "Changed",

@@ -64,6 +64,20 @@ export const inbox = {
   decline: "Decline",
   askAgain: "Resubmit with these figures",
   asked: "Sent to another admin for approval.",
+  requestApproval: "Request approval",
+  states: {
+    open: "Awaiting approval",
+    approved: "Approved",
+    refused: "Request rejected",
+    outdated: "Request expired",
+  },
+  replaces: (request: string) => `This replaces your request (${request}), which is awaiting approval.`,
+  alsoWaits: (request: string, name: string) =>
+    `A request by ${name} is already awaiting approval: ${request}.`,
+  notReplaced:
+    "Nothing was sent, because the earlier request has already been approved or closed. Check what applies now.",
+  conflict: (request: string, name: string) =>
+    `This conflicts with another request, by ${name}: ${request}. Approve only the right one, and decline the other.`,
   notes: {
     own: "Awaiting approval by another admin.",
     changed:

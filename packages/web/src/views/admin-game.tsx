@@ -20,6 +20,7 @@ import { useThrottled } from "../parts/controls/use-throttled.ts";
 import type { LiveGame } from "../stores/games.ts";
 import { strings } from "../strings/staff.ts";
 import { DrawLink } from "../virtual/draw-link.tsx";
+import { Waiting } from "../parts/inbox/waiting.tsx";
 
 const RISK_EVERY_MS = 500;
 const BETS_EVERY_MS = 2_000;
@@ -47,6 +48,7 @@ function GameScreen({ game }: { game: LiveGame }) {
       <p>
         <StatusBadge status={game.status} /> {game.grades ? gradesText(game, game.grades) : game.reason}
       </p>
+      <Waiting about={`games/${game.id}`} />
       <div class="button-row">
         <GameActions game={game} />
         <WithdrawButton markets={[game]} />

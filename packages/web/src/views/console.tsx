@@ -24,6 +24,7 @@ import { CustomerPage } from "./customers.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 import { SCREENS } from "./screens.tsx";
 import { isPointsOnly } from "../parts/club/has-rounds.ts";
+import { Waiting, WaitingOnScreen } from "../parts/inbox/waiting.tsx";
 
 /** /admin shows the first of these that the user may open. */
 const DESKS = ["matches", "payments", "customers", "cluster"];
@@ -67,6 +68,11 @@ export function Console({ children }: { children: ComponentChildren }) {
       <main id={CONTENT_ID} tabIndex={-1}>
         {children}
         {may("GET /api/admin/restore") && name !== "payments" && <RestoreNotice />}
+        {name === "customers" && id !== undefined ? (
+          <Waiting about={`users/${id}`} />
+        ) : (
+          <WaitingOnScreen name={current} />
+        )}
         <Content name={name === "start" ? start : name} id={id} item={item} />
       </main>
     </div>

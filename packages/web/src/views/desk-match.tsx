@@ -13,7 +13,7 @@ import { StatusBadge } from "../parts/controls/status-badge.tsx";
 import { Table } from "../parts/controls/table.tsx";
 import { formTime, TimeInput } from "../parts/controls/time-input.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
-import { hasResult, MatchState, marketsOf } from "../parts/desk/match-state.tsx";
+import { hasResult, MatchState, marketsOf, resultAction } from "../parts/desk/match-state.tsx";
 import { PriceInput, PriceLine } from "../parts/desk/price-input.tsx";
 import { ResultDialog } from "../parts/desk/result-dialog.tsx";
 import { StopButton, StopReason } from "../parts/desk/stops.tsx";
@@ -30,6 +30,7 @@ import { Pending } from "../parts/staff/trouble.tsx";
 import { isOnOffer, type LiveGame } from "../stores/games.ts";
 import { liveDesk } from "../strings/live-desk.ts";
 import { problemText, strings } from "../strings/staff.ts";
+import { Waiting } from "../parts/inbox/waiting.tsx";
 
 const RISK_EVERY_MS = 2_000;
 const { columns, desk: words } = strings;
@@ -48,13 +49,7 @@ export function DeskMatchPage({ fixtureId }: { fixtureId: number }) {
         <StopButton fixture={fixture} reason={reason} />
         {!hasResult(fixture) && <StopReason value={reason} onChange={setReason} />}
         <DialogButton
-          text={
-            fixture.voidsAt
-              ? strings.result.complete
-              : hasResult(fixture)
-                ? strings.result.correct
-                : strings.result.open
-          }
+          text={resultAction(fixture)}
           kind="primary"
           dialog={(close) => <ResultDialog fixture={fixture} onClose={close} />}
         />
@@ -109,6 +104,7 @@ function Market({ game }: { game: LiveGame }) {
         <StatusBadge status={game.status} />
         <StatusButton game={game} />
       </div>
+      <Waiting about={`games/${game.id}`} />
       <Table
         testId="market-outcomes"
         isNarrow

@@ -24,6 +24,9 @@ import { LiveSheet } from "../parts/live-desk/live-sheet.tsx";
 import { Signed } from "../parts/staff/panel.tsx";
 import { Pending, Trouble } from "../parts/staff/trouble.tsx";
 import { strings } from "../strings/staff.ts";
+import { Waiting } from "../parts/inbox/waiting.tsx";
+import { awaitedResults } from "../parts/inbox/requests.ts";
+import { MatchLink } from "../parts/staff/links.tsx";
 
 const words = strings.desk;
 
@@ -57,9 +60,10 @@ function Desk({ beginsWithGames }: { beginsWithGames: boolean }) {
   const { matches, hasMore, problem, reload } = useDesk(view, sought, most);
   // A match that has left the sheet is not changed unseen.
   const ticked = marked.filter((id) => matches?.some((match) => match.id === id));
+  const awaited = new Set(awaitedResults.value);
   const views = VIEWS.map((value) => ({
     value,
-    text: value === "toSettle" ? words.toSettle(toSettleCount.value) : words.views[value],
+    text: value === "toSettle" ? words.toSettle(toSettleCount.value, awaited.size) : words.views[value],
   }));
   const onImported = (): void => {
     if (view !== "live") setTab("ahead");
@@ -140,6 +144,9 @@ function Desk({ beginsWithGames }: { beginsWithGames: boolean }) {
             onResult={setSettling}
           />
         )}
+        {matches && tab === "toSettle" && (
+          <Corrections ids={[...awaited].filter((id) => !matches.some((match) => match.id === id))} />
+        )}
         {hasMore && !isGames && (
           <button type="button" class="button wide" onClick={() => setMost(most + ROWS_STEP)}>
             {strings.showMore}
@@ -154,6 +161,15 @@ function Desk({ beginsWithGames }: { beginsWithGames: boolean }) {
       {settling && <ResultDialog fixture={settling} onClose={() => setSettling(null)} />}
     </div>
   );
+}
+
+/** A settled match has left this view, so its waiting correction gets a line of its own. */
+function Corrections({ ids }: { ids: readonly number[] }) {
+  return ids.map((id) => (
+    <p key={id} class="panel spread">
+      <MatchLink id={id} /> <Waiting about={`fixtures/${id}`} />
+    </p>
+  ));
 }
 
 function Totals({ matches, hasMore }: { matches: readonly ExposedFixture[]; hasMore: boolean }) {

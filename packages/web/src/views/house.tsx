@@ -34,7 +34,13 @@ export function HousePage() {
     <Screen
       title={words.title}
       tools={
-        <ActionButton title={words.addMoney} action={words.addMoney} send={addMoney} onDone={reload}>
+        <ActionButton
+          title={words.addMoney}
+          action={words.addMoney}
+          route="POST /api/admin/bankroll"
+          send={addMoney}
+          onDone={reload}
+        >
           <Field name="amount" label={columns.amount} inputMode="decimal" required />
         </ActionButton>
       }

@@ -27,7 +27,13 @@ export function MultiplesFundPage() {
   );
   const figures = value?.multiples;
   const move = (title: string, sign: 1 | -1) => (
-    <ActionButton title={title} action={title} send={(entered) => moveMoney(entered, sign)} onDone={reload}>
+    <ActionButton
+      title={title}
+      action={title}
+      route="POST /api/admin/multiples/fund"
+      send={(entered) => moveMoney(entered, sign)}
+      onDone={reload}
+    >
       <Field name="amount" label={strings.columns.amount} inputMode="decimal" required />
     </ActionButton>
   );

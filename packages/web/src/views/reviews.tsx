@@ -73,6 +73,7 @@ function Decline({ payment }: ListedReview) {
       text={words.decline}
       title={paymentSubject(payment)}
       action={words.decline}
+      route="POST /api/admin/payments/:id/fail"
       hint={words.declineHint}
       isDangerous
       send={({ reason, key }) => failPayment(payment, { reason }, key)}

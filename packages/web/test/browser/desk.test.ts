@@ -59,11 +59,9 @@ async function confirm(name: string, reason?: string): Promise<void> {
 
 /** Works like `confirm`, for an action that the deputy must approve. */
 async function confirmWithDeputy(name: string, reason: string): Promise<void> {
-  await dialog.getByLabel("Reason").fill(reason);
-  await press(name, dialog);
+  await confirm(name, reason);
   const deputy = await suite.open();
   await signIn(deputy, "deputy", suite.system.admin.password);
-  await dialog.getByTestId("filed").waitFor();
   await deputy.goto("/admin/inbox");
   await deputy.getByText(reason).waitFor();
   await press("Approve and apply", deputy);
@@ -291,9 +289,8 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await makeDeputy();
   await page.goto(`/admin/customers/${ida.id}`);
   await press("Write off debt");
-  await dialog.getByLabel("Reason").fill("our mistake");
-  await press("Write off 50.00");
-  await dialog.getByTestId("filed").waitFor();
+  await confirm("Request approval", "our mistake");
+  await page.getByText("Awaiting approval: Write off a debt").waitFor();
   await expectBookBalance(ida.call, -5_000);
   const deputy = await suite.open();
   await signIn(deputy, "deputy", suite.system.admin.password);

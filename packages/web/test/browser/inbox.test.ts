@@ -194,6 +194,43 @@ test("a result whose bets have changed goes back to the first admin, and late be
   await expectBookBalance(tom, before);
 });
 
+test("a trader's result waits in its row, replaces their earlier one, and warns the approver of another", async () => {
+  await suite.system.createAdmin("tina", "trader");
+  const [match] = await importMatches(call, [inPlay("Alloa", "Brechin")]);
+  const tina = await suite.open(BLANK);
+  await signIn(tina, "tina", PASSWORD);
+  await tina.goto("/admin");
+  await tina.getByRole("button", { name: /^To settle/ }).click();
+  const row = tina.getByTestId(`desk-match-${match.fixtureId}`);
+  const request = async (button: string, score: string) => {
+    await row.getByRole("button", { name: button }).click();
+    await tina.getByLabel("Full time").fill(score);
+    await press(tina, "Request approval");
+  };
+  await request("Result", "2-1");
+  await row.getByText("Awaiting approval: 2–1").waitFor();
+  await tina.getByRole("button", { name: "To settle (0) · 1 awaiting approval" }).waitFor();
+  await request("Replace", "2-2");
+  await row.getByText("Awaiting approval: 2–2").waitFor();
+  expect(await row.getByTestId("waiting").count()).toBe(1);
+  expect(await inAllLooks(tina)).toEqual([]);
+
+  const facts = { state: "final", score: [3, 0] };
+  await expectDenied(call("POST", `/api/fixtures/${match.fixtureId}/facts`, { facts }), "second_person_required");
+  await bob.getByText("This conflicts with another request, by tina: 2–2.").waitFor();
+  expect(await row.getByTestId("waiting").count()).toBe(1);
+  await entries(ann).getByRole("button", { name: "Retract" }).click();
+
+  // The request is approved just before its withdrawal arrives, so no other result is filed.
+  await tina.route("**/api/admin/inbox/*", async (route) => {
+    await Promise.all([ann.getByText("Approved and applied.").waitFor(), press(ann, "Approve and apply")]);
+    await route.continue();
+  });
+  await request("Replace", "0-1");
+  await tina.getByText("Nothing was sent, because the earlier request").waitFor();
+  expect((await call<{ approvals: unknown[] }>("GET", "/api/admin/inbox")).approvals).toEqual([]);
+});
+
 test("the bets at a disallowed goal are voided from a phone", async () => {
   const [match] = await importMatches(call, [inPlay("Wolverhampton Wanderers", "Ely")]);
   const path = `/api/fixtures/${match.fixtureId}`;

@@ -120,9 +120,10 @@ describe.each([
     const deposit = cashier.getByTestId("waiting-payments").getByRole("row").filter({ hasText: "Deposit" });
     await deposit.getByRole("button", { name: "Confirm" }).click();
     await cashier.getByRole("dialog").getByLabel("Reference").fill("till 1");
-    await cashier.getByRole("dialog").getByRole("button", { name: "Confirm" }).click();
+    const name = secondPerson === "" ? "Confirm" : "Request approval";
+    await cashier.getByRole("dialog").getByRole("button", { name }).click();
     if (secondPerson === "") await expect.poll(() => deposit.count()).toBe(0);
-    else await cashier.getByTestId("filed").waitFor();
+    else await deposit.getByText("Awaiting approval: Confirm a payment").waitFor();
     expect(await cashier.getByTestId(/^payment-(figures|rules)$/).count()).toBe(0);
   });
 });

@@ -40,11 +40,21 @@ function guard(
   identity: Identity,
   declared: GuardedAction | "ifRisky",
 ): Promise<void> | undefined {
+  if (isAlwaysGuarded(services, identity, declared)) return propose(request, services, identity);
+  const mayBeRisky = declared === "ifRisky" && services.secondPerson.isOn;
+  return mayBeRisky ? refuseRisks(request, services, identity) : undefined;
+}
+
+/** Whether each of this caller's requests to a route needs a second admin, whatever it asks for. */
+export function isAlwaysGuarded(
+  { secondPerson }: Services,
+  { role, scope }: Identity,
+  declared: GuardedAction | "ifRisky" | "noStaff" | null,
+): boolean {
+  if (declared === null || declared === "noStaff" || scope === "cashier") return false;
   // An admin approves what a cashier writes, whichever words the setting has.
-  if (identity.role === "cashier" && services.secondPerson.isOn) return propose(request, services, identity);
-  if (declared === "ifRisky")
-    return services.secondPerson.isOn ? refuseRisks(request, services, identity) : undefined;
-  return services.secondPerson.isRequiredFor(declared) ? propose(request, services, identity) : undefined;
+  if (role === "cashier" && secondPerson.isOn) return true;
+  return declared !== "ifRisky" && secondPerson.isRequiredFor(declared);
 }
 
 async function refuseRisks(request: RouteRequest, services: Services, identity: Identity): Promise<void> {

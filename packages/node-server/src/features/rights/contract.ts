@@ -11,6 +11,11 @@ export const RIGHTS_ROUTES = {
     query: ReadQuery,
     answer: closed({
       routes: Type.Array(Type.String({ description: "Method and path, such as GET /api/games/:id" })),
+      needApproval: Type.Optional(
+        Type.Array(Type.String(), {
+          description: "Those that always need a second admin. Absent if there are none",
+        }),
+      ),
     }),
     access: "user",
     scopes: ["read"],

@@ -6,6 +6,7 @@ import { type Identity, unauthenticated } from "../../security/identity.ts";
 import { isAllowed, missingRule } from "../../security/roles.ts";
 import { isInScope } from "../../security/scopes.ts";
 import type { Services } from "../../services.ts";
+import { isAlwaysGuarded } from "../approvals/require-second-person.ts";
 import { RIGHTS_ROUTES } from "./contract.ts";
 
 export function rightsRoutes(app: App, services: Services, all: readonly Routes[]): void {
@@ -25,7 +26,11 @@ export function rightsRoutes(app: App, services: Services, all: readonly Routes[
     "GET /api/rights"(_request, { reply }) {
       const { identity } = reply.request;
       if (identity === null) throw unauthenticated();
-      return { routes: declared.flatMap(([name, route]) => (mayCall(identity, name, route) ? [name] : [])) };
+      const allowed = declared.filter(([name, route]) => mayCall(identity, name, route));
+      const needApproval = allowed.flatMap(([name, route]) =>
+        "secondPerson" in route && isAlwaysGuarded(services, identity, route.secondPerson) ? name : [],
+      );
+      return { routes: allowed.map(([name]) => name), ...(needApproval.length > 0 && { needApproval }) };
     },
   });
 }

@@ -19,6 +19,7 @@ import { Pending } from "../staff/trouble.tsx";
 import { BetReceipt } from "./customer-receipts.tsx";
 import { type Owner, ReadOut, StoryLine } from "./story-line.tsx";
 import { VoidSaleButton } from "./void-sale-button.tsx";
+import { Waiting } from "../inbox/waiting.tsx";
 
 const EARLIER_ODDS_SHOWN = 3;
 const words = strings.customers;
@@ -103,6 +104,7 @@ function BetStory({ bet, owner }: { bet: BetListing; owner: Owner }) {
             {words.toMarket}
           </a>
           <VoidBetButton bet={{ ...bet, userId: owner.userId }} onEnded={owner.onChange} />
+          <Waiting about={`bets/${bet.id}`} />
           <VoidSaleButton of="bets" sold={bet} onDone={owner.onChange} />
         </div>
       </May>

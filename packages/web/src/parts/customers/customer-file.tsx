@@ -105,6 +105,7 @@ function Money({ customer, onChange }: { customer: Customer; onChange: () => voi
           <May call="POST /api/admin/users/:id/write-off">
             <ActionButton
               title={words.writeOff}
+              route="POST /api/admin/users/:id/write-off"
               action={words.writeOffAmount(formatMoney(-balance))}
               hint={words.writeOffHint}
               isDangerous

@@ -16,6 +16,7 @@ import { May } from "../staff/may.tsx";
 import { MultipleReceipt } from "./customer-receipts.tsx";
 import { type Owner, ReadOut, StoryLine } from "./story-line.tsx";
 import { VoidSaleButton } from "./void-sale-button.tsx";
+import { Waiting } from "../inbox/waiting.tsx";
 
 const words = strings.customers;
 
@@ -82,11 +83,13 @@ function MultipleStory({ multiple, owner: { revision, onChange } }: { multiple: 
         ]}
       />
       <MultipleReceipt multiple={multiple} />
+      <Waiting about={`multiples/${id}`} />
       {status !== "void" && (
         <May call="POST /api/admin/multiples/:id/void">
           <div class="button-row">
             <ActionButton
               title={words.voidMultiple(id)}
+              route="POST /api/admin/multiples/:id/void"
               action={strings.admin.void}
               hint={words.voidMultipleHint(formatMoney(cost))}
               isDangerous

@@ -19,6 +19,7 @@ export function VoidSaleButton({ of, sold: { id, status, payout, cashOuts }, onD
   return (
     <ActionButton<unknown>
       title={words.voidSale}
+      route={`POST /api/admin/${of}/:id/void-sale`}
       action={strings.admin.void}
       hint={words.voidSaleHint(price)}
       isDangerous

@@ -18,6 +18,7 @@ import {
   rememberForm,
   useFilePreview,
 } from "./use-file-preview.ts";
+import { isFiled } from "../inbox/requests.ts";
 
 /** The readers refuse far less than this, with a message. A larger file is not even read into memory. */
 const BYTES_READ_MAX = 64 * 1024 * 1024;
@@ -72,6 +73,17 @@ export function FileDialog({
     setProgress("");
     if (answer.ok && reading) await rememberForm(reading.form);
     if (!answer.ok || countsOf(answer.value).refused <= counts.refused) return answer;
+    // A file that waits in the inbox as a whole is not refused.
+    const problems = answer.value.rows.flatMap(({ remarks }) =>
+      remarks.flatMap((remark) => remark.problem ?? []),
+    );
+    const filed = problems.find(isFiled);
+    if (
+      filed &&
+      problems.filter((each) => !isFiled(each)).length <= counts.refused &&
+      countsOf(answer.value).changed === 0
+    )
+      return { ok: false, problem: filed } as const;
     setPartly({ input, report: answer.value });
     onDone();
     return words.partly;
@@ -80,6 +92,7 @@ export function FileDialog({
     <ActionDialog
       title={words.titles[kind]}
       action={progress || words.confirm[kind](counts)}
+      route={kind === "results" && !progress ? "POST /api/facts" : undefined}
       reason={preview?.rows.some(({ result }) => result === "corrected") ? "required" : "none"}
       isWide
       disabled={counts.changed === 0}

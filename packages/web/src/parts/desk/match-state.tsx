@@ -4,6 +4,9 @@ import { isProvisional } from "../../matches/play.ts";
 import { formatDay, formatTimeOfDay } from "../../text/time.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings/staff.ts";
+import { Waiting } from "../inbox/waiting.tsx";
+import { awaitedResults, replacedBy } from "../inbox/requests.ts";
+import { isWaiting } from "../../trading/requests.ts";
 
 const words = strings.desk;
 
@@ -23,6 +26,13 @@ export function startText(startsAt: string): string {
   return `${formatDay(Date.parse(startsAt))} ${formatTimeOfDay(Date.parse(startsAt))}`;
 }
 
+/** The text of the button that opens a match's result. */
+export function resultAction(fixture: Fixture): string {
+  if (replacedBy(`fixtures/${fixture.id}`).some(isWaiting)) return strings.result.replace;
+  if (fixture.voidsAt) return strings.result.complete;
+  return hasResult(fixture) ? strings.result.correct : strings.result.open;
+}
+
 /** When a match starts, and where it stands. */
 export function MatchState({ fixture }: { fixture: Fixture }) {
   const { facts, tie, lacking, voidsAt } = fixture;
@@ -31,33 +41,38 @@ export function MatchState({ fixture }: { fixture: Fixture }) {
   const isOpen = markets.some(({ status }) => status === "open");
   const isRunning = !facts && hasStarted(fixture);
   return (
-    <small class="match-note">
-      <span>{startText(fixture.startsAt)}</span>
-      {isProvisional(fixture) && <b class="caution">{words.provisional}</b>}
-      {facts && <b>{`${words.states[facts.state]} ${(facts.score ?? facts.halfTime)?.join("–") ?? ""}`}</b>}
-      {tie?.leg !== undefined && <span>{words.leg(tie.leg, tie.bestOf)}</span>}
-      {lacking && (
-        <b class={voidsAt ? "caution" : undefined}>
-          {words.lacking(
-            lacking.length,
-            [
-              ...new Set(
-                lacking.map(
-                  ({ lacks, unconfirmed }) => strings.result.lacks[unconfirmed ? "confirmation" : lacks],
+    <>
+      <small class="match-note">
+        <span>{startText(fixture.startsAt)}</span>
+        {isProvisional(fixture) && <b class="caution">{words.provisional}</b>}
+        {facts && <b>{`${words.states[facts.state]} ${(facts.score ?? facts.halfTime)?.join("–") ?? ""}`}</b>}
+        {tie?.leg !== undefined && <span>{words.leg(tie.leg, tie.bestOf)}</span>}
+        {lacking && (
+          <b class={voidsAt ? "caution" : undefined}>
+            {words.lacking(
+              lacking.length,
+              [
+                ...new Set(
+                  lacking.map(
+                    ({ lacks, unconfirmed }) => strings.result.lacks[unconfirmed ? "confirmation" : lacks],
+                  ),
                 ),
-              ),
-            ].join(" and "),
-          )}
-        </b>
-      )}
-      {voidsAt && <span>{words.voidsAt(startText(voidsAt))}</span>}
-      {isRunning && isOpen && <b class="gain">{words.inPlay}</b>}
-      {isRunning && !isOpen && suspended.length === 0 && <b>{words.awaitsResult}</b>}
-      {suspended.length > 0 && (
-        <b class={isOpen ? "caution" : "caution all-stopped"}>
-          {isOpen ? words.someSuspended(suspended.length) : words.suspended(suspended[0]?.reason)}
-        </b>
-      )}
-    </small>
+              ].join(" and "),
+            )}
+          </b>
+        )}
+        {voidsAt && <span>{words.voidsAt(startText(voidsAt))}</span>}
+        {isRunning && isOpen && <b class="gain">{words.inPlay}</b>}
+        {isRunning && !isOpen && suspended.length === 0 && !awaitedResults.value.includes(fixture.id) && (
+          <b>{words.awaitsResult}</b>
+        )}
+        {suspended.length > 0 && (
+          <b class={isOpen ? "caution" : "caution all-stopped"}>
+            {isOpen ? words.someSuspended(suspended.length) : words.suspended(suspended[0]?.reason)}
+          </b>
+        )}
+      </small>
+      <Waiting about={`fixtures/${fixture.id}`} />
+    </>
   );
 }

@@ -16,6 +16,8 @@ import { Signed } from "../staff/panel.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
 import { hasResult, marketsOf } from "./match-state.tsx";
+import { replacedBy, replacing } from "../inbox/requests.ts";
+import { EarlierRequests } from "../inbox/waiting.tsx";
 
 type Graded = FactsPreview["markets"][number];
 
@@ -41,15 +43,14 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
   const completes = fixture.lacking !== undefined && !turnsMarket && (!facts || addsTo(fixture.facts, facts));
   const corrects = !completes && (facts ? isCorrection(fixture.facts, facts) : hasResult(fixture));
 
+  const subject = `fixtures/${fixture.id}` as const;
   const send = async ({ reason, shown, key }: ActionInput) => {
     if (!facts || !preview) return prompt;
-    const answer = await commands.recordFacts(
-      fixture.id,
-      facts,
-      { previewHash: preview.previewHash, ...shown, ...(reason !== "" && { reason }) },
-      key,
+    const options = { previewHash: preview.previewHash, ...shown, ...(reason !== "" && { reason }) };
+    const answer = await replacing(replacedBy(subject), () =>
+      commands.recordFacts(fixture.id, facts, options, key),
     );
-    if (!answer.ok && answer.problem.status === 409) {
+    if (typeof answer === "string" || (!answer.ok && answer.problem.status === 409)) {
       setOutdated(preview);
       reload();
       void offer.readFixture(fixture.id);
@@ -60,6 +61,7 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
     <ActionDialog
       title={words.title(fixture.name)}
       action={facts && preview ? confirmText(facts, preview, corrects) : strings.admin.settle}
+      route="POST /api/fixtures/:id/facts"
       hint={hasResult(fixture) && !completes ? words.correctionHint : undefined}
       reason={corrects ? "required" : "none"}
       isPublic={corrects}
@@ -76,6 +78,7 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
       }}
       onClose={onClose}
     >
+      <EarlierRequests about={subject} />
       <FactFields fixture={opened} state={form ? formText(form, "state") : firstState(opened)} />
       {typeof typed === "string" && <p class="quiet">{typed}</p>}
       {facts && (preview ? <Preview preview={preview} outdated={outdated} /> : <Pending problem={problem} />)}

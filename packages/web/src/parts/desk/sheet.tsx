@@ -4,7 +4,7 @@ import { fixtures, games } from "../../client.ts";
 import { lineText, mainLine } from "../../trading/desk-markets.ts";
 import { strings } from "../../strings/staff.ts";
 import { Signed } from "../staff/panel.tsx";
-import { hasResult, hasStarted, MatchState } from "./match-state.tsx";
+import { hasResult, hasStarted, MatchState, resultAction } from "./match-state.tsx";
 import { PriceInput, PriceLine } from "./price-input.tsx";
 import { StopButton } from "./stops.tsx";
 
@@ -150,11 +150,7 @@ function ResultButton({ fixture, onClick }: { fixture: Fixture; onClick: () => v
   if (!hasStarted(fixture)) return null;
   return (
     <button type="button" class="button small" onClick={onClick}>
-      {fixture.voidsAt
-        ? strings.result.complete
-        : hasResult(fixture)
-          ? strings.result.correct
-          : strings.result.open}
+      {resultAction(fixture)}
     </button>
   );
 }

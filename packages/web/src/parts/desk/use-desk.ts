@@ -7,6 +7,7 @@ import { startOfDay } from "../../text/time.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 import { hasResult, hasStarted } from "./match-state.tsx";
+import { awaitedResults } from "../inbox/requests.ts";
 
 export const VIEWS = ["live", "today", "ahead", "toSettle"] as const;
 export type View = (typeof VIEWS)[number];
@@ -20,8 +21,13 @@ const RISK_EVERY_MS = 2_000;
 const RISK_AGE_MS_MAX = 10_000;
 
 const today = computed(() => startOfDay(serverClock.now.value));
+/** A result that awaits approval is no longer the desk's work. */
 export const toSettleCount = computed(
-  () => fixtures.all.value.filter((one) => (!hasResult(one) && hasStarted(one)) || one.voidsAt).length,
+  () =>
+    fixtures.all.value.filter(
+      (one) =>
+        ((!hasResult(one) && hasStarted(one)) || one.voidsAt) && !awaitedResults.value.includes(one.id),
+    ).length,
 );
 /** Changes when a match is new, has moved, or has a result or another market. */
 const schedule = computed(() =>

@@ -14,6 +14,7 @@ import { useThrottled } from "../controls/use-throttled.ts";
 import { useDetails } from "../games/use-details.ts";
 import { GameActions } from "./game-actions.tsx";
 import { useExposure } from "./use-exposure.ts";
+import { Waiting } from "../inbox/waiting.tsx";
 
 const FILTERS = ["all", "open", "suspended", "closed", "settled"] as const;
 const ROWS_STEP = 25;
@@ -76,7 +77,15 @@ function Rows({ listed }: { listed: readonly Game[] }) {
           kind: "title",
           cell: ({ id, question }) => <a href={`/admin/games/${id}`}>{question}</a>,
         },
-        { name: columns.status, cell: ({ status }) => <StatusBadge status={status} /> },
+        {
+          name: columns.status,
+          cell: ({ id, status }) => (
+            <>
+              <StatusBadge status={status} />
+              <Waiting about={`games/${id}`} />
+            </>
+          ),
+        },
         {
           name: columns.staked,
           kind: "number",

@@ -16,6 +16,8 @@ import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
 import { MultiplesEffect } from "./multiples-effect.tsx";
+import { replacedBy, replacing } from "../inbox/requests.ts";
+import { EarlierRequests } from "../inbox/waiting.tsx";
 
 type Kind = "winner" | "winners" | "push" | "grades";
 
@@ -57,6 +59,7 @@ export function SettleDialog({
         })),
   );
 
+  const subject = `games/${game.id}` as const;
   const send = async ({ reason, key }: ActionInput) => {
     if (!verdict || !preview) return words.pickWinner;
     const { previewHash } = preview;
@@ -65,16 +68,19 @@ export function SettleDialog({
       ...((rules.peek()?.version ?? Infinity) >= SINCE.checkedCorrections && { previewHash }),
       ...(action === "unvoid" && { voided: true }),
     };
-    const answer = await (isFirst
-      ? commands.settle(game.id, verdict, previewHash, key)
-      : commands.resettle(game.id, verdict, reason, key, options));
-    if (!answer.ok && answer.problem.code === "preview_stale") reload();
+    const answer = await replacing(replacedBy(subject), () =>
+      isFirst
+        ? commands.settle(game.id, verdict, previewHash, key)
+        : commands.resettle(game.id, verdict, reason, key, options),
+    );
+    if (typeof answer !== "string" && !answer.ok && answer.problem.code === "preview_stale") reload();
     return answer;
   };
   return (
     <ActionDialog
       title={words.confirmTitle(words[action], game.question)}
       action={words.confirmSettle}
+      route={isFirst ? "POST /api/games/:id/settle" : "POST /api/games/:id/resettle"}
       hint={{ settle: undefined, resettle: strings.result.correctionHint, unvoid: words.unvoidHint }[action]}
       reason={isFirst ? "none" : "required"}
       disabled={!preview}
@@ -86,6 +92,7 @@ export function SettleDialog({
       }}
       onClose={onClose}
     >
+      <EarlierRequests about={subject} />
       {showsKinds && (
         <Segmented
           label={words.result}

@@ -49,6 +49,7 @@ export function VoidBetDialog({ bet, onEnded, onClose }: VoidBetProps & { onClos
       title={words.voidBetTitle(bet.id)}
       action={odds === null ? words.voidBet : words.correctBet(formatOdds(odds, "decimal"))}
       hint={words.voidBetHint}
+      route="POST /api/admin/bets/:id/void"
       isDangerous
       isPublic
       send={send}

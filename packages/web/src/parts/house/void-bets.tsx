@@ -76,6 +76,7 @@ function VoidBetsDialog({ markets, from, until, onClose }: VoidBetsProps & { onC
     <ActionDialog
       title={words.voidBets}
       action={words.voidBetsConfirm}
+      route="POST /api/games/:id/void-bets"
       hint={words.voidBetsHint}
       isDangerous
       isPublic

@@ -90,6 +90,7 @@ function WithdrawDialog({
     <ActionDialog
       title={words.withdrawOutcome}
       action={words.withdrawConfirm}
+      route="POST /api/games/:id/withdraw"
       hint={words.withdrawHint}
       isDangerous
       isPublic

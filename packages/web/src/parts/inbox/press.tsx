@@ -1,15 +1,14 @@
 import type { Answer } from "@quorumbook/client";
-import { notices } from "../../client.ts";
-import { inbox as words } from "../../strings/inbox.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { useSubmit } from "../controls/use-submit.ts";
 import { Trouble } from "../staff/trouble.tsx";
 import { readInbox } from "./use-inbox.ts";
+import { announceFiled, isFiled } from "./requests.ts";
 
 /** A button that does its work without a dialog. If that needs a second admin, the work becomes an entry of the inbox. */
 export function Press<Value>(props: {
   text: string;
-  send: (key: string) => Promise<Answer<Value>>;
+  send: (key: string) => Promise<Answer<Value> | string>;
   onDone?: (value: Value) => void;
   isPrimary?: boolean;
   disabled?: boolean;
@@ -17,11 +16,11 @@ export function Press<Value>(props: {
   const { isBusy, trouble, onSubmit } = useSubmit<unknown>(
     async (_, key) => {
       const answer = await props.send(key);
-      const isFiled = !answer.ok && answer.problem.facts["inboxId"] !== undefined;
-      if (isFiled) notices.show("good", words.asked);
+      if (typeof answer === "string") return answer;
       if (answer.ok) props.onDone?.(answer.value);
-      await readInbox();
-      return isFiled ? { ok: true, value: null, index: 0 } : answer;
+      const waits = !answer.ok && isFiled(answer.problem);
+      await (waits ? announceFiled() : readInbox());
+      return waits ? { ok: true, value: null, index: 0 } : answer;
     },
     () => undefined,
   );

@@ -1,15 +1,19 @@
 import type { Answer } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
-import { after, book, commands, http, notices, serverClock, session } from "../../client.ts";
+import { after, book, commands, fixtures, http, notices, serverClock, session } from "../../client.ts";
 import { inbox as words } from "../../strings/inbox.ts";
-import { strings } from "../../strings/staff.ts";
+import { problemText, strings } from "../../strings/staff.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 import { Pending } from "../staff/trouble.tsx";
 import { bodyFor, type Effect, effectOf, hasChanged } from "./effect.tsx";
 import { Press } from "./press.tsx";
 import { RequestFacts } from "./request-facts.tsx";
-import type { WaitingRequest } from "./use-inbox.ts";
+import { inbox, type WaitingRequest } from "./use-inbox.ts";
+import { isFiled, replacing, withdraw } from "./requests.ts";
+import { requestText } from "./waiting.tsx";
+import { conflictsOf, isWaiting, subjectsOf } from "../../trading/requests.ts";
+import { userName } from "../staff/links.tsx";
 
 const REST_MS = 1_000;
 const MONEY_EVERY_MS = 5_000;
@@ -24,24 +28,32 @@ export function useFiguresRevision(): string {
 /** A request that needs two admins. If it cannot be approved as it stands, the press asks for it again in the reader's name. */
 export function RequestEntry(props: { request: WaitingRequest; place: number; revision: string }) {
   const { request, place, revision } = props;
-  const { id, approval, state } = request;
+  const { approval, state } = request;
   const { value: effect, problem } = useAnswer(() => effectOf(request), [revision]);
   const isAtRest = useAtRest(place);
   const isOwn = request.by === session.user.value?.id;
   // An approved request may have had its effect already, and its repeat only finds that out.
   const isStale = state === "open" && effect !== undefined && hasChanged(request, effect);
   const obstacle = obstacleOf(request, isStale);
-  const withdraw = () => commands.call("DELETE /api/admin/inbox/:id", { params: { id } });
-  const askAgain = async (seen: Effect, key: string): Promise<Answer<unknown>> => {
-    const answer = await http.request(request.method, request.path, { body: bodyFor(request, seen), key });
-    // It may need no second admin by now.
-    if (answer.ok) await withdraw();
+  const conflicts = isWaiting(request) ? conflictsOf(request, inbox.value?.approvals ?? []) : [];
+  const askAgain = async (seen: Effect, key: string): Promise<Answer<unknown> | string> => {
+    const answer = await replacing([request], () =>
+      http.request(request.method, request.path, { body: bodyFor(request, seen), key }),
+    );
+    // This entry may be gone by now, and could not show what went wrong.
+    if (typeof answer === "string") notices.show("bad", answer);
+    else if (!answer.ok && !isFiled(answer.problem)) notices.show("bad", problemText(answer.problem));
     return answer;
   };
   return (
     <>
       <RequestFacts request={request} revision={revision} />
       {effect ? effect.shown : <Pending problem={problem} />}
+      {conflicts.map((other) => (
+        <p key={other.id} class="note warn" data-testid="conflict">
+          {words.conflict(conflictText(request, other), userName(other.by))}
+        </p>
+      ))}
       {obstacle ? <p class="caution">{obstacle}</p> : isOwn && <p class="quiet">{words.notes.own}</p>}
       <div class="button-row">
         {obstacle && effect && (
@@ -59,13 +71,24 @@ export function RequestEntry(props: { request: WaitingRequest; place: number; re
         {state !== "approved" && (
           <Press
             text={isOwn ? words.withdraw : words.decline}
-            send={withdraw}
+            send={() => withdraw(request)}
             onDone={({ changed }) => changed || notices.show("bad", words.tooLate)}
           />
         )}
       </div>
     </>
   );
+}
+
+/** A list of results may conflict in one match only. */
+function conflictText(request: WaitingRequest, other: WaitingRequest): string {
+  const own = subjectsOf(request);
+  const shared = subjectsOf(other).filter((subject) => own.includes(subject));
+  if (shared.length === 0) return requestText(other);
+  const differing = shared.filter((subject) => requestText(other, subject) !== requestText(request, subject));
+  const subject = differing[0] ?? shared[0]!;
+  const match = own.length > 1 ? fixtures.find(Number(subject.split("/")[1]))?.name : undefined;
+  return [match, requestText(other, subject)].filter(Boolean).join(" ");
 }
 
 export function approve({ approval, body }: WaitingRequest) {

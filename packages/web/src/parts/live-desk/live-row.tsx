@@ -21,6 +21,8 @@ import { ClockDialog } from "./clock-dialog.tsx";
 import { ExpectedGoals } from "./expected-goals.tsx";
 import { MatchLimit } from "./match-limit.tsx";
 import { runner, show } from "./runner.ts";
+import { awaitedResults } from "../inbox/requests.ts";
+import { inbox } from "../../strings/inbox.ts";
 
 /** From this share of its limit on, a market is shown in red. */
 const NEAR_LIMIT = 0.8;
@@ -108,6 +110,8 @@ function Happening(
     </BusyButton>
   );
   if (fixture.liveOutOfDate) return <p class="caution">{words.silent}</p>;
+  if (phase === "ended" && awaitedResults.value.includes(fixture.id))
+    return button(inbox.states.open, () => props.onResult(fixture), "button quiet");
   if (phase === "ended") return button(words.result, () => props.onResult(fixture), "button strong");
   if (goal) return button(words.undo, () => void show(runner.goal(fixture, goal.side, -1)));
   if (phase === undefined || phase === "halfTime" || phase === "break")

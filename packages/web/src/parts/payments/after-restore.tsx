@@ -72,6 +72,7 @@ export function AfterRestore({ restore, hold }: RouteAnswer<"GET /api/admin/rest
             <ActionButton
               title={words.accept}
               action={words.accept}
+              route="POST /api/admin/payments/reconcile"
               hint={words.acceptHint}
               isDangerous
               send={({ reason, key }) =>

@@ -15,6 +15,7 @@ import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 import { failPayment } from "./fail-payment.ts";
 import { PayTo } from "./pay-to.tsx";
+import { Waiting } from "../inbox/waiting.tsx";
 
 const READ_EVERY_MS = 1_000;
 const { columns } = words;
@@ -46,7 +47,12 @@ export function PaymentList(props: {
         {
           name: columns.state,
           kind: "wide",
-          cell: (payment) => <PaymentState payment={payment} debts={debts} />,
+          cell: (payment) => (
+            <>
+              <PaymentState payment={payment} debts={debts} />
+              <Waiting about={`payments/${payment.id}`} />
+            </>
+          ),
         },
         { name: columns.actions, kind: "actions", cell: (payment) => <PaymentActions payment={payment} /> },
       ]}
@@ -123,6 +129,7 @@ export function PaymentActions({ payment }: { payment: Payment }) {
           text={words.claim}
           title={subject}
           action={words.claim}
+          route="POST /api/admin/payments/:id/claim"
           hint={words.claimHint}
           reason="none"
           send={({ key }) =>
@@ -141,6 +148,7 @@ export function PaymentActions({ payment }: { payment: Payment }) {
             text={words.release}
             title={subject}
             action={words.release}
+            route="POST /api/admin/payments/:id/release"
             hint={words.releaseHint}
             send={({ reason, key }) =>
               commands.call("POST /api/admin/payments/:id/release", { params: { id }, body: { reason } }, key)
@@ -155,6 +163,7 @@ export function PaymentActions({ payment }: { payment: Payment }) {
           text={words.confirm}
           title={subject}
           action={words.confirm}
+          route="POST /api/admin/payments/:id/confirm"
           hint={words.confirmHints[kind]}
           reason="none"
           send={(entered) => confirm(payment, entered)}
@@ -185,6 +194,7 @@ export function PaymentActions({ payment }: { payment: Payment }) {
           text={fail}
           title={subject}
           action={fail}
+          route="POST /api/admin/payments/:id/fail"
           hint={words.failHint}
           isDangerous
           send={({ form, reason, key }) => {

@@ -52,6 +52,7 @@ export function StatementDialog(props: {
     <ActionDialog
       title={words.compare}
       action={words.compareAction(entered)}
+      route="POST /api/admin/payments/reconcile"
       hint={props.from ? words.compareHint(formatTimeExact(props.from)) : words.dailyHint}
       reason="none"
       isWide

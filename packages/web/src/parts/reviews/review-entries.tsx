@@ -31,6 +31,7 @@ export function failedDepositEntry(payment: Payment): Entry {
       text={words.deposit[choice]}
       title={paymentSubject(payment)}
       action={words.deposit[choice]}
+      route="POST /api/admin/payments/:id/decide-failure"
       hint={words.deposit[`${choice}Hint`]}
       send={({ reason, key }) =>
         commands.call(

@@ -1,4 +1,5 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
+import type { RouteName } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { rules } from "../../client.ts";
@@ -10,6 +11,8 @@ import { DialogButtons } from "../controls/dialog-buttons.tsx";
 import { Field } from "../controls/field.tsx";
 import { type Sent, useSubmit } from "../controls/use-submit.ts";
 import { Trouble } from "./trouble.tsx";
+import { announceFiled, isFiled, useNeedsApproval } from "../inbox/requests.ts";
+import { inbox } from "../../strings/inbox.ts";
 
 /** What the admin has entered. */
 export interface ActionInput {
@@ -26,6 +29,8 @@ interface ActionProps<Value> {
   readonly title: string;
   /** The text of the button that does it. */
   readonly action: string;
+  /** The route that it calls. If that always needs a second admin, the button asks for approval instead. */
+  readonly route?: RouteName | undefined;
   readonly hint?: string | undefined;
   /** Required unless stated. */
   readonly reason?: "required" | "optional" | "none";
@@ -40,15 +45,23 @@ interface ActionProps<Value> {
   readonly children?: ComponentChildren;
 }
 
-/** Asks before an admin's action, and sends it. If it would exceed a game's margin, the dialog asks a second time. */
+/**
+ * Asks before an admin's action, and sends it. If it would exceed a game's margin, the dialog asks a second time. If it
+ * needs a second admin, the dialog closes without `onDone`.
+ */
 export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () => void }) {
   const { reason = "required", onClose } = props;
   const [force, setForce] = useState(false);
+  const needsApproval = useNeedsApproval(props.route);
   const { isBusy, trouble, onSubmit, clearTrouble } = useSubmit(
-    (form, key) => {
+    async (form, key) => {
       const publicReason = formText(form, "publicReason").trim();
       const shown = publicReason === "" ? {} : { publicReason };
-      return props.send({ form, key, force, shown, reason: formText(form, "reason").trim() });
+      const answer = await props.send({ form, key, force, shown, reason: formText(form, "reason").trim() });
+      if (typeof answer === "string" || answer.ok || !isFiled(answer.problem)) return answer;
+      await announceFiled();
+      onClose();
+      return answer;
     },
     (value, index) => {
       onClose();
@@ -88,7 +101,7 @@ export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () =>
           )}
           <DialogButtons
             kind={props.isDangerous ? "danger" : "primary"}
-            action={props.action}
+            action={needsApproval ? inbox.requestApproval : props.action}
             isBusy={isBusy}
             disabled={props.disabled === true || (mustForce && !force)}
             onClose={onClose}

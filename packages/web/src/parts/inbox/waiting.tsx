@@ -1,0 +1,83 @@
+// Shows requests for approval where their work was entered.
+import type { ComponentChildren } from "preact";
+import { games, notices } from "../../client.ts";
+import { factsText } from "../../matches/facts-text.ts";
+import { inbox as words } from "../../strings/inbox.ts";
+import { problemText, strings } from "../../strings/staff.ts";
+import { formatMoney } from "../../text/money.ts";
+import { isWaiting, resultsOf, type Subject, subjectsOf } from "../../trading/requests.ts";
+import { userName } from "../staff/links.tsx";
+import { isOwn, replacedBy, requestsAbout, withdraw } from "./requests.ts";
+import { inbox, readInbox, type WaitingRequest } from "./use-inbox.ts";
+
+/** The requests that have no row of their own, by the screens on which they are made. */
+const OF_SCREEN: Readonly<Record<string, RegExp>> = {
+  matches: /^\/api\/(?:fixtures|games|prices|admin\/rules)/,
+  multiples: /\/(?:multiples|rules)/,
+  teams: /\/(?:teams|competitions)/,
+  payments: /\/(?:payments|rules|gains)/,
+  reviews: /\/reviews/,
+  club: /\/(?:seasons|rules)/,
+  house: /\/(?:bankroll|rules|guards)/,
+  today: /\/rules/,
+};
+
+/** What waits for approval about a match, a bet or another subject, in its row. */
+export function Waiting({ about }: { about: Subject }) {
+  return requestsAbout(about).map((request) => <Request key={request.id} request={request} about={about} />);
+}
+
+export function WaitingOnScreen({ name }: { name: string | undefined }) {
+  const paths = OF_SCREEN[name ?? ""];
+  return (inbox.value?.approvals ?? [])
+    .filter((request) => subjectsOf(request).length === 0 && paths?.test(request.path))
+    .map((request) => <Request key={request.id} request={request} />);
+}
+
+/** In a dialog that decides this subject: what the new request replaces, and what would wait next to it. */
+export function EarlierRequests({ about }: { about: Subject }) {
+  const replaced = replacedBy(about);
+  return requestsAbout(about)
+    .filter(isWaiting)
+    .map((request) => (
+      <p key={request.id} class="note warn">
+        {replaced.includes(request)
+          ? words.replaces(requestText(request, about))
+          : words.alsoWaits(requestText(request, about), userName(request.by))}
+      </p>
+    ));
+}
+
+/** A request in a few words: the score, the winner, or the action with its amount. */
+export function requestText(request: WaitingRequest, about = subjectsOf(request)[0]): string {
+  const { method, path, body } = request;
+  const id = Number(about?.split("/")[1]);
+  const facts = resultsOf(request).get(id);
+  if (facts) return factsText(facts);
+  const action = method === "PATCH" ? "rename" : (path.replace(/\?.*/, "").split("/").at(-1) ?? "");
+  const { amount, winner } = body;
+  const outcome = typeof winner === "string" && games.peek(id)?.outcomes.find(({ key }) => key === winner);
+  const detail = typeof amount === "number" ? formatMoney(amount) : outcome && outcome.label;
+  return [strings.approval.actions[action] ?? action, detail].filter(Boolean).join(", ");
+}
+
+function Request({ request, about }: { request: WaitingRequest; about?: Subject }): ComponentChildren {
+  const retract = async (): Promise<void> => {
+    const answer = await withdraw(request);
+    await readInbox();
+    if (answer.ok && answer.value.changed) notices.show("good", words.withdrawn);
+    else notices.show("bad", answer.ok ? words.tooLate : problemText(answer.problem));
+  };
+  // A request for several matches is retracted in the inbox, which shows them all.
+  const mayRetract = isOwn(request) && request.state !== "approved" && subjectsOf(request).length <= 1;
+  return (
+    <span class={isWaiting(request) ? "waiting" : "waiting ended"} data-testid="waiting">
+      <a href="/admin/inbox">{`${words.states[request.state]}: ${requestText(request, about)}`}</a>
+      {mayRetract && (
+        <button type="button" class="link" onClick={() => void retract()}>
+          {words.withdraw}
+        </button>
+      )}
+    </span>
+  );
+}

@@ -5,7 +5,7 @@ import { counted } from "./counted.ts";
 
 export const admins = {
   screens: {
-    matches: "Markets",
+    matches: "Desk",
     club: "Club",
     teams: "Teams",
     winners: "Winners",
@@ -21,7 +21,7 @@ export const admins = {
     today: "Today",
     invitations: "Invitations",
     site: "Site",
-    keys: "Keys",
+    keys: "API keys",
     audit: "Audit log",
     access: "Access log",
   },

@@ -1,6 +1,6 @@
 // The fund of multiples, as admins read it.
 export const fund = {
-  title: "Accumulator fund",
+  title: "Accumulators",
   moveIn: "Transfer in",
   moveOut: "Transfer out",
   figures: {

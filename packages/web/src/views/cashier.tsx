@@ -59,6 +59,7 @@ export function CashierPage() {
         <ActionButton
           title={words.enter}
           action={words.enter}
+          isMain
           route="POST /api/admin/payments"
           hint={words.enterHint}
           reason="optional"

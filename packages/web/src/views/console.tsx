@@ -25,6 +25,8 @@ import { NotFoundPage } from "./not-found.tsx";
 import { SCREENS } from "./screens.tsx";
 import { isPointsOnly } from "../parts/club/has-rounds.ts";
 import { Waiting, WaitingOnScreen } from "../parts/inbox/waiting.tsx";
+import { PendingName } from "../parts/staff/pending-name.ts";
+import { Pending } from "../parts/staff/trouble.tsx";
 
 /** /admin shows the first of these that the user may open. */
 const DESKS = ["matches", "payments", "customers", "cluster"];
@@ -73,7 +75,9 @@ export function Console({ children }: { children: ComponentChildren }) {
         ) : (
           <WaitingOnScreen name={current} />
         )}
-        <Content name={name === "start" ? start : name} id={id} item={item} />
+        <PendingName.Provider value={items.find((each) => each.name === (start ?? current))?.text ?? ""}>
+          <Content name={name === "start" ? start : name} id={id} item={item} />
+        </PendingName.Provider>
       </main>
     </div>
   );
@@ -86,9 +90,9 @@ function Content({ name, id, item }: Record<"name" | "id" | "item", string | und
   if (name !== undefined && screen === undefined) return <NotFoundPage />;
   const isFile = name === "customers" && id !== undefined;
   if (screen === undefined || !may(isFile ? "GET /api/admin/users/:id/bets" : screen.needs))
-    return <p class="quiet">{rights.value?.wasAsked ? strings.forbidden : strings.loading}</p>;
+    return rights.value?.wasAsked ? <p class="quiet">{strings.forbidden}</p> : <Pending problem={null} />;
   // Amounts need the book's currency.
-  if (refreshes.value === 0) return <p class="quiet">{strings.loading}</p>;
+  if (refreshes.value === 0) return <Pending problem={null} />;
   if (isFile) return <CustomerPage key={id} userId={id} item={item} />;
   if (id !== undefined && numberOf(id) === undefined) return <NotFoundPage />;
   return <Fragment key={id}>{screen.page(numberOf(id))}</Fragment>;

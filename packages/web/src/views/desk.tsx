@@ -90,6 +90,7 @@ function Desk({ beginsWithGames }: { beginsWithGames: boolean }) {
             <DialogButton
               key={kind}
               text={strings.import.titles[kind]}
+              kind={!isGames && (kind === "results") === (tab === "toSettle") ? "primary" : undefined}
               dialog={(close) => <FileDialog kind={kind} onDone={onImported} onClose={close} />}
             />
           ))}

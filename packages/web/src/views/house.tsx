@@ -37,6 +37,7 @@ export function HousePage() {
         <ActionButton
           title={words.addMoney}
           action={words.addMoney}
+          isMain
           route="POST /api/admin/bankroll"
           send={addMoney}
           onDone={reload}

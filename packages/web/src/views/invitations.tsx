@@ -37,6 +37,7 @@ export function InvitationsPage() {
   const createButton = (
     <ActionButton
       title={words.create}
+      isMain
       action={words.create}
       reason="none"
       send={({ form }) =>

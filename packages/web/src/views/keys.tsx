@@ -58,6 +58,7 @@ export function KeysPage() {
       title={words.title}
       tools={
         <ActionButton
+          isMain
           title={words.create}
           action={words.create}
           reason="none"

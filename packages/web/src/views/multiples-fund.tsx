@@ -30,6 +30,7 @@ export function MultiplesFundPage() {
     <ActionButton
       title={title}
       action={title}
+      isMain={sign > 0}
       route="POST /api/admin/multiples/fund"
       send={(entered) => moveMoney(entered, sign)}
       onDone={reload}

@@ -82,7 +82,7 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
   ]);
   await expect.poll(() => ticker.locator("li", { hasText: "8.00" }).getAttribute("class")).toContain("void");
   await expectBalance(bert, "88.00");
-  await admin.getByRole("heading", { name: "Trading desk" }).click();
+  await admin.getByRole("heading", { name: "Desk", exact: true }).click();
   await expect.poll(() => lines.count()).toBe(3);
   await admin.goto("/admin/audit");
   await expect.poll(() => admin.getByTestId("audit").textContent()).toContain("a typing error of ours");

@@ -454,7 +454,7 @@ test("new rules apply to the next customer", async () => {
   await page.getByTestId("rules").getByText("25.00").waitFor();
   await expectBookBalance((await newUser("newcomer")).call, 2_500);
   await expectAccessible();
-  await openScreen(page, "Markets");
+  await openScreen(page, "Desk");
   await press("Games");
   await page.getByText("New game").click();
   await page.getByTestId("admin-games").waitFor();

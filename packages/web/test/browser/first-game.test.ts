@@ -260,7 +260,7 @@ test(
       .poll(() =>
         admin.getByRole("navigation", { name: "Menu" }).locator(":is(a, summary):visible").allTextContents(),
       )
-      .toEqual(["Markets", "Customers", "Today", "Inbox", "Cluster", "More"]);
+      .toEqual(["Desk", "Customers", "Today", "Inbox", "Cluster", "More"]);
     await admin.getByText("New game").waitFor();
     await look("desk", admin);
 

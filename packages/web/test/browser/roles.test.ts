@@ -149,7 +149,7 @@ describe("in a book that demands passkeys of its staff", () => {
     await page.getByLabel("Your password").fill(PASSWORD);
     await page.keyboard.press("Enter");
     await page.getByTestId("recovery-codes").waitFor();
-    await page.getByRole("link", { name: "Continue to the desk" }).click();
+    await page.getByRole("link", { name: "Continue to the console" }).click();
     await page.getByRole("link", { name: "Inbox" }).waitFor();
     expect(await page.getByTestId("lacks-passkey").count()).toBe(0);
   });

@@ -72,7 +72,7 @@ function FirstPasskey() {
     return (
       <>
         <RecoveryCodes codes={codes} />
-        <a class="button primary" href="/admin" onClick={() => (isAddingPasskey.value = false)}>
+        <a class="button primary" href="/admin/start" onClick={() => (isAddingPasskey.value = false)}>
           {words.toDesk}
         </a>
       </>

@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 /** A button that opens a dialog. */
 export function DialogButton(props: {
   text: string;
-  kind?: "primary" | "danger";
+  kind?: "primary" | "danger" | undefined;
   dialog: (close: () => void) => ComponentChildren;
 }) {
   const [isOpen, setOpen] = useState(false);

@@ -13,6 +13,7 @@ import { type Sent, useSubmit } from "../controls/use-submit.ts";
 import { Trouble } from "./trouble.tsx";
 import { announceFiled, isFiled, useNeedsApproval } from "../inbox/requests.ts";
 import { inbox } from "../../strings/inbox.ts";
+import { PendingName } from "./pending-name.ts";
 
 /** What the admin has entered. */
 export interface ActionInput {
@@ -80,7 +81,7 @@ export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () =>
     <Dialog title={props.title} onClose={onClose}>
       <form class={props.isWide ? "form action roomy" : "form action"} onSubmit={onSubmit} onInput={onInput}>
         {props.hint && <p class="quiet">{props.hint}</p>}
-        {props.children}
+        <PendingName.Provider value="">{props.children}</PendingName.Provider>
         <div class="stack action-foot">
           {reason !== "none" && (
             <Field name="reason" label={strings.reason} required={reason === "required"} />
@@ -113,10 +114,15 @@ export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () =>
 }
 
 /** A button that opens an `ActionDialog`. @param text of the button; the dialog's title unless stated */
-export function ActionButton<Value>({ text, ...props }: ActionProps<Value> & { text?: string }) {
+export function ActionButton<Value>({
+  text,
+  isMain,
+  ...props
+}: ActionProps<Value> & { text?: string; isMain?: boolean }) {
   return (
     <DialogButton
       text={text ?? props.title}
+      kind={isMain ? "primary" : undefined}
       dialog={(close) => <ActionDialog {...props} onClose={close} />}
     />
   );

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { formatMoney } from "../../text/money.ts";
 import { useTitle } from "../controls/use-title.ts";
+import { PendingName } from "./pending-name.ts";
 
 interface Titled {
   readonly title: string;
@@ -17,7 +18,7 @@ export function Screen({ title, tools, children }: Titled) {
         <h1>{title}</h1>
         {tools}
       </div>
-      {children}
+      <PendingName.Provider value={title}>{children}</PendingName.Provider>
     </section>
   );
 }
@@ -29,7 +30,7 @@ export function Panel({ title, tools, children, testId }: Titled & { testId?: st
         <h2>{title}</h2>
         {tools}
       </div>
-      {children}
+      <PendingName.Provider value={title}>{children}</PendingName.Provider>
     </section>
   );
 }

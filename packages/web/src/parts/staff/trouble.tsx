@@ -1,9 +1,10 @@
 import type { Problem } from "@quorumbook/client";
-import { useState } from "preact/hooks";
+import { useContext, useState } from "preact/hooks";
 import { commands, notices } from "../../client.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { CopyField } from "./copy-field.tsx";
+import { PendingName } from "./pending-name.ts";
 
 /** Says what went wrong. An action that needs a second admin waits in the inbox, or else gets a link to send to one. */
 export function Trouble({ of: trouble }: { of: Problem | string | null }) {
@@ -44,7 +45,14 @@ function Filed({ id }: { id: number }) {
   );
 }
 
-/** A placeholder for data that are still loading. */
+/** A placeholder for data that are still loading. It names them, and holds their place. */
 export function Pending({ problem }: { problem: Problem | null }) {
-  return problem ? <Trouble of={problem} /> : <p class="quiet">{strings.loading}</p>;
+  const name = useContext(PendingName);
+  if (problem) return <Trouble of={problem} />;
+  // The style sheet writes the name, so that a search of the page finds only the real heading.
+  return (
+    <p class={name ? "quiet pending" : "quiet"} data-name={name || undefined}>
+      {strings.loading}
+    </p>
+  );
 }

@@ -25,7 +25,7 @@ export const en = {
     wrongAddress:
       "Passkeys do not work at this address. Use HTTPS with a domain name, or localhost on the server itself.",
     toLocalhost: "Sign in at localhost",
-    toDesk: "Continue to the desk",
+    toDesk: "Continue to the console",
   },
   passkeys: {
     title: "Passkeys",

@@ -14,8 +14,13 @@ type SentenceGame = Pick<
 /** For each correction of the bet, the change of a score that caused it. */
 type Scores = readonly (ScoreCorrection | undefined)[];
 
-/** What became of a bet, as support reads it out to the customer. */
-export function betSentence(bet: BetListing, game: SentenceGame, scores: Scores = []): string {
+/** What became of a bet, as support reads it out to the customer. @param final the match's final score */
+export function betSentence(
+  bet: BetListing,
+  game: SentenceGame,
+  scores: Scores = [],
+  final?: readonly number[],
+): string {
   const { deduction = 0, replaces, status } = bet;
   const isDeducted = deduction > 0 && (status === "open" || status === "won");
   return [
@@ -23,6 +28,7 @@ export function betSentence(bet: BetListing, game: SentenceGame, scores: Scores 
     bet.keyId !== undefined && caller.byKey(bet.keyId),
     ...partsSold(bet, 1),
     fate(bet, game),
+    status === "lost" && final && caller.finalScore(final.join("–")),
     isDeducted && caller.deduction(deduction),
     ...correctionsOf(bet, scores),
   ]

@@ -12,6 +12,7 @@ export const caller = {
     `${label} finished in a dead heat, so your bet pays ${part} of the full amount. We paid you ${paid}.`,
   lost: (label: string, winner: string | undefined) =>
     `Your bet on ${label} lost.${winner === undefined ? "" : ` The result was: ${winner}.`}`,
+  finalScore: (score: string) => `The match ended ${score}.`,
   halfLost: (label: string, paid: string) =>
     `Half of your bet on ${label} lost. We refunded the other half (${paid}).`,
   cashedOut: (paid: string) => `You cashed out this bet for ${paid}, so the result does not affect it.`,

@@ -555,7 +555,7 @@ export const de: typeof strings = {
     limits: "Limits und Selbstsperre",
     forPoints: (name) => `${name} ist ein Tippspiel um Punkte.`,
     playMoney: (name) => `${name} ist für Erwachsene und nutzt Spielgeld.`,
-    terms: "Regeln",
+    terms: "AGB",
     bettingRules: "Wettregeln",
     runsOn: "Läuft mit Quorumbook",
     licenses: "Lizenzen",

@@ -3,7 +3,7 @@ import type { Facts, MarketType } from "@quorumbook/client";
 import { counted } from "./counted.ts";
 
 export const desk = {
-  title: "Trading desk",
+  title: "Desk",
   view: "Matches to show",
   views: { live: "Live", today: "Today", ahead: "All days" },
   toSettle: (count: number, awaited: number) =>
@@ -37,10 +37,12 @@ export const desk = {
   grades: { lost: "Lost", won: "Won", halfWon: "Half won", halfLost: "Half lost" } as Record<string, string>,
   stakesBack: "Stakes refunded",
   nobody: "Nobody",
-  worst: "Worst-case score",
+  worst: "Worst case",
+  ifScore: (score: string) => `if ${score}`,
   ofMargin: (percent: number) => `${percent}% of limit`,
   ofLimit: (percent: number) => `${percent}% of limit`,
-  ofOldPrices: (percent: number) => `${percent}% of stale-price limit`,
+  ofOldPrices: (percent: number) => `${percent}% of reduced limit`,
+  oldPrices: "The limit is reduced because the prices are old. Send new prices to restore it.",
   betting: "Betting",
   states: {
     halfTime: "Half-time",
@@ -137,6 +139,8 @@ export const result = {
   voidLater:
     "Markets still missing result data after 72 hours are voided. They are resettled if the data arrives later.",
   replace: "Replace",
+  early: (start: string) =>
+    `This match is not due to be over yet (start: ${start}). Check that it is the right one.`,
   complete: "Complete",
   qualifier: "Qualifying team",
   moved: "Changed",

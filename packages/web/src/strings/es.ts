@@ -551,7 +551,7 @@ export const es: typeof strings = {
     limits: "Límites y autoexclusión",
     forPoints: (name) => `${name} es un juego de pronósticos por puntos.`,
     playMoney: (name) => `${name} es para adultos y usa dinero ficticio.`,
-    terms: "Normas",
+    terms: "Condiciones",
     bettingRules: "Reglas de apuestas",
     runsOn: "Funciona con Quorumbook",
     licenses: "Licencias",

@@ -155,6 +155,11 @@ export const house = {
   },
   audit: {
     title: "Audit log",
+    fields: { facts: "result" } as Record<string, string>,
+    deciders: { person: "a member of staff", cashier: "the payment provider's program" } as Record<
+      string,
+      string
+    >,
     actions: {
       openBook: "Opened the book",
       createGame: "Opened a market",

@@ -553,7 +553,7 @@ export const it: typeof strings = {
     limits: "Limiti e autoesclusione",
     forPoints: (name) => `${name} è un gioco di pronostici a punti.`,
     playMoney: (name) => `${name} è per adulti e usa soldi finti.`,
-    terms: "Regolamento",
+    terms: "Termini",
     bettingRules: "Regole delle scommesse",
     runsOn: "Basato su Quorumbook",
     licenses: "Licenze",

@@ -156,7 +156,7 @@ export const matchDay = {
     limits: "Limits and self-exclusion",
     forPoints: (name: string) => `${name} is a points-based prediction game.`,
     playMoney: (name: string) => `${name} is for adults only and uses play money.`,
-    terms: "Rules",
+    terms: "Terms",
     bettingRules: "Betting rules",
     runsOn: "Powered by Quorumbook",
     licenses: "Open-source licences",

@@ -85,11 +85,22 @@ function betOf({ before, after }: AuditItem): number | undefined {
 function Changes({ item: { before = {}, after = {}, gameId = 0 } }: { item: AuditItem }) {
   const game = games.find(gameId)?.peek();
   return Object.keys({ ...before, ...after }).map((name) => {
-    const [old, now] = [before, after].map((fields) => fieldText(name, fields[name], game));
+    const [old, now] = [before, after].map((fields) => inWords(name, fieldText(name, fields[name], game)));
     return old === now ? null : (
       <div key={name} class="difference">
-        <span class="quiet">{fieldLabel(name)}</span> {old !== "" && <del>{old}</del>} <ins>{now}</ins>
+        <span class="quiet">{words.fields[name] ?? fieldLabel(name)}</span> {old !== "" && <del>{old}</del>}{" "}
+        <ins>{now}</ins>
       </div>
     );
   });
+}
+
+/** The log has the book's own words, such as "final, 2-1". */
+function inWords(name: string, text: string): string {
+  if (name === "by") return words.deciders[text] ?? text;
+  if (name !== "facts") return text;
+  const states: Readonly<Record<string, string>> = strings.desk.states;
+  return text
+    .replace(/^(\w+),?/, (_, state: string) => states[state] ?? state)
+    .replaceAll(/(\d)-(?=\d)/g, "$1–");
 }

@@ -18,7 +18,7 @@ import {
   NameField,
   ShownNameField,
 } from "../parts/sign-in/newcomer.tsx";
-import { doorProblemText } from "../parts/sign-in/problem-text.ts";
+import { doorProblemText, isAboutUsername } from "../parts/sign-in/problem-text.ts";
 import { Icon } from "../parts/graphics/icon.tsx";
 import { router } from "../routing.ts";
 import { doors } from "../strings/doors.ts";
@@ -37,6 +37,7 @@ function Entrance({ isJoining }: { isJoining: boolean }) {
   const busy = useSignal(false);
   const pending = useSignal<PendingLogin | null>(null);
   const trouble = useSignal("");
+  const nameTrouble = useSignal("");
   const words = strings.login;
   const isClosed = site?.registration === "closed";
   const isNew = wantsAccount.value && !isClosed;
@@ -53,6 +54,7 @@ function Entrance({ isJoining }: { isJoining: boolean }) {
     const logIn = (proof?: SecondFactor) => session.login(username, password, proof);
     busy.value = true;
     trouble.value = "";
+    nameTrouble.value = "";
     const problem = await (isNew
       ? session.register(username, password, {
           ...conditionsOf(form, invitation),
@@ -62,7 +64,7 @@ function Entrance({ isJoining }: { isJoining: boolean }) {
     busy.value = false;
     if (problem?.code === "second_factor_required")
       pending.value = { challenge: problem.facts["passkey"], send: logIn };
-    else trouble.value = doorProblemText(problem);
+    else (problem && isAboutUsername(problem) ? nameTrouble : trouble).value = doorProblemText(problem);
   };
   const goElsewhere = async (): Promise<void> => {
     const answer = await commands.doors.startElsewhere(invitation);
@@ -76,7 +78,7 @@ function Entrance({ isJoining }: { isJoining: boolean }) {
       {isNew && !isInvited && site && (
         <p hidden={whatOthersSee(site.showNames) === ""}>{whatOthersSee(site.showNames)}</p>
       )}
-      <NameField isNew={isNew} />
+      <NameField isNew={isNew} trouble={nameTrouble.value} />
       {isNew && site?.showNames && <ShownNameField />}
       <PasswordField
         key={String(isNew)}

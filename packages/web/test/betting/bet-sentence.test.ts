@@ -39,3 +39,13 @@ test.each<[RegExp, Partial<BetListing>, Partial<Game>?]>([
   const outcomes = [SWIFT, { ...SWIFT, key: "opt2", label: "Comet" }];
   expect(betSentence({ ...BET, ...bet }, { outcomes, totalStaked: 0, ...game })).toMatch(sentence);
 });
+
+test("support reads the final score to a customer who has lost", () => {
+  const bet = { status: "lost", label: "Leeds", stake: 100 } as Parameters<typeof betSentence>[0];
+  const game = { outcomes: [{ key: "opt3", label: "Hull" }], winner: "opt3" } as Parameters<
+    typeof betSentence
+  >[1];
+  expect(betSentence(bet, game, [], [0, 2])).toBe(
+    "Your bet on Leeds lost. The result was: Hull. The match ended 0–2.",
+  );
+});

@@ -40,7 +40,9 @@ test("a customer pays in, wins, and is paid after a review by two admins", { tim
     await ann.goto("/account");
     await ann.getByLabel("Amount").fill("50");
     await press(ann, "Deposit");
-    await textOf(ann, "how-to-pay").toMatch(/No payment method has been set up.*:[0-9A-Z]{18}$/);
+    await textOf(ann, "how-to-pay").toMatch(
+      /No payment method has been set up.*:[0-9A-Z]{18}Copy reference$/,
+    );
     await picture("how-to-pay", ann);
   });
 

@@ -62,7 +62,8 @@ export function Statement({ onRead }: { onRead: () => void }) {
     return bet?.status === "cashedOut" || bet?.cashOuts?.some((part) => part.at === at) === true;
   };
   const names = new Map(bets.all.value.map((bet) => [bet.id, betName(bet)]));
-  const rows = ledger.items.value;
+  // A book without a welcome bonus opens each account with an entry of nothing.
+  const rows = ledger.items.value.filter(({ cause, amount }) => cause !== "welcome" || amount !== 0);
   const trouble = ledger.trouble.value;
   return (
     <section class="panel">

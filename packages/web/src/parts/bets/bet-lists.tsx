@@ -12,6 +12,7 @@ import { useReading } from "../controls/use-reading.ts";
 import { MultipleCard } from "../multiples/multiple-card.tsx";
 import { BetCard } from "./bet-card.tsx";
 import { RefusedCard } from "./refused-card.tsx";
+import { useKeptFocus } from "../controls/use-kept-focus.ts";
 
 /** Bets are shown in steps, because each may have to read its game. */
 const STEP = 15;
@@ -86,6 +87,8 @@ export function BetList({ shown }: { shown: Shown }) {
     for (const list of lists)
       if (shownMax.value > found.length || list.items.value.length < shownMax.value) void list.readMore();
   };
+  // A bet that is cashed out leaves the list, with the button that had the focus.
+  const cards = useKeptFocus<HTMLUListElement>(String(found.length));
   return (
     <>
       {trouble && (
@@ -98,7 +101,9 @@ export function BetList({ shown }: { shown: Shown }) {
           {lists.every((list) => list.isLoaded.value) ? none : words.loading}
         </p>
       )}
-      <ul class="bet-list">{found.slice(0, shownMax.value).map(cardOf)}</ul>
+      <ul ref={cards} class="bet-list" tabIndex={-1}>
+        {found.slice(0, shownMax.value).map(cardOf)}
+      </ul>
       {(hasMore || found.length > shownMax.value) && (
         <BusyButton
           type="button"

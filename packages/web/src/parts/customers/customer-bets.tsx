@@ -1,6 +1,6 @@
 // A single in a customer's story.
 import type { BetListing } from "@quorumbook/client";
-import { commands } from "../../client.ts";
+import { commands, fixtures, offer } from "../../client.ts";
 import { betSentence, cashOutSentence } from "../../betting/bet-sentence.ts";
 import { shownOdds } from "../../betting/pool.ts";
 import { singleReturn } from "../../betting/potential-return.ts";
@@ -20,6 +20,7 @@ import { BetReceipt } from "./customer-receipts.tsx";
 import { type Owner, ReadOut, StoryLine } from "./story-line.tsx";
 import { VoidSaleButton } from "./void-sale-button.tsx";
 import { Waiting } from "../inbox/waiting.tsx";
+import { useReading } from "../controls/use-reading.ts";
 
 const EARLIER_ODDS_SHOWN = 3;
 const words = strings.customers;
@@ -58,6 +59,9 @@ function BetStory({ bet, owner }: { bet: BetListing; owner: Owner }) {
     [],
   );
   const scores = useScoreCorrections(bet);
+  const fixtureId = bet.status === "lost" ? game?.fixtureId : undefined;
+  useReading(async () => fixtureId === undefined || (await offer.readFixture(fixtureId)).ok, [fixtureId]);
+  const facts = fixtures.find(fixtureId ?? 0)?.facts;
   if (!game) return <Pending problem={problem} />;
   const times = [
     [words.placed(bet.id), bet.placedAt],
@@ -78,7 +82,9 @@ function BetStory({ bet, owner }: { bet: BetListing; owner: Owner }) {
   const isOffered = game.status === "open" && typeof odds === "number";
   return (
     <>
-      <ReadOut sentence={betSentence(bet, game, scores)} />
+      <ReadOut
+        sentence={betSentence(bet, game, scores, facts?.state === "final" ? facts.score : undefined)}
+      />
       {now?.cashOut && <ReadOut sentence={cashOutSentence(now.cashOut, game)} />}
       <Facts
         testId="bet-times"

@@ -24,6 +24,9 @@ import { isFiled } from "../inbox/requests.ts";
 const BYTES_READ_MAX = 64 * 1024 * 1024;
 const words = strings.import;
 
+/** These are no faults of the file. A field above takes the answer. */
+const QUESTIONS = new Set([NEEDS_DATE_ORDER, "team", "sport"]);
+
 /** A published file, or pasted rows, become matches or results. The button confirms exactly the preview. */
 export function FileDialog({
   kind,
@@ -115,7 +118,7 @@ export function FileDialog({
       <label>
         <span>{words.paste}</span>
         <textarea
-          rows={5}
+          rows={typeof file.content === "string" ? 5 : 1}
           wrap="off"
           spellcheck={false}
           value={typeof file.content === "string" ? file.content : ""}
@@ -162,7 +165,16 @@ export function FileDialog({
           )}
         </p>
       )}
-      {input && (shown ? <FileReport report={shown} kind={kind} /> : <Pending problem={problem} />)}
+      {input && shown && <FileReport report={shown} kind={kind} />}
+      {input &&
+        !shown &&
+        (problem && QUESTIONS.has(problem.code) ? (
+          <p class="note" role="status">
+            {problem.detail}
+          </p>
+        ) : (
+          <Pending problem={problem} />
+        ))}
     </ActionDialog>
   );
 }

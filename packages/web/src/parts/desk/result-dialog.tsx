@@ -1,7 +1,7 @@
 import { SINCE, SPORT } from "@quorumbook/betting-core/internal";
 import type { Facts, FactsPreview, Fixture, Problem } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, fixtures, games, notices, offer, rules } from "../../client.ts";
+import { commands, fixtures, games, notices, offer, rules, serverClock } from "../../client.ts";
 import { gradesText, marketTitle } from "../../trading/desk-markets.ts";
 import { formText } from "../../input/form-text.ts";
 import { formatMoney } from "../../text/money.ts";
@@ -15,7 +15,7 @@ import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Signed } from "../staff/panel.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
-import { hasResult, marketsOf } from "./match-state.tsx";
+import { hasResult, marketsOf, startText } from "./match-state.tsx";
 import { replacedBy, replacing } from "../inbox/requests.ts";
 import { EarlierRequests } from "../inbox/waiting.tsx";
 
@@ -80,6 +80,9 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
     >
       <EarlierRequests about={subject} />
       <FactFields fixture={opened} state={form ? formText(form, "state") : firstState(opened)} />
+      {facts?.state === "final" && isEarly(fixture) && (
+        <p class="note warn">{words.early(startText(fixture.startsAt))}</p>
+      )}
       {typeof typed === "string" && <p class="quiet">{typed}</p>}
       {facts && (preview ? <Preview preview={preview} outdated={outdated} /> : <Pending problem={problem} />)}
       {(facts?.confirmed === true ||
@@ -87,6 +90,14 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
         isInDoubt(problem)) && <Checkbox name="confirmed" label={words.confirmScore} initial={false} />}
     </ActionDialog>
   );
+}
+
+/** A match cannot be over yet, unless its start is wrong or somebody has reported its end. */
+function isEarly(fixture: Fixture): boolean {
+  const { startsAt, live } = fixture;
+  if (hasResult(fixture) || live?.phase === "ended") return false;
+  const minutes = SPORT[sportOf(fixture)].shortestMinutes;
+  return serverClock.now.value < Date.parse(startsAt) + minutes * 60_000;
 }
 
 /** A settled market cannot wait again, so the book refuses such a correction until it is confirmed. */

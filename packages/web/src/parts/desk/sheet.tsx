@@ -137,11 +137,14 @@ function Worst({
   const level = !risk ? words.ofMargin : risk.limitNow < risk.limit ? words.ofOldPrices : words.ofLimit;
   return (
     <>
-      <strong>{worst.result !== 0 && worst.score?.join("–")}</strong> <Signed amount={worst.result} />
+      <Signed amount={worst.result} />{" "}
+      {worst.result !== 0 && worst.score && <span class="level">{words.ifScore(worst.score.join("–"))}</span>}
       <svg aria-hidden="true">
         <rect width={`${percent}%`} height="100%" />
       </svg>
-      <small class="level">{level(percent)}</small>
+      <small class="level" title={level === words.ofOldPrices ? words.oldPrices : undefined}>
+        {level(percent)}
+      </small>
     </>
   );
 }

@@ -66,6 +66,12 @@ function HowToPay({
   deposit: Payment;
   text: string | null;
 }) {
+  const reference = String(payReference ?? id);
+  const copy = (): Promise<void> =>
+    navigator.clipboard.writeText(reference).then(
+      () => notices.show("good", money.howToPay.copied),
+      () => notices.show("bad", money.howToPay.notCopied),
+    );
   return (
     <div class="stack" data-testid="how-to-pay">
       <h3>{money.howToPay.title(formatMoney(amount))}</h3>
@@ -73,9 +79,16 @@ function HowToPay({
       <p>
         {money.howToPay.reference}
         <code class="secret" translate={false}>
-          {payReference ?? id}
+          {reference}
         </code>
       </p>
+      {"clipboard" in navigator && (
+        <p>
+          <button type="button" class="button small" onClick={() => void copy()}>
+            {money.howToPay.copy}
+          </button>
+        </p>
+      )}
     </div>
   );
 }

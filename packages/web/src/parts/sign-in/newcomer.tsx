@@ -5,7 +5,7 @@ import { doors } from "../../strings/doors.ts";
 import { strings } from "../../strings.ts";
 import { Field } from "../controls/field.tsx";
 
-export function NameField({ isNew }: { isNew: boolean }) {
+export function NameField({ isNew, trouble }: { isNew: boolean; trouble?: string | undefined }) {
   return (
     <>
       <label>
@@ -19,8 +19,14 @@ export function NameField({ isNew }: { isNew: boolean }) {
           minLength={3}
           maxLength={32}
           aria-describedby={isNew ? "username-hint" : undefined}
+          aria-invalid={trouble ? true : undefined}
         />
       </label>
+      {trouble && (
+        <p class="trouble" role="alert">
+          {trouble}
+        </p>
+      )}
       {isNew && (
         <p class="hint" id="username-hint">
           {strings.login.usernameHint}

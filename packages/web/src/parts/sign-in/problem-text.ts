@@ -11,3 +11,7 @@ export function doorProblemText(problem: Problem | string | null): string {
   if (JSON.stringify(problem.facts["errors"] ?? []).includes('"/shownName"')) return doors.nameBad;
   return problemText(problem);
 }
+
+export function isAboutUsername({ code, facts }: Problem): boolean {
+  return code === "username_taken" || JSON.stringify(facts["errors"] ?? []).includes('"/username"');
+}

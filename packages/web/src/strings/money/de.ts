@@ -19,6 +19,9 @@ export const de: typeof en = {
   howToPay: {
     title: (amount) => `So zahlen Sie ${amount} ein`,
     reference: "Geben Sie diesen Verwendungszweck an:",
+    copy: "Verwendungszweck kopieren",
+    copied: "Der Verwendungszweck wurde kopiert.",
+    notCopied: "Das Kopieren ist fehlgeschlagen. Markieren Sie den Text.",
     notSetUp:
       "Diese Seite hat noch keinen Zahlungsweg eingerichtet. Fragen Sie den Betreiber, bevor Sie Geld senden.",
   },

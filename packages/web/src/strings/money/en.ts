@@ -16,6 +16,9 @@ export const en = {
   howToPay: {
     title: (amount: string) => `How to pay ${amount}`,
     reference: "Include this reference with your payment:",
+    copy: "Copy reference",
+    copied: "Reference copied.",
+    notCopied: "Could not copy the reference. Select it instead.",
     notSetUp: "No payment method has been set up yet. Contact support before sending any money.",
   },
   withdraw: {

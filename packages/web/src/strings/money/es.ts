@@ -19,6 +19,9 @@ export const es: typeof en = {
   howToPay: {
     title: (amount) => `Cómo pagar ${amount}`,
     reference: "Indica esta referencia en tu pago:",
+    copy: "Copiar referencia",
+    copied: "Referencia copiada.",
+    notCopied: "No se ha podido copiar la referencia. Selecciónala.",
     notSetUp:
       "Este sitio aún no ha configurado una forma de pago. Pregunta a su personal antes de enviar dinero.",
   },

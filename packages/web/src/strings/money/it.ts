@@ -19,6 +19,9 @@ export const it: typeof en = {
   howToPay: {
     title: (amount) => `Come pagare ${amount}`,
     reference: "Indica questa causale nel pagamento:",
+    copy: "Copia la causale",
+    copied: "Causale copiata.",
+    notCopied: "Impossibile copiare la causale. Selezionala.",
     notSetUp:
       "Questo sito non ha ancora impostato un metodo di pagamento. Chiedi al suo staff prima di inviare denaro.",
   },

@@ -127,7 +127,7 @@ describe("a bettor", () => {
     await other.getByLabel("Username").fill(username);
     await other.getByLabel("Password", { exact: true }).fill(password);
     await other.getByRole("button", { name: "Sign in" }).click();
-    await anna.getByRole("link", { name: "Sign in" }).waitFor();
+    await anna.getByRole("link", { name: "Sign in", exact: true }).waitFor();
     expect(await balance(anna).count()).toBe(0);
     await balance(other).waitFor();
   });

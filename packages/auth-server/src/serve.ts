@@ -100,6 +100,8 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
       purpose: "reload the signing keys",
       subject: "keys",
       everyMs: KEYS_REREAD_MS,
+      // In a rotation, another machine may seal the keys again before this one has the new secret.
+      quietMs: 10_000,
       run: rereadKeys,
     });
     jobs.start(guards.job, answeringJob(database, guard));

@@ -100,5 +100,6 @@ async function tryPrometheus(site: Site): Promise<void> {
       mounts,
     });
   }
-  await runProgram("promtool", "test", "rules", join(import.meta.dirname, "alerts.test.yml"));
+  for (const file of ["alerts.test.yml", "faults.test.yml"])
+    await runProgram("promtool", "test", "rules", join(import.meta.dirname, file));
 }

@@ -20,7 +20,7 @@ const SERVER = String.raw`(?: (?:node[\d-][\w-]*|nats\d|leader|all|NODE|auth|gat
 /** A command in a text, with the arguments that must come before `--data`, or else with its first option. */
 const MENTION = new RegExp(
   String.raw`(${VARIABLES})(?<![\w./@:-]|npx |npm run (?:-s )?)quorumbook ((?:${COMMAND_NAMES.join("|")}|help|COMMAND|--version|\[options\])(?![\w-])` +
-    String.raw`(?:(?<=cluster) (?:status|kill|pause|resume|restart|join|shrink)${SERVER}|(?<=logs)${SERVER}| -[\w-]+)?)`,
+    String.raw`(?:(?<=cluster) (?:status|kill|pause|resume|restart|join|shrink)${SERVER}|(?<=logs)${SERVER}|(?<!logs) -[\w-]+)?)`,
   "g",
 );
 const CLAUSE_END = /[,.;:](?:\s|$)|\n|quorumbook /;

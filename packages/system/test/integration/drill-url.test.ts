@@ -60,6 +60,10 @@ test("it needs an admin and a confirmation, and changes nothing without them", a
   expect((await system.run(["drill", "--url", `${system.origin}/games/1`])).err).toContain(
     "is not a book's gateway",
   );
+  const other = await startSystem({ QUORUMBOOK_NODES: "1" });
+  expect((await system.run(["drill", "--yes", "--url", system.origin, "--url", other.origin])).err).toContain(
+    "does not serve the book",
+  );
   expect(await admin.commands.book()).toMatchObject({ value: { deposits: 0, openGames: 0 } });
 });
 

@@ -26,6 +26,7 @@ import {
 import { ClusterEvents, type OnClusterEvent } from "./cluster-events.ts";
 import { committedEntryOf } from "./committed-entry.ts";
 import { SlowSyncs } from "./slow-syncs.ts";
+import { TlsWarnings } from "./tls-warnings.ts";
 
 export interface RaftLogOptions {
   readonly nodeId: string;
@@ -141,6 +142,7 @@ export class RaftLog implements ReplicatedLog {
   readonly #store: RaftStore<LoggedCommand, Applied>;
   readonly #listeners = new Set<(event: LogEvent) => void>();
   readonly #syncs: SlowSyncs;
+  readonly #warnings: TlsWarnings;
   /** The fatal event is stored, so that a listener that subscribes later still gets it. */
   #fatal: LogEvent | undefined;
 
@@ -148,6 +150,10 @@ export class RaftLog implements ReplicatedLog {
     const { onWarning, onEvent } = options;
     this.#store = store;
     this.#syncs = new SlowSyncs(options);
+    this.#warnings = new TlsWarnings({
+      onWarning,
+      reachesAllMembers: () => this.status().members.every(({ reachable }) => reachable),
+    });
     const events = onEvent && new ClusterEvents(store.status(), onEvent);
     store.on((event) => {
       events?.note(event);
@@ -168,7 +174,7 @@ export class RaftLog implements ReplicatedLog {
           this.#emit(this.#fatal);
           break;
         case "warning":
-          onWarning(event.message);
+          this.#warnings.warn(event.message);
           if (store.status().fork !== undefined) this.#emit({ type: "changed" });
           break;
         case "snapshot-taken":
@@ -293,6 +299,7 @@ export class RaftLog implements ReplicatedLog {
   /** Uses these certificates for new connections. @throws RaftError if they are unusable; the old ones stay in use */
   reloadTls(credentials: TlsCredentials): void {
     this.#store.reloadTls(credentials);
+    this.#warnings.noteRenewal();
   }
 
   replaceSecret(secret: string): void {

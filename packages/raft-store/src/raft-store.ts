@@ -307,7 +307,7 @@ export class RaftStore<Command, Result> {
 
   /**
    * Adds a member that receives the log and has no vote; it must have been started with `join`. Works on any node.
-   * Resolves once the change is committed, with its index. Members change one at a time.
+   * Resolves once the change is committed, with its index. Members change one at a time. To add a voter, call `addMember`.
    *
    * @param address where its transport listens, `host:port`
    * @throws RaftError `RAFT_MEMBERSHIP_INVALID` if it is a member already; `RAFT_CONFIG_IN_PROGRESS`,
@@ -336,6 +336,19 @@ export class RaftStore<Command, Result> {
    */
   async removeMember(member: string, options: WaitOptions = {}): Promise<LogIndex> {
     return this.#administer({ type: "remove", nodeId: memberId(member) }, options);
+  }
+
+  /**
+   * Adds a voter, which must have been started with `join`. It is a learner until it has applied the log. Like `replaceMember`,
+   * the call works on any node, continues through a failover, and can be made again after an error.
+   *
+   * @param address where its transport listens, `host:port`
+   * @throws RaftError `RAFT_MEMBERSHIP_INVALID` if a member has this id and another address; as `replaceMember` otherwise
+   */
+  async addMember(member: string, address: string, options: WaitOptions = {}): Promise<void> {
+    const newcomer = memberId(member);
+    checkMemberAddress(address);
+    await this.#node.replaceMember({ newcomer, address }, timeoutOf(options) ?? REPLACE_TIMEOUT_MS);
   }
 
   /**

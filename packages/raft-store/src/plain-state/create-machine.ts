@@ -28,7 +28,7 @@ export interface PlainMachine<State, Command, Result> extends StateMachine<Comma
 
 /**
  * Makes a state machine from an initial state and `apply`. Its snapshot writes the whole state in one go, so implement
- * `StateMachine` yourself if that pause would be too long.
+ * `StateMachine` yourself if that pause would be too long. The state must fit into one string, of about 500 MB.
  *
  * @throws TypeError that names a part of the state which cannot be saved, such as a function or an instance of a class.
  * The machine's `snapshot` throws the same.

@@ -138,3 +138,18 @@ test("a mistaken id changes nothing", async () => {
   await expect(world.settled(replace(caller, old, old))).rejects.toThrow("needs a new id");
   expect(sizes).toEqual([3]);
 });
+
+test("one call adds a voter once it has applied the log, and a second call changes nothing", async () => {
+  const { world, leader, caller, old, sizes } = await cluster(1);
+  const newcomer = world.startNewcomer(1);
+  const add = (address = addressOf(newcomer)) =>
+    world.settled(raftOf(caller).replaceMember({ newcomer: newcomer.id, address }, 3000));
+  await expect(add()).rejects.toThrow("call addMember again");
+  expect(sizes).toEqual([3]);
+  world.restart(newcomer, 2);
+  await add();
+  await add();
+  await expect(add("other:7000")).rejects.toThrow("is a member already");
+  await expectVoters(world, [leader, caller, old, newcomer]);
+  expect(sizes).toEqual([3, 4]);
+});

@@ -4,7 +4,11 @@ import { join } from "node:path";
 
 const WARNING = /^\{"level":(?:[456]0|"warn"|"error")/;
 /** A test's machine may really be slow. */
-const SLOW_MACHINE = [/the disk of .* is slow/, /is not ready, and the others serve/];
+const SLOW_MACHINE = [
+  /the disk of .* is slow/,
+  /is not ready, and the others serve/,
+  /snapshot blocked this node/,
+];
 
 /** The warnings and errors in a data folder's logs, except the named ones. */
 export function warningsIn(dataDir: string, named: readonly RegExp[] = []): string[] {

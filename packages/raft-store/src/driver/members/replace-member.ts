@@ -1,5 +1,5 @@
-// Replaces a voter by three ordinary membership changes. Each step follows from the committed members alone, so any node
-// can continue a replacement that another has begun.
+// Adds or replaces a voter by ordinary membership changes. Each step follows from the committed members alone, so any node
+// can continue what another has begun.
 import { type Configuration, isVoter, memberOf } from "../../core/configuration.ts";
 import { RaftError } from "../../errors.ts";
 import type { Runtime } from "../../runtime.ts";
@@ -12,7 +12,8 @@ const RETRY_MS = 100;
 const STEP_MS = 3000;
 
 export interface Replacement {
-  readonly old: NodeId;
+  /** Without it, the cluster grows. */
+  readonly old?: NodeId;
   readonly newcomer: NodeId;
   readonly address: string;
 }
@@ -59,6 +60,7 @@ async function takeStep(
 ): Promise<boolean> {
   const index = await host.readBarrier(timeoutMs);
   const members = host.committed();
+  refuseTakenId(members, replacement);
   if (isComplete(members, replacement)) return true;
   const change = await nextChange(host, replacement, members, index);
   await host.administer(change, timeoutMs).catch((cause: RaftError) => {
@@ -71,7 +73,16 @@ async function takeStep(
 }
 
 function isComplete(members: Configuration, { old, newcomer }: Replacement): boolean {
-  return isVoter(members, newcomer) && memberOf(members, old) === undefined;
+  return isVoter(members, newcomer) && (old === undefined || memberOf(members, old) === undefined);
+}
+
+/** Without this, a new node that reuses a member's id would look like one that has been added. */
+function refuseTakenId(members: Configuration, { old, newcomer, address }: Replacement): void {
+  const known = memberOf(members, newcomer)?.address ?? address;
+  if (old === undefined && known !== address)
+    throw invalid(
+      `${newcomer} is a member already, at ${known}: give that address, or a new id for a new node`,
+    );
 }
 
 /**
@@ -80,7 +91,7 @@ function isComplete(members: Configuration, { old, newcomer }: Replacement): boo
  */
 function refuseSwappedIds(members: Configuration, replacement: Replacement): void {
   const { old, newcomer, address } = replacement;
-  if (!isComplete(members, replacement) || members.cluster?.bound.has(old)) return;
+  if (old === undefined || !isComplete(members, replacement) || members.cluster?.bound.has(old)) return;
   const known = memberOf(members, newcomer)!.address;
   if (known !== address)
     throw invalid(
@@ -94,26 +105,29 @@ async function nextChange(
   members: Configuration,
   commitIndex: LogIndex,
 ): Promise<AdministrationRequest> {
-  const [leaving, joining] = [memberOf(members, old), memberOf(members, newcomer)];
+  const [leaving, joining] = [
+    old === undefined ? undefined : memberOf(members, old),
+    memberOf(members, newcomer),
+  ];
   if (old === newcomer) throw invalid(`${old} cannot replace itself: a new data directory needs a new id`);
   if (leaving?.voter === false) throw invalid(`${old} is a learner: use addLearner and removeMember`);
   if (joining === undefined) {
-    if (leaving !== undefined) return { type: "add-learner", nodeId: newcomer, address };
+    if (old === undefined || leaving !== undefined) return { type: "add-learner", nodeId: newcomer, address };
     const ids = members.members.map(({ nodeId }) => nodeId).join(", ");
-    throw invalid(`${old} is not among the members ${ids}: to add a voter, use addLearner and promote`);
+    throw invalid(`${old} is not among the members ${ids}: to add a voter, use addMember`);
   }
   // This check may wait for a time-out, so it comes first, and the newcomer's is fresh.
-  const isOldDown = leaving !== undefined && (await host.check(old, logIndex(0))) === "silent";
+  const isOldDown = leaving !== undefined && (await host.check(leaving.nodeId, logIndex(0))) === "silent";
   const state = await host.check(newcomer, commitIndex);
   if (state === "silent" || state === "behind")
     throw new RaftError(
       "RAFT_NOT_CAUGHT_UP",
       `${newcomer} ${state === "silent" ? `does not respond at ${joining.address}` : "has not applied the log yet"}. ` +
-        `Check its output, and call replaceMember again to continue, or removeMember("${newcomer}") to give up`,
+        `Check its output, and call ${old === undefined ? "addMember" : "replaceMember"} again to continue, or removeMember("${newcomer}") to give up`,
     );
   // With a dead voter among four, the quorum would depend on the newcomer. A live one adds safety until the end.
   // Only the promotion tests a newcomer that is too old to be asked, so nobody is removed before that.
-  return joining.voter || (isOldDown && state === "applied")
+  return old !== undefined && (joining.voter || (isOldDown && state === "applied"))
     ? { type: "remove", nodeId: old }
     : { type: "promote", nodeId: newcomer };
 }

@@ -145,7 +145,21 @@ export class Compaction {
     const { machineVersion } = replica;
     const first = { index, term, at, configuration, configurationIndex };
     const meta = machineVersion === FIRST_MACHINE_VERSION ? first : { ...first, machineVersion };
-    this.snapshots.take(meta, view, this.space.snapshotBytesMax);
+    this.snapshots.take(meta, () => this.#timed(view), this.space.snapshotBytesMax);
+  }
+
+  /** No heartbeat is sent or answered while the machine makes its view. */
+  #timed(view: () => SnapshotView): SnapshotView {
+    const { runtime, tuning } = this.#options;
+    const startMs = runtime.clock.monotonicMs();
+    const made = view();
+    const blockedMs = Math.ceil(runtime.clock.monotonicMs() - startMs);
+    if (blockedMs > tuning.electionTimeoutMs)
+      this.#host.listeners.warn(
+        `the machine's snapshot blocked this node for ${blockedMs} ms, longer than the election timeout of ` +
+          `${tuning.electionTimeoutMs} ms, which can cause an election: raise electionTimeoutMs, or write a snapshot that encodes in chunks`,
+      );
+    return made;
   }
 
   #refusal(): RaftError | undefined {

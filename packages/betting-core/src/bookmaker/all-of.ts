@@ -1,12 +1,16 @@
-// Reads a whole list of the book, page by page.
+// Reads a list of the book, page by page.
 
 import type { Page } from "../features/lists/paging.ts";
 import { present } from "../kernel/base/present.ts";
 
-export function allOf<Item>(pageAt: (page: { limit: number; cursor?: number }) => Page<Item>): Item[] {
+/** @param limit it reads no further than to this many items */
+export function allOf<Item>(
+  pageAt: (page: { limit: number; cursor?: number }) => Page<Item>,
+  limit: number = Number.POSITIVE_INFINITY,
+): Item[] {
   const all: Item[] = [];
-  for (let cursor: number | null | undefined; cursor !== null; ) {
-    const page = pageAt({ limit: 200, ...present("cursor", cursor) });
+  for (let cursor: number | null | undefined; cursor !== null && all.length < limit; ) {
+    const page = pageAt({ limit: Math.min(200, limit - all.length), ...present("cursor", cursor) });
     all.push(...page.items);
     cursor = page.nextCursor;
   }

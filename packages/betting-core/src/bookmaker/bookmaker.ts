@@ -4,7 +4,6 @@ import type { CommandOf, CommandType } from "../all-features/commands.ts";
 import { decodeCommand, encodeCommand } from "../all-features/declared.ts";
 import type { Outcome } from "../all-features/outcomes.ts";
 import type { Book } from "../book.ts";
-import { isRecord } from "../kernel/base/arguments.ts";
 import type { RejectedOutcome } from "../kernel/base/rejected.ts";
 import type { UnixMillis } from "../kernel/base/units.ts";
 import { allOf } from "./all-of.ts";
@@ -43,7 +42,7 @@ import type {
 import { type Context, type Plan, resultOf, transactionOf } from "./plan.ts";
 import type { BookChanges } from "./plans/changes.ts";
 import { currentSeason, seasonTick } from "./plans/play-money.ts";
-import { findGame, gameIn, namesQuestion, questionOf } from "./questions.ts";
+import { findGame, gameNamed, listQuestions, namesQuestion, questionOf } from "./questions.ts";
 import { quoteOf } from "./quote.ts";
 import { bytesOfSnapshot } from "./snapshot-bytes.ts";
 import { ticketNamed, ticketOf } from "./tickets.ts";
@@ -134,6 +133,18 @@ export class Bookmaker {
     order: Pick<MoneyOrder, "customer" | "key">,
   ): CustomerAccount & { readonly amountCents: number } {
     return this.#run(plans.claimAllowance, order);
+  }
+
+  /**
+   * Gives a customer points from the house's money, in a book with `playMoney`. A newcomer gets the welcome gift too.
+   * Points do not count on the leaderboard, and cannot be spent on anything but bets. The `key` lasts permanently.
+   *
+   * @example
+   * const book = openBookmaker({ playMoney: true });
+   * console.log(book.credit({ customer: "ann", amountCents: 50, key: "stream-7" }).balanceCents); // 50
+   */
+  credit(order: MoneyOrder & { readonly reason?: string }): CustomerAccount {
+    return this.#run(plans.credit, order);
   }
 
   /**
@@ -305,24 +316,30 @@ export class Bookmaker {
     return fixture && matchOf(this.core, fixture, this.#now());
   }
 
+  /** Lists the first matches, earliest start first. */
+  matches(query: { readonly limit?: number }): Match[];
   /** Lists all matches, earliest start first. */
-  matches(): Match[] {
+  matches(): Match[];
+  matches(query?: unknown): Match[] {
+    const limit = read.listOption("matches", query, "limit", read.count);
     const now = this.#now();
-    return allOf((page) => this.core.fixtures(page)).map((fixture) => matchOf(this.core, fixture, now));
+    return allOf((page) => this.core.fixtures(page), limit).map((fixture) =>
+      matchOf(this.core, fixture, now),
+    );
   }
 
   /** Returns undefined if there is no such question. */
   findQuestion(question: QuestionName): Question | undefined {
     const game = findGame(this.core, read.id(question, "findQuestion: question"));
-    return game && questionOf(game, this.#now());
+    return game && questionOf(this.core, game, this.#now());
   }
 
+  /** Lists the newest questions, or the newest with one status. */
+  questions(query: { readonly status?: Question["status"]; readonly limit?: number }): Question[];
   /** Lists all questions, newest first. */
-  questions(): Question[] {
-    const now = this.#now();
-    return allOf((page) => this.core.games({ standalone: true, ...page })).map((game) =>
-      questionOf(game, now),
-    );
+  questions(): Question[];
+  questions(query?: unknown): Question[] {
+    return listQuestions(this.core, query, this.#now());
   }
 
   /** Lists the names of all customers, sorted. */
@@ -330,24 +347,21 @@ export class Bookmaker {
     return [...this.core.userIds()].sort();
   }
 
-  /** Ranks the customers by their profit in one season. */
-  leaderboard(query: { readonly season: number }): LeaderboardRow[];
+  /** Ranks the customers by their profit in one season, or lists only the first `limit` rows. */
+  leaderboard(query: { readonly season?: number; readonly limit?: number }): LeaderboardRow[];
   /** Ranks the customers by their profit over all time. A customer appears once one of their bets is decided. */
   leaderboard(): LeaderboardRow[];
   leaderboard(query?: unknown): LeaderboardRow[] {
     const { core } = this;
-    // A program may use this method as a callback, so other arguments are ignored.
-    const season = read.optional(read.count)(
-      isRecord(query) ? query["season"] : undefined,
-      "leaderboard: season",
-    );
+    const season = read.listOption("leaderboard", query, "season", read.count);
+    const limit = read.listOption("leaderboard", query, "limit", read.count);
     const current = currentSeason(core);
     if (season !== undefined && season > current)
       throw new RangeError(
         `leaderboard: there is no season ${season} yet. The book is in season ${current}.`,
       );
     const table = season === undefined || current === 1 ? core.results.table() : core.club.table(season);
-    return table.map(({ rank, userId, result, staked, bets }) => ({
+    return table.slice(0, limit).map(({ rank, userId, result, staked, bets }) => ({
       rank: rank!,
       customer: userId,
       profitCents: result,
@@ -357,13 +371,23 @@ export class Bookmaker {
   }
 
   /** Lists the single bets on a question or a match, newest first. */
-  betsOn(subject: { readonly question: QuestionName } | { readonly match: MatchName }): Ticket[] {
-    const gameIds = namesQuestion(subject)
-      ? [gameIn(this.core, "betsOn", subject).id]
-      : fixtureNamed(this.core, read.argumentOf("betsOn", subject, { match: read.id }).match).gameIds;
+  betsOn(
+    subject: ({ readonly question: QuestionName } | { readonly match: MatchName }) & {
+      readonly limit?: number;
+    },
+  ): Ticket[] {
+    const limits = { limit: read.optional(read.count) };
+    const { limit, ...named } = namesQuestion(subject)
+      ? read.argumentOf("betsOn", subject, { question: read.id, ...limits })
+      : read.argumentOf("betsOn", subject, { match: read.id, ...limits });
+    const gameIds =
+      "question" in named
+        ? [gameNamed(this.core, named.question).id]
+        : fixtureNamed(this.core, named.match).gameIds;
     const now = this.#now();
-    return singlesOn(this.core, gameIds)
+    return singlesOn(this.core, gameIds, limit)
       .sort((one, other) => other.id - one.id)
+      .slice(0, limit)
       .map((bet) => ticketOf(this.core, bet, now));
   }
 
@@ -372,14 +396,19 @@ export class Bookmaker {
     return ticketNamed(this.core, read.id(bet, "findBet: bet"), this.#now());
   }
 
+  /** Lists the newest bets of a customer. */
+  bets(customer: string, query: { readonly limit?: number }): Ticket[];
   /** Lists all bets of a customer, newest first. */
-  bets(customer: string): Ticket[] {
+  bets(customer: string): Ticket[];
+  bets(customer: string, query?: unknown): Ticket[] {
+    const limit = read.listOption("bets", query, "limit", read.count);
     const userId = read.customer(customer, "bets: customer");
     const now = this.#now();
-    const singles = allOf((page) => this.core.bets({ userId, ...page }));
-    const multiples = allOf((page) => this.core.multiples.list({ userId, ...page }));
+    const singles = allOf((page) => this.core.bets({ userId, ...page }), limit);
+    const multiples = allOf((page) => this.core.multiples.list({ userId, ...page }), limit);
     return [...singles, ...multiples]
       .sort((one, other) => other.index - one.index)
+      .slice(0, limit)
       .map((bet) => ticketOf(this.core, bet, now));
   }
 

@@ -71,7 +71,7 @@ export function eventsOf(book: Book, events: readonly BookEvent[], now: UnixMill
     ...Array.from(subjects.values(), ({ fixtureId, gameId, hasResult }): BookmakerEvent => {
       const type = hasResult ? "result" : "odds";
       return fixtureId === undefined
-        ? { type, question: questionOf(book.game(gameId!)!, now) }
+        ? { type, question: questionOf(book, book.game(gameId!)!, now) }
         : { type, match: matchOf(book, book.fixture(fixtureId)!, now) };
     }),
     ...Array.from(bets, (id): BookmakerEvent => ({ type: "bet", bet: ticketNamed(book, id, now)! })),

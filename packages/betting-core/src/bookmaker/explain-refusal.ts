@@ -53,7 +53,7 @@ function playMoneyMessage(book: Book, rejection: Rejection): string | undefined 
   if (rules?.payments !== "none") return undefined;
   const advice =
     rules.allowance === undefined
-      ? `To let customers claim a daily allowance, call ${setAllowance()}.`
+      ? `To give points, call credit({ customer, amountCents }). To let customers claim a daily allowance, call ${setAllowance()}.`
       : `To top their money up to ${rules.allowance.amount} cents, call claimAllowance({ customer }) when it is due.`;
   if (rejection.code === "payments_off")
     return `This book has play money, so customers cannot deposit or withdraw. ${advice}`;

@@ -36,9 +36,13 @@ export async function replayed(
 ): Promise<Book> {
   const book = await restoreBook([snapshot], present("secret", secret));
   for (const { command, ...entry } of entries) book.apply(decodeCommand(command), entry);
+  checkDigest(book, digest);
+  return book;
+}
+
+export function checkDigest(book: Book, digest: string): void {
   if (book.digest() !== digest)
     throw new Error("it is damaged, because its entries lead to another book than the one that was saved");
-  return book;
 }
 
 /** Entries of this size replay in some tens of milliseconds, so a snapshot would gain nothing. */
@@ -52,7 +56,7 @@ export class Compaction {
   snapshotBytes: number;
   #logBytes = 0;
 
-  constructor({ snapshot, entries }: Contents) {
+  constructor({ snapshot, entries }: Omit<Contents, "digest">) {
     this.snapshotBytes = snapshot.length;
     this.count(entries);
   }
@@ -61,9 +65,13 @@ export class Compaction {
     for (const { command } of entries) this.#logBytes += command.length + ENTRY_BYTES;
   }
 
+  get isDue(): boolean {
+    return this.#logBytes >= Math.max(LOG_BYTES_MIN, this.snapshotBytes);
+  }
+
   /** Whether a snapshot is due. If so, the count begins again. */
   takeIfDue(): boolean {
-    const isDue = this.#logBytes >= Math.max(LOG_BYTES_MIN, this.snapshotBytes);
+    const { isDue } = this;
     if (isDue) this.#logBytes = 0;
     return isDue;
   }

@@ -104,10 +104,7 @@ export function optionReaders() {
     bankrollCents: (value: unknown = BANKROLL_CENTS, name: string) =>
       read.cents(value, name, 1, BANKROLL_MAX),
     welcomeCents: (value: unknown = 0, name: string) => read.cents(value, name, 0),
-    playMoney(value: unknown = false, name: string): boolean {
-      if (typeof value !== "boolean") throw wrong(name, "true or false", value);
-      return value;
-    },
+    playMoney: read.flag,
     allowanceCents: read.optional(read.cents),
     marketRiskCents: read.optional(read.cents),
     version: read.optional(read.version),

@@ -18,9 +18,9 @@ export interface LoadOptions {
   readonly secret?: Uint32Array;
 }
 
-/** The money of a new book. */
+/** The options of a `Bookmaker`. Those about money and the version apply only to a new book. */
 export interface BookmakerOptions extends LoadOptions {
-  /** The house's own money. The default is 100 000 000. A tenth of it pays for combined bets. */
+  /** The house's own money. The default is 100 000 000. A tenth of it pays for accumulators. Gifts, allowances and credits come from the rest. */
   readonly bankrollCents?: number;
   /** The house gives each new customer this much to bet with. The default is 0. */
   readonly welcomeCents?: number;
@@ -212,8 +212,8 @@ export interface Ticket {
   /** The customer has paid this much, for all lines together. */
   readonly stakeCents: number;
   /**
-   * The payout as agreed when the bet was placed, stake included. In a pool, this and the odds follow the stakes while the bet
-   * is open. Afterwards they show the price before its stake, which a pool does not pay, so show `payoutCents`.
+   * The payout as agreed when the bet was placed, stake included. In a pool, this and the odds follow the real stakes: they
+   * are what the pick pays if it wins alone. Once the bet has ended, show `payoutCents`.
    */
   readonly potentialPayoutCents: number;
   /**

@@ -18,6 +18,8 @@ export interface QuestionOffer {
    * its odds, and the more the house can lose, but never more than `marketRiskCents`. By default it can lose 100.00.
    */
   readonly depth?: "few" | "room" | "crowd";
+  /** The opening chances under `moving` odds, one for each answer, such as `[0.7, 0.3]`. By default all are alike. */
+  readonly chances?: readonly number[];
   /** Betting closes then: a date, or a text such as `2030-05-01T15:00Z`. */
   readonly closesAt?: Date | string;
   /** Makes a repeat safe: for a day, a second call with this key returns the first question. */
@@ -60,6 +62,8 @@ export interface Question {
     readonly pick: string;
     /** The odds are null in a pool, and if the answer is not offered. */
     readonly odds: number | null;
+    /** Under `moving` odds: the chance from 0 to 1 that the bets give this answer, to four decimals. A result does not change it. */
+    readonly chance?: number;
     /** The stakes on this answer. After a cash-out, it also includes the house's hedge. */
     readonly stakedCents: number;
     readonly hasWon: boolean;

@@ -6,7 +6,9 @@ import type { Book } from "../book.ts";
 import { isRecord, wrong } from "../kernel/base/arguments.ts";
 import { present } from "../kernel/base/present.ts";
 import {
+  BASIS_POINTS,
   type GameId,
+  type MinorUnits,
   ODDS_SCALE,
   type OutcomeKey,
   outcomeKey,
@@ -16,10 +18,14 @@ import {
   trusted,
   type UnixMillis,
 } from "../kernel/base/units.ts";
-import type { Pricing } from "../kernel/base/values.ts";
 import type { GameRecord } from "../kernel/games/game-record.ts";
+import { lmsrChanceOf } from "../kernel/pricing/lmsr.ts";
 import type { GameView } from "../kernel/views.ts";
-import { DEPTHS, movingPricing, reserveOfDepth } from "../markets/moving-pricing.ts";
+import { DEPTHS } from "../markets/moving-pricing.ts";
+import { questionPricing } from "../markets/question-pricing.ts";
+import { isRetry } from "../queries/use-of-key.ts";
+import { allOf } from "./all-of.ts";
+import { priorOf, readChances } from "./chances.ts";
 import { checkOdds, isSame, quoted } from "./matches.ts";
 import type { Question, QuestionOffer } from "./question-values.ts";
 import { Refusal } from "./refusal.ts";
@@ -28,8 +34,9 @@ import { dateOf, moment, NO_START } from "./times.ts";
 import * as read from "./readers.ts";
 
 const TEXT_MAX = 200;
-/** A pool's estimates begin with this much on each answer. It is never paid. */
-const POOL_OPENING_CENTS = 1000;
+const STATUSES = ["open", "closed", "settled", "calledOff"] as const;
+/** Releases up to 0.8.0 opened a pool with this, and their idempotency keys have a hash of it. */
+const OLDER_POOL_VIRTUAL_STAKE = /* @__PURE__ */ trusted<MinorUnits>(1000);
 
 /** Whether an argument names a question rather than a match. */
 export function namesQuestion(order: unknown): order is { readonly question: unknown } {
@@ -37,7 +44,7 @@ export function namesQuestion(order: unknown): order is { readonly question: unk
 }
 
 export function askCommand(book: Book, offer: QuestionOffer): CommandOf<"createGame"> {
-  const { text, answers, odds, depth, closesAt, key } = read.argumentOf("ask", offer, {
+  const { text, answers, odds, depth, chances, closesAt, key } = read.argumentOf("ask", offer, {
     text: readText,
     answers: read.list(readText, 'a list, such as ["Yes", "No"]'),
     odds: (value = "pool", name) =>
@@ -45,6 +52,7 @@ export function askCommand(book: Book, offer: QuestionOffer): CommandOf<"createG
         ? value
         : read.list(read.decimalOdds, '"pool", "moving", or a list of decimal odds')(value, name),
     depth: read.optional(read.oneOf(DEPTHS)),
+    chances: read.optional(readChances),
     closesAt: read.optional(moment),
     key: read.key,
   });
@@ -55,8 +63,11 @@ export function askCommand(book: Book, offer: QuestionOffer): CommandOf<"createG
     throw new RangeError(`ask: the answers must differ, but "${twice}" is there twice.`);
   if (depth !== undefined && odds !== "moving")
     throw new RangeError('ask: depth is for moving odds. Give odds: "moving" too.');
+  if (chances !== undefined && odds !== "moving")
+    throw new RangeError('ask: chances are for moving odds. Give odds: "moving" too.');
   if (typeof odds !== "string") checkOdds(odds, answers, 1, "ask: ");
-  return {
+  const { margin, marginMax = margin } = book.rules().pricing;
+  const command: CommandOf<"createGame"> = {
     type: "createGame",
     actor: SYSTEM,
     ...present("key", key),
@@ -64,26 +75,15 @@ export function askCommand(book: Book, offer: QuestionOffer): CommandOf<"createG
     category: "real",
     outcomes: answers,
     ...(closesAt !== undefined && { closesAt: trusted<UnixMillis>(closesAt) }),
-    pricing: pricingOf(odds, depth && reserveOfDepth(depth, answers.length), book.rules().pricing),
+    pricing: {
+      ...questionPricing({ odds, depth }, answers.length, marginMax),
+      ...(odds === "pool" && { commissionBp: 0 }),
+      ...present("prior", chances && priorOf(chances, answers)),
+    },
   };
-}
-
-function pricingOf(
-  odds: NonNullable<QuestionOffer["odds"]>,
-  reserve: number | undefined,
-  { margin, marginMax = margin }: Pricing,
-): Partial<Pricing> {
-  if (odds === "pool")
-    return {
-      strategy: "tote",
-      virtualStake: trusted(POOL_OPENING_CENTS),
-      commissionBp: 0,
-      margin: trusted(0),
-      tick: 1,
-    };
-  return odds === "moving"
-    ? movingPricing(Math.min(reserve ?? reserveOfDepth("few", 2), marginMax))
-    : { odds, marginMax };
+  if (odds !== "pool") return command;
+  const older = { ...command, pricing: { ...command.pricing, virtualStake: OLDER_POOL_VIRTUAL_STAKE } };
+  return isRetry(book, older) ? older : command;
 }
 
 /** Reads one answer, or those of a dead heat. */
@@ -136,7 +136,8 @@ export function gameIn(book: Book, method: string, order: object): GameView {
   return gameNamed(book, read.argumentOf(method, order, { question: read.id }).question);
 }
 
-export function questionOf(game: GameView, now: number): Question {
+export function questionOf(book: Book, game: GameView, now: number): Question {
+  const moving = game.pricing.strategy === "lmsr" ? stateOf.get(book)!.games.get(game.id) : undefined;
   const { status, closesAt, winners = [game.winner] } = game;
   const takesBets = status === "open" && now < (closesAt ?? NO_START);
   return {
@@ -145,13 +146,27 @@ export function questionOf(game: GameView, now: number): Question {
     status: status === "settled" ? status : status === "voided" ? "calledOff" : takesBets ? "open" : "closed",
     ...(game.push && { isRefunded: true }),
     closesAt: closesAt === undefined ? null : dateOf(closesAt),
-    answers: game.outcomes.map(({ key, label, odds, staked }) => ({
+    answers: game.outcomes.map(({ key, label, odds, staked }, position) => ({
       pick: label,
       odds: odds === null || game.pricing.strategy === "tote" ? null : odds / ODDS_SCALE,
+      ...(moving && { chance: Math.round(lmsrChanceOf(moving, position) * BASIS_POINTS) / BASIS_POINTS }),
       stakedCents: staked,
       hasWon: winners.includes(key),
     })),
   };
+}
+
+export function listQuestions(book: Book, query: unknown, now: number): Question[] {
+  const status = read.listOption("questions", query, "status", read.oneOf(STATUSES));
+  const limit = read.listOption("questions", query, "limit", read.count);
+  // The book can skip most games by itself. Which of its open ones still take bets depends on the time.
+  const stored: GameView["status"] | undefined =
+    status === "calledOff" ? "voided" : status === "closed" ? undefined : status;
+  return allOf((page) => {
+    const { items, nextCursor } = book.games({ standalone: true, ...present("status", stored), ...page });
+    const questions = items.map((game) => questionOf(book, game, now));
+    return { items: questions.filter((each) => each.status === (status ?? each.status)), nextCursor };
+  }, limit);
 }
 
 export function answerNamed({ text: { question, labels } }: GameRecord, pick: string): OutcomeKey {

@@ -78,6 +78,11 @@ export function oneOf<Word extends string>(words: readonly Word[]): Reader<Word>
   };
 }
 
+export function flag(value: unknown = false, name: string): boolean {
+  if (typeof value !== "boolean") throw wrong(name, "true or false", value);
+  return value;
+}
+
 export function text(value: unknown, name: string, lengthMax = NAME_MAX): string {
   if (typeof value === "string" && value.trim() !== "" && value.length <= lengthMax) return value;
   throw mistake(name, `a string of 1 to ${lengthMax} characters`, value, "string");
@@ -127,6 +132,16 @@ export function line(value: unknown, name: string): number {
 export function count(value: unknown, name: string): number {
   if (isWhole(value, 1, Number.MAX_SAFE_INTEGER)) return value;
   throw mistake(name, "a whole number from 1 on", value, "number");
+}
+
+/** Reads an option of a list. A program may use the list's method as a callback, so other arguments are ignored. */
+export function listOption<Value>(
+  method: string,
+  query: unknown,
+  name: string,
+  reader: Reader<Value>,
+): Value | undefined {
+  return optional(reader)(isRecord(query) ? query[name] : undefined, `${method}: ${name}`);
 }
 
 export function version(value: unknown, name: string): number {

@@ -15,7 +15,7 @@ import {
 import type { Book } from "../book.ts";
 import { potentialReturnOf } from "../features/due/potential-return.ts";
 import type { MultipleView } from "../features/multiples/views.ts";
-import { poolDividendOf } from "../kernel/pricing/tote.ts";
+import { type Pool, poolDividendOf } from "../kernel/pricing/tote.ts";
 import type { BetDetailView } from "../kernel/views.ts";
 import { poolOf } from "../queries/pool-of.ts";
 import { marketName } from "./matches.ts";
@@ -63,8 +63,8 @@ export function ticketOf(book: Book, bet: BetDetailView | MultipleView, now: Uni
       : book.multiples.cashOutPrice(bet.id, bet.userId, now);
   const isOpen = bet.status === "open";
   const sale = isOpen ? priceOf() : undefined;
-  const pool = isOpen && isSingle ? poolOf(book, bet) : undefined;
-  const potentialReturnCents = isOpen ? potentialReturnOf({ ...bet, pool }) : null;
+  const pool = isSingle ? sharedPool(book, bet) : undefined;
+  const potentialReturnCents = isOpen || pool !== undefined ? potentialReturnOf({ ...bet, pool }) : null;
   return {
     id: `${isSingle ? "single" : "multiple"}-${bet.id}`,
     customer: bet.userId,
@@ -73,7 +73,7 @@ export function ticketOf(book: Book, bet: BetDetailView | MultipleView, now: Uni
       : bet.legs.flatMap(({ picks, odds }) => picks.map((pick) => pickOf(book, pick, odds))),
     stakeCents: isSingle ? bet.stake : bet.cost,
     potentialPayoutCents: pool === undefined ? bet.potentialPayout : potentialReturnCents!,
-    potentialReturnCents,
+    potentialReturnCents: isOpen ? potentialReturnCents : null,
     ...(bet.stakeLeft !== undefined && { stakeLeftCents: bet.stakeLeft * linesOf(bet) }),
     ...present("potentialPayoutLeftCents", bet.potentialPayoutLeft),
     status: bet.status,
@@ -81,6 +81,14 @@ export function ticketOf(book: Book, bet: BetDetailView | MultipleView, now: Uni
     salePriceCents: sale === undefined || "code" in sale ? null : sale.price,
     placedAt: dateOf(bet.placedAt),
   };
+}
+
+/** A pool never pays the odds that the book has stored with a bet. A stake that was returned counts as a pool of its own. */
+function sharedPool(book: Book, bet: BetDetailView): Pool | undefined {
+  const pool = poolOf(book, bet);
+  if (pool === undefined || bet.status === "open" || bet.status === "won" || bet.status === "lost")
+    return pool;
+  return { ...pool, staked: bet.stake, totalStaked: bet.stake };
 }
 
 function pickOf(

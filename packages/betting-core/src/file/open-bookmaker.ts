@@ -28,7 +28,7 @@ export interface FileBookmaker extends Bookmaker {
 }
 
 /**
- * Opens the book in a file, or begins one there.
+ * Opens a `Bookmaker` in a file, or begins one there.
  *
  * @throws BookFileError; TypeError or RangeError that names the option
  */

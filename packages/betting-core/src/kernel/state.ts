@@ -49,7 +49,7 @@ import type { AuditRow } from "./views.ts";
 /** Row numbers have 40 bits. */
 const LEDGER_ROWS_MAX = 0x100_0000_0000;
 
-/** Options of one process. They affect no outcome, view or digest. */
+/** Options of `createBook` for one process. They affect no outcome, view or digest. `openBookmaker` takes `BookmakerOptions`. */
 export interface BookOptions {
   /**
    * Four random words for the hash indexes. Anyone who knows them can craft keys that collide, so set them if the book

@@ -1,12 +1,13 @@
 // Says what an idempotency key was first used for, so that a conflict can name the bet that stands.
 
-import type { CommandType } from "../all-features/commands.ts";
+import type { Command, CommandType } from "../all-features/commands.ts";
 import { COMMANDS } from "../all-features/declared.ts";
 import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
 import { RESULT } from "../kernel/base/codes.ts";
 import { type BetId, trusted } from "../kernel/base/units.ts";
 import type { Envelope } from "../kernel/base/values.ts";
+import { hashCommand } from "../kernel/keys/hash-command.ts";
 import { hashRequest } from "../kernel/keys/hash-request.ts";
 
 export interface KeyUse {
@@ -39,4 +40,13 @@ export function useOfKey(book: Book, { actor, key }: Envelope): KeyUse | undefin
   )
     return { type, status: "accepted", multipleId: reference };
   return { type, status: "accepted" };
+}
+
+/** Whether the command's key was first used for exactly this command. */
+export function isRetry(book: Book, command: Command): boolean {
+  if (command.key === undefined) return false;
+  const state = stateOf.get(book)!;
+  const { low, high, fingerprint } = hashCommand(state, command, command.key);
+  const slot = state.requests.find(low, high, fingerprint, state.at);
+  return slot !== 0 && state.requests.recordOf(slot).fingerprint === state.requests.fingerprint;
 }

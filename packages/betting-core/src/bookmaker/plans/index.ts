@@ -4,4 +4,4 @@ export { bet, combine, deposit, salePrice, sell, withdraw } from "./bets.ts";
 export { changes } from "./changes.ts";
 export { apply, upgrade } from "./commands.ts";
 export { ask, callOff, closeBetting, extendBetting, offerMatch, settle } from "./markets.ts";
-export { claimAllowance, startSeason } from "./play-money.ts";
+export { claimAllowance, credit, startSeason } from "./play-money.ts";

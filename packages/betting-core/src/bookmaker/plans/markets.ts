@@ -39,7 +39,7 @@ export function offerMatch({ book, clock }: Context, offer: MatchOffer): Plan<Ma
 export function ask(before: Context, offer: QuestionOffer): Plan<Question, "createGame"> {
   return {
     commands: [askCommand(before.book, offer)],
-    result: ({ book, now }, { gameId }) => questionOf(book.game(gameId)!, now),
+    result: ({ book, now }, { gameId }) => questionOf(book, book.game(gameId)!, now),
   };
 }
 
@@ -147,7 +147,11 @@ function onMatch(ref: string, commands: readonly Command[]): Plan<Match> {
 }
 
 function onQuestion(gameId: GameId, commands: readonly Command[]): Plan<Question> {
-  return { commands, dependsOn: gameId, result: ({ book, now }) => questionOf(book.game(gameId)!, now) };
+  return {
+    commands,
+    dependsOn: gameId,
+    result: ({ book, now }) => questionOf(book, book.game(gameId)!, now),
+  };
 }
 
 function withPayouts<Result>(

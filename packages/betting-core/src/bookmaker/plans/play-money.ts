@@ -1,4 +1,4 @@
-// The calls of a book for play money: allowances and seasons.
+// The calls of a book for play money: allowances, credits and seasons.
 
 import { stateOf } from "../../all-features/state-of.ts";
 import type { Book } from "../../book.ts";
@@ -8,9 +8,12 @@ import { SYSTEM } from "../../kernel/base/units.ts";
 import { customerAccount } from "../events.ts";
 import type { CustomerAccount } from "../plain-values.ts";
 import type { Context, Plan } from "../plan.ts";
+import { Refusal } from "../refusal.ts";
 import { TICK, type Transaction } from "../transaction.ts";
 
 import * as read from "../readers.ts";
+
+const REASON_MAX = 500;
 
 export function claimAllowance(
   before: Context,
@@ -27,6 +30,34 @@ export function claimAllowance(
   return {
     commands: opensAccount ? [{ type: "openAccount", actor: customer }, claim] : [claim],
     result: ({ book, now }, { amount }) => ({ ...customerAccount(book, customer, now), amountCents: amount }),
+  };
+}
+
+export function credit(before: Context, order: unknown): Plan<CustomerAccount> {
+  const { customer, amountCents, key, reason } = read.argumentOf("credit", order, {
+    customer: read.customer,
+    amountCents: read.cents,
+    key: read.key,
+    reason: (value = "Points", name) => read.text(value, name, REASON_MAX),
+  });
+  if (before.book.rules().payments !== "none")
+    throw new Refusal(
+      { code: "not_play_money" },
+      "credit needs a book with playMoney: true, or customers could withdraw their points. For real money, call deposit.",
+    );
+  // Keys belong to the actor, so one key can serve all customers of a round of points.
+  const command = {
+    type: "creditCustomer",
+    actor: customer,
+    ...present("key", key),
+    userId: customer,
+    amount: amountCents,
+    reason,
+  } as const;
+  const isNewcomer = before.book.account(customer) === undefined;
+  return {
+    commands: isNewcomer ? [{ type: "openAccount", actor: customer }, command] : [command],
+    result: ({ book, now }) => customerAccount(book, customer, now),
   };
 }
 

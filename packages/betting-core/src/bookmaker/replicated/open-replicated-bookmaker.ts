@@ -26,7 +26,7 @@ const LOG_WANTED = '(book) => RaftStore.open({ ...book, clusterId, nodeId, dataD
 const OPENING_ATTEMPTS_MAX = 10;
 
 /**
- * Opens this node's replica of a book, and resolves once it has reached a quorum and caught up. Every call works on every
+ * Opens this node's replica of a `Bookmaker`, and resolves once it has reached a quorum and caught up. Every call works on every
  * node, and reads are linearizable. The amounts, `version` and `from` apply only to a new cluster.
  *
  * @param options `log` opens the store: `(book) => RaftStore.open({ ...book, clusterId, nodeId, dataDir, members, begin: "all" })`.

@@ -5,6 +5,7 @@ import type { Outcome } from "../../all-features/outcomes.ts";
 import type { Book } from "../../book.ts";
 import { wrong } from "../../kernel/base/arguments.ts";
 import type { RejectedOutcome } from "../../kernel/base/rejected.ts";
+import type { ClockOptions } from "../book-clock.ts";
 import { Bookmaker } from "../bookmaker.ts";
 import type { BookmakerEvent } from "../events.ts";
 import { ignoredOptions } from "../ignored-options.ts";
@@ -28,11 +29,17 @@ import type {
   SettledQuestion,
 } from "../question-values.ts";
 import { warn } from "../warn.ts";
-import { type BookStorage, BookStorageError } from "./book-storage.ts";
+import { type BookStorage, readable } from "./book-storage.ts";
 import { contentsOf, partsOf, snapshotRecord } from "./records.ts";
+import { SharedBook } from "./shared-book.ts";
+import { SharedLog } from "./shared-log.ts";
 import { appendRecord, StorageJournal } from "./storage-journal.ts";
 
+import * as plans from "../plans/index.ts";
 import * as read from "../readers.ts";
+
+const BACKUP_UNUSED =
+  'The storage has a book already, so the backup in "from" was not used. To restore it, give an empty storage.';
 
 const METHODS = [
   "offerMatch",
@@ -64,6 +71,7 @@ const METHODS = [
   "upgrade",
   "extendBetting",
   "claimAllowance",
+  "credit",
   "startSeason",
   "season",
   "history",
@@ -76,7 +84,17 @@ const METHODS = [
 export type StoredBookmaker = {
   readonly [Name in Exclude<
     keyof Bookmaker,
-    "core" | "subscribe" | "bet" | "closeBetting" | "settle" | "callOff" | "apply" | "leaderboard"
+    | "core"
+    | "subscribe"
+    | "bet"
+    | "closeBetting"
+    | "settle"
+    | "callOff"
+    | "apply"
+    | "leaderboard"
+    | "matches"
+    | "questions"
+    | "bets"
   >]: (...given: Parameters<Bookmaker[Name]>) => Promise<Awaited<ReturnType<Bookmaker[Name]>>>;
 } & {
   /** Takes a bet on an answer or on one pick. */
@@ -97,13 +115,25 @@ export type StoredBookmaker = {
     readonly winner?: string;
     readonly reason?: string;
   }): Promise<Match>;
-  /** Ranks the customers by their profit in one season. */
-  leaderboard(query: { readonly season: number }): Promise<LeaderboardRow[]>;
+  /** Lists the first matches, earliest start first. */
+  matches(query: { readonly limit?: number }): Promise<Match[]>;
+  /** Lists all matches, earliest start first. */
+  matches(...none: []): Promise<Match[]>;
+  /** Lists the newest questions, or the newest with one status. */
+  questions(query: { readonly status?: Question["status"]; readonly limit?: number }): Promise<Question[]>;
+  /** Lists all questions, newest first. */
+  questions(...none: []): Promise<Question[]>;
+  /** Lists the newest bets of a customer. */
+  bets(customer: string, query: { readonly limit?: number }): Promise<Ticket[]>;
+  /** Lists all bets of a customer, newest first. */
+  bets(customer: string): Promise<Ticket[]>;
+  /** Ranks the customers by their profit in one season, or lists only the first `limit` rows. */
+  leaderboard(query: { readonly season?: number; readonly limit?: number }): Promise<LeaderboardRow[]>;
   /** Ranks the customers by their profit over all time. */
   leaderboard(...none: []): Promise<LeaderboardRow[]>;
   /** Applies a command that has no method here. */
   apply<Type extends CommandType>(command: CommandOf<Type>): Promise<Exclude<Outcome<Type>, RejectedOutcome>>;
-  /** Reads the book behind it, for the queries that have no method here. */
+  /** Reads the book behind it, for the queries that have no method here. Do not use `core` after `read` has returned or awaited. */
   query<Result>(read: (core: Book) => Result): Promise<Awaited<Result>>;
   /** Calls the listener with what each stored act has changed. The function that it returns ends that. */
   subscribe(listener: (event: BookmakerEvent) => unknown): () => void;
@@ -112,20 +142,27 @@ export type StoredBookmaker = {
 };
 
 /**
- * Opens the book in your own storage, or begins one there. The amounts and `from`, which takes the bytes of `save`, count only
- * while the storage is empty.
+ * Opens a `Bookmaker` in your own storage, or begins one there. The amounts and `from`, which takes the bytes of `save`, count only
+ * while the storage is empty. With `shared: true`, several instances can use the storage at once, and every call sees all
+ * that any of them has acknowledged.
  *
  * @throws BookStorageError; TypeError or RangeError that names the option
  */
 export async function openStoredBookmaker(
-  options: BookmakerOptions & { readonly storage: BookStorage; readonly from?: Uint8Array },
+  options: BookmakerOptions & {
+    readonly storage: BookStorage;
+    readonly from?: Uint8Array;
+    readonly shared?: boolean;
+  },
 ): Promise<StoredBookmaker> {
-  const { secret, ...clock } = read.argumentOf("openStoredBookmaker", options, {
+  const { secret, shared, ...clock } = read.argumentOf("openStoredBookmaker", options, {
     storage: readStorage,
     from: readBackup,
+    shared: read.flag,
     ...optionReaders(),
   });
-  const { storage, ...ofNewBook } = options;
+  const { storage, shared: _shared, ...ofNewBook } = options;
+  if (shared) return await openShared(new SharedLog(storage, secret), ofNewBook, clock);
   const records = await readable(async () => [...(await storage.read())]);
   let contents = await readable(() => contentsOf(records));
   let number = records.at(-1)?.number ?? 0;
@@ -134,11 +171,7 @@ export async function openStoredBookmaker(
     contents = { snapshot: await first.save(), entries: [], digest: first.core.digest() };
     for (const part of partsOf(snapshotRecord(contents.snapshot, contents.digest)))
       await appendRecord(storage, ++number, part);
-  } else if (options.from !== undefined) {
-    warn(
-      'The storage has a book already, so the backup in "from" was not used. To restore it, give an empty storage.',
-    );
-  }
+  } else if (options.from !== undefined) warn(BACKUP_UNUSED);
   const book = await readable(replayed.bind(undefined, contents, secret));
   for (const warning of ignoredOptions(book, options)) warn(warning);
   const journal = new StorageJournal(storage, book, contents, number);
@@ -152,6 +185,26 @@ export async function openStoredBookmaker(
     query: (reader) => journal.answer(() => reader(book)),
     subscribe: (listener) => bookmaker.subscribe(listener),
     close: () => journal.close(),
+  };
+}
+
+async function openShared(
+  log: SharedLog,
+  options: Parameters<typeof firstBook>[0],
+  clock: ClockOptions,
+): Promise<StoredBookmaker> {
+  const { book, isNew } = await log.open(async () => (await firstBook(options)).core);
+  if (!isNew && options.from !== undefined) warn(BACKUP_UNUSED);
+  for (const warning of ignoredOptions(book, options)) warn(warning);
+  const shared = new SharedBook(log, clock);
+  return {
+    ...asyncMethods((name, call) => {
+      const isWrite = name in plans && name !== "changes" && name !== "salePrice";
+      return (...given) => shared.call((bookmaker) => call(bookmaker, given), isWrite);
+    }),
+    query: (reader) => shared.call(({ core }) => reader(core), false),
+    subscribe: (listener) => log.listeners.add(listener),
+    close: () => shared.close(),
   };
 }
 
@@ -174,12 +227,4 @@ function readStorage(value: unknown, name: string): void {
     ["read", "append", "replace"].some((method) => typeof Reflect.get(Object(value), method) !== "function")
   )
     throw wrong(name, "an object with the methods read, append and replace", value);
-}
-
-async function readable<Result>(work: () => Result | Promise<Result>): Promise<Result> {
-  try {
-    return await work();
-  } catch (cause) {
-    throw new BookStorageError("storage_unreadable", "The storage cannot be opened as a book", cause);
-  }
 }

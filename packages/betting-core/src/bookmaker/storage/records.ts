@@ -16,7 +16,7 @@ const DIGEST_LENGTH = 16;
 const PART_FORMAT = 2;
 const PART_HEAD_BYTES_MAX = 16;
 
-type Stored = Awaited<ReturnType<BookStorage["read"]>>;
+export type Stored = Awaited<ReturnType<BookStorage["read"]>>;
 
 export function snapshotRecord(snapshot: Uint8Array, digest: string): Uint8Array<ArrayBuffer> {
   return concatenated([new ByteWriter().byte(FORMAT).byte(SNAPSHOT).text(digest).take(), snapshot]);
@@ -43,36 +43,54 @@ export function* partsOf(record: Uint8Array<ArrayBuffer>): Generator<Uint8Array<
     ]);
 }
 
+/** The newest complete snapshot in a list of records, if there is one, and what follows it. */
+export interface Tail {
+  readonly snapshot: Uint8Array | undefined;
+  /** The entries of each record, with the number of its last part. */
+  readonly batches: readonly { readonly number: number; readonly entries: readonly JournalEntry[] }[];
+  /** The digest of the book after all that, or undefined if no record is complete. */
+  readonly digest: string | undefined;
+  /** The parts after the last complete record. Their writer may still add the rest. */
+  readonly incomplete: Stored;
+}
+
 /**
- * Reads the newest complete snapshot and what follows it. A crash may have left older records and incomplete sets of parts.
+ * Reads a whole storage. A crash may have left older records and incomplete sets of parts.
  *
  * @returns undefined if no book was ever stored completely
  */
 export function contentsOf(stored: Stored): Contents | undefined {
+  const { snapshot, batches, digest } = tailOf(stored, 0);
+  if (snapshot === undefined || digest === undefined) return undefined;
+  return { snapshot, entries: batches.flatMap(({ entries }) => entries), digest };
+}
+
+/** @param after the reader has applied the records up to this number. Without a snapshot, the list must continue from there */
+export function tailOf(stored: Stored, after: number): Tail {
   const records = [...completeRecords(stored)];
-  const [first, ...later] = records.slice(
-    Math.max(
-      0,
-      records.findLastIndex(({ kind }) => kind === SNAPSHOT),
-    ),
-  );
-  if (first === undefined && stored.every(({ number }, at) => number === at + 1)) return undefined;
-  if (first?.kind !== SNAPSHOT)
+  const newest = records.findLastIndex(({ kind }) => kind === SNAPSHOT);
+  const first = records[newest];
+  const isContinuous = (): boolean => stored.every(({ number }, at) => number === after + at + 1);
+  if (first === undefined && ((after === 0 && records.length > 0) || !isContinuous()))
     throw new Error("its snapshot is missing, which is the record with the lowest number");
-  for (let at = first.start + 1; at < stored.length; at++) {
+  for (let at = (first?.start ?? 0) + 1; at < stored.length; at++) {
     const [number, expected] = [stored[at]!.number, stored[at - 1]!.number + 1];
     if (number !== expected)
       throw new Error(`read has returned record ${number} where record ${expected} belongs`);
   }
-  let digest = "";
+  let digest: string | undefined;
   const bodyOf = ({ slices }: CompleteRecord): ByteReader => {
     const from = new ByteReader((slices.length === 1 ? slices[0]! : concatenated(slices)).subarray(2));
     digest = from.text(DIGEST_LENGTH);
     return from;
   };
-  const snapshot = bodyOf(first).rest();
-  const entries = later.flatMap((record) => readEntries(bodyOf(record)));
-  return { snapshot, entries, digest };
+  const endOf = (record: CompleteRecord | undefined): number =>
+    record === undefined ? 0 : record.start + record.slices.length;
+  const snapshot = first && bodyOf(first).rest();
+  const batches = records
+    .slice(newest + 1)
+    .map((record) => ({ number: stored[endOf(record) - 1]!.number, entries: readEntries(bodyOf(record)) }));
+  return { snapshot, batches, digest, incomplete: stored.slice(endOf(records.at(-1))) };
 }
 
 interface CompleteRecord {

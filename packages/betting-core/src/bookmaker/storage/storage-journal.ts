@@ -57,11 +57,7 @@ export class StorageJournal implements Journal {
   /** Makes a call now, and gives its answer or its refusal once all acts up to it are stored. */
   async answer<Result>(call: () => Result): Promise<Awaited<Result>> {
     this.check();
-    if (this.#waiting >= WAITING_MAX + CALLS_PER_LISTENER * this.listeners.runningPeak)
-      throw new BookStorageError(
-        "storage_busy",
-        `${this.#waiting} calls wait for the storage already. Try again later.`,
-      );
+    checkWaiting(this.#waiting, this.listeners);
     this.#waiting++;
     const result = (async () => call())();
     const stored = this.#stored;
@@ -151,6 +147,15 @@ export class StorageJournal implements Journal {
       );
     }
   }
+}
+
+/** @throws BookStorageError `storage_busy` if no further call may wait */
+export function checkWaiting(waiting: number, listeners: Listeners): void {
+  if (waiting >= WAITING_MAX + CALLS_PER_LISTENER * listeners.runningPeak)
+    throw new BookStorageError(
+      "storage_busy",
+      `${waiting} calls wait for the storage already. Try again later.`,
+    );
 }
 
 /** @throws BookStorageError */

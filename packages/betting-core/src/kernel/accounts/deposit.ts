@@ -14,6 +14,7 @@ import type { KernelState } from "../state.ts";
 import { accountOf } from "./open-account.ts";
 import { postPayment } from "./post-payment.ts";
 
+/** The low-level command behind `Bookmaker.deposit`. */
 export interface Deposit extends Envelope {
   readonly type: "deposit";
   readonly amount: MinorUnits;

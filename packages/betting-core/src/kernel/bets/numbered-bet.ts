@@ -138,6 +138,7 @@ export function asNumbered(state: KernelState, bet: PlaceBet | NumberedBet): Num
   return bet instanceof NumberedBet && bet.account > 0 ? bet : numberedOf(state, plainBetOf(state, bet));
 }
 
+/** The low-level command behind `Bookmaker.bet`. */
 export interface PlaceBet extends Envelope {
   readonly type: "placeBet";
   readonly gameId: GameId;

@@ -4,7 +4,10 @@ import { BASIS_POINTS, type MinorUnits, trusted } from "../base/units.ts";
 import type { Pricing } from "../base/values.ts";
 import type { KernelRules } from "../house/rules.ts";
 
-/** The default of version 1: virtual stake 100.00, commission 50 %, margin 50.00, odds with two decimals. */
+/**
+ * The default of version 1: virtual stake 100.00, commission 50 %, margin 50.00, odds with two decimals. New programs want
+ * `Bookmaker.ask`, or an empty `pricing`.
+ */
 export const DEFAULT_PRICING: Pricing = {
   strategy: "ratio/pre",
   virtualStake: trusted<MinorUnits>(10_000),

@@ -59,6 +59,11 @@ export const lmsr: PricingStrategy = {
   },
 };
 
+/** The chance that the promised payouts give an outcome, without commission. Those of all outcomes add up to 1. */
+export function lmsrChanceOf(market: Market, position: number): number {
+  return 1 / (1 + weightRatioOf(market, position, depthOf(market.text.pricing, market.staked.length)));
+}
+
 /**
  * Returns b of the formula, in whole minor units. The least likely outcome can then cost the house the virtual stake.
  */

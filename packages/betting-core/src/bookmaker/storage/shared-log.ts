@@ -1,0 +1,243 @@
+// One instance's copy of a book whose storage several instances write. `append` takes only the next number, so a record is
+// stored only if its writer had applied all earlier ones. That alone keeps the instances in agreement.
+
+import { decodeCommand } from "../../all-features/declared.ts";
+import type { Book } from "../../book.ts";
+import { restoreBook } from "../../create-book.ts";
+import { mustBe } from "../../kernel/base/arguments.ts";
+import { present } from "../../kernel/base/present.ts";
+import { type BookmakerEvent, eventsOf } from "../events.ts";
+import { checkDigest, Compaction, type JournalEntry } from "../journal.ts";
+import { Listeners } from "../listeners.ts";
+import { bytesOfSnapshot } from "../snapshot-bytes.ts";
+import { warn } from "../warn.ts";
+import { type BookStorage, BookStorageError, readable } from "./book-storage.ts";
+import { entriesRecord, partsOf, snapshotRecord, type Stored, tailOf } from "./records.ts";
+
+/** An attempt fails only if another instance has written first, and each costs a reload. So this many mean overload. */
+export const ATTEMPTS_MAX = 10;
+
+/** The book as the records up to `number` leave it. */
+interface Copy {
+  readonly book: Book;
+  readonly compaction: Compaction;
+  readonly number: number;
+  /** The last of those records, if they are parts that their writer may still complete. */
+  readonly incomplete: Stored;
+}
+
+/** Its caller waits for one method before it calls the next. */
+export class SharedLog {
+  readonly listeners: Listeners = new Listeners();
+  readonly #storage: BookStorage;
+  readonly #secret: Uint32Array | undefined;
+  /** It is undefined while the book in memory may have something that is not stored. The next call then reloads. */
+  #copy: Copy | undefined;
+  /** The listeners have had the events up to this record, so a reload does not repeat them. */
+  #reported = 0;
+
+  constructor(storage: BookStorage, secret: Uint32Array | undefined) {
+    this.#storage = storage;
+    this.#secret = secret;
+  }
+
+  /** Loads the book. An empty storage gets the first book of the instance that is fastest. */
+  async open(firstBook: () => Promise<Book>): Promise<{ readonly book: Book; readonly isNew: boolean }> {
+    let isNew = false;
+    for (let attempts = 0; ; attempts++) {
+      await readable(() => this.#readNewRecords());
+      if (this.#copy !== undefined) return { book: this.#copy.book, isNew };
+      if (attempts === ATTEMPTS_MAX) throw lostRaces();
+      const snapshot = (await firstBook()).snapshot();
+      const record = snapshotRecord(await bytesOfSnapshot(snapshot), snapshot.digest);
+      isNew = await this.#locked(async () => {
+        const highest = await readable(() => this.#readNewRecords());
+        return this.#copy === undefined && (await this.#append(highest, record)) !== undefined;
+      });
+    }
+  }
+
+  /**
+   * Catches up, lets `apply` change the book, and stores the entries that it returns.
+   *
+   * @param locks whether to take the storage's lock
+   * @returns false if another instance has written first. Nothing is stored then
+   * @throws BookStorageError, whose code is `write_failed` if the entries may be stored
+   */
+  async write(apply: (book: Book) => readonly JournalEntry[], locks: boolean): Promise<boolean> {
+    // A reload takes long, so it does not hold up the others.
+    if (this.#copy === undefined) await this.#current();
+    let written: { readonly copy: Copy; readonly number: number } | undefined;
+    const work = async (): Promise<boolean> => {
+      const copy = await this.#current();
+      const entries = apply(copy.book);
+      if (entries.length === 0) return true;
+      this.#copy = undefined;
+      copy.compaction.count(entries);
+      const number = await this.#append(copy.number, entriesRecord(entries, copy.book.digest()));
+      if (number !== undefined) written = { copy, number };
+      return number !== undefined;
+    };
+    const isStored = await (locks ? this.#locked(work) : work());
+    if (written !== undefined) this.#advance(written.copy, written.number);
+    return isStored;
+  }
+
+  /** Forgets the book in memory, which has a change that will not be stored. */
+  discard(): void {
+    this.#copy = undefined;
+  }
+
+  /** It takes the lock by itself: if that is a transaction, a failure here must not roll back an acknowledged write. */
+  async compactIfDue(): Promise<void> {
+    if (this.#copy?.compaction.isDue !== true) return;
+    try {
+      const number = await this.#locked(async () => this.#compact(await this.#current()));
+      if (number !== undefined) this.#advance(this.#copy, number);
+    } catch (error) {
+      warn(
+        "The book's storage has every write, but could not be compacted.",
+        (error instanceof BookStorageError && error.cause) || error,
+      );
+    }
+  }
+
+  /** @returns the number of the last part, if the snapshot was appended in parts */
+  async #compact({ book, compaction, number, incomplete }: Copy): Promise<number | undefined> {
+    // To overwrite a part would destroy a record that its writer is about to complete.
+    if (incomplete.length > 0 || !compaction.takeIfDue()) return undefined;
+    const snapshot = book.snapshot();
+    const bytes = await bytesOfSnapshot(snapshot);
+    compaction.snapshotBytes = bytes.length;
+    const record = snapshotRecord(bytes, snapshot.digest);
+    const [firstPart] = partsOf(record);
+    if (firstPart === record) {
+      await this.#storage.replace(number, record);
+      return undefined;
+    }
+    const last = await this.#append(number, record);
+    if (last === undefined)
+      throw new Error(
+        "Another instance has written during the snapshot. A storage with a lock prevents that.",
+      );
+    // `replace` is the only way to delete, so the first part is written again once the set is complete.
+    await this.#storage.replace(number + 1, firstPart!);
+    return last;
+  }
+
+  #advance(copy: Copy, number: number): void {
+    this.#copy = { ...copy, number, incomplete: [] };
+    this.#reported = number;
+  }
+
+  /** Returns the book with every write that was acknowledged before this call. */
+  #current(): Promise<Copy> {
+    return readable(async () => {
+      const before = this.#copy?.book;
+      await this.#readNewRecords();
+      // Others have probably written during a reload, and a write from that state would lose its race.
+      if (this.#copy?.book !== before) await this.#readNewRecords();
+      if (this.#copy === undefined) throw new Error("it has been emptied");
+      return this.#copy;
+    });
+  }
+
+  /** @returns the highest number in the storage */
+  async #readNewRecords(): Promise<number> {
+    const copy = this.#copy;
+    const after = copy?.number ?? 0;
+    // A storage may ignore the argument. A number that is not one must reach the check of the records.
+    const added = [...(await this.#storage.read(after))].filter(({ number }) => !(number <= after));
+    const highest = added.at(-1)?.number ?? after;
+    if (added.length === 0) return highest;
+    // Whatever fails from here on leaves a book that is only partly updated.
+    this.#copy = undefined;
+    const known = copy?.incomplete ?? [];
+    const { snapshot, batches, digest, incomplete } = tailOf([...known, ...added], after - known.length);
+    const base =
+      snapshot === undefined
+        ? copy
+        : {
+            book: await restoreBook([snapshot], present("secret", this.#secret)),
+            compaction: new Compaction({ snapshot, entries: [] }),
+          };
+    if (base === undefined) return highest;
+    const { book, compaction } = base;
+    const events: BookmakerEvent[][] = [];
+    for (const { number, entries } of batches) {
+      const applied = entries.map(({ command, ...entry }) => book.apply(decodeCommand(command), entry));
+      compaction.count(entries);
+      if (number <= this.#reported || this.listeners.isEmpty) continue;
+      const changes = applied.flatMap((each) => each.events);
+      events.push(eventsOf(book, changes, book.at));
+    }
+    if (digest !== undefined) checkDigest(book, digest);
+    this.#copy = { book, compaction, number: highest, incomplete };
+    this.#reported = highest;
+    this.listeners.tell(events.flat(), Promise.resolve());
+    return highest;
+  }
+
+  /**
+   * A set of parts that loses a race is abandoned, and readers skip it.
+   *
+   * @returns the number of the last part, or undefined if another instance has taken one of the numbers
+   */
+  async #append(after: number, record: Uint8Array<ArrayBuffer>): Promise<number | undefined> {
+    let number = after;
+    for (const part of partsOf(record)) {
+      let isStored: unknown;
+      try {
+        isStored = await this.#storage.append(++number, part);
+      } catch (cause) {
+        throw unknownOutcome(cause);
+      }
+      if (isStored === false) return undefined;
+      if (isStored !== true)
+        throw new BookStorageError("write_failed", mustBe("The result of append", "true or false", isStored));
+    }
+    return number;
+  }
+
+  /** Returns only after `work` has ended, also if the lock gives up on it earlier. */
+  async #locked<Result>(work: () => Promise<Result>): Promise<Result> {
+    if (this.#storage.lock === undefined) return await work();
+    let working: Promise<Result> | undefined;
+    let isOver = false;
+    let failure: { readonly cause: unknown } | undefined;
+    try {
+      await this.#storage.lock(async () => {
+        if (isOver || working !== undefined)
+          throw new Error("lock must run its work once, before it settles");
+        await (working = work());
+      });
+    } catch (cause) {
+      failure = { cause };
+    }
+    isOver = true;
+    if (working === undefined)
+      throw new BookStorageError(
+        "storage_busy",
+        "The storage's lock was not granted, so nothing was done",
+        failure?.cause,
+      );
+    const result = await working;
+    if (failure !== undefined) throw unknownOutcome(failure.cause);
+    return result;
+  }
+}
+
+export function lostRaces(): BookStorageError {
+  return new BookStorageError(
+    "storage_busy",
+    `Other instances have written first ${ATTEMPTS_MAX} times, so nothing was done. Retry later. A storage with a lock prevents this.`,
+  );
+}
+
+function unknownOutcome(cause: unknown): BookStorageError {
+  return new BookStorageError(
+    "write_failed",
+    "The write may or may not be stored, so retry only with the same key",
+    cause,
+  );
+}

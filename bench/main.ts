@@ -43,6 +43,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   multiples: async (options) => (await import("./multiples.ts")).benchMultiples(options),
   payments: async () => (await import("./payments.ts")).benchPayments(),
   raft: async ({ rounds, only }) => (await import("./raft.ts")).benchRaft(rounds, only),
+  shared: async ({ bets, rounds }) => (await import("./shared.ts")).benchShared(bets, rounds),
   tail: async ({ bets, only, rate }) => (await import("./tail.ts")).benchTail(bets, only, rate),
   visit: async ({ rounds, only }) => (await import("./visit.ts")).benchVisit(rounds, only),
   years: async (options) => (await import("./years.ts")).benchYears(options),
@@ -59,7 +60,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- NAME            one of ${Object.keys(benches).join(", ")}
   npm run bench -- all             each of them except ${APART.join(", ")}: about an hour
   npm run bench -- NAME --brief    a run of seconds, which only shows that the bench works; all then leaves out none
-  npm run bench -- NAME --bets N   another number of bets in the book (changes, embedded-year, multiples, tail)
+  npm run bench -- NAME --bets N   another number of bets in the book (changes, embedded-year, multiples, shared, tail)
   npm run bench -- big-day --bets N --accounts N   default: 17000000 bets, and 2 accounts for 17 bets; that takes hours
   npm run bench -- big-day --rate N --minutes N    the peak; default: 850 bets a second for 10 minutes
   npm run bench -- big-day --data DIR   keeps the day's book there, or uses the one that is there; --only book starts no nodes

@@ -1,11 +1,12 @@
-// A web service with moving odds and live updates, whose book is in your own PostgreSQL.
+// A prediction market with live updates, whose instances share one book in your own PostgreSQL.
 //
-//   DATABASE_URL=postgres://localhost/bets PORT=3000 node examples/own-database/main.ts
-//   curl -N localhost:3000/events
+//   export DATABASE_URL=postgres://localhost/bets
+//   PORT=3000 node examples/own-database/main.ts &
+//   PORT=3001 node examples/own-database/main.ts &
+//   curl -N localhost:3001/events &
 //   curl localhost:3000/bets -d '{"customer":"ann","pick":"Yes","stakeCents":1000,"key":"first"}'
 //
 // It has no logins, so it listens on this machine only.
-// It needs a direct connection to PostgreSQL: its session lock does not work behind PgBouncer in transaction mode.
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 import { Client } from "pg";
@@ -13,15 +14,28 @@ import { type AnswerOrder, BookStorageError, openStoredBookmaker, Refusal } from
 import { postgresStorage } from "./postgres-storage.ts";
 
 const database = new Client(process.env["DATABASE_URL"]);
-database.on("error", stop);
+// The connection is lost. Whoever starts this program again opens the book from what is stored.
+database.on("error", (error) => {
+  console.error(error.message);
+  process.exit(1);
+});
 await database.connect();
-// A second process gets no further than this. After a crash, the lock also waits for the last write of the old one.
-await database.query("set lock_timeout = '10s'; select pg_advisory_lock(hashtext('book'))");
 
-const book = await openStoredBookmaker({ storage: await postgresStorage(database), welcomeCents: 100_000 });
+const storage = await postgresStorage(database);
+const book = await openStoredBookmaker({ storage, shared: true, welcomeCents: 100_000 });
+// Instances that start together all find no question, and the key gives them the same one.
 const [
-  question = await book.ask({ text: "Will it rain?", answers: ["Yes", "No"], odds: "moving", depth: "room" }),
-] = await book.questions();
+  question = await book.ask({
+    key: "rain",
+    text: "Will it rain?",
+    answers: ["Yes", "No"],
+    odds: "moving",
+    depth: "room",
+    chances: [0.6, 0.4],
+  }),
+] = await book.questions({ limit: 1 });
+// Any call catches up, and gives the listeners what the other instances have written.
+setInterval(() => void book.season().catch((error: Error) => console.error(error.message)), 500);
 
 const server = createServer((request, response) => {
   const { pathname, searchParams } = new URL(request.url ?? "", "http://localhost");
@@ -41,8 +55,7 @@ const server = createServer((request, response) => {
   answer().then(
     (body) => response.end(JSON.stringify(body)),
     (error: Error) => {
-      // The book has closed. Whoever starts this program again opens it from what is stored.
-      if (error instanceof BookStorageError && error.code !== "storage_busy") stop(error);
+      // After a 503, the client retries with the same key, on any instance.
       const status = error instanceof Refusal ? 409 : error instanceof BookStorageError ? 503 : 400;
       response.writeHead(status).end(JSON.stringify({ error: error.message }));
     },
@@ -51,8 +64,3 @@ const server = createServer((request, response) => {
 server.listen(Number(process.env["PORT"] ?? 3000), "127.0.0.1", () =>
   console.log(`Taking bets on "${question.text}"`),
 );
-
-function stop(error: Error): never {
-  console.error(error.message);
-  process.exit(1);
-}

@@ -1,5 +1,5 @@
 // @module-tag slow
-// The example that keeps its book in PostgreSQL, while it and its database are killed.
+// The example that keeps its book in PostgreSQL, as two instances, while one of them and the database are killed.
 import { execFileSync } from "node:child_process";
 import { chmodSync, chownSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -74,11 +74,14 @@ async function newDatabase() {
 
 test.skipIf(programs === undefined)("its storage passes the contract test", async () => {
   const { connect } = await newDatabase();
-  await checkBookStorage(async () => {
-    const client = await connect();
-    onTestFinished(() => client.end());
-    return postgresStorage(client);
-  });
+  await checkBookStorage(
+    async () => {
+      const client = await connect();
+      onTestFinished(() => client.end());
+      return postgresStorage(client);
+    },
+    { shared: true },
+  );
 });
 
 test.skipIf(programs === undefined)(
@@ -94,14 +97,11 @@ test.skipIf(programs === undefined)(
       external: ["pg-native"],
       output: { file },
     });
-    const env = {
-      DATABASE_URL: database.url,
-      PORT: String(await freePort()),
-      NODE_COMPILE_CACHE: newFolder(),
-    };
-    const origin = `http://127.0.0.1:${env.PORT}`;
-    const startService = async (): Promise<Program> => {
-      const service = new Program([process.execPath, file], { env });
+    const env = { DATABASE_URL: database.url, NODE_COMPILE_CACHE: newFolder() };
+    const [port, otherPort] = [await freePort(), await freePort()];
+    const origin = `http://127.0.0.1:${port}`;
+    const startService = async (at = port): Promise<Program> => {
+      const service = new Program([process.execPath, file], { env: { ...env, PORT: String(at) } });
       await service.says(/Taking bets/);
       return service;
     };
@@ -117,9 +117,11 @@ test.skipIf(programs === undefined)(
           stakeCents: 10,
           key: `bet-${ids.length}`,
         });
-        const answer = await testFetch(`${origin}/bets`, { method: "POST", body })
+        // Each customer's bets alternate between the instances.
+        const url = `http://127.0.0.1:${ids.length % 2 === 0 ? port : otherPort}/bets`;
+        const answer = await testFetch(url, { method: "POST", body })
           .then(
-            (response) => response.json(),
+            (response) => (response.status === 503 ? undefined : response.json()),
             () => undefined,
           )
           .catch(() => undefined);
@@ -129,8 +131,10 @@ test.skipIf(programs === undefined)(
       }
     };
 
+    let other: Program | undefined;
     for (let round = 0; round < KILLS + DATABASE_KILLS; round++) {
-      const service = await startService();
+      const [service, running] = await Promise.all([startService(), other ?? startService(otherPort)]);
+      other = running;
       // On a busy machine, a new service may not answer anybody before the kill.
       if (round % 3 === 0) await Promise.all(CUSTOMERS.map((customer) => bet(customer, 1)));
       const betting = Promise.all(CUSTOMERS.map((customer) => bet(customer)));
@@ -140,10 +144,13 @@ test.skipIf(programs === undefined)(
       if (killsDatabase) await database.kill();
       else service.child.kill("SIGKILL");
       await Promise.all([service.ended, betting]);
-      if (killsDatabase) await database.start();
+      if (!killsDatabase) continue;
+      await other.ended;
+      other = undefined;
+      await database.start();
     }
 
-    await startService();
+    await Promise.all([startService(), other ?? startService(otherPort)]);
     for (const [customer, ids] of answered) {
       await bet(customer, 1);
       const stored = (await (await testFetch(`${origin}/bets?customer=${customer}`)).json()) as Ticket[];

@@ -45,9 +45,8 @@ export const FIRST_GAME: readonly Step[] = [
     as: "KEY",
     body: {
       question: "Will it rain?",
-      category: "real",
       outcomes: ["Yes", "No"],
-      pricing: { odds: [1.8, 2] },
+      odds: [1.8, 2],
     },
     status: 201,
     answer: {
@@ -59,7 +58,7 @@ export const FIRST_GAME: readonly Step[] = [
       ],
     },
     keeps: ["GAME", "id"],
-    note: "Later calls name an outcome by its `key`. Without `pricing`, the book sets the odds, and moves them with the bets.",
+    note: 'Later calls name an outcome by its `key`. Instead of fixed `odds`, give `"moving"` or `"pool"`.',
   },
   {
     title: "Change its odds",

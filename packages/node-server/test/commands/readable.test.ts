@@ -1,5 +1,5 @@
 // Whatever the schemas let through, every replica must be able to read: a command that stops one stops all.
-import { decodeCommand, encodeCommand, gameId, userId } from "@quorumbook/betting-core";
+import { createBook, decodeCommand, encodeCommand, gameId, userId } from "@quorumbook/betting-core";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
@@ -8,11 +8,12 @@ import { limitsFromWire } from "../../src/features/accounts/limits-answer.ts";
 import { LimitsBody } from "../../src/features/accounts/schemas.ts";
 import { betCommand } from "../../src/features/bets/bet-command.ts";
 import { BetBody } from "../../src/features/bets/schemas.ts";
-import { gameCommand } from "../../src/features/games/game-command.ts";
+import { gameCommand, withPricing } from "../../src/features/games/game-command.ts";
 import { GameBody, SettleBody } from "../../src/features/games/schemas.ts";
 import { verdict } from "../../src/features/games/verdict.ts";
 
 const asker = { actor: userId("ann"), key: "key-00000001" };
+const rules = createBook().rules();
 const text = fc.string({ unit: "binary", minLength: 0, maxLength: 220 });
 const longText = fc.integer({ min: 190, max: 210 }).map((length) => "💶".repeat(length));
 const label = fc.oneof(
@@ -93,12 +94,14 @@ describe("a command from a request", () => {
     [
       "a game",
       game,
-      (body) => (games.accepts(body) ? orRefused(() => gameCommand(body, asker, 2)) : undefined),
+      (body) =>
+        games.accepts(body) ? orRefused(() => gameCommand(withPricing(body, rules), asker, 2)) : undefined,
     ],
     [
       "a game at version 1",
       game,
-      (body) => (games.accepts(body) ? orRefused(() => gameCommand(body, asker, 1)) : undefined),
+      (body) =>
+        games.accepts(body) ? orRefused(() => gameCommand(withPricing(body, rules), asker, 1)) : undefined,
     ],
     ["a bet", bet, (body) => (bets.accepts(body) ? orRefused(() => betCommand(body, asker)) : undefined)],
     [

@@ -25,6 +25,48 @@ async function bet(gameId: number, outcome: string, stake: number, as = "ann") {
   return node.post("/api/bets", { gameId, outcome, stake, odds }, { as });
 }
 
+describe("opening a game with odds and depth", () => {
+  const open = (more: object, key = freshKey()) =>
+    node.post("/api/games", { question: "Rain?", outcomes: ["Yes", "No"], ...more }, { ...admin, key });
+  const pricingOf = async (more: object) => {
+    const { status, text, body } = await open(more);
+    expect(status, text).toBe(201);
+    return node.node.services.machine.book.game(body["id"] as never)!.pricing;
+  };
+
+  it("gives the library's terms, with the house's commission, and keeps the default without them", async () => {
+    const defaults = node.node.services.machine.book.rules().pricing;
+    const { commissionBp } = defaults;
+    expect(await pricingOf({})).toMatchObject({ strategy: "ratio/pre", margin: defaults.margin });
+    expect(await pricingOf({ odds: "pool" })).toMatchObject({ strategy: "tote", margin: 0, commissionBp });
+    expect(await pricingOf({ odds: "moving" })).toMatchObject({ strategy: "lmsr", margin: 10_000 });
+    expect(await pricingOf({ odds: [1.5, 2.5] })).toMatchObject({
+      odds: [15_000, 25_000],
+      marginMax: 200_000,
+    });
+    const crowd = { odds: "moving", depth: "crowd", outcomes: ["A", "B", "C"] };
+    expect(await pricingOf(crowd)).toMatchObject({ virtualStake: 200_000, margin: 200_000 });
+  });
+
+  it("warns of a sure win, and replays a retry", async () => {
+    const key = freshKey();
+    const { body } = await open({ odds: [2.1, 2.1] }, key);
+    expect(body).toMatchObject({ category: "real", warnings: ["arbitrage"] });
+    expect((await open({ odds: [2.1, 2.1] }, key)).body["id"]).toBe(body["id"]);
+  });
+
+  it.each([
+    [{ odds: "pool", pricing: {} }, "/odds"],
+    [{ depth: "room", pricing: {} }, "/depth"],
+    [{ depth: "room" }, "/depth"],
+    [{ odds: "pool", depth: "room" }, "/depth"],
+    [{ odds: [2, 3, 4] }, "/odds"],
+    [{ odds: [2, 1.00001] }, "/odds/1"],
+  ])("refuses %j", async (more, path) => {
+    expect((await open(more)).body).toMatchObject({ code: "invalid_request", errors: [{ path }] });
+  });
+});
+
 describe("opening a game", () => {
   it("answers 201 with the game, whose entry the answer's index has reached", async () => {
     const answer = await node.post(

@@ -265,6 +265,16 @@ it("a result waits for a day, and so does the void of a bet whose match is decid
   expect(minutesOf(await ask("void of a bet"))).toBe(24 * 60);
 });
 
+it("odds that allow a sure win need the second admin, and the deepest moving odds do not", async () => {
+  const { node, first, press } = await start();
+  const open = (more: object) =>
+    node.post("/api/games", { question: "Who?", outcomes: ["A", "B", "C"], ...more }, ANN);
+  expect((await open({ odds: "moving", depth: "crowd" })).status).toBe(201);
+  expect((await open({ odds: [3, 3, 3] })).status).toBe(201);
+  expect((await open({ odds: [3, 3, 3.1] })).body).toMatchObject({ code: "second_person_required" });
+  expect((await press(await first())).body).toMatchObject({ warnings: ["arbitrage"] });
+});
+
 it("the void of a game that names no time lasts 15 minutes", async () => {
   const { node, first } = await start();
   const game = { question: "Who wins?", category: "real", outcomes: ["Red", "Blue"] };

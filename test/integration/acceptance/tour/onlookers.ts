@@ -12,7 +12,7 @@ export async function onlookersAt(stop: Stop): Promise<AsyncDisposableStack> {
   await admin.ask({ type: "subscribe", games: "open" }, "subscribed");
   await admin.ask({ type: "watch", bets: { minStake: 100 }, cluster: true }, "watching");
 
-  const body = { question: "Who wins?", category: "real", outcomes: ["Home", "Away"] };
+  const body = { question: "Who wins?", outcomes: ["Home", "Away"], odds: "moving", depth: "room" };
   const { id } = (await stop.admin.post<Game>("/api/games", body)).body;
   const bettor = sockets.use(await Socket.open(stop.node.wsPort));
   await bettor.ask({ type: "authenticate", token: stop.bettorToken }, "authenticated");

@@ -16,6 +16,7 @@ import { refused } from "../../http/route-steps.ts";
 import { fixtureCommand } from "../fixtures/fixture-command.ts";
 import type { FixtureRequest } from "../fixtures/schemas.ts";
 import { freezeAnswers } from "../freezes/freeze-answers.ts";
+import { withPricing } from "../games/game-command.ts";
 import { gameNotFound } from "../games/game-now.ts";
 import { weakeningOf } from "../guards/weakening.ts";
 import type { Declared, Declaring } from "./declared.ts";
@@ -100,10 +101,13 @@ export const RISKS: RisksByRoute = {
     if (payment === undefined) throw refused({ code: "payment_not_found", paymentId: id });
     return underEveryWord(payment.underReview && "A withdrawal under review would count as sent.");
   },
-  "POST /api/games": ({ body }, { book }) => ({
-    settle: body.draw !== undefined && "Whoever has all seeds of a draw settles it.",
-    bankroll: isRaised(book, body.pricing) ? HIGH_LIMIT : openingRisk(body),
-  }),
+  "POST /api/games"({ body }, { book }) {
+    const game = withPricing(body, book.rules());
+    return {
+      settle: game.draw !== undefined && "Whoever has all seeds of a draw settles it.",
+      bankroll: isRaised(book, game.pricing) ? HIGH_LIMIT : openingRisk(game),
+    };
+  },
   "POST /api/fixtures": ({ body, query }, situation) => ({
     settle: firstOf(
       body.fixtures,

@@ -74,8 +74,8 @@ export const GAME_ROUTES = {
   "POST /api/games": {
     summary: "Opens a game",
     description:
-      "The outcomes must differ. A game of the type `outright` with `pricing.odds` pays `line` " +
-      "places. docs/reference/pricing.md explains `pricing`, and docs/reference/draws.md explains `draw`.",
+      "The outcomes must differ. A game of the type `outright` with fixed odds pays `line` " +
+      "places. docs/reference/pricing.md explains `odds`, `depth` and `pricing`, and docs/reference/draws.md explains `draw`.",
     body: GameBody,
     answer: GameAnswer,
     status: 201,

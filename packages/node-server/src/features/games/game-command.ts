@@ -7,12 +7,32 @@ import {
   type Pricing,
   type RulesView,
 } from "@quorumbook/betting-core";
-import { SINCE } from "@quorumbook/betting-core/internal";
+import { defaultLimitOf, questionPricing, SINCE } from "@quorumbook/betting-core/internal";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { Asker } from "../../services.ts";
 import { type GameRequest, VIRTUAL_STAKES_MAX } from "./schemas.ts";
-import { wireLine, wirePricing } from "./wire-pricing.ts";
+import { wireLine, wirePrices, wirePricing } from "./wire-pricing.ts";
+
+type PricedGame = Omit<GameRequest, "odds" | "depth"> & { readonly odds?: never; readonly depth?: never };
+
+/**
+ * Turns `odds` and `depth` into `pricing`. The guards and the command both begin with this, so they see the same terms.
+ *
+ * @throws ProblemError `invalid_request`
+ */
+export function withPricing({ odds, depth, ...request }: GameRequest, rules: RulesView): PricedGame {
+  if (odds === undefined && depth === undefined) return request;
+  if (request.pricing !== undefined)
+    throw invalidField(odds === undefined ? "/depth" : "/odds", "cannot go with pricing; give one of them");
+  if (odds === undefined || (depth !== undefined && odds !== "moving"))
+    throw invalidField("/depth", 'is for moving odds; give "odds": "moving" too');
+  const { length } = request.outcomes;
+  if (typeof odds !== "string" && wirePrices(odds, "/odds").length !== length)
+    throw invalidField("/odds", "must have one price per outcome");
+  const unit = 10 ** rules.currency.exponent;
+  return { ...request, pricing: questionPricing({ odds, depth }, length, defaultLimitOf(rules), unit) };
+}
 
 /**
  * From version 2 on the book fills in the default pricing. So a repeat is the same command after the rules have changed.
@@ -20,8 +40,8 @@ import { wireLine, wirePricing } from "./wire-pricing.ts";
  * @param version the book's version
  * @throws ProblemError `invalid_request` for what no book would accept
  */
-export function gameCommand(request: GameRequest, asker: Asker, version: number): CommandOf<"createGame"> {
-  const { question, category, outcomes, startsAt, type, line, draw } = request;
+export function gameCommand(request: PricedGame, asker: Asker, version: number): CommandOf<"createGame"> {
+  const { question, category = "real", outcomes, startsAt, type, line, draw } = request;
   const { closesAt = version < SINCE.houseRules ? undefined : startsAt } = request;
   checkOutcomes(outcomes);
   checkPricing(request);

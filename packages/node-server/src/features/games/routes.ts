@@ -17,7 +17,7 @@ import { prepareExposure } from "./prepare-exposure.ts";
 import { arbitrageAnswer } from "./arbitrage-answer.ts";
 import { GAME_ROUTES } from "./contract.ts";
 import { gameAnswer } from "./game-answer.ts";
-import { gameCommand, otherSpellings } from "./game-command.ts";
+import { gameCommand, otherSpellings, withPricing } from "./game-command.ts";
 import { gameNotFound, gameNow } from "./game-now.ts";
 import { previewResult } from "./preview-result.ts";
 import { respectTakeover } from "./respect-takeover.ts";
@@ -63,7 +63,7 @@ export function gameRoutes(app: App, services: Services): void {
       return { odds: odds.map(priceToWire) };
     },
     async "POST /api/games"({ body }, { asker, deadline, reply }) {
-      const command = gameCommand(body, asker, machine.version);
+      const command = gameCommand(withPricing(body, machine.book.rules()), asker, machine.version);
       let applied = await gateway.submit(command, deadline);
       for (const spelling of otherSpellings(command, body, machine.book.rules())) {
         const { outcome } = applied;

@@ -78,8 +78,14 @@ const Draw = closed({
 });
 export const GameBody = closed({
   question: Text,
-  category: Category,
+  category: Type.Optional(Type.With(Category, { description: "Default: real" })),
   outcomes: Type.Array(Text, { minItems: 2, maxItems: 32 }),
+  odds: Type.Optional(
+    Type.Union([Type.Enum(["pool", "moving"]), Prices], {
+      description: "A pool, odds that follow the stakes, or fixed odds for each outcome. Not with pricing",
+    }),
+  ),
+  depth: Type.Optional(Type.Enum(["few", "room", "crowd"], { description: "Who will bet on moving odds" })),
   startsAt: Type.Optional(Time),
   closesAt: Type.Optional(
     Type.Union([Time, Type.Null()], { description: "Default: startsAt. Null keeps the game open" }),

@@ -38,6 +38,7 @@ export const TOPICS = {
     "scoring system and rules, points for predictions, exact score, joker, tiebreaker, tied, picks hidden from others, lock, deadline, level or equal points, cheating",
   "guides/raft-store":
     "Raft consensus library for your own app, replicated state machine, key-value store, simulator, test that it is deterministic",
+  "guides/replicated-bookmaker": "openReplicatedBookmaker, embedded library on three processes",
   "guides/reports":
     "daily or monthly financial report, revenue, profit and loss, turnover, handle, hold, statistics, analytics, export for tax or an accountant, time zone, earnings, net deposits",
   "guides/risk":

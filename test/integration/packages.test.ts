@@ -116,8 +116,8 @@ test("betting-core runs its README, whose first program has one import and at mo
   const blocks = blocksOf("betting-core");
   expect(blocks[0]!.split("\n").length).toBeLessThanOrEqual(12);
   expect(blocks[0]!.match(/^import /gm)).toHaveLength(1);
-  expect(await output("betting-core", blocks.join(""))).toMatch(
-    /^6100\n1900\ncashedOut\nodds_changed\n2\n1.88,2.01\naccepted.*true\ntrue\n1250\n.*halfWon.*400\n1 11\n$/s,
+  expect(await output("betting-core", blocks.join(""))).toBe(
+    "6100\n1900\ncashedOut\nodds_changed\n2\n0.6175\n15000\n",
   );
   await runExamples("betting-core", ["bookmaker/*.d.ts", "create-book.d.ts"]);
 });

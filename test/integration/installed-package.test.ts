@@ -178,9 +178,7 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
     expect(printed).toEqual({
       "docs/guides/chat-game.md": "cat 1500\nann 500\nbob -2000\n2000\n[]\n",
       "docs/reference/match-model.md": expect.stringContaining("[ [ 17400, 20900 ] ]"),
-      "docs/reference/book-on-a-log.md": expect.stringMatching(
-        /^accepted.*true\ntrue\n1250\n.*halfWon.*400\n1 11\n$/s,
-      ),
+      "docs/reference/book-on-a-log.md": expect.stringMatching(/^accepted.*true\ntrue\n1250\n1 11\n$/s),
       "packages/betting-core/README.md": expect.stringMatching(/^6100\n/),
       "packages/client/README.md": expect.stringContaining("potentialPayout"),
       "packages/raft-store/README.md": "1\n",

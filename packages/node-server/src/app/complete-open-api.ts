@@ -13,6 +13,7 @@ import {
 import type { TObject } from "typebox";
 import { PROBLEMS } from "../contract/problem-codes.ts";
 import { withoutNull } from "../contract/route.ts";
+import { GameBody } from "../features/games/schemas.ts";
 import { schemasOfRefusalsAndMessages, schemasOfRoutes } from "./named-schemas.ts";
 import { SHARED_SHAPES } from "./shared-shapes.ts";
 import { IMPORT_PATH } from "../http/request-limits.ts";
@@ -51,7 +52,9 @@ export function completeOpenApi(document: object): object {
     },
   };
   const complete = { ...rest, components: { ...components, headers: HEADERS, responses } };
-  const named = withNames(complete, "/api", schemasOfRoutes(), schemasOfRefusalsAndMessages());
+  // No route takes `GameBody`, but generated clients have a type of that name.
+  const added = { ...schemasOfRefusalsAndMessages(), GameBody };
+  const named = withNames(complete, "/api", schemasOfRoutes(), added);
   return forGenerators(withSharedNames(named, SHARED_SHAPES));
 }
 

@@ -9,7 +9,7 @@ import { LimitsBody } from "../../src/features/accounts/schemas.ts";
 import { betCommand } from "../../src/features/bets/bet-command.ts";
 import { BetBody } from "../../src/features/bets/schemas.ts";
 import { gameCommand, withPricing } from "../../src/features/games/game-command.ts";
-import { GameBody, SettleBody } from "../../src/features/games/schemas.ts";
+import { OpenGameBody, SettleBody } from "../../src/features/games/schemas.ts";
 import { verdict } from "../../src/features/games/verdict.ts";
 
 const asker = { actor: userId("ann"), key: "key-00000001" };
@@ -83,7 +83,7 @@ function orRefused<Made>(make: () => Made): Made | undefined {
 }
 
 describe("a command from a request", () => {
-  const games = compileGuard(GameBody);
+  const games = compileGuard(OpenGameBody);
   const bets = compileGuard(BetBody);
   const limit = compileGuard(LimitsBody);
   const settles = compileGuard(SettleBody);

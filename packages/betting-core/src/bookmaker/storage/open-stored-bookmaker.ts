@@ -126,7 +126,7 @@ export type StoredBookmaker = {
   /** Lists the newest bets of a customer. */
   bets(customer: string, query: { readonly limit?: number }): Promise<Ticket[]>;
   /** Lists all bets of a customer, newest first. */
-  bets(customer: string): Promise<Ticket[]>;
+  bets(...given: [customer: string]): Promise<Ticket[]>;
   /** Ranks the customers by their profit in one season, or lists only the first `limit` rows. */
   leaderboard(query: { readonly season?: number; readonly limit?: number }): Promise<LeaderboardRow[]>;
   /** Ranks the customers by their profit over all time. */

@@ -6,7 +6,7 @@ import type { Routes } from "../../contract/route.ts";
 import {
   ExposureAnswer,
   GameAnswer,
-  GameBody,
+  OpenGameBody,
   GamesPage,
   GamesQuery,
   ManyPricesAnswer,
@@ -76,7 +76,7 @@ export const GAME_ROUTES = {
     description:
       "The outcomes must differ. A game of the type `outright` with fixed odds pays `line` " +
       "places. docs/reference/pricing.md explains `odds`, `depth` and `pricing`, and docs/reference/draws.md explains `draw`.",
-    body: GameBody,
+    body: OpenGameBody,
     answer: GameAnswer,
     status: 201,
     access: "admin",

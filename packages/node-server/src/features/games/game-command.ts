@@ -11,17 +11,17 @@ import { defaultLimitOf, questionPricing, SINCE } from "@quorumbook/betting-core
 import { invalidField } from "../../contract/invalid-field.ts";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { Asker } from "../../services.ts";
-import { type GameRequest, VIRTUAL_STAKES_MAX } from "./schemas.ts";
+import { type OpenGameRequest, VIRTUAL_STAKES_MAX } from "./schemas.ts";
 import { wireLine, wirePrices, wirePricing } from "./wire-pricing.ts";
 
-type PricedGame = Omit<GameRequest, "odds" | "depth"> & { readonly odds?: never; readonly depth?: never };
+type PricedGame = Omit<OpenGameRequest, "odds" | "depth"> & { readonly odds?: never; readonly depth?: never };
 
 /**
  * Turns `odds` and `depth` into `pricing`. The guards and the command both begin with this, so they see the same terms.
  *
  * @throws ProblemError `invalid_request`
  */
-export function withPricing({ odds, depth, ...request }: GameRequest, rules: RulesView): PricedGame {
+export function withPricing({ odds, depth, ...request }: OpenGameRequest, rules: RulesView): PricedGame {
   if (odds === undefined && depth === undefined) return request;
   if (request.pricing !== undefined)
     throw invalidField(odds === undefined ? "/depth" : "/odds", "cannot go with pricing; give one of them");
@@ -67,7 +67,7 @@ export function gameCommand(request: PricedGame, asker: Asker, version: number):
  */
 export function otherSpellings(
   command: CommandOf<"createGame">,
-  request: GameRequest,
+  request: OpenGameRequest,
   rules: RulesView,
 ): CommandOf<"createGame">[] {
   if (rules.version < SINCE.houseRules || command.pricing.odds !== undefined) return [];
@@ -86,7 +86,7 @@ function checkOutcomes(labels: readonly string[]): void {
   throw invalidField(`/outcomes/${twice}`, `repeats "${labels[twice]}"; each outcome needs its own name`);
 }
 
-function checkPricing({ pricing = {}, outcomes }: GameRequest): void {
+function checkPricing({ pricing = {}, outcomes }: OpenGameRequest): void {
   const { prior, strategy, virtualStake = 0, tick = 1 } = pricing;
   if (virtualStake * outcomes.length > VIRTUAL_STAKES_MAX) {
     throw invalidField("/pricing/virtualStake", `times the outcomes must not be above ${VIRTUAL_STAKES_MAX}`);

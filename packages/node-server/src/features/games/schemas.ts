@@ -76,9 +76,10 @@ const Draw = closed({
   ),
   revealBy: Time,
 });
+/** Released programs read `category` from this type, so it stays required here. The route takes `OpenGameBody`. */
 export const GameBody = closed({
   question: Text,
-  category: Type.Optional(Type.With(Category, { description: "Default: real" })),
+  category: Category,
   outcomes: Type.Array(Text, { minItems: 2, maxItems: 32 }),
   odds: Type.Optional(
     Type.Union([Type.Enum(["pool", "moving"]), Prices], {
@@ -96,6 +97,11 @@ export const GameBody = closed({
   draw: Type.Optional(Draw),
 });
 export type GameRequest = Type.Static<typeof GameBody>;
+export const OpenGameBody = closed({
+  ...GameBody.properties,
+  category: Type.Optional(Type.With(Category, { description: "Default: real" })),
+});
+export type OpenGameRequest = Type.Static<typeof OpenGameBody>;
 
 /** The body itself may be left out. */
 export const ReasonBody = closed({ reason: Type.Optional(Text) });

@@ -6,6 +6,7 @@ export const SHARED_SHAPES = {
   Correction: "Bet.corrections",
   GameOdds: "Placed.game",
   PoolTerms: "Game.pool",
+  DrawRequest: "OpenGameBody.draw",
   Leg: "Multiple.legs",
   SlipLeg: "MultipleBody.legs",
   OutcomePick: "MultipleBody.legs.picks",

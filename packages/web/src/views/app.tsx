@@ -50,7 +50,8 @@ const FirstSteps = lazyPage(async () => (await import("../parts/journeys/first-s
 const LoginPage = lazyPage(async () => (await import("./login.tsx")).LoginPage);
 const DoorsPage = lazyPage(async () => (await import("./doors.tsx")).DoorsPage);
 const DrawPage = lazyPage(async () => (await import("./draw.tsx")).DrawPage);
-const Console = lazyPage(async () => (await import("./console.tsx")).Console);
+const consoleOutline = () => <p class="empty console-outline">Loading the console…</p>;
+const Console = lazyPage(async () => (await import("./console.tsx")).Console, false, consoleOutline);
 const ClusterPage = lazyPage(async () => (await import("./cluster.tsx")).ClusterPage);
 const DemoStrip = lazyPage(async () => (await import("../parts/demo-banner/demo-strip.tsx")).DemoStrip, true);
 const OrganiserNote = lazyPage(
@@ -78,8 +79,7 @@ export function App() {
   useLayoutEffect(() => effect(() => (isRoundFirst.value ? RoundPage.preload() : undefined)), []);
   const route = shownRoute();
   // Customers never load the staff's frame, and staff do not see the customers' while theirs loads.
-  if (route.page === "admin" && session.state.value.type === "unknown")
-    return <p class="empty">{strings.loading}</p>;
+  if (route.page === "admin" && session.state.value.type === "unknown") return consoleOutline();
   // A link from a mail still opens its page.
   if (
     session.user.value &&

@@ -25,6 +25,10 @@ const MORE_ICON = "M4 7h16M4 12h16M4 17h16";
 /** The book's main screens, and the others under "More", which opens by itself when one of them is shown. */
 export function Menu({ items, current }: MenuProps) {
   const folded = items.filter(({ isFolded }) => isFolded);
+  // The menu is longer than a laptop's screen.
+  useLayoutEffect(() => {
+    document.querySelector(".console-side [aria-current]")?.scrollIntoView({ block: "nearest" });
+  }, [current]);
   return (
     <>
       <Groups items={items.filter(({ isFolded }) => !isFolded)} current={current} />

@@ -1,4 +1,4 @@
-import type { ComponentType, FunctionComponent } from "preact";
+import type { ComponentType, FunctionComponent, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { currentPage, recover, reloadWhenUp } from "../../api/reload.ts";
 import { strings } from "../../strings/first-load.ts";
@@ -12,6 +12,7 @@ import { strings } from "../../strings/first-load.ts";
 export function lazyPage<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   isQuiet = false,
+  placeholder?: () => JSX.Element,
 ): FunctionComponent<Props> & { preload(): void } {
   let Loaded: ComponentType<Props> | undefined;
   // The shared styles are requested first, so that the part's own override them.
@@ -44,7 +45,8 @@ export function lazyPage<Props extends object>(
       return () => leaving.abort();
     }, [state]);
     if (Loaded) return <Loaded {...props} />;
-    if (state !== "failed") return isQuiet ? null : <p class="empty">{strings.loading}</p>;
+    if (state !== "failed")
+      return isQuiet ? null : (placeholder?.() ?? <p class="empty">{strings.loading}</p>);
     return (
       <section class="empty">
         <p class="trouble" role="alert">

@@ -216,7 +216,10 @@ test("a trader's result waits in its row, replaces their earlier one, and warns 
   expect(await inAllLooks(tina)).toEqual([]);
 
   const facts = { state: "final", score: [3, 0] };
-  await expectDenied(call("POST", `/api/fixtures/${match.fixtureId}/facts`, { facts }), "second_person_required");
+  await expectDenied(
+    call("POST", `/api/fixtures/${match.fixtureId}/facts`, { facts }),
+    "second_person_required",
+  );
   await bob.getByText("This conflicts with another request, by tina: 2–2.").waitFor();
   expect(await row.getByTestId("waiting").count()).toBe(1);
   await entries(ann).getByRole("button", { name: "Retract" }).click();

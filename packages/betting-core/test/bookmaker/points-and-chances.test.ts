@@ -132,5 +132,5 @@ test("a list with a limit is the start of the whole list", () => {
   expect(book.questions({ status: "open", limit: 1 })).toEqual([question]);
   expect(book.questions({ status: "closed" }).map(({ id }) => id)).toEqual(["question-9"]);
   expect(() => book.questions({ limit: 0 })).toThrow("questions: limit must be");
-  expect(["ann", "bob"].map(book.bets, book).map(({ length }) => length)).toEqual([4, 4]);
+  expect(["ann", "bob"].map(book.bets.bind(book)).map(({ length }) => length)).toEqual([4, 4]);
 });

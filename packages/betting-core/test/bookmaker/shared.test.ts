@@ -13,10 +13,17 @@ import { collectWarnings, type Records, storageIn } from "./logs.ts";
 const deposit = (customer: string) => ({ customer, amountCents: 5000, key: "first" });
 const withCode = (code: string): unknown => expect.objectContaining({ code });
 
+type Functions = Omit<BookStorage, "read" | "append"> & {
+  read: BookStorage["read"];
+  append: BookStorage["append"];
+};
+
 /** `changes` replaces methods of the first instance's storage, also later. */
 async function pair() {
   const records: Records = [];
-  const plain = storageIn(records, { read: (after = 0) => records.filter(({ number }) => number > after) });
+  const plain: Functions = storageIn(records, {
+    read: (after = 0) => records.filter(({ number }) => number > after),
+  });
   const changes = { ...plain };
   const [one, other] = await Promise.all(
     [changes, plain].map((storage) => openStoredBookmaker({ storage, shared: true })),

@@ -155,14 +155,14 @@ export async function openStoredBookmaker(
     readonly shared?: boolean;
   },
 ): Promise<StoredBookmaker> {
-  const { secret, shared, ...clock } = read.argumentOf("openStoredBookmaker", options, {
+  const { secret, ...clock } = read.argumentOf("openStoredBookmaker", options, {
     storage: readStorage,
     from: readBackup,
     shared: read.flag,
     ...optionReaders(),
   });
-  const { storage, shared: _shared, ...ofNewBook } = options;
-  if (shared) return await openShared(new SharedLog(storage, secret), ofNewBook, clock);
+  const { storage, shared, ...ofNewBook } = options;
+  if (shared === true) return await openShared(new SharedLog(storage, secret), ofNewBook, clock);
   const records = await readable(async () => [...(await storage.read())]);
   let contents = await readable(() => contentsOf(records));
   let number = records.at(-1)?.number ?? 0;

@@ -64,7 +64,7 @@ test("every act has the same answer on a server, where a customer needs their ow
   expect(await book.betsOn({ question })).toEqual([]);
 });
 
-/** Returns all answers, without their times and the fields that only a ticket in memory has. */
+/** Returns all answers, without their times and the fields that only the book in memory has. */
 async function play(book: Acts): Promise<unknown> {
   const answers: unknown[] = [
     await book.account("ann"),
@@ -119,7 +119,7 @@ async function play(book: Acts): Promise<unknown> {
   );
   return JSON.parse(
     JSON.stringify(answers, (name, value) =>
-      ["placedAt", "salePriceCents", "match"].includes(name) ? undefined : value,
+      ["placedAt", "salePriceCents", "match", "chance"].includes(name) ? undefined : value,
     ),
   );
 }

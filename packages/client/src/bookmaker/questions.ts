@@ -6,6 +6,8 @@ import { refusal } from "./refusal.ts";
 /** The reserve in cents for two answers, and what each further answer adds. */
 const RESERVES = { few: [10_000, 6_500], room: [100_000, 70_000], crowd: [200_000, 150_000] } as const;
 const POOL = { strategy: "tote", virtualStake: 1000, commissionBp: 0, margin: 0, tick: 1 } as const;
+/** Commissions and ticks are in ten-thousandths. */
+const SCALE = 10_000;
 /** The inverses of fair odds may add up to a little less than 1 in floating point. */
 const ROUNDING = 1e-12;
 
@@ -78,7 +80,7 @@ export function ticketOf(bet: Bet, game: Game, customer: string, now: Partial<Be
   const lacksDividend = game.pool !== undefined && now.status === "open" && now.dividend === undefined;
   const { dividend, potentialReturn = bet.potentialPayoutLeft ?? bet.potentialPayout } = lacksDividend
     ? { dividend: 1, potentialReturn: bet.stake }
-    : now;
+    : (endedPoolTerms(game, bet, now.status) ?? now);
   const { label } = game.outcomes.find(({ key }) => key === bet.outcome)!;
   return {
     id: `single-${bet.id}`,
@@ -93,6 +95,21 @@ export function ticketOf(bet: Bet, game: Game, customer: string, now: Partial<Be
     payoutCents: bet.payout,
     placedAt: new Date(bet.placedAt),
   };
+}
+
+/** The server lists an ended bet with odds that count the pool's virtual stake. This is what the real stakes pay if its pick wins alone. */
+function endedPoolTerms(
+  { pool, outcomes, totalStaked }: Game,
+  { outcome, stake }: Bet,
+  status: Bet["status"] | undefined,
+) {
+  if (pool === undefined || status === "open") return undefined;
+  if (status !== "won" && status !== "lost") return { dividend: 1, potentialReturn: stake };
+  const own = Math.max(stake, outcomes.find(({ key }) => key === outcome)!.staked);
+  const net = Math.floor((totalStaked * (SCALE - pool.commissionBp)) / SCALE);
+  const gained = Math.floor((Math.max(0, net - own) * SCALE) / own);
+  const units = SCALE + gained - (gained % pool.tick);
+  return { dividend: units / SCALE, potentialReturn: Math.floor((stake * units) / SCALE) };
 }
 
 /** Sums the decided bets of each customer. The largest profit comes first, and equal ones go by name. */

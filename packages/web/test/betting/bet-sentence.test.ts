@@ -42,7 +42,7 @@ test.each<[RegExp, Partial<BetListing>, Partial<Game>?]>([
 
 test("support reads the final score to a customer who has lost", () => {
   const bet = { status: "lost", label: "Leeds", stake: 100 } as Parameters<typeof betSentence>[0];
-  const game = { outcomes: [{ key: "opt3", label: "Hull" }], winner: "opt3" } as Parameters<
+  const game = { outcomes: [{ key: "opt3", label: "Hull" }], winner: "opt3" } as unknown as Parameters<
     typeof betSentence
   >[1];
   expect(betSentence(bet, game, [], [0, 2])).toBe(

@@ -21,7 +21,7 @@ const RISK_EVERY_MS = 2_000;
 const RISK_AGE_MS_MAX = 10_000;
 
 const today = computed(() => startOfDay(serverClock.now.value));
-/** A result that awaits approval is no longer the desk's work. */
+/** A result that awaits approval is the second admin's work. */
 export const toSettleCount = computed(
   () =>
     fixtures.all.value.filter(

@@ -11,7 +11,7 @@ debian_programs=(
   mariadbd:mariadb-server nginx:nginx nats-server:nats-server caddy:caddy haproxy:haproxy
   mariadb-backup:mariadb-backup rsync:rsync socat:socat pg_ctlcluster:postgresql
   ip:iproute2 iptables:iptables faketime:faketime mkfs.ext4:e2fsprogs curl:curl jq:jq
-  bwrap:bubblewrap envsubst:gettext-base openssl:openssl promtool:prometheus systemd-analyze:systemd
+  bwrap:bubblewrap envsubst:gettext-base openssl:openssl promtool:prometheus systemd-analyze:systemd sudo:sudo
 )
 
 install_from_debian() {

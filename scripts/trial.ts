@@ -17,6 +17,7 @@ const TRIALS: readonly (readonly [name: string, home: string, does: string])[] =
   ["machines", OF_SYSTEM, "cuts the power of a cluster's leading machine (root)"],
   ["galera", OF_SYSTEM, "cuts the power of machines together with their databases (root)"],
   ["deployments", OF_SYSTEM, "runs what deploy/ describes (root)"],
+  ["stranger", OF_SYSTEM, "follows the manual on a machine that has nothing (root)"],
   ["replay", OF_SYSTEM, "plays a feed's recorded history"],
   ["fuzz", OF_RAFT, "gives Raft's nodes corrupt files and messages"],
   ["torture", OF_RAFT, "kills Raft's processes, and fills their disks (root)"],

@@ -72,8 +72,6 @@ export async function followTutorials({ cwd, env, start, node }: Place): Promise
   await press(admin, README, "New game", "Fill in an example", "Open for betting");
   await admin.waitForURL("**/games/2");
   await pasteTwice(README, /"id": 2,\s+"gameId": 2,.*"balance": 9000/s);
-  writeFileSync(join(cwd, "libraries.mjs"), blocksOf(README, "ts|js", port).join(""));
-  for (const run of [1, 2]) expect(await shell(`${node} libraries.mjs`)).toBe(`6100\n${run}\n`);
 
   await admin.goto(link);
   await press(admin, QUICKSTART, "New game", "Fill in an example", "Open for betting");

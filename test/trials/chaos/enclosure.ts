@@ -29,26 +29,28 @@ export function whyNoNamespaces(): string | undefined {
  * Runs a script inside, with this process's output. The first signal closes its standard input, which asks it to stop.
  * A second signal kills everything inside.
  *
+ * @param files descriptors that it gets as its own, from 3 on
  * @returns its exit code
  */
 export async function runInside(
   script: string,
   argv: readonly string[],
   env: NodeJS.ProcessEnv,
+  files: readonly number[] = [],
 ): Promise<number> {
   const command = [...FLAGS, "--", process.execPath, ...sourceFlags, script, ...argv];
   const child = spawn("unshare", command, {
     env: { ...env, [INSIDE]: "1" },
-    stdio: ["pipe", "inherit", "inherit"],
+    stdio: ["pipe", "inherit", "inherit", ...files],
     // A separate process group, so that only this process receives Ctrl-C.
     detached: true,
   });
-  child.stdin.on("error", () => child.stdin.destroy());
+  child.stdin?.on("error", () => child.stdin?.destroy());
   let signals = 0;
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
     process.on(signal, () => {
       signals += 1;
-      if (signals === 1) child.stdin.end();
+      if (signals === 1) child.stdin?.end();
       else child.kill("SIGKILL");
     });
   }

@@ -66,7 +66,8 @@ export function planCaddy(
     readyUrl: `http://${HOST}:${ports.caddy}/`,
     advice:
       `Caddy must be able to listen on port ${domain.port}${domain.port === 443 ? " and 80" : ""}. If it is in use, stop the other ` +
-      'server (systemctl disable --now caddy). If permission is denied, run the book by "quorumbook service".',
+      'server (systemctl disable --now caddy). If permission is denied, run the book by "quorumbook service", or allow it: ' +
+      'sudo setcap cap_net_bind_service=ep "$(command -v caddy)"',
   };
 }
 

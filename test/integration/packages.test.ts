@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { globSync, readFileSync, statSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, parse } from "node:path";
 import { promisify } from "node:util";
 import type * as TypeChecks from "@arethetypeswrong/core";
 import { QuorumbookClient } from "@quorumbook/client";
@@ -132,23 +132,7 @@ test("Node loads the whole book from two files", async () => {
 });
 
 test("esbuild and webpack take only what a page imports from the book", async () => {
-  const cwd = join(folder, "bundlers");
-  await mkdir(cwd);
-  await writeFile(join(cwd, "package.json"), '{ "private": true, "type": "module" }\n');
-  await run(
-    "npm",
-    [
-      "install",
-      tarballOf("betting-core"),
-      "esbuild@0.28.2",
-      "webpack@5.114.5",
-      "--prefer-offline",
-      "--no-audit",
-      "--no-fund",
-      "--ignore-scripts",
-    ],
-    { cwd },
-  );
+  const cwd = await bundlersHome();
   await writeFile(
     join(cwd, "page.js"),
     'import { payoutOf } from "@quorumbook/betting-core";\nconsole.log(payoutOf(1000, 25000));\n',
@@ -160,6 +144,24 @@ test("esbuild and webpack take only what a page imports from the book", async ()
     expect(statSync(join(cwd, file)).size, file).toBeLessThan(1_000);
     expect((await run(process.execPath, [file], { cwd })).stdout).toBe("2500\n");
   }
+});
+
+test("betting-core's README prints the same after each minifier", async () => {
+  const program = blocksOf("betting-core").join("");
+  const { plain, ...minified } = await outputsMinified(program);
+  expect(plain).toMatch(/^6100\n/);
+  expect(minified).toEqual({ esbuild: plain, vite7: plain, vite: plain });
+});
+
+test("every export of betting-core and the client survives each minifier", async () => {
+  const entries = ["betting-core", "betting-core/file", "client"];
+  const program = entries.map(
+    (entry, at) =>
+      `import * as all${at} from "@quorumbook/${entry}";\nconsole.log(Object.keys(all${at}).sort().join());\n`,
+  );
+  const { plain, ...minified } = await outputsMinified(program.join(""));
+  expect(plain).toContain("openBookmaker");
+  expect(minified).toEqual({ esbuild: plain, vite7: plain, vite: plain });
 });
 
 test.each([
@@ -188,23 +190,66 @@ test("the client runs its README against a book", async () => {
   });
   const admin = new QuorumbookClient({ url: system.origin });
   await admin.login(ADMIN.username, ADMIN.password);
-  const game = { question: "Who wins?", category: "real", outcomes: ["Home", "Away"] } as const;
-  expect(await admin.commands.createGame(game, "first-game")).toMatchObject({ ok: true });
+  const game = { question: "Who wins?", outcomes: ["Home", "Away"], depth: "crowd" } as const;
+  expect(await admin.commands.call("POST /api/games", { body: game }, "first-game")).toMatchObject({
+    ok: true,
+  });
   expect(await new QuorumbookClient({ url: system.origin }).register("ann", "a-long-password")).toBeNull();
   expect(await output("client", blocksOf("client").join(""), system.origin)).toContain("potentialPayout");
   const printed = await runExamples("client", ["quorumbook-client.d.ts", "address-of.d.ts"], system.origin);
   expect(printed).toContain("potentialPayout");
   expect(printed).not.toContain("did not answer");
+  const minified = await outputsMinified(blocksOf("client").join(""), system.origin);
+  for (const [bundler, text] of Object.entries(minified)) expect(text, bundler).toContain("potentialPayout");
 });
+
+let bundlers: Promise<string> | undefined;
+
+/** A project with the libraries for browsers, and the bundlers that their users have. Vite 7 minifies with esbuild. */
+function bundlersHome(): Promise<string> {
+  const tools = ["esbuild@0.28.2", "webpack@5.114.5", "vite7@npm:vite@7.3.1", "vite@8.4.6"];
+  const flags = ["--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts"];
+  return (bundlers ??= mkdtemp(join(folder, "bundlers-")).then(async (cwd) => {
+    await writeFile(join(cwd, "package.json"), '{ "private": true, "type": "module" }\n');
+    await run("npm", ["install", tarballOf("betting-core"), tarballOf("client"), ...tools, ...flags], {
+      cwd,
+    });
+    return cwd;
+  }));
+}
+
+/** What a program prints by itself, and after each bundler has minified it with the modules that a page gets. */
+async function outputsMinified(program: string, origin = ""): Promise<Record<string, string>> {
+  const cwd = await mkdtemp(join(await bundlersHome(), "app-"));
+  await writeFile(join(cwd, "plain.ts"), localised(program, origin));
+  const bundling = `const external = [/^node:/];
+    await (await import("esbuild")).build({ entryPoints: ["plain.ts"], bundle: true, minify: true, format: "esm", external: ["node:*"], outfile: "esbuild.js" });
+    for (const name of ["vite7", "vite"]) {
+      const rollupOptions = { input: "plain.ts", external, output: { entryFileNames: name + ".js" } };
+      const build = { outDir: "out", emptyOutDir: false, target: "esnext", modulePreload: false, rollupOptions };
+      await (await import(name)).build({ configFile: false, logLevel: "error", build });
+    }`;
+  await run(process.execPath, ["--input-type=module", "-e", bundling], { cwd });
+  const printed: Record<string, string> = {};
+  for (const file of ["plain.ts", "esbuild.js", "out/vite7.js", "out/vite.js"]) {
+    const options = { cwd: await mkdtemp(join(cwd, "run-")), timeout: 60_000 };
+    printed[parse(file).name] = (await run(process.execPath, [join(cwd, file)], options)).stdout;
+  }
+  return printed;
+}
+
+function localised(program: string, origin: string): string {
+  const year = String(new Date().getFullYear() + 1);
+  const local = program.replaceAll("http://127.0.0.1:8080", origin).replaceAll(":7000", ":0");
+  return local.replaceAll(/\b20\d\d(?=-\d\d-\d\d)/g, year);
+}
 
 function blocksOf(name: Name): string[] {
   return readFileSync(installed(name, "README.md"), "utf8").match(/(?<=^```[jt]s run\n).*?(?=^```)/gms) ?? [];
 }
 
 async function output(name: Name, program: string, origin = ""): Promise<string> {
-  const local = program.replaceAll("http://127.0.0.1:8080", origin).replaceAll(":7000", ":0");
-  const year = String(new Date().getFullYear() + 1);
-  await writeFile(join(homeOf(name), "main.ts"), local.replaceAll(/\b20\d\d(?=-\d\d-\d\d)/g, year));
+  await writeFile(join(homeOf(name), "main.ts"), localised(program, origin));
   return (await run(process.execPath, ["main.ts"], { cwd: homeOf(name), timeout: 60_000 })).stdout;
 }
 

@@ -1,4 +1,4 @@
-// `burst`: distinct customers, who all watch one game, bet on it at the same moment.
+// `burst`: distinct customers, who all watch one game, bet on it at the same moment. Or a crowd connects at once.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -6,6 +6,7 @@ import { pathToFileURL } from "node:url";
 import { movingPricing } from "@quorumbook/betting-core/internal";
 import { CommandError } from "@quorumbook/system/command";
 import { Customer, type SocketBetsClass } from "./burst/customer.ts";
+import { returningRows } from "./burst/returning.ts";
 import { ownRelease, type Release, withRelease } from "./compare/release.ts";
 import { withDoor } from "./lib/behind-door.ts";
 import { sized } from "./lib/brief.ts";
@@ -14,7 +15,7 @@ import { cpuUsOf } from "./lib/cpu-time.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 import { forEach, freshKey, MONEY } from "./load/bettors.ts";
 
-const WAYS = ["http", "socket"];
+const WAYS = ["http", "socket", "return"];
 const STAKE = 1_000;
 /** The length of a response to a bet. */
 const RESPONSE_BYTES = 560;
@@ -36,6 +37,7 @@ type Figures = Record<keyof typeof UNITS, number>;
 
 interface BurstOptions {
   readonly bets?: number;
+  readonly pages?: number;
   readonly rounds?: number;
   readonly only?: readonly string[];
   readonly against?: string;
@@ -43,15 +45,21 @@ interface BurstOptions {
 
 export async function benchBurst({
   bets = sized(2_000, 40),
+  pages = sized(7_000, 200),
   rounds = sized(5, 1),
   only = WAYS,
   against,
 }: BurstOptions): Promise<Row[]> {
   const unknown = only.find((way) => !WAYS.includes(way));
-  if (unknown !== undefined) throw new CommandError(`--only has ${unknown}, but takes http or socket`);
+  if (unknown !== undefined)
+    throw new CommandError(`--only has ${unknown}, but takes http, socket or return`);
   const measure = async (other?: Release): Promise<Row[]> => {
     const rows: Row[] = [];
     for (const way of only) {
+      if (way === "return") {
+        rows.push(...(await returningRows(pages, rounds, ownRelease(), other)));
+        continue;
+      }
       const [ours, theirs, bare]: [Figures[], Figures[], number[]] = [[], [], []];
       for (let round = 1; round <= rounds; round++) {
         process.stderr.write(`${way}: round ${round} of ${rounds}\n`);

@@ -64,7 +64,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- big-day --bets N --accounts N   default: 17000000 bets, and 2 accounts for 17 bets; that takes hours
   npm run bench -- big-day --rate N --minutes N    the peak; default: 850 bets a second for 10 minutes
   npm run bench -- big-day --data DIR   keeps the day's book there, or uses the one that is there; --only book starts no nodes
-  npm run bench -- burst --bets N --only WAY   default: 2000, over http and socket; takes --against as compare does
+  npm run bench -- burst --bets N --pages N --only WAY   default: 2000 bets over http and socket, 7000 pages that return; takes --against as compare does
   npm run bench -- compare --against REVISION|DIR   this checkout ÷ that revision or checkout
   npm run bench -- compare --only FIGURE,…   some of core,singles,refusals,visits,crowd,raft,memory,restart
   npm run bench -- compare --pairs N --seconds N   default: 8 pairs (40 for core, 3 for memory) of 3 seconds a side

@@ -19,28 +19,29 @@ export class SocketConnection {
   #part: Buffer | undefined;
   /** Called with each text message, valid until it returns. */
   onText: (text: Buffer) => void = () => undefined;
+  onClose: () => void = () => undefined;
 
   private constructor(socket: Socket) {
     this.#socket = socket;
   }
 
   /** Connects and opens `/ws`. */
-  static open(port: number): Promise<SocketConnection> {
-    return new Promise((resolve, reject) => {
-      let onBytes: (bytes: Buffer) => void = () => undefined;
-      const socket = connect({
-        host: "127.0.0.1",
-        port,
-        noDelay: true,
-        onread: {
-          buffer: shared,
-          callback: (bytes) => {
-            onBytes(shared.subarray(0, bytes));
-            return true;
-          },
-        },
-      });
-      const connection = new SocketConnection(socket);
+  static async open(port: number): Promise<SocketConnection> {
+    const { connection, opened } = SocketConnection.begin(port);
+    await opened;
+    return connection;
+  }
+
+  /** The same for a caller that needs the first message, or may give the attempt up. */
+  static begin(port: number): { readonly connection: SocketConnection; readonly opened: Promise<void> } {
+    let onBytes: (bytes: Buffer) => void = () => undefined;
+    const callback = (bytes: number): boolean => {
+      onBytes(shared.subarray(0, bytes));
+      return true;
+    };
+    const socket = connect({ host: "127.0.0.1", port, noDelay: true, onread: { buffer: shared, callback } });
+    const connection = new SocketConnection(socket);
+    const opened = new Promise<void>((resolve, reject) => {
       let head: Buffer = Buffer.alloc(0);
       onBytes = (bytes) => {
         head = Buffer.concat([head, bytes]);
@@ -51,17 +52,19 @@ export class SocketConnection {
           return;
         }
         onBytes = (more) => connection.#read(more);
-        resolve(connection);
+        resolve();
         connection.#read(head.subarray(end + HEAD_END.length));
       };
-      socket.once("connect", () => {
-        socket.write(
-          `GET /ws HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n` +
-            "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13\r\n\r\n",
-        );
-      });
       socket.on("error", reject);
     });
+    socket.once("close", () => connection.onClose());
+    socket.once("connect", () => {
+      socket.write(
+        `GET /ws HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n` +
+          "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13\r\n\r\n",
+      );
+    });
+    return { connection, opened };
   }
 
   /** A client must mask its frames. A mask of zeros leaves the text unchanged. */

@@ -27,7 +27,23 @@ export default defineConfig({
     // The first load is one script: each further file costs its headers, and compresses worse.
     rolldownOptions: {
       checks: { bundlerTimings: false },
-      output: { codeSplitting: { groups: [{ name: "page", tags: ["$initial"] }] } },
+      output: {
+        // A shared file's name would list all the pages that load it.
+        chunkFileNames: ({ name }) => `assets/${name.split("~")[0]}-[hash].js`,
+        codeSplitting: {
+          groups: [
+            { name: "page", tags: ["$initial"], priority: 1 },
+            { name: bundleOf, includeDependenciesRecursively: false },
+            // The book's small modules join the files that the same pages load.
+            {
+              name: "book",
+              test: /\/betting-core\/src\//,
+              entriesAware: true,
+              entriesAwareMergeThreshold: 30_000,
+            },
+          ],
+        },
+      },
     },
   },
   // `npm run dev -w @quorumbook/web` serves the source and hands the rest to a running system.
@@ -36,6 +52,34 @@ export default defineConfig({
     proxy: { "/api": entryPoint, "/ws": { target: entryPoint, ws: true } },
   },
 });
+
+/**
+ * These parts come with all that they import, in one file each instead of dozens. A first pick waits for the slip, and a
+ * room's tunnel counts every request. A module belongs to the first bundle that needs it.
+ */
+const BUNDLES = {
+  strings: /\/src\/strings\.ts$/,
+  "slip-form":
+    /\/src\/(?:parts\/(?:slip\/(?:slip-form|folded-slip)|bets\/bet-lists)\.tsx|announce-results\.ts)$/,
+  "game-parts": /\/src\/views\/room\.tsx$/,
+};
+/**
+ * Other pages load the bundles too. They need no room, and a style sheet would change its place in their cascade. Another
+ * package would bring all that its index exports.
+ */
+const BUNDLED = /\/web\/src\/(?!views\/|parts\/room\/).*\.tsx?$/;
+
+interface ModuleGraph {
+  getModuleInfo(id: string): { readonly importers: readonly string[] } | null;
+}
+
+function bundleOf(id: string, graph: ModuleGraph): string | undefined {
+  if (!BUNDLED.test(id)) return undefined;
+  const users = new Set([id]);
+  for (const user of users)
+    for (const importer of graph.getModuleInfo(user)?.importers ?? []) users.add(importer);
+  return Object.entries(BUNDLES).find(([, root]) => [...users].some((user) => root.test(user)))?.[0];
+}
 
 /** The MPL, under which ical.js comes, asks that those who get minified code are told where its source is. */
 function nameSources(): Plugin {

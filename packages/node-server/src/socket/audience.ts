@@ -34,7 +34,8 @@ class Change {
   #text: string | undefined;
   #part: string | undefined;
 
-  constructor(number: number, item: PublicItem, priceOf?: Market) {
+  constructor(number: number, item: PublicItem, priceOf?: Market, text?: string) {
+    this.#text = text;
     this.priceOf = priceOf;
     this.number = number;
     this.item = item;
@@ -141,6 +142,16 @@ export class Audience {
     if (!isShared) return;
     this.#shared.push(change);
     this.#rounds.request();
+  }
+
+  /** Sends a text of its own, instead of the item's, to the pages that show this market. */
+  addText(item: PublicItem, gameId: number, text: string): void {
+    const change = new Change(++this.#changes, item, undefined, text);
+    for (const viewer of this.#markets.get(gameId)?.viewers ?? []) {
+      viewer.own.push(change);
+      this.#urgent.add(viewer);
+    }
+    this.#serveSoon();
   }
 
   /** Forgets what is pending, because all pages start over. */

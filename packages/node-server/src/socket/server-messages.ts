@@ -65,7 +65,7 @@ export const SERVER_MESSAGES = [
       "lists again",
     { ...logged, games: Type.Array(GameAnswer) },
   ),
-  message("games", "The markets that a show names for the first time", {
+  message("games", "The markets that a show names for the first time, or a shown game with new times", {
     ...logged,
     games: Type.Array(GameAnswer),
   }),

@@ -6,15 +6,12 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { games, offer, session } from "../client.ts";
 import { may } from "../may.ts";
 import { useReading } from "../parts/controls/use-reading.ts";
-import { useThrottled } from "../parts/controls/use-throttled.ts";
 import { lazyPage } from "../parts/frame/lazy-page.tsx";
 import { NoticeList } from "../parts/frame/notice-list.tsx";
 import { JoinRoom } from "../parts/room/join-room.tsx";
 import { Phone } from "../parts/room/phone.tsx";
 import { router } from "../routing.ts";
 import { strings } from "../strings.ts";
-
-const READ_EVERY_MS = 2_000;
 
 const BigScreen = lazyPage(async () => (await import("../parts/room/big-screen.tsx")).BigScreen);
 
@@ -26,13 +23,10 @@ export function RoomPage() {
   const route = router.route.value;
   const gameId = route.page === "game" ? route.gameId : undefined;
   const game = gameId === undefined ? undefined : games.find(gameId)?.value;
-  // A countdown starts just after its question opens, and the stream reports that only as a new version of the game.
-  const mayGetCountdown = game?.status === "open" && game.closesAt === undefined;
-  const version = useThrottled(mayGetCountdown ? game.version : 0, READ_EVERY_MS);
   useReading(async () => {
     const response = gameId === undefined ? undefined : await offer.readGame(gameId);
     return response?.ok !== false || response.problem.code === "game_not_found";
-  }, [gameId, version]);
+  }, [gameId]);
   const Screen = may("PUT /api/auth/room/code") ? BigScreen : Phone;
   const scanned = link.get("invitation");
   if (type === "unknown") return <p class="empty">{strings.loading}</p>;

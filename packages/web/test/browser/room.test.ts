@@ -87,6 +87,9 @@ test("five phones play three games through a killed leader, and their balances m
   await zoe.getByRole("checkbox", { name: "Accept any odds changes" }).uncheck();
   await placeButton(zoe).click();
   await zoe.locator("[data-state=placed]").waitFor();
+  // A tunnel counts each file. A slow start adds those of the login page.
+  const files = await zoe.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+  expect(files.filter((name) => name.includes("/assets/")).length).toBeLessThanOrEqual(25);
   for (const [at, phone] of phones.slice(1).entries())
     await bet(phone, 1, at % 2 ? "opt1" : "opt2", phone === omar ? "100" : "25");
   await allPlaced();

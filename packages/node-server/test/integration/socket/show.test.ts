@@ -34,6 +34,20 @@ it("a page gets the markets that it names whole, then their prices and suspensio
   expect(second["games"]).toMatchObject([{ id: other.result, status: "suspended" }]);
 });
 
+it("a page gets a game without a fixture again when its countdown starts, and other pages do not", async () => {
+  const [id, page, other] = [await node.openGame(), await connect(), await connect()];
+  await page.ask({ type: "show", games: [id], inFull: [id] }, "games");
+  await other.ask({ type: "show", games: [] }, "games");
+  const heard = page.heard.length;
+  const closesAt = new Date(node.log.now() + 3_600_000).toISOString();
+  await day.admin("POST", `/api/games/${id}/reschedule`, { closesAt, reason: "A countdown" });
+  const { body } = await node.get(`/api/games/${id}`);
+  expect(body).toHaveProperty("closesAt");
+  expect((await page.next("games", {}, heard))["games"]).toEqual([body]);
+  await other.ask({ type: "ping" }, "pong");
+  expect(other.of("games")).toHaveLength(1);
+});
+
 it("a page that was hidden gets what its lists have missed, or is told to read them again", async () => {
   const { result } = await day.open();
   const page = await connect();

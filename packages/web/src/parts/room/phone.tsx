@@ -24,7 +24,8 @@ import { GameHeading } from "./game-heading.tsx";
 import { Ranking } from "./ranking.tsx";
 import { roomBoard, useRoomBoard } from "./room-board.ts";
 
-const READ_EVERY_MS = 10_000;
+/** The stream does not announce new guests, or the result of a game that the phone has left. */
+const READ_EVERY_MS = 30_000;
 /** The server gives a refill below this balance. */
 const BROKE_BELOW = 500;
 
@@ -62,7 +63,7 @@ function keepOnePick(): void {
 }
 
 function Lobby() {
-  useRoomBoard(undefined, READ_EVERY_MS);
+  useRoomBoard(undefined);
   useFollowHost(undefined);
   return (
     <section class="game-verdict">

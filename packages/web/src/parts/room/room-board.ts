@@ -13,10 +13,14 @@ export type RoomBoard = RouteAnswer<"GET /api/room"> & {
 
 export const roomBoard = signal<RoomBoard | undefined>(undefined);
 
-/** @param isPaused during a race, whose winner the new ranks would give away. @returns the board, once it has this game's status */
+/**
+ * @param everyMs without it, the board is read only when the game's status changes, or the page has missed messages
+ * @param isPaused during a race, whose winner the new ranks would give away
+ * @returns the board, once it has this game's status
+ */
 export function useRoomBoard(
   game: LiveGame | undefined,
-  everyMs: number,
+  everyMs?: number,
   isPaused = false,
 ): RoomBoard | undefined {
   const asOf = `${game?.id} ${game?.status} ${game?.winner}`;
@@ -29,7 +33,7 @@ export function useRoomBoard(
       if (!isWanted) return true;
       if (response.ok) roomBoard.value = { ...response.value, asOf, gameId: game?.id };
       cancel?.();
-      cancel = after(everyMs, () => void read());
+      if (everyMs !== undefined) cancel = after(everyMs, () => void read());
       return response.ok;
     };
     const stop = keepReading(read);

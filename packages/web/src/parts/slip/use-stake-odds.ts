@@ -1,7 +1,9 @@
 import { batch } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
+import { acceptPolicy } from "../../accept-policy.ts";
 import { stakeMovesOdds } from "../../betting/strategy.ts";
 import { commands, slip } from "../../client.ts";
+import { isRoom } from "../../site.ts";
 import { isFinal } from "../controls/use-answer.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
@@ -9,6 +11,8 @@ import { type CheckedPick, checkedPicks } from "./checked-picks.ts";
 import { oddsOfStake, stakeOdds, stakeOf } from "./stake-odds.ts";
 
 const ASK_EVERY_MS = 500;
+/** A room's odds move all the time, and its tunnel counts requests. A guest who accepts any odds needs only an estimate. */
+const ESTIMATE_EVERY_MS = 2_000;
 
 /** Keeps the odds of the typed stakes current for these singles. @returns whether some are not known yet */
 export function useStakeOdds(picks: readonly CheckedPick[]): boolean {
@@ -17,7 +21,8 @@ export function useStakeOdds(picks: readonly CheckedPick[]): boolean {
     return stake !== null && stakeMovesOdds(pick.game) ? { pick, stake } : [];
   });
   const question = asked.map(({ pick, stake }) => `${pick.id}=${stake}`).join();
-  const versions = useThrottled(asked.map(({ pick }) => pick.game.version).join(), ASK_EVERY_MS);
+  const everyMs = isRoom.value && acceptPolicy.value === "any" ? ESTIMATE_EVERY_MS : ASK_EVERY_MS;
+  const versions = useThrottled(asked.map(({ pick }) => pick.game.version).join(), everyMs);
   const requests = useRef({ sent: 0, shown: 0, question }).current;
   requests.question = question;
   useEffect(() => () => void (stakeOdds.value = new Map()), []);

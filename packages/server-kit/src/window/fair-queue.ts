@@ -27,7 +27,7 @@ export class FairQueue<Item extends Queueable> {
     return this.#lines.has(address);
   }
 
-  /** @returns the items that no longer fit: the newest of the longest line, which can be the given one */
+  /** @returns the items that do not fit: the newest of the longest line, which can be the given one */
   add(item: Item): Item[] {
     const own = this.#lines.get(item.address) ?? { items: [], slots: 0 };
     this.#lines.set(item.address, own);

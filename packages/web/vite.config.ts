@@ -28,19 +28,10 @@ export default defineConfig({
     rolldownOptions: {
       checks: { bundlerTimings: false },
       output: {
-        // A shared file's name would list all the pages that load it.
-        chunkFileNames: ({ name }) => `assets/${name.split("~")[0]}-[hash].js`,
         codeSplitting: {
           groups: [
             { name: "page", tags: ["$initial"], priority: 1 },
             { name: bundleOf, includeDependenciesRecursively: false },
-            // The book's small modules join the files that the same pages load.
-            {
-              name: "book",
-              test: /\/betting-core\/src\//,
-              entriesAware: true,
-              entriesAwareMergeThreshold: 30_000,
-            },
           ],
         },
       },
@@ -58,16 +49,16 @@ export default defineConfig({
  * room's tunnel counts every request. A module belongs to the first bundle that needs it.
  */
 const BUNDLES = {
+  returns: /\/betting-core\/src\/.*\/(?:grade-market|potential-return)\.ts$/,
   strings: /\/src\/strings\.ts$/,
   "slip-form":
     /\/src\/(?:parts\/(?:slip\/(?:slip-form|folded-slip)|bets\/bet-lists)\.tsx|announce-results\.ts)$/,
   "game-parts": /\/src\/views\/room\.tsx$/,
 };
 /**
- * Other pages load the bundles too. They need no room, and a style sheet would change its place in their cascade. Another
- * package would bring all that its index exports.
+ * Other pages load the bundles too. They need no room, and a style sheet would change its place in their cascade.
  */
-const BUNDLED = /\/web\/src\/(?!views\/|parts\/room\/).*\.tsx?$/;
+const BUNDLED = /\/(?:web|betting-core)\/src\/(?!views\/|parts\/room\/).*\.tsx?$/;
 
 interface ModuleGraph {
   getModuleInfo(id: string): { readonly importers: readonly string[] } | null;
@@ -75,10 +66,16 @@ interface ModuleGraph {
 
 function bundleOf(id: string, graph: ModuleGraph): string | undefined {
   if (!BUNDLED.test(id)) return undefined;
+  // Another package, or an index, would bring all that it exports.
   const users = new Set([id]);
   for (const user of users)
-    for (const importer of graph.getModuleInfo(user)?.importers ?? []) users.add(importer);
+    for (const importer of graph.getModuleInfo(user)?.importers ?? [])
+      if (packageOf(importer) === packageOf(id) && !importer.endsWith("/index.ts")) users.add(importer);
   return Object.entries(BUNDLES).find(([, root]) => [...users].some((user) => root.test(user)))?.[0];
+}
+
+function packageOf(id: string): string | undefined {
+  return /.*\/([^/]+)\/src\//.exec(id)?.[1];
 }
 
 /** The MPL, under which ical.js comes, asks that those who get minified code are told where its source is. */

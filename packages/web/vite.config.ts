@@ -51,14 +51,14 @@ export default defineConfig({
 const BUNDLES = {
   returns: /\/betting-core\/src\/.*\/(?:grade-market|potential-return)\.ts$/,
   strings: /\/src\/strings\.ts$/,
-  "slip-form":
+  "slip-parts":
     /\/src\/(?:parts\/(?:slip\/(?:slip-form|folded-slip)|bets\/bet-lists)\.tsx|announce-results\.ts)$/,
   "game-parts": /\/src\/views\/room\.tsx$/,
 };
 /**
- * Other pages load the bundles too. They need no room, and a style sheet would change its place in their cascade.
+ * Other pages load the bundles too. They need no room or slip form, and a style sheet would change its place in their cascade.
  */
-const BUNDLED = /\/(?:web|betting-core)\/src\/(?!views\/|parts\/room\/).*\.tsx?$/;
+const BUNDLED = /\/(?:web|betting-core)\/src\/(?!views\/|parts\/room\/|parts\/slip\/slip-form\.).*\.tsx?$/;
 
 interface ModuleGraph {
   getModuleInfo(id: string): { readonly importers: readonly string[] } | null;

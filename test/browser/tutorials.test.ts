@@ -17,6 +17,5 @@ test("in a checkout, the README and the tutorials work in reading order, and twi
     cwd,
     env: { HOME: cwd, npm_config_update_notifier: "false" },
     start: "npm start",
-    node: "node_modules/.bin/node --conditions=@quorumbook/source",
   });
 }, 600_000);

@@ -201,7 +201,6 @@ test("the README and the tutorials work in reading order, and twice", async () =
     cwd: await newHome(),
     env: { ...env, PATH: dirname(process.execPath) + delimiter + PATH },
     start: "npx quorumbook start",
-    node: "node",
   });
 }, 600_000);
 

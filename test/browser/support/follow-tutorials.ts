@@ -22,12 +22,11 @@ interface Place {
   /** A checkout, or a project with the installed package. */
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** The commands that start a book there, and that run a program with the libraries. */
+  /** The command that starts a book there. */
   readonly start: string;
-  readonly node: string;
 }
 
-export async function followTutorials({ cwd, env, start, node }: Place): Promise<void> {
+export async function followTutorials({ cwd, env, start }: Place): Promise<void> {
   const port = await freeEntryPort();
   const system = { origin: `http://127.0.0.1:${port}` };
   // `script` gives the command a terminal.

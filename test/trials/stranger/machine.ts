@@ -102,12 +102,10 @@ export class Machine {
 
   #launch(command: string, script: string, { isOnline = false, input }: RunOptions): Program {
     process.stderr.write(`stranger: ${this.cwd.replace(HOME, "~")}$ ${command}\n`);
-    const words = [
-      ...(isOnline ? ["nsenter", `--net=${OUTER_NETWORK}`] : []),
-      ...["chroot", `--userspec=${USER}:${USER}`, this.#root, "env", "-i", `--chdir=${this.cwd}`],
-      ...Object.entries(this.#base).map(([name, value]) => `${name}=${value}`),
-      ...["bash", "-o", "pipefail", "-c", script],
-    ];
+    const network = isOnline ? ["nsenter", `--net=${OUTER_NETWORK}`] : [];
+    const asUser = ["chroot", `--userspec=${USER}:${USER}`, this.#root, "env", "-i", `--chdir=${this.cwd}`];
+    const variables = Object.entries(this.#base).map(([name, value]) => `${name}=${value}`);
+    const words = [...network, ...asUser, ...variables, "bash", "-o", "pipefail", "-c", script];
     return new Program(words, { name: command, ...(input !== undefined && { input }) });
   }
 

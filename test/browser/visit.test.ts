@@ -61,8 +61,8 @@ test("a returning customer's page asks what the bench's customer asks", async ()
       .nth(bet)
       .tap();
   await limits;
-  await page.getByTestId("folded-slip").tap();
-  await page.getByRole("button", { name: "Singles", exact: true }).tap();
+  // The folded slip would open as an accumulator.
+  await page.getByTestId("slip-bar").tap();
   await stakeField(page).fill("1");
   await placeButton(page).tap();
   await untilBalance(page, `${100 - BETS_A_VISIT}.00`);

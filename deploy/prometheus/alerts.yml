@@ -5,16 +5,16 @@ groups:
   - name: quorumbook
     rules:
       # It is 1 for each node, also while that is down. One that has never told its id gets its address.
-      - record: instance:quorumbook_node
+      - record: quorumbook:node
         expr: group by (instance, node) (topk by (instance) (1, last_over_time(quorumbook_node_start_seconds[1d])) and on (instance) up) or on (instance) label_replace(group by (instance) (up{job="quorumbook"} or up{app="quorumbook-node"} or quorumbook_ready), "node", "$1", "instance", "(.*)")
 
       # It is 1, and has the label `node` if this Prometheus sees only one.
-      - record: machine:quorumbook_node
-        expr: (group by (node) (instance:quorumbook_node) and on () count(instance:quorumbook_node) == 1) or on () vector(1)
+      - record: quorumbook:machine
+        expr: (group by (node) (quorumbook:node) and on () count(quorumbook:node) == 1) or on () vector(1)
 
       - alert: QuorumbookHasNoLeader
         # Nodes before 0.4.0 lack the first metric. A single node that is down says nothing about the leader.
-        expr: ((sum(quorumbook_raft_knows_leader or quorumbook_raft_leader) or (vector(0) unless count(instance:quorumbook_node) == 1)) < 1) * on () group_left (node) machine:quorumbook_node
+        expr: ((sum(quorumbook_raft_knows_leader or quorumbook_raft_leader) or (vector(0) unless count(quorumbook:node) == 1)) < 1) * on () group_left (node) quorumbook:machine
         for: 15s
         labels: { severity: page }
         annotations:
@@ -23,7 +23,7 @@ groups:
 
       - alert: QuorumbookNodeDown
         # Discovery in Kubernetes gives the pod's label instead of the job, and drops a pod that does not run.
-        expr: (up{job="quorumbook"} == 0 or up{app="quorumbook-node"} == 0) * on (instance) group_left (node) instance:quorumbook_node or count(up{app="quorumbook-node"}) < 3
+        expr: (up{job="quorumbook"} == 0 or up{app="quorumbook-node"} == 0) * on (instance) group_left (node) quorumbook:node or count(up{app="quorumbook-node"}) < 3
         for: 1m
         labels: { severity: page }
         annotations:
@@ -31,28 +31,28 @@ groups:
 
       - alert: QuorumbookMemberSilent
         # Every node that knows a leader reports it, so an election does not restart the minute.
-        expr: (quorumbook_raft_member_reachable == 0 and ignoring (member) max_over_time(quorumbook_raft_knows_leader[30s]) == 1) * on (instance) group_left (node) instance:quorumbook_node
+        expr: (quorumbook_raft_member_reachable == 0 and ignoring (member) max_over_time(quorumbook_raft_knows_leader[30s]) == 1) * on (instance) group_left (node) quorumbook:node
         for: 1m
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.node }} does not reach {{ $labels.member }}. Run quorumbook check, which gives its address."
 
       - alert: QuorumbookDiskFull
-        expr: (quorumbook_problems{kind="disk-full"} > 0) * on (instance) group_left (node) instance:quorumbook_node
+        expr: (quorumbook_problems{kind="disk-full"} > 0) * on (instance) group_left (node) quorumbook:node
         for: 1m
         labels: { severity: page }
         annotations:
           summary: "The disk of {{ $labels.node }} has less than 1 GiB free. At 64 MiB, that node refuses bets."
 
       - alert: QuorumbookBookFenced
-        expr: (quorumbook_problems{kind="ended"} > 0) * on (instance) group_left (node) instance:quorumbook_node
+        expr: (quorumbook_problems{kind="ended"} > 0) * on (instance) group_left (node) quorumbook:node
         labels: { severity: page }
         annotations:
           summary: "A restore has replaced the book of {{ $labels.node }}, so it refuses every write. Send customers to the new one."
 
       - alert: QuorumbookPayoutsHeld
         # A node without a leader cannot know what the others pay.
-        expr: (quorumbook_problems{kind=~"payouts-held|unreconciled"} > 0 unless on (instance) quorumbook_raft_knows_leader == 0) * on (instance) group_left (node) instance:quorumbook_node
+        expr: (quorumbook_problems{kind=~"payouts-held|unreconciled"} > 0 unless on (instance) quorumbook_raft_knows_leader == 0) * on (instance) group_left (node) quorumbook:node
         for: 5m
         labels: { severity: page }
         annotations:
@@ -60,34 +60,34 @@ groups:
 
       - alert: QuorumbookProblem
         # The kinds that are left out have their own alerts.
-        expr: (quorumbook_problems{kind!~"disk-full|ended|payouts-held|unreconciled|no-leader|node-silent|node-lags|clock-wrong|book-ahead|backup-fails|feed-stopped|job-fails|nats-down|nats-server|object-store"} > 0) * on (instance) group_left (node) instance:quorumbook_node
+        expr: (quorumbook_problems{kind!~"disk-full|ended|payouts-held|unreconciled|no-leader|node-silent|node-lags|clock-wrong|book-ahead|backup-fails|feed-stopped|job-fails|nats-down|nats-server|object-store"} > 0) * on (instance) group_left (node) quorumbook:node
         for: 5m
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.node }} reports the problem {{ $labels.kind }}. Run quorumbook check, which says what to do."
 
       - alert: QuorumbookJobFails
-        expr: (quorumbook_job_failing_seconds > 300) * on () group_left (node) machine:quorumbook_node
+        expr: (quorumbook_job_failing_seconds > 300) * on () group_left (node) quorumbook:machine
         labels: { severity: ticket }
         annotations:
           summary: The background job {{ $labels.task }} keeps failing{{ with $labels.node }} on the machine of {{ . }}{{ end }}. Run quorumbook check, which says why.
 
       - alert: QuorumbookAuthServerDown
-        expr: absent(up{job="quorumbook-auth"} == 1 or up{app="auth-server"} == 1) * on () group_left (node) machine:quorumbook_node
+        expr: absent(up{job="quorumbook-auth"} == 1 or up{app="auth-server"} == 1) * on () group_left (node) quorumbook:machine
         for: 1m
         labels: { severity: page }
         annotations:
           summary: "{{ with $labels.node }}auth-server does not respond on the machine of {{ . }}. Customers can log in only if another machine has one.{{ else }}No auth-server responds. Nobody can log in, and all tokens will soon expire.{{ end }}"
 
       - alert: QuorumbookAuthServerFails
-        expr: (sum(rate(quorumbook_auth_request_seconds_count{status=~"5.."}[2m])) > 0) * on () group_left (node) machine:quorumbook_node
+        expr: (sum(rate(quorumbook_auth_request_seconds_count{status=~"5.."}[2m])) > 0) * on () group_left (node) quorumbook:machine
         for: 5m
         labels: { severity: page }
         annotations:
           summary: auth-server has responded with errors for five minutes{{ with $labels.node }} on the machine of {{ . }}{{ end }}. Check its database.
 
       - alert: QuorumbookNodeNotReady
-        expr: (quorumbook_ready == 0) * on (instance) group_left (node) instance:quorumbook_node
+        expr: (quorumbook_ready == 0) * on (instance) group_left (node) quorumbook:node
         for: 1m
         labels: { severity: page }
         annotations:
@@ -101,20 +101,20 @@ groups:
           summary: "{{ $labels.member }} has been behind the leader's log for {{ $value }} s."
 
       - alert: QuorumbookElectsAgainAndAgain
-        expr: (increase(quorumbook_raft_leader_changes_total[10m]) > 10) * on (instance) group_left (node) instance:quorumbook_node
+        expr: (increase(quorumbook_raft_leader_changes_total[10m]) > 10) * on (instance) group_left (node) quorumbook:node
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.node }} sees frequent elections; the network or a disk stalls."
 
       - alert: QuorumbookOutcomesUnknown
-        expr: (sum(rate(quorumbook_commit_seconds_count{outcome="outcome_unknown"}[5m])) > 0.1) * on () group_left (node) machine:quorumbook_node
+        expr: (sum(rate(quorumbook_commit_seconds_count{outcome="outcome_unknown"}[5m])) > 0.1) * on () group_left (node) quorumbook:machine
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: Many writes fail with outcome_unknown and must be retried{{ with $labels.node }} on the machine of {{ . }}{{ end }}.
 
       - alert: QuorumbookDiskSlow
-        expr: (histogram_quantile(0.99, sum by (le, instance) (rate(quorumbook_raft_persist_seconds_bucket[5m]))) > 0.25) * on (instance) group_left (node) instance:quorumbook_node
+        expr: (histogram_quantile(0.99, sum by (le, instance) (rate(quorumbook_raft_persist_seconds_bucket[5m]))) > 0.25) * on (instance) group_left (node) quorumbook:node
         for: 5m
         labels: { severity: ticket }
         annotations:
@@ -127,7 +127,7 @@ groups:
           summary: Old rows have been due for the archive for a day, so memory grows. Check the nodes' disks.
 
       - alert: QuorumbookArchiveFilesMissing
-        expr: (quorumbook_archive_missing_files > 0) * on (instance) group_left (node) instance:quorumbook_node
+        expr: (quorumbook_archive_missing_files > 0) * on (instance) group_left (node) quorumbook:node
         for: 6h
         labels: { severity: ticket }
         annotations:
@@ -176,7 +176,7 @@ groups:
           summary: "The book's time is {{ $value }} s ahead of the clocks. Games and exclusions end early."
 
       - alert: QuorumbookClockWrong
-        expr: (abs(quorumbook_clock_offset_seconds) > 1) * on (instance) group_left (node) instance:quorumbook_node
+        expr: (abs(quorumbook_clock_offset_seconds) > 1) * on (instance) group_left (node) quorumbook:node
         for: 1m
         labels: { severity: ticket }
         annotations:

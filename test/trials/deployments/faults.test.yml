@@ -100,3 +100,22 @@ tests:
         exp_samples:
           - { labels: '{alertname="QuorumbookHasNoLeader", node="node-afe888"}', value: 1 }
           - { labels: '{alertname="QuorumbookNodeNotReady", node="node-afe888"}', value: 1 }
+  - name: a restore has fenced the cluster
+    interval: 15s
+    input_series:
+      - { series: 'quorumbook_node_start_seconds{instance="127.0.0.1:8091", job="quorumbook", node="node-ccc3d5"}', values: 1798936943x10 }
+      - { series: 'quorumbook_problems{instance="127.0.0.1:8091", job="quorumbook", kind="ended"}', values: _x8 1x2 }
+      - { series: 'quorumbook_problems{instance="127.0.0.1:8091", job="quorumbook", kind="password-known"}', values: 1x10 }
+      - { series: 'quorumbook_raft_knows_leader{instance="127.0.0.1:8091", job="quorumbook"}', values: 1x10 }
+      - { series: 'quorumbook_raft_leader{instance="127.0.0.1:8091", job="quorumbook"}', values: 0x10 }
+      - { series: 'quorumbook_raft_member_reachable{instance="127.0.0.1:8091", job="quorumbook", member="node-11f8ff"}', values: 1x10 }
+      - { series: 'quorumbook_raft_member_reachable{instance="127.0.0.1:8091", job="quorumbook", member="node-afe888"}', values: 1x10 }
+      - { series: 'quorumbook_raft_member_reachable{instance="127.0.0.1:8091", job="quorumbook", member="node-ccc3d5"}', values: 1x10 }
+      - { series: 'quorumbook_ready{instance="127.0.0.1:8091", job="quorumbook"}', values: 1x10 }
+      - { series: 'up{instance="127.0.0.1:8081", job="quorumbook-auth"}', values: 1x10 }
+      - { series: 'up{instance="127.0.0.1:8091", job="quorumbook"}', values: 1x10 }
+    promql_expr_test:
+      - expr: group by (alertname, node, member) (ALERTS{alertstate="firing"})
+        eval_time: 150s
+        exp_samples:
+          - { labels: '{alertname="QuorumbookBookFenced", node="node-ccc3d5"}', value: 1 }

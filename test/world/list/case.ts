@@ -7,6 +7,8 @@ import { within } from "../wait.ts";
 
 const PATIENCE_SECONDS = 120;
 const NO_LOGIN = { QUORUMBOOK_USER: undefined, QUORUMBOOK_PASSWORD: undefined };
+/** These have alerts of their own, so the metrics must have them too. */
+const ALERTED = new Set(["disk-full", "ended", "payouts-held", "unreconciled"]);
 
 /** @param said the words of the remedy that `says` has matched, such as a command */
 type Mend = (said: string) => unknown;
@@ -32,6 +34,11 @@ export async function playCase(
     assert.ok(found.every(Boolean), textsOf(items));
     return found[0]!;
   });
+  for (const kind of kinds.filter((one) => ALERTED.has(one)))
+    assert.match(
+      await site.first.askOwn(8091, "/metrics"),
+      new RegExp(`^quorumbook_problems{kind="${kind}"} 1$`, "m"),
+    );
   await mend(says.exec(remedy)?.[0] ?? assert.fail(`the remedy does not say ${says}: ${remedy}`));
   // An item that could not be checked has not gone.
   await within(PATIENCE_SECONDS, "the items go", async () => {

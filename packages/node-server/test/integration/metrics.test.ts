@@ -40,8 +40,8 @@ beforeAll(async () => {
 });
 afterAll(() => node.close());
 
-/** Labels that Prometheus adds. */
-const ADDED = new Set(["job", "instance"]);
+/** Labels that Prometheus and the recording rules add. */
+const ADDED = new Set(["job", "instance", "node"]);
 /** Figures that need another member, a disk or a backup. */
 const NOT_IN_MEMORY = new Set([
   "quorumbook_backup_age_seconds",

@@ -215,7 +215,7 @@ story("recover: a lost data folder comes back from a backup that has moved", asy
   await bet(site);
   await first.stop();
   first.remove("data");
-  assert.match(await first.must(RECOVER), /has moved its backup to/);
+  assert.match((await first.run(RECOVER)).output, /has moved its backup to[^]*is recovered/);
   await expectBack(site);
   await first.must("settings set SITE_NAME=Moved");
 });

@@ -37,8 +37,14 @@ export function fieldErrors(schema: TSchema, raw: readonly RawError[]): readonly
     // A refused extra field is reported twice: at its own path as "boolean", and at its parent.
     if (keyword === "additionalProperties" || errors.has(instancePath)) continue;
     // An object with a wrong field also fails the other choices of its union, such as null. Only the field matters.
-    const isOtherChoice = keyword === "type" || keyword === "anyOf" || keyword === "const";
+    const isOtherChoice = ["type", "anyOf", "const", "enum"].includes(keyword);
     if (isOtherChoice && raw.some((other) => other.instancePath.startsWith(`${instancePath}/`))) continue;
+    // Likewise, a list of the wrong length is not one of its union's words.
+    if (
+      keyword === "enum" &&
+      raw.some((other) => other.instancePath === instancePath && other.keyword.endsWith("Items"))
+    )
+      continue;
     errors.set(instancePath, messageOf(schema, error));
   }
   return [...errors].map(([path, message]) => ({ path, message }));

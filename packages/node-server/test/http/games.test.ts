@@ -65,6 +65,16 @@ describe("opening a game with odds and depth", () => {
   ])("refuses %j", async (more, path) => {
     expect((await open(more)).body).toMatchObject({ code: "invalid_request", errors: [{ path }] });
   });
+
+  it.each([
+    [[1.9], "/odds", "2 items"],
+    [[1, 2], "/odds/0", "1"],
+    [["1.9", 2], "/odds/0", "a number"],
+    ["Pool", "/odds", "pool or moving"],
+  ])("names the fault of the odds %j", async (odds, path, words) => {
+    const { body } = await open({ odds });
+    expect(body["errors"]).toEqual([{ path, message: expect.stringContaining(words) }]);
+  });
 });
 
 describe("opening a game", () => {

@@ -42,7 +42,7 @@ type Run = typeof anyRun extends fc.Arbitrary<infer Value> ? Value : never;
 test.each(["no lock", "a lock", "a lock that expires"])(
   "with %s, each bet counts once, no read is stale, and all instances agree with a replay",
   async (lock) => {
-    collectWarnings();
+    const warnings = collectWarnings();
     let compacted = 0;
     const property = fc.asyncProperty(anyRun, fc.scheduler(), async (run, scheduler) => {
       const records: Records = [];
@@ -59,6 +59,7 @@ test.each(["no lock", "a lock", "a lock that expires"])(
     });
     await fc.assert(property, { seed: 1, numRuns: budget(25, 2000, 10) });
     expect(compacted).toBeGreaterThan(0);
+    expect(warnings.join()).not.toContain("has lost writes");
   },
 );
 

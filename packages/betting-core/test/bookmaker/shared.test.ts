@@ -6,6 +6,7 @@ import {
   type BookStorage,
   checkBookStorage,
   openStoredBookmaker,
+  Refusal,
   type StoredBookmaker,
 } from "../../src/index.ts";
 import { collectWarnings, type Records, storageIn } from "./logs.ts";
@@ -64,17 +65,67 @@ test("two instances that open an empty storage at once get one book, and each se
   ]);
 });
 
-test("a call reads only the new records, and without the option it reads and locks nothing", async () => {
+test("a call reads only from its last record on, and without the option it reads and locks nothing", async () => {
   const { one, other, plain, changes } = await pair();
   const read = (changes.read = vi.fn<BookStorage["read"]>(plain.read));
   await other.deposit(deposit("ann"));
   await one.house();
   await one.house();
-  expect(read.mock.calls.splice(0)).toEqual([[1], [2]]);
+  expect(read.mock.calls.splice(0)).toEqual([[0], [1]]);
   const lock = vi.fn<NonNullable<BookStorage["lock"]>>();
   await (await openStoredBookmaker({ storage: { ...changes, lock } })).deposit(deposit("bob"));
   expect([read.mock.calls, lock.mock.calls]).toEqual([[[]], []]);
 });
+
+test("a read does not fetch a snapshot that it has already", async () => {
+  const { one, other, records, plain, changes } = await pair();
+  await outgrowSnapshot(other);
+  await other.close();
+  await one.house();
+  const read = (changes.read = vi.fn<BookStorage["read"]>(plain.read));
+  await one.house();
+  expect(read.mock.calls).toEqual([[records[0]!.number]]);
+});
+
+test.each([0, 1, 2])(
+  "after a restore and %i writes of the other instance, an instance follows the storage",
+  async (writes) => {
+    const warnings = collectWarnings();
+    const { one, other, records, heard } = await pair();
+    await other.deposit(deposit("ann"));
+    const backup = [...records];
+    await one.deposit(deposit("lost"));
+    records.splice(0, records.length, ...backup);
+    const names = ["bob", "cat"].slice(0, writes);
+    for (const name of names) await other.deposit(deposit(name));
+    expect(await one.customers()).toEqual(["ann", ...names]);
+    expect(warnings).toEqual([expect.stringContaining("has lost writes")]);
+    await other.deposit(deposit("dan"));
+    await one.season();
+    expect(heard).toEqual(["ann", "lost", "dan"]);
+  },
+);
+
+test.each(["small", "large", "in parts"])(
+  "after a restore, no write builds on a lost record that is %s, although its number is in use again",
+  async (size) => {
+    collectWarnings();
+    if (size === "in parts") lowerRecordLimit(10_000);
+    const { one, other, records, plain } = await pair();
+    const write = (book: StoredBookmaker, name: string) =>
+      Promise.all(
+        Array.from({ length: size === "small" ? 1 : 100 }, (_, at) =>
+          book.deposit(deposit(at === 0 ? name : `${name} ${at}`.padEnd(120))),
+        ),
+      );
+    await write(one, "ann");
+    const { length } = records.splice(1);
+    await write(other, "bob");
+    expect(records).toHaveLength(1 + length);
+    await expect(one.withdraw({ customer: "ann", amountCents: 5000 })).rejects.toThrow(Refusal);
+    expect(await (await openStoredBookmaker({ storage: plain })).customers()).toContain("bob");
+  },
+);
 
 test("a write that loses a race is decided again, and nobody sees its first attempt", async () => {
   const { one, other, plain, changes, heard } = await pair();

@@ -17,6 +17,7 @@ const PART_FORMAT = 2;
 const PART_HEAD_BYTES_MAX = 16;
 
 export type Stored = Awaited<ReturnType<BookStorage["read"]>>;
+export type StoredRecord = Stored[number];
 
 export function snapshotRecord(snapshot: Uint8Array, digest: string): Uint8Array<ArrayBuffer> {
   return concatenated([new ByteWriter().byte(FORMAT).byte(SNAPSHOT).text(digest).take(), snapshot]);
@@ -41,6 +42,11 @@ export function* partsOf(record: Uint8Array<ArrayBuffer>): Generator<Uint8Array<
       new ByteWriter().byte(PART_FORMAT).integer(place).integer(slices.length).take(),
       slice,
     ]);
+}
+
+/** @returns undefined for a part */
+export function digestOf(record: Uint8Array): string | undefined {
+  return record[0] === FORMAT ? new ByteReader(record.subarray(2)).text(DIGEST_LENGTH) : undefined;
 }
 
 /** The newest complete snapshot in a list of records, if there is one, and what follows it. */

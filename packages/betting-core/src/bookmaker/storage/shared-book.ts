@@ -90,9 +90,9 @@ export class SharedBook {
   /** The calls that stay open have stored nothing, and can run again. */
   async #play(round: Round): Promise<void> {
     const { open, held } = round;
-    const locks = [...open].some(({ isWrite }) => isWrite);
+    const hasWrite = [...open].some(({ isWrite }) => isWrite);
     try {
-      if (!(await this.#log.write((book) => this.#run(round, book), locks))) return;
+      if (!(await this.#log.write((book) => this.#run(round, book), hasWrite))) return;
     } catch (error) {
       for (const call of open) {
         if (held.get(call)?.hasWritten === false) continue;

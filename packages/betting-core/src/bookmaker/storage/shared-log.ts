@@ -12,16 +12,26 @@ import { Listeners } from "../listeners.ts";
 import { bytesOfSnapshot } from "../snapshot-bytes.ts";
 import { warn } from "../warn.ts";
 import { type BookStorage, BookStorageError, readable } from "./book-storage.ts";
-import { entriesRecord, partsOf, snapshotRecord, type Stored, tailOf } from "./records.ts";
+import {
+  digestOf,
+  entriesRecord,
+  partsOf,
+  snapshotRecord,
+  type Stored,
+  type StoredRecord,
+  tailOf,
+} from "./records.ts";
 
 /** An attempt fails only if another instance has written first, and each costs a reload. So this many mean overload. */
 export const ATTEMPTS_MAX = 10;
+/** A call that only reads does not fetch a larger record again, which may be a whole snapshot. */
+const REREAD_BYTES_MAX = 16_384;
 
-/** The book as the records up to `number` leave it. */
+/** The book as the records up to `last` leave it. */
 interface Copy {
   readonly book: Book;
   readonly compaction: Compaction;
-  readonly number: number;
+  readonly last: StoredRecord;
   /** The last of those records, if they are parts that their writer may still complete. */
   readonly incomplete: Stored;
 }
@@ -60,26 +70,26 @@ export class SharedLog {
   /**
    * Catches up, lets `apply` change the book, and stores the entries that it returns.
    *
-   * @param locks whether to take the storage's lock
+   * @param isWrite whether `apply` may return entries, and so needs the storage's lock
    * @returns false if another instance has written first. Nothing is stored then
    * @throws BookStorageError, whose code is `write_failed` if the entries may be stored
    */
-  async write(apply: (book: Book) => readonly JournalEntry[], locks: boolean): Promise<boolean> {
+  async write(apply: (book: Book) => readonly JournalEntry[], isWrite: boolean): Promise<boolean> {
     // A reload takes long, so it does not hold up the others.
-    if (this.#copy === undefined) await this.#current();
-    let written: { readonly copy: Copy; readonly number: number } | undefined;
+    if (this.#copy === undefined) await this.#current(false);
+    let written: { readonly copy: Copy; readonly last: StoredRecord } | undefined;
     const work = async (): Promise<boolean> => {
-      const copy = await this.#current();
+      const copy = await this.#current(isWrite);
       const entries = apply(copy.book);
       if (entries.length === 0) return true;
       this.#copy = undefined;
       copy.compaction.count(entries);
-      const number = await this.#append(copy.number, entriesRecord(entries, copy.book.digest()));
-      if (number !== undefined) written = { copy, number };
-      return number !== undefined;
+      const last = await this.#append(copy.last.number, entriesRecord(entries, copy.book.digest()));
+      if (last !== undefined) written = { copy, last };
+      return last !== undefined;
     };
-    const isStored = await (locks ? this.#locked(work) : work());
-    if (written !== undefined) this.#advance(written.copy, written.number);
+    const isStored = await (isWrite ? this.#locked(work) : work());
+    if (written !== undefined) this.#advance(written.copy, written.last);
     return isStored;
   }
 
@@ -92,8 +102,8 @@ export class SharedLog {
   async compactIfDue(): Promise<void> {
     if (this.#copy?.compaction.isDue !== true) return;
     try {
-      const number = await this.#locked(async () => this.#compact(await this.#current()));
-      if (number !== undefined) this.#advance(this.#copy, number);
+      const last = await this.#locked(async () => this.#compact(await this.#current(true)));
+      if (last !== undefined) this.#advance(this.#copy, last);
     } catch (error) {
       warn(
         "The book's storage has every write, but could not be compacted.",
@@ -102,8 +112,13 @@ export class SharedLog {
     }
   }
 
-  /** @returns the number of the last part, if the snapshot was appended in parts */
-  async #compact({ book, compaction, number, incomplete }: Copy): Promise<number | undefined> {
+  /** @returns the last part, if the snapshot was appended in parts */
+  async #compact({
+    book,
+    compaction,
+    last: { number },
+    incomplete,
+  }: Copy): Promise<StoredRecord | undefined> {
     // To overwrite a part would destroy a record that its writer is about to complete.
     if (incomplete.length > 0 || !compaction.takeIfDue()) return undefined;
     const snapshot = book.snapshot();
@@ -125,16 +140,16 @@ export class SharedLog {
     return last;
   }
 
-  #advance(copy: Copy, number: number): void {
-    this.#copy = { ...copy, number, incomplete: [] };
-    this.#reported = number;
+  #advance(copy: Copy, last: StoredRecord): void {
+    this.#copy = { ...copy, last, incomplete: [] };
+    this.#reported = last.number;
   }
 
   /** Returns the book with every write that was acknowledged before this call. */
-  #current(): Promise<Copy> {
+  #current(isWrite: boolean): Promise<Copy> {
     return readable(async () => {
       const before = this.#copy?.book;
-      await this.#readNewRecords();
+      await this.#readNewRecords(isWrite);
       // Others have probably written during a reload, and a write from that state would lose its race.
       if (this.#copy?.book !== before) await this.#readNewRecords();
       if (this.#copy === undefined) throw new Error("it has been emptied");
@@ -143,11 +158,10 @@ export class SharedLog {
   }
 
   /** @returns the highest number in the storage */
-  async #readNewRecords(): Promise<number> {
+  async #readNewRecords(isWrite = false): Promise<number> {
+    const added = await this.#recordsAfterCopy(isWrite);
     const copy = this.#copy;
-    const after = copy?.number ?? 0;
-    // A storage may ignore the argument. A number that is not one must reach the check of the records.
-    const added = [...(await this.#storage.read(after))].filter(({ number }) => !(number <= after));
+    const after = copy?.last.number ?? 0;
     const highest = added.at(-1)?.number ?? after;
     if (added.length === 0) return highest;
     // Whatever fails from here on leaves a book that is only partly updated.
@@ -172,23 +186,54 @@ export class SharedLog {
       events.push(eventsOf(book, changes, book.at));
     }
     if (digest !== undefined) checkDigest(book, digest);
-    this.#copy = { book, compaction, number: highest, incomplete };
+    this.#copy = { book, compaction, last: added.at(-1)!, incomplete };
     this.#reported = highest;
     this.listeners.tell(events.flat(), Promise.resolve());
     return highest;
   }
 
   /**
+   * Also reads the copy's last record again. A database that was restored gives the same numbers to other records, and
+   * entries on top of those would leave a storage that nobody can open. The copy is dropped then.
+   */
+  async #recordsAfterCopy(isWrite: boolean): Promise<Stored> {
+    const copy = this.#copy;
+    if (copy === undefined) return await this.#read(0);
+    const { number, bytes } = copy.last;
+    if (!isWrite && bytes.length > REREAD_BYTES_MAX) return await this.#read(number);
+    const records = await this.#read(number - 1);
+    const [first] = records;
+    // A later snapshot has deleted the record.
+    if (first !== undefined && first.number !== number) return records;
+    this.#copy = undefined;
+    if (first !== undefined && isLastOf(copy, first.bytes)) {
+      this.#copy = { ...copy, last: first };
+      return records.slice(1);
+    }
+    warn(
+      "The storage has lost writes that this instance has seen, as after a restore. The book is loaded again.",
+    );
+    this.#reported = Number.POSITIVE_INFINITY;
+    return await this.#read(0);
+  }
+
+  async #read(after: number): Promise<Stored> {
+    // A storage may ignore the argument. A number that is not one must reach the check of the records.
+    return [...(await this.#storage.read(after))].filter(({ number }) => !(number <= after));
+  }
+
+  /**
    * A set of parts that loses a race is abandoned, and readers skip it.
    *
-   * @returns the number of the last part, or undefined if another instance has taken one of the numbers
+   * @returns the last part, or undefined if another instance has taken one of the numbers
    */
-  async #append(after: number, record: Uint8Array<ArrayBuffer>): Promise<number | undefined> {
-    let number = after;
-    for (const part of partsOf(record)) {
+  async #append(after: number, record: Uint8Array<ArrayBuffer>): Promise<StoredRecord | undefined> {
+    let last: StoredRecord | undefined;
+    for (const bytes of partsOf(record)) {
+      last = { number: (last?.number ?? after) + 1, bytes };
       let isStored: unknown;
       try {
-        isStored = await this.#storage.append(++number, part);
+        isStored = await this.#storage.append(last.number, bytes);
       } catch (cause) {
         throw unknownOutcome(cause);
       }
@@ -196,7 +241,7 @@ export class SharedLog {
       if (isStored !== true)
         throw new BookStorageError("write_failed", mustBe("The result of append", "true or false", isStored));
     }
-    return number;
+    return last;
   }
 
   /** Returns only after `work` has ended, also if the lock gives up on it earlier. */
@@ -225,6 +270,13 @@ export class SharedLog {
     if (failure !== undefined) throw unknownOutcome(failure.cause);
     return result;
   }
+}
+
+/** A snapshot may have replaced the record. It has other bytes, but the same digest. */
+function isLastOf({ book, last }: Copy, bytes: Uint8Array): boolean {
+  const digest = digestOf(bytes);
+  if (digest !== undefined) return digest === book.digest();
+  return bytes.length === last.bytes.length && bytes.every((byte, at) => byte === last.bytes[at]);
 }
 
 export function lostRaces(): BookStorageError {

@@ -225,6 +225,7 @@ story("recover: among the books of one storage, it takes the one that the key op
   const { first } = site;
   const other = site.newMachine();
   const [publicKey] = /age1\w+/.exec(await other.must("backup-key backup.key"))!;
+  other.write("quorumbook.env", "");
   other.configure({
     QUORUMBOOK_BACKUP_URL: site.store.url,
     QUORUMBOOK_BACKUP_KEY: publicKey,

@@ -185,11 +185,19 @@ mainStory("recover: a book comes back after --fresh, by the command that it prin
   const { first } = site;
   await first.stop();
   await first.start("start --fresh");
-  await first.says(/the old book .* has moved to .*\n.*To get it back.*\n +quorumbook recover\n/);
+  const advice = /the old book .* has moved to .*\n.*To get it back.*\n +quorumbook (recover --book \w+)\n/;
+  await first.says(advice);
+  const [, command] = advice.exec(first.server!.output)!;
   assert.doesNotMatch(first.server!.output, /--fresh/);
   await pass(STORED_WITHIN_SECONDS);
   await first.stop();
-  await first.must(RECOVER);
+  // The storage now has two old books, and each command means its own.
+  await first.start("start --fresh");
+  await first.says(advice);
+  const [, second] = advice.exec(first.server!.output)!;
+  await first.stop();
+  await first.refuses(second!, 1, /^backup +0 bets/m);
+  await first.must(`${command} --accept-data-loss`);
   await expectBack(site);
 });
 
@@ -239,9 +247,7 @@ story("recover: among the books of one storage, it takes the one that the key op
   await first.must("backup-key third.key");
   await first.refuses(`${RECOVER} --key third.key`, 65, /opens no book/);
   assert.doesNotMatch(await first.must(RECOVER), /--accept-gaps/);
-  await first.start();
-  await resumeAt(site, first);
-  assert.equal(await site.ann.bet(), "accepted");
+  await expectBack(site);
 });
 
 story("recover: a copy with torn logs keeps their readable part", async () => {

@@ -17,15 +17,18 @@ export async function describeOldBook(
 ): Promise<string> {
   const marker = readMarker(copy);
   const mebibytes = Math.max(0.1, (await bytesIn(copy)) / (1 << 20)).toFixed(1);
-  // Only a node that has had a backup notes its book's id.
-  const isInBackup =
-    Boolean(env["QUORUMBOOK_BACKUP_URL"]) &&
-    marker !== undefined &&
-    membersOf(marker).some(({ name }) => readWatched(join(copy, name)) !== undefined);
+  // Only a node that has had a backup notes its book's id. The storage may have the books of earlier starts too.
+  const [bookId] =
+    env["QUORUMBOOK_BACKUP_URL"] && marker !== undefined
+      ? membersOf(marker).flatMap(({ name }) => readWatched(join(copy, name))?.bookId ?? [])
+      : [];
   return [
     `the old book (${mebibytes} MiB) has moved to ${copy}`,
-    ...(isInBackup
-      ? ["To get it back, stop the new book before it takes a bet, and type:", `  ${typedCommand("recover")}`]
+    ...(bookId !== undefined
+      ? [
+          "To get it back, stop the new book before it takes a bet, and type:",
+          `  ${typedCommand(`recover --book ${bookId}`)}`,
+        ]
       : [
           "To get it back, stop the new book, and type:",
           `  ${commandFor(copy, marker?.log === "nats" ? "start --nats" : "start")}`,

@@ -13,6 +13,9 @@ import { balancersIn } from "./balancers.ts";
 /** Caddy reaches the authority through these, where a network needs them. It gets none of the book's secrets. */
 const NETWORK_SETTINGS = /^(?:SSL_CERT_(?:FILE|DIR)|(?:HTTPS?|NO)_PROXY)$/i;
 
+/** How many WebSocket handshakes Caddy passes to the gateway at once. */
+export const HANDSHAKES_MAX = 128;
+
 /** @throws CommandError (exit 78) that says how to get it */
 export function requireCaddy(path: string): string {
   const program = findProgram("caddy", path);
@@ -107,18 +110,30 @@ ${idleLine(env)}\t\t}
 }
 
 ${domain.origin} {
-${bind}${relays ? relayedIssuerLines(acmeUrl) : issuerLines(domain, acmeUrl)}${cashierLines(cashierPort)}\treverse_proxy ${HOST}:${ports.entry} {
-${trusted}\t\ttransport http {
-\t\t\tkeepalive 4s
-\t\t}
-\t}
-}
+${bind}${relays ? relayedIssuerLines(acmeUrl) : issuerLines(domain, acmeUrl)}${cashierLines(cashierPort)}${proxyLines(ports.entry, trusted)}}
 ${relays ? relayBlock(domain, bind, ports) : ""}
 http://${HOST}:${ports.caddy} {
 \tbind ${HOST}
 \trespond "{}"
 }
 `;
+}
+
+/**
+ * WebSocket handshakes take turns in Caddy, which drops those whose clients have left. Otherwise a crowd would wait in
+ * the gateway's listen queue until each client has given up. An open socket takes no place. The matcher admits only what
+ * the gateway responds to without reading a body, so a slow upload cannot hold a place.
+ */
+function proxyLines(port: number, trusted: string): string {
+  const proxy = (matcher: string, limit: string) =>
+    `\treverse_proxy ${matcher}${HOST}:${port} {\n${trusted}\t\ttransport http {\n\t\t\tkeepalive 4s\n${limit}\t\t}\n\t}\n`;
+  return `\t@handshake {
+\t\tmethod GET
+\t\tpath /ws
+\t\theader Upgrade websocket
+\t\theader_regexp Connection "(?i)^(keep-alive, ?)?upgrade$"
+\t}
+${proxy("@handshake ", `\t\t\tmax_conns_per_host ${HANDSHAKES_MAX}\n`)}${proxy("", "")}`;
 }
 
 /** Caddy has the machine's ports 80 and 443, so a provider's webhook can reach the cashier only through it. */

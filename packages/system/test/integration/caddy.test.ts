@@ -1,17 +1,22 @@
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer, type IncomingMessage } from "node:http";
 import { request } from "node:https";
 import { text } from "node:stream/consumers";
 import { join } from "node:path";
+import type { Duplex } from "node:stream";
+import { connect } from "node:tls";
 import { visitPage } from "@quorumbook/server-kit";
 import { freePort } from "@quorumbook/test-support";
 import { newSystem } from "@quorumbook/test-support/system";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { Authority } from "../../../raft-store/test/integration/certificates.ts";
-import { authorityFile } from "../../src/caddy/caddy.ts";
+import { authorityFile, HANDSHAKES_MAX, planCaddy } from "../../src/caddy/caddy.ts";
 import { CertificateStore } from "../../src/caddy/certificate-store.ts";
-import { HOST } from "../../src/config/ports.ts";
+import { parseDomain } from "../../src/config/domain.ts";
+import { HOST, portsFrom } from "../../src/config/ports.ts";
+import type { Settings } from "../../src/config/settings.ts";
 
 const [NAME, PASSWORD] = ["bets.example", "a quiet harbour at dawn"];
 
@@ -79,4 +84,42 @@ it("passes a provider's webhook to the cashier, with its body unchanged", async 
   };
   await expect.poll(() => post("/cashier/webhook")).toBe("/webhook { }");
   expect(await post("/webhook")).not.toContain("{ }");
+});
+
+it("passes a limited number of handshakes at once, and counts neither open sockets nor slow uploads", async () => {
+  const [port, entry, probe] = [await freePort(), await freePort(), await freePort()];
+  const [uploads, held]: [IncomingMessage[], Duplex[]] = [[], []];
+  const gateway = createServer((asked, answer) => (asked.url === "/ws" ? uploads.push(asked) : answer.end()));
+  gateway.on("upgrade", (_asked, socket) => held.push(socket.on("error", () => socket.destroy())));
+  await once(gateway.listen(entry, HOST), "listening");
+  const settings = { dataDir: (await newSystem()).dataDir, host: HOST } as Settings;
+  const ports = { ...portsFrom(entry), caddy: probe };
+  const { program, args, env } = planCaddy(settings, parseDomain(`${NAME}:${port}`)!, ports, process.env);
+  const caddy = spawn(program!, args, { env, stdio: "ignore" });
+  onTestFinished(async () => {
+    caddy.kill("SIGKILL");
+    await once(caddy, "exit");
+    for (const socket of held) socket.destroy();
+    gateway.close().closeAllConnections();
+  });
+  await expect
+    .poll(() => visitPage(new URL(`https://${NAME}:${port}`), 10_000, HOST))
+    .toHaveProperty("certificate");
+  const ca = readFileSync(authorityFile(settings.dataDir));
+  const send = (lines: string) => {
+    const socket = connect({ host: HOST, port, servername: NAME, ca }).on("error", () => socket.destroy());
+    socket.write(`GET /ws HTTP/1.1\r\nHost: ${NAME}\r\nUpgrade: websocket\r\n${lines}\r\n\r\n`);
+    return once(socket, "secureConnect");
+  };
+
+  // The second form is Firefox's.
+  const forms = ["Connection: Upgrade", "Connection: keep-alive, Upgrade"];
+  await Promise.all(Array.from({ length: HANDSHAKES_MAX + 2 }, (_, at) => send(forms[at % 2]!)));
+  await expect.poll(() => held.length).toBeGreaterThanOrEqual(HANDSHAKES_MAX);
+  await send("Connection: no-upgrade\r\nContent-Length: 9");
+  await expect.poll(() => uploads.length).toBe(1);
+  expect(held).toHaveLength(HANDSHAKES_MAX);
+  for (const socket of held)
+    socket.write("HTTP/1.1 101 Switching\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n");
+  await expect.poll(() => held.length).toBe(HANDSHAKES_MAX + 2);
 });

@@ -1,3 +1,4 @@
+import { unescape } from "node:querystring";
 import { REQUEST_STREAM, STREAMED_HEADERS } from "@quorumbook/server-kit";
 import type { Incoming } from "./exchange.ts";
 import { type Client, namesHopHeaders } from "./headers.ts";
@@ -16,7 +17,7 @@ export interface Outgoing {
 /** Bets, multiples and cash-outs have a stream of their own, so that their answers never queue behind long lists. */
 export type Lane = "bets" | "others";
 
-const BET_PATH = /^\/api\/(?:bets|multiples)(?:\/\d+\/cash-out)?(?:\?|$)/;
+const BET_PATH = /^\/api\/(?:bets|multiples)(?:\/[^/?]+\/cash-out)?(?:[?#]|$)/;
 /** JSON writes a character in six at most. The rest of a line is for the client's address and the request's id. */
 const STREAMED_LENGTH_MAX = Math.floor((REQUEST_STREAM.lineLengthMax - 512) / 6);
 
@@ -32,8 +33,9 @@ export function laneOf(incoming: Incoming, body: Buffer): Lane | undefined {
   return isBet(incoming) ? "bets" : "others";
 }
 
+/** A node decodes the path, so an escaped letter must not take a bet past the window. */
 export function isBet({ method, url }: Incoming): boolean {
-  return method === "POST" && BET_PATH.test(url);
+  return method === "POST" && BET_PATH.test(url.includes("%") ? unescape(url) : url);
 }
 
 /** The memory that a request holds while it is queued, roughly. */

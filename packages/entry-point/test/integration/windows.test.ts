@@ -73,6 +73,15 @@ describe("bets", () => {
     expect(leader.bets.filter(({ key }) => key.startsWith("queued"))).toEqual([]);
   });
 
+  it("queue however their path is spelled", async () => {
+    const { gateway } = await fullWindow(0);
+    const paths = ["/api/%62ets", "/%61pi/multiples?a=%", "/api/bets#a", "/api/multiples/+1/cash-out"];
+    const sent = paths.map((path) => post(gateway, "spelled", FLOOD, path));
+    await haveEntered(BETS_IN_FLIGHT + paths.length);
+    now += 2_500;
+    for (const { response } of sent) expect(await response).toMatch(OVERLOADED);
+  });
+
   it("whose clients have left are dropped from the queue, but keep their places at a node", async () => {
     const { leader, flood, waiting } = await fullWindow(2);
     await Promise.all([...flood, waiting[0]!].map(({ socket }) => hangUp(socket)));

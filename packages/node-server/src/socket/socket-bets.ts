@@ -1,6 +1,6 @@
 // Bets over one connection: the same rules and outcomes as over REST.
 import type { Applied, CommandOf } from "@quorumbook/betting-core";
-import type { Leave } from "@quorumbook/server-kit";
+import { type Leave, limitKeyOf } from "@quorumbook/server-kit";
 import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
 import type { PlaceBetMessage } from "./socket-messages.ts";
 import { betCommand, placedBy } from "../features/bets/bet-command.ts";
@@ -88,7 +88,7 @@ export class SocketBets {
     };
     return new Promise((resolve, reject) =>
       betWindow.enter({
-        address,
+        address: limitKeyOf(address),
         // A valid bet is small.
         bytes: 0,
         start: (leave) => resolve(submit(leave)),

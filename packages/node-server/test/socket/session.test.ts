@@ -127,6 +127,31 @@ it("bets beyond the window wait outside the log, where a suspension overtakes th
   expect(betWindow.inFlight).toBe(0);
 });
 
+it("bets from one IPv6 network share a line, so changing the address wins no turns", async () => {
+  const { services, broadcaster } = node.node;
+  const enter = vi.spyOn(betWindow, "enter");
+  const gameId = await node.openGame();
+  const bet = { type: "placeBet", gameId, outcome: "opt1", stake: 100, odds: 1.01, requestId: freshKey() };
+  for (const address of ["2001:db8::1", "2001:db8::2"]) {
+    connection = new Connection();
+    const context = {
+      address,
+      services,
+      broadcaster,
+      betWindow,
+      now: () => node.log.now(),
+      onError: vi.fn(),
+    };
+    session = new Session(connection, context);
+    say({ type: "authenticate", token: await node.token("ann") });
+    await expect.poll(() => connection.sent).toContain("authenticated");
+    say(bet);
+    await expect.poll(() => connection.sent).toContain("betRejected");
+    session.onClose();
+  }
+  expect(enter.mock.calls.map(([{ address }]) => address)).toEqual(Array(2).fill("2001:db8:0:0::/64"));
+});
+
 it("a customer with many long multiples gets them only as fast as the client reads", async () => {
   const day = new MatchDay(node);
   await day.admin("POST", "/api/admin/multiples/fund", { amount: 1_000_000, reason: "A test" });

@@ -114,7 +114,7 @@ test.each(["small", "large", "in parts"])(
     const { one, other, records, plain } = await pair();
     const write = (book: StoredBookmaker, name: string) =>
       Promise.all(
-        Array.from({ length: size === "small" ? 1 : 100 }, (_, at) =>
+        Array.from({ length: size === "small" ? 1 : 200 }, (_, at) =>
           book.deposit(deposit(at === 0 ? name : `${name} ${at}`.padEnd(120))),
         ),
       );

@@ -108,7 +108,7 @@ export class DataFolder {
     takeLock(path);
     try {
       // `begin` finishes a `--fresh` that was interrupted.
-      const isMoving = readJournal(path)?.aside.startsWith(COPY_PREFIX) === true;
+      const isMoving = hasUnfinishedFresh(path);
       if (hasUnfinishedReplacement(path) && !isMoving)
         throw new CommandError(
           `a recovery of ${path} was interrupted. To finish it, run: ${typedCommand("recover")}`,
@@ -242,6 +242,10 @@ export function markJoining(path: string): void {
 
 export function hasUnfinishedJoin(path: string): boolean {
   return existsSync(join(path, JOINING)) && !existsSync(join(path, MARKER));
+}
+
+export function hasUnfinishedFresh(path: string): boolean {
+  return readJournal(path)?.aside.startsWith(COPY_PREFIX) === true;
 }
 
 function unfinishedJoin(path: string): CommandError {

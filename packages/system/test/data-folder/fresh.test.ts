@@ -5,6 +5,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { COPY_PREFIX, DataFolder, readMarker, writeMarker } from "../../src/data-folder/data-folder.ts";
 import { pruneCopies } from "../../src/data-folder/old-books.ts";
 import { commitReplacement, stagedFolder } from "../../src/data-folder/replacement.ts";
+import { recoverBook } from "../../src/operator/recover/recover-book.ts";
 
 /** Starts a book, which writes `bet` into its node's folder. Returns where the old book has gone. */
 function start(path: string, bet: string, { fresh = true, isPlain = false, isRoom = false } = {}) {
@@ -44,6 +45,20 @@ it.each([[[]], [["node1"]], [["quorumbook.json"]], [["node1", "quorumbook.json"]
     expect([betsIn(copy), readMarker(copy), betsIn(path)]).toEqual(["old", marker, "new"]);
   },
 );
+
+it("recover finishes an interrupted --fresh, and says that the old files are the book", async () => {
+  const path = newFolder();
+  start(path, "old");
+  mkdirSync(stagedFolder(path), { recursive: true });
+  writeMarker(stagedFolder(path), { ...readMarker(path)!, clusterId: "staged" });
+  commitReplacement(path, ["node1"], COPY_PREFIX);
+  const answer = vi.fn();
+  await recoverBook({ env: { QUORUMBOOK_DATA: path } } as never, {}, { answer } as never);
+  const [{ aside }, text] = answer.mock.calls[0]!;
+  expect(betsIn(aside)).toBe("old");
+  expect(text).toMatch(/is now empty.*\n.*To get it back.*\n.*before-fresh-.* start/);
+  expect(text).not.toContain("Delete them");
+});
 
 it("only unused copies of plain books and rooms are pruned, and the latest three of them stay", () => {
   vi.useFakeTimers({ toFake: ["Date"] });

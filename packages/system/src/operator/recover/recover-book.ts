@@ -9,6 +9,7 @@ import { HOST } from "../../config/ports.ts";
 import { DEFAULT_NODES, readSettings } from "../../config/settings.ts";
 import { asTrial } from "../../config/trial.ts";
 import {
+  hasUnfinishedFresh,
   hasUnfinishedJoin,
   isClusterFolder,
   isTrialFolder,
@@ -32,6 +33,7 @@ import { exitCodes } from "../../lib/exit-codes.ts";
 import { table } from "../../lib/table.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
 import { isAlive } from "../../processes/process-identity.ts";
+import { describeOldBook } from "../../start/describe-old-book.ts";
 import { undoIfInterrupted } from "../backup/undo-if-interrupted.ts";
 import type { Output } from "../lib/output.ts";
 import type { Shell } from "../shell.ts";
@@ -83,6 +85,7 @@ export async function recoverBook(shell: Shell, options: RecoverOptions, output:
     if (!existed && readdirSync(dataDir).length === 0) rmdirSync(dataDir);
   };
   await undoIfInterrupted(cleanUp, async () => {
+    if (hasUnfinishedFresh(dataDir)) return await finishFresh({ dataDir, output }, shell.env);
     if (hasUnfinishedReplacement(dataDir))
       return finish({ dataDir, output }, {}, ["The interrupted recovery is finished."]);
     discardWork(dataDir);
@@ -152,6 +155,19 @@ function finish(
   output.answer(
     { dataDir, isChanged: true, ...facts, aside },
     [...lines, ...kept, startAdvice(dataDir)].join("\n"),
+  );
+}
+
+/** Here the old files are the book itself, and perhaps its only copy. */
+async function finishFresh(
+  { dataDir, output }: Pick<Recovery, "dataDir" | "output">,
+  env: Shell["env"],
+): Promise<void> {
+  const aside = finishReplacement(dataDir);
+  assert(aside !== undefined);
+  output.answer(
+    { dataDir, isChanged: true, aside },
+    `An interrupted --fresh is finished. The book in ${dataDir} is now empty, and ${await describeOldBook(aside, [], env)}`,
   );
 }
 

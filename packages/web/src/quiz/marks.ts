@@ -27,12 +27,24 @@ const TICKS = [
 const ODD_MARK = /^(.*[\p{L}\d]) (?:[⭐★]\uFE0F?|[([]X[)\]])$|^(\w[.)] )__(\p{Lu}.*)__$/u;
 const CROSS = /^(\w[.)] )?[✗✘❌✖]\uFE0F? ?(?=[^\uFE0F])|(\S) ?[✗✘❌✖]\uFE0F?(?: .*)?$/u;
 const WRONG = /(.) [([](?:incorrect|wrong)[)\]]$/i;
+/** Before a letter, no symbol is part of the answer. */
+const POINTER = /^(?:[>+=→➜➔⇒➡👉🟢⭐★]|[-=]>)\uFE0F? ?(?=\**\(?\w[.)] )/u;
+/** Other spellings of the marks above. */
+const SPELLINGS: readonly (readonly [RegExp, string])[] = [
+  [/([✓✔✅☑])\uFE0E/u, "$1"],
+  [/ (?:√|:(?:white|heavy)_check_mark:|CORRECT|\(ans\.?\)|\(ANS\))$/, " ✓"],
+  [new RegExp(` ([*_])([([]${CORRECT}[)\\]])\\1$`, "iu"), " $2"],
+  [/(^| )\*\*\*(?=[\p{L}\d])([^*]+)\*\*\*$/u, "$1**$2**"],
+];
+/** Each may be a mark, or part of the answer. */
+const DOUBTFUL =
+  /<(?:b|u|strong|mark)>|==\S.*==$| _[^_]+_$|\p{L}\*$| \+$|\p{Emoji_Presentation}| \((?:right|true|key|x)\)$/iu;
 const OTHER_SYMBOL = /(?![✔✅☑⬅👈])[✗✘\p{Extended_Pictographic}]/u;
 
 /** @param isSolved whether a line, a key or a column names the correct answer as well */
 export function withoutMarks(answers: readonly string[], isSolved: boolean): Unmarked {
   const isLettered = isEvery(answers, (answer) => labelOf(answer) !== undefined);
-  const cells = withoutShared(answers, isLettered || isSolved);
+  const cells = withoutShared(isLettered ? respelled(answers) : answers, isLettered || isSolved);
   // Next to a letter or a solution, "*Hamlet*" is a title in italics.
   const isEmphasised = (cell: string): boolean =>
     BOLD.test(cell) || ((isLettered || isSolved) && ITALIC.test(cell));
@@ -58,6 +70,23 @@ export function withoutMarks(answers: readonly string[], isSolved: boolean): Unm
     .map((style) => changed(cells, shown).filter((at) => style.test(cells[at]!)))
     .find(({ length }) => length > 0 && length < cells.filter(Boolean).length);
   return { texts: shown, marked: emphasis ?? [], kind: emphasis ? "emphasis" : "none" };
+}
+
+/** The only one of these lettered answers that has something like a mark. */
+export function standingOut(answers: readonly string[]): string | undefined {
+  const [first, second] = answers.filter((answer) => DOUBTFUL.test(answer));
+  return second === undefined && answers.every(labelOf) ? first : undefined;
+}
+
+/** Writes a rare mark as a common one, if only one answer has it. */
+function respelled(answers: readonly string[]): readonly string[] {
+  return [[POINTER, "✓ "] as const, ...SPELLINGS].reduce(
+    (cells, [pattern, common]) =>
+      cells.filter((cell) => pattern.test(cell)).length === 1
+        ? cells.map((cell) => cell.replace(pattern, common))
+        : cells,
+    answers,
+  );
 }
 
 /** Removes what all answers have, because that marks none of them. */

@@ -2,7 +2,7 @@
 // or a column is understood, or skipped with a note, or refused with the form that would work.
 import { InputError } from "@quorumbook/server-kit/text";
 import { type Draft, type Note, quoted, type Reading, refusal } from "./draft.ts";
-import { withoutMarks } from "./marks.ts";
+import { standingOut, withoutMarks } from "./marks.ts";
 import { isSame, plain } from "./markup.ts";
 import { mixAnswers } from "./mix-answers.ts";
 import { readSheet } from "./read-sheet.ts";
@@ -116,6 +116,12 @@ function check(draft: Draft, notes: Note[]): Question | string {
   if (typeof solved === "string") return solved;
   const correct = solved.correct.map((at) => answers.indexOf(cells[at]!));
   if (correct.length === answers.length) return "Every answer is marked. Put * only before the correct one.";
+  const odd = standingOut(answers);
+  if (odd !== undefined && (correct.length === 0 || correct.includes(answers.indexOf(odd))))
+    notes.push({
+      line: draft.line,
+      note: `${quoted(odd)} stands out, and is shown to the room like this. To mark an answer, use only * before it.`,
+    });
   if (!time) return { question, answers, correct };
   const seconds = Number(/^(\d+)(?:[.,]0+)? ?(?:s|secs?|seconds)?$/i.exec(time)?.[1]);
   return seconds >= SECONDS_MIN && seconds <= SECONDS_MAX

@@ -18,6 +18,8 @@ const CODE = /^(?:(?:option|answer|choice) ?)?[([]?([a-z]|\d{1,2})(?:\.0)?[)\].]
 const LETTER_AND_TEXT = /^(?:option )?[([]?([a-z])(?:[)\].:,]| [-–—]|(?= ))\.? ?(.+)$/i;
 const TEXT_AND_LETTER = /^(.+) \((?:option )?([a-z])\)$/i;
 const BEFORE_EXPLANATION = / [-–—(→✓✔✅]|[.,;:!] | because | [A-Z]{3}: /gu;
+/** After the answer's own text, a whole sentence may be about another answer, unless it accepts that one too. */
+const NEW_SENTENCE = /^[.!] (?!.*\b(?:too|also|or|as well|accept\w*|correct|right|counts)\b)(?:\S+ ){3}/i;
 /** No answer has so many clauses. */
 const CUTS_MAX = 8;
 
@@ -35,7 +37,9 @@ export function namedBy(
     if (first === undefined) continue;
     if (second && second.join() !== first.join())
       return `${quoted(solution)} could be an answer or its position. Remove it, and put * before the correct answer.`;
-    if (isContradicted(words.slice(end), first, answers)) break;
+    const rest = words.slice(end);
+    const isExplained = !CODE.test(words.slice(0, end)) && NEW_SENTENCE.test(rest);
+    if (!isExplained && isContradicted(rest, first, answers)) break;
     return first;
   }
   return `The correct answer ${quoted(solution)} is not among the answers. Give its letter, or its exact text.`;

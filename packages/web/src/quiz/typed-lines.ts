@@ -26,9 +26,10 @@ const ASIDE =
 export const OFFER = /^(?:(?:would you like|do you want|want|if you)\b.* (?:me|I)\b|let me know|feel free)/i;
 const FILLER =
   /^(?:(?:options|choices|answer (?:options|choices)):?|(?:(?:click to )?(?:show|reveal|see) (?:the )?answer)?)$/i;
+const SPOILER = /^(?:<details> ?)?<summary>[^<]*\b(?:answer|solution|reveal)\b(?! key)[^<]*<\/summary> ?/i;
 
 export function typedLines(text: string): TypedLine[] {
-  const texts = text.split("\n").map((line) => cleanText(line.slice(0, LINE_LENGTH_MAX)));
+  const texts = withoutSpoilers(text.split("\n").map((line) => cleanText(line.slice(0, LINE_LENGTH_MAX))));
   // Among answers such as "..." and ".-", three dashes are an answer too.
   const isSigns = (line = ""): boolean =>
     /^[^\p{L}\d]+$/u.test(line) && !RULE.test(line) && !FENCE.test(line);
@@ -59,6 +60,21 @@ export function isAside(line: string): boolean {
 
 export function isQuestionLike(line: string): boolean {
   return /\?|^true or false/i.test(bare(line)) || Boolean(numberOf(line)?.text);
+}
+
+/** The first text that is folded under "Show answer" is a solution. */
+function withoutSpoilers(texts: readonly string[]): string[] {
+  let isFolded = false;
+  return texts.map((line) => {
+    isFolded ||= SPOILER.test(line);
+    if (!isFolded) return line;
+    const text = line.replace(SPOILER, "");
+    const words = bare(text).trim();
+    isFolded = words === "" && !text.includes("</details>");
+    if (words === "") return line;
+    const isNamed = solutionIn(text, true) !== undefined || isAside(text) || numberOf(text) !== undefined;
+    return isNamed ? text : `Answer: ${text.replace(/ ?<\/details>$/, "")}`;
+  });
 }
 
 /** A line may hold a question, its answers and its solution. */

@@ -84,6 +84,17 @@ test.each([
   "1. Where?\nA) Rome\nB) Oslo\n\n| Question | Answer |\n|---|---|\n| 1 | B |",
   "1. Where?\n- [ ] A) Rome\n- [x] B) Oslo\n\nWould you like me to:\n- add more\n- make it harder",
   "| # | Question | Options |\n|--|--|--|\n| 1 | 1. Where? | A) Rome<br>B) Oslo |\n\nAnswer key: 1. B",
+  "1. Where?\nA) Rome\nB) Oslo\n\n<details><summary>Show answer</summary>B) Oslo</details>",
+  "1. Where?\nA) Rome\nB) Oslo\n<details>\n<summary>Reveal</summary>\n\nOslo\nIt lies on a fjord.\n</details>",
+  "1. Where?\nA) Rome\nB) Oslo\nThe correct answer is **B: Oslo**. Rome lies much further south.",
+  ...[
+    "👉 **B) Oslo**",
+    "+B) Oslo",
+    "B) Oslo *(correct)*",
+    "B) ***Oslo***",
+    "B) Oslo √",
+    "B) Oslo ✔\uFE0E",
+  ].map((marked) => `1. Where?\nA) Rome\n${marked}`),
 ])("letters give the structure of %j", (text) => {
   expect(shown(text)).toEqual(["1. Where? / A) Rome / «B) Oslo»"]);
 });
@@ -120,6 +131,8 @@ test.each([
   ["Where? {\n=Oslo\n~Rome\n}", "GIFT"],
   ['[{ "question": "Where?" }]', "JSON"],
   ["Hello", "No question"],
+  ["Where?\nA) Rome\nB) Oslo\nAnswer: B. Rome lies much further south.", "not among"],
+  ["Where?\nA) Rome\nB) Oslo\nAnswer: Oslo. Rome is also a fair answer.", "not among"],
   ["Where?\nA) Rome\nB) Oslo\nAnswer: B) Rome", "not among"],
   ["Where?\nA) Rome ✅\nB) Oslo\nAnswer: B", "names another"],
   ["1. Where?\nA) Rome\nB) Oslo\nAnswer: B\n\nAnswer key\n1. A", "two different"],
@@ -139,6 +152,16 @@ test.each([
   "Round 1\n1. One?\nYes\nNo\nAnswers: 1A\n\nRound 2\n1. Two?\nYes\nNo\n\nAnswers\n1. B",
 ])("finds both questions of %j", (text) => {
   expect(readQuestions(text)).toMatchObject([{ correct: [0] }, { correct: [1] }]);
+});
+
+test("an answer that alone has something like a mark keeps it, with a note", () => {
+  const notes = (...answers: string[]) => readList(["Which?", ...answers].join("\n")).notes;
+  for (const odd of ["B) <u>Oslo</u>", "B) Oslo 🟢", "B) Oslo (key)"])
+    expect(notes("A) Rome", odd)).toEqual([
+      { line: 1, note: expect.stringContaining(`“${odd}” stands out`) },
+    ]);
+  expect(notes("A) Red 🔴", "B) Green 🟢")).toEqual([]);
+  expect(notes("*A) Rome", "B) Oslo 🟢")).toEqual([]);
 });
 
 test("each line and column that is left out has a note", () => {

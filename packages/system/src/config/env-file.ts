@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { parseEnv } from "node:util";
 import { decodeText, describeUnknown, unknownSettings } from "@quorumbook/server-kit";
+import { zoneWarning } from "@quorumbook/server-kit/text";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 
@@ -55,6 +56,12 @@ export function warningsOnNames(env: NodeJS.ProcessEnv, file = ENV_FILE): string
     const at = lines.findIndex((line) => /^\s*(?:export\s+)?(\w+)\s*=/.exec(line)?.[1] === unknown.name);
     return `Warning: ${at < 0 ? "in the environment" : `in line ${at + 1} of ${file}`}, ${describeUnknown(unknown)}`;
   });
+}
+
+/** A warning if the first rules name an ambiguous time zone. The nodes refuse rules that are not valid. */
+export function warningsOnZone(env: NodeJS.ProcessEnv): string[] {
+  const warning = zoneWarning(/"timeZone"\s*:\s*"(\w+)"/.exec(env["QUORUMBOOK_RULES"] ?? "")?.[1]);
+  return warning === undefined ? [] : [`Warning about QUORUMBOOK_RULES: ${warning}`];
 }
 
 /** One line of the file. The format has no escapes, so the value gets a kind of quotes that it does not contain. */

@@ -33,7 +33,7 @@ import { requireCaddy } from "../caddy/caddy.ts";
 import type { AdminCredentials } from "../supervisor/create-admin.ts";
 import { serveControl } from "../control/control-server.ts";
 import { DataFolder, hasEndedBook, isTrialFolder } from "../data-folder/data-folder.ts";
-import { ENV_FILE, isSetting, warningsOnNames } from "../config/env-file.ts";
+import { ENV_FILE, isSetting, warningsOnNames, warningsOnZone } from "../config/env-file.ts";
 import { pruneCopies } from "../data-folder/old-books.ts";
 import { adviseOn, ROOM_DATA } from "../data-folder/this-book.ts";
 import { announceStop, waitForStoppingSystem } from "../data-folder/folder-lock.ts";
@@ -249,7 +249,7 @@ async function runUntilStopped(
       together = { parts: run.parts, collapsed: own.collapse, hung: own.killHung };
     }
     if (isTrial) print(TRIAL_WORDS);
-    for (const warning of warningsOnNames(given)) print(warning);
+    for (const warning of [...warningsOnNames(given), ...warningsOnZone(given)]) print(warning);
     giveMemoryBack();
     const sources = { given, envWith, settingsOf, domain: options.get("domain"), attempts, say };
     do

@@ -207,9 +207,12 @@ test("a trader's result waits in its row, replaces their earlier one, and warns 
     await tina.getByLabel("Full time").fill(score);
     await press(tina, "Request approval");
   };
+  await row.waitFor();
+  // Other tests may have left matches without a result.
+  const others = (await tina.getByRole("button", { name: "Result", exact: true }).count()) - 1;
   await request("Result", "2-1");
   await row.getByText("Awaiting approval: 2–1").waitFor();
-  await tina.getByRole("button", { name: "To settle (0) · 1 awaiting approval" }).waitFor();
+  await tina.getByRole("button", { name: `To settle (${others}) · 1 awaiting approval` }).waitFor();
   await request("Replace", "2-2");
   await row.getByText("Awaiting approval: 2–2").waitFor();
   expect(await row.getByTestId("waiting").count()).toBe(1);
@@ -232,6 +235,21 @@ test("a trader's result waits in its row, replaces their earlier one, and warns 
   await request("Replace", "0-1");
   await tina.getByText("Nothing was sent, because the earlier request").waitFor();
   expect((await call<{ approvals: unknown[] }>("GET", "/api/admin/inbox")).approvals).toEqual([]);
+});
+
+test("a feed's proposal asks for approval, and shows what waits also after a reload", async () => {
+  const [{ fixtureId }] = await importMatches(call, [inPlay("Annan", "Forfar")]);
+  const facts = { state: "final", score: [1, 0] };
+  const proposals = [{ kind: "result", fixtureId, facts, reason: "the source says so", since: inHours(0) }];
+  await call("PUT", "/api/feeds/cup", { notices: [], proposals });
+  await ann.goto("/admin");
+  const proposal = ann.getByTestId("proposal");
+  await proposal.getByRole("button", { name: "Request approval" }).click();
+  await proposal.getByText("Awaiting approval: 1–0").waitFor();
+  await ann.reload();
+  await proposal.getByRole("button", { name: "Retract", exact: true }).click();
+  await proposal.getByTestId("waiting").waitFor({ state: "detached" });
+  await call("PUT", "/api/feeds/cup", { notices: [], proposals: [] });
 });
 
 test("the bets at a disallowed goal are voided from a phone", async () => {

@@ -4,6 +4,9 @@ import { factsText } from "../../matches/facts-text.ts";
 import { formatMoney } from "../../text/money.ts";
 import { liveDesk } from "../../strings/live-desk.ts";
 import { useSubmit } from "../controls/use-submit.ts";
+import { inbox } from "../../strings/inbox.ts";
+import { announceFiled, isFiled, useNeedsApproval } from "../inbox/requests.ts";
+import { Waiting } from "../inbox/waiting.tsx";
 import { Pending, Trouble } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
 import { previewStart, recordStart } from "./real-start.tsx";
@@ -44,8 +47,11 @@ export function FeedProposal({
   const accepting = useSubmit<unknown>(async (_, key) => {
     const answer = await accept(feed, proposal, effect?.previewHash ?? "", key);
     if (!answer.ok && answer.problem.code === "preview_stale") reload();
-    return answer;
+    if (answer.ok || !isFiled(answer.problem)) return answer;
+    await announceFiled();
+    return { ok: true, value: null, index: 0 };
   }, onDone);
+  const needsApproval = useNeedsApproval(facts && "POST /api/fixtures/:id/facts");
   const takeOver = { params: { id: fixtureId }, body: { by: "hand" } } as const;
   const dismissing = useSubmit(
     (_, key) => commands.call("PUT /api/fixtures/:id/control", takeOver, key),
@@ -58,10 +64,11 @@ export function FeedProposal({
         {facts && <b> {factsText(facts)}</b>}: {reason}. {effect?.text}
       </p>
       {!effect && <Pending problem={problem} />}
+      <Waiting about={`fixtures/${fixtureId}`} />
       <Trouble of={accepting.trouble ?? dismissing.trouble} />
       <form onSubmit={accepting.onSubmit}>
         <button type="submit" class="button primary" disabled={!effect || accepting.isBusy}>
-          {words.accept[kind]}
+          {needsApproval ? inbox.requestApproval : words.accept[kind]}
         </button>
       </form>
       {kind !== "result" && (

@@ -52,7 +52,7 @@ export function AccessLogPage({ userId }: { userId: string | undefined }) {
   return (
     <Screen
       title={userId === undefined ? words.title : words.titleOf(userName(userId))}
-      tools={<ExportButton file="access-log.csv" read={read} columns={EXPORTED} />}
+      tools={<ExportButton isMain file="access-log.csv" read={read} columns={EXPORTED} />}
     >
       <div class="panel">
         <PagedTable testId="access-log" read={read} columns={COLUMNS} keyOf={(entry) => entry.id} />

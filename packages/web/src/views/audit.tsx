@@ -63,7 +63,7 @@ export function AuditPage() {
   return (
     <Screen
       title={words.title}
-      tools={<ExportButton file="audit.csv" read={readWithGames} columns={EXPORTED} />}
+      tools={<ExportButton isMain file="audit.csv" read={readWithGames} columns={EXPORTED} />}
     >
       <div class="panel">
         <PagedTable

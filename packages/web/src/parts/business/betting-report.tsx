@@ -42,6 +42,7 @@ export function BettingReport() {
       testId="betting-report"
       tools={
         <ExportButton
+          isMain
           file={`betting-by-${by}-${from}-${to}.csv`}
           read={(cursor) => whenCounted(() => read({ ...choice, sort: "age", order: "asc" }, cursor))}
           columns={savedColumns(by)}

@@ -56,7 +56,7 @@ export function MonthFiles({ close }: { close: Close }) {
     whenCounted(() => commands.call("GET /api/admin/months/:month/journal", requestOf(close, cursor)));
   return (
     <div class="button-row">
-      <button type="button" class="button small" onClick={saveSheet}>
+      <button type="button" class="button small primary" onClick={saveSheet}>
         {words.files.close}
       </button>
       <ExportButton {...named("journal")} read={journal} columns={JOURNAL_COLUMNS} />

@@ -10,6 +10,7 @@ import { download } from "../controls/download.ts";
 export function ExportButton<Item>(props: {
   file: string;
   text?: string;
+  isMain?: boolean;
   read: ReadPage<Item>;
   columns: Readonly<Record<string, (item: Item) => Cell>>;
 }) {
@@ -27,7 +28,12 @@ export function ExportButton<Item>(props: {
     download(props.file, "text/csv", csv([Object.keys(props.columns), ...rows]));
   };
   return (
-    <BusyButton type="button" class="button small" isBusy={rowsRead !== null} onClick={() => void save()}>
+    <BusyButton
+      type="button"
+      class={props.isMain ? "button small primary" : "button small"}
+      isBusy={rowsRead !== null}
+      onClick={() => void save()}
+    >
       {rowsRead === null ? (props.text ?? strings.export) : strings.exporting(rowsRead)}
     </BusyButton>
   );

@@ -21,6 +21,7 @@ const modules = join(root, "node_modules");
 const installStamp = join(modules, ".quorumbook-install");
 const webStamp = join(modules, ".quorumbook-web");
 const lock = join(root, ".bootstrap-lock");
+const platform = `${SYSTEM}-${PROCESSOR}`;
 
 const major = Number(process.versions.node.split(".")[0]);
 if (major < 20)
@@ -71,19 +72,23 @@ function webIsCurrent() {
 
 function install() {
   // `npm ci` would empty node_modules under a book that runs from it.
-  const isAdding = stamped() === "runtime";
-  if (isAdding) {
+  const isInPlace = readOr(installStamp)?.split(" ")[1] === platform;
+  if (stamped() === "runtime") {
     say("installing the tools for development …");
     // npm would take the half of a package, which a killed install has left, for a whole one.
     for (const folder of toolFolders(root)) rmSync(folder, { recursive: true, force: true });
     stamp("runtime");
+  } else if (isInPlace) {
+    say("updating dependencies, because the lockfile has changed …");
+    // If this is interrupted, the next set-up begins again with `npm ci`.
+    rmSync(installStamp);
   } else {
     if (existsSync(installStamp)) say("node_modules is from another system or an older lockfile");
     say("installing dependencies (npm ci) …");
     rmSync(installStamp, { force: true });
   }
   runNpm([
-    ...(isAdding ? ["install", "--no-save"] : installWords(modules)),
+    ...(isInPlace ? ["install", "--no-save"] : installWords(modules)),
     // NODE_ENV=production or the user's npm settings would omit these.
     wanted === "tools" ? "--include=dev" : "--omit=dev",
     "--include=optional",
@@ -137,9 +142,11 @@ function isNewEnough(version) {
 
 function buildWeb() {
   say("building the web app …");
+  // A file that changes during the build may not be in it.
+  const inputs = webHash();
   // Through npm run, so that the pinned Node of node_modules/.bin does it.
   runNpm(["run", "-s", "build", "-w", "@quorumbook/web"]);
-  writeFileSync(webStamp, webHash());
+  writeFileSync(webStamp, inputs);
 }
 
 /** Runs npm as this npm does, without the settings that an outer `npm run` leaves in the environment. */
@@ -193,7 +200,13 @@ function removeLock() {
 /** A hard link appears atomically with its text, and needs no privilege on Windows. */
 function takeLock() {
   const draft = `${lock}.${process.pid}`;
-  writeFileSync(draft, lockOf(process.pid));
+  try {
+    writeFileSync(draft, lockOf(process.pid));
+  } catch (error) {
+    fail(
+      `the set-up cannot write in ${root} (${error.code}). It needs a user who may write there, and free space.`,
+    );
+  }
   try {
     linkSync(draft, lock);
     return true;
@@ -211,7 +224,7 @@ function readLock() {
 }
 
 function lockfileHash() {
-  return `${hashFiles(root, ["package-lock.json"])} ${SYSTEM}-${PROCESSOR}`;
+  return `${hashFiles(root, ["package-lock.json"])} ${platform}`;
 }
 
 function webHash() {

@@ -18,7 +18,7 @@ export function networkAdvice(
   inside: VirtualNetwork | undefined,
 ): string[] {
   const { port } = listener;
-  const room = { QUORUMBOOK_DATA: ROOM_DATA, ...env, QUORUMBOOK_ROOM: "1" };
+  const room = { QUORUMBOOK_DATA: ROOM_DATA, PORT: `${port}`, ...env, QUORUMBOOK_ROOM: "1" };
   const startWith = (variables: Record<string, string>): string =>
     `  ${withVariables(variables, commandFor(room, "start --room"))}`;
   const tunnel = [

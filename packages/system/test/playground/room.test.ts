@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { DataFolder } from "../../src/data-folder/data-folder.ts";
-import { writeLastStart } from "../../src/data-folder/last-start.ts";
+import { noteStart } from "../../src/data-folder/last-start.ts";
 import { typedCommand } from "../../src/lib/typed-command.ts";
 import { networkAdvice, roomOrigins } from "../../src/start/room-network.ts";
 import { refuseRoomAsBook, withRoomSettings } from "../../src/start/room-settings.ts";
@@ -85,7 +85,7 @@ it("the command for a tunnel has both of its variables, and keeps the room's por
 
 it("the command for a tunnel does not name the port of an earlier room", () => {
   const room = bookIn(true);
-  writeLastStart(room.QUORUMBOOK_DATA, { entryPort: 9000 });
+  noteStart(room.QUORUMBOOK_DATA, 9000);
   expect(networkAdvice(LISTENER, room, undefined).at(-1)).not.toContain("PORT=");
 });
 

@@ -154,7 +154,7 @@ describe("deploy/docker", () => {
     };
     const copied = [...text.matchAll(/^COPY --from=build \/build\/(\w+) /gm)].map(([, folder]) => folder);
     // An image needs no deployments or examples. It has the manual, which auth-server serves.
-    expect(copied).toEqual(files.filter((name) => !/deploy|packages|CHANGELOG|examples/.test(name)));
+    expect(copied).toEqual(files.filter((name) => !/^!|deploy|packages|CHANGELOG|examples/.test(name)));
   });
 });
 

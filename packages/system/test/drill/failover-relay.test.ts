@@ -7,7 +7,7 @@ import { openRelay } from "../../src/operator/drill/failover-relay.ts";
 async function gateway(listener: RequestListener): Promise<URL> {
   const [server, port] = [createServer(listener), await freePort()];
   await once(server.listen(port, "127.0.0.1"), "listening");
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
   return new URL(`http://127.0.0.1:${port}`);
 }
 

@@ -190,7 +190,7 @@ test("the client runs its README against a book", async () => {
   });
   const admin = new QuorumbookClient({ url: system.origin });
   await admin.login(ADMIN.username, ADMIN.password);
-  const game = { question: "Who wins?", outcomes: ["Home", "Away"], depth: "crowd" } as const;
+  const game = { question: "Who wins?", outcomes: ["Home", "Away"], odds: "moving", depth: "crowd" } as const;
   expect(await admin.commands.call("POST /api/games", { body: game }, "first-game")).toMatchObject({
     ok: true,
   });

@@ -367,7 +367,7 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
     await press(ann, "In debt");
     await ann.getByText("No customers found.").waitFor();
     await ann.getByRole("link", { name: "Staff" }).click();
-    await names("staff").toEqual(["carl", "bob", suite.system.admin.username]);
+    await names("staff").toEqual(["carl", "tina", "bob", suite.system.admin.username]);
   });
 
   await step("the search opens a customer's payments by keyboard", async () => {

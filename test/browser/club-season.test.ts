@@ -134,6 +134,9 @@ test("four members play three rounds and begin a new season, and each message ar
     );
     await placeButton(page).click();
     await placed;
+    // A result closes an open slip by a step back in the history, which would abort a navigation at that moment.
+    await page.getByRole("button", { name: /^(Hide bet slip|Schein schließen)$/ }).click();
+    await page.waitForFunction(() => history.state === null);
   }
 
   // Everybody joins, and asks for their news.

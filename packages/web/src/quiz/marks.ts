@@ -11,7 +11,7 @@ export interface Unmarked {
 
 /** A star before an answer, or after its letter: `*Paris`, `B) *Paris`. */
 const STAR_BEFORE = /^(\(?\w[.)] )?\* ?(?=.)/;
-const STAR_AFTER = /(.) ?(?:\*|\(\*\))$/;
+const STAR_AFTER = /(.) ?(?:\*\*?|\(\*\))$/;
 const BOLD_LABEL = /^\*\*(\(?\w[.):]?)\*\*(?=[.):]? .)/;
 const EMPTY_BOX = /^(\w[.)] )?(?:\[ ?\]|\( \)|[☐□⬜]\uFE0F?) (?=.)/u;
 const CORRECT =
@@ -36,9 +36,6 @@ const SPELLINGS: readonly (readonly [RegExp, string])[] = [
   [new RegExp(` ([*_])([([]${CORRECT}[)\\]])\\1$`, "iu"), " $2"],
   [/(^| )\*\*\*(?=[\p{L}\d])([^*]+)\*\*\*$/u, "$1**$2**"],
 ];
-/** Each may be a mark, or part of the answer. */
-const DOUBTFUL =
-  /<(?:b|u|strong|mark)>|==\S.*==$| _[^_]+_$|\p{L}\*$| \+$|\p{Emoji_Presentation}| \((?:right|true|key|x)\)$/iu;
 const OTHER_SYMBOL = /(?![✔✅☑⬅👈])[✗✘\p{Extended_Pictographic}]/u;
 
 /** @param isSolved whether a line, a key or a column names the correct answer as well */
@@ -70,12 +67,6 @@ export function withoutMarks(answers: readonly string[], isSolved: boolean): Unm
     .map((style) => changed(cells, shown).filter((at) => style.test(cells[at]!)))
     .find(({ length }) => length > 0 && length < cells.filter(Boolean).length);
   return { texts: shown, marked: emphasis ?? [], kind: emphasis ? "emphasis" : "none" };
-}
-
-/** The only one of these lettered answers that has something like a mark. */
-export function standingOut(answers: readonly string[]): string | undefined {
-  const [first, second] = answers.filter((answer) => DOUBTFUL.test(answer));
-  return second === undefined && answers.every(labelOf) ? first : undefined;
 }
 
 /** Writes a rare mark as a common one, if only one answer has it. */

@@ -7,8 +7,8 @@ export const BULLET = /^[-–•◦▪●○] /;
 export const HEADING = /^#{1,6} /;
 export const FENCE = /^(?:```|~~~)[\w -]*$/;
 export const RULE = /^(?:[-_*=—─━⸻] ?){3,}$|^[—⸻]$/;
-/** Bullets, marks and emoji, which may stand before an answer's letter. */
-const BEFORE_LABEL = /^(?:\[[ x✓]?\] |\( ?\) |[^\p{L}\d([])*/iu;
+/** Bullets, tags, marks and emoji, which may stand before an answer's letter. */
+const BEFORE_LABEL = /^(?:<\w+>|\[[ x✓]?\] |\( ?\) |[^\p{L}\d([])*/iu;
 const LABEL = /^[([]?([a-z])(?:\.?\)|\]|[.:](?= |\p{Lu}\p{Ll})| [-–—](?= )) ?(?=.)/iu;
 const NUMBER =
   /^(?:(?:question|frage|pregunta|domanda|q)\.? ?#?(\d{1,3})\b(?: of \d+)?[.):]?|\(?(\d{1,3})(?:\.?\)|[.:](?!\d)|\uFE0F?\u20E3| [-–](?= \p{L})))/iu;

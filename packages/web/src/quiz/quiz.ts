@@ -5,6 +5,7 @@ import { computed, signal } from "@preact/signals";
 import type { Decision, Game, NewGame, Problem } from "@quorumbook/client";
 import { withoutMarks } from "./marks.ts";
 import { plain } from "./markup.ts";
+import { oddMarkIn } from "./odd-marks.ts";
 import { type Question, readQuestions } from "./read-questions.ts";
 
 export interface QuizPorts {
@@ -170,7 +171,8 @@ function asAsked(question: QuizQuestion, others: { gameId: number; texts: string
   ] of others.entries()) {
     if (plain(heading) !== question.question) continue;
     const shown = withoutMarks(answers, true).texts;
-    const places = question.answers.map((answer) => Math.max(answers.indexOf(answer), shown.indexOf(answer)));
+    const forms = [answers, shown, oddMarkIn(shown)?.texts ?? []];
+    const places = question.answers.map((answer) => Math.max(...forms.map((form) => form.indexOf(answer))));
     if (places.includes(-1)) continue;
     others.splice(at, 1);
     return { ...question, gameId, answers, correct: question.correct.map((place) => places[place]!) };

@@ -2,9 +2,10 @@
 // or a column is understood, or skipped with a note, or refused with the form that would work.
 import { InputError } from "@quorumbook/server-kit/text";
 import { type Draft, type Note, quoted, type Reading, refusal } from "./draft.ts";
-import { standingOut, withoutMarks } from "./marks.ts";
-import { isSame, plain } from "./markup.ts";
+import { withoutMarks } from "./marks.ts";
+import { isSame, labelOf, plain } from "./markup.ts";
 import { mixAnswers } from "./mix-answers.ts";
+import { type OddMark, oddMarkIn } from "./odd-marks.ts";
 import { readSheet } from "./read-sheet.ts";
 import { readTyped } from "./read-typed.ts";
 import { namedBy } from "./solution.ts";
@@ -49,11 +50,12 @@ export function readQuestions(pasted: string): readonly ListEntry[] {
 
 export function readList(pasted: string): ReadList {
   const { drafts, notes, isSheet } = draftsOf(pasted);
-  const entries = drafts.slice(0, QUESTIONS_MAX + 1).map((draft, at): ListEntry => {
+  const checked = drafts.slice(0, QUESTIONS_MAX + 1).map((draft, at): ListEntry => {
     const read =
       at < QUESTIONS_MAX ? check(draft, notes) : `A list can have at most ${QUESTIONS_MAX} questions.`;
     return Object.assign({ line: draft.line }, typeof read === "string" ? { fault: read } : read);
   });
+  const entries = withoutOddMarks(checked, notes);
   if (entries.length === 0 && notes[0])
     return {
       entries: [{ line: notes[0].line, fault: `No question with two answers was found. ${FORM}` }],
@@ -73,6 +75,45 @@ export function readList(pasted: string): ReadList {
     entries: entries.map((entry) => (isMixed && "correct" in entry ? mixAnswers(entry) : entry)),
     notes: notes.toSorted((a, b) => a.line - b.line),
   };
+}
+
+/** Takes a rare mark for the solution, removes it, or refuses its question. One on a wrong answer gives nothing away. */
+function withoutOddMarks(entries: readonly ListEntry[], notes: Note[]): ListEntry[] {
+  const odds = entries.map((entry) => {
+    if ("fault" in entry) return undefined;
+    const odd = oddMarkIn(entry.answers);
+    const tells = entry.correct.length === 0 || odd?.places.every((at) => entry.correct.includes(at));
+    return tells ? odd : undefined;
+  });
+  return entries.map((entry, at) => {
+    const odd = odds[at];
+    if (odd === undefined || "fault" in entry) return entry;
+    const { line, question, answers, correct } = entry;
+    const shown = quoted(answers[odd.places[0]!]!);
+    if (!isMark(odd, correct.length > 0, odds)) {
+      notes.push({ line, note: `${shown} stands out, and is shown to the room like this.` });
+      return entry;
+    }
+    const isUnderstood = odd.certainty === "sure" || (odd.certainty === "likely" && correct.length > 0);
+    if (!isUnderstood || faultOfTexts(question, odd.texts) !== undefined)
+      return {
+        line,
+        fault: `${shown} stands out, and would give the solution away. Write all answers alike, and put * before the correct one.`,
+      };
+    notes.push({ line, note: `${shown} is the correct answer. The room will not see its mark.` });
+    return { ...entry, answers: odd.texts, correct: correct.length > 0 ? correct : odd.places };
+  });
+}
+
+/** A doubtful mark counts if most questions have one. @param all has a place for each question */
+function isMark(odd: OddMark, isSolved: boolean, all: readonly (OddMark | undefined)[]): boolean {
+  const isInMost = ({ length }: readonly unknown[]): boolean => length > all.length / 2;
+  if (odd.certainty === "sure") return true;
+  if (odd.certainty === "likely")
+    return isSolved || isInMost(all.filter((other) => other && other.certainty !== "possible"));
+  // "Yes 🎉" in each question is decoration.
+  const marked = all.flatMap((other) => (other?.mark === odd.mark ? other.texts[other.places[0]!]! : []));
+  return isInMost(marked) && new Set(marked.map((text) => labelOf(text)?.text ?? text)).size > 1;
 }
 
 function draftsOf(pasted: string): Reading & { readonly isSheet: boolean } {
@@ -116,12 +157,6 @@ function check(draft: Draft, notes: Note[]): Question | string {
   if (typeof solved === "string") return solved;
   const correct = solved.correct.map((at) => answers.indexOf(cells[at]!));
   if (correct.length === answers.length) return "Every answer is marked. Put * only before the correct one.";
-  const odd = standingOut(answers);
-  if (odd !== undefined && (correct.length === 0 || correct.includes(answers.indexOf(odd))))
-    notes.push({
-      line: draft.line,
-      note: `${quoted(odd)} stands out, and is shown to the room like this. To mark an answer, use only * before it.`,
-    });
   if (!time) return { question, answers, correct };
   const seconds = Number(/^(\d+)(?:[.,]0+)? ?(?:s|secs?|seconds)?$/i.exec(time)?.[1]);
   return seconds >= SECONDS_MIN && seconds <= SECONDS_MAX
@@ -138,14 +173,17 @@ function solve(draft: Draft, notes: Note[]): Solved | string {
   const written = isStatement ? ["True", "False"] : draft.answers;
   const { texts, marked, kind } = withoutMarks(written, solutions.length > 0);
   const note = (text: string): void => void notes.push({ line: draft.line, note: text });
-  if (solutions.length === 0) {
-    const ticked = kind === "none" && texts.find((text) => /.[✓✔✅]|[✓✔✅] ./.test(text));
-    if (ticked)
-      note(`The tick in ${quoted(ticked)} is shown to the room. To mark an answer, put * before it.`);
-    return { answers: texts, correct: marked };
-  }
+  if (solutions.length === 0) return { answers: texts, correct: marked };
+  const found = oddMarkIn(texts);
+  // "C" does not name the answer "C++".
+  const odd = found?.certainty === "possible" && !found.mark.includes(" ") ? undefined : found;
   const namedIn = (cells: readonly string[], solvedBy = draft.solvedBy): readonly number[] | string => {
-    const [first = [], ...others] = solutions.map((solution) => namedBy(solution, cells, solvedBy));
+    const [first = [], ...others] = solutions.map((solution) => {
+      // A solution may repeat its answer with or without a rare mark.
+      const isAsWritten =
+        !odd || cells !== texts || odd.mark.split("…").every((part) => solution.includes(part));
+      return namedBy(solution, isAsWritten ? cells : odd.texts, solvedBy);
+    });
     const other = others.find((each) => each.toString() !== first.toString());
     if (other === undefined || typeof first === "string") return first;
     return typeof other === "string"

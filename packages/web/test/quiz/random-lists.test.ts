@@ -73,6 +73,17 @@ const HEADINGS = [
   "**Question {n}:** {q}",
 ];
 const MARKS = ["*{x}", "{x} *", "**{x}**", "{x} ✅", "✓ {x}", "{x} (correct)", "**{x}** ✔️", "{x} ← correct"];
+const RARE_MARKS = [
+  "<u>{x}</u>",
+  "<mark>{x}</mark>",
+  "=={x}==",
+  "{x} 🟢",
+  "🎯 {x}",
+  "{x} (key)",
+  "{x} [solution]",
+];
+/** These are refused, unless a solution agrees with them. */
+const DOUBTFUL_MARKS = ["`{x}`", "_{x}_", "{x} +", "{x} (right)", "{x} <<"];
 const SOLUTIONS = ["Answer: {L}", "**Answer:** {a}", "ANSWER: {l})", "Antwort: {L}", "*Correct answer: {a}*"];
 const around = {
   title: oneOf("", "# Pub quiz\n\n", "Here is your quiz:\n\n---\n\n", "Name: ______\nDate: ______\n\n"),
@@ -100,7 +111,17 @@ const typed = fc.record({
       gap: oneOf("\n", "\n\n"),
       next: oneOf("\n", "\n\n", "\t"),
       between: oneOf("\n", "\n\n", "\n\n---\n\n"),
-      mark: fc.option(oneOf("{x} *", "{x} ✅", "{x} (correct)", "{x} ← correct")),
+      mark: fc.option(
+        oneOf(
+          "{x} *",
+          "{x} ✅",
+          "{x} (correct)",
+          "{x} ← correct",
+          "{x} 🦌",
+          ...RARE_MARKS,
+          ...DOUBTFUL_MARKS,
+        ),
+      ),
       solution: fc.option(oneOf(...SOLUTIONS, "✅ **Answer: {L}) {a}**", "> The answer is {L}.", "key"), {
         freq: 3,
       }),
@@ -110,7 +131,7 @@ const typed = fc.record({
       gap: oneOf("\n"),
       next: oneOf("\n"),
       between: oneOf("\n\n", "\n\n***\n\n"),
-      mark: fc.option(oneOf(...MARKS), { freq: 3 }),
+      mark: fc.option(oneOf(...MARKS, ...RARE_MARKS, ...DOUBTFUL_MARKS), { freq: 3 }),
       solution: fc.option(oneOf(...SOLUTIONS, "key"), { freq: 2 }),
     }),
   ),
@@ -193,6 +214,6 @@ test("a quiz in any form, with any decoration, is read to the same questions and
     },
   );
   fc.assert(property, { seed: 1, numRuns: budget(1_000, 200_000, 150) });
-  // Only a solution such as "2" among the answers "2" and "3" is a reason to refuse, and that is rare.
+  // Only a doubtful mark, or a solution such as "2" among the answers "2" and "3", is a reason to refuse.
   expect(counts.refused).toBeLessThan(counts.read / 8);
 });

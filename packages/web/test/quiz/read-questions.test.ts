@@ -93,6 +93,12 @@ test.each([
     "B) Oslo *(correct)*",
     "B) ***Oslo***",
     "B) Oslo √",
+    "B) <u>Oslo</u>",
+    "<u>B) Oslo</u>",
+    "B) Oslo 🟢",
+    "B) Oslo (key)",
+    "B) `Oslo`\nAnswer: B",
+    "B) Oslo 🦌\nAnswer: Oslo",
     "B) Oslo ✔\uFE0E",
   ].map((marked) => `1. Where?\nA) Rome\n${marked}`),
 ])("letters give the structure of %j", (text) => {
@@ -154,14 +160,32 @@ test.each([
   expect(readQuestions(text)).toMatchObject([{ correct: [0] }, { correct: [1] }]);
 });
 
-test("an answer that alone has something like a mark keeps it, with a note", () => {
-  const notes = (...answers: string[]) => readList(["Which?", ...answers].join("\n")).notes;
-  for (const odd of ["B) <u>Oslo</u>", "B) Oslo 🟢", "B) Oslo (key)"])
-    expect(notes("A) Rome", odd)).toEqual([
-      { line: 1, note: expect.stringContaining(`“${odd}” stands out`) },
-    ]);
-  expect(notes("A) Red 🔴", "B) Green 🟢")).toEqual([]);
-  expect(notes("*A) Rome", "B) Oslo 🟢")).toEqual([]);
+test.each([
+  "Where?\nRome\n`Oslo`",
+  "Where?\nA) Rome\nB) Oslo 🦌",
+  "Where?\nA) Rome ❌\nB) Oslo ✅",
+  "Where?\n~~Rome~~\nOslo\n~~Bonn~~",
+  "Where?\nRome 🟢\nOslo 🟢\nBonn\nBern",
+  "Where?\nOslo\nOslo (key)",
+  "Where?\nRome\nOslo (juste)\n\nWhen?\nNow (juste)\nThen",
+  "Where?\nRome\nBERGEN\n\nWhen?\nTODAY\nThen",
+])("refuses %j, because an answer stands out", (text) => {
+  for (const entry of shown(text)) expect(entry).toContain("Write all answers alike, and put * before");
+});
+
+test.each([
+  "Which?\nA) Red 🔴\nB) Green 🟢",
+  "Which?\n*A) Rome\nB) Oslo 🟢",
+  "Which?\n*__init__\nnew",
+  "Which?\n`a`\n`b`\n*Neither",
+  "Which?\n*C++\nJava",
+  "Lunch?\nA) Pizza 🍕\nB) Soup\n\nWhen?\nA) Now\nB) Later",
+  "Where?\n*Paris (Texas)\nRome\n\nWho?\n*Wham!\nQueen",
+  "Coffee?\nYes ✅\nNo ❌\n\nTea?\nYes ✅\nNo ❌",
+])("keeps the answers of %j as they are", (text) => {
+  const written = text.split("\n").filter((line) => line !== "" && !line.endsWith("?"));
+  const answers = readQuestions(text).flatMap((entry) => ("fault" in entry ? entry.fault : entry.answers));
+  expect(answers).toEqual(written.map((line) => line.replace("*", "")));
 });
 
 test("each line and column that is left out has a note", () => {

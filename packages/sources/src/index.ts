@@ -30,7 +30,7 @@ export {
   type Report,
   resultInWords,
 } from "./sync/preview.ts";
-export { type ImportOptions, previewImport } from "./sync/preview-import.ts";
+export { type ImportChoices, type ImportOptions, previewImport } from "./sync/preview-import.ts";
 export { lackingInWords } from "./sync/lacking.ts";
 export { previewResults } from "./sync/preview-results.ts";
 export { readOrder, readScore, readState, resultOf } from "./text/results.ts";

@@ -197,3 +197,16 @@ test.each([
   await book.run(command());
   expect(await book.fixture({ ref: "m" })).toMatchObject({ main: { grades: ["void", "void"] } });
 });
+
+test("a well-known league suggests football, and still leaves the answer to a person", async () => {
+  await using book = await bookOnAClock();
+  const ask = async (league: string) =>
+    await previewImport(book.commands, await readSourceFile(sheetText("score", `${league},Hill,Vale`)), {
+      sport: "ask",
+    });
+  await expect(ask("Premier League 2026/27")).rejects.toMatchObject({
+    needs: "sport",
+    suggestion: "football",
+  });
+  await expect(ask("Lanka Premier League")).rejects.toMatchObject({ needs: "sport", suggestion: undefined });
+});

@@ -19,6 +19,9 @@ const WORDS = SPORTS.flatMap((sport) => {
   ];
 }).sort((one, other) => other.word.length - one.word.length);
 const BY_WORD = new Map(WORDS.map(({ word, sport }) => [word.replaceAll(" ", ""), sport]));
+/** Other sports borrow these names, but mostly add a word, as in `Indian Premier League`. */
+const FOOTBALL_LEAGUE =
+  /^(?:(?:english |scottish )?premier league|(?:efl )?championship|league (?:one|two)|fa cup|(?:uefa )?(?:champions|europa|conference) league|(?:[12] )?bundesliga|la ?liga|serie [ab]|ligue [12]|eredivisie|primeira liga|mls)(?: \d+)*$/;
 
 /** Reads `iceHockey`, `Ice hockey`, `Eishockey` or `NHL`. */
 export function readSport(text: string): Sport | undefined {
@@ -32,6 +35,11 @@ export function sportInTitle(title: string): Sport | undefined {
   // German joins its words, as in Handballkreis.
   const has = (word: string): boolean => words.includes(word.endsWith("ball") ? word : ` ${word} `);
   return WORDS.find(({ word, isTelling }) => isTelling && has(word))?.sport;
+}
+
+/** The answer to suggest for a competition whose title names no sport. */
+export function likelySport(title: string): Sport | undefined {
+  return FOOTBALL_LEAGUE.test(plain(title.slice(0, TITLE_LENGTH_MAX))) ? "football" : undefined;
 }
 
 /** As it stands within a sentence: `ice hockey`. */

@@ -7,7 +7,7 @@ import { keysOf, NO_COMPETITION } from "../pairing/row.ts";
 import { type Fixture, isOver } from "../sync/book.ts";
 import { inSport } from "./in-sport.ts";
 import { type Sign, signInFile, signInResults, signOf } from "./signs.ts";
-import { sportInWords } from "./sport-words.ts";
+import { likelySport, sportInWords } from "./sport-words.ts";
 
 /** The sport of competitions that neither the file nor the book gives one, or `ask`. Without it, they are football. */
 export type SportAnswer = Sport | "ask" | undefined;
@@ -59,7 +59,7 @@ export function withSports(listing: Listing, shelf: Shelf, version: number, answ
 function answered(title: string, sign: Sign | undefined, answer: SportAnswer): Sport | undefined {
   if (answer !== undefined && answer !== "ask") return answer;
   if (answer === undefined && !speaksAgainst("football", sign)) return undefined;
-  throw new OpenQuestion("sport", doubtOn(title, sign), sign?.sport);
+  throw new OpenQuestion("sport", doubtOn(title, sign), sign === undefined ? likelySport(title) : sign.sport);
 }
 
 function doubtOn(title: string, sign: Sign | undefined): string {

@@ -15,6 +15,8 @@ interface GuessedOffer {
   readonly prices: object;
   readonly main: Market;
   readonly words: string;
+  /** Neither side has a result or a rating, and the book has no price yet. All such matches get the same guess. */
+  readonly isBlind: boolean;
 }
 
 /** Whether a fixture has prices from odds or from a trader, which are better than any guess. */
@@ -39,9 +41,12 @@ export function guessedOffer(
   const guess = history.guessOf(match, start.at, known);
   const mark = rules.version >= SINCE.ratings && { guess: { unknownSides: guess.unknownSides } };
   const words = guessInWords(guess);
+  const isBlind = guess.unknownSides.length === 2 && (known?.gameIds.length ?? 0) === 0;
   if (!hasModel) {
     const markets = fairMarketsOf(sport, guess).map((market) => offered(market, rules));
-    return markets[0] && { prices: { ...mark, markets: markets.map(asked) }, main: markets[0], words };
+    return (
+      markets[0] && { prices: { ...mark, markets: markets.map(asked) }, main: markets[0], words, isBlind }
+    );
   }
   const model = {
     expectedGoals: expectedGoalsOf(guess),
@@ -51,6 +56,7 @@ export function guessedOffer(
   const prices = { ...mark, ...modelledPrices(match, model, known, context) };
   return {
     prices,
+    isBlind,
     main: { type: "1x2", odds: openingOdds({ ...model, ...overroundsOf(model, rules) }) },
     words: prices.markets?.some(({ type }) => type === "winner") ? `and who goes through, ${words}` : words,
   };

@@ -32,6 +32,8 @@ export interface OfferContext {
   readonly now: number;
   /** Without it, a match without odds gets no market. */
   readonly history: History | undefined;
+  /** False guesses no prices for a match of two unknown sides. */
+  readonly pricesForUnknown?: boolean | undefined;
 }
 
 export interface Offer {
@@ -43,6 +45,8 @@ export interface Offer {
   readonly remarks: readonly Remark[];
   /** The place of each market of the fixture. */
   readonly marketPlaces: readonly string[];
+  /** Whether `pricesForUnknown` decides about its prices. */
+  readonly isBlind?: boolean;
 }
 
 export function offerOf(match: Match, start: Start, pair: Pair, context: OfferContext): Offer {
@@ -89,8 +93,12 @@ export function offerOf(match: Match, start: Start, pair: Pair, context: OfferCo
   const guessed = isClosed ? undefined : guessedOffer(match, start, known, context);
   if (guessed === undefined)
     return { ...offer, fixture: onTheWire(terms), detail: known ? "" : "no markets" };
+  const { isBlind } = guessed;
+  if (isBlind && context.pricesForUnknown === false)
+    return { ...offer, isBlind, fixture: onTheWire(terms), detail: "no prices: both teams are unknown" };
   return {
     ...offer,
+    isBlind,
     remarks: legRemarks(match, known, rules, "it gets no market on who goes through"),
     fixture: onTheWire({ ...terms, ...guessed.prices }),
     detail: `${marketInWords(guessed.main)}, ${guessed.words}`,

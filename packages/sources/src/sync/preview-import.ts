@@ -7,7 +7,7 @@ import { History } from "../guess/history.ts";
 import type { Listing, Market, Match } from "../match.ts";
 import { refuseMirrored } from "../pairing/mirrored.ts";
 import { type Pair, pairRows, type Shelf } from "../pairing/pair-rows.ts";
-import { readShelf } from "../pairing/read-shelf.ts";
+import { readShelf, TEAMS_VERSION } from "../pairing/read-shelf.ts";
 import { NO_COMPETITION } from "../pairing/row.ts";
 import { sportInWords } from "../sports/sport-words.ts";
 import { type SportAnswer, withSports } from "../sports/with-sports.ts";
@@ -26,6 +26,7 @@ import {
   timeInWords,
   worstFirst,
 } from "./preview.ts";
+import { proposedRounds } from "./proposed-rounds.ts";
 import { implausible, marketInWords } from "./quoted-markets.ts";
 import { sendFixtures } from "./send-fixtures.ts";
 import { withStaleStarts } from "./stale-source.ts";
@@ -35,8 +36,16 @@ export interface ImportOptions {
   readonly updatePrices?: boolean | undefined;
   /** False opens no market for a match without odds. */
   readonly pricesFromResults?: boolean | undefined;
+  /** False guesses no prices where neither team has a result or a rating. In a points game, the rule `unpriced` then applies. */
+  readonly pricesForUnknown?: boolean | undefined;
+  /** Gives new matches that name no round one in which no team plays twice. */
+  readonly numberRounds?: boolean | undefined;
   readonly sport?: SportAnswer;
+  /** Gets the options that make a difference to this file, whether or not they are set. */
+  readonly onChoices?: ((choices: ImportChoices) => void) | undefined;
 }
+
+export type ImportChoices = Readonly<Record<"numberRounds" | "pricesForUnknown", boolean>>;
 
 /** One match: its row before the book has spoken, and what the book is asked. */
 interface Step {
@@ -44,6 +53,7 @@ interface Step {
   readonly fixture?: FixtureToImport | undefined;
   readonly known?: Fixture | undefined;
   readonly marketPlaces?: readonly string[];
+  readonly isBlind?: boolean | undefined;
   /** The match is called off, and this fixture of it still takes bets. */
   readonly toSuspend?: number;
 }
@@ -63,7 +73,14 @@ const WARNINGS: Readonly<Record<string, string>> = {
 export async function previewImport(
   commands: Commands,
   file: Listing,
-  { updatePrices, pricesFromResults = true, sport }: ImportOptions = {},
+  {
+    updatePrices,
+    pricesFromResults = true,
+    pricesForUnknown,
+    numberRounds,
+    sport,
+    onChoices,
+  }: ImportOptions = {},
 ): Promise<Preview<ImportItem>> {
   if (file.question !== undefined) throw file.question;
   if (
@@ -89,10 +106,20 @@ export async function previewImport(
       : undefined;
   // A publisher's plain list of fixtures never has results, so it says nothing by their absence.
   const isJudged = listing.origin === "published" && listing.matches.some(({ result }) => result);
-  const asked = stepsOf(
-    { listing: isJudged ? withStaleStarts(listing, now) : listing, rules, now, history },
+  const listed = stepsOf(
+    { listing: isJudged ? withStaleStarts(listing, now) : listing, rules, now, history, pricesForUnknown },
     shelf,
   );
+  // The book's own format is taken literally. The rounds come after the pairing, which would take them for evidence.
+  const added =
+    isOwn || rules.version < TEAMS_VERSION ? [] : listed.filter(({ known }) => known === undefined);
+  const rounds = proposedRounds(
+    added.flatMap(({ fixture }) => fixture ?? []),
+    shelf,
+    now,
+  );
+  onChoices?.({ numberRounds: rounds.size > 0, pricesForUnknown: listed.some(({ isBlind }) => isBlind) });
+  const asked = numberRounds ? listed.map((step) => inRound(step, rounds)) : listed;
   const previewed = await send(commands, asked, { dryRun: true, updatePrices });
   const early = listing.origin === "sheet" ? stepsBeforeFirst(asked, previewed, shelf) : undefined;
   const steps: Step[] = [];
@@ -110,6 +137,7 @@ export async function previewImport(
     steps.push(next);
   }
   const notes = [`The file is read as ${listing.format}.`, ...listing.notes];
+  if (numberRounds && rounds.size > 0) notes.push(roundsInWords([...rounds.values()]));
   if (
     steps.some(({ fixture }) => !isOwn && fixture !== undefined && ("model" in fixture || "guess" in fixture))
   ) {
@@ -139,6 +167,18 @@ export async function previewImport(
       return reportOf(notes, steps, answers);
     },
   };
+}
+
+function inRound(step: Step, rounds: ReadonlyMap<FixtureToImport, string>): Step {
+  const { row, fixture } = step;
+  const round = fixture && rounds.get(fixture);
+  return fixture && round ? { ...step, row: { ...row, round }, fixture: { ...fixture, round } } : step;
+}
+
+function roundsInWords(rounds: readonly string[]): string {
+  const names = [...new Set(rounds)].sort((one, other) => one.localeCompare(other, "en", { numeric: true }));
+  const span = names.length > 1 ? `${names[0]} to ${names.at(-1)}` : names[0];
+  return `New matches without a round go into ${span}. No team plays twice in a round.`;
 }
 
 async function send(commands: Commands, steps: readonly Step[], options: Parameters<typeof sendFixtures>[2]) {
@@ -218,8 +258,14 @@ function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
   }
   // Under a ref of its own format, the book itself judges other names.
   if (doubt !== undefined && match.ref === undefined) return { row: { ...row, remarks: [doubt] } };
-  const { fixture, marketPlaces, ...offer } = offerOf(match, start, pair, context);
-  return { row: { ...row, ...offer, startsAt: fixture?.startsAt ?? startsAt }, fixture, known, marketPlaces };
+  const { fixture, marketPlaces, isBlind, ...offer } = offerOf(match, start, pair, context);
+  return {
+    row: { ...row, ...offer, startsAt: fixture?.startsAt ?? startsAt },
+    fixture,
+    known,
+    marketPlaces,
+    isBlind,
+  };
 }
 
 /** The fixture goes to the book as it is, but for markets whose prices cannot be meant. */

@@ -22,6 +22,8 @@ export interface PreviewRow {
   /** The fixture's competition, or the row's if the book has no fixture for it. */
   readonly competition?: string | undefined;
   readonly startsAt?: string | undefined;
+  /** The round that the import has numbered for it. */
+  readonly round?: string;
   readonly result: "created" | "changed" | "same" | "settled" | "corrected" | "skipped" | "refused";
   /** The prices or the score, in words. */
   readonly detail: string;

@@ -59,6 +59,8 @@ export function fixtureCommands(program: Command, shell: Shell): void {
       .option("--competition <name>", "the competition of all its matches")
       .option("--update-prices", "move the prices of known fixtures to those of the file")
       .option("--no-model", "open no market for a match without odds")
+      .option("--skip-blind-prices", "guess no prices where neither team has a result or a rating")
+      .option("--number-rounds", "put new matches without a round into rounds in which no team plays twice")
       .addHelpText("after", IMPORT_EXAMPLE),
     importFixtures,
   );

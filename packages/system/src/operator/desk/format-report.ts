@@ -30,7 +30,7 @@ export function formatPreview(desk: Desk, { notes, rows }: Report, detailTitle: 
     row.result,
     row.startsAt?.slice(0, 16).replace("T", " ") ?? "",
     row.name,
-    row.competition ?? "",
+    [row.competition, row.round].filter(Boolean).join(", "),
     row.detail,
     ...amounts.map(([field]) => (row[field] === undefined ? "" : desk.money(row[field]))),
     row.ref,

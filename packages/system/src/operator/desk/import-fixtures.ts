@@ -15,14 +15,27 @@ import { formatPreview, printable, refusalLines } from "./format-report.ts";
 import { type FileFlags, formAdvice, withListing } from "./input-file.ts";
 import { askTerminal } from "../../lib/ask.ts";
 
-type Options = PreviewOptions & FileFlags & { readonly updatePrices?: true; readonly model: boolean };
+type Options = PreviewOptions &
+  FileFlags & {
+    readonly updatePrices?: true;
+    readonly model: boolean;
+    readonly numberRounds?: true;
+    readonly skipBlindPrices?: true;
+  };
 
 export async function importFixtures(context: Context, file: string, options: Options): Promise<void> {
   const { desk, output } = context;
   await withListing(context, file, options, async (listing, remember) => {
-    const { updatePrices, model: pricesFromResults } = options;
+    const { updatePrices, model: pricesFromResults, numberRounds } = options;
+    const pricesForUnknown = !options.skipBlindPrices;
     const previewAs = (sport: ImportOptions["sport"]) =>
-      previewImport(desk.commands, listing, { updatePrices, pricesFromResults, sport });
+      previewImport(desk.commands, listing, {
+        updatePrices,
+        pricesFromResults,
+        pricesForUnknown,
+        numberRounds,
+        sport,
+      });
     const canAsk = process.stdin.isTTY && !options.yes;
     const preview = await previewAs(canAsk ? "ask" : undefined).catch(async (error: unknown) => {
       if (!canAsk || !(error instanceof OpenQuestion) || error.needs !== "sport") throw error;

@@ -1,6 +1,14 @@
 // What a file would do to the book. The readers are large, so they are loaded with the first file.
 import type { Answer, Problem } from "@quorumbook/client";
-import type { FileForm, FormAnswers, KnownForm, Preview, Report, Sport } from "@quorumbook/sources";
+import type {
+  FileForm,
+  FormAnswers,
+  ImportChoices,
+  KnownForm,
+  Preview,
+  Report,
+  Sport,
+} from "@quorumbook/sources";
 import { useEffect, useState } from "preact/hooks";
 import { SafeStorage } from "../../api/storage.ts";
 import { commands } from "../../client.ts";
@@ -15,7 +23,11 @@ export interface FileInput extends FormAnswers {
   /** Of the competitions whose sport neither the file nor the book knows. */
   readonly sport?: Sport | undefined;
   readonly team?: string;
+  /** Of a file that names none. */
+  readonly competition?: string | undefined;
   readonly updatePrices?: boolean;
+  readonly numberRounds?: boolean;
+  readonly pricesForUnknown?: boolean;
   /** The file's scores are those of regular time. */
   readonly regularTime?: boolean;
 }
@@ -32,12 +44,25 @@ export interface Reading {
   readonly isUnclear: boolean;
 }
 
+/** What the admin may decide about this file's matches. */
+export interface Choices extends Partial<ImportChoices> {
+  readonly competition?: boolean;
+  /** The preview takes this sport until the admin names another. */
+  readonly likelySport?: Sport;
+}
+
 /** @param input is compared by identity; null while there is no file */
 export function useFilePreview(input: FileInput | null) {
   // It outlives the preview, so that the questions stay in place while an answer is tried.
   const [reading, setReading] = useState<Reading>();
-  useEffect(() => setReading(undefined), [input?.content]);
-  return { ...usePreview(input, input && (() => answerOf(() => previewOf(input, setReading)))), reading };
+  const [choices, setChoices] = useState<Choices>({});
+  useEffect(() => {
+    setReading(undefined);
+    setChoices({});
+  }, [input?.content]);
+  const offer = (more: Choices): void => setChoices((earlier) => ({ ...earlier, ...more }));
+  const preview = usePreview(input, input && (() => answerOf(() => previewOf(input, setReading, offer))));
+  return { ...preview, reading, choices };
 }
 
 /** This browser then reads the next file of the same form in the same way. */
@@ -53,10 +78,25 @@ export function applyPreview(
   return answerOf(() => preview.apply(options));
 }
 
-async function previewOf(input: FileInput, onRead: (reading: Reading) => void): Promise<Preview> {
-  const { kind, content, updatePrices, regularTime, sport = "ask", ...answers } = input;
+async function previewOf(
+  input: FileInput,
+  onRead: (reading: Reading) => void,
+  onChoices: (choices: Choices) => void,
+): Promise<Preview> {
+  const {
+    kind,
+    content,
+    competition,
+    updatePrices,
+    numberRounds,
+    pricesForUnknown,
+    regularTime,
+    sport = "ask",
+    ...answers
+  } = input;
   const {
     COLUMN_MEANINGS: meanings,
+    OpenQuestion,
     readSourceFile,
     previewImport,
     previewResults,
@@ -68,9 +108,19 @@ async function previewOf(input: FileInput, onRead: (reading: Reading) => void): 
     throw error;
   });
   if (file.form) onRead({ form: file.form, meanings, isUnclear: file.resultQuestion !== undefined });
-  return kind === "import"
-    ? previewImport(commands, file, { updatePrices, sport })
-    : previewResults(commands, file, { regularTime });
+  if (kind === "results") return await previewResults(commands, file, { regularTime });
+  const isUnnamed =
+    file.origin !== "own" &&
+    file.competition === undefined &&
+    file.matches.every((match) => match.competition === undefined);
+  onChoices({ competition: isUnnamed });
+  const named = isUnnamed && competition ? await readSourceFile(content, { ...options, competition }) : file;
+  const wanted = { updatePrices, numberRounds, pricesForUnknown, onChoices };
+  return await previewImport(commands, named, { ...wanted, sport }).catch((error: unknown) => {
+    if (!(error instanceof OpenQuestion) || error.suggestion !== "football") throw error;
+    onChoices({ likelySport: "football" });
+    return previewImport(commands, named, { ...wanted, sport: "football" });
+  });
 }
 
 /** Turns what the readers throw into a refusal. */

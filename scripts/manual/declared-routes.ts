@@ -46,7 +46,7 @@ const BOOK_SUBJECTS = {
 
 const ACCOUNT_SUBJECTS = {
   Sessions: /\/(?:register|login|refresh|logout|sessions|terminal|\.well-known)/,
-  "Your account": /\/(?:me|password|email|destination|forgot|reset$|names)/,
+  "Your account": /\/(?:me|password|email|destination|forgot|reset$|reset\/|names)/,
   "Second factors": /\/(?:second-factors|passkeys|recovery-codes)/,
   "Sign-in at an OpenID provider": /\/oidc/,
   "A room": /\/room/,

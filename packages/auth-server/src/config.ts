@@ -48,6 +48,8 @@ export interface AuthConfig extends WaysInConfig {
   readonly sessionIdle: number;
   /** Seconds until every session ends. */
   readonly sessionLifetime: number;
+  /** Whether bettors stay signed in for a year, while the book has never had real money. */
+  readonly longSessions?: boolean;
   /** Factor on all rate limits; 0 switches them off. */
   readonly rateLimit: number;
   /** The pages of these other origins may use the API. */
@@ -115,6 +117,11 @@ export const VARIABLES: Variables = [
   SHARED_VARIABLES.accessTtl,
   ["QUORUMBOOK_SESSION_IDLE", "2592000", "seconds after which an unused session ends, 60 or more"],
   ["QUORUMBOOK_SESSION_TTL", "2592000", "seconds after which a user must log in again, 60 or more"],
+  [
+    "QUORUMBOOK_LONG_SESSIONS",
+    "0",
+    "`1`: in a book that has never had a cashier, [members stay signed in](docs/security/accounts.md#sessions-and-tokens) for a year, and the reset links that staff make for them last a day",
+  ],
   SHARED_VARIABLES.rateLimit,
   SHARED_VARIABLES.apiOrigins,
   [
@@ -196,6 +203,9 @@ export function readConfig(env: Environment): AuthConfig {
     ),
     sessionIdle: readSessionSeconds(env, "QUORUMBOOK_SESSION_IDLE"),
     sessionLifetime: readSessionSeconds(env, "QUORUMBOOK_SESSION_TTL"),
+    ...(readSwitch("QUORUMBOOK_LONG_SESSIONS", optional(env, "QUORUMBOOK_LONG_SESSIONS")) && {
+      longSessions: true,
+    }),
     issuer: optional(env, "QUORUMBOOK_ISSUER"),
     audience: optional(env, "QUORUMBOOK_AUDIENCE"),
     apiOrigins: readOrigins("QUORUMBOOK_API_ORIGINS", optional(env, "QUORUMBOOK_API_ORIGINS")),

@@ -44,6 +44,7 @@ import type { SigningKey } from "./tokens/signing-keys.ts";
 import type { Clock } from "./units.ts";
 import { type Challenge, NO_CHALLENGE } from "./http/challenge.ts";
 import { createMetrics, type Metrics } from "./http/metrics.ts";
+import { type HasLongLimits, longLimitsWithoutMoney, NO_LONG_LIMITS } from "./sessions/long-sessions.ts";
 import { Room } from "./room/room.ts";
 
 /** Renewals of one session a minute. Each reload of the page needs one. */
@@ -54,6 +55,7 @@ export interface Services {
   readonly accessTokens: AccessTokens;
   readonly refreshTokens: RefreshTokens;
   readonly sessions: SessionRepository;
+  readonly hasLongLimits: HasLongLimits;
   readonly programKeys: KeyRepository;
   readonly audit: AuditLog;
   readonly databaseServers: SqlDatabase["servers"];
@@ -99,6 +101,7 @@ export interface ServiceParts {
     | "accessLifetime"
     | "sessionIdle"
     | "sessionLifetime"
+    | "longSessions"
     | "adminsNeedSecondFactor"
     | "adminsMayPromote"
     | "paymentsNeedTwo"
@@ -137,6 +140,7 @@ export function createServices(parts: ServiceParts): Services {
   const outbox = pageOrigin === undefined ? undefined : config.mail && smtpOutbox(config.mail);
   const { bookUrl, origins } = config.news;
   const readBook = bookUrl === undefined ? undefined : bookReader(bookUrl, accessTokens);
+  const hasLongLimits = config.longSessions ? longLimitsWithoutMoney(readBook, clock) : NO_LONG_LIMITS;
   return {
     databaseServers: database.servers,
     accounts: {
@@ -159,7 +163,9 @@ export function createServices(parts: ServiceParts): Services {
       },
       clock,
       () => metrics.refreshReuses.inc(),
+      hasLongLimits,
     ),
+    hasLongLimits,
     sessions: sqlSessionRepository(database),
     programKeys,
     audit: sqlAuditLog(database),

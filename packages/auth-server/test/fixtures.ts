@@ -77,6 +77,7 @@ type TestConfig = Partial<
     | "accessLifetime"
     | "sessionIdle"
     | "sessionLifetime"
+    | "longSessions"
   >
 > & {
   readonly hashCost?: HashCost;

@@ -61,6 +61,10 @@ export class DoorCommands {
   forgot(email: string): Promise<Answer<object>> {
     return this.#http.post("/api/auth/forgot", { body: { email } });
   }
+  /** Whose reset link this is. It stays valid. */
+  checkReset(token: string): Promise<Answer<{ username: string }>> {
+    return this.#http.post("/api/auth/reset/check", { body: { token } });
+  }
   reset(token: string, password: string): Promise<Answer<undefined>> {
     return this.#http.post("/api/auth/reset", { body: { token, password } });
   }

@@ -66,7 +66,7 @@ export const RESET_ROUTES = {
   "POST /api/auth/users/:id/reset-link": {
     summary: "Make a link with which a user sets a new password",
     description:
-      "It works once, within an hour. Support makes links for bettors only. A newer link, password, role " +
+      "It works once, within an hour, or a day with QUORUMBOOK_LONG_SESSIONS. Support makes links for bettors only. A newer link, password, role " +
       "or mail address revokes it, and so does logging out everywhere.",
     params: UserParams,
     body: NoBody,
@@ -89,6 +89,17 @@ export const RESET_ROUTES = {
     status: 202,
     refusals: ["rate_limited"],
     access: "anyone",
+    secondPerson: "own",
+  },
+  // It is a POST, so that the token reaches no access log.
+  "POST /api/auth/reset/check": {
+    summary: "The account that a reset link is for",
+    description: "The link stays valid.",
+    body: Type.Object({ token: ResetBody.properties.token }, closed),
+    answer: Type.Object({ username: Type.String() }),
+    refusals: ["link_invalid"],
+    access: "anyone",
+    perMinute: 60,
     secondPerson: "own",
   },
   "POST /api/auth/reset": {

@@ -28,7 +28,7 @@ type ByOwner = Omit<Attribution, "actor">;
 /** @throws StoreError from every method */
 export interface Recovery {
   /** Ends the user's earlier link. Returns undefined if the account is disabled, or has another role than `user`. */
-  makeLink(user: User, by: Attribution): Promise<ResetLink | undefined>;
+  makeLink(user: User, by: Attribution, lifeMs?: number): Promise<ResetLink | undefined>;
   /** Uses the link up, sets the password and ends all sessions. Returns undefined if the link does not work. */
   reset(token: string, passwordHash: string, by: ByOwner): Promise<UserId | undefined>;
   addressOf(userId: UserId): Promise<string | null>;
@@ -47,18 +47,18 @@ export interface Recovery {
 export function sqlRecovery(database: SqlDatabase, pageOrigin = ""): Recovery {
   const users = database.queries.selectFrom("users").selectAll();
   return {
-    makeLink: ({ id: userId, role }, by) =>
+    makeLink: ({ id: userId, role }, by, lifeMs = RESET_LIFE_MS) =>
       inTransaction(database, async (trx) => {
         // The lock keeps a promotion from passing between the caller's check of the role and the new link.
         const found = trx.selectFrom("users").selectAll().where("id", "=", Number(userId));
         const row = await (database.kind === "mysql" ? found.forUpdate() : found).executeTakeFirst();
         if (row?.disabled !== 0 || toUser(row).role !== role) return undefined;
         const token = newToken();
-        await insertTicket(trx, { purpose: "reset", token, userId, lifeMs: RESET_LIFE_MS }, by.at);
+        await insertTicket(trx, { purpose: "reset", token, userId, lifeMs }, by.at);
         await insertAudit(trx, { ...by, userId, action: "reset_link_made" });
         // A browser sends no fragment, so the token reaches no access log.
         const url = `${pageOrigin}/reset#token=${token}`;
-        return { url, token, expiresAt: new Date(by.at + RESET_LIFE_MS).toISOString() };
+        return { url, token, expiresAt: new Date(by.at + lifeMs).toISOString() };
       }),
 
     reset: (token, passwordHash, by) =>

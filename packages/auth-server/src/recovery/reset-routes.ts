@@ -9,6 +9,7 @@ import { originOf } from "../http/request-origin.ts";
 import { serve } from "../http/serve.ts";
 import type { Services } from "../services.ts";
 import { refuseWeakPassword } from "../admission/refuse-weak-password.ts";
+import { LONG_RESET_MS } from "../sessions/long-sessions.ts";
 import { parseUserId } from "../units.ts";
 import { RESET_ROUTES } from "./contract.ts";
 import { resetLetter } from "./letters.ts";
@@ -35,7 +36,8 @@ export function resetRoutes(app: App, services: Services): void {
       if (user.role !== "bettor" && callerOf(request).user.role !== "admin") {
         throw refuse("Support makes links for bettors only. Ask an admin.");
       }
-      const link = await recovery.makeLink(user, by);
+      const lifeMs = (await services.hasLongLimits(user.role)) ? LONG_RESET_MS : undefined;
+      const link = await recovery.makeLink(user, by, lifeMs);
       if (link === undefined)
         throw new ProblemError({ code: "forbidden", detail: "The account is disabled. Enable it first." });
       logAudit(request, { action: "reset_link_made", userId: user.id, actor: by.actor });
@@ -49,6 +51,13 @@ export function resetRoutes(app: App, services: Services): void {
       });
       await sameTime;
       return {};
+    },
+
+    "POST /api/auth/reset/check": async (request) => {
+      const userId = (await tickets.find("reset", request.body.token))?.userId;
+      const user = userId && (await accounts.users.findCredentialsById(userId));
+      if (user === undefined) throw new ProblemError(LINK_INVALID);
+      return { username: user.username };
     },
 
     "POST /api/auth/reset": async (request) => {

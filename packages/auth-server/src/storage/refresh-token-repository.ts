@@ -27,6 +27,14 @@ export interface NewRefreshToken {
   readonly expiresAt: UnixMillis;
 }
 
+/** What a renewal must know if its session is a long one. */
+export interface LongSessionTerms {
+  /** Whether the session keeps its length. If not, the ordinary limits apply, counted from its start and its last use. */
+  readonly isKept: boolean;
+  readonly idleMs: number;
+  readonly longestMs: number;
+}
+
 /** What a refresh token was exchanged for. */
 export interface Renewal {
   /** The successor is this one of `otherHashes`. */
@@ -64,6 +72,7 @@ export interface RefreshTokenRepository {
     next: NewRefreshToken,
     at: UnixMillis,
     renewalsMax?: number,
+    termsIfLong?: (owner: User) => Promise<LongSessionTerms>,
   ): Promise<Renewal | "unknown" | "reused" | "too_often">;
   /** Ends the family of this token. Unknown tokens are ignored. */
   revokeFamilyOf(tokenHash: string, at: UnixMillis): Promise<void>;

@@ -3,6 +3,7 @@ import { sql, type Transaction } from "kysely";
 import { type RefreshTokenRepository, REPEAT_MS_MAX } from "./refresh-token-repository.ts";
 import { type UnixMillis, unixMillis, type UserId } from "../units.ts";
 import type { Credentials } from "../contract/user.ts";
+import { LONG_SESSION_MS } from "../sessions/long-sessions.ts";
 import { guarded, inTransaction } from "./guard.ts";
 import { insertAudit } from "./sql-audit.ts";
 import { endKeysOf } from "./sql-key-repository.ts";
@@ -54,16 +55,26 @@ export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRe
         return "begun";
       }),
 
-    async rotate(usedHash, next, at, renewalsMax = Number.POSITIVE_INFINITY) {
+    async rotate(usedHash, next, at, renewalsMax = Number.POSITIVE_INFINITY, termsIfLong) {
       const found = await guarded(database, () => findValid(database.queries, usedHash, at));
       if (found === undefined) return "unknown";
       const { family } = found;
       const renewal = { user: toUser(found), family, isProved: found.second_factor !== 0 };
+      const isLong = found.ends_at - found.started_at === LONG_SESSION_MS;
+      const terms = isLong ? await termsIfLong?.(renewal.user) : undefined;
+      const isCut = terms?.isKept === false;
+      const endsAt = isCut ? Math.min(found.ends_at, found.started_at + terms.longestMs) : found.ends_at;
+      if (isCut && Math.min(endsAt, found.session_used_at + terms.idleMs) <= at) {
+        await transaction((trx) => revokeFamily(trx, family, at));
+        return "unknown";
+      }
       if (found.used_at === null) {
         if (Number(found.renewals) >= renewalsMax) return "too_often";
-        const expires_at = Math.min(next.expiresAt, found.ends_at);
+        const expires_at = terms?.isKept ? endsAt : Math.min(next.expiresAt, endsAt);
+        // A long session stores no more used tokens than an ordinary one.
+        const usedExpiresAt = isLong ? Math.min(found.expires_at, next.expiresAt) : found.expires_at;
         const { tokenHash: nextHash, renewalHash = null } = next;
-        if (await replace({ usedHash, nextHash, renewalHash, family, expires_at, at }))
+        if (await replace({ usedHash, nextHash, renewalHash, usedExpiresAt, family, expires_at, at }))
           return { ...renewal, expiresAt: unixMillis(expires_at) };
       }
       // The token was used before, or its session has ended just now.

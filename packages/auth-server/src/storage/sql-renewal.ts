@@ -11,6 +11,8 @@ interface Replacement {
   readonly renewalHash: string | null;
   readonly family: string;
   readonly expires_at: number;
+  /** Until when the used token is stored, to reveal a reuse. */
+  readonly usedExpiresAt: number;
   readonly at: UnixMillis;
 }
 
@@ -28,6 +30,8 @@ export function renewalStatements(database: SqlDatabase) {
         "token.used_at",
         "token.renewal_hash",
         "family.revoked_at",
+        "family.started_at",
+        "family.used_at as session_used_at",
         "family.ends_at",
         "family.second_factor",
         sql<number | bigint>`(select count(*) from refresh_tokens as used
@@ -35,10 +39,10 @@ export function renewalStatements(database: SqlDatabase) {
       ])
       .where("token.token_hash", "=", tokenHash),
   );
-  const useUp = prepared(({ usedHash, renewalHash, family, at }: Replacement) =>
+  const useUp = prepared(({ usedHash, renewalHash, usedExpiresAt, family, at }: Replacement) =>
     database.queries
       .updateTable("refresh_tokens")
-      .set({ used_at: at, renewal_hash: renewalHash })
+      .set({ used_at: at, renewal_hash: renewalHash, expires_at: usedExpiresAt })
       .where("token_hash", "=", usedHash)
       .where("used_at", "is", null)
       .where(

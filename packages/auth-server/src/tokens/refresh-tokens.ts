@@ -1,6 +1,7 @@
 // Refresh tokens: opaque, used once, kept as hashes only.
 import { createHash, createHmac, createSecretKey, randomBytes, randomUUID } from "node:crypto";
 import type { CookieSecrets } from "../rotation/cookie-secrets.ts";
+import { type HasLongLimits, LONG_SESSION_MS, NO_LONG_LIMITS } from "../sessions/long-sessions.ts";
 import type { Origin } from "../sessions/session.ts";
 import { type Clock, type UnixMillis, type UserId, unixMillis } from "../units.ts";
 import type { Credentials, User } from "../contract/user.ts";
@@ -65,19 +66,28 @@ export function createRefreshTokens(
   limits: SessionLimits,
   clock: Clock,
   onReuse: () => void,
+  hasLongLimits: HasLongLimits = NO_LONG_LIMITS,
 ): RefreshTokens {
+  const termsIfLong = async ({ role }: User) => ({
+    isKept: await hasLongLimits(role),
+    idleMs: limits.idle * 1000,
+    longestMs: limits.longest * 1000,
+  });
   const after = (seconds: number) => unixMillis(clock() + seconds * 1000);
   function newToken(bytes: Buffer): NewRefreshToken & { readonly token: string } {
     const token = bytes.toString("base64url");
     return { token, tokenHash: hashOf(token), expiresAt: after(Math.min(limits.idle, limits.longest)) };
   }
   return {
-    async begin(owner, origin, isProved, seconds = limits.longest) {
-      const { token, ...stored } = newToken(randomBytes(TOKEN_BYTES));
-      const family = randomUUID();
-      const endsAt = after(Math.min(seconds, limits.longest));
+    async begin(owner, origin, isProved, seconds) {
+      const isLong = seconds === undefined && (await hasLongLimits(owner.role));
+      const { token, tokenHash, expiresAt } = newToken(randomBytes(TOKEN_BYTES));
+      const [family, at] = [randomUUID(), clock()];
+      const lengthMs = isLong ? LONG_SESSION_MS : Math.min(seconds ?? limits.longest, limits.longest) * 1000;
+      const endsAt = unixMillis(at + lengthMs);
+      const stored = { tokenHash, expiresAt: isLong ? endsAt : expiresAt };
       const session = { family, owner, ...origin, endsAt, isProved };
-      const outcome = await repository.begin(session, stored, clock());
+      const outcome = await repository.begin(session, stored, at);
       return outcome === "begun"
         ? { token, sessionId: family, expiresAt: unixMillis(Math.min(stored.expiresAt, endsAt)), isProved }
         : undefined;
@@ -96,6 +106,7 @@ export function createRefreshTokens(
         { ...stored, otherHashes, renewalHash },
         clock(),
         limits.renewals,
+        termsIfLong,
       );
       if (renewal === "reused") onReuse();
       if (renewal === "too_often") return renewal;

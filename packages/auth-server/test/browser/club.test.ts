@@ -157,7 +157,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
   await lost.goto((await smtp.nextLink()).href);
   await lost.getByLabel("New password").fill(`${PASSWORD}!`);
   await press(lost, "Continue");
-  await signIn(lost, "ann", `${PASSWORD}!`);
+  await lost.getByText("Your username is ann.").waitFor();
   await lost.getByTestId("balance").waitFor();
 
   const bob = await open(invitation);

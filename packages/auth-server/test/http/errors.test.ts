@@ -199,6 +199,7 @@ describe("the OpenAPI document", () => {
       "post /api/auth/refresh 200 400 401 429",
       "post /api/auth/register 201 400 403 409 429 503",
       "post /api/auth/reset 204 400 429 503",
+      "post /api/auth/reset/check 200 400 429",
       "post /api/auth/room/host 200 400 404",
       "post /api/auth/room/join 201 400 403 404 409",
       "post /api/auth/terminal/claim 200 400 404 429",

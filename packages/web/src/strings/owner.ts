@@ -71,7 +71,8 @@ export const owner = {
   },
   resetLink: {
     create: "Create reset link",
-    hint: "Anyone with the link can reset this account's password. The link works once and expires in an hour. Verify the customer's identity first.",
-    link: "Send this link to the customer. It will not be shown again.",
+    hint: "Anyone with the link can reset this account's password. It works once. Make sure that its owner is the one who asks.",
+    link: (name: string, until: string) =>
+      `Send this link to ${name}. It works until ${until}, and will not be shown again.`,
   },
 };

@@ -102,6 +102,7 @@ async function tourDoors(http: Http, admin: { token: string }, id: string, passw
   expectStatus(await http.send("DELETE", `/api/auth/invitations/${invited.body.id}`, undefined, admin), 204);
   expectStatus(await http.post("/api/auth/forgot", { email: "ann@example.org" }), 202);
   const { token } = (await http.post<{ token: string }>(`/api/auth/users/${id}/reset-link`, {}, admin)).body;
+  expectStatus(await http.post("/api/auth/reset/check", { token }), 200);
   expectStatus(await http.post("/api/auth/reset", { token, password }), 204);
   expectRefusal(await http.post("/api/auth/reset", { token, password }), 400, "link_invalid");
   const pages = [{ slug: "about", title: "About us", text: "We have taken bets since 1974." }];

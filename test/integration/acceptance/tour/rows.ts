@@ -255,6 +255,7 @@ export const AUTH_ROUTES = [
   "PUT /api/auth/room/code",
   "POST /api/auth/users/{id}/reset-link",
   "POST /api/auth/forgot",
+  "POST /api/auth/reset/check",
   "POST /api/auth/reset",
   "GET /api/auth/destination",
   "PUT /api/auth/destination",

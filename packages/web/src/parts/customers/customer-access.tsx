@@ -23,7 +23,7 @@ export function CustomerAccess({ userId, revision }: { userId: string; revision:
     () => commands.call("GET /api/auth/users/:id/person", { params: { id: userId } }),
     [revision],
   );
-  const [link, setLink] = useState("");
+  const [link, setLink] = useState<{ url: string; expiresAt: string }>();
   if (!user) return null;
   const mayChange = may("PATCH /api/auth/users/:id");
   const isOwn = userId === session.user.value?.id;
@@ -45,7 +45,12 @@ export function CustomerAccess({ userId, revision }: { userId: string; revision:
           ...(person ? loginFacts(person.logins) : []),
         ]}
       />
-      {link !== "" && <CopyField label={owner.resetLink.link} text={link} />}
+      {link && (
+        <CopyField
+          label={owner.resetLink.link(user.username, formatTime(link.expiresAt))}
+          text={new URL(link.url, location.origin).href}
+        />
+      )}
       <div class="button-row">
         {may("POST /api/auth/users/:id/reset-link") &&
           !user.disabled &&
@@ -56,7 +61,7 @@ export function CustomerAccess({ userId, revision }: { userId: string; revision:
               hint={owner.resetLink.hint}
               reason="none"
               send={() => commands.doors.resetLink(userId)}
-              onDone={({ url }) => setLink(new URL(url, location.origin).href)}
+              onDone={(made) => setLink(made)}
             />
           )}
         {mayChange && isChangeable && (

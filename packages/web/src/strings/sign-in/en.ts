@@ -27,9 +27,11 @@ export const en = {
   linkSent:
     "If you have confirmed this email address on your account, you will receive a reset link. It is valid for one hour.",
   askStaff: "No confirmed email address? Contact support for a reset link.",
+  askOrganiser: "Ask your organiser for a reset link.",
   help: "Get help",
   newPassword: "Choose a new password",
   passwordSet: "Password updated. You can now sign in.",
+  signedInAs: (username: string) => `Password updated. Your username is ${username}.`,
   goOn: "Continue",
   link_invalid: "This link has expired or has already been used. Request a new one.",
   confirmTitle: "Confirm your email address",

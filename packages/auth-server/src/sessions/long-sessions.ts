@@ -1,0 +1,46 @@
+// A club's members stay signed in for the season. That is safe only while their accounts hold no money.
+import { setTimeout as pause } from "node:timers/promises";
+import type { Role } from "../contract/user.ts";
+import type { BookReader } from "../news/book-reader.ts";
+import type { Clock } from "../units.ts";
+
+/** A stored session of exactly this length is a long one. */
+export const LONG_SESSION_MS = 365 * 86_400_000;
+export const LONG_RESET_MS = 86_400_000;
+/** The book's answer is reused for so long. */
+const RULES_KEPT_MS = 60_000;
+/** A sign-in waits no longer for it. */
+const RULES_WAIT_MS = 2_000;
+
+/** Whether an account with this role gets the long limits now. */
+export type HasLongLimits = (role: Role) => Promise<boolean>;
+
+export const NO_LONG_LIMITS: HasLongLimits = async () => false;
+
+/**
+ * The book can get a cashier at any time, so the setting alone does not decide. While the book does not answer, no money
+ * moves, so its last answer stands, and nobody is signed out by an outage.
+ *
+ * @param readBook without it, the setting decides
+ */
+export function longLimitsWithoutMoney(readBook: BookReader | undefined, clock: Clock): HasLongLimits {
+  let hadMoney = false;
+  let askedAt = Number.NEGATIVE_INFINITY;
+  let asking: Promise<void> | undefined;
+  const ask = async (): Promise<void> => {
+    const rules = await readBook?.<{ payments?: string; hadCashier?: boolean }>(
+      "/api/rules",
+      "support",
+    ).catch(() => undefined);
+    hadMoney ||= rules?.payments === "cashier" || rules?.hadCashier === true;
+  };
+  return async (role) => {
+    if (role !== "bettor" || hadMoney) return false;
+    if (Math.abs(clock() - askedAt) >= RULES_KEPT_MS) {
+      askedAt = clock();
+      asking = Promise.race([ask(), pause(RULES_WAIT_MS, undefined, { ref: false })]);
+    }
+    await asking;
+    return !hadMoney;
+  };
+}

@@ -1,0 +1,6 @@
+import { rules } from "../../client.ts";
+
+/** A book in which nobody pays has an organiser, and no support desk. */
+export function isClub(): boolean {
+  return rules.value?.payments === "none";
+}

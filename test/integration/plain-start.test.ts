@@ -46,6 +46,20 @@ describe("the sign-in link", () => {
     expect(new Set(await Promise.all([use(), use()]))).toEqual(new Set([200, 403]));
   });
 
+  test("of a club works once while it has no money, and opens no other route", async () => {
+    const club = { QUORUMBOOK_SITE_NAME: "Kickers", QUORUMBOOK_RULES: '{"payments":"none","table":true}' };
+    const { use, admin } = await startInTerminal(club);
+    for (const path of ["kill-leader", "nodes/node1/kill"])
+      expect(await admin.http.post(`/api/demo/playground/${path}`)).toMatchObject({
+        problem: { status: 404 },
+      });
+    assertDenied(await use({ "x-forwarded-for": "127.0.0.1" }), 404);
+    assertDenied(await use({ origin: "https://tunnel.example" }), 404);
+    expect([await use(), await use()]).toEqual([200, 403]);
+    await setPayments(admin, "cashier");
+    assertDenied(await use(), 404);
+  });
+
   test("ends after ten minutes", async () => {
     const { use, clock } = await startInTerminal();
     clock.set(10 * MINUTE_MS);

@@ -64,7 +64,11 @@ export const VARIABLES: Variables = [
     "",
     "the same for an auth-server; on a machine of a cluster, `start` sets both",
   ],
-  ["QUORUMBOOK_GATEWAY_DEMO", "", "the control server of `--demo` or of a plain start, `host:port`"],
+  [
+    "QUORUMBOOK_GATEWAY_DEMO",
+    "",
+    "the control server of `--demo`, a plain start or a sign-in link, `host:port`",
+  ],
   [
     "QUORUMBOOK_GATEWAY_BALANCERS",
     "",

@@ -1,4 +1,4 @@
-// The links that the terminal prints for a plain start's admin, and for a room's host.
+// The links that the terminal prints for a new book's admin, and for a room's host.
 import { notices, session } from "./client.ts";
 import { router } from "./routing.ts";
 
@@ -11,7 +11,7 @@ export async function openSession(): Promise<void> {
   const [, kind, key] = /^#(sign-in|host)=(\w*)/.exec(location.hash) ?? [];
   const resume = async () => (session.state.peek().type === "unknown" ? await session.restore() : undefined);
   if (key === undefined) return void resume();
-  router.go("/", { replace: true });
+  router.go(location.pathname, { replace: true });
   const problem = await (kind === "host" ? session.enterRoom("host", { key }) : session.loginByLink(key));
   await resume();
   if (problem === null || session.user.peek()?.role === "admin") return;

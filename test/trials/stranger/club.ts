@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { waitFor } from "@quorumbook/test-support";
-import { addSettings, answering, invitation, openBucket, start } from "./book.ts";
+import { addSettings, answering, invitation, openBucket } from "./book.ts";
 import { ADDRESS, HOME, type Machine } from "./machine.ts";
 import { Person } from "./person.ts";
 
@@ -16,19 +16,17 @@ export async function followClub(machine: Machine): Promise<void> {
   // On Node 20, the first command downloads a newer one. The book itself must not get the network.
   await machine.run("quorumbook --version", { isOnline: true });
 
+  machine.expectWarnings(/plain HTTP/);
   const club = answering(machine, page.next("quorumbook init"), [NO_FEED, [/backup/, "/backups/club"]]);
   await club.ready();
+  await club.says(`http://${ADDRESS}:8080/admin/club#sign-in=`);
   machine.cwd = `${HOME}/club`;
   const admin = Person.from(club.output);
   await scorePick(admin);
   assert.match(await machine.run(page.next("reset-link")), /reset/);
   await machine.interrupt(club);
 
-  machine.expectWarnings(/plain HTTP/);
-  const onNetwork = await start(machine, page.next("--host"));
-  await onNetwork.says(`http://${ADDRESS}:8080`);
-  await machine.interrupt(onNetwork);
-  assert.match(await machine.run(`${page.next("quorumbook service")} --host 0.0.0.0`), /ExecStart=.*--host/);
+  assert.match(await machine.run(page.next("quorumbook service")), /ExecStart=/);
   machine.checkLogs();
 
   // A rented server is another machine, which has no club yet.

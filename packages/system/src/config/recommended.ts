@@ -28,24 +28,35 @@ export const ONE_NODE: Habit = {
   does: "This machine runs one node, in one small process.",
 };
 
+/** A book that exists may have money, so it does not get this one. */
+export const LONG_SESSIONS: Habit = {
+  kinds: ["club"],
+  variables: { QUORUMBOOK_LONG_SESSIONS: "1" },
+  does: "Members stay signed in for a year, and a reset link that you make for one lasts a day.",
+};
+
 /** The games of a club, by their words for `init --game`. */
 export const GAMES: Readonly<Record<"result" | "score" | "money", Habit>> = {
-  result: {
-    kinds: ["club"],
-    rules: { points: { pick: "result", cap: 4 }, sideBets: false },
-    does: "Members pick each result. A right pick gives its odds as points, up to 4, and a joker doubles one match of a round.",
-  },
   score: {
     kinds: ["club"],
     rules: { points: { pick: "score" }, sideBets: false },
     does: "Members pick each score. It gives 4 points if it is exact, 3 for the goal difference, and 2 for the winner.",
   },
-  money: { kinds: ["club"], does: "The table ranks members by what their bets have won." },
+  result: {
+    kinds: ["club"],
+    rules: { points: { pick: "result", cap: 4 }, sideBets: false },
+    does: "Members pick each result. A right pick gives its odds as points, up to 4, and a joker doubles one match of a round.",
+  },
+  money: {
+    kinds: ["club"],
+    does: "Members bet with play money, and the table ranks them by what they have won.",
+  },
 };
 
 export const RECOMMENDED: readonly Habit[] = [
   ONE_NODE,
   GAMES.result,
+  LONG_SESSIONS,
   ...RECOMMENDED_RULES,
   {
     kinds: ["operator"],

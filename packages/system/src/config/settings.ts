@@ -108,8 +108,11 @@ function readOutside(
   const source = given.domain === undefined ? "QUORUMBOOK_DOMAIN" : "--domain";
   const name = given.domain ?? present(env, "QUORUMBOOK_DOMAIN") ?? "none";
   const domain = name === "none" ? undefined : (parseDomain(name) ?? refuse(source, name, DOMAIN_FORM));
-  const typed = given.host === "localhost" ? HOST : given.host;
-  if (typed !== undefined && isIP(typed) === 0) refuse("--host", typed, "an IP address, such as 0.0.0.0");
+  // The setting stands for plain HTTP, so it gives way to a domain, and it never opens a demonstration.
+  const bind = given.host ?? (domain === undefined && !demo ? present(env, "QUORUMBOOK_BIND") : undefined);
+  const typed = bind === "localhost" ? HOST : bind;
+  if (typed !== undefined && isIP(typed) === 0)
+    refuse(given.host === undefined ? "QUORUMBOOK_BIND" : "--host", typed, "an IP address, such as 0.0.0.0");
   const host = typed === HOST && domain === undefined ? undefined : typed;
   if (demo && (domain !== undefined || host !== undefined)) {
     const option = domain === undefined ? "--host" : source;

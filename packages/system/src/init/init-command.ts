@@ -7,12 +7,10 @@ import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { ownCommand, parseOptions } from "../lib/options.ts";
 import { typedCommand } from "../lib/typed-command.ts";
-import { BACKUP_FORM, BACKUP_QUESTION, NO_BACKUP, readBackupPlace, setUpBackup } from "./backup-place.ts";
-import { DOMAIN_FORM, parseDomain } from "../config/domain.ts";
+import { NO_BACKUP, setUpBackup } from "./backup-place.ts";
 import { ENV_FILE, envLine } from "../config/env-file.ts";
 import {
   checkSources,
-  CLUB_SOURCE,
   type Keys,
   type Prompt,
   sourcesInWords,
@@ -20,9 +18,27 @@ import {
   warningsOn,
 } from "./init-sources.ts";
 import { readPlacement } from "../config/placement.ts";
-import { GAMES, type Habit, ONE_NODE, OPERATOR_RULES, RECOMMENDED } from "../config/recommended.ts";
+import {
+  GAMES,
+  type Habit,
+  LONG_SESSIONS,
+  ONE_NODE,
+  OPERATOR_RULES,
+  RECOMMENDED,
+} from "../config/recommended.ts";
 import { readDataDir } from "../config/settings.ts";
-import { adviceOnMoney, bankrollLines, decimalsOf, readBankroll } from "./bankroll.ts";
+import { adviceOnMoney, bankrollLines, decimalsOf } from "./bankroll.ts";
+import {
+  ADMINS,
+  type Answers,
+  BACKUP,
+  BANKROLL,
+  GAME,
+  type Question,
+  QUESTIONS,
+  REACH,
+  reachOf,
+} from "./questions.ts";
 import { replaceSettings } from "./replace-file.ts";
 
 const command = () =>
@@ -37,12 +53,12 @@ const command = () =>
     )
     .option(
       "--game <game>",
-      "what a club plays: result or score, for points, or money (money; result is recommended)",
+      "what a club plays: score or result, for points, or money (money, or result with --recommended); a terminal offers score",
     )
     .option("--currency <code>", "such as EUR, GBP or JPY (EUR)")
     .option(
       "--domain <name>",
-      "serve HTTPS at this name, such as bets.example; none: this machine only (none)",
+      "serve HTTPS at this name, such as bets.example; none: this machine only (none); a terminal also offers a club its local network",
     )
     .option(
       "--feeds <list>",
@@ -72,88 +88,6 @@ const command = () =>
     .option("--yes", "take the default for each question that has no option")
     .option("--force", `replace an existing ${ENV_FILE}, and save the old one next to it`);
 
-type Answers = Record<
-  "name" | "kind" | "currency" | "domain" | "feeds" | "backup" | "admins" | "bankroll",
-  string
->;
-
-interface Question {
-  readonly flag: keyof Answers;
-  readonly text: string;
-  readonly form: string;
-  fallback(earlier: Partial<Answers>, isPerson?: boolean): string;
-  /** Returns the answer as it is stored, or undefined if it does not have the form. */
-  read(typed: string): string | undefined;
-}
-
-const QUESTIONS: readonly Question[] = [
-  {
-    flag: "name",
-    text: "What is the book's name?",
-    form: "1 to 64 printable characters",
-    fallback: () => "Quorumbook",
-    read: (typed) => /^\P{Cc}{1,64}$/u.exec(typed)?.[0],
-  },
-  {
-    flag: "kind",
-    text: "Is it for a club (play money) or an operator (real money)?",
-    form: "club or operator",
-    fallback: () => "club",
-    read: (typed) =>
-      ["club", "operator"].find((kind) => typed !== "" && kind.startsWith(typed.toLowerCase())),
-  },
-  {
-    flag: "currency",
-    text: "Which currency?",
-    form: "three letters, such as EUR",
-    fallback: () => "EUR",
-    read: (typed) => /^[A-Z]{3}$/.exec(typed.toUpperCase())?.[0],
-  },
-  {
-    flag: "domain",
-    text: "At which domain, such as bets.example?",
-    form: `none, or ${DOMAIN_FORM}`,
-    fallback: () => "none",
-    read: (typed) => (isNone(typed) ? "" : parseDomain(typed)?.origin.slice("https://".length)),
-  },
-  {
-    flag: "feeds",
-    text: "Where do matches come from?",
-    form: "none, or feeds with commas between them, such as openfootball:en.1",
-    fallback: ({ kind }, isPerson) =>
-      kind === "club" ? CLUB_SOURCE[isPerson ? "recommended" : "keyless"] : "none",
-    read: (typed) =>
-      isNone(typed) ? "" : /^[\w.:/-]+(?:,[\w.:/-]+)*$/.exec(typed.replaceAll(/\s*,\s*/g, ","))?.[0],
-  },
-];
-
-/** Only a person is asked this, because a script's answers are counted. */
-const BACKUP: Question = {
-  flag: "backup",
-  text: BACKUP_QUESTION,
-  form: BACKUP_FORM,
-  fallback: () => "none",
-  read: readBackupPlace,
-};
-
-/** It takes a second person, so `--recommended` cannot turn it on. */
-const ADMINS: Question = {
-  flag: "admins",
-  text: "One admin alone can take all of a book's money. How many must agree on results and money, 1 or 2?",
-  form: "1 or 2",
-  fallback: () => "2",
-  read: (typed) => /^[12]$/.exec(typed)?.[0],
-};
-
-/** It has no default, because only the operator knows the answer. */
-const BANKROLL: Question = {
-  flag: "bankroll",
-  text: "How much money has the house set aside to pay winners (its bankroll)?",
-  form: "a whole amount in the book's currency, such as 50000",
-  fallback: () => "",
-  read: readBankroll,
-};
-
 /** A club's member starts with this much, and may be lifted to it once a week. */
 const ALLOWANCE_MAJOR_UNITS = 100;
 
@@ -176,15 +110,16 @@ export async function initCommand(
   if (existsSync(file) && !options.has("force")) {
     throw new CommandError(`${file} exists already. Edit it, or replace it with --force`);
   }
-  const game = gameOf(options.get("game"));
+  const named = gameOf(options.get("game"));
   const { answers, keys } = await ask(options, env, terminal);
+  const game = named ?? gameOf(answers.game || undefined);
   if (game !== undefined && answers.kind !== "club") throw new CommandError("--game is only for --kind club");
   const dataDir = readDataDir(env);
   const hasBook = existsSync(join(dataDir, "quorumbook.json"));
   const habits = RECOMMENDED.filter(
     (habit) =>
       habit.kinds.some((kind) => kind === answers.kind) &&
-      !(hasBook && habit === ONE_NODE) &&
+      !(hasBook && (habit === ONE_NODE || habit === LONG_SESSIONS)) &&
       !(game && habit === GAMES.result),
   );
   const backup = await setUpBackup(answers.backup, env, file);
@@ -285,6 +220,7 @@ async function ask(
     return line?.done === false ? cleanText(line.value) : undefined;
   };
   const answerTo = async (question: Question, fallback: string): Promise<string> => {
+    if (question.choices !== undefined) output.write(`${question.choices}\n`);
     for (;;) {
       const line = await prompt(fallback === "" ? question.text : `${question.text} [${fallback}]`);
       // The input has ended, so a question without a default stays unanswered.
@@ -299,9 +235,20 @@ async function ask(
   };
   const isPerson = input.isTTY === true && lines !== undefined;
   const write = (text: string) => void output.write(text);
+  /** An organiser decides the game instead of a currency, and who reaches the club instead of a domain. */
+  const askOrganiser = async ({ flag }: Question): Promise<void> => {
+    if (flag === "currency") {
+      answers.game = options.get("game") ?? (await answerTo(GAME, GAME.fallback(answers)));
+      if (answers.game !== "money") answers.currency ??= "EUR";
+    }
+    // A container's ports are published from outside.
+    if (flag === "domain" && answers.domain === undefined && readPlacement(env) === undefined)
+      Object.assign(answers, reachOf(await answerTo(REACH, REACH.fallback(answers))));
+  };
   let keys: Keys | undefined = {};
   try {
     for (const question of QUESTIONS) {
+      if (isPerson && answers.kind === "club") await askOrganiser(question);
       const isSource = question.flag === "feeds";
       let given = answers[question.flag];
       if (isSource && given === undefined && lines !== undefined)
@@ -326,11 +273,11 @@ async function ask(
   } finally {
     reader?.close();
   }
-  return { answers: answers as Answers, keys };
+  return { answers: { game: "", host: "", ...answers } as Answers, keys };
 }
 
 function fileOf(
-  { name, kind, currency: code, domain, feeds, admins, bankroll }: Answers,
+  { name, kind, currency: code, domain, host, feeds, admins, bankroll }: Answers,
   keys: Keys,
   habits: readonly Habit[],
   stores: readonly string[],
@@ -350,6 +297,7 @@ function fileOf(
     "# The settings of this book. docs/reference/settings.md lists all. A variable of the environment wins over a line here.",
     envLine("QUORUMBOOK_SITE_NAME", name),
     ...(domain === "" ? [] : [envLine("QUORUMBOOK_DOMAIN", domain)]),
+    ...(host === "" ? [] : [envLine("QUORUMBOOK_BIND", host)]),
     ...(feeds === "" ? [] : [envLine("QUORUMBOOK_FEEDS", feeds)]),
     ...Object.entries(keys).map((line) => envLine(...line)),
     ...stores,
@@ -362,8 +310,4 @@ function fileOf(
     envLine("QUORUMBOOK_RULES", JSON.stringify({ currency: { code, exponent }, ...rules, ...recommended })),
     "",
   ].join("\n");
-}
-
-function isNone(typed: string): boolean {
-  return /^(?:none|no|files?|-|)$/i.test(typed);
 }

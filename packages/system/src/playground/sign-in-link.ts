@@ -1,4 +1,4 @@
-// The link that saves a plain start's admin from copying their password. Its key stands for that password in one ordinary
+// The link that saves the first admin from copying their password. Its key stands for that password in one ordinary
 // login, so a changed password, a second factor or a disabled account ends the link too. Both stay in this process's memory.
 import { hash, randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
@@ -19,16 +19,16 @@ export class SignInLink {
     this.#entry = entry;
   }
 
-  /** @returns the link. Its key is in the fragment, which a browser leaves out of its requests */
-  issue(admin: AdminCredentials): string {
+  /** @param page what the link opens. @returns the link. Its key is in the fragment, which a browser leaves out of its requests */
+  issue(admin: AdminCredentials, page = `${this.#entry}/`): string {
     const key = randomBytes(16).toString("hex");
     // The date covers a laptop's sleep, and the timer covers a clock that is set back.
     this.#open = { digest: digestOf(key), admin, expiresAt: Date.now() + LASTS_MS };
     setTimeout(() => (this.#open = undefined), LASTS_MS).unref();
-    return `${this.#entry}/#sign-in=${key}`;
+    return `${page}#sign-in=${key}`;
   }
 
-  /** Takes the key as a bearer token, and responds like a login. The caller checks the playground's conditions. */
+  /** Takes the key as a bearer token, and responds like a login. The caller checks where it comes from, and the book's rules. */
   async signIn({ headers }: IncomingMessage, response: ServerResponse): Promise<void> {
     const admin = this.#redeem(headers.authorization?.replace(/^Bearer /, "") ?? "");
     const login =

@@ -8,6 +8,7 @@ import { sourceFlags } from "../lib/program-files.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { ENV_FILE } from "../config/env-file.ts";
 import { commandFile } from "../processes/programs.ts";
+import { HOST } from "../config/ports.ts";
 import { readSettings } from "../config/settings.ts";
 
 const command = () =>
@@ -56,7 +57,7 @@ export function serviceCommand(
   const start = [process.execPath, ...sourceFlags, commandFile, "start"];
   if (options.has("domain") && domain !== undefined)
     start.push("--domain", domain.origin.slice("https://".length));
-  if (host !== undefined) start.push("--host", host);
+  if (options.has("host")) start.push("--host", host ?? HOST);
   if (options.has("separate")) start.push("--separate");
   const hasLowPort = domain !== undefined || port < 1024;
   if (IN_CACHE.test(process.execPath)) {

@@ -41,8 +41,9 @@ import { membersEver, membersOf } from "../data-folder/members.ts";
 import { giveMemoryBack } from "../processes/memory.ts";
 import { CRASHES_OPTION, OneProcess } from "../processes/one-process.ts";
 import { waitForRoom } from "../processes/restart-limit.ts";
-import { outsideNotes, relayLoopback } from "./outside.ts";
-import { isPlainStart, isRoom, isSetUp } from "../config/plain-start.ts";
+import { addressOf, outsideNotes, relayLoopback } from "./outside.ts";
+import { isClubsFirstStart, isPlainStart, isRoom, isSetUp } from "../config/plain-start.ts";
+import { ClubSignIn } from "../playground/club-sign-in.ts";
 import { playgroundRoutes } from "../playground/playground-routes.ts";
 import { SignInLink } from "../playground/sign-in-link.ts";
 import { readPlacement } from "../config/placement.ts";
@@ -349,8 +350,13 @@ async function runSystem(
     return machine === undefined && isPlainStart(settingsOf(now), now, folder.marker);
   };
   const link = new SignInLink(`http://${HOST}:${ports.entry}`);
+  const club =
+    machine === undefined && isClubsFirstStart(settings, env, folder.marker)
+      ? new ClubSignIn(`http://${HOST}:${ports.entry}`)
+      : undefined;
   const pageRoutes =
     demo?.server ??
+    club ??
     playgroundRoutes(supervisor, ports, {
       isPlain,
       link,
@@ -394,8 +400,6 @@ async function runSystem(
     });
     const admin =
       stop.aborted || isRoom(env) ? undefined : await ensureAdmin(settings, folder, supervisor, stop);
-    // Any other output than a terminal may be a log.
-    const adminLink = admin && isPlain() && process.stdout.isTTY ? link.issue(admin) : undefined;
     if (!stop.aborted) await servers.startFeeds();
     servers.haveStarted = !stop.aborted;
     if (!stop.aborted)
@@ -408,7 +412,13 @@ async function runSystem(
       if (isRoom(env)) {
         print(await openRoom(settings, env, !folder.marker.adminMade));
         folder.rememberAdminMade();
-      } else print(bannerOf(settings, folder, await outsideNotes(settings, env), isPlain(), adminLink));
+      } else {
+        const linkFor = async (to: AdminCredentials) =>
+          isPlain() ? link.issue(to) : await club?.issue(to, addressOf(settings));
+        // Any other output than a terminal may be a log.
+        const adminLink = admin && process.stdout.isTTY ? await linkFor(admin) : undefined;
+        print(bannerOf(settings, folder, await outsideNotes(settings, env), isPlain(), adminLink));
+      }
       demo?.playOneSeason();
     }
     if (!stop.aborted) await once(stop, "abort");

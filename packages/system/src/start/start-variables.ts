@@ -15,6 +15,11 @@ export const START_VARIABLES: Variables = [
     "the [public name](docs/operate/install.md#one-machine), as `--domain` gives it; `--domain none` overrides it",
   ],
   [
+    "QUORUMBOOK_BIND",
+    "",
+    "without a domain, the default of `--host`: `0.0.0.0` serves the local network over plain HTTP",
+  ],
+  [
     "QUORUMBOOK_ACME_URL",
     "",
     "the directory of your own ACME authority, which then gives the domain its certificate",

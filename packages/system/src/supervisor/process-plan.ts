@@ -10,7 +10,7 @@ import type { ProcessSpec } from "../processes/managed-process.ts";
 import { memberOf, membersEver, membersOf } from "../data-folder/members.ts";
 import { THREAD_POOL, v8PoolFlags } from "@quorumbook/server-kit";
 import { THRIFTY_ALLOCATOR } from "../processes/memory.ts";
-import { isPlainStart } from "../config/plain-start.ts";
+import { isClubsFirstStart, isPlainStart } from "../config/plain-start.ts";
 import { HOST, type Ports } from "../config/ports.ts";
 import type { NatsProgram } from "../nats/find-nats.ts";
 import { type NatsClusterSpec, serverCommand } from "../nats/server-command.ts";
@@ -181,7 +181,9 @@ export function planProcesses(
         QUORUMBOOK_GATEWAY_DATA: folder(dataDir, "gateway"),
         QUORUMBOOK_GATEWAY_PORT: String(ports.entry),
         QUORUMBOOK_GATEWAY_AUTH: `${HOST}:${ports.auth}`,
-        ...((settings.demo || isPlainStart(settings, inherited, marker)) && {
+        ...((settings.demo ||
+          isPlainStart(settings, inherited, marker) ||
+          isClubsFirstStart(settings, inherited, marker)) && {
           QUORUMBOOK_GATEWAY_DEMO: `${HOST}:${ports.control}`,
         }),
         QUORUMBOOK_GATEWAY_NODES_FILE: nodesFile,

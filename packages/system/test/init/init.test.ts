@@ -147,6 +147,38 @@ describe("quorumbook init", () => {
     expect({ points: undefined, ...(await init(words.split(" "))).rules }).toMatchObject({ points });
   });
 
+  it.each([
+    ["\n\n", { pick: "score" }, "EUR", { QUORUMBOOK_BIND: "0.0.0.0" }],
+    ["darts\nResult\nnetwrok\ncomputer\n", { pick: "result", cap: 4 }, "EUR", {}],
+    ["money\ngbp\nClub.Example\n", undefined, "GBP", { QUORUMBOOK_DOMAIN: "club.example" }],
+  ])(
+    "at a terminal, the answers %j give a club its game, and the way to reach it",
+    async (typed, points, code, reach) => {
+      const file = newFile();
+      const input = Object.assign(Readable.from([typed]), { isTTY: true });
+      const words = "--name A --kind club --feeds none --backup none".split(" ");
+      await initCommand(words, withoutBook(file), { input, output: new PassThrough() }, file);
+      const {
+        QUORUMBOOK_BIND,
+        QUORUMBOOK_DOMAIN,
+        QUORUMBOOK_RULES = "",
+        QUORUMBOOK_LONG_SESSIONS,
+      } = loaded(file);
+      expect({ QUORUMBOOK_BIND, QUORUMBOOK_DOMAIN }).toEqual(reach);
+      expect({ points: undefined, ...JSON.parse(QUORUMBOOK_RULES) }).toMatchObject({
+        points,
+        currency: { code },
+      });
+      expect(QUORUMBOOK_LONG_SESSIONS).toBe("1");
+    },
+  );
+
+  it("opens no script's book to the network, and gives long sessions only to a recommended club", async () => {
+    expect(await init(["--recommended"])).not.toHaveProperty("QUORUMBOOK_BIND");
+    for (const words of ["--yes", "--yes --recommended --kind operator"])
+      expect(await init(words.split(" "))).not.toHaveProperty("QUORUMBOOK_LONG_SESSIONS");
+  });
+
   it("refuses an unknown game, and a game for an operator", async () => {
     await expect(init(["--game", "darts"])).rejects.toThrow(/result, score or money, not "darts"/);
     await expect(init(["--yes", "--kind", "operator", "--game", "score"])).rejects.toThrow(/--kind club/);
@@ -255,4 +287,12 @@ it.each([
   );
   expect(loaded(file)["DATABASE_URL"]).toBe(isSaved ? url : undefined);
   expect((await output.end().toArray()).join("")).toMatch(said);
+});
+
+it("QUORUMBOOK_BIND gives way to --host, to a domain and to the demonstration", () => {
+  const hosts = [{}, { host: "127.0.0.1" }, { domain: "bets.example" }, { demo: true }].map(
+    (options) => readSettings({ QUORUMBOOK_BIND: "0.0.0.0" }, options).host,
+  );
+  expect(hosts).toEqual(["0.0.0.0", undefined, undefined, undefined]);
+  expect(() => readSettings({ QUORUMBOOK_BIND: "wifi" })).toThrow(/QUORUMBOOK_BIND is wifi/);
 });

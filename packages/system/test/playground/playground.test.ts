@@ -118,3 +118,16 @@ it.each([
   expect(times.at(-1)).toBeGreaterThan(end - 4_000);
   expect(times.at(-1)).toBeLessThan(end + 1_500);
 });
+
+it.each([
+  ["192.168.1.20", {}, true],
+  ["::ffff:192.168.1.20", { origin: "http://192.168.1.20:8080" }, true],
+  ["192.168.1.21", {}, false],
+  ["192.168.1.20", { via: "1.1 proxy" }, false],
+  ["192.168.1.20", { host: "tunnel.example" }, false],
+  ["192.168.1.20", { origin: "https://tunnel.example" }, false],
+])("a request from %s with %j to this machine's network address is its own: %s", (peer, more, isOwn) => {
+  const headers = { host: "192.168.1.20:8080", ...more };
+  expect(isFromThisMachine(peer, headers, "http://192.168.1.20:8080/")).toBe(isOwn);
+  expect(isFromThisMachine(peer, headers)).toBe(false);
+});

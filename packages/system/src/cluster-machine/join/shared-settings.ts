@@ -13,7 +13,7 @@ export interface SharedSettings {
 }
 
 /** These describe one machine. */
-const OWN = /^(?:PORT|QUORUMBOOK_(?:DATA|HOST))$/;
+const OWN = /^(?:PORT|QUORUMBOOK_(?:DATA|HOST|BIND))$/;
 
 /** Whether the variable belongs to the person who runs a command. */
 export function isPersonal(name: string): boolean {

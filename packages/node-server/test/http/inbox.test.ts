@@ -56,6 +56,21 @@ it("repeats make one entry, which waits for a day, takes one press, and acts onc
   expect([house() - before, (await inbox()).approvals]).toEqual([500, []]);
 });
 
+it("an author can tell an approved request from a declined one", async () => {
+  const { node, day, first, press } = await start();
+  const ask = async () => Number((await node.post(...BANKROLL, ANN)).body["inboxId"]);
+  const fateOf = async (id: number) => (await node.get(`/api/admin/inbox?fateOf=${id}`, ANN)).body["fate"];
+  const declined = await ask();
+  expect(await fateOf(declined)).toBe("waiting");
+  await node.call("DELETE", `/api/admin/inbox/${declined}`, BOB);
+  const approved = await ask();
+  await press(await first());
+  await day.pass(HOUR / 4 - 1);
+  expect([await fateOf(declined), await fateOf(approved)]).toEqual(["gone", "done"]);
+  await day.pass(1);
+  expect(await fateOf(approved)).toBe("gone");
+});
+
 it("an approval by its header closes the entry, and a withdrawal ends the header's approval", async () => {
   const { node, inbox, first, press } = await start();
   const ask = async () => String((await node.post(...BANKROLL, ANN)).body["approval"]);

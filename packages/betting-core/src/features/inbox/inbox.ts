@@ -57,6 +57,8 @@ export interface LateBetsView {
 export interface Inbox {
   /** The requests that are neither done, withdrawn nor expired at that time, oldest first. */
   approvals(at: UnixMillis): ApprovalView[];
+  /** A request is `gone` once it is withdrawn or has expired, and 15 minutes after it was `done`. */
+  fateOf(id: number, at: UnixMillis): "waiting" | "done" | "gone";
   /**
    * For up to `most` matches, the first goal or card of the last day whose late bets nobody has voided or passed.
    *
@@ -73,6 +75,11 @@ export interface Inbox {
 export function inboxOf(state: BookState): Inbox {
   return {
     approvals: (at) => approvalsOf(state, at),
+    fateOf(id, at) {
+      const [, record] = [...state.approvals.entries()].find(([, each]) => each.id === id) ?? [];
+      if (record === undefined || record.expiresAt <= at) return "gone";
+      return record.state === "done" ? "done" : "waiting";
+    },
     lateBets: (at, most, favoured = false, reversals = favoured) =>
       lateBetsOf(state, at, most, { favoured, reversals }),
     unverified: (most, except) => unverifiedOf(state, most, except),

@@ -28,6 +28,12 @@ export type WaitingRequest = Type.Static<typeof WaitingRequest>;
 
 const InboxAnswer = closed({
   approvals: Type.Array(WaitingRequest),
+  fate: Type.Optional(
+    Type.Enum(["waiting", "done", "gone"], {
+      description:
+        "Of the request `fateOf`. It is `gone` once declined, withdrawn or expired, and 15 minutes after it was `done`",
+    }),
+  ),
   payments: Type.Array(PaymentAnswer),
   proposals: Type.Array(closed({ feed: Type.String(), ...ProposalAnswer.properties })),
   matches: Type.Array(
@@ -110,6 +116,7 @@ export const INBOX_ROUTES = {
       "than its report, and so does a red card. Under the rule `inPlay`, the lag of the source counts instead.",
     query: closed({
       ...ReadQuery.properties,
+      fateOf: Type.Optional(Type.With(Id, { description: "Asks what has become of this request" })),
       favoured: flag("`lateBets` also lists spans just before a goal, which a person should judge"),
       reversals: flag(
         "`lateBets` also lists spans at a false score or count of red cards, for a person to judge",

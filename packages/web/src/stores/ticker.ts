@@ -42,14 +42,18 @@ export class TickerStore {
     for (const bet of ended) this.replace(bet);
   }
 
-  /** Adds bets in any order. A multiple that is listed already gets its new state; a single has that from the stream. */
+  /** Adds bets in any order. One that is listed already gets its new state, such as a corrected result. */
   put(read: readonly TickerLine[]): void {
     const known = new Set([...this.#lines.peek(), ...this.#held].map(keyOf));
     const oldest = this.#lines.peek()[LINES_MAX - 1]?.index ?? 0;
     const added = read.filter((line) => this.#fits(line) && !known.has(keyOf(line)) && line.index >= oldest);
-    this.#change((line) =>
-      isSingle(line) ? line : (read.find((one) => keyOf(one) === keyOf(line)) ?? line),
-    );
+    this.#change((line) => {
+      const now = read.find((one) => keyOf(one) === keyOf(line)) ?? line;
+      // The stream may have reported a single's void or sale after this was read.
+      return isSingle(line) && now.status === "open" && ["void", "cashedOut"].includes(line.status)
+        ? line
+        : now;
+    });
     if (this.#isHeld) {
       this.#held = merged(added, this.#held);
       this.#waiting.value += added.length;

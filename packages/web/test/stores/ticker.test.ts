@@ -44,6 +44,14 @@ test("a new status reaches both shown and waiting bets", () => {
   expect(ticker.bets.value.map(({ status }) => status)).toEqual(["cashedOut", "void"]);
 });
 
+test("a corrected result replaces the earlier one, but a late read does not reopen a voided bet", () => {
+  const ticker = new TickerStore();
+  ticker.put([{ ...bet(1), status: "lost" }, bet(2)]);
+  ticker.add([], 0, [{ id: 2, status: "void" }]);
+  ticker.put([{ ...bet(1), status: "won" }, bet(2)]);
+  expect(ticker.bets.value.map(({ status }) => status)).toEqual(["void", "won"]);
+});
+
 test("a new filter clears shown and waiting bets", () => {
   const ticker = new TickerStore();
   ticker.hold(true);

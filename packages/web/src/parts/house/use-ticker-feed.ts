@@ -6,8 +6,8 @@ import { isFinal } from "../controls/use-answer.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 
-/** The stream has no multiples, so they are read again while the book changes. */
-const MULTIPLES_EVERY_MS = 2_000;
+/** The stream has neither multiples nor results, so the lines are read again while the book changes. */
+const READ_EVERY_MS = 2_000;
 const LINES_READ = 20;
 /** The routes have no filter by stake, so a filter searches this many of the latest bets. */
 const LINES_SEARCHED = 200;
@@ -29,9 +29,7 @@ export function useTickerFeed(minStake: number | null, userId: string | undefine
     return true;
   };
   const query = { ...ofUser, limit: minStake === null ? LINES_READ : LINES_SEARCHED };
-  useReading(async () => take(await commands.call("GET /api/admin/bets", { query })), [filter]);
-  useReading(
-    async () => take(await commands.call("GET /api/admin/multiples", { query })),
-    [filter, useThrottled(book.changedAt.value, MULTIPLES_EVERY_MS)],
-  );
+  const inputs = [filter, useThrottled(book.changedAt.value, READ_EVERY_MS)];
+  useReading(async () => take(await commands.call("GET /api/admin/bets", { query })), inputs);
+  useReading(async () => take(await commands.call("GET /api/admin/multiples", { query })), inputs);
 }

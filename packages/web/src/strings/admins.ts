@@ -4,6 +4,7 @@ import { editableMoney } from "../text/money.ts";
 import { counted } from "./counted.ts";
 
 export const admins = {
+  closingTimePassed: "The closing time has passed",
   screens: {
     matches: "Desk",
     club: "Club",

@@ -12,7 +12,7 @@ export const operators = {
     noLeader: "No leader",
     spare: (count: number) =>
       count === 0
-        ? "One more node failure would stop betting."
+        ? "One more node failure would cause an outage."
         : `The cluster can tolerate ${count === 1 ? "one failure" : `${count} failures`}.`,
     nats: {
       available: (servers: string, spare: number) =>
@@ -81,7 +81,6 @@ export const operators = {
         ? `All nodes agree on the book at entry ${index}.`
         : `No difference found between the books at entry ${index}.`,
     disagree: (index: number) => `Nodes disagree on the book at entry ${index}!`,
-    loading: "Loading…",
   },
   demo: {
     title: "Demo",

@@ -14,6 +14,8 @@ import { PagedTable } from "../parts/staff/paged.tsx";
 import { Screen } from "../parts/staff/panel.tsx";
 import { strings } from "../strings/staff.ts";
 
+/** The reason that the book itself records. */
+const AT_CLOSING_TIME = "closesAt has passed";
 const { columns, audit: words } = strings;
 
 const COLUMNS: readonly Column<AuditItem>[] = [
@@ -22,7 +24,11 @@ const COLUMNS: readonly Column<AuditItem>[] = [
   { name: columns.who, cell: ({ actor }) => userName(actor) },
   { name: columns.entry, kind: "number", cell: ({ index }) => formatCount(index) },
   { name: columns.on, kind: "wide", cell: (item) => <Subject {...item} betId={betOf(item)} /> },
-  { name: strings.reason, kind: "wide", cell: ({ reason }) => reason },
+  {
+    name: strings.reason,
+    kind: "wide",
+    cell: ({ reason }) => (reason === AT_CLOSING_TIME ? strings.closingTimePassed : reason),
+  },
   { name: columns.change, kind: "wide", cell: (item) => <Changes item={item} /> },
 ];
 

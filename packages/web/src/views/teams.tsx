@@ -10,7 +10,7 @@ import { Crest } from "../parts/graphics/crest.tsx";
 import { ActionButton } from "../parts/staff/action-dialog.tsx";
 import { PagedTable } from "../parts/staff/paged.tsx";
 import { Panel, Screen } from "../parts/staff/panel.tsx";
-import { Trouble } from "../parts/staff/trouble.tsx";
+import { Pending, Trouble } from "../parts/staff/trouble.tsx";
 import { strings as bettors } from "../strings/first-load.ts";
 import { strings } from "../strings/staff.ts";
 import { teams as words } from "../strings/teams.ts";
@@ -41,7 +41,7 @@ export function TeamsPage() {
     cell: (one: Competition) => one.aliases?.join(", "),
   } as const;
   return (
-    <Screen title={words.title}>
+    <Screen title={words.title} tools={<NameCompetition {...editing} />}>
       <div class="panel stack">
         <div class="desk-tools">
           <input
@@ -72,10 +72,10 @@ export function TeamsPage() {
           ]}
         />
       </div>
-      <Panel title={words.competitions} tools={<NameCompetition {...editing} />}>
-        <Trouble of={problem} />
+      <Panel title={words.competitions}>
+        {value ? <Trouble of={problem} /> : <Pending problem={problem} />}
         {found.length === 0 ? (
-          <p class="quiet">{words.noCompetitions}</p>
+          value && <p class="quiet">{words.noCompetitions}</p>
         ) : (
           <Table
             testId="competitions"
@@ -174,6 +174,7 @@ function NameCompetition({ competitions, onDone }: Editing) {
   return (
     <ActionButton
       title={words.name}
+      isMain
       action={strings.save}
       hint={words.nameHint}
       send={({ form, reason, key }) => {

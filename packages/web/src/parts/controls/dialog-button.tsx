@@ -10,7 +10,12 @@ export function DialogButton(props: {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <button type="button" class={`button small ${props.kind ?? ""}`} onClick={() => setOpen(true)}>
+      <button
+        type="button"
+        aria-haspopup="dialog"
+        class={`button small ${props.kind ?? ""}`}
+        onClick={() => setOpen(true)}
+      >
         {props.text}
       </button>
       {isOpen && props.dialog(() => setOpen(false))}

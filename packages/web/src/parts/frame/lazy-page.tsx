@@ -2,6 +2,7 @@ import type { ComponentType, FunctionComponent, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { currentPage, recover, reloadWhenUp } from "../../api/reload.ts";
 import { strings } from "../../strings/first-load.ts";
+import { Loading } from "../controls/loading.tsx";
 
 /**
  * A part that is loaded when it is first shown, to keep the first load small.
@@ -45,8 +46,7 @@ export function lazyPage<Props extends object>(
       return () => leaving.abort();
     }, [state]);
     if (Loaded) return <Loaded {...props} />;
-    if (state !== "failed")
-      return isQuiet ? null : (placeholder?.() ?? <p class="empty">{strings.loading}</p>);
+    if (state !== "failed") return isQuiet ? null : (placeholder?.() ?? <Loading />);
     return (
       <section class="empty">
         <p class="trouble" role="alert">

@@ -7,7 +7,7 @@ import { ActionButton } from "../staff/action-dialog.tsx";
 const words = list.adopt;
 
 /** Shows what each recommended rule would do, and turns the chosen ones on with one change of the rules. */
-export function AdoptRules({ onDone }: { readonly onDone: () => void }) {
+export function AdoptRules({ isMain, onDone }: { readonly isMain: boolean; readonly onDone: () => void }) {
   const [ticks, setTicks] = useState<Readonly<Record<string, boolean>>>({});
   if (rules.value === null) return null;
   const { version } = rules.value;
@@ -23,6 +23,7 @@ export function AdoptRules({ onDone }: { readonly onDone: () => void }) {
       hint={words.hint}
       reason="none"
       isWide
+      isMain={isMain}
       disabled={chosen.length === 0}
       send={({ key }) => commands.setRules(adoptionOf(chosen), key)}
       onDone={(changed) => {

@@ -4,6 +4,7 @@ import { commands, rules } from "../../client.ts";
 import { may } from "../../may.ts";
 import { list as words } from "../../strings/list.ts";
 import { strings } from "../../strings/staff.ts";
+import { isPointsOnly } from "../club/has-rounds.ts";
 import { screenPath } from "../console/menu-items.ts";
 import { Icon } from "../graphics/icon.tsx";
 import { Press } from "../inbox/press.tsx";
@@ -32,11 +33,15 @@ export function ListPanel({ list, onlyProblems = false }: { list: List; onlyProb
     const next = item.isDismissed ? dismissed.filter((one) => one !== item) : [...dismissed, item];
     return commands.call("PUT /api/auth/site", { body: { dismissedAdvice: next.map(({ id }) => id) } });
   };
-  const show = (some: readonly Item[]) =>
-    rowsOf(some, rules.value?.payments === "cashier").map((row) => {
+  const show = (some: readonly Item[], hasMain = false) => {
+    const rows = rowsOf(some, rules.value?.payments === "cashier");
+    // The rows are in the order of their urgency.
+    const main =
+      hasMain && rows.find(({ items: [{ kind, screen }] }) => kind === "recommended-rules" || screen);
+    return rows.map((row) => {
       const [item] = row.items;
       return (
-        <Row key={item.id} row={row} onDone={reload}>
+        <Row key={item.id} row={row} isMain={row === main} onDone={reload}>
           {item.isDismissed !== undefined && may("PUT /api/auth/site") && (
             <Press
               text={item.isDismissed ? words.undismiss : words.dismiss}
@@ -47,13 +52,17 @@ export function ListPanel({ list, onlyProblems = false }: { list: List; onlyProb
         </Row>
       );
     });
+  };
   return (
     <Panel title={words.title} testId="needs-you">
       {isUnread && <p class="trouble">{words.unread}</p>}
       {!value && <Pending problem={problem} />}
       {value && !isUnread && items.length === dismissed.length && <p class="quiet">{words.empty}</p>}
       <div>
-        {show(items.filter((item) => !dismissed.includes(item)))}
+        {show(
+          items.filter((item) => !dismissed.includes(item)),
+          !onlyProblems,
+        )}
         {dismissed.length > 0 && (
           <details class="list-dismissed">
             <summary class="quiet">{words.dismissed(dismissed.length)}</summary>
@@ -66,14 +75,15 @@ export function ListPanel({ list, onlyProblems = false }: { list: List; onlyProb
 }
 
 /** One line, and what mends it. The reasons are folded, so that no item pushes another out of sight. */
-function Row({ row, onDone, children }: { row: ListRow; onDone: () => void; children: ComponentChildren }) {
+function Row(props: { row: ListRow; isMain: boolean; onDone: () => void; children: ComponentChildren }) {
+  const { row, isMain, onDone, children } = props;
   const [{ kind, screen, manual }] = row.items;
   const mayMend = may("PUT /api/admin/rules");
   const button =
     mayMend && kind === "recommended-rules" ? (
-      <AdoptRules onDone={onDone} />
+      <AdoptRules isMain={isMain} onDone={onDone} />
     ) : mayMend && screen !== undefined ? (
-      <a class="button small" href={screenPath(screen)}>
+      <a class={isMain ? "button small primary" : "button small"} href={screenPath(screen)}>
         {words.open(SCREEN_NAMES.get(screen) ?? screen)}
       </a>
     ) : undefined;
@@ -124,7 +134,8 @@ function Explanation({ item: { text, details, remedy, effect }, line }: { item: 
           ))}
         </ul>
       )}
-      <p class="quiet">{effect}</p>
+      {/* The effect is described for a book with customers and bets. */}
+      {!isPointsOnly.value && <p class="quiet">{effect}</p>}
     </div>
   );
 }

@@ -132,7 +132,8 @@ function Worst({ exposure: { worst, markets } }: Pick<RowProps, "exposure">) {
   return (
     <p class={fullest > NEAR_LIMIT ? "worst near" : "worst"}>
       <span class="spread">
-        <b class="number">{formatMoney(worst.result)}</b> {worst.result < 0 && worst.score?.join("–")}
+        <b class="number">{formatMoney(worst.result)}</b>{" "}
+        {worst.result < 0 && worst.score && words.ifScore(worst.score.join("–"))}
       </span>
       <Meter share={fullest} />
     </p>

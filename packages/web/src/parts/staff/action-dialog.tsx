@@ -13,7 +13,7 @@ import { type Sent, useSubmit } from "../controls/use-submit.ts";
 import { Trouble } from "./trouble.tsx";
 import { announceFiled, isFiled, useNeedsApproval } from "../inbox/requests.ts";
 import { inbox } from "../../strings/inbox.ts";
-import { PendingName } from "./pending-name.ts";
+import { PendingName } from "../controls/pending-name.ts";
 
 /** What the admin has entered. */
 export interface ActionInput {

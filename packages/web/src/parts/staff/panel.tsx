@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { formatMoney } from "../../text/money.ts";
 import { useTitle } from "../controls/use-title.ts";
-import { PendingName } from "./pending-name.ts";
+import { PendingName } from "../controls/pending-name.ts";
 
 interface Titled {
   readonly title: string;

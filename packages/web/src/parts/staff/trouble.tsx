@@ -1,10 +1,11 @@
 import type { Problem } from "@quorumbook/client";
-import { useContext, useState } from "preact/hooks";
-import { commands, notices } from "../../client.ts";
+import { useState } from "preact/hooks";
+import { notices } from "../../client.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { problemText, strings } from "../../strings/staff.ts";
+import { Loading } from "../controls/loading.tsx";
+import { withdraw } from "../inbox/requests.ts";
 import { CopyField } from "./copy-field.tsx";
-import { PendingName } from "./pending-name.ts";
 
 /** Says what went wrong. An action that needs a second admin waits in the inbox, or else gets a link to send to one. */
 export function Trouble({ of: trouble }: { of: Problem | string | null }) {
@@ -28,8 +29,8 @@ export function Trouble({ of: trouble }: { of: Problem | string | null }) {
 /** Another admin can approve a slip at once, so its author can take it back right here. */
 function Filed({ id }: { id: number }) {
   const [outcome, setOutcome] = useState<string>();
-  const withdraw = async (): Promise<void> => {
-    const answer = await commands.call("DELETE /api/admin/inbox/:id", { params: { id } });
+  const retract = async (): Promise<void> => {
+    const answer = await withdraw({ id });
     if (answer.ok) setOutcome(answer.value.changed ? inbox.withdrawn : inbox.tooLate);
     else notices.show("bad", problemText(answer.problem));
   };
@@ -37,7 +38,7 @@ function Filed({ id }: { id: number }) {
     <p class="note warn" role="status" data-testid="filed">
       <span>{outcome ?? inbox.filed}</span>
       {outcome === undefined && (
-        <button type="button" class="button small" onClick={() => void withdraw()}>
+        <button type="button" class="button small" onClick={() => void retract()}>
           {inbox.takeBack}
         </button>
       )}
@@ -45,14 +46,7 @@ function Filed({ id }: { id: number }) {
   );
 }
 
-/** A placeholder for data that are still loading. It names them, and holds their place. */
+/** A placeholder for data that are still loading, or the reason why they have not come. */
 export function Pending({ problem }: { problem: Problem | null }) {
-  const name = useContext(PendingName);
-  if (problem) return <Trouble of={problem} />;
-  // The style sheet writes the name, so that a search of the page finds only the real heading.
-  return (
-    <p class={name ? "quiet pending" : "quiet"} data-name={name || undefined}>
-      {strings.loading}
-    </p>
-  );
+  return problem ? <Trouble of={problem} /> : <Loading />;
 }

@@ -16,13 +16,20 @@ export interface Draft {
 export class PriceDrafts {
   readonly #source: Pick<Commands, "setPrices" | "game">;
   readonly #onAccepted: (game: Game) => void;
+  readonly #onFiled: () => void;
   readonly #drafts = new Map<number, Signal<Draft | undefined>>();
   /** Markets with a request on its way; true if the trader has asked for another since. */
   readonly #sending = new Map<number, boolean>();
 
-  constructor(source: Pick<Commands, "setPrices" | "game">, onAccepted: (game: Game) => void) {
+  /** @param onFiled the prices wait for a second admin */
+  constructor(
+    source: Pick<Commands, "setPrices" | "game">,
+    onAccepted: (game: Game) => void,
+    onFiled = (): void => undefined,
+  ) {
     this.#source = source;
     this.#onAccepted = onAccepted;
+    this.#onFiled = onFiled;
   }
 
   of(gameId: number): Draft | undefined {
@@ -77,6 +84,10 @@ export class PriceDrafts {
   }
 
   async #refused(gameId: number, problem: Problem): Promise<void> {
+    if (problem.facts["inboxId"] !== undefined) {
+      this.discard(gameId);
+      return this.#onFiled();
+    }
     if (problem.code !== "prices_changed") return this.#updateDraft(gameId, { objection: problem });
     const current = await this.#source.game(gameId);
     if (current.ok) this.#onAccepted(current.value);

@@ -34,6 +34,10 @@ export class Rights {
     return this.#known.value.needApproval?.includes(route) ?? false;
   }
 
+  get hasGuards(): boolean {
+    return this.#known.value.needApproval !== undefined;
+  }
+
   get wasAsked(): boolean {
     return this.#known.value.wasAsked;
   }

@@ -71,6 +71,10 @@ export const inbox = {
     refused: "Request rejected",
     outdated: "Request expired",
   },
+  ends: { declined: "Declined", expired: "Request expired", closed: "Closed while you were away" },
+  declined: (count: number) =>
+    `An admin has declined ${count === 1 ? "your request" : `${count} of your requests`}.`,
+  dismiss: "Dismiss",
   replaces: (request: string) => `This replaces your request (${request}), which is awaiting approval.`,
   alsoWaits: (request: string, name: string) =>
     `A request by ${name} is already awaiting approval: ${request}.`,

@@ -31,6 +31,7 @@ export const runGame = {
   chooseWinner: "Choose the winner",
   otherResult: "Tie or no result?",
   closeAndDraw: "Close betting and draw the winner",
+  requestDraw: "Request approval to draw",
   draw: "Draw the winner",
   drawHint: "The winner is drawn using the opening probabilities, and bets are paid immediately.",
   bySeeds: "The parties’ seeds decide this game once betting has closed.",

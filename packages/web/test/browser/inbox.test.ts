@@ -210,6 +210,13 @@ test("a trader's result waits in its row, replaces their earlier one, and warns 
   await row.waitFor();
   // Other tests may have left matches without a result.
   const others = (await tina.getByRole("button", { name: "Result", exact: true }).count()) - 1;
+  await request("Result", "1-2");
+  await row.getByText("Awaiting approval: 1–2").waitFor();
+  await entries(ann).getByRole("button", { name: "Decline" }).click();
+  await tina.getByText("An admin has declined your request.").waitFor();
+  await tina.reload();
+  await tina.getByRole("button", { name: /^To settle/ }).click();
+  await row.getByText("Declined: 1–2").waitFor();
   await request("Result", "2-1");
   await row.getByText("Awaiting approval: 2–1").waitFor();
   await tina.getByRole("button", { name: `To settle (${others}) · 1 awaiting approval` }).waitFor();
@@ -235,6 +242,9 @@ test("a trader's result waits in its row, replaces their earlier one, and warns 
   await request("Replace", "0-1");
   await tina.getByText("Nothing was sent, because the earlier request").waitFor();
   expect((await call<{ approvals: unknown[] }>("GET", "/api/admin/inbox")).approvals).toEqual([]);
+  await tina.goto("/admin/inbox");
+  await tina.getByText("Your inbox is empty.").waitFor();
+  expect(await tina.getByTestId("ended").count()).toBe(0);
 });
 
 test("a feed's proposal asks for approval, and shows what waits also after a reload", async () => {
@@ -250,6 +260,17 @@ test("a feed's proposal asks for approval, and shows what waits also after a rel
   await proposal.getByRole("button", { name: "Retract", exact: true }).click();
   await proposal.getByTestId("waiting").waitFor({ state: "detached" });
   await call("PUT", "/api/feeds/cup", { notices: [], proposals: [] });
+});
+
+test("the house's draw asks for approval, and the game's page shows what became of it", async () => {
+  await ann.goto(`/games/${await suite.newGame(["Red", "Black"], "Roulette", { category: "virtual" })}`);
+  await press(ann, "Request approval to draw");
+  await ann.getByText("Awaiting approval: Draw a winner").waitFor();
+  expect(await ann.getByTestId("run-game").locator(".trouble, .note").count()).toBe(0);
+  await entries(bob).getByRole("button", { name: "Decline" }).click();
+  await ann.getByText("Declined: Draw a winner").waitFor();
+  await ann.getByTestId("ended").getByRole("button").click();
+  await ann.getByTestId("ended").waitFor({ state: "detached" });
 });
 
 test("the bets at a disallowed goal are voided from a phone", async () => {
@@ -299,6 +320,7 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
     await carl.getByText("1 payment awaiting admin approval.").waitFor();
     await carl.keyboard.type("Xc");
     await carl.getByRole("heading", { name: "Confirm 19 payments" }).waitFor();
+    await carl.getByRole("dialog").getByRole("button", { name: "Request approval" }).waitFor();
     // The last reference repeats the first.
     for (let place = 0; place < 19; place++) {
       await carl.keyboard.insertText(`bank-${place % 18}`);

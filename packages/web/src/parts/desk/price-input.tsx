@@ -10,8 +10,13 @@ import { parseOdds } from "../../input/typed-figures.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { type Draft, PriceDrafts } from "../../stores/price-drafts.ts";
 import { problemText, strings } from "../../strings/staff.ts";
+import { announceFiled } from "../inbox/requests.ts";
 
-const drafts = new PriceDrafts(commands, (game) => games.put(game));
+const drafts = new PriceDrafts(
+  commands,
+  (game) => games.put(game),
+  () => void announceFiled(),
+);
 const current = signal<{ gameId: number; key: string } | null>(null);
 const words = strings.desk;
 const STEPS: Readonly<Record<string, 1 | -1>> = { "+": 1, "=": 1, "-": -1 };

@@ -10,6 +10,7 @@ import { problemText, strings } from "../../strings/staff.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { Field } from "../controls/field.tsx";
 import { isTyping } from "../controls/use-shortcuts.ts";
+import { announceFiled, isFiled } from "../inbox/requests.ts";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { marketsOf } from "./match-state.tsx";
 import { StopToggle } from "./stop-toggle.tsx";
@@ -34,12 +35,14 @@ export async function changeMatches(
     if (action === "resume" && suspendedCount > 0)
       notices.show("plain", words.stillSuspended(answer.value.name, suspendedCount));
   });
+  if (tally.problems.some(isFiled)) await announceFiled();
   const failure = failureOf(tally);
   if (failure) notices.show("bad", failure);
 }
 
 function failureOf({ problems }: Tally): string | undefined {
-  return problems[0] && words.someFailed(problems.length, problemText(problems[0]));
+  const failed = problems.filter((problem) => !isFiled(problem));
+  return failed[0] && words.someFailed(failed.length, problemText(failed[0]));
 }
 
 /** One press, without a question: after a goal every second counts. */
@@ -82,7 +85,9 @@ export function SuspendAll() {
     const tally = await stops.resume();
     setResuming(false);
     const failure = failureOf(tally);
-    notices.show(failure ? "bad" : "good", failure ?? words.resumedAll(tally.done));
+    const waits = tally.problems.some(isFiled);
+    if (waits) await announceFiled();
+    if (failure || !waits) notices.show(failure ? "bad" : "good", failure ?? words.resumedAll(tally.done));
   };
   const count = stops.stopped.value.length;
   return (

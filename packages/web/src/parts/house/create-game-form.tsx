@@ -17,6 +17,7 @@ import { Choice, Field } from "../controls/field.tsx";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
 import { DepthChoice, useDepth } from "../games/depth-choice.tsx";
 import { DescriptionField, takesDescriptions } from "../games/describe-game.tsx";
+import { announceFiled, isFiled } from "../inbox/requests.ts";
 
 const OUTCOMES_MIN = 2;
 const OUTCOMES_MAX = 32;
@@ -70,7 +71,9 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
     );
     if (decision.type === "accepted") await describe(decision.value.id, formText(typed, "description"));
     busy.value = false;
-    trouble.value = decision.type === "accepted" ? "" : problemText(decision.problem);
+    const waits = decision.type === "refused" && isFiled(decision.problem);
+    trouble.value = decision.type === "accepted" || waits ? "" : problemText(decision.problem);
+    if (waits) await announceFiled();
     if (decision.type !== "accepted") return;
     games.put(decision.value);
     if (!staysHere) return router.go(`/games/${decision.value.id}`);

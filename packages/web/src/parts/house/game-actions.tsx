@@ -2,11 +2,12 @@ import type { GameStatus } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, games, notices } from "../../client.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { problemText, strings } from "../../strings/staff.ts";
+import { strings } from "../../strings/staff.ts";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
 import { StopToggle } from "../desk/stop-toggle.tsx";
 import { ActionDialog } from "../staff/action-dialog.tsx";
 import { SettleDialog } from "./settle-dialog.tsx";
+import { announceRefusal } from "../inbox/requests.ts";
 
 type Action =
   "suspend" | "resume" | "close" | "void" | "settle" | "resettle" | "unvoid" | "reschedule" | "reopen";
@@ -100,7 +101,7 @@ export function StatusButton({ game }: { game: LiveGame }) {
   const change = async (): Promise<void> => {
     const answer = await commands.changeStatus(game.id, action, "");
     if (answer.ok) games.put(answer.value);
-    else notices.show("bad", problemText(answer.problem));
+    else announceRefusal(answer.problem);
   };
   return <StopToggle action={action} onPress={() => void change()} />;
 }

@@ -5,8 +5,10 @@ import { useEffect } from "preact/hooks";
 import { commands, notices, session } from "../../client.ts";
 import { rights } from "../../may.ts";
 import { inbox as words } from "../../strings/inbox.ts";
+import { problemText } from "../../strings/staff.ts";
 import { decidesOnly, isWaiting, resultsOf, type Subject, subjectsOf } from "../../trading/requests.ts";
-import { inbox, readInbox, type WaitingRequest } from "./use-inbox.ts";
+import { type Sent, useSubmit } from "../controls/use-submit.ts";
+import { inbox, ownRequests, readInbox, type WaitingRequest } from "./use-inbox.ts";
 
 /** The matches whose result or correction waits for a second admin, as far as this user may know. */
 export const awaitedResults = computed(() =>
@@ -35,11 +37,36 @@ export function isFiled(problem: Problem): boolean {
 /** Resolves once the rows show the new request. */
 export async function announceFiled(): Promise<void> {
   await readInbox();
+  // A new request answers the end of an earlier one.
+  const asked = (inbox.peek()?.approvals ?? []).filter(isOwn).map(({ path }) => path);
+  for (const { id, path } of ownRequests.peek().ended)
+    if (asked.includes(path)) ownRequests.peek().dismiss(id);
   notices.show("good", words.asked);
 }
 
-export function withdraw({ id }: Pick<WaitingRequest, "id">) {
-  return commands.call("DELETE /api/admin/inbox/:id", { params: { id } });
+/** For a press that has no form to show its refusal in. */
+export function announceRefusal(problem: Problem): void {
+  if (isFiled(problem)) void announceFiled();
+  else notices.show("bad", problemText(problem));
+}
+
+/** Sends a guarded form that is no dialog. A request that waits for approval is no trouble, and not done either. */
+export function useGuardedSubmit<Value>(
+  send: (form: FormData, key: string) => Sent<Value>,
+  onDone: (value: Value) => void,
+) {
+  const { trouble, ...rest } = useSubmit(async (form, key) => {
+    const answer = await send(form, key);
+    if (typeof answer !== "string" && !answer.ok && isFiled(answer.problem)) await announceFiled();
+    return answer;
+  }, onDone);
+  return { ...rest, trouble: typeof trouble !== "string" && trouble && isFiled(trouble) ? null : trouble };
+}
+
+export async function withdraw({ id }: Pick<WaitingRequest, "id">) {
+  const answer = await commands.call("DELETE /api/admin/inbox/:id", { params: { id } });
+  if (answer.ok && answer.value.changed) ownRequests.peek().dismiss(id);
+  return answer;
 }
 
 /** The user's own earlier decisions on this subject, which a new one replaces. */

@@ -1,14 +1,16 @@
 // Shows requests for approval where their work was entered.
+import "../../styles/requests.css";
 import type { ComponentChildren } from "preact";
 import { games, notices } from "../../client.ts";
 import { factsText } from "../../matches/facts-text.ts";
+import type { EndedRequest } from "../../stores/own-requests.ts";
 import { inbox as words } from "../../strings/inbox.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { formatMoney } from "../../text/money.ts";
 import { isWaiting, resultsOf, type Subject, subjectsOf } from "../../trading/requests.ts";
-import { userName } from "../staff/links.tsx";
+import { GameLink, MatchLink, userName } from "../staff/links.tsx";
 import { isOwn, replacedBy, requestsAbout, withdraw } from "./requests.ts";
-import { inbox, readInbox, type WaitingRequest } from "./use-inbox.ts";
+import { inbox, ownRequests, readInbox, type WaitingRequest } from "./use-inbox.ts";
 
 /** The requests that have no row of their own, by the screens on which they are made. */
 const OF_SCREEN: Readonly<Record<string, RegExp>> = {
@@ -24,14 +26,25 @@ const OF_SCREEN: Readonly<Record<string, RegExp>> = {
 
 /** What waits for approval about a match, a bet or another subject, in its row. */
 export function Waiting({ about }: { about: Subject }) {
-  return requestsAbout(about).map((request) => <Request key={request.id} request={request} about={about} />);
+  const waiting = requestsAbout(about);
+  if (waiting.length > 0)
+    return waiting.map((request) => <Request key={request.id} request={request} about={about} />);
+  const last = ownRequests.value.ended.findLast((request) => subjectsOf(request).includes(about));
+  return last && <Ended request={last} about={about} />;
 }
 
 export function WaitingOnScreen({ name }: { name: string | undefined }) {
   const paths = OF_SCREEN[name ?? ""];
-  return (inbox.value?.approvals ?? [])
-    .filter((request) => subjectsOf(request).length === 0 && paths?.test(request.path))
-    .map((request) => <Request key={request.id} request={request} />);
+  const isHere = (request: WaitingRequest): boolean =>
+    subjectsOf(request).length === 0 && paths?.test(request.path) === true;
+  return [
+    ...(inbox.value?.approvals ?? [])
+      .filter(isHere)
+      .map((request) => <Request key={request.id} request={request} />),
+    ...ownRequests.value.ended
+      .filter((request) => name === "inbox" || isHere(request))
+      .map((request) => <Ended key={request.id} request={request} />),
+  ];
 }
 
 /** In a dialog that decides this subject: what the new request replaces, and what would wait next to it. */
@@ -71,13 +84,28 @@ function Request({ request, about }: { request: WaitingRequest; about?: Subject 
   // A request for several matches is retracted in the inbox, which shows them all.
   const mayRetract = isOwn(request) && request.state !== "approved" && subjectsOf(request).length <= 1;
   return (
-    <span class={isWaiting(request) ? "waiting" : "waiting ended"} data-testid="waiting">
+    <span class={isWaiting(request) ? "request" : "request ended"} data-testid="waiting">
       <a href="/admin/inbox">{`${words.states[request.state]}: ${requestText(request, about)}`}</a>
       {mayRetract && (
         <button type="button" class="link" onClick={() => void retract()}>
           {words.withdraw}
         </button>
       )}
+    </span>
+  );
+}
+
+/** A request of the user's that has left the inbox without their doing. Away from its row, it names its match or game. */
+function Ended({ request, about }: { request: EndedRequest; about?: Subject }) {
+  const [kind, id] = (about ? [] : subjectsOf(request)[0]?.split("/")) ?? [];
+  return (
+    <span class="request ended" data-testid="ended">
+      {kind === "fixtures" && <MatchLink id={Number(id)} />}
+      {kind === "games" && <GameLink id={Number(id)} />}
+      <span>{`${words.ends[request.end]}: ${requestText(request, about)}`}</span>
+      <button type="button" class="link" onClick={() => ownRequests.peek().dismiss(request.id)}>
+        {words.dismiss}
+      </button>
     </span>
   );
 }

@@ -3,8 +3,8 @@ import { useState } from "preact/hooks";
 import { commands, notices } from "../../client.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
-import { problemText } from "../../strings/staff.ts";
 import { FigureInput } from "./figure-input.tsx";
+import { announceRefusal } from "../inbox/requests.ts";
 
 /** The most that the house may lose on each market of a match. */
 export function MatchLimit({
@@ -21,7 +21,7 @@ export function MatchLimit({
   const send = async (marginMax: number): Promise<void> => {
     const body = { marginMax, reason: words.limitReason };
     const answer = await commands.call("PUT /api/fixtures/:id/limit", { params: { id: fixture.id }, body });
-    if (!answer.ok) return notices.show("bad", problemText(answer.problem));
+    if (!answer.ok) return announceRefusal(answer.problem);
     setSet({ from: read, to: marginMax });
     notices.show("good", words.limitSet(fixture.name, formatMoney(marginMax)));
   };

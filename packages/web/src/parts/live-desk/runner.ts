@@ -1,7 +1,7 @@
 import type { Answer, FixtureDetail } from "@quorumbook/client";
-import { commands, fixtures, notices, serverClock } from "../../client.ts";
+import { commands, fixtures, serverClock } from "../../client.ts";
 import { MatchRunner } from "../../stores/match-runner.ts";
-import { problemText } from "../../strings/staff.ts";
+import { announceRefusal } from "../inbox/requests.ts";
 
 export const runner = new MatchRunner({ commands, now: () => serverClock.now.peek() });
 
@@ -9,5 +9,5 @@ export const runner = new MatchRunner({ commands, now: () => serverClock.now.pee
 export async function show(change: Promise<Answer<FixtureDetail>>): Promise<void> {
   const answer = await change;
   if (answer.ok) fixtures.put(answer.value, answer.index);
-  else notices.show("bad", problemText(answer.problem));
+  else announceRefusal(answer.problem);
 }

@@ -3,7 +3,7 @@ import { commands, rules } from "../../client.ts";
 import { site } from "../../site.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
-import { useSubmit } from "../controls/use-submit.ts";
+import { useGuardedSubmit } from "../inbox/requests.ts";
 import { Panel } from "../staff/panel.tsx";
 import { Trouble } from "../staff/trouble.tsx";
 
@@ -11,7 +11,7 @@ import { Trouble } from "../staff/trouble.tsx";
 export function Privacy() {
   const isPrivate = rules.value?.membersOnly === true;
   const words = organiser.privacy[isPrivate ? "on" : "off"];
-  const { isBusy, trouble, onSubmit } = useSubmit(
+  const { isBusy, trouble, onSubmit } = useGuardedSubmit(
     (_, key) => commands.setRules({ membersOnly: !isPrivate, reason: words.change }, key),
     (changed) => (rules.value = changed),
   );

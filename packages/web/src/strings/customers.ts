@@ -129,6 +129,7 @@ export const customers = {
     operator: "Operator",
     admin: "Admin",
   } satisfies Record<Role, string>,
+  clubRoles: { bettor: "Member", admin: "Organiser" },
   email: "Email address",
   noEmail: "No confirmed address",
   signIn: "Sign-in",
@@ -140,7 +141,7 @@ export const customers = {
     noPasskey: "Correct password, but no passkey",
     locked: "Locked out",
     wait: (seconds: number) =>
-      `For another ${seconds}s, except from locations the customer has signed in from before`,
+      `For another ${seconds}s, except from locations the user has signed in from before`,
   },
   allowed: "Allowed",
   blocked: "Blocked",
@@ -151,6 +152,6 @@ export const customers = {
     "Two-admin approval is on, so use the server's command line to create reset links or to add admins, traders and cashiers.",
   resetPasskeys: "Remove all passkeys",
   resetHint:
-    "For users who have lost all their passkeys and recovery codes. Verify their identity first, as the password alone will then be enough to sign in.",
+    "For users who have lost all their passkeys and recovery codes. Make sure that the account's owner has asked for this, as the password alone will then be enough to sign in.",
   passkeysReset: "Passkeys removed.",
 } as const;

@@ -534,7 +534,7 @@ export const de: typeof strings = {
     badName:
       "Ein Benutzername hat 3 bis 32 Buchstaben von A bis Z, Ziffern, Punkte, Binde- oder Unterstriche. Er ist keine E-Mail-Adresse.",
     badInput: "Das kann so nicht angenommen werden. Prüfen Sie Ihre Eingabe.",
-    other: "Das hat nicht geklappt. Versuchen Sie es erneut, oder fragen Sie den Kundendienst.",
+    other: "Das hat nicht geklappt. Versuchen Sie es erneut, oder sagen Sie uns Bescheid.",
   },
   settled: {
     won: (name, paid) => `Gewonnen: ${name}. ${paid} ausgezahlt.`,

@@ -530,7 +530,7 @@ export const es: typeof strings = {
     badName:
       "Un nombre de usuario tiene de 3 a 32 letras de la A a la Z, sin acentos ni ñ, cifras, puntos, guiones o guiones bajos. No es una dirección de correo.",
     badInput: "No se puede aceptar así. Revisa lo que has escrito.",
-    other: "No ha funcionado. Inténtalo de nuevo o contacta con soporte.",
+    other: "No ha funcionado. Inténtalo de nuevo y avísanos si se repite.",
   },
   settled: {
     won: (name, paid) => `Ganada: ${name}. Pago de ${paid}.`,

@@ -532,7 +532,7 @@ export const it: typeof strings = {
     badName:
       "Un nome utente ha da 3 a 32 lettere dalla A alla Z, cifre, punti, trattini o trattini bassi. Non è un indirizzo e-mail.",
     badInput: "Così non si può accettare. Controlla ciò che hai inserito.",
-    other: "Non ha funzionato. Riprova o chiedi all'assistenza.",
+    other: "Non ha funzionato. Riprova e avvisaci se succede ancora.",
   },
   settled: {
     won: (name, paid) => `Vinta: ${name}. Pagati ${paid}.`,

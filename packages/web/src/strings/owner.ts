@@ -35,7 +35,7 @@ export const owner = {
       `${count.toLocaleString()} of ${most.toLocaleString()} characters`,
     texts: "Messages and terms",
     preview: "Preview",
-    unsaved: "Customers will see your changes once you save them.",
+    unsaved: "Visitors will see your changes once you save them.",
     isPreview: "This is a preview. Only you can see these changes.",
     notice: "Site-wide notice",
     verificationText: "Verification instructions for new customers",

@@ -41,7 +41,7 @@ export const problems = {
     not_verified: "We need to verify your account first. See your account page for details.",
   },
   refusals: {
-    clock: "Betting is paused because the server’s clock has jumped. The operator needs to confirm the time.",
+    clock: "This is paused because the server’s clock has jumped. An admin needs to confirm the time.",
     wait: (seconds: number) =>
       `Too many attempts. Try again in ${seconds === 1 ? "a second" : `${seconds} seconds`}.`,
     limit: (left: string) => `This would exceed a limit you have set. You have ${left} remaining.`,
@@ -53,7 +53,7 @@ export const problems = {
     badName:
       "Your username must be 3 to 32 characters long and use only letters (A to Z), numbers, dots, hyphens or underscores. It cannot be an email address.",
     badInput: "Please check your details and try again.",
-    other: "Something went wrong. Try again or contact support.",
+    other: "Something went wrong. Try again, and tell us if it keeps happening.",
   },
   badAmount: (example: string) => `Enter an amount like ${example}.`,
   settled: {

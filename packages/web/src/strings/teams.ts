@@ -17,7 +17,7 @@ export const teams = {
   join: "Merge",
   joinTitle: (team: string) => `Add another name for ${team}`,
   joinHint:
-    "If another team has this name, the two are merged. Results under either name will settle this team's matches.",
+    "If another team has this name, the two are merged. Results under either name will count for this team's matches.",
   otherName: "Name",
   part: "Split",
   partTitle: (team: string) => `Split a team from ${team}`,

@@ -7,6 +7,7 @@ import { ExportButton } from "../parts/staff/export-button.tsx";
 import { customerPath, userName } from "../parts/staff/links.tsx";
 import { PagedTable } from "../parts/staff/paged.tsx";
 import { isRoom } from "../site.ts";
+import { isPointsOnly } from "../parts/club/has-rounds.ts";
 import { Screen } from "../parts/staff/panel.tsx";
 import { strings } from "../strings/staff.ts";
 
@@ -30,7 +31,8 @@ const COLUMNS: readonly Column<AccountDeed>[] = [
   {
     name: words.details,
     kind: "wide",
-    cell: ({ before, after }) => [before, after].filter(Boolean).join(" → "),
+    cell: ({ before, after }) =>
+      [before, after].flatMap((text) => (text ? inOwnWords(text) : [])).join(" → "),
   },
 ];
 
@@ -45,6 +47,11 @@ const EXPORTED: Record<string, (entry: AccountDeed) => Cell> = {
   before: (entry) => entry.before,
   after: (entry) => entry.after,
 };
+
+/** A detail may be a role, for which a points club has its own name. */
+function inOwnWords(detail: string): string {
+  return (isPointsOnly.value && new Map(Object.entries(strings.customers.clubRoles)).get(detail)) || detail;
+}
 
 /** Sign-ins, refusals and changes of accounts: of everybody, or of one user. */
 export function AccessLogPage({ userId }: { userId: string | undefined }) {

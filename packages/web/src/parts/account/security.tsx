@@ -1,4 +1,4 @@
-import type { UserSession } from "@quorumbook/client";
+import type { Page, UserSession } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { commands, notices } from "../../client.ts";
@@ -7,6 +7,7 @@ import { rights } from "../../may.ts";
 import { doors } from "../../strings/doors.ts";
 import { security } from "../../strings/security.ts";
 import { problemText, strings } from "../../strings.ts";
+import { isPointsOnly } from "../club/has-rounds.ts";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { OwnKeys } from "./own-keys.tsx";
@@ -16,10 +17,17 @@ import { ShownName } from "./shown-name.tsx";
 import { WaysIn } from "./ways-in.tsx";
 
 const words = security.sessions;
+const NO_KEYS = { ok: true, value: null, index: 0 } as const;
 
 /** The user's shown name, password, mail address, passkeys, sessions and keys. */
 export function Security() {
   const { value: site } = useAnswer(() => commands.doors.site(), []);
+  // A points club has no use for keys, but a member must be able to revoke one that they have.
+  const hidesKeys = isPointsOnly.value && rights.value === null;
+  const { value: keys } = useAnswer<Page<unknown> | null>(
+    async () => (hidesKeys ? await commands.keys(null) : NO_KEYS),
+    [hidesKeys],
+  );
   return (
     <div>
       {site?.showNames && <ShownName />}
@@ -35,7 +43,7 @@ export function Security() {
       <Folded title={words.title}>
         <Sessions />
       </Folded>
-      {rights.value === null && (
+      {rights.value === null && (!isPointsOnly.value || !!keys?.items.length) && (
         <Folded title={doors.keys}>
           <OwnKeys />
         </Folded>

@@ -10,7 +10,7 @@ import { useAnswer } from "../controls/use-answer.ts";
 import { Icon } from "../graphics/icon.tsx";
 import { roundName, Unread, winnersText } from "./club-parts.tsx";
 import { League } from "./league.tsx";
-import { readRounds, type Season } from "./read-tables.ts";
+import { readPointsTable, readRounds, type Season } from "./read-tables.ts";
 import { useClubChanges } from "./use-club-changes.ts";
 
 type Round = RouteAnswer<"GET /api/rounds" | "GET /api/points/rounds">["items"][number];
@@ -77,11 +77,12 @@ export function RoundTables({ seasons }: { seasons: readonly Season[] }) {
       )}
       <League
         key={round?.id ?? season}
-        read={(page) =>
-          commands.call(shown.game ? "GET /api/points/standings" : "GET /api/standings", {
-            query: { ...page, ...(round ? { round: round.id } : { season }) },
-          })
-        }
+        read={(page) => {
+          const query = { ...page, ...(round ? { round: round.id } : { season }) };
+          return shown.game
+            ? readPointsTable(query, round?.id ?? current)
+            : commands.call("GET /api/standings", { query });
+        }}
         isRound={round !== undefined}
         ifEmpty={<NoResults round={round} text={shown.game ? inPoints.nobody : words.nobody} />}
         sharedAs={

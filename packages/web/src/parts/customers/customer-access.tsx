@@ -6,6 +6,7 @@ import { formatTime } from "../../text/time.ts";
 import { may, rights } from "../../may.ts";
 import { owner } from "../../strings/owner.ts";
 import { strings } from "../../strings/staff.ts";
+import { isPointsOnly } from "../club/has-rounds.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Choice } from "../controls/field.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
@@ -29,6 +30,10 @@ export function CustomerAccess({ userId, revision }: { userId: string; revision:
   const isOwn = userId === session.user.value?.id;
   // Where actions need two admins, one of them neither removes another nor lets anybody into such a role.
   const serverRoles = rights.value?.ofServer.serverRoles ?? [];
+  // A points club has no work for the other roles.
+  const roles: Readonly<Record<string, string>> = isPointsOnly.value
+    ? { [user.role]: words.roles[user.role], ...words.clubRoles }
+    : words.roles;
   const isServers = serverRoles.includes(user.role);
   const isChangeable = !isOwn && !(isServers && (user.role === "admin" || user.disabled));
   return (
@@ -39,7 +44,7 @@ export function CustomerAccess({ userId, revision }: { userId: string; revision:
       <Facts
         testId="customer-access"
         facts={[
-          [words.role, words.roles[user.role]],
+          [words.role, roles[user.role]!],
           ...(person ? [[words.email, person.email ?? words.noEmail] as const] : []),
           [words.signIn, user.disabled ? words.blocked : words.allowed],
           ...(person ? loginFacts(person.logins) : []),
@@ -81,7 +86,7 @@ export function CustomerAccess({ userId, revision }: { userId: string; revision:
             <Choice
               name="role"
               label={words.role}
-              choices={words.roles}
+              choices={roles}
               without={serverRoles.filter((role) => role !== user.role)}
               initial={user.role}
             />

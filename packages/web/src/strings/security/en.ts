@@ -31,7 +31,7 @@ export const en = {
     title: "Passkeys",
     intro:
       "Once you add a passkey, you will need your phone, laptop or security key as well as your password to sign in.",
-    required: "Staff must use a passkey. Without one, they only have customer access.",
+    required: "Your role needs a passkey. Without one, you have no more rights than any other user.",
     name: "Passkey name",
     nameExample: "My phone",
     added: "Added",

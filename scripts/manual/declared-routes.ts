@@ -35,7 +35,7 @@ const BOOK_SUBJECTS = {
   "Teams and feeds": /\/teams|\/competitions|\/ratings|\/form|\/feeds/,
   "Receipts and draws": /\/receipt|\/checkpoint|\/draw|\/reveal/,
   "A club":
-    /\/(?:table|seasons|rounds|standings|visit|picks|bulletin|allowance|overdue-results|proposal)|^\/api\/(?:members|results)/,
+    /\/(?:table|seasons|missing-picks|rounds|standings|visit|picks|bulletin|allowance|overdue-results|proposal)|^\/api\/(?:members|results)/,
   "A game for points": /^\/api\/(?:round$|(?:admin\/)?points\/.*)|\/(?:pick|joker)$/,
   "A room": /\/room/,
   Customers: /\/users|\/search|\/winners|\/customers/,

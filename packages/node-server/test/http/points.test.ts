@@ -280,3 +280,34 @@ it("a question with 64 answers stays out of the fields that end at 32", async ()
   for (const row of [items[0], own])
     expect(row?.cells).toEqual([{ pick: {}, answer: 64, joker: false, points: 5 }]);
 });
+
+it("tells an admin how many open matches each member has left, and nothing of their picks", async () => {
+  const { node, day, match, pick, sheet } = await open();
+  const [first, second, third] = [await match(HOUR, "1"), await match(2 * HOUR, "1"), await match(DAY, "2")];
+  await Promise.all([pick(first, 1), pick(second, 2), pick(first, 0, "bob"), pick(third, 0, "bob")]);
+  const path = "/api/admin/missing-picks?members=ann,bob,new";
+  const missing = async (query = "") => (await day.admin("GET", path + query)).body;
+  const left = (...counts: number[]) =>
+    ["ann", "bob", "new"].map((userId, place) => ({ userId, missing: counts[place] }));
+  const { round, next } = await sheet();
+  expect(await missing()).toMatchObject({ round: { number: 1 }, matches: 2, items: left(0, 1, 2) });
+  expect(await missing(`&round=${next?.id}`)).toMatchObject({ matches: 1, items: left(1, 0, 1) });
+  expect((await node.get(path, { as: "ann" })).status).toBe(403);
+  expect((await day.admin("GET", `${path},system`)).status).toBe(400);
+
+  await day.pass(HOUR);
+  expect(await missing()).toMatchObject({ round: { number: 1 }, matches: 1, items: left(0, 1, 1) });
+  await day.pass(HOUR);
+  expect(await missing(`&round=${round?.id}`)).toMatchObject({ round: { number: 2 }, items: left(1, 0, 1) });
+  await day.pass(DAY);
+  expect(await missing()).toEqual({ round: null, matches: 0, nextStartsAt: null, items: [] });
+});
+
+it("counts the matches without a member's bet in a season for money", async () => {
+  const { day, match } = await open(null);
+  const [first] = [await match(HOUR, "1"), await match(2 * HOUR, "1")];
+  await day.bet("ann", first.result, "opt1", 100);
+  expect((await day.admin("GET", "/api/admin/missing-picks?members=ann,bob")).body).toMatchObject({
+    items: [{ missing: 1 }, { missing: 2 }],
+  });
+});

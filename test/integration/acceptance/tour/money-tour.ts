@@ -122,6 +122,7 @@ export async function tourMoney({
       400,
       "invalid_request",
     );
+    expect((await admin.get(`/api/admin/missing-picks?members=${userId}`)).body).toHaveProperty("items");
     expect((await admin.get("/api/admin/seasons/next")).body).toMatchObject({ season: 2, isPossible: false });
     expect((await admin.post("/api/admin/seasons", { season: 2 })).body).toMatchObject({
       code: "not_play_money",

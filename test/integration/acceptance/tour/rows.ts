@@ -39,6 +39,7 @@ export const NODE_ROUTES = [
   "GET /api/points/members/{id}",
   "GET /api/points/adjustments",
   "POST /api/admin/points/adjustments",
+  "GET /api/admin/missing-picks",
   "GET /api/admin/seasons/next",
   "POST /api/admin/seasons",
   "GET /api/fixtures/{id}/picks",

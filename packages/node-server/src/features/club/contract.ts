@@ -120,6 +120,31 @@ export const SEASON_ROUTES = {
     query: closed({ since: Type.Optional(Time), consistency: Consistency }),
     answer: VisitAnswer,
   },
+  "GET /api/admin/missing-picks": {
+    summary: "How many open matches of a round lack each member's pick",
+    description:
+      "It takes the next round with open matches, unless `round` has some. In a season for money, it counts " +
+      "matches without a bet.",
+    query: closed({
+      members: Type.Optional(
+        Type.String({
+          pattern: "^[^,]{1,128}(,[^,]{1,128}){0,49}$",
+          description: "up to 50 ids, with commas",
+        }),
+      ),
+      round: Type.Optional(RoundId),
+      consistency: Consistency,
+    }),
+    answer: closed({
+      round: orNull(RoundAnswer),
+      matches: Count,
+      nextStartsAt: orNull(Time),
+      items: Type.Array(closed({ userId: UserId, missing: Count })),
+    }),
+    access: "admin",
+    scopes: ["read"],
+    staff: [],
+  },
   "GET /api/admin/seasons/next": {
     summary: "What a new season would do",
     description: "`level` is the balance with which every member would begin.",

@@ -162,7 +162,7 @@ test("four members play three rounds and begin a new season, and each message ar
 
   await signIn(boss.page, system.admin.username, system.admin.password);
   await tick(boss.page, "On this device", /overdue/);
-  await boss.page.goto("/admin/club");
+  await boss.page.goto("/admin/club#settings");
   await boss.page.getByLabel("Webhook").fill(outside.webhooks.discord);
   await press(boss.page, "Connect");
   await boss.page.getByText("Connected to Discord.").waitFor();
@@ -282,14 +282,12 @@ test("four members play three rounds and begin a new season, and each message ar
   expect(await onPhone(cleo.page)).toEqual([]);
   await arrives("A proposed result waits for you.\nSouthfield – Westhaven", "boss");
   await boss.page.goto("/");
-  await boss.page.getByText("submitted by Cléo").waitFor();
   await boss.page.getByRole("link", { name: "Enter now" }).click();
-  await boss.page.getByText("Connected to Discord.").waitFor();
   await boss.page.getByText("2–1 (1–0) submitted by Cléo").waitFor();
   await picture(boss.page, "club-organiser");
   expect(await onPhone(boss.page)).toEqual([]);
   await press(boss.page, "Confirm");
-  await boss.page.getByText("Southfield – Westhaven finished 2–1. Bets have been settled.").first().waitFor();
+  await boss.page.getByText("1 result saved. Bets have been settled.").first().waitFor();
   await arrives("3 result", "juergen", "chat");
 
   // The source's late result is another one.
@@ -300,6 +298,7 @@ test("four members play three rounds and begin a new season, and each message ar
   await expect.poll(() => call("GET", "/api/fixtures/6")).toMatchObject({ facts: { score: [3, 1] } });
 
   // The season ends.
+  await boss.page.getByText("Settings", { exact: true }).click();
   await press(boss.page, "Enter answer");
   await boss.page.getByLabel("Correct answer").selectOption("Northgate");
   await press(boss.page, "Enter answer");

@@ -104,7 +104,6 @@ test("a club opens with init and start, and its members get in by invitation, ma
   const admin = await open("/admin/invitations", DESKTOP);
   await signIn(admin, "admin", adminPassword);
   await press(admin, "Invite people");
-  await press(admin, "Invite people");
   await admin.getByRole("img", { name: "Invitation QR code" }).waitFor();
   const invitation = await admin.getByLabel("Send this link").inputValue();
 

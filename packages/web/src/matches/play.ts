@@ -82,3 +82,8 @@ export function withShortNames(label: string, fixture: Fixture | undefined): str
     sides.sort((one, other) => other.name.length - one.name.length),
   );
 }
+
+/** Whether the result says who goes through. Outside football, a second leg's winner is only that of the match. */
+export function decidesTie(match: Fixture): boolean {
+  return match.knockOut !== undefined && (sportOf(match) === "football" || match.tie?.leg === undefined);
+}

@@ -51,6 +51,7 @@ export const organiser = {
     title: "Feed updates",
     differs: (count: number) => `The feed suggests ${counted(count, "change")}.`,
     compare: "Compare",
+    says: (reason: string) => `from the feed: ${reason}`,
   },
   privacy: {
     title: "Club visibility",
@@ -69,26 +70,103 @@ export const organiser = {
   overdue: (count: number) => `${counted(count, "result")} ${count === 1 ? "is" : "are"} overdue.`,
   enter: "Enter now",
   held: "Notifications were paused when a backup was restored.",
+  settings: { title: "Settings", hint: "Matches, points, season questions, chat, rules and the next season" },
+  checklist: {
+    title: "Get your club playing",
+    progress: (done: number) => `${done} of 3 steps done`,
+    ready: "All set. This list closes when the first member has joined.",
+    done: "Done",
+    toDo: "To do",
+    game: "Game",
+    money: "Members bet play money.",
+    matches: "Matches",
+    noMatches: "Import a fixture list from a file or a spreadsheet, or add matches one by one.",
+    toPlay: (count: number, competitions: string) =>
+      `${count} ${count === 1 ? "match" : "matches"} to play in ${competitions}.`,
+    invite: "Invitation",
+  },
+  toPick: {
+    picks: {
+      title: (count: number, all: number) => `Still to pick: ${count} of ${counted(all, "member")}`,
+      done: "Everybody has picked",
+    },
+    bets: {
+      title: (count: number, all: number) => `Still to bet: ${count} of ${counted(all, "member")}`,
+      done: "Everybody has bet on every match",
+    },
+    next: (round: string, start: string) => `${round} · next match ${start}`,
+    left: (count: number) => `${count} left`,
+    more: (count: number) => `Show ${count} more`,
+    reminder: "Reminder",
+    copy: "Copy reminder",
+    copied: "Copied. Paste it into your chat.",
+    notCopied: "Copy this text into your chat.",
+  },
   results: {
     title: "Results to enter",
-    none: "No matches awaiting a result.",
-    proposed: "Results to confirm",
+    others: "From other rounds",
+    round: "Round",
+    earlier: "Previous round",
+    later: "Next round",
+    progress: (count: number, all: number) => `${count} of ${counted(all, "result")}`,
+    states: { postponed: "Postponed", abandoned: "Called off" },
+    live: (score: string) => `Live ${score}`,
+    fields: { score: "Score", halfTime: "Half-time", scoreAfterOvertime: "After extra time" },
+    fieldOf: {
+      score: (team: string) => `${team} score`,
+      halfTime: (team: string) => `${team} at half-time`,
+      scoreAfterOvertime: (team: string) => `${team} after extra time`,
+    },
+    whoWon: "Who won?",
+    through: "Who went through?",
+    drawn: "Draw or tie",
+    regularTime: "The score excludes extra time.",
+    early: "This match has only just started. Save only its final score.",
     confirm: "Confirm",
-    ending: (winner: string | undefined) => (winner === undefined ? "in a draw" : `in a win for ${winner}`),
-    save: "Save result",
-    other: "More",
-    hint: "Results count immediately. To postpone a match, choose “More”.",
-    counted: (match: string, score: string) => `${match} finished ${score}. Points have been awarded.`,
-    saved: (match: string, score: string, waiting: number) =>
-      `${match} finished ${score}. Bets have been settled${waiting === 0 ? "" : `, except on ${counted(waiting, "market")}. To complete the result, go to Club, then Desk`}.`,
+    lacking: (day: string) =>
+      `Some bets need more than this result, and are voided on ${day} without it. Complete it under`,
+    doubted: "This sport does not allow that score. Correct it here, or confirm it under",
+    corrects: (before: string, after: string) => `Save corrects ${before} to ${after}.`,
+    pointsFollow: "Points and leaderboards change with it, and members see both results.",
+    betsFollow: (paid: string, takenBack: string) =>
+      `Its bets then pay ${paid}, and ${takenBack} is taken back.`,
+    unsaved: "Not saved",
+    hints: {
+      begun: "Type the scores, then save them all. To correct one, type over it.",
+      coming: "You can enter a score once its match has started.",
+    },
+    typed: (results: number, corrections: number) =>
+      [results > 0 && counted(results, "result"), corrections > 0 && counted(corrections, "correction")]
+        .filter(Boolean)
+        .join(" and "),
+    save: "Save",
+    discard: "Discard",
+    saved: (count: number, isForPoints: boolean) =>
+      `${counted(count, "result")} saved. ${isForPoints ? "Points have been awarded." : "Bets have been settled."}`,
+    failed: (count: number) =>
+      `${counted(count, "result")} not saved. See the marked ${count === 1 ? "row" : "rows"}.`,
+    incomplete: {
+      score: "Enter both scores as whole numbers.",
+      halfTime: "Enter both half-time scores, or neither.",
+      scoreAfterOvertime: "Enter both scores after extra time, or neither.",
+      winner: "Choose the winner.",
+      startsAt: "Enter the time the match actually started. It cannot be in the future.",
+    },
+    inDoubt: "The server did not confirm this result. Save again: it will not count twice.",
+    startFiled: "The start time is awaiting approval. Save the result once it is approved.",
+    refusals: new Map([
+      ["already_settled", "Another result was recorded meanwhile. Save again to replace it with yours."],
+      ["preview_stale", "The match changed while this was being saved. Check the row, and save again."],
+    ]),
   },
   matches: {
     title: "Matches",
-    hint: "To correct a result, or to reschedule, postpone or call off a match, open the round and tap the match.",
-    enter: "Enter result",
-    correct: "Correct the result",
+    edit: "Edit result or start",
+    more: "More actions",
+    page: "Open the match",
+    postpone: "Postpone",
+    reschedule: "Reschedule",
     corrected: "The organiser has corrected the result",
-    move: "Reschedule or postpone",
     moveHint:
       "Picks and bets carry over. Leave the time blank to postpone the match. If it is not rescheduled within two days of its original start, it will be called off.",
     moveHintForPoints:
@@ -97,10 +175,8 @@ export const organiser = {
     callOffHint:
       "The match will not count and cannot be rescheduled. If it will be played later, postpone it instead.",
     otherStart: "Set actual start time",
-    notBegun: "Enter the time the match actually started. It cannot be in the future.",
     teams: "Edit teams",
     newStart: "New start time (if known)",
-    save: "Save",
   },
   question: {
     title: "Season questions",

@@ -58,7 +58,13 @@ export const owner = {
     end: "Revoke",
     endTitle: "Revoke this invitation?",
     none: "No invitations yet.",
-    link: "Send this link or let people scan the code. Neither will be shown again.",
+    link: "Send this link, or let people scan the code",
+    admits: (left: number, until: string) =>
+      `${left} ${left === 1 ? "place" : "places"} left, until ${until}. Only this browser can show the link again.`,
+    forClub: (places: number) => `One link admits up to ${places} people. Share it in your group chat.`,
+    elsewhere: "Your invitation still works, but only the browser that made it can show its link.",
+    another: "Make another link",
+    custom: "Custom invitation",
     share: "Share invitation",
     qrCode: "Invitation QR code",
     onlyHere:

@@ -11,7 +11,6 @@ import { ByDay } from "../parts/round/by-day.tsx";
 import { GameRules } from "../parts/round/game-rules.tsx";
 import { Grid } from "../parts/round/grid.tsx";
 import { PickLine } from "../parts/round/pick-line.tsx";
-import { PickedSoFar } from "../parts/round/picked-so-far.tsx";
 import { RoundHead } from "../parts/round/round-head.tsx";
 import { OtherRounds, StillOpen } from "../parts/round/round-notes.tsx";
 import { SeasonTop } from "../parts/round/season-top.tsx";
@@ -89,7 +88,6 @@ function Matches({ sheet, round }: { sheet: RoundSheet; round: PointsRound }) {
           line={(match) => <PickLine key={match.fixture.id} match={match} jokerOf={jokerOf} />}
         />
       </div>
-      {round.state === "coming" && <PickedSoFar round={round.id} />}
     </>
   );
 }

@@ -55,6 +55,7 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
     await admin.getByRole("dialog").getByRole("link", { name: "Audit log" }).waitFor();
     expect(await admin.getByRole("link", { name: /^(Today|Winners)$/ }).count()).toBe(0);
     await admin.getByRole("button", { name: "Close", exact: true }).click();
+    await admin.getByText("Settings", { exact: true }).click();
     await admin.getByRole("button", { name: "Make club private" }).click();
     await admin.getByText("Anyone can still join.").waitFor();
     await look("page", admin);
@@ -92,15 +93,31 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
     await ann.getByText("2–2 → Barton submitted by ann").waitFor();
     await look("proposal", ann);
     await admin.goto("/");
-    await admin.getByText("2–2 → Barton submitted by ann").waitFor();
-    await look("first", admin);
     await admin.getByRole("link", { name: "Enter now" }).click();
+    await admin.getByText("2–2 → Barton submitted by ann").waitFor();
+    await look("proposed", admin);
     await fill(admin, "1");
-    await admin.getByRole("button", { name: "Save result" }).click();
+    await admin.getByRole("button", { name: "Save", exact: true }).click();
     await ann.getByTestId("missing-results").waitFor({ state: "detached" });
     expect(await call("GET", `/api/fixtures/${played.fixtureId}`)).toMatchObject({
       facts: { score: [1, 1], winner: 2 },
     });
+  });
+
+  await step("a correction says what it does to the bets, and a half-time score is not one", async () => {
+    await admin.getByText("1 result saved.").waitFor();
+    await admin.getByLabel("Ashby score").fill("2");
+    await admin
+      .getByText(/corrects 1–1 → Barton to 2–1 → Ashby\. Its bets then pay \D*0\.00, and \D*[1-9]/)
+      .waitFor();
+    await look("correction", admin);
+    await admin.getByRole("button", { name: "Discard" }).click();
+    for (const team of ["Ashby", "Barton"]) await admin.getByLabel(`${team} at half-time`).fill("0");
+    expect(await admin.getByText("Save corrects").count()).toBe(0);
+    await admin.keyboard.press("Enter");
+    await expect
+      .poll(() => call("GET", `/api/fixtures/${played.fixtureId}`))
+      .toMatchObject({ facts: { score: [1, 1], halfTime: [0, 0], winner: 2 } });
   });
 
   await step("the round of a disabled member goes to the next one", async () => {

@@ -152,17 +152,20 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
 
   await step("a postponed match keeps the joker until it is called off", async () => {
     await admin.goto("/matches/2");
-    await press(admin, "Reschedule or postpone");
-    await press(admin, "Save");
+    await admin.getByRole("link", { name: "Edit result or start" }).click();
+    const row = admin.getByRole("listitem", { name: "Calder – Dunmore" });
+    await row.getByRole("button", { name: "Postpone" }).click();
+    await confirm(admin, "Postpone");
     await textOf(ann, "own-pick").toMatch(/Joker.*Your pick stands/);
     await look("postponed", admin);
+    await row.getByRole("button", { name: "More actions" }).click();
     await press(admin, "Call off match");
     await confirm(admin, "Call off match");
     await textOf(ann, "own-pick").toMatch(/Called off X\s*$/);
   });
 
   await step("the organiser pastes a table and takes points, and a member reads why", async () => {
-    await admin.goto("/admin/club");
+    await admin.goto("/admin/club#settings");
     await admin.getByText("This season:").waitFor();
     await look("club", admin);
     await press(admin, "Paste a table");
@@ -196,7 +199,7 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
     await textOf(admin, "members").toContain("Ann (ann)");
     await look("members", admin);
     await admin.getByRole("link", { name: "Invite" }).click();
-    await press(admin, "Invite people");
+    await press(admin, "Custom invitation");
     await confirm(admin, "Invite people");
     await press(admin, "Share invitation");
     await expect.poll(() => shared).toMatchObject([{ url: expect.stringContaining("#invitation=") }]);
@@ -204,7 +207,7 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
   });
 
   await step("the organiser asks a question, and corrects its answer", async () => {
-    await admin.goto("/admin/club");
+    await admin.goto("/admin/club#settings");
     await press(admin, "Ask a question");
     await admin.getByRole("combobox", { name: "Competition" }).selectOption(MATCHES[0]!.competition);
     await admin.getByRole("combobox", { name: "Ashby" }).waitFor();
@@ -234,7 +237,7 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
   });
 
   await step("side bets bring the money back, and an open bet stays in sight without them", async () => {
-    await admin.goto("/admin/club");
+    await admin.goto("/admin/club#settings");
     await press(admin, "Turn on side bets");
     await admin.getByText("Members can also bet").waitFor();
     const ben = await member("ben");
@@ -272,7 +275,7 @@ test("the organiser runs a match without odds, which is played before it has a n
   const read = async () => (await call<{ items: [Fixture] }>("GET", "/api/fixtures?q=Hexley")).items[0];
 
   await step("it is added to a round", async () => {
-    await admin.goto("/admin/club");
+    await admin.goto("/admin/club#settings");
     await press(admin, "Add a match");
     const fields = { competition: "Cup", round: "7", home: "Hexley", away: "Irwell", startsAt: typedTime(2) };
     for (const [name, text] of Object.entries(fields)) await dialog.locator(`[name=${name}]`).fill(text);
@@ -293,11 +296,14 @@ test("the organiser runs a match without odds, which is played before it has a n
 
   await step("its result comes with its real start, which can be corrected", async () => {
     const [first, second] = [typedTime(-3), typedTime(-4)];
-    await press(admin, "Enter result");
-    for (const side of [0, 1]) await dialog.locator("[name=score]").nth(side).fill("1");
-    await dialog.getByLabel("Match started at").fill(first);
-    await save("Save result");
+    await admin.getByRole("link", { name: "Edit result or start" }).click();
+    const row = admin.getByRole("listitem", { name: "Hexley – Irwell" });
+    for (const team of ["Hexley", "Irwell"]) await row.getByLabel(`${team} score`).fill("1");
+    await row.getByLabel("Match started at").fill(first);
+    await press(admin, "Save");
+    await admin.getByText("1 result saved.").waitFor();
     expect(await read()).toMatchObject({ state: "final", startsAt: new Date(first).toISOString() });
+    await row.getByRole("button", { name: "More actions" }).click();
     await press(admin, "Set actual start time");
     await dialog.getByLabel("Match started at").fill(second);
     await dialog.getByLabel("Reason").fill("Another time zone");
@@ -307,7 +313,7 @@ test("the organiser runs a match without odds, which is played before it has a n
   });
 
   await step("a file corrects its score, although that changes no market", async () => {
-    await admin.goto("/admin/club");
+    await admin.goto("/admin/club#settings");
     await press(admin, "Import results");
     await dialog.getByLabel("Paste spreadsheet rows").fill(`ref,homeGoals,awayGoals\n${ref},2,2`);
     await dialog.getByText("New or corrected results: 1.").waitFor();

@@ -229,12 +229,14 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
     },
   );
 
-  await step("the organiser corrects who went through, on the match's own page", async () => {
+  await step("the organiser corrects who went through, from the match's own page", async () => {
     await admin.goto("/matches/12");
-    await admin.getByRole("button", { name: "Correct the result" }).click();
-    for (const side of ["Italy", "England"]) await admin.getByLabel(`${side} score`).fill("1");
-    await admin.getByLabel("Who went through?").selectOption("Italy");
-    await admin.getByRole("button", { name: "Save result" }).click();
+    await admin.getByRole("link", { name: "Edit result or start" }).click();
+    await admin
+      .getByRole("listitem", { name: "Italy – England" })
+      .getByLabel("Who went through?")
+      .selectOption("Italy");
+    await admin.getByRole("button", { name: "Save", exact: true }).click();
     await textOf("round-winner").toBe("Ann won Semi-finals 9 pts");
     await textOf("round").toContain("Previous result: 1–1 → England.");
     await ann.locator("#pick-12 .pick-mark.near").waitFor();
@@ -247,9 +249,9 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
       await offer([final]);
       await suite.callAs("ann")("POST", "/api/fixtures/14/pick", { score: [3, 0] });
       await begin([final]);
-      await admin.goto("/matches/14");
-      await admin.getByRole("button", { name: "Reschedule or postpone" }).click();
-      await admin.getByRole("button", { name: "Save", exact: true }).click();
+      await admin.goto("/admin/club?match=14");
+      for (const place of [admin.getByRole("listitem", { name: "Spain – Italy" }), admin.getByRole("dialog")])
+        await place.getByRole("button", { name: "Postpone" }).click();
       await textOf("moved").toMatch(/Postponed 3–0.*may have seen each other’s picks/);
       await offer([final]);
       await suite.callAs("ben")("POST", "/api/fixtures/14/pick", { score: [3, 0] });

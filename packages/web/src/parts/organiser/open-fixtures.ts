@@ -1,18 +1,31 @@
+import { batch } from "@preact/signals";
 import type { Answer, Fixture } from "@quorumbook/client";
 import { readPages } from "../../api/read-pages.ts";
-import { commands } from "../../client.ts";
+import { commands, fixtures, serverClock } from "../../client.ts";
 
 /** Several leagues' whole seasons. */
 const FIXTURES_MAX = 2_000;
 
-/** The fixtures without a result, earliest first. */
+/** The fixtures without a result, the postponed ones first, and the others by their start. */
 export async function readOpenFixtures(): Promise<Answer<readonly Fixture[]>> {
   const read = (state: Fixture["state"]) =>
     readPages((cursor) => commands.fixtures({ state, ...(cursor && { cursor }) }), FIXTURES_MAX);
-  const [atHalfTime, scheduled] = await Promise.all([read("halfTime"), read("scheduled")]);
+  const [postponed, atHalfTime, scheduled] = await Promise.all([
+    read("postponed"),
+    read("halfTime"),
+    read("scheduled"),
+  ]);
+  if (!postponed.ok) return postponed;
   if (!atHalfTime.ok) return atHalfTime;
   if (!scheduled.ok) return scheduled;
-  const found = [...atHalfTime.value.items, ...scheduled.value.items];
+  // The rows of these matches are drawn from the store, which a saved result updates at once.
+  batch(() => {
+    for (const { value, index } of [postponed, atHalfTime, scheduled])
+      for (const fixture of value.items)
+        if (fixture.state === "postponed" || Date.parse(fixture.startsAt) <= serverClock.now.peek())
+          fixtures.put(fixture, index);
+  });
+  const found = [...postponed.value.items, ...atHalfTime.value.items, ...scheduled.value.items];
   const isOpen = ({ main }: Fixture) => main?.status !== "settled" && main?.status !== "voided";
   return { ...scheduled, value: found.filter(isOpen) };
 }

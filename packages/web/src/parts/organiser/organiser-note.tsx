@@ -3,12 +3,11 @@ import { commands } from "../../client.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useOverdue } from "../overdue/proposals.tsx";
-import { ResultsToConfirm } from "./results-to-confirm.tsx";
 import { useSourceProposals } from "./use-source-proposals.ts";
 
 /** Tells a club's admins what waits for them, whether or not they have asked for messages. */
 export function OrganiserNote() {
-  const { items, reload } = useOverdue();
+  const { items } = useOverdue();
   // The bulletin also has races, and the matches of a book that takes no proposals.
   const { value: bulletin } = useAnswer(
     () => commands.call("GET /api/admin/bulletin", { query: {} }),
@@ -24,16 +23,17 @@ export function OrganiserNote() {
     <>
       {count > 0 && <Note text={organiser.overdue(count)} link={organiser.enter} />}
       {disputed > 0 && <Note text={organiser.source.differs(disputed)} link={organiser.source.compare} />}
-      {club?.sending === "held" && <Note text={organiser.held} link={organiser.sending.resume} />}
-      <ResultsToConfirm items={items} onChange={reload} />
+      {club?.sending === "held" && (
+        <Note text={organiser.held} link={organiser.sending.resume} hash="#settings" />
+      )}
     </>
   );
 }
 
-function Note({ text, link }: { text: string; link: string }) {
+function Note({ text, link, hash = "" }: { text: string; link: string; hash?: string }) {
   return (
     <p class="note warn organiser-note" role="status" lang="en">
-      {text} <a href="/admin/club">{link}</a>
+      {text} <a href={`/admin/club${hash}`}>{link}</a>
     </p>
   );
 }

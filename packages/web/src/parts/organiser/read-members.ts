@@ -1,8 +1,24 @@
 import type { Answer, Page, UserRow } from "@quorumbook/client";
-import { commands } from "../../client.ts";
+import { readPages } from "../../api/read-pages.ts";
+import { commands, session } from "../../client.ts";
 import type { Member } from "../../club/member-names.ts";
+import { useClubChanges } from "../club/use-club-changes.ts";
+import { useAnswer } from "../controls/use-answer.ts";
+
+export type Player = UserRow & Member;
+
+const PLAYERS_MAX = 1_000;
+
+/** Everybody who can play, except the organiser who is looking. It is undefined until they have been read. */
+export function usePlayers(): readonly Player[] | undefined {
+  const { value, problem } = useAnswer(() => readPages(readMembers, PLAYERS_MAX), [useClubChanges()]);
+  return (value?.items ?? (problem ? [] : undefined))?.filter(
+    ({ id, role, disabled }) =>
+      ["bettor", "admin"].includes(role) && !disabled && id !== session.user.value?.id,
+  );
+}
 
 /** A page of the club's users, with their shown names. */
-export function readMembers(cursor: string | null): Promise<Answer<Page<UserRow & Member>>> {
+export function readMembers(cursor: string | null): Promise<Answer<Page<Player>>> {
   return commands.call("GET /api/auth/users", { query: { limit: 50, ...(cursor && { cursor }) } });
 }

@@ -3,10 +3,11 @@ import { commands, notices, serverClock } from "../../client.ts";
 import { formatTime } from "../../text/time.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { DialogButton } from "../controls/dialog-button.tsx";
+import { Waiting } from "../inbox/waiting.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
 import { QuestionDialog } from "./question-dialog.tsx";
-import { settle } from "./settle.ts";
+import { prepareSettling, settle } from "./settle.ts";
 
 const words = organiser.question;
 /** The page's idea of the server's time may be ahead by so much. */
@@ -36,6 +37,7 @@ export function SeasonQuestions(props: {
             <small class="quiet">
               {question.competition}. {words.closes(formatTime(question.startsAt))}
             </small>
+            <Waiting about={`fixtures/${question.id}`} />
           </p>
           <AnswerButton question={question} onChange={onChange} />
         </div>
@@ -51,6 +53,7 @@ export function AnswerButton({ question, onChange }: { question: Fixture; onChan
       title={question.name}
       text={text}
       action={text}
+      route="POST /api/fixtures/:id/facts"
       reason="none"
       send={({ form, key }) => answer(question, Number(form.get("winner")), key)}
       onDone={() => {
@@ -86,10 +89,7 @@ async function answer(
     ]);
     if (!ended.ok) return ended;
   }
-  return await settle(
-    id,
-    { order: [[winner]] },
-    key,
-    state === "final" ? organiser.matches.corrected : undefined,
-  );
+  const reason = state === "final" ? organiser.matches.corrected : undefined;
+  const prepared = await prepareSettling(id, { order: [[winner]] }, key, reason);
+  return prepared.ok ? await settle(id, prepared.value) : prepared;
 }

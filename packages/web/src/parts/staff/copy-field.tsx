@@ -1,25 +1,21 @@
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { strings } from "../../strings/staff.ts";
+import { copyText } from "../controls/copy-text.ts";
 
-/** A text to hand on. Only secure addresses have a clipboard; elsewhere the focus selects the text. */
+/** A text to hand on. */
 export function CopyField({ label, text }: { label: string; text: string }) {
   const [copied, setCopied] = useState("");
-  const copy = (): Promise<void> =>
-    navigator.clipboard.writeText(text).then(
-      () => setCopied(text),
-      () => setCopied(""),
-    );
+  const field = useRef<HTMLInputElement>(null);
+  const copy = async (): Promise<void> => setCopied((await copyText(field.current)) ? text : "");
   return (
     <div class="inline-form copy-field">
       <label>
         <span>{label}</span>
-        <input readOnly value={text} onFocus={(event) => event.currentTarget.select()} />
+        <input ref={field} readOnly value={text} onFocus={(event) => event.currentTarget.select()} />
       </label>
-      {"clipboard" in navigator && (
-        <button type="button" class="button" onClick={() => void copy()}>
-          {copied === text ? strings.copied : strings.copy}
-        </button>
-      )}
+      <button type="button" class="button" onClick={() => void copy()}>
+        {copied === text ? strings.copied : strings.copy}
+      </button>
     </div>
   );
 }

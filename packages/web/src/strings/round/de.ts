@@ -30,7 +30,6 @@ export const de: typeof en = {
     `Die Tipps waren geschlossen und womöglich sichtbar, bevor dieses Spiel am ${time} verlegt wurde${times > 1 ? `, insgesamt ${times}-mal` : ""}.`,
   changedSince: (names) => `Tipp oder Joker seither geändert: ${names}.`,
   corrected: (time, before) => `Am ${time} korrigiert. Das Ergebnis war ${before}.`,
-  pickedSoFar: (names) => `Schon getippt: ${names}`,
   questions: "Saisonfragen",
   noRound: "Diese Saison hat noch keine Spiele. Der erste Spieltag erscheint hier.",
   nobody: "Noch ist kein Tipp entschieden.",

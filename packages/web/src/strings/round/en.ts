@@ -29,7 +29,6 @@ export const en = {
     `This match was rescheduled on ${time}${times > 1 ? ` (${times} times in total)` : ""} after picks had closed, so members may have seen each other’s picks.`,
   changedSince: (names: string) => `Pick or joker changed since then: ${names}.`,
   corrected: (time: string, before: string) => `Corrected on ${time}. Previous result: ${before}.`,
-  pickedSoFar: (names: string) => `Picks received from: ${names}`,
   questions: "Season questions",
   noRound: "This season has no matches yet. Its first round will appear here.",
   nobody: "No picks have been scored yet.",

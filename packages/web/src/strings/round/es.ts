@@ -30,7 +30,6 @@ export const es: typeof en = {
     `Los pronósticos estaban cerrados y pudieron verse antes de que este partido se aplazara el ${time}${times > 1 ? `, ${times} veces en total` : ""}.`,
   changedSince: (names) => `Pronóstico o comodín cambiado desde entonces: ${names}.`,
   corrected: (time, before) => `Corregido el ${time}. El resultado era ${before}.`,
-  pickedSoFar: (names) => `Ya han pronosticado: ${names}`,
   questions: "Preguntas de la temporada",
   noRound: "Esta temporada aún no tiene partidos. La primera jornada aparecerá aquí.",
   nobody: "Aún no se ha decidido ningún pronóstico.",

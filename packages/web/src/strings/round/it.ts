@@ -30,7 +30,6 @@ export const it: typeof en = {
     `I pronostici erano chiusi e forse visibili prima che questa partita fosse spostata il ${time}${times > 1 ? `, ${times} volte in tutto` : ""}.`,
   changedSince: (names) => `Pronostico o jolly cambiato da allora: ${names}.`,
   corrected: (time, before) => `Corretto il ${time}. Il risultato era ${before}.`,
-  pickedSoFar: (names) => `Hanno già scelto: ${names}`,
   questions: "Domande della stagione",
   noRound: "Questa stagione non ha ancora partite. La prima giornata apparirà qui.",
   nobody: "Nessun pronostico è ancora deciso.",

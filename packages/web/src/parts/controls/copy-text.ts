@@ -1,0 +1,12 @@
+/** Copies a field's text. Plain HTTP has no `navigator.clipboard`, so there it copies the selection. */
+export async function copyText(field: HTMLInputElement | HTMLTextAreaElement | null): Promise<boolean> {
+  if (!field) return false;
+  if (!window.isSecureContext) {
+    field.select();
+    return document.execCommand("copy");
+  }
+  return await navigator.clipboard.writeText(field.value).then(
+    () => true,
+    () => false,
+  );
+}

@@ -1,0 +1,114 @@
+// The upper part of the Club page: the checklist until the club plays, who still has to pick, and the round.
+import type { Fixture, RoundSheet } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { fixtures, serverClock } from "../../client.ts";
+import { isOrganiser } from "../../may.ts";
+import { router } from "../../routing.ts";
+import { organiser } from "../../strings/organiser.ts";
+import { hasStarted } from "../desk/match-state.tsx";
+import { FeedProposal } from "../live-desk/feed-proposal.tsx";
+import { ProposalText, useOverdue } from "../overdue/proposals.tsx";
+import { resultText } from "../overdue/result-text.ts";
+import { useSheet } from "../round/use-sheet.ts";
+import { Panel } from "../staff/panel.tsx";
+import { Pending } from "../staff/trouble.tsx";
+import { Checklist } from "./checklist.tsx";
+import { usePlayers } from "./read-members.ts";
+import type { Proposed } from "./result-row.tsx";
+import { RoundTable } from "./round-table.tsx";
+import { StillToPick } from "./still-to-pick.tsx";
+import { useSourceProposals } from "./use-source-proposals.ts";
+
+/** A match that has lacked its result for longer no longer decides which round the page opens on. */
+const RECENT_MS = 7 * 86_400_000;
+
+interface RoundProps {
+  /** The matches without a result. */
+  readonly open: readonly Fixture[];
+  /** Counts what the organiser has changed on this page. */
+  readonly changes: number;
+  readonly onChange: () => void;
+}
+
+export function ClubRound(props: RoundProps) {
+  const { open, changes, onChange } = props;
+  // It is chosen once, so that the page stays on the round whose last result was just saved.
+  const [lastPlayed] = useState(() => open.findLast(isRecent)?.id ?? null);
+  const query = new URLSearchParams(router.query.value);
+  const linked = Number(query.get("match")) || undefined;
+  const { value: sheet, problem } = useSheet(query.get("round") ?? linked ?? lastPlayed, changes);
+  const players = usePlayers();
+  if (!sheet || (isOrganiser() && !players)) return <Pending problem={problem} />;
+  const hasMatches = sheet.round !== null || open.length > 0;
+  const hasResults = [sheet.previous, sheet.round].some((round) => round?.state === "over");
+  const hasJoined = players?.some(({ role }) => role === "bettor") === true;
+  return (
+    <>
+      {isOrganiser() && !(hasMatches && (hasJoined || hasResults)) && (
+        <Checklist open={open} hasMatches={hasMatches} hasJoined={hasJoined} onChange={onChange} />
+      )}
+      {isOrganiser() && players && sheet.round && (
+        <StillToPick round={sheet.round.id} players={players} changes={changes} />
+      )}
+      <Results {...props} sheet={sheet} linked={linked} />
+    </>
+  );
+}
+
+export function Results(props: RoundProps & { sheet?: RoundSheet; linked?: number | undefined }) {
+  const { open, sheet, linked } = props;
+  const overdue = useOverdue();
+  const ofSource = useSourceProposals();
+  const onChange = (): void => {
+    props.onChange();
+    overdue.reload();
+    ofSource.reload();
+  };
+  const waiting = [
+    ...open.filter((match) => hasStarted(match) || match.state === "postponed"),
+    ...(sheet?.moved ?? []).map(({ fixture }) => fixture),
+    ...[fixtures.find(linked ?? 0)].filter((match) => match !== undefined),
+  ];
+  const inRows = ofSource.items.filter(
+    ({ proposal: { kind, facts, fixtureId } }) =>
+      kind === "result" && facts?.state === "final" && waiting.some(({ id }) => id === fixtureId),
+  );
+  const apart = ofSource.items.filter((item) => !inRows.includes(item));
+  const proposedFor = (match: Fixture): Proposed[] => [
+    ...inRows.flatMap(({ proposal: { fixtureId, facts, reason } }) => {
+      if (fixtureId !== match.id || !facts) return [];
+      const text = (
+        <span>
+          <b>{resultText(match, facts)}</b> <span class="quiet">{organiser.source.says(reason)}</span>
+        </span>
+      );
+      return [{ facts, text }];
+    }),
+    ...(overdue.items.find(({ fixture }) => fixture.id === match.id)?.proposals ?? []).map((proposal) => ({
+      facts: proposal.facts,
+      text: <ProposalText match={match} proposal={proposal} />,
+    })),
+  ];
+  return (
+    <>
+      {apart.length > 0 && (
+        <Panel title={organiser.source.title}>
+          {apart.map(({ feed, proposal }) => (
+            <FeedProposal
+              key={`${feed} ${proposal.kind} ${proposal.fixtureId}`}
+              feed={feed}
+              proposal={proposal}
+              onDone={onChange}
+            />
+          ))}
+        </Panel>
+      )}
+      <RoundTable sheet={sheet} waiting={waiting} proposedFor={proposedFor} onChange={onChange} />
+    </>
+  );
+}
+
+function isRecent(match: Fixture): boolean {
+  const isOld = Date.parse(match.startsAt) + RECENT_MS < serverClock.now.peek();
+  return match.state !== "postponed" && hasStarted(match) && !isOld;
+}

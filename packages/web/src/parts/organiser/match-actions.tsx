@@ -1,0 +1,103 @@
+import type { Answer, Fixture } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { commands, offer, serverClock } from "../../client.ts";
+import { organiser } from "../../strings/organiser.ts";
+import { problemText, strings } from "../../strings/staff.ts";
+import { isPointsOnly, keepsPostponedPicks } from "../club/has-rounds.ts";
+import { Dialog } from "../controls/dialog.tsx";
+import { formTime, TimeInput } from "../controls/time-input.tsx";
+import { hasResult } from "../desk/match-state.tsx";
+import { RealStartDialog } from "../live-desk/real-start.tsx";
+import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
+
+const words = organiser.matches;
+
+/** Postpones or reschedules a match. The rarer actions are behind one more button. */
+export function MatchActions({ match, onChange }: { match: Fixture; onChange: () => void }) {
+  const { id, name, state, live } = match;
+  const [open, setOpen] = useState<"move" | "more" | "callOff" | "start">();
+  const close = (): void => setOpen(undefined);
+  const readAgain = (): void => void offer.readFixture(id).then(onChange);
+  const moveText = state === "postponed" ? words.reschedule : words.postpone;
+  return (
+    <>
+      {(state === "postponed" || (state === "scheduled" && !live)) && (
+        <button type="button" class="button small" onClick={() => setOpen("move")}>
+          {moveText}
+        </button>
+      )}
+      <button type="button" class="icon-button" aria-label={words.more} onClick={() => setOpen("more")}>
+        ⋯
+      </button>
+      {open === "move" && (
+        <ActionDialog
+          title={`${moveText} ${name}`}
+          action={moveText}
+          hint={keepsPostponedPicks() ? words.moveHintForPoints : words.moveHint}
+          reason="none"
+          send={(input) => move(match, input)}
+          onDone={readAgain}
+          onClose={close}
+        >
+          <TimeInput name="startsAt" label={words.newStart} required={state === "postponed"} />
+        </ActionDialog>
+      )}
+      {open === "more" && (
+        <Dialog title={name} onClose={close}>
+          <div class="stack">
+            <a class="button" href={isPointsOnly.value ? `/matches/${id}` : `/admin/matches/${id}`}>
+              {isPointsOnly.value ? words.page : organiser.desk}
+            </a>
+            {!match.inPlay && state !== "abandoned" && state !== "postponed" && (
+              <button type="button" class="button" onClick={() => setOpen("start")}>
+                {words.otherStart}
+              </button>
+            )}
+            {!hasResult(match) && (
+              <button type="button" class="button danger" onClick={() => setOpen("callOff")}>
+                {words.callOff}
+              </button>
+            )}
+            <button type="button" class="button" onClick={close}>
+              {strings.cancel}
+            </button>
+          </div>
+        </Dialog>
+      )}
+      {open === "callOff" && (
+        <ActionDialog
+          title={name}
+          action={words.callOff}
+          route="POST /api/fixtures/:id/facts"
+          hint={words.callOffHint}
+          reason="none"
+          isDangerous
+          send={({ key }) => commands.recordFacts(id, { state: "abandoned" }, {}, key)}
+          onDone={readAgain}
+          onClose={close}
+        />
+      )}
+      {open === "start" && (
+        <RealStartDialog
+          fixture={match}
+          onClose={() => {
+            close();
+            readAgain();
+          }}
+        />
+      )}
+    </>
+  );
+}
+
+async function move(
+  { id, ref, name, competition, participants }: Fixture,
+  { form, key }: ActionInput,
+): Promise<Answer<unknown> | string> {
+  const { startsAt } = formTime(form, "startsAt");
+  if (startsAt === undefined) return await commands.recordFacts(id, { state: "postponed" }, {}, key);
+  if (Date.parse(startsAt) <= serverClock.now.peek()) return organiser.question.past;
+  const answer = await commands.importFixtures([{ ref, name, competition, participants, startsAt }]);
+  const item = answer.ok ? answer.value.items[0] : undefined;
+  return item?.result === "refused" ? problemText({ ...item, status: 400, facts: item }) : answer;
+}

@@ -1,0 +1,103 @@
+// The results that the organiser has typed, until the book has them.
+import { type Facts, type Fixture, leavesOutcomeOpen, newKey, type Problem } from "@quorumbook/client";
+import { useEffect, useState } from "preact/hooks";
+import { fixtures, notices, serverClock } from "../../client.ts";
+import { factsOf, saysSame, type TypedResult } from "../../club/typed-result.ts";
+import { organiser } from "../../strings/organiser.ts";
+import { isPointsOnly, keepsPostponedPicks } from "../club/has-rounds.ts";
+import { hasResult } from "../desk/match-state.tsx";
+import { announceFiled, isFiled } from "../inbox/requests.ts";
+import { recordStart } from "../live-desk/real-start.tsx";
+import { prepareSettling, settle, type Settling } from "./settle.ts";
+
+const words = organiser.results;
+
+export interface Draft {
+  readonly match: Fixture;
+  readonly typed: TypedResult;
+  /** A proposal, which is recorded exactly as it was shown. */
+  readonly facts?: Facts;
+  /** Why the last Save left the row unsaved. */
+  readonly trouble?: Problem | string;
+  /** An attempt whose response was lost. */
+  readonly inDoubt?: Settling;
+}
+
+type Outcome = "saved" | "filed" | Pick<Draft, "trouble" | "inDoubt">;
+
+export function current(match: Fixture): Fixture {
+  return fixtures.find(match.id) ?? match;
+}
+
+/** A postponed match first gets its real start. Under the old one, a joker that has left it since would come back. */
+export function needsStart({ state }: Fixture): boolean {
+  return state === "postponed" && keepsPostponedPicks();
+}
+
+export function useResults(onSaved: (matches: readonly Fixture[]) => void) {
+  const [all, setAll] = useState<ReadonlyMap<number, Draft>>(new Map());
+  const [isBusy, setBusy] = useState(false);
+  const put = (id: number, draft: Draft | undefined): void =>
+    setAll((before) => {
+      const next = new Map(before);
+      if (draft) next.set(id, draft);
+      else next.delete(id);
+      return next;
+    });
+  const isRecorded = ({ match, typed }: Draft): boolean => saysSame(match, typed, current(match).facts);
+  // A draft that has come true must not come back as a correction when the result changes later.
+  useEffect(() => {
+    for (const [id, draft] of all) if (isRecorded(draft)) put(id, undefined);
+  });
+  const drafts = new Map([...all].filter(([, draft]) => !isRecorded(draft)));
+
+  const save = async (chosen: readonly Draft[]): Promise<void> => {
+    if (isBusy) return;
+    setBusy(true);
+    // Only a row that said so at the press is a correction, whatever arrives while the others are saved.
+    const rows = chosen.map((draft) => ({ ...draft, match: current(draft.match) }));
+    const done = { saved: [] as Fixture[], filed: [] as Fixture[] };
+    // In turn, because each result changes what the next one does to an accumulator.
+    for (const { trouble: _earlier, inDoubt, ...row } of rows) {
+      const outcome = await saveRow(row, inDoubt);
+      if (typeof outcome === "string") done[outcome].push(row.match);
+      put(row.match.id, typeof outcome === "string" ? undefined : { ...row, ...outcome });
+    }
+    if (done.filed.length > 0) await announceFiled();
+    if (done.saved.length > 0) notices.show("good", words.saved(done.saved.length, isPointsOnly.value));
+    setBusy(false);
+    onSaved(done.saved);
+  };
+  return { drafts, isBusy, put, save };
+}
+
+async function saveRow(row: Draft, inDoubt: Settling | undefined): Promise<Outcome> {
+  const settling = inDoubt ?? (await prepareRow(row));
+  if (!("key" in settling)) return settling;
+  const answer = await settle(row.match.id, settling);
+  if (typeof answer === "string") return { trouble: answer };
+  if (answer.ok) {
+    fixtures.put(answer.value.fixture, answer.index);
+    return "saved";
+  }
+  const { problem } = answer;
+  if (isFiled(problem)) return "filed";
+  // Only the book's own decision ends the doubt about an earlier attempt.
+  if (leavesOutcomeOpen(problem) || (inDoubt && problem.commandIndex === undefined))
+    return { trouble: leavesOutcomeOpen(problem) ? words.inDoubt : problem, inDoubt: settling };
+  return { trouble: words.refusals.get(problem.code) ?? problem };
+}
+
+async function prepareRow({ match, typed, facts }: Draft): Promise<Settling | { trouble: Problem | string }> {
+  const result = facts ?? factsOf(match, typed, !isPointsOnly.value);
+  if (typeof result === "string") return { trouble: words.incomplete[result] };
+  if (needsStart(match)) {
+    const start = Date.parse(typed.startsAt);
+    if (!(start <= serverClock.now.peek())) return { trouble: words.incomplete.startsAt };
+    const started = await recordStart(match.id, { startsAt: new Date(start).toISOString() }, newKey());
+    if (!started.ok) return { trouble: isFiled(started.problem) ? words.startFiled : started.problem };
+  }
+  const reason = hasResult(match) ? organiser.matches.corrected : undefined;
+  const prepared = await prepareSettling(match.id, result, newKey(), reason);
+  return prepared.ok ? prepared.value : { trouble: prepared.problem };
+}

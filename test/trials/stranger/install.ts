@@ -30,6 +30,7 @@ async function withDomain(machine: Machine, page: Page): Promise<void> {
   await machine.run(page.next("setcap"));
   await machine.enter("book");
   const answers = [
+    [/should reach/, "computer"],
     [/matches come from/, "none"],
     [/backup/, "/backups/install"],
   ] as const;

@@ -9,7 +9,7 @@ export const LONG_SESSION_MS = 365 * 86_400_000;
 export const LONG_RESET_MS = 86_400_000;
 /** The book's answer is reused for so long. */
 const RULES_KEPT_MS = 60_000;
-/** A sign-in waits no longer for it. */
+/** A sign-in waits at most so long for it. */
 const RULES_WAIT_MS = 2_000;
 
 /** Whether an account with this role gets the long limits now. */

@@ -26,7 +26,10 @@ const suite = startSuite({
   onClock: (own) => (clock = own),
 });
 const { call } = suite;
-const MONEY = /.*(€|18\+|\b(balance|stakes?|gambling|self-exclusion|play money|slip)\b).*/gi;
+const MONEY =
+  /.*(€|18\+|\b(balance|stakes?|gambling|self-exclusion|play money|slip|profit|bettors?|customers?|API keys?|identity|bets?|betting|markets?|payouts?|settled?|void|traders?|cashiers?|staff|support|house|desk)\b).*/gi;
+/** Where the organiser can choose betting, it has to be named. */
+const ALLOWED = /side bets|^Bet play money$|^The leaderboard ranks by profit/i;
 const markets = [{ type: "1x2" as const, pricing: { odds: [2, 3.5, 3.8], margin: 20_000 } }];
 const MATCHES = [
   matchOf("Ashby", "Barton", { markets, round: "1", startsAt: inHours(1) }),
@@ -69,6 +72,25 @@ async function look(name: string, page: Page): Promise<void> {
   expect.soft(await onPhone(page), name).toEqual([]);
 }
 
+/** What the page's folded parts and dialogs say. A button that opens a dialog says so, and changes nothing. */
+function foldedText(page: Page): Promise<string> {
+  return page.evaluate(async () => {
+    const drawn = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+    for (const details of document.querySelectorAll("details")) details.open = true;
+    await drawn();
+    const texts = [document.body.innerText];
+    for (const button of document.querySelectorAll<HTMLElement>("main [aria-haspopup=dialog]")) {
+      button.click();
+      await drawn();
+      const dialog = document.querySelector<HTMLDialogElement>("dialog[open]");
+      texts.push(dialog?.innerText ?? "");
+      dialog?.close();
+      await drawn();
+    }
+    return `\n${texts.join("\n")}`;
+  });
+}
+
 /** Follows every link within the page. @returns the addresses that it has seen, and their lines about money */
 async function followLinks(page: Page, ...starts: string[]) {
   const [paths, found, loading] = [new Set(starts), [] as string[], new Set<unknown>()];
@@ -94,7 +116,10 @@ async function followLinks(page: Page, ...starts: string[]) {
         { message: path },
       )
       .toBeGreaterThan(1);
-    found.push(...(text.match(MONEY) ?? []).map((line) => `${path}: ${line}`));
+    text += await foldedText(page);
+    found.push(
+      ...(text.match(MONEY) ?? []).filter((line) => !ALLOWED.test(line)).map((line) => `${path}: ${line}`),
+    );
     const links = await page
       .locator("a[href^='/']:not([target], [href^='/api/'])")
       .evaluateAll((all) => all.map((link) => link.getAttribute("href")!));
@@ -103,7 +128,9 @@ async function followLinks(page: Page, ...starts: string[]) {
   return { paths: [...paths], found };
 }
 
-test("no link leads a guest, a member or the organiser to money", { timeout: 600_000 }, async () => {
+test("no link leads a guest, a member or the organiser to money or a bookmaker's words", {
+  timeout: 600_000,
+}, async () => {
   const { url } = await call<{ url: string }>("POST", "/api/auth/invitations", { uses: 1 });
   const guest = await followLinks(
     await suite.open(BLANK, PHONE),
@@ -114,9 +141,27 @@ test("no link leads a guest, a member or the organiser to money", { timeout: 600
   );
   const ann = await followLinks(await member("ann"), "/");
   const organiser = await followLinks(suite.admin, "/");
-  expect([...guest.found, ...ann.found, ...organiser.found]).toEqual([]);
+  expect([...new Set([...guest.found, ...ann.found, ...organiser.found])]).toEqual([]);
   expect(ann.paths).toEqual(expect.arrayContaining(["/account", "/honours", "/matches/4", "/settings"]));
   expect(organiser.paths).toContainEqual(expect.stringMatching(/^\/admin\/customers\/\d+$/));
+});
+
+test("before a round's first result, its leaderboard lists everybody who has picked", async () => {
+  const { round } = await call<{ round: { id: string } }>("GET", "/api/round?match=5");
+  const pick = (body: object) => suite.callAs("ben")("POST", "/api/fixtures/5/pick", body);
+  await pick({ winner: 0 });
+  const ann = await member("ann");
+  await ann.goto(`/table?round=${round.id}`);
+  await textOf(ann, "table").toMatch(/Ben.*Ann/);
+  await pick({});
+});
+
+test("a username's error stands below the username", async () => {
+  const guest = await suite.open("/join", PHONE);
+  await guest.getByLabel("Username").fill("ann");
+  await guest.getByLabel("Password", { exact: true }).fill(PASSWORD);
+  await guest.keyboard.press("Enter");
+  await guest.locator("label:has([name=username]) + [role=alert]").getByText("already taken").waitFor();
 });
 
 test("a club gets through the accidents of a season", { timeout: 600_000 }, async () => {

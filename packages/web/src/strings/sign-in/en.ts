@@ -50,7 +50,7 @@ export const en = {
   link: (label: string) => `Link with ${label}`,
   unlink: (label: string) => `Unlink from ${label}`,
   noPassword:
-    "You sign in through another provider and have no password here. Contact support for a link to set one.",
+    "You sign in through another provider and have no password here. Ask whoever runs this site for a link to set one.",
   keys: "API keys",
   keysIntro: "An API key gives an app access to your account. Only share keys with apps you trust.",
   keyName: "App name",

@@ -167,7 +167,7 @@ test("four members play three rounds and begin a new season, and each message ar
   await press(boss.page, "Connect");
   await boss.page.getByText("Connected to Discord.").waitFor();
   await press(boss.page, "Ask a question");
-  await boss.page.getByLabel("Northgate").selectOption("favourite");
+  await boss.page.getByRole("dialog").getByLabel("Northgate").selectOption("favourite");
   expect(await onPhone(boss.page)).toEqual([]);
   await press(boss.page, "Ask a question");
   await boss.page.getByTestId("questions").getByRole("link", { name: "Who will win the league?" }).waitFor();

@@ -195,6 +195,19 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
     await expect.poll(() => read(21)).toMatchObject({ facts: { score: [1, 1], winner: 2 } });
   });
 
+  await step("a feed's unconfirmed result waits in its row", async () => {
+    const facts = { state: "final", score: [4, 2], halfTime: [1, 1] };
+    const proposals = [
+      { kind: "result", fixtureId: 14, facts, since: inHours(0), reason: "only one source has it" },
+    ];
+    await call("PUT", "/api/feeds/league", { proposals });
+    await admin.reload();
+    const row = rowOf(admin, "Aston Villa");
+    await row.getByText("4–2 (1–1) from the feed").waitFor();
+    await press(row, "Confirm");
+    await expect.poll(() => read(14)).toMatchObject({ facts });
+  });
+
   await step("with a second admin, the row shows what waits, and a new score replaces it", async () => {
     await suite.system.createAdmin("bob");
     await call("PUT", "/api/admin/guards", { secondPerson: ["settle"], reason: "Two admins" });

@@ -19,7 +19,7 @@ import { RoundTable } from "./round-table.tsx";
 import { StillToPick } from "./still-to-pick.tsx";
 import { useSourceProposals } from "./use-source-proposals.ts";
 
-/** A match that has lacked its result for longer no longer decides which round the page opens on. */
+/** The page opens on the round of the last match that lacks its result, if that began within this time. */
 const RECENT_MS = 7 * 86_400_000;
 
 interface RoundProps {

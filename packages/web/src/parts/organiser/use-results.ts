@@ -55,10 +55,10 @@ export function useResults(onSaved: (matches: readonly Fixture[]) => void) {
     if (isBusy) return;
     setBusy(true);
     // Only a row that said so at the press is a correction, whatever arrives while the others are saved.
-    const rows = chosen.map((draft) => ({ ...draft, match: current(draft.match) }));
+    const rows = chosen.map(({ trouble: _earlier, ...draft }) => ({ ...draft, match: current(draft.match) }));
     const done = { saved: [] as Fixture[], filed: [] as Fixture[] };
     // In turn, because each result changes what the next one does to an accumulator.
-    for (const { trouble: _earlier, inDoubt, ...row } of rows) {
+    for (const { inDoubt, ...row } of rows) {
       const outcome = await saveRow(row, inDoubt);
       if (typeof outcome === "string") done[outcome].push(row.match);
       put(row.match.id, typeof outcome === "string" ? undefined : { ...row, ...outcome });

@@ -15,7 +15,7 @@ const STAR_AFTER = /(.) ?(?:\*\*?|\(\*\))$/;
 const BOLD_LABEL = /^\*\*(\(?\w[.):]?)\*\*(?=[.):]? .)/;
 const EMPTY_BOX = /^(\w[.)] )?(?:\[ ?\]|\( \)|[☐□⬜]\uFE0F?) (?=.)/u;
 const CORRECT =
-  "(?:(?:the )?correct(?: answer)?|right answer|answer|richtig|correct[ao]|corrett[ao]|[✓✔✅]\\uFE0F?)";
+  "(?:(?:the )?correct(?: answer)?|right answer|answer|richtig(?:e antwort)?|(?:respuesta |resposta |risposta |réponse )?(?:correct[aeo]|corrett?[ao])|(?:risposta )?esatta|bonne réponse|(?:juiste|goede?) antwoord|[✓✔✅]\\uFE0F?)";
 /** Each leaves the answer as `$1`. What follows a mark at the end is its explanation. */
 const TICKS = [
   /^(\w[.)] )?(?:\[[x✓✔]\] (?=.)|[✓✔✅☑☒]\uFE0F? ?(?=[^\uFE0F]))/iu,

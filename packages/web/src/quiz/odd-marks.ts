@@ -30,6 +30,9 @@ const LABEL = /^\(?\w[.):] /;
 const LENGTH_MAX = 250;
 const PICTURES = "(?:(?![°©®™])[\\p{So}\\p{Extended_Pictographic}←-⇿][\\uFE0F\\u200D\\p{Emoji_Modifier}]*)+";
 const SIGNAL = /^[… ]*[🟢🟩🎯🔑👉👈←⬅◀◄►▶➡➔➜→]\uFE0F?[… ]*$/u;
+/** Code, and emoji that say neither right nor wrong. Many lists have these in their answers for their own sake. */
+const ORNAMENTS = [/`/, /(?![✔✅☑❌❎✖🚫⛔🔴🟥👍👎⭐🌟🏆💯])\p{Extended_Pictographic}/u];
+const CROSSED_OUT = /~~|<(?:s|del)>|[✗✘❌❎✖🚫]|\((?:wrong|incorrect)\)/iu;
 const TEXT = "(.*[\\p{L}\\d].*?)";
 const between = (before: string, after: string): RegExp => new RegExp(`^(${before})${TEXT}(${after})$`, "iu");
 
@@ -78,6 +81,16 @@ export function oddMarkIn(answers: readonly string[]): OddMark | undefined {
   const found = KINDS.flatMap((kind) => markOf(kind, answers) ?? []);
   const first = (wanted: Certainty) => found.find(({ certainty }) => certainty === wanted);
   return first("sure") ?? first("likely") ?? first("possible");
+}
+
+/** The pattern of the decoration, if it is one that answers often have without meaning anything. */
+export function ornamentOf({ mark }: OddMark): RegExp | undefined {
+  return ORNAMENTS.find((ornament) => ornament.test(mark));
+}
+
+/** Of two answers, one that is crossed out gives the other away. */
+export function isCrossedOut({ mark }: OddMark): boolean {
+  return CROSSED_OUT.test(mark);
 }
 
 function markOf(kind: Kind, answers: readonly string[]): OddMark | undefined {

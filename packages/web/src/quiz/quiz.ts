@@ -6,6 +6,7 @@ import type { Decision, Game, NewGame, Problem } from "@quorumbook/client";
 import { withoutMarks } from "./marks.ts";
 import { plain } from "./markup.ts";
 import { oddMarkIn } from "./odd-marks.ts";
+import { readEarlierList } from "./read-earlier-list.ts";
 import { type Question, readQuestions } from "./read-questions.ts";
 
 export interface QuizPorts {
@@ -43,6 +44,8 @@ interface Stored extends QuizList {
   readonly hostId: string;
   readonly asked: readonly (readonly [id: string, gameId: number])[];
   readonly opening?: Opening | undefined;
+  /** Whether the host saw today's reading of the text. Pages up to 0.8.0 neither write nor read this. */
+  readonly isPreviewed?: boolean | undefined;
 }
 
 const STORAGE_KEY = "quorumbook.quiz";
@@ -87,7 +90,7 @@ export class Quiz {
   }
 
   save({ text, seconds }: QuizList, startsOver = false): void {
-    this.#update({ text, seconds, ...(startsOver && { asked: [] }) });
+    this.#update({ text, seconds, isPreviewed: true, ...(startsOver && { asked: [] }) });
   }
 
   /** Opens the next question, or finishes opening the one that was interrupted. */
@@ -136,16 +139,17 @@ function parse(json: string | null, hostId: string): Stored {
   const empty = { text: "", seconds: 0, hostId, asked: [] };
   try {
     const stored = { ...empty, ...(JSON.parse(json ?? "{}") as Partial<Stored>) };
-    return stored.hostId === hostId ? stored : { ...empty, text: stored.text, seconds: stored.seconds };
+    const { text, seconds, isPreviewed } = stored;
+    return stored.hostId === hostId ? stored : { ...empty, text, seconds, isPreviewed };
   } catch {
     return empty;
   }
 }
 
-function questionsOf({ text, asked }: Stored): QuizQuestion[] {
+function questionsOf({ text, asked, isPreviewed }: Stored): QuizQuestion[] {
   const gameIds = new Map(asked);
   const questions: QuizQuestion[] = [];
-  for (const entry of readQuestions(text)) {
+  for (const entry of isPreviewed ? readQuestions(text) : readEarlierList(text)) {
     if ("fault" in entry) continue;
     const texts = JSON.stringify([entry.question, ...entry.answers]);
     // A list may ask "Heads or tails?" several times.

@@ -5,7 +5,7 @@ import { type Draft, type Note, quoted, type Reading, refusal } from "./draft.ts
 import { withoutMarks } from "./marks.ts";
 import { isSame, labelOf, plain } from "./markup.ts";
 import { mixAnswers } from "./mix-answers.ts";
-import { type OddMark, oddMarkIn } from "./odd-marks.ts";
+import { isCrossedOut, type OddMark, oddMarkIn, ornamentOf } from "./odd-marks.ts";
 import { readSheet } from "./read-sheet.ts";
 import { readTyped } from "./read-typed.ts";
 import { namedBy } from "./solution.ts";
@@ -82,15 +82,17 @@ function withoutOddMarks(entries: readonly ListEntry[], notes: Note[]): ListEntr
   const odds = entries.map((entry) => {
     if ("fault" in entry) return undefined;
     const odd = oddMarkIn(entry.answers);
-    const tells = entry.correct.length === 0 || odd?.places.every((at) => entry.correct.includes(at));
-    return tells ? odd : undefined;
+    if (odd === undefined || entry.correct.length === 0) return odd;
+    if (odd.places.every((at) => entry.correct.includes(at))) return odd;
+    return entry.answers.length === 2 && isCrossedOut(odd) ? { ...odd, places: entry.correct } : undefined;
   });
+  const unmarked = entries.flatMap((entry, at) => odds[at]?.texts ?? ("fault" in entry ? [] : entry.answers));
   return entries.map((entry, at) => {
     const odd = odds[at];
     if (odd === undefined || "fault" in entry) return entry;
     const { line, question, answers, correct } = entry;
     const shown = quoted(answers[odd.places[0]!]!);
-    if (!isMark(odd, correct.length > 0, odds)) {
+    if (!isMark(odd, correct.length > 0, odds, unmarked)) {
       notes.push({ line, note: `${shown} stands out, and is shown to the room like this.` });
       return entry;
     }
@@ -105,10 +107,28 @@ function withoutOddMarks(entries: readonly ListEntry[], notes: Note[]): ListEntr
   });
 }
 
-/** A doubtful mark counts if most questions have one. @param all has a place for each question */
-function isMark(odd: OddMark, isSolved: boolean, all: readonly (OddMark | undefined)[]): boolean {
+/**
+ * A doubtful mark counts if most questions have one.
+ * @param all has a place for each question
+ * @param unmarked the answers of the whole list, without those marks
+ */
+function isMark(
+  odd: OddMark,
+  isSolved: boolean,
+  all: readonly (OddMark | undefined)[],
+  unmarked: readonly string[],
+): boolean {
   const isInMost = ({ length }: readonly unknown[]): boolean => length > all.length / 2;
   if (odd.certainty === "sure") return true;
+  const ornament = ornamentOf(odd);
+  if (odd.certainty === "likely" && ornament) {
+    // Code or an emoji may be on a correct answer by chance, above all where wrong answers have it too.
+    const alike = all.filter((other) => other && ornament.test(other.mark));
+    const isOften = alike.length >= PATTERN_MIN;
+    return unmarked.some((text) => ornament.test(text))
+      ? isOften && isInMost(alike)
+      : (isOften && isSolved) || isInMost(alike);
+  }
   if (odd.certainty === "likely")
     return isSolved || isInMost(all.filter((other) => other && other.certainty !== "possible"));
   // "Yes 🎉" in each question is decoration.

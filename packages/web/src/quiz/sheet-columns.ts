@@ -7,17 +7,17 @@ export const NEEDS_HEADER =
   "This looks like a table without a known header. Put a row such as “Question, Answer 1, Answer 2, Answer 3, Correct” above it, with one title for each column.";
 
 const ANSWER =
-  "(?:answers?|ans|options?|opt|choices?|alternative|antwort|respuesta|opci[oó]n|risposta|opzione|r[ée]ponse)";
+  "(?:answers?|ans|options?|opt|choices?|alternative|antwort|respuesta|opci[oó]n|risposta|opzione|r[ée]ponse|choix|antwoord|optie|resposta|opção|alternativa)";
 const COUNT = "(?: ?#?\\d+| ?[a-h]| one| two| three| four| five)?";
 const TITLES: readonly (readonly [Role, RegExp])[] = [
-  ["question", /^(?:questions?(?: ?text| title)?|frage|pregunta|domanda)$/],
+  ["question", /^(?:questions?(?: ?text| title)?|frage|pregunta|domanda|vraag|pergunta)$/],
   ["number", /^(?:(?:question |q ?)?(?:#|no\.?|nr\.?|number|id))$/],
   ["type", /^(?:question )?type$/],
   ["unknown", /explanation|feedback|rationale|comment|image|count$/],
   ["wrong", new RegExp(`^(?:wrong|incorrect|distractors?|falsche?)(?: ?${ANSWER})?${COUNT}$`)],
   [
     "solution",
-    /^(?:correct|right|solution|richtig|lösung|soluci|soluzi|bonne )|^(?:answer ?)?key$|^answer (?:letter|number)$| (?:correcta|corretta|esatta)$/,
+    /^(?:correct|right|solution|richtig|lösung|soluci|soluzi|bonne |juist|goede? |gabarito)|^(?:answer ?)?key$|^answer (?:letter|number)$| (?:correct[ae]|corrett?a|esatta)$/,
   ],
   ["answer", new RegExp(`^(?:${ANSWER}(?: ${ANSWER})?${COUNT}(?: text)?|[a-z][.)]?|[1-9])$`)],
   ["time", /^(?:time|seconds|countdown|zeit|sekunden)/],
@@ -33,7 +33,7 @@ export function rolesOf(titles: readonly string[]): Role[] {
   const words = titles.map(wordsOf);
   // Next to columns such as "A", "Option 1" or "Wrong 1", a lone "Answer" is the solution.
   const lone = words.flatMap((title, at) =>
-    /^(?:answer|ans|antwort|respuesta|risposta|r[ée]ponse)$/.test(title) ? at : [],
+    /^(?:answer|ans|antwort|respuesta|risposta|r[ée]ponse|antwoord|resposta)$/.test(title) ? at : [],
   );
   const hasFirst = words.some((title) => /(?:\b(?:a|one|options|choices)|(?:^|\D)1)\W?$/.test(title));
   if (lone.length === 1 && (hasFirst || roles.includes("wrong")))

@@ -12,7 +12,7 @@ export interface TypedLine extends Line {
 export const LINE_LENGTH_MAX = 2_000;
 
 const SOLUTION_WORDS =
-  "(?:the )?(?:(?:correct|right) (?:answers?|option|choice)|answer(?:s|\\(s\\))?|ans|correct|solution|(?:richtige )?antwort|lösung|richtig|respuesta(?: correcta)?|risposta(?: corretta| esatta)?|(?:bonne )?réponse(?: correcte)?|resposta(?: correta)?)";
+  "(?:the )?(?:(?:correct|right) (?:answers?|option|choice)|answer(?:s|\\(s\\))?|ans|correct|solution|(?:richtige )?antwort|lösung|richtig|respuesta(?: correcta)?|risposta(?: corretta| esatta)?|(?:bonne )?réponse(?: correcte)?|resposta(?: correta)?|(?:juiste |goede? )?antwoord)";
 const SOLUTION = new RegExp(`^${SOLUTION_WORDS}(?: is)?\\.? ?: ?(.*)$`, "iu");
 /** Without letters, such a line might be an answer. */
 const LOOSE_SOLUTION = new RegExp(

@@ -54,6 +54,7 @@ export function isCode(cell: string, answers: number): boolean {
     .split(/[ ,;]+/);
   return places.every(
     (word) =>
-      /^(?:[a-z]|\d+)$/.test(word) && (/\d/.test(word) ? Number(word) : parseInt(word, 36) - 9) <= answers,
+      /^(?:[a-z]|0?\d|[1-9]\d)$/.test(word) &&
+      (/\d/.test(word) ? Number(word) : parseInt(word, 36) - 9) <= answers,
   );
 }

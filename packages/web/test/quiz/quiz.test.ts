@@ -79,3 +79,36 @@ test("an evening that began before its answers were mixed goes on, and pays by t
   expect(quiz.next?.question).toBe("Three?");
   expect(readQuestions(text)).not.toMatchObject([{ correct: [0] }, { correct: [0] }, {}]);
 });
+
+/** The page after an upgrade, with what the page of 0.8.0 stored. */
+function upgraded(text: string, asked: [string, number][] = [], hostId = "1") {
+  let json = JSON.stringify({ text, seconds: 0, hostId: "1", asked });
+  const storage = { getItem: () => json, setItem: (_: string, value: string) => void (json = value) };
+  return new Quiz({ storage, hostId: () => hostId } as unknown as QuizPorts);
+}
+const shown = ({ questions }: Quiz) =>
+  questions.map(({ question, answers, correct }) => `${question} ${answers.join("|")} ${correct.join()}`);
+
+test.each([
+  ["One?\n`None`\nNil\n\nTwo?\n`0`\nZero", ["One? `None`|Nil ", "Two? `0`|Zero "]],
+  ["Best round\nMusic\nSport\n\nTwo?\nA) x\n*B) y", ["Best round Music|Sport ", "Two? A) x|B) y 1"]],
+  ["One? [9s]\tNone\tMany\t1\nTwo?\tFew\tAll\t2", ["One? None|Many|1 ", "Two? Few|All|2 "]],
+  ["Question,A,B,Correct\nWhich is {=a ~b}?,x,y,B", ["Which is {=a ~b}? x|y 1"]],
+  ["Which is {=a ~b}?\nx ✅\ny\n\nTwo?\nx\ny\nAnswer: y", ["Which is {=a ~b}? x|y 0", "Two? x|y 1"]],
+])("a saved evening keeps all questions of %j, which a new list would not", (text, questions) => {
+  expect(readQuestions(text).filter((entry) => "question" in entry).length).toBeLessThan(questions.length);
+  for (const hostId of ["1", "2"]) expect(shown(upgraded(text, [], hostId))).toEqual(questions);
+});
+
+test("a saved evening goes on after its last question, and shows no solution as an answer", () => {
+  const text = "One?\nA) x\nB) y (juste)\n\nTwo?\nA) x (juste)\nB) z\n\nThree?\nA) x\nB) y\n**Answer:** B";
+  const quiz = upgraded(text, [['["One?","A) x","B) y (juste)"]0', 7]]);
+  expect([quiz.questionOf(7)?.number, quiz.next?.question]).toEqual([1, "Two?"]);
+  expect(shown(quiz)[2]).toBe("Three? A) x|B) y 1");
+});
+
+test("a list that is saved today has the questions of its preview, in a fresh room too", () => {
+  const { page } = newRoom();
+  page().save({ text: "Pub quiz\nRound one\nGood luck!\n\nOne?\n\nA) x\n*B) y", seconds: 0 });
+  for (const hostId of ["1", "2"]) expect(shown(page("none", hostId))).toEqual(["One? A) x|B) y 1"]);
+});

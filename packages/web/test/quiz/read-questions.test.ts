@@ -147,7 +147,7 @@ test.each([
   ["Where?\nRome\nOslo\nSvar: B", "“Answer: B”"],
   ["Where?,Rome,Oslo\nWhen?,Now,Then\nWho?,I,You", "header"],
   ["Where?\tRome\tOslo\t20\t2", "header"],
-  ["Vraag\tAntwoord 1\tAntwoord 2\nWaar?\tRome\t*Oslo", "header"],
+  ["Fråga\tSvar 1\tSvar 2\nVar?\tRome\t*Oslo", "header"],
 ])("refuses %j", (text, cause) => {
   expect(shown(text).join()).toContain(cause);
 });
@@ -179,6 +179,10 @@ test.each([
   "Which?\n*__init__\nnew",
   "Which?\n`a`\n`b`\n*Neither",
   "Which?\n*C++\nJava",
+  "Empty?\n*`None`\nNothing\n\nHow many?\n*One\nTwo",
+  "Empty?\n*`None`\nIt raises a `TypeError`",
+  "Lunch?\n*A) Pizza 🍕\nB) Soup\n\nTea?\n*A) Green 🍵\nB) No\n\nWhen?\nA) Now ⏰\n*B) Later",
+  "Lunch?\nA) Pizza 🍕\nB) Soup\n\nEmpty?\nA) `None`\nB) Nothing",
   "Lunch?\nA) Pizza 🍕\nB) Soup\n\nWhen?\nA) Now\nB) Later",
   "Where?\n*Paris (Texas)\nRome\n\nWho?\n*Wham!\nQueen",
   "Coffee?\nYes ✅\nNo ❌\n\nTea?\nYes ✅\nNo ❌",
@@ -186,6 +190,30 @@ test.each([
   const written = text.split("\n").filter((line) => line !== "" && !line.endsWith("?"));
   const answers = readQuestions(text).flatMap((entry) => ("fault" in entry ? entry.fault : entry.answers));
   expect(answers).toEqual(written.map((line) => line.replace("*", "")));
+});
+
+test.each([
+  "Où ?\nA. Rome\nB. Oslo (bonne réponse)",
+  "Wo?\nA. Rome\nB. Oslo (richtige Antwort)",
+  "Onde?\nA. Rome\nB. Oslo (resposta correta)",
+  "Waar?\nA. Rome\nB. Oslo\nJuiste antwoord: B",
+  "Vraag;Antwoord A;Antwoord B;Juiste antwoord\nWaar?;A. Rome;B. Oslo;B",
+  "Question;Choix 1;Choix 2;Réponse correcte\nOù ?;A. Rome;B. Oslo;2",
+  "Where?\nA. Rome ❌\nB. Oslo\nAnswer: B",
+  "Where?\nA. ~~Rome~~\n*B. Oslo",
+])("finds the solution of %j, and leaves no sign of it", (text) => {
+  expect(readQuestions(text)).toMatchObject([{ answers: ["A. Rome", "B. Oslo"], correct: [1] }]);
+});
+
+test("backticks that only correct answers have are a mark from the third on, even in a long list", () => {
+  const list = (marked: number) =>
+    Array.from({ length: 8 }, (_, at) => `Which?\nx\n*${at < marked ? "`y`" : "y"}`).join("\n\n");
+  expect(readQuestions(list(2))[0]).toMatchObject({ answers: ["x", "`y`"] });
+  expect(readQuestions(list(3))[0]).toMatchObject({ answers: ["x", "y"] });
+});
+
+test("a number with a thousands separator is no list of positions", () => {
+  expect(readQuestions("How many?\tFew\tMany\t1,000")).toMatchObject([{ answers: ["Few", "Many", "1,000"] }]);
 });
 
 test("each line and column that is left out has a note", () => {

@@ -71,6 +71,22 @@ it("an author can tell an approved request from a declined one", async () => {
   expect(await fateOf(approved)).toBe("gone");
 });
 
+it("only admins and its author learn whether a request waits or was approved", async () => {
+  const { node, day, first, press } = await start();
+  const { path: match } = await day.open({ markets: [RESULT] });
+  await day.kickOff(match);
+  const id = (await node.post(`${match}/facts`, FINAL, TINA)).body["inboxId"];
+  const path = `/api/admin/inbox?fateOf=${String(id)}`;
+  const fates = async () =>
+    await Promise.all(
+      [TINA, BOB, { as: "tom", role: "trader" }].map(async (who) => (await node.get(path, who)).body["fate"]),
+    );
+  expect(await fates()).toEqual(["waiting", "waiting", "foreign"]);
+  await press(await first());
+  expect(await fates()).toEqual(["done", "done", "foreign"]);
+  expectProblem(await node.get(path, { as: "carl" }), 403, "forbidden");
+});
+
 it("an approval by its header closes the entry, and a withdrawal ends the header's approval", async () => {
   const { node, inbox, first, press } = await start();
   const ask = async () => String((await node.post(...BANKROLL, ANN)).body["approval"]);

@@ -57,8 +57,12 @@ export interface LateBetsView {
 export interface Inbox {
   /** The requests that are neither done, withdrawn nor expired at that time, oldest first. */
   approvals(at: UnixMillis): ApprovalView[];
-  /** A request is `gone` once it is withdrawn or has expired, and 15 minutes after it was `done`. */
-  fateOf(id: number, at: UnixMillis): "waiting" | "done" | "gone";
+  /**
+   * A request is `gone` once it is withdrawn or has expired, and 15 minutes after it was `done`.
+   *
+   * @param author if given, anybody else's request is only `foreign`
+   */
+  fateOf(id: number, at: UnixMillis, author?: string): "waiting" | "done" | "gone" | "foreign";
   /**
    * For up to `most` matches, the first goal or card of the last day whose late bets nobody has voided or passed.
    *
@@ -75,9 +79,10 @@ export interface Inbox {
 export function inboxOf(state: BookState): Inbox {
   return {
     approvals: (at) => approvalsOf(state, at),
-    fateOf(id, at) {
+    fateOf(id, at, author) {
       const [, record] = [...state.approvals.entries()].find(([, each]) => each.id === id) ?? [];
       if (record === undefined || record.expiresAt <= at) return "gone";
+      if (author !== undefined && record.by !== author) return "foreign";
       return record.state === "done" ? "done" : "waiting";
     },
     lateBets: (at, most, favoured = false, reversals = favoured) =>

@@ -29,9 +29,9 @@ export type WaitingRequest = Type.Static<typeof WaitingRequest>;
 const InboxAnswer = closed({
   approvals: Type.Array(WaitingRequest),
   fate: Type.Optional(
-    Type.Enum(["waiting", "done", "gone"], {
+    Type.Enum(["waiting", "done", "gone", "foreign"], {
       description:
-        "Of the request `fateOf`. It is `gone` once declined, withdrawn or expired, and 15 minutes after it was `done`",
+        "Of the request `fateOf`. It is `gone` once declined, withdrawn or expired, and 15 minutes after it was `done`. Unless you are an admin, a colleague's is `foreign`",
     }),
   ),
   payments: Type.Array(PaymentAnswer),

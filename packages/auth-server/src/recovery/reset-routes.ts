@@ -36,7 +36,7 @@ export function resetRoutes(app: App, services: Services): void {
       if (user.role !== "bettor" && callerOf(request).user.role !== "admin") {
         throw refuse("Support makes links for bettors only. Ask an admin.");
       }
-      const lifeMs = (await services.hasLongLimits(user.role)) ? LONG_RESET_MS : undefined;
+      const lifeMs = (await services.hasLongLimits(user.role, true)) ? LONG_RESET_MS : undefined;
       const link = await recovery.makeLink(user, by, lifeMs);
       if (link === undefined)
         throw new ProblemError({ code: "forbidden", detail: "The account is disabled. Enable it first." });

@@ -12,8 +12,12 @@ const RULES_KEPT_MS = 60_000;
 /** A sign-in waits at most so long for it. */
 const RULES_WAIT_MS = 2_000;
 
-/** Whether an account with this role gets the long limits now. */
-export type HasLongLimits = (role: Role) => Promise<boolean>;
+/**
+ * Whether an account with this role gets the long limits now.
+ *
+ * @param isFinal nothing will ask again, as a session's renewal does. So only a fresh answer of the book grants them
+ */
+export type HasLongLimits = (role: Role, isFinal?: boolean) => Promise<boolean>;
 
 export const NO_LONG_LIMITS: HasLongLimits = async () => false;
 
@@ -26,21 +30,23 @@ export const NO_LONG_LIMITS: HasLongLimits = async () => false;
 export function longLimitsWithoutMoney(readBook: BookReader | undefined, clock: Clock): HasLongLimits {
   let hadMoney = false;
   let askedAt = Number.NEGATIVE_INFINITY;
-  let asking: Promise<void> | undefined;
-  const ask = async (): Promise<void> => {
+  let asking: Promise<boolean> | undefined;
+  /** @returns whether the book has answered */
+  const ask = async (): Promise<boolean> => {
     const rules = await readBook?.<{ payments?: string; hadCashier?: boolean }>(
       "/api/rules",
       "support",
     ).catch(() => undefined);
     hadMoney ||= rules?.payments === "cashier" || rules?.hadCashier === true;
+    return rules !== undefined || readBook === undefined;
   };
-  return async (role) => {
+  return async (role, isFinal = false) => {
     if (role !== "bettor" || hadMoney) return false;
-    if (Math.abs(clock() - askedAt) >= RULES_KEPT_MS) {
+    if (isFinal || Math.abs(clock() - askedAt) >= RULES_KEPT_MS) {
       askedAt = clock();
-      asking = Promise.race([ask(), pause(RULES_WAIT_MS, undefined, { ref: false })]);
+      asking = Promise.race([ask(), pause(RULES_WAIT_MS, false, { ref: false })]);
     }
-    await asking;
-    return !hadMoney;
+    const hasAnswered = (await asking) === true;
+    return !hadMoney && (hasAnswered || !isFinal);
   };
 }

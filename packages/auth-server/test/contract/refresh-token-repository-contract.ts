@@ -1,6 +1,7 @@
 // The rules that every store of refresh tokens follows.
 import { assertNo } from "@quorumbook/test-support";
 import { beforeEach, describe, expect, it } from "vitest";
+import { LONG_SESSION_MS } from "../../src/sessions/long-sessions.ts";
 import type { AuditLog } from "../../src/storage/audit-log.ts";
 import type { RefreshTokenRepository } from "../../src/storage/refresh-token-repository.ts";
 import { unixMillis } from "../../src/units.ts";
@@ -96,6 +97,36 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
         expiresAt: later(1_500),
       });
       expect(await rotate("t2", token("t3", 5_000), later(1_500))).toBe("unknown");
+    });
+
+    describe("of a long session", () => {
+      const DAY = 86_400_000;
+      const beginLong = (family: string) =>
+        tokens.begin(session(family, alice, LONG_SESSION_MS), token(`${family}1`, LONG_SESSION_MS), START);
+      const renew = (used: string, next: string, day: number, isKept: boolean) =>
+        tokens.rotate(used, token(next, (day + 10) * DAY), later(day * DAY), undefined, async () => ({
+          isKept,
+          idleMs: 10 * DAY,
+          longestMs: 30 * DAY,
+        }));
+
+      it("lasts to the session's end, and reveals a reuse only for the ordinary time", async () => {
+        await beginLong("f");
+        expect(await renew("f1", "f2", 100, true)).toMatchObject({ expiresAt: later(LONG_SESSION_MS) });
+        expect(await renew("f1", "x", 110, true)).toBe("unknown");
+        expect(await renew("f2", "f3", 300, true)).toMatchObject({ user: alice });
+        expect(await renew("f2", "x", 309, true)).toBe("reused");
+        expect(await renew("f3", "x", 309, true)).toBe("unknown");
+      });
+
+      it("gets the ordinary limits once the session loses its length", async () => {
+        for (const family of ["f", "g"]) await beginLong(family);
+        expect(await renew("g1", "g2", 10, false)).toBe("unknown");
+        expect(await renew("g1", "g2", 10, true)).toBe("unknown");
+        await renew("f1", "f2", 20, true);
+        expect(await renew("f2", "f3", 29, false)).toMatchObject({ expiresAt: later(30 * DAY) });
+        expect(await renew("f3", "f4", 30, false)).toBe("unknown");
+      });
     });
 
     it("is rate limited, and stays valid after such a refusal", async () => {

@@ -93,4 +93,28 @@ describe("with QUORUMBOOK_LONG_SESSIONS", () => {
     expect((await server.post("/api/auth/reset", { token, password: `${PASSWORD}!` })).statusCode).toBe(204);
     expect(await check()).toMatchObject({ code: "link_invalid" });
   });
+
+  it.each([{ disabled: true }, { role: "support" }] as const)(
+    "%j ends a member's session and their reset link, which then names nobody",
+    async (change) => {
+      const { server } = await club();
+      const [boss, ann] = [await server.join("boss", "admin"), await server.join("ann")];
+      const made = await server.post(`/api/auth/users/${ann.id}/reset-link`, undefined, {
+        headers: boss.bearer,
+      });
+      await server.services.accounts.users.update(ann.id, change, { actor: undefined, at: server.clock() });
+      const checked = await server.post("/api/auth/reset/check", { token: made.json().token });
+      expect(checked.json()).toMatchObject({ code: "link_invalid" });
+      expect(await visits(server, ann, 0)).toEqual([false]);
+    },
+  );
+
+  it("a reset link lasts an hour unless the book says now that it has no money", async () => {
+    const { server, book } = await club();
+    const [boss, ann] = [await server.join("boss", "admin"), await server.join("ann")];
+    book.rules = undefined;
+    expect(await hoursOfLink(server, boss, ann)).toBe(1);
+    book.rules = { payments: "cashier" };
+    expect(await hoursOfLink(server, boss, ann)).toBe(1);
+  });
 });

@@ -225,7 +225,7 @@ async function ask(
       const line = await prompt(fallback === "" ? question.text : `${question.text} [${fallback}]`);
       // The input has ended, so a question without a default stays unanswered.
       if (line === undefined && fallback === "") return "";
-      const typed = line || fallback;
+      const typed = (line ?? question.unanswered) || fallback;
       const answer = question.read(typed);
       if (answer !== undefined) return answer;
       // A script's next line is meant for the next question.
@@ -238,11 +238,13 @@ async function ask(
   /** An organiser decides the game instead of a currency, and who reaches the club instead of a domain. */
   const askOrganiser = async ({ flag }: Question): Promise<void> => {
     if (flag === "currency") {
-      answers.game = options.get("game") ?? (await answerTo(GAME, GAME.fallback(answers)));
-      if (answers.game !== "money") answers.currency ??= "EUR";
+      const answer = options.get("game") ?? (await answerTo(GAME, GAME.fallback(answers)));
+      const isGame = Object.hasOwn(GAMES, answer);
+      if (isGame) answers.game = answer;
+      if (answer !== "money") answers.currency ??= isGame ? "EUR" : answer;
     }
-    // A container's ports are published from outside.
-    if (flag === "domain" && answers.domain === undefined && readPlacement(env) === undefined)
+    // Whoever gave a currency for the game expects the plain question. A container's ports are published from outside.
+    if (flag === "domain" && answers.domain === undefined && answers.game && readPlacement(env) === undefined)
       Object.assign(answers, reachOf(await answerTo(REACH, REACH.fallback(answers))));
   };
   let keys: Keys | undefined = {};

@@ -18,6 +18,8 @@ export interface Question {
   readonly text: string;
   readonly form: string;
   fallback(earlier: Partial<Answers>, isPerson?: boolean): string;
+  /** It takes the place of the fallback once the input has ended. */
+  readonly unanswered?: string;
   /** Returns the answer as it is stored, or undefined if it does not have the form. */
   read(typed: string): string | undefined;
 }
@@ -95,7 +97,10 @@ export const GAME: Question = {
   text: "Which game does the club play?",
   form: "score, result or money",
   fallback: () => "score",
-  read: (typed) => wordAmong(Object.keys(GAMES), typed),
+  // A script that types its answers into a terminal may count on the question about the currency here.
+  read: (typed) =>
+    wordAmong(Object.keys(GAMES), typed) ??
+    Intl.supportedValuesOf("currency").find((code) => code === typed.toUpperCase()),
 };
 
 /** A club's organiser gets this instead of the question about the domain. */
@@ -112,6 +117,7 @@ export const REACH: Question = {
   text: "Who should reach the club?",
   form: "network, computer, or a domain such as club.example",
   fallback: () => "network",
+  unanswered: "computer",
   // A word without a dot is more likely a typing error than a domain.
   read: (typed) =>
     typed.includes(".")

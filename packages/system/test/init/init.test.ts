@@ -150,6 +150,9 @@ describe("quorumbook init", () => {
   it.each([
     ["\n\n", { pick: "score" }, "EUR", { QUORUMBOOK_BIND: "0.0.0.0" }],
     ["darts\nResult\nnetwrok\ncomputer\n", { pick: "result", cap: 4 }, "EUR", {}],
+    ["score\n", { pick: "score" }, "EUR", {}],
+    ["GBP\n\n", { pick: "result", cap: 4 }, "GBP", {}],
+    ["EUR\nbets.example\n", { pick: "result", cap: 4 }, "EUR", { QUORUMBOOK_DOMAIN: "bets.example" }],
     ["money\ngbp\nClub.Example\n", undefined, "GBP", { QUORUMBOOK_DOMAIN: "club.example" }],
   ])(
     "at a terminal, the answers %j give a club its game, and the way to reach it",

@@ -35,6 +35,31 @@ test("only new matches get rounds, after the competition's last, and only when a
   expect(await rounds()).toEqual([...first, "Round 3"]);
 });
 
+test("a running season keeps its rounds through a repeated list, a moved match and a second list", async () => {
+  await using book = await bookOnAClock();
+  const after = async (...rows: string[]) => {
+    await book.run(["import", sheet(...rows), "--number-rounds"]);
+    const answer = await book.commands.fixtures({});
+    return (
+      answer.ok &&
+      answer.value.items.map(({ id, round, startsAt }) => `${id} ${startsAt.slice(5, 10)} ${round}`)
+    );
+  };
+  const first = ["1 11-27 Round 1", "2 11-30 Round 1", "3 12-04 Round 2", "4 12-07 Round 2"];
+  expect(await after(...WEEKENDS)).toEqual(first);
+  expect(await after(...WEEKENDS)).toEqual(first);
+  book.advance(9 * DAY);
+  await book.run(["scores", sheet("11-27 Hill,Vale,1-0", "11-30 Port,Mill,0-0")]);
+  const moved = first.with(3, "4 12-09 Round 2");
+  expect(await after(...WEEKENDS.with(3, "12-09 Mill,Hill"))).toEqual(moved);
+  expect(await after("12-18 Hill,Port", "12-21 Mill,Vale", "12-26 Vale,Hill")).toEqual([
+    ...moved,
+    "5 12-18 Round 3",
+    "6 12-21 Round 3",
+    "7 12-26 Round 4",
+  ]);
+});
+
 test("two unknown teams stay without prices when asked, until one of them has a result", async () => {
   await using book = await bookOnAClock();
   const priced = async () => {

@@ -4,7 +4,7 @@ import type { Facts, Fixture } from "@quorumbook/client";
 import { namedWinner } from "../input/typed-facts.ts";
 import { decidesTie, sportOf } from "../matches/play.ts";
 
-export const SCORES = ["score", "halfTime", "scoreAfterOvertime"] as const;
+export const SCORES = ["score", "halfTime", "scoreAfterOvertime", "sets"] as const;
 export type ScoreName = (typeof SCORES)[number];
 
 export interface TypedResult extends Readonly<Record<ScoreName, readonly [string, string]>> {
@@ -25,6 +25,7 @@ export function typedOf(facts: Facts | undefined): TypedResult {
     score: pair("score"),
     halfTime: pair("halfTime"),
     scoreAfterOvertime: pair("scoreAfterOvertime"),
+    sets: pair("sets"),
     winner: String(known?.winner ?? (first?.length === 2 ? "draw" : (first?.[0] ?? ""))),
     startsAt: "",
   };
@@ -34,8 +35,15 @@ export function hasScore(match: Fixture): boolean {
   return SPORT[sportOf(match)].score.decidedBy === "score";
 }
 
+/** The figures that stand between the names. Members who pick scores pick these. */
+export function mainScoreOf(match: Fixture): ScoreName | undefined {
+  const { decidedBy } = SPORT[sportOf(match)].score;
+  return decidedBy === "winner" ? undefined : decidedBy;
+}
+
 /** The fields that this result needs or allows. @param hasBets bets can also depend on the half-time and extra time */
 export function fieldsOf(match: Fixture, typed: TypedResult, hasBets: boolean): ResultField[] {
+  if (mainScoreOf(match) === "sets") return setsTellWinner(match, typed) ? ["sets"] : ["sets", "winner"];
   if (!hasScore(match)) return ["winner"];
   const [home, away] = typed.score;
   const isLevel = home !== "" && away !== "" && Number(home) === Number(away);
@@ -54,6 +62,13 @@ export function fieldsOf(match: Fixture, typed: TypedResult, hasBets: boolean): 
   return fields.filter((field) => field !== false);
 }
 
+/** A player who retires may be ahead. */
+function setsTellWinner({ facts }: Fixture, { sets: [home, away] }: TypedResult): boolean {
+  const [won = 0, lost = 0] = (facts?.winner === 2 ? facts.sets?.toReversed() : facts?.sets) ?? [];
+  const wasRetirement = facts?.winner !== undefined && won < lost;
+  return home !== "" && away !== "" && Number(home) !== Number(away) && !wasRetirement;
+}
+
 /** @returns the first field that is incomplete, if there is one */
 export function factsOf(match: Fixture, typed: TypedResult, hasBets: boolean): Facts | ResultField {
   const fields = fieldsOf(match, typed, hasBets);
@@ -65,7 +80,7 @@ export function factsOf(match: Fixture, typed: TypedResult, hasBets: boolean): F
   }
   if (fields.includes("winner"))
     return typed.winner === "" ? "winner" : { ...facts, ...namedWinner(typed.winner) };
-  const [home = 0, away = 0] = facts.score ?? [];
+  const [home = 0, away = 0] = facts.score ?? facts.sets ?? [];
   return decidesTie(match) ? { ...facts, winner: home > away ? 1 : 2 } : facts;
 }
 

@@ -1,6 +1,7 @@
 // The Club page, from an empty club to a round's results, with one admin and then with two.
 import { writeFileSync } from "node:fs";
 import type { Fixture, RoundSheet } from "@quorumbook/client";
+import { waitFor } from "@quorumbook/test-support";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
@@ -206,6 +207,46 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
     await row.getByText("4–2 (1–1) from the feed").waitFor();
     await press(row, "Confirm");
     await expect.poll(() => read(14)).toMatchObject({ facts });
+  });
+
+  await step("a tennis match takes its sets, so that an exact pick gets its points", async () => {
+    const tennis = matchOf("Ruiz", "Okada", {
+      competition: "Open",
+      round: "1",
+      sport: "tennis",
+      markets: [],
+    });
+    const [{ fixtureId }] = await importMatches(call, [tennis]);
+    const lena = suite.callAs("lena");
+    await waitFor("the match takes picks", () =>
+      lena("POST", `/api/fixtures/${fixtureId}/pick`, { score: [2, 1] }),
+    );
+    await importMatches(call, [{ ...tennis, startsAt: inHours(0) }]);
+    await admin.goto(`/admin/club?match=${fixtureId}`);
+    await rowOf(admin, "Ruiz").getByLabel("Who won?").waitFor();
+    await look("sets", admin);
+    await type(admin, "Ruiz", "2", "1");
+    await press(admin, "Save");
+    const { round } = await call<RoundSheet>("GET", `/api/round?match=${fixtureId}`);
+    await expect
+      .poll(() => lena("GET", `/api/points/grid?round=${round?.id}`))
+      .toMatchObject({ own: { points: 4 } });
+  });
+
+  await step("it says how many matches of other rounds are not shown", async () => {
+    const old = Array.from({ length: 50 }, (_, at) =>
+      matchOf(`Hill ${at}`, `Vale ${at}`, {
+        competition: "Old league",
+        markets: [],
+      }),
+    );
+    await importMatches(call, old);
+    await importMatches(
+      call,
+      old.map((match) => ({ ...match, startsAt: inHours(-100) })),
+    );
+    await admin.goto("/admin/club?match=1");
+    await admin.getByText(/^Earlier matches without a result: \d\./).waitFor();
   });
 
   await step("with a second admin, the row shows what waits, and a new score replaces it", async () => {

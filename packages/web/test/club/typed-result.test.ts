@@ -45,3 +45,14 @@ it("gives a league match no winner when a win is corrected to a draw", () => {
     score: [1, 1],
   });
 });
+
+it("takes the sets of a tennis match, which members who pick scores have picked, or only its winner", () => {
+  const tennis = matchOf({ sport: "tennis" });
+  const sets = (home: string, away: string, winner = "") => typed("", "", { sets: [home, away], winner });
+  expect(factsOf(tennis, sets("1", "2", "1"), false)).toEqual({ state: "final", sets: [1, 2] });
+  expect(factsOf(tennis, sets("", "", "2"), false)).toEqual({ state: "final", winner: 2 });
+  expect(factsOf(tennis, sets("2", ""), false)).toBe("sets");
+  expect(factsOf({ ...tennis, knockOut: {} }, sets("2", "0"), false)).toMatchObject({ winner: 1 });
+  const facts: Facts = { state: "final", sets: [1, 0], winner: 2 };
+  expect(factsOf({ ...tennis, facts }, typedOf(facts), false)).toEqual(facts);
+});

@@ -2,7 +2,7 @@ import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Facts, Fixture } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { commands, serverClock } from "../../client.ts";
-import { factsOf, fieldsOf, hasScore, SCORES, typedOf } from "../../club/typed-result.ts";
+import { factsOf, fieldsOf, hasScore, mainScoreOf, SCORES, typedOf } from "../../club/typed-result.ts";
 import { addsTo } from "../../input/typed-facts.ts";
 import { decidesTie, sportOf } from "../../matches/play.ts";
 import { liveDesk } from "../../strings/live-desk.ts";
@@ -53,6 +53,7 @@ export function ResultRow(props: RowProps) {
   };
   const start = Date.parse(match.startsAt);
   const isEditable = hasStarted(match) || hasResult(match) || needsStart(match);
+  const main = mainScoreOf(match);
   const [home, away] = match.participants.map((team) => (
     <span key={team} class="result-team">
       <Crest name={team} />
@@ -74,11 +75,7 @@ export function ResultRow(props: RowProps) {
       </div>
       <div class="result-match">
         {home}
-        {isEditable && hasScore(match) ? (
-          <ScorePair name="score" {...field} />
-        ) : (
-          <span class="score-pair later">–</span>
-        )}
+        {isEditable && main ? <ScorePair name={main} {...field} /> : <span class="score-pair later">–</span>}
         {away}
       </div>
       <div class="result-more">
@@ -105,9 +102,10 @@ function FurtherFields({ isTyped, ...field }: FieldProps & { isTyped: boolean })
   const { match, typed, onType } = field;
   const fields = fieldsOf(match, typed, !isPointsOnly.value);
   const showsScores = isTyped || match.voidsAt !== undefined;
-  const scores = SCORES.filter((name) => name !== "score" && showsScores && fields.includes(name));
+  const scores = SCORES.filter((name) => name !== mainScoreOf(match) && showsScores && fields.includes(name));
   return (
     <div class="result-fields">
+      {fields.includes("sets") && !hasResult(match) && <span>{words.inSets}</span>}
       {scores.map((name) => (
         <span key={name}>
           {words.fields[name]} <ScorePair name={name} {...field} />

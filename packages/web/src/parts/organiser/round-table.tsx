@@ -42,11 +42,11 @@ export function RoundTable({ sheet, waiting, proposedFor, onChange }: TableProps
   const own = inOrder((sheet?.matches ?? []).map(({ fixture }) => fixture).filter((one) => !isQuestion(one)));
   const isElsewhere = ({ id }: Fixture): boolean => !own.some((match) => match.id === id);
   const typed = [...drafts.values()];
+  const elsewhere = waiting.filter(isElsewhere);
   const others = inOrder(
-    [...waiting.filter(isElsewhere).slice(-OTHERS_MAX), ...saved, ...typed.map(({ match }) => match)].filter(
-      isElsewhere,
-    ),
+    [...elsewhere.slice(-OTHERS_MAX), ...saved, ...typed.map(({ match }) => match)].filter(isElsewhere),
   );
+  const unshown = inOrder(elsewhere).filter(({ id }) => !others.some((match) => match.id === id)).length;
   const competitions = new Set([...own, ...others].map(({ competition }) => competition));
   const rows = (matches: readonly Fixture[], label: string) => (
     <ul aria-label={label}>
@@ -79,6 +79,7 @@ export function RoundTable({ sheet, waiting, proposedFor, onChange }: TableProps
       {round && rows(own, roundName(round))}
       {others.length > 0 && <h2 class="round-others">{round ? words.others : words.title}</h2>}
       {others.length > 0 && rows(others, words.others)}
+      {unshown > 0 && <p class="round-others">{words.moreOthers(unshown)}</p>}
       <form id={RESULTS_FORM} class={typed.length > 0 ? "round-save typed" : "round-save"} onSubmit={submit}>
         <p class={failed > 0 ? "trouble" : "quiet"} role="status">
           {failed > 0

@@ -4,12 +4,14 @@ import type { Facts, Fixture } from "@quorumbook/client";
 export function resultText({ participants }: Fixture, facts: Facts): string {
   const { sets, score, halfTime, scoreAfterOvertime, winner, order } = facts;
   const first = winner === undefined ? order?.[0] : [winner];
+  const winners = first?.map((side) => participants[side - 1]).join(" = ");
+  if (!sets && !score && winners) return winners;
   return [
     sets?.join("–"),
     score?.join("–"),
     halfTime && `(${halfTime.join("–")})`,
     scoreAfterOvertime && `→ ${scoreAfterOvertime.join("–")}`,
-    first && `→ ${first.map((side) => participants[side - 1]).join(" = ")}`,
+    winners && `→ ${winners}`,
   ]
     .filter(Boolean)
     .join(" ");

@@ -262,6 +262,18 @@ test("a feed's proposal asks for approval, and shows what waits also after a rel
   await call("PUT", "/api/feeds/cup", { notices: [], proposals: [] });
 });
 
+test("a request about one market shows in its match's row of the desk", async () => {
+  const [{ fixtureId, gameIds }] = await importMatches(call, [inPlay("Nairn", "Wick")]);
+  const voiding = call("POST", `/api/games/${gameIds[0]}/void`, { reason: "A wrong price" });
+  await expectDenied(voiding, "second_person_required");
+  await ann.goto("/admin");
+  await ann.getByRole("button", { name: /^To settle/ }).click();
+  const row = ann.getByTestId(`desk-match-${fixtureId}`);
+  await row.getByText("Awaiting approval: Void").waitFor();
+  await row.getByRole("button", { name: "Retract" }).click();
+  await expect.poll(() => row.getByTestId("waiting").count()).toBe(0);
+});
+
 test("the house's draw asks for approval, and the game's page shows what became of it", async () => {
   await ann.goto(`/games/${await suite.newGame(["Red", "Black"], "Roulette", { category: "virtual" })}`);
   await press(ann, "Request approval to draw");

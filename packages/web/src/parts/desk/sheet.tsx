@@ -3,6 +3,7 @@ import { useMemo } from "preact/hooks";
 import { fixtures, games } from "../../client.ts";
 import { lineText, mainLine } from "../../trading/desk-markets.ts";
 import { strings } from "../../strings/staff.ts";
+import { WaitingOnMarkets } from "../inbox/waiting.tsx";
 import { Signed } from "../staff/panel.tsx";
 import { hasResult, hasStarted, MatchState, resultAction } from "./match-state.tsx";
 import { PriceInput, PriceLine } from "./price-input.tsx";
@@ -81,6 +82,7 @@ function Row({ match, ticked, reason, onTick, onResult }: SheetProps & { match: 
       </td>
       <th scope="row">
         <a href={`/admin/matches/${id}`}>{fixture.name}</a> <MatchState fixture={fixture} />
+        <WaitingOnMarkets gameIds={fixture.gameIds} />
       </th>
       {TYPES.map((type, position) => (
         <td key={type} data-type={type}>

@@ -33,6 +33,16 @@ export function Waiting({ about }: { about: Subject }) {
   return last && <Ended request={last} about={about} />;
 }
 
+/** For a row that stands for all markets of a match. Most have no request, and need no component. */
+export function WaitingOnMarkets({ gameIds }: { gameIds: readonly number[] }) {
+  const subjects = new Set(
+    [...(inbox.value?.approvals ?? []), ...ownRequests.value.ended].flatMap(subjectsOf),
+  );
+  return gameIds.flatMap((id) =>
+    subjects.has(`games/${id}`) ? <Waiting key={id} about={`games/${id}`} /> : [],
+  );
+}
+
 export function WaitingOnScreen({ name }: { name: string | undefined }) {
   const paths = OF_SCREEN[name ?? ""];
   const isHere = (request: WaitingRequest): boolean =>

@@ -4,6 +4,7 @@ import { GAMES } from "../config/recommended.ts";
 import { table } from "../lib/table.ts";
 import { BACKUP_FORM, BACKUP_QUESTION, readBackupPlace } from "./backup-place.ts";
 import { readBankroll } from "./bankroll.ts";
+import { defaultReach } from "./default-reach.ts";
 import { CLUB_SOURCE } from "./init-sources.ts";
 
 export type Answers = Record<
@@ -116,7 +117,7 @@ export const REACH: Question = {
   ]),
   text: "Who should reach the club?",
   form: "network, computer, or a domain such as club.example",
-  fallback: () => "network",
+  fallback: () => defaultReach(),
   unanswered: "computer",
   // A word without a dot is more likely a typing error than a domain.
   read: (typed) =>

@@ -148,7 +148,7 @@ describe("quorumbook init", () => {
   });
 
   it.each([
-    ["\n\n", { pick: "score" }, "EUR", { QUORUMBOOK_BIND: "0.0.0.0" }],
+    ["\nnetwork\n", { pick: "score" }, "EUR", { QUORUMBOOK_BIND: "0.0.0.0" }],
     ["darts\nResult\nnetwrok\ncomputer\n", { pick: "result", cap: 4 }, "EUR", {}],
     ["score\n", { pick: "score" }, "EUR", {}],
     ["GBP\n\n", { pick: "result", cap: 4 }, "GBP", {}],

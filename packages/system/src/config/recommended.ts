@@ -40,7 +40,7 @@ export const GAMES: Readonly<Record<"result" | "score" | "money", Habit>> = {
   score: {
     kinds: ["club"],
     rules: { points: { pick: "score" }, sideBets: false },
-    does: "Members pick each score. It gives 4 points if it is exact, 3 for the goal difference, and 2 for the winner.",
+    does: "Members pick each score: 4 points if it is exact, 3 for the winning margin, 2 for the winner or a draw.",
   },
   result: {
     kinds: ["club"],
@@ -52,6 +52,18 @@ export const GAMES: Readonly<Record<"result" | "score" | "money", Habit>> = {
     does: "Members bet with play money, and the table ranks them by what they have won.",
   },
 };
+
+const RULES_OF_BETS = ["refuseImplausibleOdds", "oddsLadder", "overroundBp"];
+
+/** The sentences that `init` prints. A club that plays for points gets one for all the rules of bets. */
+export function habitsInWords(habits: readonly Habit[], game: Habit | undefined): string[] {
+  if (!game?.rules?.points) return habits.map(({ does }) => does);
+  const others = habits.filter(({ rules = {} }) => !RULES_OF_BETS.some((name) => name in rules));
+  return [
+    ...others.map(({ does }) => does),
+    "If you turn on side bets later, their odds are checked, and almost fair.",
+  ];
+}
 
 export const RECOMMENDED: readonly Habit[] = [
   ONE_NODE,

@@ -11,7 +11,7 @@ export const BACKUP_QUESTION =
   "Where does the backup go: a folder on another disk, s3://bucket/prefix, or none?";
 export const BACKUP_FORM = "none, a folder, or s3://bucket/prefix";
 export const NO_BACKUP =
-  "Warning: this book has one node and no backup. If its disk fails, every bet is lost. docs/operate/backup.md sets one up.";
+  "Warning: this book has one node and no backup. If its disk fails, everything is lost. docs/operate/backup.md sets one up.";
 
 const KEY_FILE = "backup.key";
 

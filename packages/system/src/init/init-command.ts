@@ -21,6 +21,7 @@ import { readPlacement } from "../config/placement.ts";
 import {
   GAMES,
   type Habit,
+  habitsInWords,
   LONG_SESSIONS,
   ONE_NODE,
   OPERATOR_RULES,
@@ -146,7 +147,9 @@ export async function initCommand(
     const heading = isTaken
       ? "These recommended settings are on:"
       : "With --recommended, these would be on too:";
-    terminal.output.write([heading, ...habits.map(({ does }) => `  ${does}`), ""].join("\n"));
+    terminal.output.write(
+      [heading, ...habitsInWords(habits, game).map((does) => `  ${does}`), ""].join("\n"),
+    );
   }
   for (const line of warningsOn(answers.feeds, answers.kind, keys, file)) terminal.output.write(`${line}\n`);
   for (const line of backup.advice) terminal.output.write(`${line}\n`);
@@ -254,7 +257,7 @@ async function ask(
       const isSource = question.flag === "feeds";
       let given = answers[question.flag];
       if (isSource && given === undefined && lines !== undefined)
-        write(sourcesInWords(answers.kind === "club" ? "club" : "operator"));
+        write(sourcesInWords(answers.kind === "club" ? "club" : "operator", answers.game !== "score"));
       do {
         const offered = question.fallback(answers, isPerson);
         const answer = given ?? (await answerTo(question, offered));

@@ -18,13 +18,15 @@ const ADVICE = {
   operator: "Real money needs real odds: from odds-api, from your files, or from a trader.",
 };
 
-/** The lines before the question. */
-export function sourcesInWords(kind: keyof typeof ADVICE): string {
+/** The lines before the question. @param oddsMatter false in a club that picks scores */
+export function sourcesInWords(kind: keyof typeof ADVICE, oddsMatter: boolean): string {
   const rows = SERVICES.map(({ name, competition, goodFor }) => [`  ${name}:${competition}`, goodFor]);
   return [
     "Matches can come from:",
     table([...rows, ["  none", "your own files, or matches that you enter"]]),
-    "Without odds, prices are guessed from earlier results. That is good enough for play money only.",
+    oddsMatter
+      ? "Without odds, prices are guessed from earlier results. That is good enough for play money only."
+      : "Your game needs no odds.",
     ADVICE[kind],
     "",
   ].join("\n");

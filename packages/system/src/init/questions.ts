@@ -28,7 +28,7 @@ export interface Question {
 export const QUESTIONS: readonly Question[] = [
   {
     flag: "name",
-    text: "What is the book's name?",
+    text: "What is the club's or book's name?",
     form: "1 to 64 printable characters",
     fallback: () => "Quorumbook",
     read: (typed) => /^\P{Cc}{1,64}$/u.exec(typed)?.[0],

@@ -176,6 +176,19 @@ describe("quorumbook init", () => {
     },
   );
 
+  it.each([
+    ["score\n", false],
+    ["money\n\n", true],
+  ])("after the answers %j, it speaks of bookmakers and prices: %s", async (typed, does) => {
+    const [file, output] = [newFile(), new PassThrough()];
+    const input = Object.assign(Readable.from([`A\nclub\n${typed}\nnone\n\n`]), { isTTY: true });
+    await initCommand([], withoutBook(file), { input, output }, file);
+    const said = String(output.read());
+    for (const words of ["bookmaker", "cash-outs", "odds above 10", "prices are guessed"])
+      expect(said.includes(words), words).toBe(does);
+    expect(JSON.parse(loaded(file)["QUORUMBOOK_RULES"]!)).toMatchObject({ oddsLadder: true });
+  });
+
   it("opens no script's book to the network, and gives long sessions only to a recommended club", async () => {
     expect(await init(["--recommended"])).not.toHaveProperty("QUORUMBOOK_BIND");
     for (const words of ["--yes", "--yes --recommended --kind operator"])

@@ -20,8 +20,9 @@ import { readMachine } from "../../cluster-machine/join/machine.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { isTrialFolder } from "../../data-folder/data-folder.ts";
 import { parseDomain } from "../../config/domain.ts";
-import { readDataDir } from "../../config/settings.ts";
+import { DEFAULT_PORT, readDataDir } from "../../config/settings.ts";
 import { asTrial } from "../../config/trial.ts";
+import { networkOrigins } from "../../start/outside.ts";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { isCutOff } from "./is-cut-off.ts";
@@ -96,7 +97,14 @@ export function accountCommands(program: Command, shell: Shell): void {
     )
     .action(async (name: string, _, command) => {
       const link = await makeResetLink(storeOf(shell), name);
-      shell.of(command).output.answer(link, link.url);
+      const { output } = shell.of(command);
+      output.answer(link, link.url);
+      // Scripts put the address in front of the path themselves, so the whole link is not the answer.
+      const [origin] = networkOrigins({
+        host: shell.env["QUORUMBOOK_BIND"] || undefined,
+        port: Number(shell.env["PORT"]) || DEFAULT_PORT,
+      });
+      if (origin !== undefined && link.url.startsWith("/")) output.progress(`Open ${origin}${link.url}`);
     });
 
   const change = (

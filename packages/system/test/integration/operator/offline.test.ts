@@ -234,6 +234,19 @@ describe("quorumbook restore and recover", () => {
   });
 });
 
+it("reset-link answers with the path, and adds the whole link in a book on the local network", async () => {
+  const env = { QUORUMBOOK_AUTH_DATA: join(folder, "auth-of-club") };
+  await runProgram(["create-admin", "ann"], env);
+  const { out, err } = await runProgram(["reset-link", "ann"], {
+    ...env,
+    QUORUMBOOK_BIND: "127.0.0.2",
+    PORT: "8090",
+  });
+  expect(out).toMatch(/^\/reset#token=\S+\n$/);
+  expect(err).toBe(`Open http://127.0.0.2:8090${out}`);
+  expect((await runProgram(["reset-link", "ann"], env)).err).toBe("");
+});
+
 describe("quorumbook create-admin and rotate-keys", () => {
   it("work on the server's data, and name a missing variable", async () => {
     const env = { QUORUMBOOK_AUTH_DATA: join(folder, "auth") };

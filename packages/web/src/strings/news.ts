@@ -12,6 +12,7 @@ const en = {
   },
   noPush:
     "Push notifications are not available in this browser. On an iPhone, add this page to your Home Screen and open it from there.",
+  noHttps: "This site cannot send notifications, because its address does not begin with https.",
   noAddress: "First confirm your email address on your account page.",
   stop: "Unsubscribe",
   stopped: "You have unsubscribed from reminder and result emails.",
@@ -28,6 +29,7 @@ const de: typeof en = {
   },
   noPush:
     "Dieser Browser empfängt hier keine Nachrichten. Fügen Sie die Seite auf dem iPhone zuerst zum Home-Bildschirm hinzu, und öffnen Sie sie dort.",
+  noHttps: "Diese Seite kann keine Nachrichten senden, weil ihre Adresse nicht mit https beginnt.",
   noAddress: "Bestätigen Sie zuerst eine Mailadresse in Ihrem Konto.",
   stop: "Diese Mails abbestellen",
   stopped: "Sie erhalten keine Erinnerungen und Ergebnisse mehr per Mail.",
@@ -44,6 +46,7 @@ const es: typeof en = {
   },
   noPush:
     "Este navegador no recibe mensajes aquí. En un iPhone, añade primero la página a la pantalla de inicio y ábrela desde allí.",
+  noHttps: "Este sitio no puede enviar mensajes, porque su dirección no empieza por https.",
   noAddress: "Confirma primero una dirección de correo en tu cuenta.",
   stop: "Dejar de recibir estos correos",
   stopped: "Ya no recibirás recordatorios ni resultados por correo.",
@@ -60,6 +63,7 @@ const it: typeof en = {
   },
   noPush:
     "Questo browser qui non riceve messaggi. Su un iPhone, aggiungi prima la pagina alla schermata Home e aprila da lì.",
+  noHttps: "Questo sito non può inviare messaggi, perché il suo indirizzo non inizia con https.",
   noAddress: "Conferma prima un indirizzo mail nel tuo conto.",
   stop: "Non ricevere più queste mail",
   stopped: "Non riceverai più promemoria o risultati per mail.",

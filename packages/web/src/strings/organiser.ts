@@ -175,7 +175,7 @@ export const organiser = {
     moveHint:
       "Picks and bets carry over. Leave the time blank to postpone the match. If it is not rescheduled within two days of its original start, it will be called off.",
     moveHintForPoints:
-      "Leave the time blank to postpone the match. Picks and jokers stand until the match is played or you call it off. A postponed match with no picks is called off two days after its original start.",
+      "Enter the new start, or leave it blank for now. Picks and jokers stand until the match is played or you call it off. A postponed match with no picks is called off two days after its original start.",
     callOff: "Call off match",
     callOffHint:
       "The match will not count and cannot be rescheduled. If it will be played later, postpone it instead.",

@@ -5,6 +5,7 @@ const en = {
   next: (start: string) => `the next match starts ${start}.`,
   picks: "Still to pick:",
   bets: "Still to bet:",
+  left: (count: number) => `${count} left`,
 };
 
 export const reminder = inLanguage<typeof en>({
@@ -13,15 +14,18 @@ export const reminder = inLanguage<typeof en>({
     next: (start) => `Das nächste Spiel beginnt am ${start}.`,
     picks: "Es fehlen noch Tipps von:",
     bets: "Es fehlen noch Wetten von:",
+    left: (count) => `noch ${count}`,
   },
   es: {
     next: (start) => `el próximo partido empieza el ${start}.`,
     picks: "Faltan los pronósticos de:",
     bets: "Faltan las apuestas de:",
+    left: (count) => `${count} por hacer`,
   },
   it: {
     next: (start) => `la prossima partita inizia ${start}.`,
     picks: "Mancano i pronostici di:",
     bets: "Mancano le scommesse di:",
+    left: (count) => `ancora ${count}`,
   },
 });

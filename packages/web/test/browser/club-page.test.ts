@@ -64,6 +64,14 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
     await admin.goto("/admin/club");
     await admin.getByText("This season: Pick the score").waitFor();
     await done().toBe(1);
+    await press(admin, "Import matches");
+    const dialog = admin.getByRole("dialog");
+    await dialog
+      .getByLabel("Paste spreadsheet rows")
+      .fill(`sport,competition,home,away,start\nfootball,Cup,Hill,Vale,${inHours(5)}`);
+    await dialog.getByTestId("import-preview").getByText("Hill – Vale").waitFor();
+    expect(await dialog.innerText()).not.toMatch(/odds|prices/i);
+    await press(dialog, "Cancel");
     await importMatches(call, [...FIRST, ...SECOND]);
     await press(admin, "Invite people");
     const link = await admin.getByLabel("Send this link").inputValue();
@@ -104,7 +112,7 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
     await press(admin, "Copy reminder");
     await admin.getByText("Copied.").waitFor();
     expect(await admin.evaluate(() => navigator.clipboard.readText())).toMatch(
-      /^Friday Kickers, Round 1: the next match starts .*\nStill to pick: Lena and Kofi \(6\)$/,
+      /^Friday Kickers, Round 1: the next match starts .*\nStill to pick: Lena and Kofi \(6 left\)$/,
     );
     await look("to-pick", admin);
   });
@@ -136,6 +144,33 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
     await look("correction", admin);
     await press(admin, "Save");
     await expect.poll(() => read(1)).toMatchObject({ facts: { score: [2, 1] } });
+  });
+
+  await step("typed scores survive a reload, unless their match has got another result", async () => {
+    await admin.goto("/admin/club?match=3");
+    await type(admin, "Bournemouth", "7", "0");
+    await type(admin, "Everton", "8", "0");
+    await admin.getByText("2 corrections").waitFor();
+    await admin.goto("about:blank");
+    await call("POST", "/api/fixtures/5/facts", { facts: { state: "final", score: [5, 5] }, reason: "Late" });
+    await admin.goto("/admin/club?match=3");
+    await admin.getByText("Save corrects 2–1 to 7–0.").waitFor();
+    expect(await admin.getByLabel("Everton score").inputValue()).toBe("5");
+    await press(admin, "Discard");
+    await admin.getByText("Type the scores").waitFor();
+  });
+
+  await step("members are told what a draw earns, and why plain HTTP has no notifications", async () => {
+    const page = await suite.open(BLANK, PHONE);
+    await page.addInitScript(() => {
+      Object.defineProperty(window, "isSecureContext", { value: false });
+      Reflect.deleteProperty(window, "PushManager");
+    });
+    await signIn(page, "ann", PASSWORD);
+    await page.getByText("A draw with the wrong score earns 2.").waitFor();
+    await page.goto("/settings");
+    await page.getByText("does not begin with https").waitFor();
+    await page.close();
   });
 
   await step("a Save that is retried after a lost response does not undo a later correction", async () => {

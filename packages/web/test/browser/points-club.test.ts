@@ -336,6 +336,7 @@ test("the organiser runs a match without odds, which is played before it has a n
     await call("POST", `/api/fixtures/${id}/start`, { startsAt: inHours(-30) });
     await call("POST", `/api/fixtures/${id}/facts`, { facts: { state: "postponed" } });
     await admin.goto(`/?round=${round?.id}`);
+    await admin.getByTestId("moved").getByRole("heading", { name: "Postponed", exact: true }).waitFor();
     await admin.getByTestId("moved").getByRole("link", { name: "Hexley" }).click();
   });
 

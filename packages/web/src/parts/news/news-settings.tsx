@@ -86,7 +86,7 @@ function Switches({ offered }: { offered: readonly Topic[] }) {
     <section class="panel form" data-testid="news">
       <h2>{words.title}</h2>
       <Channel name={words.here} offered={offered} stored={here} send={canPush ? byPush : null}>
-        {words.noPush}
+        {isSecureContext ? words.noPush : words.noHttps}
       </Channel>
       {site.value.mail && (
         <Channel name={words.byMail} offered={offered} stored={mail} send={canMail ? news.byMail : null}>

@@ -47,7 +47,7 @@ export function StillToPick(props: { round: string; players: readonly Player[]; 
   const kind = isRoundFirst.value ? "picks" : "bets";
   const [name, start] = [roundName(round), startText(value.nextStartsAt)];
   const names = late.map((member) =>
-    member.missing < matches ? `${member.name} (${member.missing})` : member.name,
+    member.missing < matches ? `${member.name} (${reminder.left(member.missing)})` : member.name,
   );
   const rest = names.length > NAMED_MAX ? ` +${names.length - NAMED_MAX}` : "";
   const text = [

@@ -1,7 +1,7 @@
 // The results that the organiser has typed, until the book has them.
 import { type Facts, type Fixture, leavesOutcomeOpen, newKey, type Problem } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
-import { fixtures, notices, serverClock } from "../../client.ts";
+import { fixtures, notices, serverClock, tabStorage } from "../../client.ts";
 import { factsOf, saysSame, type TypedResult } from "../../club/typed-result.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { isPointsOnly, keepsPostponedPicks } from "../club/has-rounds.ts";
@@ -21,6 +21,20 @@ export interface Draft {
   readonly trouble?: Problem | string;
   /** An attempt whose response was lost. */
   readonly inDoubt?: Settling;
+}
+
+/** What this tab keeps of a draft across a reload. */
+interface KeptDraft {
+  readonly id: number;
+  readonly typed: TypedResult;
+  /** It comes back only while the match is as it was, so that it cannot undo a result that has arrived since. */
+  readonly basis: string;
+}
+
+const kept = tabStorage.list<KeptDraft>("quorumbook.typedResults");
+
+function basisOf({ name, startsAt, facts }: Fixture): string {
+  return JSON.stringify([name, startsAt, facts]);
 }
 
 type Outcome = "saved" | "filed" | Pick<Draft, "trouble" | "inDoubt">;
@@ -50,6 +64,23 @@ export function useResults(onSaved: (matches: readonly Fixture[]) => void) {
     for (const [id, draft] of all) if (isRecorded(draft)) put(id, undefined);
   });
   const drafts = new Map([...all].filter(([, draft]) => !isRecorded(draft)));
+  // A kept draft waits until the page has read its match.
+  const [unread, setUnread] = useState(() => kept.load());
+  useEffect(() => {
+    const read = unread.filter(({ id, typed, basis }) => {
+      const match = fixtures.find(id);
+      if (match && basisOf(match) === basis) put(id, { match, typed });
+      return match !== undefined;
+    });
+    if (read.length > 0) setUnread(unread.filter((draft) => !read.includes(draft)));
+  });
+  useEffect(() => {
+    const typedNow = [...all.values()].filter(({ facts }) => facts === undefined);
+    kept.save([
+      ...unread,
+      ...typedNow.map(({ match, typed }) => ({ id: match.id, typed, basis: basisOf(match) })),
+    ]);
+  }, [all, unread]);
 
   const save = async (chosen: readonly Draft[]): Promise<void> => {
     if (isBusy) return;

@@ -53,7 +53,7 @@ export const de: typeof en = {
     result: ({ cap }) =>
       `Tippen Sie auf Heimsieg (1), Unentschieden (X) oder Auswärtssieg (2). Ein richtiger Tipp bringt die angezeigten Punkte. Sie folgen der Quote, bis höchstens ${cap}.`,
     score: ({ exact, difference, winner }) =>
-      `Das genaue Ergebnis bringt ${exact}, die richtige Tordifferenz ${difference} und die richtige Tendenz ${winner}.`,
+      `Das genaue Ergebnis bringt ${exact}, die richtige Tordifferenz ${difference} und die richtige Tendenz ${winner}. Ein Unentschieden mit falschem Ergebnis bringt ${winner}.`,
     extras: ({ through }) =>
       `Wer in einem K.-o.-Spiel das Weiterkommen richtig tippt, bekommt ${through} dazu.`,
     joker: "Der Joker ★ verdoppelt ein Spiel pro Spieltag.",

@@ -52,7 +52,7 @@ export const en = {
     result: ({ cap }: PointsGame) =>
       `Pick a home win (1), a draw (X) or an away win (2). A correct pick earns the points shown, which are based on the odds and capped at ${cap}.`,
     score: ({ exact, difference, winner }: PointsGame) =>
-      `You get ${exact} ${exact === 1 ? "point" : "points"} for the exact score, ${difference} for the correct goal difference or ${winner} for the correct winner.`,
+      `You get ${exact} ${exact === 1 ? "point" : "points"} for the exact score, ${difference} for the correct goal difference or ${winner} for the correct winner. A draw with the wrong score earns ${winner}.`,
     extras: ({ through }: PointsGame) =>
       `In a knockout match, correctly picking who goes through earns ${through} extra ${through === 1 ? "point" : "points"}.`,
     joker: "The joker ★ doubles your points for one match each round.",

@@ -53,7 +53,7 @@ export const es: typeof en = {
     result: ({ cap }) =>
       `Elige victoria local (1), empate (X) o victoria visitante (2). Un acierto da los puntos de su botón, que siguen la cuota hasta un máximo de ${cap}.`,
     score: ({ exact, difference, winner }) =>
-      `El marcador exacto da ${exact}, la diferencia de goles ${difference} y el ganador ${winner}.`,
+      `El marcador exacto da ${exact}, la diferencia de goles ${difference} y el ganador ${winner}. Un empate con otro marcador da ${winner}.`,
     extras: ({ through }) => `En una eliminatoria, acertar quién pasa suma ${through}.`,
     joker: "El comodín ★ duplica un partido por jornada.",
     ties: "A igualdad de puntos, va delante quien haya ganado más jornadas.",

@@ -53,7 +53,7 @@ export const it: typeof en = {
     result: ({ cap }) =>
       `Scegli vittoria in casa (1), pareggio (X) o vittoria in trasferta (2). Un pronostico giusto dà i punti del suo pulsante, che seguono la quota fino a ${cap}.`,
     score: ({ exact, difference, winner }) =>
-      `Il risultato esatto vale ${exact}, la differenza reti ${difference} e il vincitore ${winner}.`,
+      `Il risultato esatto vale ${exact}, la differenza reti ${difference} e il vincitore ${winner}. Un pareggio con un altro risultato vale ${winner}.`,
     extras: ({ through }) => `Nell'eliminazione diretta, indovinare chi passa aggiunge ${through}.`,
     joker: "Il jolly ★ raddoppia una partita per giornata.",
     ties: "A parità di punti, è davanti chi ha vinto più giornate.",

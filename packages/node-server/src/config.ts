@@ -29,7 +29,7 @@ import type { ArchiveSettings } from "./archive/node-archive.ts";
 import { BACKUP_VARIABLES, type BackupSettings, readBackupSettings } from "./backup/backup-settings.ts";
 import { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";
 import { readRules } from "./features/house/rules-change.ts";
-import { originIn, receiptKeyFor, receiptKeyOf, retiredIn } from "./receipts/receipt-key.ts";
+import { originIn, receiptKeyFor, receiptKeyOf, retiredIn } from "./security/receipt-key.ts";
 import type { NatsSettings } from "./replication/log/nats/nats-settings.ts";
 
 /** The configuration of a game node. */

@@ -49,13 +49,13 @@ export {
   STORE_PATH,
 } from "./outage/brake-file.ts";
 export { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";
-export { originOf } from "./receipts/notary.ts";
+export { originOf } from "./features/receipts/notary.ts";
 export {
   nextReceiptKeyFile,
   originIn,
   receiptKeyFile,
   receiptKeyFor,
   receiptKeyOf,
-} from "./receipts/receipt-key.ts";
+} from "./security/receipt-key.ts";
 export { type FailureHead, readFailureFile, writeFailureFile } from "./failures/failure-file.ts";
 export { keptFailurePath, keptFailures } from "./failures/kept-failures.ts";

@@ -14,7 +14,7 @@ import { StoreKeeper } from "../backup/store/store-keeper.ts";
 import { Lookout } from "../backup/succession/lookout.ts";
 import { SuccessionWatch } from "../backup/succession/succession-watch.ts";
 import type { PeerReporter } from "../peer-reports.ts";
-import { publicKeyIn, receiptKeyFile } from "../receipts/receipt-key.ts";
+import { publicKeyIn, receiptKeyFile } from "../security/receipt-key.ts";
 import { forkLossFrom } from "../replication/log/fenced-nodes.ts";
 import { accountsRecordOf } from "../security/accounts-witness.ts";
 import type { Credentials } from "../security/credentials.ts";

@@ -2,7 +2,7 @@
 import { askTimeService, isSynchronized, type Job } from "@quorumbook/server-kit";
 import type { MoneyWatch } from "../features/freezes/money-watch.ts";
 import { clockJob } from "../machine/settle-jumps.ts";
-import { hashingJob } from "../receipts/hash-history.ts";
+import { hashingJob } from "../features/receipts/hash-history.ts";
 import { bookTimeJob } from "../replication/book/book-time.ts";
 import { dutiesJob } from "../features/duties/leader-duties.ts";
 import { indexesJob } from "../replication/book/indexes-job.ts";

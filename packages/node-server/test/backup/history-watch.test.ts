@@ -17,7 +17,7 @@ import { prune } from "../../src/backup/prune.ts";
 import { Secrets } from "../../src/backup/secrets.ts";
 import { Shipment } from "../../src/backup/shipment.ts";
 import { BookNotes } from "../../src/backup/succession/notes.ts";
-import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
+import { receiptKeyFor } from "../../src/security/receipt-key.ts";
 import { BettingStateMachine } from "../../src/replication/book/betting-state-machine.ts";
 import { Deadline } from "../../src/replication/log/deadline.ts";
 import { beginComparison } from "../../src/security/accounts-witness.ts";

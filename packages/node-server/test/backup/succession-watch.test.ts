@@ -10,7 +10,7 @@ import {
   SuccessionWatch,
   type SuccessionWatchOptions,
 } from "../../src/backup/succession/succession-watch.ts";
-import { receiptKeyFile, receiptKeyFor } from "../../src/receipts/receipt-key.ts";
+import { receiptKeyFile, receiptKeyFor } from "../../src/security/receipt-key.ts";
 import { MemoryPlace } from "../support/memory-place.ts";
 import { holdOf, permissionsOf } from "../support/permissions.ts";
 

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { BookNotes } from "../../src/backup/succession/notes.ts";
-import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
+import { receiptKeyFor } from "../../src/security/receipt-key.ts";
 import { MemoryPlace } from "../support/memory-place.ts";
 
 const ID = "0123456789abcdef";

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { BookNotes } from "../../src/backup/succession/notes.ts";
 import { endBook, liftMark } from "../../src/backup/succession/rivals.ts";
 import { payoutHold } from "../../src/features/payments/payout-hold.ts";
-import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
+import { receiptKeyFor } from "../../src/security/receipt-key.ts";
 import { expectProblem, startMemoryNode } from "../support/memory-node.ts";
 import { MemoryPlace } from "../support/memory-place.ts";
 import { cashierNode, NOW, OLD } from "./payments/cashier-node.ts";

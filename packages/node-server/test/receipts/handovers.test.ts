@@ -1,6 +1,6 @@
 import { betId, openBookmaker, type Receipt, verifyHandovers, verifyReceipt } from "@quorumbook/betting-core";
 import { expect, test } from "vitest";
-import { Notary } from "../../src/receipts/notary.ts";
+import { Notary } from "../../src/features/receipts/notary.ts";
 import {
   nextReceiptKeyFile,
   publicKeyIn,
@@ -9,7 +9,7 @@ import {
   receiptKeyOf,
   retiredIn,
   verifierKeyOf,
-} from "../../src/receipts/receipt-key.ts";
+} from "../../src/security/receipt-key.ts";
 
 const keysIn = (pem: string) => ({ key: verifierKeyOf(receiptKeyOf(pem), "house"), retired: retiredIn(pem) });
 const first = receiptKeyFile(receiptKeyFor("house", "a secret"), "house");

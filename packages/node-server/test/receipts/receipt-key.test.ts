@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { ConfigError } from "@quorumbook/server-kit";
 import { readConfig } from "../../src/config.ts";
-import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
+import { receiptKeyFor } from "../../src/security/receipt-key.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-key-"));
 afterAll(() => rmSync(folder, { recursive: true }));

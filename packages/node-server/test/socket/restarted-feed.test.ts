@@ -3,7 +3,7 @@ import { amount, gameId, odds, userId } from "@quorumbook/betting-core";
 import pino from "pino";
 import { afterEach, describe, expect, it } from "vitest";
 import { createGameNode, type GameNode } from "../../src/game-node.ts";
-import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
+import { receiptKeyFor } from "../../src/security/receipt-key.ts";
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
 import { startMemoryNode } from "../support/memory-node.ts";
 import { createTokenIssuer } from "../support/token-issuer.ts";

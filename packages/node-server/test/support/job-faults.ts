@@ -13,7 +13,7 @@ import { Shipment } from "../../src/backup/shipment.ts";
 import { writeOrigin } from "../../src/backup/succession/origin.ts";
 import { createGameNode } from "../../src/game-node.ts";
 import { SteadyClock } from "../../src/machine/steady-clock.ts";
-import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
+import { receiptKeyFor } from "../../src/security/receipt-key.ts";
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
 import { StoreWatch } from "../../src/replication/log/nats/store-watch.ts";
 import { LogError } from "../../src/replication/log/replicated-log.ts";
@@ -196,7 +196,7 @@ export const NODE_FAULTS: JobFaults<Parts> = {
       return { repair: () => delete log.ask };
     },
   },
-  "receipts/hash-history.ts": {
+  "features/receipts/hash-history.ts": {
     // Any other error ends the node, as hashing-fails.test.ts shows.
     hashing: ({ machine }) =>
       vi.spyOn(machine.book.history, "hash").mockImplementation(() => {

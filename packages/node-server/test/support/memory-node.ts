@@ -18,7 +18,7 @@ import type { BackupSettings } from "../../src/backup/backup-settings.ts";
 import { compileGuard } from "../../src/contract/validation.ts";
 import { createGameNode, type GameNode } from "../../src/game-node.ts";
 import { loadUws } from "../../src/uws/load-uws.ts";
-import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
+import { receiptKeyFor } from "../../src/security/receipt-key.ts";
 import { performDuties } from "../../src/features/duties/leader-duties.ts";
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
 import type { GuardedAction } from "../../src/contract/route.ts";

@@ -8,7 +8,7 @@ import {
   SuccessionWatch,
   type SuccessionWatchOptions,
 } from "../../src/backup/succession/succession-watch.ts";
-import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
+import { receiptKeyFor } from "../../src/security/receipt-key.ts";
 import { testJobs } from "./test-jobs.ts";
 import { holdOf, permissionsOf } from "./permissions.ts";
 

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { readDurable, writeDurably } from "@quorumbook/raft-store/platform";
-import { receiptKeyOf } from "../../receipts/receipt-key.ts";
+import { receiptKeyOf } from "../../security/receipt-key.ts";
 import type { Notes } from "./notes.ts";
 
 /** A book with an origin continues another, so it takes the address of its backup from that one. */

@@ -4,7 +4,7 @@ import { assertNo } from "@quorumbook/test-support";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { BookNotes } from "../../../src/backup/succession/notes.ts";
 import { endBook } from "../../../src/backup/succession/rivals.ts";
-import { receiptKeyFor } from "../../../src/receipts/receipt-key.ts";
+import { receiptKeyFor } from "../../../src/security/receipt-key.ts";
 import { MemoryPlace } from "../../support/memory-place.ts";
 import { cashierNode, KEY } from "./cashier-node.ts";
 

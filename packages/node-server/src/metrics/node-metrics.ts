@@ -1,16 +1,16 @@
 // Figures for Prometheus.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "@prometheus-io/client";
 import { unwrittenBets } from "@quorumbook/betting-core/internal";
-import type { Archivist } from "./archive/archivist.ts";
-import type { ContinuousBackup } from "./backup/continuous-backup.ts";
-import { addFeedGauges } from "./features/feeds/metrics.ts";
-import { getOrMake } from "./metrics/get-or-make.ts";
-import { addLabelledGauge } from "./metrics/labelled-gauge.ts";
-import { TimeHistogram, type TimeTally } from "./metrics/time-histogram.ts";
-import type { AppliedEntry, BettingStateMachine } from "./replication/book/betting-state-machine.ts";
-import { bookAheadMs } from "./replication/book/book-time.ts";
-import type { CommandGateway } from "./replication/book/command-gateway.ts";
-import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
+import type { Archivist } from "../archive/archivist.ts";
+import type { ContinuousBackup } from "../backup/continuous-backup.ts";
+import { addFeedGauges } from "./feed-gauges.ts";
+import { getOrMake } from "./get-or-make.ts";
+import { addLabelledGauge } from "./labelled-gauge.ts";
+import { TimeHistogram, type TimeTally } from "./time-histogram.ts";
+import type { AppliedEntry, BettingStateMachine } from "../replication/book/betting-state-machine.ts";
+import { bookAheadMs } from "../replication/book/book-time.ts";
+import type { CommandGateway } from "../replication/book/command-gateway.ts";
+import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
 
 export interface Measured {
   readonly log: ReplicatedLog;

@@ -10,7 +10,7 @@ import {
   type RetiredKey,
   signedCheckpoint,
 } from "@quorumbook/betting-core";
-import { verifierKeyOf } from "./receipt-key.ts";
+import { verifierKeyOf } from "../../security/receipt-key.ts";
 
 /** This many leaves are hashed in one go, which takes some 5 ms. Between two slices, the node does other work. */
 const SLICE_LEAVES = 2_000;

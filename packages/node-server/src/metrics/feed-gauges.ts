@@ -1,6 +1,6 @@
 import type { FeedView } from "@quorumbook/betting-core";
 import type { Registry } from "@prometheus-io/client";
-import { addLabelledGauge } from "../../metrics/labelled-gauge.ts";
+import { addLabelledGauge } from "./labelled-gauge.ts";
 
 const GAUGES: readonly (readonly [
   name: string,

@@ -1,6 +1,6 @@
 // Connects the book's events to the open sockets, with the real clock.
 import type { FastifyBaseLogger } from "fastify";
-import type { Services } from "../services.ts";
+import type { Services } from "../services/all-services.ts";
 import { Broadcaster } from "../socket/broadcaster.ts";
 
 export function createBroadcaster(services: Services, logger: FastifyBaseLogger): Broadcaster {

@@ -9,7 +9,7 @@ import { clusterFigures, ownFigures } from "../features/cluster/cluster-figures.
 import type { PeerReporter } from "../peer-reports.ts";
 import { BOOK_VERSIONS } from "../replication/book-versions.ts";
 import type { AccountsWatch } from "../security/accounts-watch.ts";
-import type { Services } from "../services.ts";
+import type { Services } from "../services/all-services.ts";
 import { VERSION } from "../version.ts";
 import type { Replica } from "./open-replica.ts";
 

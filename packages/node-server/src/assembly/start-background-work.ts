@@ -9,7 +9,7 @@ import { indexesJob } from "../replication/book/indexes-job.ts";
 import { fenceRecorder } from "../replication/log/fenced-nodes.ts";
 import { LogError } from "../replication/log/replicated-log.ts";
 import { snapshotsJob } from "../replication/log/timely-snapshots.ts";
-import type { Services } from "../services.ts";
+import type { Services } from "../services/all-services.ts";
 import type { Broadcaster } from "../socket/broadcaster.ts";
 import { startKeepAlive } from "../socket/keep-alive.ts";
 import { startUnreadLimit } from "../socket/unread-bytes.ts";

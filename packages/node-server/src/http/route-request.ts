@@ -3,7 +3,7 @@
 import type { StreamedHeader } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
 import type { RouteConfig } from "../contract/route.ts";
-import type { Approved } from "../features/approvals/entries.ts";
+import type { Approved } from "../security/second-person.ts";
 import type { Deadline } from "../replication/log/deadline.ts";
 import type { Identity } from "../security/identity.ts";
 

@@ -3,11 +3,12 @@ import type { Book } from "@quorumbook/betting-core";
 import { REQUEST_LENGTH_MAX, SINCE } from "@quorumbook/betting-core/internal";
 import { expect, it, vi } from "vitest";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
-import { type Approved, closeEntry, fileRequest, takeEntry } from "../../src/features/approvals/entries.ts";
+import { closeEntry, fileRequest, takeEntry } from "../../src/features/approvals/entries.ts";
+import type { Approved } from "../../src/security/second-person.ts";
 import { lifeOf } from "../../src/features/approvals/watched.ts";
 import type { RouteRequest } from "../../src/http/route-request.ts";
 import type { Identity } from "../../src/security/identity.ts";
-import type { Services } from "../../src/services.ts";
+import type { Services } from "../../src/services/all-services.ts";
 
 const entry = { id: 3, askedIndex: 8 };
 const ASKED = { method: "POST", path: "/api/admin/bankroll", body: "" } as Approved;

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { inboxFor } from "../../src/features/inbox/inbox-answer.ts";
 import { notCustomers } from "../../src/features/inbox/not-customers.ts";
 import type { Identity } from "../../src/security/identity.ts";
-import type { Services } from "../../src/services.ts";
+import type { Services } from "../../src/services/all-services.ts";
 
 const payment = (id: number, kind: string, userId: string) => ({
   id,

@@ -9,7 +9,7 @@ import {
   reportedHold,
   requireNoHold,
 } from "../../src/features/payments/payout-hold.ts";
-import type { Services } from "../../src/services.ts";
+import type { Services } from "../../src/services/all-services.ts";
 import { permissionsOf } from "../support/permissions.ts";
 
 function start({

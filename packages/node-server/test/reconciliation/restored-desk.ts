@@ -3,7 +3,7 @@ import type { Command } from "@quorumbook/betting-core";
 import { Desk } from "../../../betting-core/test/contract/desk.ts";
 import type { Answers } from "../../src/features/reconciliation/statement/header.ts";
 import { readStatement } from "../../src/features/reconciliation/statement/read-statement.ts";
-import type { Services } from "../../src/services.ts";
+import type { Services } from "../../src/services/all-services.ts";
 import { permissionsOf } from "../support/permissions.ts";
 
 export const OLD = "0123456789abcdef";

@@ -20,7 +20,7 @@ import type { RouteRequest } from "../../src/http/route-request.ts";
 import { unauthenticated } from "../../src/security/identity.ts";
 import { ROLES } from "../../src/security/roles.ts";
 import { SecondPerson } from "../../src/security/second-person.ts";
-import type { Services } from "../../src/services.ts";
+import type { Services } from "../../src/services/all-services.ts";
 
 const { privateKey } = generateKeyPairSync("ed25519");
 const ANN = { userId: "ann", role: "admin", issuedAt: 7 };

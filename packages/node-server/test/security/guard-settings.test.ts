@@ -8,7 +8,7 @@ import { judgeGuards } from "../../src/features/guards/judge-guards.ts";
 import { NodeGuards } from "../../src/features/guards/node-guards.ts";
 import { weakeningOf } from "../../src/features/guards/weakening.ts";
 import { SecondPerson } from "../../src/security/second-person.ts";
-import type { Services } from "../../src/services.ts";
+import type { Services } from "../../src/services/all-services.ts";
 
 const NONE: Guards = { secondPerson: [], staffPasskeys: false, saleGainMax: null };
 const PASSKEYS = { staffPasskeys: true };

@@ -1,14 +1,18 @@
 // The problems of `quorumbook check` that a node knows by itself, for its metrics. It asks no server, and makes no trial.
 import { setTimeout as pause } from "node:timers/promises";
 import type { MachineReport } from "../../machine/machines.ts";
-import type { Services } from "../../services.ts";
+import type { BackupServices } from "../../services/backup-services.ts";
+import type { SiteServices } from "../../services/site-services.ts";
+import type { StatusServices } from "../../services/status-services.ts";
 import { listOf } from "./gather-list.ts";
 
 /** If the disk takes longer to tell its free space, the scrape uses the last report. */
 const REPORT_MS_MAX = 500;
 
 /** Returns a function that counts the problems of each kind. */
-export function problemCounter(): (services: Services) => Promise<ReadonlyMap<string, number>> {
+export function problemCounter(): (
+  services: BackupServices & SiteServices & StatusServices,
+) => Promise<ReadonlyMap<string, number>> {
   /** Scrapes share one reading, so that a disk that hangs blocks only one of Node's threads. */
   let reading: Promise<unknown> | undefined;
   let report: MachineReport | undefined;

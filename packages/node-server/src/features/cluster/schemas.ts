@@ -209,3 +209,6 @@ export const ClusterFiguresAnswer = closed({ commitMs: CommitMs, nodes: Type.Arr
 export type ClusterFiguresAnswer = Type.Static<typeof ClusterFiguresAnswer>;
 /** The answer names the node that took the snapshot, and the last index in it. */
 export const SnapshotAnswer = closed({ nodeId: Type.String(), index: Index });
+
+/** The key is the other node's id. */
+export type PeerReports = ReadonlyMap<string, NodeAnswer>;

@@ -1,0 +1,33 @@
+// The book, and what a node observes of itself and of its peers.
+import type {
+  ClusterFiguresAnswer,
+  FiguresReport,
+  NodeAnswer,
+  PeerReports,
+} from "../features/cluster/schemas.ts";
+import type { RefusalCounts } from "../features/reports/refusal-counts.ts";
+import type { Machines } from "../machine/machines.ts";
+import type { Readiness } from "../replication/log/readiness.ts";
+import type { BookServices } from "./book-services.ts";
+
+export interface StatusServices extends BookServices {
+  /** Returns this node's row of the cluster. */
+  readonly ownReport: () => NodeAnswer;
+  /** Returns the other nodes' last reports. */
+  readonly peerReports: () => PeerReports;
+  /** Returns this node's figures, as it reports them to the others. */
+  readonly ownFigures: () => FiguresReport;
+  /** Returns the current figures of all nodes. */
+  readonly clusterFigures: () => ClusterFiguresAnswer;
+  /** Says whether this node may be sent requests, and if not, why. */
+  readonly readiness: () => Readiness;
+  /** Returns the metrics in the text format of Prometheus. */
+  readonly metrics: () => Promise<string>;
+  readonly machines: Machines;
+  readonly steadyClock: { readonly isInDoubt: boolean } | undefined;
+  /** Says which sums differed when this node last counted the money. */
+  readonly moneyFault: () => string | undefined;
+  /** Whether auth-server has said that its accounts are in a file on its machine. */
+  readonly hasEmbeddedAccounts: () => boolean;
+  readonly refusals: RefusalCounts;
+}

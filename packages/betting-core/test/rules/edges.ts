@@ -1,4 +1,4 @@
-// Helpers for the examples that hold each rule at its boundary. `npm run mutants` says which rule lacks one.
+// Helpers for the examples that hold each rule at its boundary.
 
 import { expect } from "vitest";
 import type { Book, CommandType } from "../../src/index.ts";

@@ -1,10 +1,12 @@
 import { runCommand } from "@quorumbook/system/command";
+import { mutantsCommand } from "./sim/mutants-command.ts";
 import { simCommand } from "./sim/sim-command.ts";
 
+const words = process.argv.slice(2);
+const out = (text: string): void => void process.stdout.write(text);
+
 await runCommand("sim", () =>
-  simCommand(
-    process.argv.slice(2),
-    (text) => process.stdout.write(text),
-    (text) => process.stderr.write(text),
-  ),
+  words[0] === "mutants"
+    ? mutantsCommand(words.slice(1), out)
+    : simCommand(words, out, (text) => process.stderr.write(text)),
 );

@@ -26,7 +26,7 @@ network and disk. One seed is one run; the same seed is the same run, event for 
   npm run sim -- --for MS            inject faults for this many virtual milliseconds, rather than a minute
   npm run sim -- --busy              without quiet stretches
   npm run sim -- --focus NAME        with one rare situation made frequent, such as "elections"
-  npm run sim -- --mutant NAME       with a deliberate bug; see npm run sim:mutants
+  npm run sim -- --mutant NAME       with a deliberate bug; see npm run sim -- mutants
 
 Exit code 1: a check failed. The kinds of fault are then removed one by one, for as long as the run still
 fails; the last events of the simplest run and the command that replays it are printed.

@@ -4,7 +4,7 @@ const UNMARKED =
   /^ *```(?:sh|bash|ts|js)\b(?! run(?:="stranger")?\n| not-run="[^"]+"\n|\n# run(?: on one machine| on [\d.]+| as root .+)?\n)/gm;
 
 /**
- * The test of the installed package runs blocks with `run` after the language, or with the first line `# run on one machine`. `npm run lifecycle` runs those that
+ * The test of the installed package runs blocks with `run` after the language, or with the first line `# run on one machine`. `npm run trial -- lifecycle` runs those that
  * start with the line `# run`, and `npm run trial -- machines` and `moving.test.ts` those with `# run on ADDRESS`.
  * `npm run trial -- galera` runs those with `# run as root`, and `npm run trial -- stranger` those with `run="stranger"`.
  */

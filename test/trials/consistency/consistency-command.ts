@@ -5,11 +5,11 @@ import { EXIT_HELP } from "../system/exit-help.ts";
 
 const HELP = `Many clients write and read at random nodes and the gateway while nodes are killed and paused; all responses are checked.
 
-  npm run consistency                      against the running system, or a temporary one if none runs
-  npm run consistency -- --seconds N       how long (60)
-  npm run consistency -- --clients N       how many (64)
-  npm run consistency -- --seed S          another run (1)
-  npm run -s consistency -- --json         the report as one JSON document on standard output
+  npm run trial -- consistency                   against the running system, or a temporary one if none runs
+  npm run trial -- consistency --seconds N       how long (60)
+  npm run trial -- consistency --clients N       how many (64)
+  npm run trial -- consistency --seed S          another run (1)
+  npm run -s trial -- consistency --json         the report as one JSON document on standard output
 
 It checks real time against log index, reads of one's own writes, linearizable reads, each idempotency key once, refusals
 that did nothing and have the right facts, and streams that are the same on every node from any index. Subscribers
@@ -21,7 +21,7 @@ ${EXIT_HELP}
 /** How many faults are printed. The report has all. */
 const FAULTS_SHOWN = 20;
 
-/** `npm run consistency`. The JSON report goes to `out`, and progress to `tell`. */
+/** `npm run trial -- consistency`. The JSON report goes to `out`, and progress to `tell`. */
 export async function consistencyCommand(
   argv: readonly string[],
   env: NodeJS.ProcessEnv,

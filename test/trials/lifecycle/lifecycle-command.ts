@@ -21,10 +21,10 @@ import { EXIT_HELP } from "../system/exit-help.ts";
 const HELP = `Runs the commands that docs/operate gives for separate programs, from their first start to a recovery,
 on a cluster of processes on loopback addresses, while people bet through the entry point.
 
-  npm run lifecycle             everything: start, replace a dead node, add two, remove one, restart one by one,
-                                upgrade with two programs side by side, rotate keys, back up, restore into a new
-                                cluster, recover from a lost majority
-  npm run -s lifecycle -- --json  the report as one JSON document on standard output
+  npm run trial -- lifecycle            everything: start, replace a dead node, add two, remove one, restart one by one,
+                                        upgrade with two programs side by side, rotate keys, back up, restore into a new
+                                        cluster, recover from a lost majority
+  npm run -s trial -- lifecycle --json  the report as one JSON document on standard output
 
 It causes the failures that the pages describe: it destroys a node's process and disk, then those of a majority.
 At the end every node is asked for every bet: each acknowledged one there exactly once, no other, digests
@@ -67,7 +67,7 @@ export interface LifecycleReport {
   readonly doubled: 0;
 }
 
-/** `npm run lifecycle`. The document goes to `out`, everything for people to `tell`. */
+/** `npm run trial -- lifecycle`. The document goes to `out`, everything for people to `tell`. */
 export async function lifecycleCommand(
   argv: readonly string[],
   out: (text: string) => void,

@@ -1,4 +1,4 @@
-// A `systemctl` shim for the manual's commands during `npm run lifecycle`. It forwards its arguments to the trial.
+// A `systemctl` shim for the manual's commands. It forwards its arguments to the trial.
 const response = await globalThis.fetch(process.env["LIFECYCLE_SYSTEMCTL"] ?? "", {
   method: "POST",
   body: JSON.stringify(process.argv.slice(2)),

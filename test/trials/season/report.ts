@@ -5,7 +5,7 @@ import type { Kill } from "./killer.ts";
 import { median, writeOutages } from "../crowd/outages.ts";
 import type { Tally } from "../crowd/tally.ts";
 
-/** The document of `npm run season -- --json`. */
+/** The document of `npm run trial -- season --json`. */
 export interface SeasonReport {
   /** Matches. */
   readonly games: number;

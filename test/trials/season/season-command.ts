@@ -11,14 +11,14 @@ const HELP = `Replays the Premier League season 2023/24: 380 matches with twenty
 The model prices each match from its chances, and its real score settles it. Some matches are played live.
 Half-time scores and the minutes of goals are made up.
 
-  npm run season                   against the running system, or a temporary one if none runs
-  npm run season -- --kill         kill -9 of the leader six times on the way, and of a follower twice
-  npm run season -- --nginx        through nginx rather than the built-in gateway (on a temporary system)
-  npm run season -- --nats         on NATS servers rather than on raft-store (on a temporary system); with --kill,
-                                   the server that leads the stream dies as well, four times
-  npm run season -- --bets N       bets a match takes (110)
-  npm run season -- --seed S       another stream of bets (2024)
-  npm run -s season -- --json      the report as one JSON document on standard output
+  npm run trial -- season                against the running system, or a temporary one if none runs
+  npm run trial -- season --kill         kill -9 of the leader six times on the way, and of a follower twice
+  npm run trial -- season --nginx        through nginx rather than the built-in gateway (on a temporary system)
+  npm run trial -- season --nats         on NATS servers rather than on raft-store (on a temporary system); with --kill,
+                                         the server that leads the stream dies as well, four times
+  npm run trial -- season --bets N       bets a match takes (110)
+  npm run trial -- season --seed S       another stream of bets (2024)
+  npm run -s trial -- season --json      the report as one JSON document on standard output
 
 At the end every node is asked for everything: each acknowledged bet there exactly once, no refused
 one, every ledger right to the minor unit, equal digests, no game's loss above its limit. Exits 1 if
@@ -45,7 +45,7 @@ async function readMatches(): Promise<Match[]> {
   }
 }
 
-/** `npm run season`. The document goes to `out`, everything for people to `tell`. */
+/** `npm run trial -- season`. The document goes to `out`, everything for people to `tell`. */
 export async function seasonCommand(
   argv: readonly string[],
   env: NodeJS.ProcessEnv,

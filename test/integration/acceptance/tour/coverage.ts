@@ -1,9 +1,10 @@
 // Records the routes, codes, headers and message types that the tour has covered.
 import { keepExchange } from "../support/examples.ts";
 import type { Answer } from "../support/http.ts";
-import { AUTH_ROUTES, NODE_ROUTES } from "./rows.ts";
+import { ROUTES } from "./rows.ts";
 
-const patterns = [...AUTH_ROUTES, ...NODE_ROUTES].map((row) => {
+// A fixed word wins over a parameter, as in the routers. "{" sorts after every letter.
+const patterns = ROUTES.toSorted().map((row) => {
   const [method = "", path = ""] = row.split(" ");
   const escaped = path.replaceAll(".", "\\.").replaceAll(/\{\w+\}/g, "[^/]+");
   return { row, method, path: new RegExp(`^${escaped}$`) };

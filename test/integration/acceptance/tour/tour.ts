@@ -21,12 +21,11 @@ import { refuseFutureIndex, tourRefusals } from "./refusals-tour.ts";
 import { makeLeader, tourRoutes } from "./routes-tour.ts";
 import {
   ANSWER_HEADERS,
-  AUTH_ROUTES,
   CLIENT_MESSAGES,
   CODES_ELSEWHERE,
   MESSAGES_ELSEWHERE,
-  NODE_ROUTES,
   REQUEST_HEADERS,
+  ROUTES,
   ROUTES_ELSEWHERE,
 } from "./rows.ts";
 import { tourSocket } from "./socket-tour.ts";
@@ -98,10 +97,13 @@ export function tourSuite(world: () => World): void {
           Object.keys(methods).map((method) => `${method.toUpperCase()} ${route}`),
         );
       };
-      expect((await routesAt("/api/openapi.json")).toSorted()).toEqual([...NODE_ROUTES].toSorted());
-      expect((await routesAt("/api/auth/openapi.json")).toSorted()).toEqual([...AUTH_ROUTES].toSorted());
+      const served = [
+        ...(await routesAt("/api/openapi.json")),
+        ...(await routesAt("/api/auth/openapi.json")),
+      ];
+      expect(served.toSorted()).toEqual(ROUTES.toSorted());
       const elsewhere = Object.keys(ROUTES_ELSEWHERE);
-      expect(missing([...NODE_ROUTES, ...AUTH_ROUTES], logBook.routes, elsewhere)).toEqual([]);
+      expect(missing(ROUTES, logBook.routes, elsewhere)).toEqual([]);
 
       const listed = [...docs("reference/errors.md").matchAll(/^\| `([a-z_]+)` \| \d{3}/gm)].map(
         ([, code]) => code!,
@@ -121,7 +123,7 @@ export function tourSuite(world: () => World): void {
     it("has no row that the documentation leaves out", () => {
       const routes = docs("reference/routes.md") + docs("reference/account-routes.md");
       const headings = (page: string): string[] => page.match(/(?<=^### ).*/gm) ?? [];
-      expect(missing([...NODE_ROUTES, ...AUTH_ROUTES], headings(routes))).toEqual([]);
+      expect(missing(ROUTES, headings(routes))).toEqual([]);
       const types = [...CLIENT_MESSAGES, ...Object.keys(messages)];
       expect(missing(types, headings(docs("reference/messages.md")))).toEqual([]);
       const headers = routes.toLowerCase().match(/(?<=^- `)[\w-]+(?=`)/gm) ?? [];

@@ -1,6 +1,6 @@
 # Which steps a change needs besides the gate.
 
-# Each row is a pattern of paths, and its steps. All rows that match a path count.
+# Each row is a pattern of paths, and its steps. All rows that match a path count, unless it has a row in `narrow`.
 needs=(
   'packages/betting-core/*                     thorough archived acceptance-tiny'
   'packages/raft-store/*                       thorough raft-store sim-mutants torture chaos'
@@ -26,6 +26,24 @@ needs=(
   '@(packages/test-support/*|test/trials/@(crowd|system)/*|package-lock.json|vitest.config.ts)  --all'
 )
 
+# These rows replace those above. They leave out what the load tests and the tests of recovery exercise: the routes
+# of bets and of operators, and the commands that operators run.
+route_steps='thorough archived node-server integration'
+narrow=(
+  "packages/node-server/src/features/!(bets|cluster|check|reconciliation)/@(contract|routes|schemas).ts  $route_steps"
+  "packages/node-server/@(description/*|test/http/*.test.ts)  $route_steps"
+  'packages/system/src/operator/desk/!(desk|approve|freeze|guards|invite|key|reconcile|rules)-command?(s).ts  thorough integration'
+)
+
+# Prints the steps of the rows that match a path.
+steps_in_rows() {
+  local path=$1 row pattern steps
+  for row in "${@:2}"; do
+    read -r pattern steps <<<"$row"
+    if [[ $path == $pattern ]]; then printf '%s\n' $steps; fi
+  done
+}
+
 # Prints the paths that differ from where this branch has left a revision, committed or not.
 changed_since() {
   git diff --name-only --no-renames --merge-base "$1" -- && git ls-files --others --exclude-standard
@@ -33,12 +51,9 @@ changed_since() {
 
 # Reads paths, and prints their steps. A trial needs the step of its own name, if that is among the arguments.
 steps_for_paths() {
-  local path row pattern steps
+  local path
   while read -r path; do
-    for row in "${needs[@]}"; do
-      read -r pattern steps <<<"$row"
-      if [[ $path == $pattern ]]; then printf '%s\n' $steps; fi
-    done
+    steps_in_rows "$path" "${narrow[@]}" | grep . || steps_in_rows "$path" "${needs[@]}"
     if [[ $path =~ ^test/trials/([^/]+)/ ]] && is_among "${BASH_REMATCH[1]}" "$@"; then echo "${BASH_REMATCH[1]}"; fi
   done | LC_ALL=C sort -u
 }

@@ -101,17 +101,30 @@ const wordsOf = (script: string, input = ""): string[] =>
     encoding: "utf8",
   }).match(/\S+/g) ?? [];
 
+const [FEATURES, DESK] = ["packages/node-server/src/features", "packages/system/src/operator/desk"];
+const OF_NODE = "archived hostile integration node-server overload thorough uws".split(" ");
+const OF_SYSTEM = "burn deployments integration lifecycle lives machines stories thorough".split(" ");
+
 test.each([
   ["README.md", []],
   ["packages/web/src/a.ts packages/sources/src/b.ts", ["browser", "integration", "thorough"]],
   ["test/trials/burn/main.ts test/trials/replay/main.ts", ["burn"]],
   ["package-lock.json", ["--all"]],
+  [
+    `${FEATURES}/customers/contract.ts ${FEATURES}/customers/routes.ts ${DESK}/customer-commands.ts ` +
+      "packages/node-server/description/node-api.json packages/node-server/test/http/money.test.ts",
+    ["archived", "integration", "node-server", "thorough"],
+  ],
+  [`${FEATURES}/bets/routes.ts`, OF_NODE],
+  [`${FEATURES}/payments/move-money.ts`, OF_NODE],
+  [`${DESK}/desk-command.ts`, OF_SYSTEM],
+  [`${DESK}/key-commands.ts`, OF_SYSTEM],
 ])("a change of %s needs %j besides the gate", (paths, steps) => {
   expect(wordsOf("steps_for_paths burn", `${paths.replaceAll(" ", "\n")}\n`)).toEqual(steps);
 });
 
 test("a change needs only steps that exist", () => {
-  const needed = wordsOf('printf "%s " "${needs[@]#* }"');
+  const needed = wordsOf('printf "%s " "${needs[@]#* }" "${narrow[@]#* }"');
   const listed = wordsOf(".ci/run --list | awk '{ print $1 }'");
   expect(needed.filter((step) => !listed.includes(step))).toEqual(["--all"]);
 });

@@ -11,7 +11,7 @@ const OLDEST = [
 
 export const TARGETS = ["es2022", ...OLDEST.map(([browser, version]) => `${browser}${version}`)];
 
-/** `src/old-browsers.ts` supplies these. */
+/** `src/page/old-browsers.ts` supplies these. */
 const SUPPLIED = new Set([
   "Map.groupBy",
   "toWellFormed",

@@ -50,9 +50,9 @@ export default defineConfig({
  */
 const BUNDLES = {
   returns: /\/betting-core\/src\/.*\/(?:grade-market|potential-return)\.ts$/,
-  strings: /\/src\/strings\.ts$/,
+  strings: /\/src\/strings\/strings\.ts$/,
   "slip-parts":
-    /\/src\/(?:parts\/(?:slip\/(?:slip-form|folded-slip)|bets\/bet-lists)\.tsx|announce-results\.ts)$/,
+    /\/src\/(?:parts\/(?:slip\/(?:slip-form|folded-slip)|bets\/bet-lists)\.tsx|sync\/announce-results\.ts)$/,
   "game-parts": /\/src\/views\/room\.tsx$/,
 };
 /**

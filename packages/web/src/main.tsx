@@ -1,4 +1,4 @@
-import "./old-browsers.ts";
+import "./page/old-browsers.ts";
 import "./styles/base.css";
 import "./styles/header.css";
 import "./styles/navigation.css";
@@ -15,13 +15,13 @@ import "./styles/match-day.css";
 import "./styles/touch.css";
 import "./styles/high-contrast.css";
 import { render } from "preact";
-import { preferences, rules, wait } from "./client.ts";
-import { followDemonstration } from "./demonstration.ts";
-import { loadLanguage } from "./language.ts";
-import { followRights } from "./may.ts";
+import { preferences, rules, wait } from "./page/client.ts";
+import { followDemonstration } from "./page/demonstration.ts";
+import { loadLanguage } from "./page/language.ts";
+import { followRights } from "./page/may.ts";
 import { surviveTranslation } from "./parts/frame/translated-page.ts";
-import { draft, followSite, site } from "./site.ts";
-import { start } from "./sync.ts";
+import { draft, followSite, site } from "./page/site.ts";
+import { start } from "./sync/sync.ts";
 import { App } from "./views/app.tsx";
 
 const FIRST_DRAW_MS = 1_500;

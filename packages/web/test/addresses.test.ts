@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { readSlipAddress, slipAddress } from "../src/betting/slip-address.ts";
 import { listAddress, readListAddress } from "../src/matches/list-address.ts";
 import { ANY_TIME } from "../src/matches/match-day.ts";
-import { parsePath } from "../src/router.ts";
+import { parsePath } from "../src/page/router.ts";
 
 test("every list has an address that leads back to it", () => {
   for (const when of [undefined, "live", "over", ANY_TIME, new Date(2027, 2, 28).getTime()] as const)

@@ -55,7 +55,7 @@ test("the supplied functions work as the standard's do", async () => {
   remove(Map, "groupBy");
   remove(AbortSignal, "timeout");
   for (const name of ["toSorted", "toReversed", "toSpliced", "with"]) remove(Array.prototype, name);
-  await import(new URL("../src/old-browsers.ts", import.meta.url).href);
+  await import(new URL("../src/page/old-browsers.ts", import.meta.url).href);
   expect(use()).toEqual(expected);
   const signal = AbortSignal.timeout(1);
   await expect.poll(() => signal.reason as unknown).toMatchObject({ name: "TimeoutError" });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Route, parsePath } from "../src/router.ts";
+import { type Route, parsePath } from "../src/page/router.ts";
 
 test.each<[string, Route]>([
   ["/", { page: "games" }],

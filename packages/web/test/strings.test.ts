@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import type { Problem } from "@quorumbook/client";
 import { jointResultOf } from "../src/betting/joint-result.ts";
-import { problemText, settledNotice, strings } from "../src/strings.ts";
+import { problemText, strings } from "../src/strings/strings.ts";
+import { settledNotice } from "../src/sync/settled-notice.ts";
 
 const problem = (code: string, facts: Record<string, unknown> = {}): Problem => ({
   code,

@@ -1,5 +1,5 @@
 import type { Multiple } from "@quorumbook/client";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/strings.ts";
 import { systemName } from "./systems.ts";
 
 /** `Accumulator`, `Yankee, each-way`, `Bet builder` */

@@ -1,5 +1,5 @@
 // Starts the laboratory, and ties its player to the address bar and to the screen's frames.
-import "../old-browsers.ts";
+import "../page/old-browsers.ts";
 import "../styles/base.css";
 import "../styles/buttons.css";
 import { effect } from "@preact/signals";

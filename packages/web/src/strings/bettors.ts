@@ -1,8 +1,5 @@
 // The texts of the slip, of bets, money and the account. They load with the first part that needs them.
 import type { AcceptPolicy, BetStatus, TransactionCause } from "@quorumbook/client";
-import type { Strength } from "../input/password-strength.ts";
-import type { StakeLimit } from "../betting/stake-limit.ts";
-import type { BetVerdict } from "../stores/receipts.ts";
 
 export const bettors = {
   form: {
@@ -67,7 +64,7 @@ export const bettors = {
       "loss day": "your daily loss limit",
       "loss week": "your weekly loss limit",
       "loss month": "your monthly loss limit",
-    } satisfies Record<StakeLimit["setBy"], string>,
+    },
     place: (count: number, total: string) =>
       count === 1 ? `Place bet · ${total}` : `Place ${count} bets · ${total}`,
     enterStake: "Enter a stake",
@@ -161,7 +158,7 @@ export const bettors = {
       unproven: "This bet could not be verified. Save the receipt and contact support.",
       "other-key": "Our signing key has changed. Contact support for details.",
       insecure: "This browser can only verify signatures over HTTPS.",
-    } satisfies Record<Exclude<BetVerdict["type"], "proven" | "problem">, string>,
+    },
     ended: "Settled",
     single: "Single",
     returns: "Returns",
@@ -282,7 +279,7 @@ export const bettors = {
       weak: "Weak",
       fair: "Fair",
       good: "Strong",
-    } satisfies Record<Strength, string>,
+    },
   },
   virtual: {
     title: "The draw",

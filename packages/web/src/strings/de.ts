@@ -1,6 +1,6 @@
 // German, translated by a model.
 import { sportNames } from "@quorumbook/betting-core/internal";
-import type { strings } from "../strings.ts";
+import type { strings } from "./strings.ts";
 
 export const de: typeof strings = {
   skipToContent: "Zum Inhalt",

@@ -1,6 +1,5 @@
 // Texts of the page that repeats a draw. They load separately, because few readers open it.
 import type { DrawVerdict } from "@quorumbook/betting-core";
-import type { ClosingVerdict } from "../stores/draw-check.ts";
 
 export const drawWords = {
   title: "Verify a draw",
@@ -18,7 +17,7 @@ export const drawWords = {
   notSigned: {
     unsigned: "Verification failed: the house has not signed the bet history used in the draw",
     "other-key": "Draw not verified: the house is using a different signing key",
-  } satisfies Partial<Record<ClosingVerdict, string>>,
+  },
   gives: (winner: string) => `Result from this data: ${winner}`,
   givesText: "Compare it with the result used to settle bets.",
   voided: "Game voided: no result",
@@ -64,7 +63,7 @@ export const drawWords = {
     "other-key": "The house's signing key has changed. Contact support for details.",
     insecure: "This browser can only verify signatures over HTTPS.",
     unknown: "The house's signature could not be loaded.",
-  } satisfies Record<ClosingVerdict, string>,
+  },
   key: "Key",
   number: "Number",
   among: (last: string) => `from 0 to ${last}`,

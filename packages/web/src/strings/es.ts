@@ -1,6 +1,6 @@
 // Spanish, translated by a model.
 import { sportNames } from "@quorumbook/betting-core/internal";
-import type { strings } from "../strings.ts";
+import type { strings } from "./strings.ts";
 
 export const es: typeof strings = {
   skipToContent: "Ir al contenido",

@@ -1,6 +1,6 @@
 // Italian, translated by a model.
 import { sportNames } from "@quorumbook/betting-core/internal";
-import type { strings } from "../strings.ts";
+import type { strings } from "./strings.ts";
 
 export const it: typeof strings = {
   skipToContent: "Vai al contenuto",

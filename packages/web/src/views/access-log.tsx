@@ -1,13 +1,13 @@
 import type { AccountDeed } from "@quorumbook/client";
-import { commands } from "../client.ts";
+import { commands } from "../page/client.ts";
 import type { Cell } from "../audit/csv.ts";
 import { formatTimeExact } from "../text/time.ts";
 import type { Column } from "../parts/controls/table.tsx";
 import { ExportButton } from "../parts/staff/export-button.tsx";
 import { customerPath, userName } from "../parts/staff/links.tsx";
 import { PagedTable } from "../parts/staff/paged.tsx";
-import { isRoom } from "../site.ts";
-import { isPointsOnly } from "../parts/club/has-rounds.ts";
+import { isRoom } from "../page/site.ts";
+import { isPointsOnly } from "../page/has-rounds.ts";
 import { Screen } from "../parts/staff/panel.tsx";
 import { strings } from "../strings/staff.ts";
 

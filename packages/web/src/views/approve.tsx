@@ -1,6 +1,6 @@
 import { type Approval, readApproval } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
-import { commands, session } from "../client.ts";
+import { commands, session } from "../page/client.ts";
 import { BusyButton } from "../parts/controls/busy-button.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useSubmit } from "../parts/controls/use-submit.ts";

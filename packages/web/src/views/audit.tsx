@@ -1,7 +1,7 @@
 import type { AuditItem } from "@quorumbook/client";
 import { fieldLabel } from "@quorumbook/server-kit/text";
 import { inParallel } from "../api/in-parallel.ts";
-import { commands, games, readGame } from "../client.ts";
+import { commands, games, readGame } from "../page/client.ts";
 import { amountCell, fieldsText } from "../audit/audit-rows.ts";
 import type { Cell } from "../audit/csv.ts";
 import { fieldText } from "../audit/field-text.ts";

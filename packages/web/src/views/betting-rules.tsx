@@ -1,8 +1,8 @@
-import { rules } from "../client.ts";
+import { rules } from "../page/client.ts";
 import { formatMoney } from "../text/money.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { care } from "../strings/care.ts";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/strings.ts";
 import { NotFoundPage } from "./not-found.tsx";
 
 /** How the book takes and settles bets, with the figures of its own rules. */

@@ -1,9 +1,9 @@
 import type { Answer, Book } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, paymentChanges, refreshes, rules } from "../client.ts";
+import { commands, paymentChanges, refreshes, rules } from "../page/client.ts";
 import { formText } from "../input/form-text.ts";
 import { formatMoney, parseMoney } from "../text/money.ts";
-import { may } from "../may.ts";
+import { may } from "../page/may.ts";
 import { ClubRules } from "../parts/club/club-rules.tsx";
 import { DialogButton } from "../parts/controls/dialog-button.tsx";
 import { Checkbox, Choice, Field } from "../parts/controls/field.tsx";

@@ -1,7 +1,7 @@
 import "../styles/draw.css";
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { commands, games, readGame } from "../client.ts";
+import { commands, games, readGame } from "../page/client.ts";
 import { type DrawValues, drawValuesText, readDrawValues } from "../virtual/draw-claim.ts";
 import { drawVerdict } from "../virtual/draw-verdict.ts";
 import { download } from "../parts/controls/download.ts";
@@ -11,7 +11,7 @@ import { RevealForm } from "../parts/house/reveal-form.tsx";
 import { useClosing } from "../parts/controls/use-closing.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { drawWords as words } from "../strings/draws.ts";
-import { problemText, strings } from "../strings.ts";
+import { problemText, strings } from "../strings/strings.ts";
 
 /** Repeats a draw step by step, from a game's values or from pasted ones. */
 export function DrawPage({ gameId }: { gameId: number | null }) {

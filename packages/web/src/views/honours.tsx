@@ -6,7 +6,7 @@ import { useClubChanges } from "../parts/club/use-club-changes.ts";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { Icon } from "../parts/graphics/icon.tsx";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/strings.ts";
 import { club } from "../strings/club.ts";
 import { money } from "../strings/money.ts";
 

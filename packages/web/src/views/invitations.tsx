@@ -1,8 +1,8 @@
 import type { Invitation } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands } from "../client.ts";
+import { commands } from "../page/client.ts";
 import { formText } from "../input/form-text.ts";
-import { isOrganiser } from "../may.ts";
+import { isOrganiser } from "../page/may.ts";
 import { formatTime } from "../text/time.ts";
 import { Field } from "../parts/controls/field.tsx";
 import { formTime, TimeInput } from "../parts/controls/time-input.tsx";

@@ -1,10 +1,10 @@
 import type { KeyScope, ProgramKey } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands } from "../client.ts";
+import { commands } from "../page/client.ts";
 import { formText } from "../input/form-text.ts";
 import { formatCount } from "../text/number.ts";
 import { formatTime } from "../text/time.ts";
-import { rights } from "../may.ts";
+import { rights } from "../page/may.ts";
 import { Choice, Field } from "../parts/controls/field.tsx";
 import type { Column } from "../parts/controls/table.tsx";
 import { formTime, TimeInput } from "../parts/controls/time-input.tsx";

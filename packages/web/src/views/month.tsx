@@ -1,5 +1,5 @@
 import { CLOSE_ACCOUNTS } from "@quorumbook/betting-core/internal";
-import { commands, rules, serverClock } from "../client.ts";
+import { commands, rules, serverClock } from "../page/client.ts";
 import { Progress, useCounted } from "../parts/business/counted.tsx";
 import { betsOf, type Close, MonthFiles, sheetOf } from "../parts/business/month-files.tsx";
 import { dayIn } from "../parts/business/periods.ts";
@@ -8,7 +8,7 @@ import { CustomerLink, customerPath } from "../parts/staff/links.tsx";
 import { PagedTable } from "../parts/staff/paged.tsx";
 import { Figures, Panel, Screen } from "../parts/staff/panel.tsx";
 import { Pending, Trouble } from "../parts/staff/trouble.tsx";
-import { router } from "../routing.ts";
+import { router } from "../page/routing.ts";
 import { month as words } from "../strings/month.ts";
 import { strings } from "../strings/staff.ts";
 import { formatMoney } from "../text/money.ts";

@@ -1,4 +1,4 @@
-import { book, commands } from "../client.ts";
+import { book, commands } from "../page/client.ts";
 import { formText } from "../input/form-text.ts";
 import { formatMoney, parseMoney } from "../text/money.ts";
 import { formatCount } from "../text/number.ts";

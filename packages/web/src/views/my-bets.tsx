@@ -4,7 +4,7 @@ import { OwnLimit } from "../parts/bets/own-limit.tsx";
 import { OwnResult, Signed, useOwnWeeks } from "../parts/bets/own-result.tsx";
 import { Choice } from "../parts/controls/choice.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/strings.ts";
 
 /** This page answers "what happened to my money?". */
 export function MyBetsPage() {

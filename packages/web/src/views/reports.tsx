@@ -1,9 +1,9 @@
 import { useState } from "preact/hooks";
-import { commands } from "../client.ts";
+import { commands } from "../page/client.ts";
 import { Refusals } from "../parts/business/refusals.tsx";
 import { editableMoney, formatMoney, parseMoney } from "../text/money.ts";
 import { formatTime } from "../text/time.ts";
-import { may } from "../may.ts";
+import { may } from "../page/may.ts";
 import { BettingReport } from "../parts/business/betting-report.tsx";
 import { Segmented } from "../parts/controls/segmented.tsx";
 import { ExportButton } from "../parts/staff/export-button.tsx";

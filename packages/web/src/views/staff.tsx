@@ -1,5 +1,5 @@
 import type { UserRow } from "@quorumbook/client";
-import { commands } from "../client.ts";
+import { commands } from "../page/client.ts";
 import { Day, StateBadge } from "../parts/customers/list-cells.tsx";
 import { CustomerLink } from "../parts/staff/links.tsx";
 import { PagedTable } from "../parts/staff/paged.tsx";

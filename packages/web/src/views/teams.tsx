@@ -1,7 +1,7 @@
 import type { Competition, Sport, Team } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { readPages } from "../api/read-pages.ts";
-import { commands } from "../client.ts";
+import { commands } from "../page/client.ts";
 import { formText } from "../input/form-text.ts";
 import { Choice, Field } from "../parts/controls/field.tsx";
 import { Table } from "../parts/controls/table.tsx";

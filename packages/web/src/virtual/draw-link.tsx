@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
-import { commands } from "../client.ts";
-import { strings } from "../strings.ts";
+import { commands } from "../page/client.ts";
+import { strings } from "../strings/strings.ts";
 
 /** Leads to the page that repeats the draw, if the game's result is drawn. */
 export function DrawLink({ gameId }: { gameId: number }) {

@@ -1,7 +1,7 @@
 import { formatList } from "../text/list.ts";
 import { hasWon } from "../betting/winners.ts";
 import type { LiveGame } from "../stores/games.ts";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/strings.ts";
 
 /** The result of a settled game as a sentence. */
 export function resultText(game: Pick<LiveGame, "winner" | "winners" | "outcomes">): string {

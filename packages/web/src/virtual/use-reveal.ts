@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { after, suspense } from "../client.ts";
+import { after, suspense } from "../page/client.ts";
 import type { LiveGame } from "../stores/games.ts";
 import { planRace } from "./race-plan.ts";
 

@@ -1,5 +1,5 @@
 import type { LiveGame } from "../stores/games.ts";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/strings.ts";
 import { DrawLink } from "./draw-link.tsx";
 import { resultText } from "./result-text.ts";
 import type { Show } from "./use-reveal.ts";

@@ -5,7 +5,7 @@ import { groupsOf, linesOf } from "../../src/matches/match-day.ts";
 import { type Live, minuteText, scoreOf } from "../../src/matches/play.ts";
 import { FixturesStore } from "../../src/stores/fixtures.ts";
 import { GamesStore } from "../../src/stores/games.ts";
-import { KeptPlaces } from "../../src/stores/kept-places.ts";
+import { KeptPlaces } from "../../src/matches/kept-places.ts";
 
 const NOW = new Date(2027, 7, 14, 16).getTime();
 const at = (minutes: number) => new Date(NOW + minutes * 60_000).toISOString();

@@ -1,6 +1,6 @@
 import type { Commands, Fixture } from "@quorumbook/client";
 import { expect, test } from "vitest";
-import { MatchRunner } from "../../src/stores/match-runner.ts";
+import { MatchRunner } from "../../src/matches/match-runner.ts";
 
 const AT = "2027-08-14T15:10:00Z";
 const FED = {

@@ -1,11 +1,11 @@
 import { useSignal } from "@preact/signals";
-import { breakUntil, commands, rules, serverClock } from "../../client.ts";
+import { breakUntil, commands, rules, serverClock } from "../../page/client.ts";
 import { requestedLimits } from "../../input/limits-wanted.ts";
 import { formatTime } from "../../text/time.ts";
 import { care } from "../../strings/care.ts";
 import { journeys } from "../../strings/journeys.ts";
-import { problemText, strings } from "../../strings.ts";
-import { readLimits } from "../../sync-own.ts";
+import { problemText, strings } from "../../strings/strings.ts";
+import { readLimits } from "../../sync/sync-own.ts";
 import { ReturnForm } from "../safer-gambling/waiting-choices.tsx";
 import { Dialog } from "../controls/dialog.tsx";
 import { DialogButtons } from "../controls/dialog-buttons.tsx";

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
-import { commands, session } from "../../client.ts";
+import { commands, session } from "../../page/client.ts";
 import { security } from "../../strings/security.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { Field } from "../controls/field.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
@@ -10,7 +10,7 @@ import { useTitle } from "../controls/use-title.ts";
 import { doorProblemText } from "../sign-in/problem-text.ts";
 import { isAddingPasskey } from "./adding-passkey.ts";
 import { addPasskey, RecoveryCodes } from "./passkeys.tsx";
-import { PasswordField } from "./password-field.tsx";
+import { PasswordField } from "../sign-in/password-field.tsx";
 
 const words = security.lacks;
 

@@ -2,13 +2,13 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { whenOk } from "../../api/when-ok.ts";
 import type { LimitWindows, Limits, LimitsWanted } from "@quorumbook/client";
-import { commands, limits as known, notices, rules } from "../../client.ts";
+import { commands, limits as known, notices, rules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { requestedLimits, LIMIT_KINDS, LIMIT_WINDOWS, limitsWanted } from "../../input/limits-wanted.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";
-import { badAmountText, problemText, strings } from "../../strings.ts";
-import { readLimits } from "../../sync-own.ts";
+import { badAmountText, problemText, strings } from "../../strings/strings.ts";
+import { readLimits } from "../../sync/sync-own.ts";
 import { WaitingLimits } from "../safer-gambling/waiting-choices.tsx";
 import { BusyButton } from "../controls/busy-button.tsx";
 

@@ -1,16 +1,16 @@
 import type { ProgramKey } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { readPages } from "../../api/read-pages.ts";
-import { commands, notices } from "../../client.ts";
+import { commands, notices } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { formatTime } from "../../text/time.ts";
 import { doors } from "../../strings/doors.ts";
 import { security } from "../../strings/security.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/strings.ts";
 import { Choice, Field } from "../controls/field.tsx";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
-import { PasswordField } from "./password-field.tsx";
+import { PasswordField } from "../sign-in/password-field.tsx";
 import { Step } from "./step.tsx";
 
 /** The keys that act for a customer's account. */

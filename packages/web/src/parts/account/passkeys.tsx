@@ -1,16 +1,16 @@
 import type { Answer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, session } from "../../client.ts";
+import { commands, session } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { formatTime } from "../../text/time.ts";
 import { security } from "../../strings/security.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/strings.ts";
 import { download } from "../controls/download.ts";
 import { Field } from "../controls/field.tsx";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
-import { createPasskey } from "./ask-device.ts";
-import { PasswordField } from "./password-field.tsx";
+import { createPasskey } from "../sign-in/ask-device.ts";
+import { PasswordField } from "../sign-in/password-field.tsx";
 import { Step } from "./step.tsx";
 
 type Codes = { readonly recoveryCodes: readonly string[] };

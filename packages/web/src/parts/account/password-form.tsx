@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
-import { commands, notices, session } from "../../client.ts";
+import { commands, notices, session } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
-import { problemText, strings } from "../../strings.ts";
-import { PasswordField } from "./password-field.tsx";
+import { problemText, strings } from "../../strings/strings.ts";
+import { PasswordField } from "../sign-in/password-field.tsx";
 
 /** A new password ends all sessions, this one too. */
 export function PasswordForm() {

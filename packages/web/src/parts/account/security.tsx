@@ -1,13 +1,13 @@
 import type { Page, UserSession } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { commands, notices } from "../../client.ts";
+import { commands, notices } from "../../page/client.ts";
 import { formatTime } from "../../text/time.ts";
-import { rights } from "../../may.ts";
+import { rights } from "../../page/may.ts";
 import { doors } from "../../strings/doors.ts";
 import { security } from "../../strings/security.ts";
-import { problemText, strings } from "../../strings.ts";
-import { isPointsOnly } from "../club/has-rounds.ts";
+import { problemText, strings } from "../../strings/strings.ts";
+import { isPointsOnly } from "../../page/has-rounds.ts";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { OwnKeys } from "./own-keys.tsx";

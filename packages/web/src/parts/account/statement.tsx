@@ -2,7 +2,7 @@ import { effect } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
 import type { Transaction } from "@quorumbook/client";
 import { throttleReads } from "../../api/throttle-reads.ts";
-import { account, bets, commands, games, multiples } from "../../client.ts";
+import { account, bets, commands, games, multiples } from "../../page/client.ts";
 import { matchName, pickName } from "../../matches/market-names.ts";
 import { formatMoney } from "../../text/money.ts";
 import { multipleName } from "../../betting/multiple-name.ts";
@@ -11,7 +11,7 @@ import { formatTimeExact } from "../../text/time.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import { PagedList } from "../../stores/paged-list.ts";
 import { SoldBets } from "../../stores/sold-bets.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/strings.ts";
 import { useOlderBets } from "../bets/use-older-bets.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 

@@ -1,12 +1,12 @@
 import type { Site } from "@quorumbook/client";
-import { commands, notices } from "../../client.ts";
+import { commands, notices } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { doors } from "../../strings/doors.ts";
 import { pageLanguage } from "../../strings/in-language.ts";
 import { security } from "../../strings/security.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/strings.ts";
 import { useAnswer } from "../controls/use-answer.ts";
-import { PasswordField } from "./password-field.tsx";
+import { PasswordField } from "../sign-in/password-field.tsx";
 import { Step } from "./step.tsx";
 
 const passwordOf = (form: FormData) => formText(form, "password");

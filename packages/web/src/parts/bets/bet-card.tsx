@@ -9,7 +9,7 @@ import { singleReturn } from "../../betting/potential-return.ts";
 import { formatTime } from "../../text/time.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { Icon } from "../graphics/icon.tsx";
 import { termsText } from "./bet-terms.ts";
 import { BetCashOut } from "./cash-out.tsx";

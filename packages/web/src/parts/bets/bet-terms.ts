@@ -1,8 +1,8 @@
 // A bet's stake, odds and return in words.
 import type { Bet, Game } from "@quorumbook/client";
 import { singleReturn } from "../../betting/potential-return.ts";
-import { preferences } from "../../client.ts";
-import { strings } from "../../strings.ts";
+import { preferences } from "../../page/client.ts";
+import { strings } from "../../strings/strings.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatOdds } from "../../text/odds.ts";
 

@@ -1,13 +1,13 @@
 // Sells an open bet back to the house. The button shows the amount, and a second press sells at that amount.
 // In between, a slider chooses a part of the stake.
 import type { Answer, CashOutQuote, Fixture } from "@quorumbook/client";
-import { cashOuts, commands } from "../../client.ts";
+import { cashOuts, commands } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { isPool } from "../../betting/strategy.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import { type CashOutDesk, type CashOutState, isUndecided } from "../../stores/cash-outs.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useKeptFocus } from "../controls/use-kept-focus.ts";

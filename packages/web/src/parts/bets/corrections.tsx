@@ -1,6 +1,6 @@
 import { formatMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { Icon } from "../graphics/icon.tsx";
 import { type Corrected, useScoreCorrections } from "./use-score-corrections.ts";
 

@@ -1,5 +1,5 @@
 import type { Fixture } from "@quorumbook/client";
-import { preferences } from "../../client.ts";
+import { preferences } from "../../page/client.ts";
 import { outcomeStatesOf } from "../../matches/decided.ts";
 import { matchName, pathOf, pickName } from "../../matches/market-names.ts";
 import { formatOdds } from "../../text/odds.ts";
@@ -7,8 +7,8 @@ import { scoreOf, stageOf } from "../../matches/play.ts";
 import { formatTimeOfDay, startOfDay } from "../../text/time.ts";
 import { currentGrade } from "../../betting/winners.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { strings } from "../../strings.ts";
-import { dayName, lastStart } from "../day/listing.ts";
+import { strings } from "../../strings/strings.ts";
+import { dayName, lastStart } from "../../page/listing.ts";
 import { liveText, Score } from "../day/match-parts.tsx";
 import { Icon } from "../graphics/icon.tsx";
 import { useMarket } from "./use-market.ts";

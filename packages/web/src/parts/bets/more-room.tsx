@@ -1,5 +1,5 @@
-import { limits } from "../../client.ts";
-import { strings } from "../../strings.ts";
+import { limits } from "../../page/client.ts";
+import { strings } from "../../strings/strings.ts";
 import { formatTime } from "../../text/time.ts";
 
 const MINUTE_MS = 60_000;

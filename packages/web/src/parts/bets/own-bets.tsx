@@ -1,8 +1,8 @@
-import { bets, session } from "../../client.ts";
+import { bets, session } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
-import { isRoom } from "../../site.ts";
+import { isRoom } from "../../page/site.ts";
 import type { BetRecord } from "../../stores/bets.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { BetNotes, StatusMark } from "./bet-card.tsx";
 import { readBets } from "./bet-lists.tsx";

@@ -1,7 +1,7 @@
-import { account, limits, rules } from "../../client.ts";
+import { account, limits, rules } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
-import { strings } from "../../strings.ts";
-import { readLimits } from "../../sync-own.ts";
+import { strings } from "../../strings/strings.ts";
+import { readLimits } from "../../sync/sync-own.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { Meter } from "../graphics/meter.tsx";
 import { MoreRoom } from "./more-room.tsx";

@@ -1,6 +1,6 @@
-import { account, commands } from "../../client.ts";
+import { account, commands } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { formatDate } from "../../text/time.ts";
 

@@ -1,7 +1,7 @@
 // Lets the bettor choose how much of a bet to cash out.
 import { useEffect, useState } from "preact/hooks";
 import { formatMoney } from "../../text/money.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 
 /** The slider moves in steps of 5%. */
 const STEPS = 20;

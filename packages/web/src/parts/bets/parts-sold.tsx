@@ -1,7 +1,7 @@
 import type { Bet } from "@quorumbook/client";
 import { formatMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 
 /** The partial cash-outs of a bet. A multiple has each stake on all its `lines`. */
 export function PartsSold({ bet, lines = 1 }: { bet: Pick<Bet, "cashOuts" | "stakeLeft">; lines?: number }) {

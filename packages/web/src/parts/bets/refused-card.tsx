@@ -1,6 +1,6 @@
 import type { RefusedBet } from "@quorumbook/client";
 import { formatTime } from "../../text/time.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/strings.ts";
 import { Icon } from "../graphics/icon.tsx";
 import { termsText } from "./bet-terms.ts";
 import { namesOf } from "./leg.tsx";

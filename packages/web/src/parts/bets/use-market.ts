@@ -1,6 +1,6 @@
 import { useComputed } from "@preact/signals";
 import type { Fixture } from "@quorumbook/client";
-import { fixtures, games, offer, refreshes } from "../../client.ts";
+import { fixtures, games, offer, refreshes } from "../../page/client.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { isFinal } from "../controls/use-answer.ts";
 import { useReading } from "../controls/use-reading.ts";

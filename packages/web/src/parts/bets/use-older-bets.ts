@@ -1,4 +1,4 @@
-import { lacksOlderBets, readNewestBets } from "../../sync-own.ts";
+import { lacksOlderBets, readNewestBets } from "../../sync/sync-own.ts";
 import { useReading } from "../controls/use-reading.ts";
 
 /** For a view that shows ended bets. In a large book, the first reading has only those of the last two days. */

@@ -1,9 +1,9 @@
 import type { Multiple } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { canVerify, commands, houseKey } from "../../client.ts";
+import { canVerify, commands, houseKey } from "../../page/client.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import { type BetVerdict, Receipts, type ShownNames } from "../../stores/receipts.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/strings.ts";
 import { download } from "../controls/download.ts";
 
 const ofBets = new Receipts(commands, houseKey, canVerify);

@@ -1,5 +1,5 @@
 import type { Bet, Multiple } from "@quorumbook/client";
-import { fixtures, games, offer } from "../../client.ts";
+import { fixtures, games, offer } from "../../page/client.ts";
 import {
   MULTIPLES_FOLLOW_MS,
   type ScoreCorrection,

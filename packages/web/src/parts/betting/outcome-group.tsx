@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { fixtures } from "../../client.ts";
+import { fixtures } from "../../page/client.ts";
 import { gameName } from "../../matches/market-names.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings/first-load.ts";

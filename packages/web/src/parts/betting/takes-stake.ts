@@ -1,6 +1,6 @@
 // A market says its own limit with its odds. That of the whole match, under the rule `risk`, has to be asked for.
 import { signal } from "@preact/signals";
-import { commands, rules } from "../../client.ts";
+import { commands, rules } from "../../page/client.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId } from "../../stores/slip.ts";
 

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
-import { commands, rules, serverClock } from "../../client.ts";
-import { router } from "../../routing.ts";
+import { commands, rules, serverClock } from "../../page/client.ts";
+import { router } from "../../page/routing.ts";
 import { business as words } from "../../strings/business.ts";
 import { strings } from "../../strings/staff.ts";
 import { formatMoney } from "../../text/money.ts";

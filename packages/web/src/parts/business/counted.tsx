@@ -2,7 +2,7 @@
 import "../../styles/business.css";
 import type { Answer } from "@quorumbook/client";
 import { useEffect, useRef } from "preact/hooks";
-import { after } from "../../client.ts";
+import { after } from "../../page/client.ts";
 import { business as words } from "../../strings/business.ts";
 import { type Reading, useAnswer } from "../controls/use-answer.ts";
 

@@ -2,7 +2,7 @@
 import { CLOSE_ACCOUNTS } from "@quorumbook/betting-core/internal";
 import type { RouteAnswer } from "@quorumbook/client";
 import { type Cell, csv } from "../../audit/csv.ts";
-import { commands, rules } from "../../client.ts";
+import { commands, rules } from "../../page/client.ts";
 import { month as words } from "../../strings/month.ts";
 import { download } from "../controls/download.ts";
 import { ExportButton } from "../staff/export-button.tsx";

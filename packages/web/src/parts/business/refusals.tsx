@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { reports } from "../../strings/reports.ts";
 import { Segmented } from "../controls/segmented.tsx";
 import { Table } from "../controls/table.tsx";

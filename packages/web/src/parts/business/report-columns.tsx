@@ -1,8 +1,8 @@
 // The columns of a report, on the screen and in its file.
 import type { RouteAnswer } from "@quorumbook/client";
 import type { Cell } from "../../audit/csv.ts";
-import { rules } from "../../client.ts";
-import { router } from "../../routing.ts";
+import { rules } from "../../page/client.ts";
+import { router } from "../../page/routing.ts";
 import { business as words } from "../../strings/business.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatCount, formatTenths } from "../../text/number.ts";

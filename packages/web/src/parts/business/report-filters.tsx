@@ -1,4 +1,4 @@
-import { router } from "../../routing.ts";
+import { router } from "../../page/routing.ts";
 import { business as words } from "../../strings/business.ts";
 import { Segmented } from "../controls/segmented.tsx";
 import { type Period, usualPeriods } from "./periods.ts";

@@ -1,5 +1,5 @@
 import { useRef } from "preact/hooks";
-import { cluster } from "../../client.ts";
+import { cluster } from "../../page/client.ts";
 import { formatCount, formatTenths } from "../../text/number.ts";
 import { strings } from "../../strings/staff.ts";
 import { useLines } from "./use-lines.ts";

@@ -1,5 +1,5 @@
 import { useRef } from "preact/hooks";
-import { demo } from "../../client.ts";
+import { demo } from "../../page/client.ts";
 import { formatTenths } from "../../text/number.ts";
 import { strings } from "../../strings/staff.ts";
 import { useLines } from "./use-lines.ts";

@@ -1,4 +1,4 @@
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { UserNames } from "../../stores/user-names.ts";
 import { money } from "../../strings/money.ts";
 import { formatList } from "../../text/list.ts";

@@ -1,8 +1,8 @@
 import type { Game, RouteAnswer } from "@quorumbook/client";
-import { preferences } from "../../client.ts";
+import { preferences } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatOdds } from "../../text/odds.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { club } from "../../strings/club.ts";
 import { Result } from "./club-parts.tsx";
 

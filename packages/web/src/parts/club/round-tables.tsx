@@ -1,6 +1,6 @@
 import type { RouteAnswer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, serverClock } from "../../client.ts";
+import { commands, serverClock } from "../../page/client.ts";
 import { formatDay, formatRemaining } from "../../text/time.ts";
 import { club } from "../../strings/club.ts";
 import { money } from "../../strings/money.ts";

@@ -1,5 +1,5 @@
 import { computed, signal } from "@preact/signals";
-import { account, fixtures, refreshes, serverClock } from "../../client.ts";
+import { account, fixtures, refreshes, serverClock } from "../../page/client.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 
 /** No message tells of another member's result, so a club's screens also read again this often. */

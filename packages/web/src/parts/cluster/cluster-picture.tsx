@@ -3,7 +3,7 @@ import "../../styles/cluster-picture.css";
 import type { Cluster } from "@quorumbook/client";
 import { useMemo, useRef } from "preact/hooks";
 import { agreementOf } from "../../audit/agreement.ts";
-import { cluster, streamState } from "../../client.ts";
+import { cluster, streamState } from "../../page/client.ts";
 import { strings } from "../../strings/staff.ts";
 import { type LogColumns, nextColumns } from "../../stores/log-columns.ts";
 import { type Item, silentNodeOf } from "../list/list-rows.ts";

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { demo, notices } from "../../client.ts";
+import { demo, notices } from "../../page/client.ts";
 import { formatCount } from "../../text/number.ts";
 import type { DemoFigures } from "@quorumbook/client";
 import { strings } from "../../strings/staff.ts";

@@ -1,4 +1,4 @@
-import { cluster, serverClock } from "../../client.ts";
+import { cluster, serverClock } from "../../page/client.ts";
 import { formatClock } from "../../text/time.ts";
 import type { Election } from "../../stores/cluster.ts";
 import { strings } from "../../strings/staff.ts";

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { Answer, Cluster, ClusterNode } from "@quorumbook/client";
-import { cluster, commands, notices } from "../../client.ts";
+import { cluster, commands, notices } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";

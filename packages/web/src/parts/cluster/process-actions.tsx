@@ -1,7 +1,7 @@
 // Kill, Pause and Restart, where the launcher allows them: in a demonstration, and after a plain start.
 import { useSignal } from "@preact/signals";
 import type { DemoAction, DemoNode } from "@quorumbook/client";
-import { demo, notices, playground } from "../../client.ts";
+import { demo, notices, playground } from "../../page/client.ts";
 import type { DemoStore } from "../../stores/demo.ts";
 import { isNeeded } from "../../stores/log-picture.ts";
 import { strings } from "../../strings/staff.ts";

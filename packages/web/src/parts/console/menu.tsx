@@ -1,15 +1,15 @@
 import { useLayoutEffect, useState } from "preact/hooks";
-import { session } from "../../client.ts";
+import { session } from "../../page/client.ts";
 import { groupBy } from "../../matches/match-day.ts";
-import { isOrganiser } from "../../may.ts";
-import { router } from "../../routing.ts";
+import { isOrganiser } from "../../page/may.ts";
+import { router } from "../../page/routing.ts";
 import { consoleWords as words } from "../../strings/console.ts";
 import { strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
 import { InboxCount } from "../inbox/inbox-count.tsx";
 import { Icon } from "../graphics/icon.tsx";
 import type { MenuItem } from "./menu-items.ts";
-import { isPointsOnly } from "../club/has-rounds.ts";
+import { isPointsOnly } from "../../page/has-rounds.ts";
 
 interface MenuProps {
   readonly items: readonly MenuItem[];

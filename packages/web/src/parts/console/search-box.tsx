@@ -1,6 +1,6 @@
 import { useRef, useState } from "preact/hooks";
-import { CONTENT_ID } from "../../router.ts";
-import { router } from "../../routing.ts";
+import { CONTENT_ID } from "../../page/router.ts";
+import { router } from "../../page/routing.ts";
 import { consoleWords } from "../../strings/console.ts";
 import { strings } from "../../strings/staff.ts";
 import { useKeys } from "../controls/use-keys.ts";

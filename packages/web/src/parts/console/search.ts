@@ -1,8 +1,8 @@
 // One search over accounts, bets, multiples, payments, matches and screens. It asks only what the user may read.
 import type { Answer, UserRow } from "@quorumbook/client";
-import { commands } from "../../client.ts";
-import { may } from "../../may.ts";
-import { isRoom } from "../../site.ts";
+import { commands } from "../../page/client.ts";
+import { may } from "../../page/may.ts";
+import { isRoom } from "../../page/site.ts";
 import { consoleWords } from "../../strings/console.ts";
 import { strings } from "../../strings/staff.ts";
 import { formatMoney } from "../../text/money.ts";

@@ -1,6 +1,6 @@
-import { serverClock } from "../../client.ts";
+import { serverClock } from "../../page/client.ts";
 import { formatRemaining, formatTime } from "../../text/time.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import type { LiveGame } from "../../stores/games.ts";
 
 /** Time left until betting closes or the event starts, by the servers' clock. */

@@ -1,4 +1,4 @@
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { BusyButton } from "./busy-button.tsx";
 
 /** The buttons that confirm or cancel a dialog. */

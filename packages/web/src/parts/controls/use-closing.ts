@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { canVerify, commands, houseKey, wait } from "../../client.ts";
+import { canVerify, commands, houseKey, wait } from "../../page/client.ts";
 import type { DrawValues } from "../../virtual/draw-claim.ts";
 import { checkClosing, type ClosingVerdict } from "../../stores/draw-check.ts";
 

@@ -1,5 +1,5 @@
 import { useEffect } from "preact/hooks";
-import { keepReading } from "../../client.ts";
+import { keepReading } from "../../page/client.ts";
 
 /** Keeps what a component shows current while it is mounted: see `keepReading`. */
 export function useReading(read: () => Promise<boolean>, inputs: readonly unknown[]): void {

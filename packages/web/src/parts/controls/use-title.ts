@@ -1,5 +1,5 @@
 import { useEffect } from "preact/hooks";
-import { site } from "../../site.ts";
+import { site } from "../../page/site.ts";
 
 /** Names the page in the tab and in the reader's history. */
 export function useTitle(title: string): void {

@@ -1,8 +1,8 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Transaction } from "@quorumbook/client";
-import { commands, notices, rules } from "../../client.ts";
+import { commands, notices, rules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
-import { may } from "../../may.ts";
+import { may } from "../../page/may.ts";
 import { strings } from "../../strings/staff.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { Field } from "../controls/field.tsx";

@@ -1,12 +1,12 @@
 import type { Role, RouteAnswer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, notices, session } from "../../client.ts";
+import { commands, notices, session } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { formatTime } from "../../text/time.ts";
-import { may, rights } from "../../may.ts";
+import { may, rights } from "../../page/may.ts";
 import { owner } from "../../strings/owner.ts";
 import { strings } from "../../strings/staff.ts";
-import { isPointsOnly } from "../club/has-rounds.ts";
+import { isPointsOnly } from "../../page/has-rounds.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Choice } from "../controls/field.tsx";
 import { useAnswer } from "../controls/use-answer.ts";

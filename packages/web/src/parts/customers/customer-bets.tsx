@@ -1,6 +1,6 @@
 // A single in a customer's story.
 import type { BetListing } from "@quorumbook/client";
-import { commands, fixtures, offer } from "../../client.ts";
+import { commands, fixtures, offer } from "../../page/client.ts";
 import { betSentence, cashOutSentence } from "../../betting/bet-sentence.ts";
 import { shownOdds } from "../../betting/pool.ts";
 import { singleReturn } from "../../betting/potential-return.ts";
@@ -19,7 +19,7 @@ import { Pending } from "../staff/trouble.tsx";
 import { BetReceipt } from "./customer-receipts.tsx";
 import { type Owner, ReadOut, StoryLine } from "./story-line.tsx";
 import { VoidSaleButton } from "./void-sale-button.tsx";
-import { Waiting } from "../inbox/waiting.tsx";
+import { Waiting } from "../staff/waiting.tsx";
 import { useReading } from "../controls/use-reading.ts";
 
 const EARLIER_ODDS_SHOWN = 3;

@@ -1,6 +1,6 @@
 import type { Customer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { book, commands, notices, serverClock } from "../../client.ts";
+import { book, commands, notices, serverClock } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { specialCauseOf } from "../../betting/statement-cause.ts";
 import { formatTime } from "../../text/time.ts";

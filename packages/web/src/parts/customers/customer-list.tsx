@@ -1,8 +1,8 @@
 import type { RouteAnswer } from "@quorumbook/client";
 import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
-import { commands, rules } from "../../client.ts";
-import { router } from "../../routing.ts";
+import { commands, rules } from "../../page/client.ts";
+import { router } from "../../page/routing.ts";
 import { people as words } from "../../strings/people.ts";
 import { formatMoney } from "../../text/money.ts";
 import { Progress, useCounted } from "../business/counted.tsx";

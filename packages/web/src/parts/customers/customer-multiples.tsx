@@ -1,6 +1,6 @@
 // A multiple in a customer's story.
 import type { Multiple } from "@quorumbook/client";
-import { commands, notices } from "../../client.ts";
+import { commands, notices } from "../../page/client.ts";
 import { cashOutSentence, multipleSentence } from "../../betting/bet-sentence.ts";
 import { formatMoney } from "../../text/money.ts";
 import { multipleName } from "../../betting/multiple-name.ts";
@@ -16,7 +16,7 @@ import { May } from "../staff/may.tsx";
 import { MultipleReceipt } from "./customer-receipts.tsx";
 import { type Owner, ReadOut, StoryLine } from "./story-line.tsx";
 import { VoidSaleButton } from "./void-sale-button.tsx";
-import { Waiting } from "../inbox/waiting.tsx";
+import { Waiting } from "../staff/waiting.tsx";
 
 const words = strings.customers;
 

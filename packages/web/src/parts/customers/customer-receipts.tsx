@@ -1,7 +1,7 @@
 // Support saves and verifies the same receipt as the customer.
 import "../../styles/bets.css";
 import type { BetListing, Multiple } from "@quorumbook/client";
-import { canVerify, commands, houseKey } from "../../client.ts";
+import { canVerify, commands, houseKey } from "../../page/client.ts";
 import { Receipts } from "../../stores/receipts.ts";
 import { useBetReceipt, useMultipleReceipt } from "../bets/use-receipt.tsx";
 

@@ -1,5 +1,5 @@
 import type { Customer } from "@quorumbook/client";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { editableMoney, formatMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";

@@ -1,4 +1,4 @@
-import { rules } from "../../client.ts";
+import { rules } from "../../page/client.ts";
 import { people as words } from "../../strings/people.ts";
 import { Segmented } from "../controls/segmented.tsx";
 import type { ListQuery } from "./list-query.ts";

@@ -10,7 +10,7 @@ import type {
   RouteAnswer,
 } from "@quorumbook/client";
 import { type ReadPage, readPages } from "../../api/read-pages.ts";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 
 export type Note = RouteAnswer<"GET /api/auth/users/:id/notes">["items"][number];
 

@@ -1,6 +1,6 @@
 import type { Answer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { paymentSentence, refusedSentence } from "../../betting/bet-sentence.ts";
 import { formText } from "../../input/form-text.ts";
 import { formatMoney } from "../../text/money.ts";

@@ -1,7 +1,7 @@
 // The book keeps no bet that it has refused at once. So support puts the caller's picks together, and asks what it says now.
 import type { Customer, Game } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, rules } from "../../client.ts";
+import { commands, rules } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { stakeLimit } from "../../betting/stake-limit.ts";
 import { caller } from "../../strings/caller.ts";

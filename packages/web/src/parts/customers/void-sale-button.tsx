@@ -1,5 +1,5 @@
 import type { Bet } from "@quorumbook/client";
-import { commands, notices } from "../../client.ts";
+import { commands, notices } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { strings } from "../../strings/staff.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";

@@ -1,4 +1,4 @@
-import { rules } from "../../client.ts";
+import { rules } from "../../page/client.ts";
 import { strings } from "../../strings/first-load.ts";
 
 /** What a break means. A book of play money has no deposits or withdrawals to speak of. */

@@ -1,16 +1,16 @@
 import type { Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { readPages } from "../../api/read-pages.ts";
-import { commands, refreshes } from "../../client.ts";
+import { commands, refreshes } from "../../page/client.ts";
 import { groupBy } from "../../matches/match-day.ts";
 import { formatDay } from "../../text/time.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { club } from "../../strings/club.ts";
 import { Unread } from "../club/club-parts.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { Icon } from "../graphics/icon.tsx";
 import type { Filter } from "../../matches/list-address.ts";
-import { choose, today } from "./listing.ts";
+import { choose, today } from "../../page/listing.ts";
 import { MatchLine } from "./match-line.tsx";
 
 const MATCHES_AT_ONCE = 30;

@@ -6,7 +6,16 @@ import type { Filter } from "../../matches/list-address.ts";
 import { ANY_TIME, groupBy, type Line } from "../../matches/match-day.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Icon } from "../graphics/icon.tsx";
-import { choose, dayName, filter, firstUnknownDay, fits, foundLines, reach, search } from "./listing.ts";
+import {
+  choose,
+  dayName,
+  filter,
+  firstUnknownDay,
+  fits,
+  foundLines,
+  reach,
+  search,
+} from "../../page/listing.ts";
 
 /** A whole season would push the sports out of sight. */
 const DAYS_SHOWN = 4;

@@ -1,5 +1,5 @@
 import type { Fixture } from "@quorumbook/client";
-import { fixtures } from "../../client.ts";
+import { fixtures } from "../../page/client.ts";
 import { bearerOf } from "../../colours/crest.ts";
 import { shortNameOf, sportOf, stageOf } from "../../matches/play.ts";
 import { strings } from "../../strings/first-load.ts";

@@ -2,7 +2,7 @@ import type { Fixture } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
 import { shownOdds } from "../../betting/pool.ts";
-import { games, preferences } from "../../client.ts";
+import { games, preferences } from "../../page/client.ts";
 import { marketName, pickName } from "../../matches/market-names.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { isProvisional, sidesOf, stageOf, withShortNames } from "../../matches/play.ts";
@@ -13,7 +13,7 @@ import { strings } from "../../strings/first-load.ts";
 import { OutcomeGroup, statusText } from "../betting/outcome-group.tsx";
 import { Icon } from "../graphics/icon.tsx";
 import { Clock, Score, Team, useGoal } from "./match-parts.tsx";
-import { openStakes } from "./own-stakes.ts";
+import { openStakes } from "../../page/own-stakes.ts";
 import { boardColours, endText, Scoreboard } from "./scoreboard.tsx";
 import { useOnScreen } from "./use-on-screen.ts";
 

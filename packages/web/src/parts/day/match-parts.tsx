@@ -1,7 +1,7 @@
 // The clock, the score and the sides of a match, as lists and cards show them.
 import { useComputed } from "@preact/signals";
 import type { Fixture } from "@quorumbook/client";
-import { fixtures, serverClock } from "../../client.ts";
+import { fixtures, serverClock } from "../../page/client.ts";
 import { bearerOf } from "../../colours/crest.ts";
 import { awaitsResult } from "../../matches/match-day.ts";
 import {
@@ -18,7 +18,7 @@ import type { ScoreChange } from "../../stores/fixtures.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Crest } from "../graphics/crest.tsx";
 import { Meter } from "../graphics/meter.tsx";
-import { lastStart } from "./listing.ts";
+import { lastStart } from "../../page/listing.ts";
 
 /** A goal is news for this long. The model pauses for 20 seconds unless it is told otherwise. */
 const NEWS_MS = 30_000;

@@ -1,9 +1,9 @@
 import { ANY_TIME, inOrder, type Line } from "../../matches/match-day.ts";
 import { scoreOf, shortNameOf, sidesOf } from "../../matches/play.ts";
 import { formatTimeOfDay } from "../../text/time.ts";
-import { router } from "../../routing.ts";
+import { router } from "../../page/routing.ts";
 import { strings } from "../../strings/first-load.ts";
-import { allLines, firstUnknownDay, listedLines } from "./listing.ts";
+import { allLines, firstUnknownDay, listedLines } from "../../page/listing.ts";
 import { useLines } from "./use-lines.ts";
 
 const LINES_MAX = 30;

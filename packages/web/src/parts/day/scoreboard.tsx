@@ -7,7 +7,7 @@ import { formatTimeOfDay, startOfDay } from "../../text/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Crest } from "../graphics/crest.tsx";
-import { dayName, lastStart } from "./listing.ts";
+import { dayName, lastStart } from "../../page/listing.ts";
 import { liveText, RedCards } from "./match-parts.tsx";
 
 /** The away side changes to this if both wear one colour. */

@@ -1,4 +1,4 @@
-import { outline } from "../../client.ts";
+import { outline } from "../../page/client.ts";
 import type { Line } from "../../matches/match-day.ts";
 import { useReading } from "../controls/use-reading.ts";
 

@@ -2,12 +2,12 @@
 import "../../styles/strip.css";
 import type { DemoState } from "@quorumbook/client";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { notices, serverClock } from "../../client.ts";
+import { notices, serverClock } from "../../page/client.ts";
 import { formatCount } from "../../text/number.ts";
 import type { BetCheck } from "../../stores/bet-check.ts";
 import type { DemoStore } from "../../stores/demo.ts";
 import { hindranceOf, type LogPicture, nextPicture, votersOf } from "../../stores/log-picture.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { Icon } from "../graphics/icon.tsx";
 import { NodePicture } from "./node-picture.tsx";

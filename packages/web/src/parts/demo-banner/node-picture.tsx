@@ -2,7 +2,7 @@
 import type { DemoNode, DemoState } from "@quorumbook/client";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Column, hindranceOf, type LogPicture } from "../../stores/log-picture.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { Icon } from "../graphics/icon.tsx";
 import type { IconName } from "../graphics/icons.ts";
 

@@ -1,11 +1,11 @@
 import type { Fixture } from "@quorumbook/client";
-import { games, serverClock } from "../../client.ts";
+import { games, serverClock } from "../../page/client.ts";
 import { isProvisional } from "../../matches/play.ts";
 import { formatDay, formatTimeOfDay } from "../../text/time.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings/staff.ts";
-import { Waiting } from "../inbox/waiting.tsx";
-import { awaitedResults, replacedBy } from "../inbox/requests.ts";
+import { Waiting } from "../staff/waiting.tsx";
+import { awaitedResults, replacedBy } from "../staff/requests.ts";
 import { isWaiting } from "../../trading/requests.ts";
 
 const words = strings.desk;

@@ -1,7 +1,7 @@
 // A price as a cell of a spreadsheet, and the line that explains the current cell.
 import { signal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
-import { commands, games } from "../../client.ts";
+import { commands, games } from "../../page/client.ts";
 import { shownOdds } from "../../betting/pool.ts";
 import { isPriceable, overround } from "../../trading/desk-markets.ts";
 import { formatMoney } from "../../text/money.ts";
@@ -10,7 +10,7 @@ import { parseOdds } from "../../input/typed-figures.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { type Draft, PriceDrafts } from "../../stores/price-drafts.ts";
 import { problemText, strings } from "../../strings/staff.ts";
-import { announceFiled } from "../inbox/requests.ts";
+import { announceFiled } from "../staff/requests.ts";
 
 const drafts = new PriceDrafts(
   commands,

@@ -1,9 +1,9 @@
 import type { ExposedFixture, Fixture } from "@quorumbook/client";
 import { useMemo } from "preact/hooks";
-import { fixtures, games } from "../../client.ts";
+import { fixtures, games } from "../../page/client.ts";
 import { lineText, mainLine } from "../../trading/desk-markets.ts";
 import { strings } from "../../strings/staff.ts";
-import { WaitingOnMarkets } from "../inbox/waiting.tsx";
+import { WaitingOnMarkets } from "../staff/waiting.tsx";
 import { Signed } from "../staff/panel.tsx";
 import { hasResult, hasStarted, MatchState, resultAction } from "./match-state.tsx";
 import { PriceInput, PriceLine } from "./price-input.tsx";

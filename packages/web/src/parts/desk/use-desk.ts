@@ -2,12 +2,12 @@
 import { batch, computed } from "@preact/signals";
 import type { Answer, ExposedFixture, FixtureFilter } from "@quorumbook/client";
 import { readPages } from "../../api/read-pages.ts";
-import { book, commands, fixtures, serverClock } from "../../client.ts";
+import { book, commands, fixtures, serverClock } from "../../page/client.ts";
 import { startOfDay } from "../../text/time.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 import { hasResult, hasStarted } from "./match-state.tsx";
-import { awaitedResults } from "../inbox/requests.ts";
+import { awaitedResults } from "../staff/requests.ts";
 
 export const VIEWS = ["live", "today", "ahead", "toSettle"] as const;
 export type View = (typeof VIEWS)[number];

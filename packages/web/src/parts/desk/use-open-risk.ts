@@ -1,7 +1,7 @@
 // What the open bets of the desk's matches could bring the house. A multiple can have legs in several of them, so the
 // multiples are counted once, for the whole book.
 import type { ExposedFixture, RouteAnswer } from "@quorumbook/client";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { hasResult } from "./match-state.tsx";
 import { useRiskChanges } from "./use-desk.ts";

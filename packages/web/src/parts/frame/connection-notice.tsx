@@ -1,8 +1,8 @@
-import { cluster, streamState } from "../../client.ts";
+import { cluster, streamState } from "../../page/client.ts";
 import { formatTimeOfDay } from "../../text/time.ts";
-import { router } from "../../routing.ts";
+import { router } from "../../page/routing.ts";
 import { strings } from "../../strings/first-load.ts";
-import { polling } from "../../sync.ts";
+import { polling } from "../../sync/sync.ts";
 
 /** Shows connection problems in place of the search field. The round says by itself what becomes of a pick. */
 export function ConnectionNotice() {

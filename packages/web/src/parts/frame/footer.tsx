@@ -1,16 +1,12 @@
-import { computed } from "@preact/signals";
 import type { RefObject } from "preact";
 import { useRef } from "preact/hooks";
-import { commands, isStranger, rules } from "../../client.ts";
-import { isListReady } from "../../demonstration.ts";
-import { isPlayMoney, site } from "../../site.ts";
+import { commands, isStranger, rules } from "../../page/client.ts";
+import { isListReady } from "../../page/demonstration.ts";
+import { helpUrl, isPlayMoney, site } from "../../page/site.ts";
 import { strings } from "../../strings/first-load.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useOnScreen } from "../day/use-on-screen.ts";
-import { isPointsOnly } from "../club/has-rounds.ts";
-
-/** Unless the owner names another, help comes from a service that gives free advice in many languages. */
-export const helpUrl = computed(() => site.value.helpUrl ?? "https://www.gamblingtherapy.org/");
+import { isPointsOnly } from "../../page/has-rounds.ts";
 
 export function Footer() {
   const words = strings.foot;

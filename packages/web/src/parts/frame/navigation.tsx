@@ -1,17 +1,17 @@
-import { account, rules, session } from "../../client.ts";
-import { isOpenDemo } from "../../demonstration.ts";
-import { isOrganiser, rights } from "../../may.ts";
-import { hasSlip } from "../../router.ts";
-import { router } from "../../routing.ts";
+import { account, rules, session } from "../../page/client.ts";
+import { isOpenDemo } from "../../page/demonstration.ts";
+import { isOrganiser, rights } from "../../page/may.ts";
+import { hasSlip } from "../../page/router.ts";
+import { router } from "../../page/routing.ts";
 import { strings } from "../../strings/first-load.ts";
-import { isRoundFirst, listPath, isPointsOnly } from "../club/has-rounds.ts";
+import { isRoundFirst, listPath, isPointsOnly } from "../../page/has-rounds.ts";
 import { hasOnlyGames } from "../games/only-games.ts";
 import { Icon } from "../graphics/icon.tsx";
 import type { IconName } from "../graphics/icons.ts";
-import { mayBet } from "../payments/has-money.ts";
+import { mayBet } from "../../page/has-money.ts";
 import { PickCount } from "../slip/slip-panel.tsx";
-import { showSlip } from "../slip/slip-view.ts";
-import { isNarrow } from "./screen-width.ts";
+import { showSlip } from "../../page/slip-view.ts";
+import { isNarrow } from "../../page/screen-width.ts";
 
 /** The navigation stands in the header. On narrow screens it is a bar at the bottom, which also opens the slip. */
 export function Navigation() {

@@ -1,4 +1,4 @@
-import { notices } from "../../client.ts";
+import { notices } from "../../page/client.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Icon } from "../graphics/icon.tsx";
 

@@ -1,7 +1,7 @@
 import { effect } from "@preact/signals";
 import { useLayoutEffect } from "preact/hooks";
-import { rules, session } from "../../client.ts";
-import { router } from "../../routing.ts";
+import { rules, session } from "../../page/client.ts";
+import { router } from "../../page/routing.ts";
 
 /** Staff who arrive on the first page go on to the console. An admin of play money is a player, and stays. */
 export function useLanding(): void {

@@ -1,8 +1,8 @@
 import { useState } from "preact/hooks";
-import { notices, rules } from "../../client.ts";
-import { isOpenDemo, joinAsGuest } from "../../demonstration.ts";
+import { notices, rules } from "../../page/client.ts";
+import { isOpenDemo, joinAsGuest } from "../../page/demonstration.ts";
 import { formatMoney } from "../../text/money.ts";
-import { isPlayMoney, site } from "../../site.ts";
+import { isPlayMoney, site } from "../../page/site.ts";
 import { strings } from "../../strings/first-load.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 
@@ -34,7 +34,7 @@ export function JoinButton({ kind }: { kind: string }) {
     setBusy(true);
     const problem = await joinAsGuest();
     setBusy(false);
-    if (problem) notices.show("bad", (await import("../../strings.ts")).problemText(problem));
+    if (problem) notices.show("bad", (await import("../../strings/strings.ts")).problemText(problem));
   };
   return (
     <BusyButton type="button" class={kind} isBusy={isBusy} onClick={() => void join()}>

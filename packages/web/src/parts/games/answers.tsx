@@ -1,7 +1,7 @@
 import "../../styles/games.css";
 import { useState } from "preact/hooks";
 import { chancesOf } from "../../betting/chances.ts";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { gameWords as words } from "../../strings/games.ts";
 import { Lane } from "../../virtual/lane.tsx";

@@ -1,5 +1,5 @@
 import { stakeMovesOdds } from "../../betting/strategy.ts";
-import { games, offer } from "../../client.ts";
+import { games, offer } from "../../page/client.ts";
 import { runGame as words } from "../../strings/run-game.ts";
 import { useReading } from "../controls/use-reading.ts";
 

@@ -1,7 +1,7 @@
 // Staff write how a game will be decided. Once it has had a bet, they can only add to that.
 import { DESCRIPTION_MAX, SINCE } from "@quorumbook/betting-core/internal";
 import { useState } from "preact/hooks";
-import { commands, rules } from "../../client.ts";
+import { commands, rules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { runGame as words } from "../../strings/run-game.ts";
 import { useAnswer } from "../controls/use-answer.ts";

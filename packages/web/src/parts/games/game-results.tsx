@@ -1,6 +1,6 @@
 import "../../styles/games.css";
 import { stakeMovesOdds } from "../../betting/strategy.ts";
-import { commands, games } from "../../client.ts";
+import { commands, games } from "../../page/client.ts";
 import { strings } from "../../strings/first-load.ts";
 import { resultText } from "../../virtual/result-text.ts";
 import { useReading } from "../controls/use-reading.ts";

@@ -1,6 +1,6 @@
 import "../../styles/games.css";
-import { session } from "../../client.ts";
-import { may } from "../../may.ts";
+import { session } from "../../page/client.ts";
+import { may } from "../../page/may.ts";
 import { gameWords as words } from "../../strings/games.ts";
 
 /** A plain book without an open game says what it is, and how to open one. */

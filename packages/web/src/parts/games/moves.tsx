@@ -2,7 +2,7 @@
 import "../../styles/games.css";
 import type { OddsPoint } from "@quorumbook/client";
 import { chancesOf, scaleOf } from "../../betting/chances.ts";
-import { serverClock } from "../../client.ts";
+import { serverClock } from "../../page/client.ts";
 import { favouritesOf } from "../../matches/favourites.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { gameWords as words } from "../../strings/games.ts";

@@ -1,7 +1,7 @@
 import { computed } from "@preact/signals";
 import { stakeMovesOdds } from "../../betting/strategy.ts";
-import { fixtures, games, hasFirstScreen, outline } from "../../client.ts";
-import { isPlainBook } from "../../site.ts";
+import { fixtures, games, hasFirstScreen, outline } from "../../page/client.ts";
+import { isPlainBook } from "../../page/site.ts";
 
 /** A plain book that offers nothing but cards needs no days, sports or competitions. */
 export const hasOnlyGames = computed(() => {

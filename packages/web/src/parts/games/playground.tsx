@@ -1,6 +1,6 @@
 // After a plain start, the admin can kill the leader and call simulated customers. The launcher decides who may.
 import { useState } from "preact/hooks";
-import { commands, notices, playground, wait } from "../../client.ts";
+import { commands, notices, playground, wait } from "../../page/client.ts";
 import { BetCheck } from "../../stores/bet-check.ts";
 import { runGame as words } from "../../strings/run-game.ts";
 import { BusyButton } from "../controls/busy-button.tsx";

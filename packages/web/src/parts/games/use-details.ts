@@ -1,7 +1,7 @@
 // A game's description and latest stakes. The stream has neither, so they are read again whenever the game has changed.
 import { signal } from "@preact/signals";
 import type { RouteAnswer } from "@quorumbook/client";
-import { commands, serverClock } from "../../client.ts";
+import { commands, serverClock } from "../../page/client.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";

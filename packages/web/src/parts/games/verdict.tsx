@@ -1,7 +1,7 @@
 // What a game has won or lost the user, over all their singles on it.
 import "../../styles/games.css";
 import type { ComponentChildren } from "preact";
-import { bets } from "../../client.ts";
+import { bets } from "../../page/client.ts";
 import { gameWords as words } from "../../strings/games.ts";
 import { formatMoney } from "../../text/money.ts";
 

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { TakenBet } from "@quorumbook/client";
 import { useEffect, useRef } from "preact/hooks";
-import { commands, ticker } from "../../client.ts";
+import { commands, ticker } from "../../page/client.ts";
 import { formatMoney, parseMoney } from "../../text/money.ts";
 import { isSingle, keyOf } from "../../stores/ticker.ts";
 import { problemText, strings } from "../../strings/staff.ts";

@@ -1,6 +1,6 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Rules } from "@quorumbook/client";
-import { commands, rules as knownRules } from "../../client.ts";
+import { commands, rules as knownRules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { readTerms } from "../../input/game-terms.ts";
 import { editableMoney, formatMoney } from "../../text/money.ts";

@@ -1,7 +1,7 @@
 import type { Answer, Book } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { readPages } from "../../api/read-pages.ts";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatPercent } from "../../text/odds.ts";
 import { strings } from "../../strings/staff.ts";

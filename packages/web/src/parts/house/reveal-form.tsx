@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import type { Draw } from "@quorumbook/client";
-import { commands, notices, session } from "../../client.ts";
+import { commands, notices, session } from "../../page/client.ts";
 import { drawWords as words } from "../../strings/draws.ts";
-import { problemText } from "../../strings.ts";
+import { problemText } from "../../strings/strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 
 /** Reveals a party's seed. Any account may send it, because the commitment proves it. */

@@ -1,5 +1,5 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
-import { commands, rules as knownRules } from "../../client.ts";
+import { commands, rules as knownRules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { parseMoneyOrZero } from "../../input/typed-figures.ts";

@@ -1,4 +1,4 @@
-import { book, commands, fixtures, serverClock } from "../../client.ts";
+import { book, commands, fixtures, serverClock } from "../../page/client.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";

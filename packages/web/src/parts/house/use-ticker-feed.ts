@@ -1,6 +1,6 @@
 import type { Answer, Page } from "@quorumbook/client";
 import { useEffect, useMemo } from "preact/hooks";
-import { book, commands, ticker, watching } from "../../client.ts";
+import { book, commands, ticker, watching } from "../../page/client.ts";
 import type { TickerLine } from "../../stores/ticker.ts";
 import { isFinal } from "../controls/use-answer.ts";
 import { useReading } from "../controls/use-reading.ts";

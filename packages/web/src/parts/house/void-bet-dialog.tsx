@@ -1,6 +1,6 @@
 import type { BetListing, TakenBet } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, games, notices } from "../../client.ts";
+import { commands, games, notices } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatOdds } from "../../text/odds.ts";

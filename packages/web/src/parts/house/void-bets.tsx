@@ -1,11 +1,11 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Answer, Game, VoidedBets } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, notices, rules, serverClock } from "../../client.ts";
+import { commands, notices, rules, serverClock } from "../../page/client.ts";
 import { marketTitle } from "../../trading/desk-markets.ts";
 import { formText } from "../../input/form-text.ts";
 import { formatMoney } from "../../text/money.ts";
-import { may } from "../../may.ts";
+import { may } from "../../page/may.ts";
 import { strings } from "../../strings/staff.ts";
 import { DialogButton } from "../controls/dialog-button.tsx";
 import { Choice } from "../controls/field.tsx";

@@ -1,10 +1,10 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { computed } from "@preact/signals";
 import type { VoidedBets } from "@quorumbook/client";
-import { commands, games, rules } from "../../client.ts";
+import { commands, games, rules } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatClock } from "../../text/time.ts";
-import { may } from "../../may.ts";
+import { may } from "../../page/may.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { strings } from "../../strings/staff.ts";
 import { useAnswer } from "../controls/use-answer.ts";

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { asPricing } from "../../input/game-terms.ts";
 import { formatMoney, parseMoney } from "../../text/money.ts";
 import { formatOdds } from "../../text/odds.ts";

@@ -1,7 +1,7 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Game } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, notices, offer, rules } from "../../client.ts";
+import { commands, notices, offer, rules } from "../../page/client.ts";
 import { isUndecided } from "../../trading/desk-markets.ts";
 import { formText } from "../../input/form-text.ts";
 import { strings } from "../../strings/staff.ts";

@@ -1,4 +1,4 @@
-import { serverClock } from "../../client.ts";
+import { serverClock } from "../../page/client.ts";
 import { inbox as words } from "../../strings/inbox.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";

@@ -1,5 +1,5 @@
 import { useRef, useState } from "preact/hooks";
-import { preferences } from "../../client.ts";
+import { preferences } from "../../page/client.ts";
 import { inbox as words } from "../../strings/inbox.ts";
 import { useKeys } from "../controls/use-keys.ts";
 import { isTyping } from "../controls/use-shortcuts.ts";

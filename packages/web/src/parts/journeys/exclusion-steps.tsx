@@ -1,4 +1,4 @@
-import { account, breakUntil, limits, rules } from "../../client.ts";
+import { account, breakUntil, limits, rules } from "../../page/client.ts";
 import { journeys } from "../../strings/journeys.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";

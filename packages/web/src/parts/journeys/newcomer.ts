@@ -1,7 +1,7 @@
 // Who is shown the first steps. This is all of them that the first load has.
 import { computed } from "@preact/signals";
-import { bets, breakUntil, limits, multiples, rules, session } from "../../client.ts";
-import { isOwnRead } from "../../sync-own.ts";
+import { bets, breakUntil, limits, multiples, rules, session } from "../../page/client.ts";
+import { isOwnRead } from "../../sync/sync-own.ts";
 
 const isCustomer = computed(() => isOwnRead.value && session.user.value?.role === "bettor");
 

@@ -1,5 +1,5 @@
 import type { Payment } from "@quorumbook/client";
-import { serverClock } from "../../client.ts";
+import { serverClock } from "../../page/client.ts";
 import { journeys } from "../../strings/journeys.ts";
 import { money } from "../../strings/money.ts";
 import { formatMoney } from "../../text/money.ts";

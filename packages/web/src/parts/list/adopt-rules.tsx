@@ -1,6 +1,6 @@
 import { adoptionOf, lackingRules } from "@quorumbook/betting-core/internal";
 import { useState } from "preact/hooks";
-import { commands, rules } from "../../client.ts";
+import { commands, rules } from "../../page/client.ts";
 import { list } from "../../strings/list.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
 

@@ -1,10 +1,10 @@
 import "../../styles/list.css";
 import type { ComponentChildren } from "preact";
-import { commands, rules } from "../../client.ts";
-import { may } from "../../may.ts";
+import { commands, rules } from "../../page/client.ts";
+import { may } from "../../page/may.ts";
 import { list as words } from "../../strings/list.ts";
 import { strings } from "../../strings/staff.ts";
-import { isPointsOnly } from "../club/has-rounds.ts";
+import { isPointsOnly } from "../../page/has-rounds.ts";
 import { screenPath } from "../console/menu-items.ts";
 import { Icon } from "../graphics/icon.tsx";
 import { Press } from "../inbox/press.tsx";

@@ -1,5 +1,5 @@
 import { useEffect } from "preact/hooks";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 
 /** Each reading makes all machines try their disks and databases. */

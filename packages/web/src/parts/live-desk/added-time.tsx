@@ -2,7 +2,7 @@ import { useComputed } from "@preact/signals";
 import type { Fixture } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { fixtures, serverClock } from "../../client.ts";
+import { fixtures, serverClock } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { isNearEnd } from "../../matches/play.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";

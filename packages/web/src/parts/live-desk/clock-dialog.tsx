@@ -1,5 +1,5 @@
 import type { Fixture, NewLiveScore } from "@quorumbook/client";
-import { fixtures, serverClock } from "../../client.ts";
+import { fixtures, serverClock } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { type Live, minuteOf } from "../../matches/play.ts";
 import { parseScore } from "../../input/typed-figures.ts";

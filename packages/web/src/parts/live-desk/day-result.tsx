@@ -1,5 +1,5 @@
 import type { ExposedFixture } from "@quorumbook/client";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { useAnswer } from "../controls/use-answer.ts";

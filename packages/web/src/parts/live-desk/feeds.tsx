@@ -1,4 +1,4 @@
-import { serverClock } from "../../client.ts";
+import { serverClock } from "../../page/client.ts";
 import { formatCount } from "../../text/number.ts";
 import { formatTime } from "../../text/time.ts";
 import { liveDesk } from "../../strings/live-desk.ts";

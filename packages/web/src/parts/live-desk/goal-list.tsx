@@ -1,5 +1,5 @@
 import type { Fixture } from "@quorumbook/client";
-import { commands, serverClock } from "../../client.ts";
+import { commands, serverClock } from "../../page/client.ts";
 import { type LateSpan, lateSpanOf, type ReportedGoal } from "../../trading/late-span.ts";
 import { formatClock } from "../../text/time.ts";
 import { liveDesk } from "../../strings/live-desk.ts";

@@ -1,7 +1,7 @@
 import { SPORT } from "@quorumbook/betting-core/internal";
 import type { ExposedFixture, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { games } from "../../client.ts";
+import { games } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { sportOf } from "../../matches/play.ts";
@@ -21,7 +21,7 @@ import { ClockDialog } from "./clock-dialog.tsx";
 import { ExpectedGoals } from "./expected-goals.tsx";
 import { MatchLimit } from "./match-limit.tsx";
 import { runner, show } from "./runner.ts";
-import { awaitedResults } from "../inbox/requests.ts";
+import { awaitedResults } from "../staff/requests.ts";
 import { inbox } from "../../strings/inbox.ts";
 
 /** From this share of its limit on, a market is shown in red. */

@@ -1,10 +1,10 @@
 import type { ExposedFixture, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, notices } from "../../client.ts";
+import { commands, notices } from "../../page/client.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { FigureInput } from "./figure-input.tsx";
-import { announceRefusal } from "../inbox/requests.ts";
+import { announceRefusal } from "../staff/requests.ts";
 
 /** The most that the house may lose on each market of a match. */
 export function MatchLimit({

@@ -1,7 +1,7 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { rules } from "../../client.ts";
+import { rules } from "../../page/client.ts";
 import { sportOf } from "../../matches/play.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { runner, show } from "./runner.ts";

@@ -1,7 +1,7 @@
 import type { Answer, FixtureDetail } from "@quorumbook/client";
-import { commands, fixtures, serverClock } from "../../client.ts";
-import { MatchRunner } from "../../stores/match-runner.ts";
-import { announceRefusal } from "../inbox/requests.ts";
+import { commands, fixtures, serverClock } from "../../page/client.ts";
+import { MatchRunner } from "../../matches/match-runner.ts";
+import { announceRefusal } from "../staff/requests.ts";
 
 export const runner = new MatchRunner({ commands, now: () => serverClock.now.peek() });
 

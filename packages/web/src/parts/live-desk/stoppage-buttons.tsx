@@ -1,6 +1,6 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Fixture } from "@quorumbook/client";
-import { rules } from "../../client.ts";
+import { rules } from "../../page/client.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { runner, show } from "./runner.ts";
 

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { Form } from "@quorumbook/client";
 import { formatTime } from "../../text/time.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { Crest } from "../graphics/crest.tsx";
 
 type Rounds = NonNullable<Form["bracket"]>;

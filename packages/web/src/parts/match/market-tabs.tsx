@@ -1,11 +1,11 @@
 import { MARKETS, type MarketTab } from "@quorumbook/betting-core/internal";
 import type { Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { games } from "../../client.ts";
+import { games } from "../../page/client.ts";
 import { marketName } from "../../matches/market-names.ts";
 import { groupBy } from "../../matches/match-day.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { Market } from "./market.tsx";
 
 type Tab = MarketTab | "firstHalf";

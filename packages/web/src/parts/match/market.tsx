@@ -1,13 +1,13 @@
 import type { Fixture } from "@quorumbook/client";
 import type { VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import { games } from "../../client.ts";
+import { games } from "../../page/client.ts";
 import { bearerOf } from "../../colours/crest.ts";
 import { outcomeStatesOf } from "../../matches/decided.ts";
 import { countedText, marketName, outcomeName } from "../../matches/market-names.ts";
 import { shortNameOf, sportOf } from "../../matches/play.ts";
 import { isOnOffer, type LiveGame, type LiveOutcome } from "../../stores/games.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { OutcomeButton } from "../betting/outcome-button.tsx";
 import { moveFocus, OutcomeGroup } from "../betting/outcome-group.tsx";
 import { Crest } from "../graphics/crest.tsx";

@@ -1,10 +1,10 @@
 import "../../styles/form.css";
 import { useComputed } from "@preact/signals";
 import type { Fixture, Form } from "@quorumbook/client";
-import { commands, fixtures } from "../../client.ts";
+import { commands, fixtures } from "../../page/client.ts";
 import { bearerOf } from "../../colours/crest.ts";
 import { shortNameOf } from "../../matches/play.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { Crest } from "../graphics/crest.tsx";
 import { Bracket } from "./bracket.tsx";

@@ -4,14 +4,14 @@ import type { OddsPoint } from "@quorumbook/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { throttleReads } from "../../api/throttle-reads.ts";
 import { whenOk } from "../../api/when-ok.ts";
-import { commands, fixtures, games, preferences, wait } from "../../client.ts";
+import { commands, fixtures, games, preferences, wait } from "../../page/client.ts";
 import { chancePath } from "../../matches/chance-path.ts";
 import { favouritesOf } from "../../matches/favourites.ts";
 import { outcomeName } from "../../matches/market-names.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { withShortNames } from "../../matches/play.ts";
 import { formatTime, formatTimeExact } from "../../text/time.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 
 /** More lines would be hard to tell apart. The table has all outcomes. */
 const LINES_MAX = 4;

@@ -1,7 +1,7 @@
 import type { Fixture } from "@quorumbook/client";
-import { games } from "../../client.ts";
+import { games } from "../../page/client.ts";
 import { marketName } from "../../matches/market-names.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { OutcomeButton } from "../betting/outcome-button.tsx";
 import { moveFocus } from "../betting/outcome-group.tsx";
 import { Crest } from "../graphics/crest.tsx";

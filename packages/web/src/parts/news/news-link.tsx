@@ -1,4 +1,4 @@
-import { rules } from "../../client.ts";
+import { rules } from "../../page/client.ts";
 import { newsWords } from "../../strings/news.ts";
 
 /** Leads a club's member to the switches for news. */

@@ -11,12 +11,12 @@ import {
   subscriptionFor,
   type Topic,
   type Wish,
-} from "../../api/news.ts";
-import { rules, session } from "../../client.ts";
-import { may } from "../../may.ts";
-import { site } from "../../site.ts";
+} from "./news.ts";
+import { rules, session } from "../../page/client.ts";
+import { may } from "../../page/may.ts";
+import { site } from "../../page/site.ts";
 import { newsWords as words } from "../../strings/news.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/strings.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { fromFragment } from "../sign-in/newcomer.tsx";
 import { doorProblemText } from "../sign-in/problem-text.ts";

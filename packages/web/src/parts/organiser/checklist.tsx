@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { organiser } from "../../strings/organiser.ts";
 import { formatList } from "../../text/list.ts";
 import { GameChoice } from "../club/game-choice.tsx";
-import { hasPoints } from "../club/has-rounds.ts";
+import { hasPoints } from "../../page/has-rounds.ts";
 import { Icon } from "../graphics/icon.tsx";
 import { AddMatches } from "./add-matches.tsx";
 import { InvitationLink, InviteButton, useInvitation } from "./invitation-link.tsx";

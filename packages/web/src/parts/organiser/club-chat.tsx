@@ -1,7 +1,7 @@
 import { LANGUAGE_NAMES } from "@quorumbook/server-kit/text";
 import type { Answer } from "@quorumbook/client";
-import { type ClubNews, news } from "../../api/news.ts";
-import { notices } from "../../client.ts";
+import { type ClubNews, news } from "../news/news.ts";
+import { notices } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { BusyButton } from "../controls/busy-button.tsx";

@@ -1,9 +1,9 @@
 // The upper part of the Club page: the checklist until the club plays, who still has to pick, and the round.
 import type { Fixture, RoundSheet } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { fixtures, serverClock } from "../../client.ts";
-import { isOrganiser } from "../../may.ts";
-import { router } from "../../routing.ts";
+import { fixtures, serverClock } from "../../page/client.ts";
+import { isOrganiser } from "../../page/may.ts";
+import { router } from "../../page/routing.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { hasStarted } from "../desk/match-state.tsx";
 import { FeedProposal } from "../live-desk/feed-proposal.tsx";

@@ -2,8 +2,8 @@
 import "../../styles/club.css";
 import { signal } from "@preact/signals";
 import type { Invitation } from "@quorumbook/client";
-import { browserStorage, commands, serverClock } from "../../client.ts";
-import { site } from "../../site.ts";
+import { browserStorage, commands, serverClock } from "../../page/client.ts";
+import { site } from "../../page/site.ts";
 import { doors } from "../../strings/doors.ts";
 import { owner } from "../../strings/owner.ts";
 import { formatTime } from "../../text/time.ts";

@@ -1,9 +1,9 @@
 import type { Answer, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, offer, serverClock } from "../../client.ts";
+import { commands, offer, serverClock } from "../../page/client.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { problemText, strings } from "../../strings/staff.ts";
-import { isPointsOnly, keepsPostponedPicks } from "../club/has-rounds.ts";
+import { isPointsOnly, keepsPostponedPicks } from "../../page/has-rounds.ts";
 import { Dialog } from "../controls/dialog.tsx";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
 import { hasResult } from "../desk/match-state.tsx";

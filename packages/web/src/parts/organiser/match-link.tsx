@@ -1,9 +1,9 @@
 import "../../styles/score-form.css";
 import type { Fixture } from "@quorumbook/client";
-import { offer } from "../../client.ts";
+import { offer } from "../../page/client.ts";
 import { sidesOf } from "../../matches/play.ts";
 import { organiser } from "../../strings/organiser.ts";
-import { isPointsOnly } from "../club/has-rounds.ts";
+import { isPointsOnly } from "../../page/has-rounds.ts";
 import { AnswerButton } from "./season-questions.tsx";
 
 /** On a match's own page, leads the organiser to its row. A season question has none, so it is answered here. */

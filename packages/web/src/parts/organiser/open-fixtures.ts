@@ -1,7 +1,7 @@
 import { batch } from "@preact/signals";
 import type { Answer, Fixture } from "@quorumbook/client";
 import { readPages } from "../../api/read-pages.ts";
-import { commands, fixtures, serverClock } from "../../client.ts";
+import { commands, fixtures, serverClock } from "../../page/client.ts";
 
 /** Several leagues' whole seasons. */
 const FIXTURES_MAX = 2_000;

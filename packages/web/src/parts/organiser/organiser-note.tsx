@@ -1,5 +1,5 @@
-import { news } from "../../api/news.ts";
-import { commands } from "../../client.ts";
+import { news } from "../news/news.ts";
+import { commands } from "../../page/client.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useOverdue } from "../overdue/proposals.tsx";

@@ -1,6 +1,6 @@
 import type { Answer, Page, UserRow } from "@quorumbook/client";
 import { readPages } from "../../api/read-pages.ts";
-import { commands, session } from "../../client.ts";
+import { commands, session } from "../../page/client.ts";
 import type { Member } from "../../club/member-names.ts";
 import { useClubChanges } from "../club/use-club-changes.ts";
 import { useAnswer } from "../controls/use-answer.ts";

@@ -1,7 +1,7 @@
 import type { Fixture, PointsRound, RoundSheet } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
-import { commands } from "../../client.ts";
-import { router } from "../../routing.ts";
+import { commands } from "../../page/client.ts";
+import { router } from "../../page/routing.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { roundName } from "../club/club-parts.tsx";
@@ -9,7 +9,7 @@ import { BusyButton } from "../controls/busy-button.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { hasResult, hasStarted } from "../desk/match-state.tsx";
 import { Icon } from "../graphics/icon.tsx";
-import { useNeedsApproval } from "../inbox/requests.ts";
+import { useNeedsApproval } from "../staff/requests.ts";
 import { isQuestion } from "./open-fixtures.ts";
 import { RESULTS_FORM } from "./result-fields.tsx";
 import { type Proposed, ResultRow } from "./result-row.tsx";

@@ -1,9 +1,9 @@
 import type { Fixture } from "@quorumbook/client";
-import { commands, notices, serverClock } from "../../client.ts";
+import { commands, notices, serverClock } from "../../page/client.ts";
 import { formatTime } from "../../text/time.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { DialogButton } from "../controls/dialog-button.tsx";
-import { Waiting } from "../inbox/waiting.tsx";
+import { Waiting } from "../staff/waiting.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
 import { QuestionDialog } from "./question-dialog.tsx";

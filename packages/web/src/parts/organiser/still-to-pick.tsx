@@ -1,12 +1,12 @@
 import type { Answer, RouteAnswer } from "@quorumbook/client";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { commands } from "../../client.ts";
-import { site } from "../../site.ts";
+import { commands } from "../../page/client.ts";
+import { site } from "../../page/site.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { reminder } from "../../strings/reminder.ts";
 import { formatList } from "../../text/list.ts";
 import { roundName } from "../club/club-parts.tsx";
-import { isRoundFirst } from "../club/has-rounds.ts";
+import { isRoundFirst } from "../../page/has-rounds.ts";
 import { useClubChanges } from "../club/use-club-changes.ts";
 import { copyText } from "../controls/copy-text.ts";
 import { useAnswer } from "../controls/use-answer.ts";

@@ -1,12 +1,12 @@
 // The results that the organiser has typed, until the book has them.
 import { type Facts, type Fixture, leavesOutcomeOpen, newKey, type Problem } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
-import { fixtures, notices, serverClock, tabStorage } from "../../client.ts";
+import { fixtures, notices, serverClock, tabStorage } from "../../page/client.ts";
 import { factsOf, saysSame, type TypedResult } from "../../club/typed-result.ts";
 import { organiser } from "../../strings/organiser.ts";
-import { isPointsOnly, keepsPostponedPicks } from "../club/has-rounds.ts";
+import { isPointsOnly, keepsPostponedPicks } from "../../page/has-rounds.ts";
 import { hasResult } from "../desk/match-state.tsx";
-import { announceFiled, isFiled } from "../inbox/requests.ts";
+import { announceFiled, isFiled } from "../staff/requests.ts";
 import { recordStart } from "../live-desk/real-start.tsx";
 import { prepareSettling, settle, type Settling } from "./settle.ts";
 

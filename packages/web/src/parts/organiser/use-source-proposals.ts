@@ -1,4 +1,4 @@
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { useClubChanges } from "../club/use-club-changes.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 

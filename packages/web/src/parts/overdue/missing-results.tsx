@@ -1,5 +1,5 @@
-import { commands, notices } from "../../client.ts";
-import { problemText } from "../../strings.ts";
+import { commands, notices } from "../../page/client.ts";
+import { problemText } from "../../strings/strings.ts";
 import { overdueWords as words } from "../../strings/overdue.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { useSubmit } from "../controls/use-submit.ts";

@@ -1,7 +1,7 @@
 import { AFTER_RESTORE } from "@quorumbook/betting-core/internal";
 import type { Answer, Game, Page, RouteAnswer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, paymentChanges, refreshes } from "../../client.ts";
+import { commands, paymentChanges, refreshes } from "../../page/client.ts";
 import { formatTimeExact } from "../../text/time.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { DialogButton } from "../controls/dialog-button.tsx";

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import type { RouteAnswer } from "@quorumbook/client";
-import { commands, paymentChanges } from "../../client.ts";
-import { may } from "../../may.ts";
+import { commands, paymentChanges } from "../../page/client.ts";
+import { may } from "../../page/may.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { formatMoney } from "../../text/money.ts";

@@ -1,10 +1,10 @@
 import type { Answer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { money } from "../../strings/money.ts";
-import { problemText, strings } from "../../strings.ts";
-import { PasswordField } from "../account/password-field.tsx";
+import { problemText, strings } from "../../strings/strings.ts";
+import { PasswordField } from "../sign-in/password-field.tsx";
 import { DialogButtons } from "../controls/dialog-buttons.tsx";
 import { Dialog } from "../controls/dialog.tsx";
 import { Field } from "../controls/field.tsx";

@@ -1,6 +1,6 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Payment } from "@quorumbook/client";
-import { commands, rules } from "../../client.ts";
+import { commands, rules } from "../../page/client.ts";
 
 /**
  * Fails a payment as the screen shows it. The same route takes back a paid withdrawal, and a colleague may have paid

@@ -1,9 +1,9 @@
 import { useSignal } from "@preact/signals";
 import type { Payment } from "@quorumbook/client";
-import { breakUntil, limits, moveMoney, notices, paymentChanges } from "../../client.ts";
+import { breakUntil, limits, moveMoney, notices, paymentChanges } from "../../page/client.ts";
 import { formatMoney, parseMoney } from "../../text/money.ts";
 import { money } from "../../strings/money.ts";
-import { badAmountText, problemText, strings } from "../../strings.ts";
+import { badAmountText, problemText, strings } from "../../strings/strings.ts";
 import { FirstLimit } from "../safer-gambling/first-limit.tsx";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { payLink } from "./own-payments.tsx";

@@ -1,11 +1,11 @@
 import type { Payment } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { readPages } from "../../api/read-pages.ts";
-import { commands, notices, paymentChanges, refreshes, rules } from "../../client.ts";
+import { commands, notices, paymentChanges, refreshes, rules } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatTimeExact } from "../../text/time.ts";
 
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/strings.ts";
 import { money } from "../../strings/money.ts";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";

@@ -1,5 +1,5 @@
 import type { Payment } from "@quorumbook/client";
-import { commands, rules } from "../../client.ts";
+import { commands, rules } from "../../page/client.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { formatTime } from "../../text/time.ts";
 import { useAnswer } from "../controls/use-answer.ts";

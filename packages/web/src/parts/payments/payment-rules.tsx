@@ -1,9 +1,9 @@
 import { filledProfitLimits, SINCE } from "@quorumbook/betting-core/internal";
 import type { Rules } from "@quorumbook/client";
-import { commands, rules as knownRules } from "../../client.ts";
+import { commands, rules as knownRules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
-import { takeSite } from "../../site.ts";
+import { takeSite } from "../../page/site.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";

@@ -1,4 +1,4 @@
-import { commands, rules } from "../../client.ts";
+import { commands, rules } from "../../page/client.ts";
 import { cashier as words } from "../../strings/cashier.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { May } from "../staff/may.tsx";

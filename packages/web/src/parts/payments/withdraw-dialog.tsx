@@ -1,9 +1,9 @@
 import type { Answer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, moveMoney, notices, paymentChanges, rules } from "../../client.ts";
+import { commands, moveMoney, notices, paymentChanges, rules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { money } from "../../strings/money.ts";
-import { badAmountText, problemText, strings } from "../../strings.ts";
+import { badAmountText, problemText, strings } from "../../strings/strings.ts";
 import { formatMoney, parseMoney } from "../../text/money.ts";
 import { DialogButtons } from "../controls/dialog-buttons.tsx";
 import { Dialog } from "../controls/dialog.tsx";

@@ -1,5 +1,5 @@
 import type { BreakView } from "@quorumbook/betting-core";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { formatTime } from "../../text/time.ts";
 import { persons as words } from "../../strings/persons.ts";
 import { formTime, TimeInput } from "../controls/time-input.tsx";

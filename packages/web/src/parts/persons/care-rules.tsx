@@ -1,5 +1,5 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
-import { commands, rules } from "../../client.ts";
+import { commands, rules } from "../../page/client.ts";
 import { persons } from "../../strings/persons.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";

@@ -1,4 +1,4 @@
-import { commands, rules } from "../../client.ts";
+import { commands, rules } from "../../page/client.ts";
 import { persons as words } from "../../strings/persons.ts";
 import { Checkbox } from "../controls/field.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";

@@ -1,9 +1,9 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
-import { commands, rules } from "../../client.ts";
+import { commands, rules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";
-import { may } from "../../may.ts";
+import { may } from "../../page/may.ts";
 import { persons as words } from "../../strings/persons.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";

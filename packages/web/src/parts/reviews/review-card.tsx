@@ -1,7 +1,7 @@
 import "../../styles/reviews.css";
 import type { Answer, RouteAnswer } from "@quorumbook/client";
 import type { ComponentChild } from "preact";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { reviews as words } from "../../strings/reviews.ts";
 import { formatMoney } from "../../text/money.ts";
 import { useAnswer } from "../controls/use-answer.ts";

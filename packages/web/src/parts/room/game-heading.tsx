@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { LiveGame } from "../../stores/games.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { resultText } from "../../virtual/result-text.ts";
 import { statusText } from "../betting/outcome-group.tsx";
 import { Countdown } from "../controls/countdown.tsx";

@@ -1,8 +1,8 @@
 import { newKey, type Problem } from "@quorumbook/client";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { rules, session, wait } from "../../client.ts";
+import { rules, session, wait } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
-import { site } from "../../site.ts";
+import { site } from "../../page/site.ts";
 import { roomWords as words } from "../../strings/room.ts";
 import { formatMoney } from "../../text/money.ts";
 import { BusyButton } from "../controls/busy-button.tsx";

@@ -1,6 +1,6 @@
 // The host pastes and checks their questions. The screen may be on the projector, so a saved list is shown only on request.
 import { useMemo, useState } from "preact/hooks";
-import { browserStorage } from "../../client.ts";
+import { browserStorage } from "../../page/client.ts";
 import { EXAMPLE_QUIZ } from "../../quiz/example-quiz.ts";
 import { type ReadList, readList } from "../../quiz/read-questions.ts";
 import { DialogButton } from "../controls/dialog-button.tsx";

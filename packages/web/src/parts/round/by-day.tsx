@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { groupBy } from "../../matches/match-day.ts";
 import { words } from "../../strings/round.ts";
 import { startOfDay } from "../../text/time.ts";
-import { dayName } from "../day/listing.ts";
+import { dayName } from "../../page/listing.ts";
 
 /** A round's matches under the names of their days. @param columns the names above the buttons */
 export function ByDay<Match extends { readonly fixture: Fixture }>(props: {

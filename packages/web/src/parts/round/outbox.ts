@@ -2,7 +2,7 @@
 import { computed, effect, signal, untracked } from "@preact/signals";
 import { type Fixture, newKey } from "@quorumbook/client";
 import { withLock } from "../../api/lock.ts";
-import { browserStorage, commands, http, session, untilConnected } from "../../client.ts";
+import { browserStorage, commands, http, session, untilConnected } from "../../page/client.ts";
 import { type Change, PickOutbox, type Tap } from "../../stores/pick-outbox.ts";
 
 const STORED_AS = "quorumbook.taps";

@@ -1,4 +1,4 @@
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { club } from "../../strings/club.ts";
 import { tallyText } from "../club/club-parts.tsx";
 import { useAnswer } from "../controls/use-answer.ts";

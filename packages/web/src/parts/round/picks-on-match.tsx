@@ -1,9 +1,9 @@
 import "../../styles/picks.css";
 import type { RoundMatch } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { formatPoints, hasBegun } from "../../club/picks.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { club } from "../../strings/club.ts";
 import { words } from "../../strings/round.ts";
 import { MemberLink, roundName, Unread } from "../club/club-parts.tsx";

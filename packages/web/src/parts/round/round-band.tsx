@@ -1,6 +1,6 @@
 import "../../styles/round.css";
 import type { ComponentChildren } from "preact";
-import { serverClock } from "../../client.ts";
+import { serverClock } from "../../page/client.ts";
 import { formatRemaining } from "../../text/time.ts";
 import { club } from "../../strings/club.ts";
 import type { Round } from "../club/club-parts.tsx";

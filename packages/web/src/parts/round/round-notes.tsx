@@ -1,10 +1,10 @@
 // What stands above a round: the taps that were refused, the picks that are out of sight, and the other rounds.
 import type { RoundMatch, RoundSheet } from "@quorumbook/client";
 import { useEffect } from "preact/hooks";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { hasBegun, isInEffect, isPicked } from "../../club/picks.ts";
 import type { Tap } from "../../stores/pick-outbox.ts";
-import { problemText } from "../../strings.ts";
+import { problemText } from "../../strings/strings.ts";
 import { club } from "../../strings/club.ts";
 import { words } from "../../strings/round.ts";
 import { type Round, roundName, winnersText } from "../club/club-parts.tsx";

@@ -1,4 +1,4 @@
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { club } from "../../strings/club.ts";
 import { money } from "../../strings/money.ts";
 import { MemberLink, Moved, Tally } from "../club/club-parts.tsx";

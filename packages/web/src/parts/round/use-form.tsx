@@ -1,7 +1,7 @@
 import type { RoundMatch } from "@quorumbook/client";
-import { fixtures } from "../../client.ts";
+import { fixtures } from "../../page/client.ts";
 import { withTaps } from "../../club/picks.ts";
-import { lastStart } from "../day/listing.ts";
+import { lastStart } from "../../page/listing.ts";
 import { outbox, tapsElsewhere } from "./outbox.ts";
 import { Refused } from "./round-notes.tsx";
 import { useSheet } from "./use-sheet.ts";

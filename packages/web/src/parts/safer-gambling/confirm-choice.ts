@@ -1,7 +1,7 @@
 import type { Answer, Limits } from "@quorumbook/client";
-import { commands, notices } from "../../client.ts";
-import { problemText } from "../../strings.ts";
-import { readLimits } from "../../sync-own.ts";
+import { commands, notices } from "../../page/client.ts";
+import { problemText } from "../../strings/strings.ts";
+import { readLimits } from "../../sync/sync-own.ts";
 
 export function confirmChoice(what: "limits" | "return" | "review") {
   return commands.call("POST /api/limits/confirm", { body: { what } });

@@ -1,12 +1,12 @@
 import { useSignal } from "@preact/signals";
 import type { Answer } from "@quorumbook/client";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { requestedLimits } from "../../input/limits-wanted.ts";
 import { parseMoney } from "../../text/money.ts";
 import { care } from "../../strings/care.ts";
-import { badAmountText, problemText, strings } from "../../strings.ts";
-import { readLimits } from "../../sync-own.ts";
+import { badAmountText, problemText, strings } from "../../strings/strings.ts";
+import { readLimits } from "../../sync/sync-own.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { Dialog } from "../controls/dialog.tsx";
 import { Choice, Field } from "../controls/field.tsx";

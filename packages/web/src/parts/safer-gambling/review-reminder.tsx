@@ -1,7 +1,7 @@
-import { limits } from "../../client.ts";
+import { limits } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";
-import { router } from "../../routing.ts";
+import { router } from "../../page/routing.ts";
 import { care } from "../../strings/care.ts";
 import { confirmChoice, follow } from "./confirm-choice.ts";
 

@@ -1,6 +1,6 @@
 // What waits for the customer's own word, in a book with the rule `confirmLoosening`.
 import type { Limits } from "@quorumbook/client";
-import { commands, serverClock } from "../../client.ts";
+import { commands, serverClock } from "../../page/client.ts";
 import { formatTime } from "../../text/time.ts";
 import { care } from "../../strings/care.ts";
 import { confirmChoice, follow } from "./confirm-choice.ts";

@@ -1,12 +1,12 @@
 // The page that the OpenID provider's answer leads to. It asks only for what the server misses.
 import type { Problem, Site } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
-import { session } from "../../client.ts";
+import { session } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
-import { router } from "../../routing.ts";
+import { router } from "../../page/routing.ts";
 import { doors } from "../../strings/doors.ts";
-import { strings } from "../../strings.ts";
-import { SecondStep } from "../account/second-step.tsx";
+import { strings } from "../../strings/strings.ts";
+import { SecondStep } from "./second-step.tsx";
 import { DoorForm, DoorScreen } from "./door-form.tsx";
 import { Conditions, conditionsOf, NameField } from "./newcomer.tsx";
 import { doorProblemText } from "./problem-text.ts";

@@ -2,7 +2,7 @@
 import type { Site } from "@quorumbook/client";
 import { formText } from "../../input/form-text.ts";
 import { doors } from "../../strings/doors.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { Field } from "../controls/field.tsx";
 
 export function NameField({ isNew, trouble }: { isNew: boolean; trouble?: string | undefined }) {

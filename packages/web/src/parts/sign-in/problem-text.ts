@@ -1,6 +1,6 @@
 import type { Problem } from "@quorumbook/client";
 import { doors } from "../../strings/doors.ts";
-import { problemText } from "../../strings.ts";
+import { problemText } from "../../strings/strings.ts";
 
 /** Says why a way in was refused. */
 export function doorProblemText(problem: Problem | string | null): string {

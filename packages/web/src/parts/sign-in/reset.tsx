@@ -1,9 +1,9 @@
-import { commands, notices, session } from "../../client.ts";
+import { commands, notices, session } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
-import { router } from "../../routing.ts";
-import { strings } from "../../strings.ts";
+import { router } from "../../page/routing.ts";
+import { strings } from "../../strings/strings.ts";
 import { doors } from "../../strings/doors.ts";
-import { PasswordField } from "../account/password-field.tsx";
+import { PasswordField } from "./password-field.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { DoorForm, DoorScreen } from "./door-form.tsx";
 import { fromFragment } from "./newcomer.tsx";

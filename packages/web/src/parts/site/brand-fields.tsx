@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { ownerStyle } from "../../colours/owner-colours.ts";
-import { type Draft, STANDARD_COLOUR } from "../../site.ts";
+import { type Draft, STANDARD_COLOUR } from "../../page/site.ts";
 import { formatOdds, ODDS_FORMATS } from "../../text/odds.ts";
 import { Trouble } from "../staff/trouble.tsx";
 import { owner } from "../../strings/owner.ts";

@@ -1,4 +1,4 @@
-import type { Draft } from "../../site.ts";
+import type { Draft } from "../../page/site.ts";
 
 /** What each part of the site's form gets. */
 export interface DraftPart {

@@ -1,12 +1,12 @@
 import type { Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { fixtures, outline } from "../../client.ts";
+import { fixtures, outline } from "../../page/client.ts";
 import { matchesWords } from "../../input/search.ts";
 import { inOrder } from "../../matches/match-day.ts";
 import { sidesOf } from "../../matches/play.ts";
 import { formatTime } from "../../text/time.ts";
 import { useReading } from "../controls/use-reading.ts";
-import { allLines } from "../day/listing.ts";
+import { allLines } from "../../page/listing.ts";
 import { owner } from "../../strings/owner.ts";
 import { Panel } from "../staff/panel.tsx";
 import type { DraftPart } from "./draft-part.ts";

@@ -1,4 +1,4 @@
-import { type OwnPage, site } from "../../site.ts";
+import { type OwnPage, site } from "../../page/site.ts";
 import { slugOf } from "../../text/page-text.ts";
 import { owner } from "../../strings/owner.ts";
 import { Panel } from "../staff/panel.tsx";

@@ -1,7 +1,7 @@
 import "../../styles/site.css";
 import { useEffect } from "preact/hooks";
 import { reloadWhenUp } from "../../api/reload.ts";
-import { draft, PREVIEW_ADDRESS, storedDraft } from "../../site.ts";
+import { draft, PREVIEW_ADDRESS, storedDraft } from "../../page/site.ts";
 import { owner } from "../../strings/owner.ts";
 
 /** Marks the tab of the preview, and keeps it in step with the form in the other tab. */

@@ -1,7 +1,7 @@
 // Each pick of the slip with its market as it is now.
 import { computed } from "@preact/signals";
-import { acceptPolicy } from "../../accept-policy.ts";
-import { games, slip } from "../../client.ts";
+import { acceptPolicy } from "../../page/accept-policy.ts";
+import { games, slip } from "../../page/client.ts";
 import { isPool, stakeMovesOdds } from "../../betting/strategy.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId, oddsOnOffer, oddsToAgree, type SlipEntry } from "../../stores/slip.ts";

@@ -1,6 +1,6 @@
 // What the slip would place, whatever the kind of bet. The page checks it to avoid a refusal; the book still decides.
 import type { StakeLimit } from "../../betting/stake-limit.ts";
-import { badAmountText, strings } from "../../strings.ts";
+import { badAmountText, strings } from "../../strings/strings.ts";
 import { formatMoney, parseMoney } from "../../text/money.ts";
 
 export interface Plan {

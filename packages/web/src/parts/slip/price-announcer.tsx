@@ -1,7 +1,7 @@
 import { effect } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
 import { shownOdds } from "../../betting/pool.ts";
-import { games, preferences, slip } from "../../client.ts";
+import { games, preferences, slip } from "../../page/client.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { entryId } from "../../stores/slip.ts";
 import { strings } from "../../strings/first-load.ts";

@@ -1,7 +1,7 @@
 // What the slip's main button says, and whether a press places the bets.
 import { useEffect, useState } from "preact/hooks";
-import { preferences, session } from "../../client.ts";
-import { strings } from "../../strings.ts";
+import { preferences, session } from "../../page/client.ts";
+import { strings } from "../../strings/strings.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { STEADY_MS } from "../controls/use-steady.ts";

@@ -1,11 +1,11 @@
 // Each pick becomes a bet of its own, with its own key.
-import { account, breakUntil, limits, preferences, rules, slip } from "../../client.ts";
+import { account, breakUntil, limits, preferences, rules, slip } from "../../page/client.ts";
 import { leastStake, slipSinglesReturn } from "../../betting/potential-return.ts";
 import { type StakeLimit, stakeLimit } from "../../betting/stake-limit.ts";
 import { isPool, stakeMovesOdds } from "../../betting/strategy.ts";
 import { hasOwnStake } from "../../stores/slip.ts";
-import { strings } from "../../strings.ts";
-import { placeEntry } from "../../sync-own.ts";
+import { strings } from "../../strings/strings.ts";
+import { placeEntry } from "../../sync/sync-own.ts";
 import { formatOdds } from "../../text/odds.ts";
 import type { CheckedPick } from "./checked-picks.ts";
 import { type Plan, type Price, whyWrong } from "./plan.ts";

@@ -1,9 +1,9 @@
-import { games, serverClock } from "../../client.ts";
+import { games, serverClock } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { multipleName } from "../../betting/multiple-name.ts";
 import { multipleReturn } from "../../betting/potential-return.ts";
 import type { EntryState } from "../../stores/slip.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/strings.ts";
 import { returnsText } from "../bets/bet-terms.ts";
 import { Icon } from "../graphics/icon.tsx";
 

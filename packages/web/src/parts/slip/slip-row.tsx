@@ -1,11 +1,11 @@
 import type { Bet, Fixture, Multiple } from "@quorumbook/client";
 import { dividendOf, poolOf } from "../../betting/pool.ts";
-import { fixtures, games, offer, preferences, refreshes, slip } from "../../client.ts";
+import { fixtures, games, offer, preferences, refreshes, slip } from "../../page/client.ts";
 import { marketName, matchName, outcomeName, pickName } from "../../matches/market-names.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { sidesOf, stageOf } from "../../matches/play.ts";
 import { entryId, isInFlight, type SlipEntry } from "../../stores/slip.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { liveText } from "../day/match-parts.tsx";
 import { bearerOf } from "../../colours/crest.ts";

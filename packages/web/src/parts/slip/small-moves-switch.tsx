@@ -1,7 +1,7 @@
-import { acceptAnyOddsInRoom, acceptPolicy } from "../../accept-policy.ts";
+import { acceptAnyOddsInRoom, acceptPolicy } from "../../page/accept-policy.ts";
 import { isPool } from "../../betting/strategy.ts";
-import { isRoom } from "../../site.ts";
-import { strings } from "../../strings.ts";
+import { isRoom } from "../../page/site.ts";
+import { strings } from "../../strings/strings.ts";
 import { checkedPicks } from "./checked-picks.ts";
 import { allowSmallMoves, allowsSmallMoves } from "./small-moves.ts";
 

@@ -1,8 +1,8 @@
 // Whether a bet is also placed if its odds have just fallen a little. With real money, only the customer can allow that.
 import { computed } from "@preact/signals";
 import { leastOdds } from "../../betting/least-odds.ts";
-import { preferences } from "../../client.ts";
-import { isRoom, neverHadCashier } from "../../site.ts";
+import { preferences } from "../../page/client.ts";
+import { isRoom, neverHadCashier } from "../../page/site.ts";
 
 export const allowsSmallMoves = computed(() => {
   if (isRoom.value) return false;

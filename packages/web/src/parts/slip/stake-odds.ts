@@ -1,6 +1,6 @@
 // Where the stake changes the bet's own odds, only the book knows them. These are its answers for the typed stakes.
 import { signal } from "@preact/signals";
-import { slip } from "../../client.ts";
+import { slip } from "../../page/client.ts";
 import { entryId, type SlipEntry } from "../../stores/slip.ts";
 import { parseMoney } from "../../text/money.ts";
 

@@ -1,6 +1,6 @@
 // Under the rule `risk`, the largest stake of a single depends on who bets. So the slip asks the book for it.
 import { signal } from "@preact/signals";
-import { account, commands, rules, session } from "../../client.ts";
+import { account, commands, rules, session } from "../../page/client.ts";
 import { isFinal } from "../controls/use-answer.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { useThrottled } from "../controls/use-throttled.ts";

@@ -1,9 +1,9 @@
 import { batch } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { acceptPolicy } from "../../accept-policy.ts";
+import { acceptPolicy } from "../../page/accept-policy.ts";
 import { stakeMovesOdds } from "../../betting/strategy.ts";
-import { commands, slip } from "../../client.ts";
-import { isRoom } from "../../site.ts";
+import { commands, slip } from "../../page/client.ts";
+import { isRoom } from "../../page/site.ts";
 import { isFinal } from "../controls/use-answer.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { useThrottled } from "../controls/use-throttled.ts";

@@ -1,7 +1,7 @@
 import { waitSecondsOf } from "../../betting/wait-seconds.ts";
-import { fixtures, serverClock } from "../../client.ts";
+import { fixtures, serverClock } from "../../page/client.ts";
 import { stageOf } from "../../matches/play.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { checkedPicks } from "./checked-picks.ts";
 
 /** Says before the press how long a slip with a pick in play will wait. */

@@ -2,7 +2,7 @@ import { SINCE } from "@quorumbook/betting-core/internal";
 import type { RouteName } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { rules } from "../../client.ts";
+import { rules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
@@ -11,7 +11,7 @@ import { DialogButtons } from "../controls/dialog-buttons.tsx";
 import { Field } from "../controls/field.tsx";
 import { type Sent, useSubmit } from "../controls/use-submit.ts";
 import { Trouble } from "./trouble.tsx";
-import { announceFiled, isFiled, useNeedsApproval } from "../inbox/requests.ts";
+import { announceFiled, isFiled, useNeedsApproval } from "./requests.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { PendingName } from "../controls/pending-name.ts";
 

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { type ReadPage, readPages } from "../../api/read-pages.ts";
-import { notices } from "../../client.ts";
+import { notices } from "../../page/client.ts";
 import { type Cell, csv } from "../../audit/csv.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { BusyButton } from "../controls/busy-button.tsx";

@@ -1,9 +1,9 @@
 // Links to customers, games and matches by id.
 import type { RouteName } from "@quorumbook/client";
 import { useEffect } from "preact/hooks";
-import { commands, fixtures, games, offer } from "../../client.ts";
-import { may } from "../../may.ts";
-import { isRoom } from "../../site.ts";
+import { commands, fixtures, games, offer } from "../../page/client.ts";
+import { may } from "../../page/may.ts";
+import { isRoom } from "../../page/site.ts";
 import { UserNames } from "../../stores/user-names.ts";
 import { strings } from "../../strings/staff.ts";
 

@@ -1,6 +1,6 @@
 import type { BetListing } from "@quorumbook/client";
 import { useEffect } from "preact/hooks";
-import { games, offer } from "../../client.ts";
+import { games, offer } from "../../page/client.ts";
 import { strings } from "../../strings/staff.ts";
 import { formatOdds } from "../../text/odds.ts";
 

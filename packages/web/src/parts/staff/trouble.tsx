@@ -1,10 +1,10 @@
 import type { Problem } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { notices } from "../../client.ts";
+import { notices } from "../../page/client.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { Loading } from "../controls/loading.tsx";
-import { withdraw } from "../inbox/requests.ts";
+import { withdraw } from "./requests.ts";
 import { CopyField } from "./copy-field.tsx";
 
 /** Says what went wrong. An action that needs a second admin waits in the inbox, or else gets a link to send to one. */

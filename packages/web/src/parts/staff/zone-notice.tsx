@@ -1,5 +1,5 @@
 import { zoneWarning } from "@quorumbook/server-kit/text";
-import { rules } from "../../client.ts";
+import { rules } from "../../page/client.ts";
 
 /** Stands wherever the book's days are shown or set, if its time zone has an ambiguous name. */
 export function ZoneNotice() {

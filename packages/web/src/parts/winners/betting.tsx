@@ -1,6 +1,6 @@
 // One customer's betting, as a trader may see it.
 import type { RouteAnswer } from "@quorumbook/client";
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatCount, formatTenths } from "../../text/number.ts";
 import { formatOdds } from "../../text/odds.ts";

@@ -1,4 +1,4 @@
-import { commands } from "../../client.ts";
+import { commands } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatCount, formatTenths } from "../../text/number.ts";
 import { winners as words } from "../../strings/winners.ts";

@@ -1,0 +1,277 @@
+// Creates the stores, and gives them the browser's clock, storage, network and randomness. `sync.ts` keeps them current.
+import { computed, effect, signal, untracked } from "@preact/signals";
+import {
+  Commands,
+  HttpClient,
+  type Limits,
+  type MoneyMoved,
+  type Multiple,
+  type MultipleRequest,
+  newKey,
+  type Problem,
+  type Rules,
+  type StreamState,
+  type Watched,
+} from "@quorumbook/client";
+import { withLock } from "../api/lock.ts";
+import { throttleReads } from "../api/throttle-reads.ts";
+import { Session } from "../api/session.ts";
+import { SafeStorage } from "../api/storage.ts";
+import { AccountStore } from "../stores/account.ts";
+import { BetsStore } from "../stores/bets.ts";
+import { BookStore } from "../stores/book.ts";
+import { CashOutDesk } from "../stores/cash-outs.ts";
+import { ClusterStore } from "../stores/cluster.ts";
+import { DemoStore } from "../stores/demo.ts";
+import { FixturesStore } from "../stores/fixtures.ts";
+import { GamesStore } from "../stores/games.ts";
+import { HouseKey } from "../stores/house-key.ts";
+import { Intentions } from "../stores/intentions.ts";
+import { MultiplesStore } from "../stores/multiples.ts";
+import { Notices } from "../stores/notices.ts";
+import { Offer } from "../stores/offer.ts";
+import { type Order, OrderDesk } from "../stores/orders.ts";
+import { Outline } from "../stores/outline.ts";
+import { Preferences } from "../stores/preferences.ts";
+import { ServerClock } from "../stores/server-clock.ts";
+import { type SlipEntry, SlipStore } from "../stores/slip.ts";
+import { Suspense } from "../stores/suspense.ts";
+import { TickerStore } from "../stores/ticker.ts";
+
+export const SIGNED_IN_HINT = "quorumbook.signed-in-as";
+export const STAKE_KEY = "quorumbook.stake";
+
+/** Longer than the entry point's timeout of 7 s, so that its answer arrives. A connection can die silently. */
+const REQUEST_MS = 10_000;
+/** The pause before a failed reading is repeated. */
+const READ_AGAIN_MS = 3_000;
+/** What the front page reads. Every visitor asks for the same, so the entry point can answer most of them itself. */
+const FRONT_PAGE = /^\/api\/(first-screen\?|rules$|offer\?|fixtures\?ids=|games\?.*standalone=)/;
+
+/** The demonstration's stream, which has no end, brings a signal of its own. */
+const fetchSameOrigin = (path: string, init: RequestInit): Promise<Response> =>
+  fetch(path, { signal: AbortSignal.timeout(REQUEST_MS), ...init });
+export const after = (milliseconds: number, work: () => void): (() => void) => {
+  const timer = setTimeout(work, milliseconds);
+  return () => clearTimeout(timer);
+};
+export const wait = (milliseconds: number): Promise<void> =>
+  new Promise((resolve) => {
+    after(milliseconds, resolve);
+  });
+
+export const browserStorage = new SafeStorage(() => localStorage);
+/** Each tab has its own slip, and follows up its own orders. */
+export const tabStorage = new SafeStorage(() => sessionStorage);
+export const storedPicks = tabStorage.list<SlipEntry>("quorumbook.picks");
+export const storedOrders = tabStorage.list<Order>("quorumbook.orders");
+export const storedMultiples = tabStorage.list<Order<MultipleRequest>>("quorumbook.multiples");
+
+export const preferences = new Preferences(browserStorage);
+export const notices = new Notices(after);
+export const suspense = new Suspense(after);
+export const serverClock = new ServerClock(Date.now);
+export const games = new GamesStore();
+export const fixtures = new FixturesStore(games);
+export const account = new AccountStore();
+export const bets = new BetsStore();
+export const multiples = new MultiplesStore();
+export const slip = new SlipStore(storedPicks.load(), tabStorage.getItem(STAKE_KEY) ?? "");
+export const cluster = new ClusterStore();
+export const book = new BookStore();
+export const ticker = new TickerStore();
+/** The rules of the book; null until they are read. */
+export const rules = signal<Rules | null>(null);
+/** The signed-in user's limits and terms. */
+export const limits = signal<Limits | null>(null);
+/** The end of the user's break from betting; null without one. It is past while the break waits for their return. */
+export const breakUntil = computed(() => {
+  const until = limits.value?.excludedUntil;
+  if (until === undefined) return null;
+  return limits.value?.waitsForReturn || Date.parse(until) > serverClock.now.value ? until : null;
+});
+export const streamState = signal<StreamState>({ type: "connecting" });
+/** 0 until the servers have answered. It grows whenever the page may have missed changes. */
+export const refreshes = signal(0);
+/** Counts the changes of payments that the page has seen. Lists of payments are read again with it. */
+export const paymentChanges = signal(0);
+
+const RENEWAL_ID = "quorumbook.renewal";
+
+export const session = new Session({
+  fetch: fetchSameOrigin,
+  exclusively: (work) => withLock("quorumbook.refresh", work),
+  hint: {
+    get: () => browserStorage.getItem(SIGNED_IN_HINT),
+    set: (userId) => browserStorage.setItem(SIGNED_IN_HINT, userId),
+  },
+  renewalId: {
+    get: () => browserStorage.getItem(RENEWAL_ID),
+    set: (id) => browserStorage.setItem(RENEWAL_ID, id),
+  },
+  now: Date.now,
+  wait,
+});
+
+/** In a private club, a guest gets only the ways to sign in and to join. */
+export const isStranger = computed(
+  () => rules.value?.membersOnly === true && session.state.value.type === "guest",
+);
+
+const demoPorts = { fetch: fetchSameOrigin, token: () => session.token(), wait, now: Date.now };
+/** It stays empty unless the system was started as a demonstration. */
+export const demo = new DemoStore(demoPorts);
+/** The same for the admin of a plain start. */
+export const playground = new DemoStore(demoPorts, "/api/demo/playground");
+
+export const http = new HttpClient({
+  fetch: fetchSameOrigin,
+  token: () => session.token(),
+  isPublic: (path) => rules.peek()?.membersOnly !== true && FRONT_PAGE.test(path),
+  renew: (refused) => session.renew(refused),
+  wait,
+  random: Math.random,
+});
+export const commands = new Commands(http, newKey);
+/** Browsers check signatures on secure addresses alone. */
+export const canVerify = "subtle" in crypto;
+export const houseKey = new HouseKey(browserStorage);
+export const offer = new Offer(commands, games, fixtures);
+export const outline = new Outline(http, fixtures);
+/** False until the first screen of the list was read: until then an empty list means "not known yet". */
+export const hasFirstScreen = signal(false);
+
+/** An accepted multiple, in the shape of an accepted bet. */
+export interface MultiplePlaced {
+  readonly bet: Multiple;
+  readonly balance: number;
+  readonly seq: number;
+}
+
+const repeating = { wait: untilConnected, newKey, now: Date.now, random: Math.random };
+const userId = () => session.user.peek()?.id ?? null;
+
+export const orders = new OrderDesk({
+  ...repeating,
+  userId,
+  send: (order) => commands.placeBet(order.bet, order.key),
+  storage: storedOrders,
+});
+export const multipleOrders = new OrderDesk<MultipleRequest, MultiplePlaced>({
+  ...repeating,
+  userId,
+  send: async ({ bet, key }) => {
+    const answer = await commands.placeMultiple(bet, key);
+    return answer.ok ? { ...answer, value: { ...answer.value, bet: answer.value.multiple } } : answer;
+  },
+  storage: storedMultiples,
+});
+for (const desk of [orders, multipleOrders]) {
+  desk.onChecking = (key) => slip.checking(key);
+  desk.onWaiting = (key, decideAt) => slip.waiting(key, decideAt);
+}
+
+export const multipleCashOuts = new CashOutDesk({
+  ...repeating,
+  quote: (id, stake) => commands.multipleCashOutPrice(id, stake),
+  sell: (id, price, key, _waits, stake) => commands.cashOutMultiple(id, price, "exact", key, stake),
+});
+
+export const cashOuts = new CashOutDesk({
+  quote: (betId, stake) => commands.cashOutQuote(betId, stake),
+  // A sale in play waits like a bet. It takes a price that has risen meanwhile, or hardly any would go through.
+  sell: (betId, price, key, waits, stake) =>
+    waits
+      ? commands.requestCashOut(betId, price, "better", key, stake)
+      : commands.cashOut(betId, price, "exact", key, stake),
+  wait: untilConnected,
+  newKey,
+  random: Math.random,
+});
+
+export const intentions = new Intentions({
+  wait: untilConnected,
+  newKey,
+  now: Date.now,
+  random: Math.random,
+});
+
+games.onIncomplete = (gameId) => void readGame(gameId);
+
+export const watched = signal<Watched>({});
+/** Subscriptions of the current screen, in addition to the two streams. */
+export const watching = {
+  bets(bets: NonNullable<Watched["bets"]> | null): void {
+    const { cluster: also } = watched.peek();
+    watched.value = { ...(bets && { bets }), ...(also && { cluster: also }) };
+  },
+  cluster(isWatched: boolean): void {
+    const { bets: also } = watched.peek();
+    watched.value = { ...(also && { bets: also }), ...(isWatched && { cluster: true }) };
+  },
+};
+
+/** Deposits or withdraws. @returns the problem, or null */
+export async function moveMoney(
+  direction: "deposit" | "withdraw",
+  amount: number,
+): Promise<MoneyMoved | Problem> {
+  const user = session.user.peek();
+  const decision = await intentions.carryOut(`${direction} ${amount}`, (key) =>
+    commands[direction](amount, key),
+  );
+  if (decision.type !== "accepted") return decision.problem;
+  if (session.user.peek() === user) account.apply(decision.value);
+  return decision.value;
+}
+
+/** @returns whether the game could be read */
+export async function readGame(gameId: number): Promise<boolean> {
+  return (await offer.readGame(gameId)).ok;
+}
+
+/**
+ * Reads now, again after a failure, and again whenever the page may have missed changes.
+ *
+ * @param read returns whether it succeeded
+ * @returns a function that ends it
+ */
+export function keepReading(read: () => Promise<boolean>): () => void {
+  let isWanted = true;
+  const readNow: () => void = throttleReads(
+    async () => {
+      if (!isWanted || (await read())) return;
+      await untilConnected(READ_AGAIN_MS);
+      readNow();
+    },
+    () => Promise.resolve(),
+  );
+  const dispose = effect(() => {
+    if (refreshes.value > 0) untracked(readNow);
+  });
+  return () => {
+    isWanted = false;
+    dispose();
+  };
+}
+
+/** Waits for this time, or until the stream is live again and a retry is likely to succeed. */
+export function untilConnected(milliseconds: number): Promise<void> {
+  return new Promise((resolve) => {
+    let started = false;
+    let dispose: () => void = () => undefined;
+    const cancel = after(milliseconds, () => {
+      dispose();
+      resolve();
+    });
+    dispose = effect(() => {
+      const live = streamState.value.type === "live";
+      if (started && live) {
+        cancel();
+        dispose();
+        resolve();
+      }
+      started = true;
+    });
+  });
+}

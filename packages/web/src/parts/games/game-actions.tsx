@@ -1,0 +1,107 @@
+import type { GameStatus } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { commands, games, notices } from "../../page/client.ts";
+import type { LiveGame } from "../../stores/games.ts";
+import { strings } from "../../strings/staff.ts";
+import { formTime, TimeInput } from "../controls/time-input.tsx";
+import { StopToggle } from "../desk/stop-toggle.tsx";
+import { ActionDialog } from "../staff/action-dialog.tsx";
+import { SettleDialog } from "./settle-dialog.tsx";
+import { announceRefusal } from "../staff/requests.ts";
+
+type Action =
+  "suspend" | "resume" | "close" | "void" | "settle" | "resettle" | "unvoid" | "reschedule" | "reopen";
+
+/** What each status allows, the most common action first. */
+const ALLOWED: Record<GameStatus, readonly Action[]> = {
+  open: ["suspend", "close", "reschedule", "void"],
+  suspended: ["resume", "close", "reschedule", "void"],
+  closed: ["settle", "reopen", "void"],
+  settled: ["resettle"],
+  voided: ["unvoid"],
+};
+
+const words = strings.admin;
+
+interface ActionsProps {
+  readonly game: LiveGame;
+  /** Actions that the page leaves out. */
+  readonly without?: readonly Action[];
+  /** Shows just this one, as the main action. */
+  readonly only?: Action;
+}
+
+/** Buttons for what may be done with a game now. Each asks before it acts. */
+export function GameActions({ game, without = [], only }: ActionsProps) {
+  const [asking, setAsking] = useState<Action | null>(null);
+  return (
+    <div class="button-row">
+      {ALLOWED[game.status]
+        .filter((action) => action === (only ?? action) && !without.includes(action))
+        .map((action) => (
+          <button
+            key={action}
+            type="button"
+            class={
+              only ? "button primary wide" : action === "settle" ? "button small primary" : "button small"
+            }
+            onClick={() => setAsking(action)}
+          >
+            {words[action]}
+          </button>
+        ))}
+      {asking && <Question game={game} action={asking} onClose={() => setAsking(null)} />}
+    </div>
+  );
+}
+
+function Question({ game, action, onClose }: { game: LiveGame; action: Action; onClose: () => void }) {
+  if (action === "settle" || action === "resettle" || action === "unvoid")
+    return <SettleDialog game={game} action={action} onClose={onClose} />;
+  const hasTimes = action === "reschedule" || action === "reopen";
+  const times = action === "reschedule" ? game : undefined;
+  return (
+    <ActionDialog
+      title={words.confirmTitle(words[action], game.question)}
+      action={words[action]}
+      route={action === "void" ? "POST /api/games/:id/void" : undefined}
+      hint={hasTimes ? words.timesHint : undefined}
+      reason={hasTimes || action === "void" ? "required" : "optional"}
+      send={({ form, reason, key }) =>
+        hasTimes
+          ? commands.reschedule(
+              game.id,
+              { ...formTime(form, "startsAt"), ...formTime(form, "closesAt"), reason },
+              key,
+            )
+          : commands.changeStatus(game.id, action, reason)
+      }
+      onDone={(changed) => {
+        games.put(changed);
+        notices.show("good", words.done(words[action]));
+      }}
+      onClose={onClose}
+    >
+      {hasTimes && <TimeInput name="startsAt" label={words.startsAt} initial={times?.startsAt} />}
+      {hasTimes && (
+        <TimeInput
+          name="closesAt"
+          label={words.closesAt}
+          initial={times?.closesAt === times?.startsAt ? undefined : times?.closesAt}
+        />
+      )}
+    </ActionDialog>
+  );
+}
+
+/** Suspends or resumes one market without a question. */
+export function StatusButton({ game }: { game: LiveGame }) {
+  if (game.status !== "open" && game.status !== "suspended") return null;
+  const action = game.status === "open" ? "suspend" : "resume";
+  const change = async (): Promise<void> => {
+    const answer = await commands.changeStatus(game.id, action, "");
+    if (answer.ok) games.put(answer.value);
+    else announceRefusal(answer.problem);
+  };
+  return <StopToggle action={action} onPress={() => void change()} />;
+}

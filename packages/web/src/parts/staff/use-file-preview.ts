@@ -1,0 +1,144 @@
+// What a file would do to the book. The readers are large, so they are loaded with the first file.
+import type { Answer, Problem } from "@quorumbook/client";
+import type {
+  FileForm,
+  FormAnswers,
+  ImportChoices,
+  KnownForm,
+  Preview,
+  Report,
+  Sport,
+} from "@quorumbook/sources";
+import { useEffect, useState } from "preact/hooks";
+import { SafeStorage } from "../../api/storage.ts";
+import { commands } from "../../page/client.ts";
+import { ownZone } from "../../input/own-zone.ts";
+import { usePreview } from "./use-preview.ts";
+
+export interface FileInput extends FormAnswers {
+  readonly kind: "import" | "results";
+  readonly content: Uint8Array | string;
+  readonly name?: string | undefined;
+  readonly dateOrder?: "dmy" | "mdy" | undefined;
+  /** Of the competitions whose sport neither the file nor the book knows. */
+  readonly sport?: Sport | undefined;
+  readonly team?: string;
+  /** Of a file that names none. */
+  readonly competition?: string | undefined;
+  readonly updatePrices?: boolean;
+  readonly numberRounds?: boolean;
+  readonly pricesForUnknown?: boolean;
+  /** The file's scores are those of regular time. */
+  readonly regularTime?: boolean;
+}
+
+/** The code of the problem if the file leaves open whether the day or the month comes first. */
+export const NEEDS_DATE_ORDER = "dateOrder";
+
+const knownForms = new SafeStorage(() => localStorage).list<KnownForm>("quorumbook.fileForms");
+
+/** How a file is read, and what else its columns could hold. */
+export interface Reading {
+  readonly form: FileForm;
+  readonly meanings: readonly string[];
+  readonly isUnclear: boolean;
+}
+
+/** What the admin may decide about this file's matches. */
+export interface Choices extends Partial<ImportChoices> {
+  readonly competition?: boolean;
+  /** The preview takes this sport until the admin names another. */
+  readonly likelySport?: Sport;
+}
+
+/** @param input is compared by identity; null while there is no file */
+export function useFilePreview(input: FileInput | null) {
+  // It outlives the preview, so that the questions stay in place while an answer is tried.
+  const [reading, setReading] = useState<Reading>();
+  const [choices, setChoices] = useState<Choices>({});
+  useEffect(() => {
+    setReading(undefined);
+    setChoices({});
+  }, [input?.content]);
+  const offer = (more: Choices): void => setChoices((earlier) => ({ ...earlier, ...more }));
+  const preview = usePreview(input, input && (() => answerOf(() => previewOf(input, setReading, offer))));
+  return { ...preview, reading, choices };
+}
+
+/** This browser then reads the next file of the same form in the same way. */
+export async function rememberForm(form: FileForm): Promise<void> {
+  const { withForm } = await import("@quorumbook/sources");
+  knownForms.save(withForm(knownForms.load(), form));
+}
+
+export function applyPreview(
+  preview: Preview,
+  options: Parameters<Preview["apply"]>[0],
+): Promise<Answer<Report>> {
+  return answerOf(() => preview.apply(options));
+}
+
+async function previewOf(
+  input: FileInput,
+  onRead: (reading: Reading) => void,
+  onChoices: (choices: Choices) => void,
+): Promise<Preview> {
+  const {
+    kind,
+    content,
+    competition,
+    updatePrices,
+    numberRounds,
+    pricesForUnknown,
+    regularTime,
+    sport = "ask",
+    ...answers
+  } = input;
+  const {
+    COLUMN_MEANINGS: meanings,
+    OpenQuestion,
+    readSourceFile,
+    previewImport,
+    previewResults,
+    UnclearForm,
+  } = await import("@quorumbook/sources");
+  const options = { ...answers, zone: ownZone(), knownForms: knownForms.load() };
+  const file = await readSourceFile(content, options).catch((error: unknown) => {
+    if (error instanceof UnclearForm) onRead({ form: error.form, meanings, isUnclear: true });
+    throw error;
+  });
+  if (file.form) onRead({ form: file.form, meanings, isUnclear: file.resultQuestion !== undefined });
+  if (kind === "results") return await previewResults(commands, file, { regularTime });
+  const isUnnamed =
+    file.origin !== "own" &&
+    file.competition === undefined &&
+    file.matches.every((match) => match.competition === undefined);
+  onChoices({ competition: isUnnamed });
+  const named = isUnnamed && competition ? await readSourceFile(content, { ...options, competition }) : file;
+  const wanted = { updatePrices, numberRounds, pricesForUnknown, onChoices };
+  return await previewImport(commands, named, { ...wanted, sport }).catch((error: unknown) => {
+    if (!(error instanceof OpenQuestion) || error.suggestion !== "football") throw error;
+    onChoices({ likelySport: "football" });
+    return previewImport(commands, named, { ...wanted, sport: "football" });
+  });
+}
+
+/** Turns what the readers throw into a refusal. */
+export async function answerOf<Value>(work: () => Promise<Value>): Promise<Answer<Value>> {
+  const refusal = (problem: Problem) => ({ ok: false, problem }) as const;
+  const sources = await import("@quorumbook/sources").catch(() => undefined);
+  if (!sources) return refusal({ code: "network_failed", status: 0, detail: "", facts: {} });
+  try {
+    return { ok: true, value: await work(), index: 0 };
+  } catch (error) {
+    if (error instanceof sources.BookError) return refusal(error.problem);
+    if (!(error instanceof sources.InputError)) throw error;
+    const code = error instanceof sources.OpenQuestion ? error.needs : "unreadable";
+    return refusal({ code, status: 400, detail: sentence(error.message), facts: {} });
+  }
+}
+
+/** The readers write for the terminal, where a message follows the name of its file. */
+export function sentence(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1) + (/[.?]$/.test(text) ? "" : ".");
+}

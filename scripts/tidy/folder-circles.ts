@@ -2,7 +2,9 @@ import { importsOf } from "./imports-of.ts";
 import { type Fault, type ProjectFile, projectFile, type Rule } from "./project-file.ts";
 
 const WITHOUT_CIRCLES =
-  /^packages\/(?:(?:system|entry-point|node-server|auth-server)\/src|betting-core\/src\/features)\//;
+  /^packages\/(?:(?:system|entry-point|node-server|auth-server|web)\/src|betting-core\/src\/features)\//;
+/** Here, an import of types counts too, if it leads from one folder to another. */
+const WITH_TYPES = "packages/web/src/";
 
 /** An import, seen from the deepest folder that holds both files: `from` and `to` are two of its folders or files. */
 interface Step {
@@ -22,6 +24,10 @@ export const folderCircles: Rule = {
       file("deep/b/two.ts", 'import { x } from "../c.ts";'),
       file("deep/c.ts", 'export { x } from "./a/inner/two.ts";'),
     ],
+    [
+      projectFile(`${WITH_TYPES}parts/a/one.ts`, 'import { x } from "../b/one.ts";\n'),
+      projectFile(`${WITH_TYPES}parts/b/two.ts`, 'import type { X } from "../a/two.ts";\n'),
+    ],
   ],
   allowed: [
     [file("main.ts", 'import { x } from "./a/one.ts";'), file("a/one.ts", 'import { x } from "../b.ts";')],
@@ -35,9 +41,11 @@ export const folderCircles: Rule = {
 function stepsOf(source: ProjectFile): Step[] {
   const { path } = source;
   return importsOf(source).flatMap(({ target, typeOnly, line }) => {
-    if (typeOnly || target === undefined) return [];
+    if (target === undefined) return [];
     const [own, other] = [path.split("/"), target.split("/")];
     const depth = own.findIndex((name, at) => name !== other[at]) + 1;
+    const joinsFolders = depth < own.length && depth < other.length;
+    if (typeOnly && !(joinsFolders && path.startsWith(WITH_TYPES))) return [];
     return [{ from: own.slice(0, depth).join("/"), to: other.slice(0, depth).join("/"), path, line }];
   });
 }

@@ -7,17 +7,21 @@ import { fileNames } from "./file-names.ts";
 import { folderCircles } from "./folder-circles.ts";
 import { importBoundaries } from "./import-boundaries.ts";
 import { namedPaths } from "./named-paths.ts";
+import { nodeServices } from "./node-services.ts";
 import { noDiary } from "./no-diary.ts";
 import type { Fault, ProjectFile, Rule } from "./project-file.ts";
 import { finishedTexts } from "./finished-texts.ts";
 import { tableHeaders } from "./table-headers.ts";
 import { testedExamples } from "./tested-examples.ts";
 import { twoKindsOfFile } from "./two-kinds-of-file.ts";
+import { webLayers } from "./web-layers.ts";
 
 export const rules: readonly Rule[] = [
   importBoundaries,
   bookLayers,
   folderCircles,
+  webLayers,
+  nodeServices,
   featureTables,
   bannedCalls,
   declaredJobs,

@@ -8,9 +8,10 @@ export const ROUTES = [
 ].flatMap((file) => {
   const text = readFileSync(new URL(`../../../../packages/${file}`, import.meta.url), "utf8");
   const { paths } = JSON.parse(text) as { paths: Record<string, object> };
-  return Object.entries(paths).flatMap(([path, methods]) =>
-    Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`),
-  );
+  // The tour's system has no identity provider, so it lacks those routes. auth-server's oidc.test.ts has them.
+  return Object.entries(paths)
+    .filter(([path]) => !path.startsWith("/api/auth/oidc/"))
+    .flatMap(([path, methods]) => Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`));
 });
 
 /** Routes of which the tour meets a refusal alone. */

@@ -72,7 +72,8 @@ const REWRITES: readonly (readonly [RegExp, RegExp, string])[] = [
   [/\/backup\/shipment\.ts$/, /(?<=< )SNAPSHOT_MS/, "(simulated.limits.backupSnapshotMs ?? $&)"],
   [/\/try-settings\.ts$/, /(?<!const )ANSWER_MS/g, "(simulated.limits.trialMs ?? $&)"],
   // These metrics would be those of the real process.
-  [/-server\/src\/(?:http\/)?metrics\.ts$/, /collectDefaultMetrics\(.*\)/, "void 0"],
+  [/\/auth-server\/src\/http\/metrics\.ts$/, /collectDefaultMetrics\(.*\)/, "void 0"],
+  [/\/node-metrics\.ts$/, /collectDefaultMetrics\(.*\)/, "void 0"],
   [/\/processes\/programs\.ts$/, /(?<=const webRoot = ).*/, '"/usr/share/page";'],
 ];
 

@@ -1,6 +1,7 @@
 // @module-tag feature
 import { describe, expect, it } from "vitest";
 import { codeOnly } from "../tidy/code-only.ts";
+import { folderCircles } from "../tidy/folder-circles.ts";
 import { importsOf } from "../tidy/imports-of.ts";
 import { projectFile } from "../tidy/project-file.ts";
 import { brokenCanaries, rules, tidy } from "../tidy/rules.ts";
@@ -33,6 +34,14 @@ describe("tidy", () => {
         message: expect.stringContaining("time comes with the command") as string,
       },
     ]);
+  });
+
+  it("blames a circle of folders on its one backward import", () => {
+    const folders = { "a/one": "b", "a/two": "b", "a/three": "c", "c/one": "b", "b/wrong": "a" };
+    const files = Object.entries(folders).map(([name, target]) =>
+      projectFile(`packages/web/src/${name}.ts`, `import type { X } from "../${target}/one.ts";\n`),
+    );
+    expect(folderCircles.check(files).map(({ path }) => path)).toEqual(["packages/web/src/b/wrong.ts"]);
   });
 });
 

@@ -50,19 +50,28 @@ function stepsOf(source: ProjectFile): Step[] {
   });
 }
 
+/** One wrong import closes many circles. So this names only the shortest ones, at their link with the fewest imports. */
 function faultsOf(steps: readonly Step[]): Fault[] {
-  const leaving = Map.groupBy(steps, ({ from }) => from);
-  return steps.flatMap(({ from, to, path, line }) => {
+  const links = [...Map.groupBy(steps, ({ from, to }) => `${from} ${to}`).values()].flatMap((imports) =>
+    imports.slice(0, 1).map(({ from, to }) => ({ from, to, imports })),
+  );
+  const leaving = Map.groupBy(links, ({ from }) => from);
+  const circles = links.flatMap(({ from, to, imports }) => {
     // A map's loop also visits the entries that it adds.
     const ways = new Map([[to, [from, to]]]);
     for (const [place, way] of ways)
-      for (const { to: next } of leaving.get(place) ?? [])
-        if (!ways.has(next)) ways.set(next, [...way, next]);
-    const circle = ways.get(from)?.map((place) => place.split("/").at(-1));
-    return circle === undefined
-      ? []
-      : [{ path, line, message: `imports in a circle: ${circle.join(" → ")}` }];
+      for (const { to: next, imports: others } of leaving.get(place) ?? [])
+        if (others.length >= imports.length && !ways.has(next)) ways.set(next, [...way, next]);
+    const names = ways.get(from)?.map((place) => place.split("/").at(-1));
+    return names === undefined ? [] : [{ names, imports }];
   });
+  const shortest = Math.min(...circles.map(({ names }) => names.length));
+  return circles
+    .filter(({ names }) => names.length === shortest)
+    .flatMap(({ names, imports }) => {
+      const message = `imports in a circle: ${names.join(" → ")}; move what both need into the lower folder`;
+      return imports.map(({ path, line }) => ({ path, line, message }));
+    });
 }
 
 function file(path: string, text: string): ProjectFile {

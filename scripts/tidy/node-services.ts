@@ -45,7 +45,11 @@ function wideGroups({ path, code }: ProjectFile): Fault[] {
   if (!path.startsWith(`${NODE}services/`)) return [];
   return [...code.matchAll(/interface (\w+)[^{]*\{([^]*?)^\}/gm)]
     .filter(([, , body = ""]) => (body.match(/^ {2}\w/gm) ?? []).length > FIELDS_MAX)
-    .map(([, name]) => ({ path, line: 1, message: `${name} has more than ${FIELDS_MAX} fields` }));
+    .map(([, name]) => ({
+      path,
+      line: 1,
+      message: `${name} has more than ${FIELDS_MAX} fields; pass the new one as an argument, or join related ones`,
+    }));
 }
 
 /** Imports of types count. Two files are in one cycle if each reaches the other. */
@@ -65,7 +69,8 @@ function largeCycles(files: readonly ProjectFile[]): Fault[] {
     const cycle = [...reached].filter((other) => reach.get(other)?.has(path));
     if (cycle.length <= CYCLE_FILES_MAX || path !== cycle.toSorted()[0]) return [];
     const names = cycle.map((other) => other.slice(NODE.length)).join(", ");
-    return [{ path, line: 1, message: `${cycle.length} files import each other, types included: ${names}` }];
+    const remedy = "move the type that your new import needs into a file outside this cycle";
+    return [{ path, line: 1, message: `${cycle.length} files import each other; ${remedy}: ${names}` }];
   });
 }
 

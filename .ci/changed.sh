@@ -32,6 +32,8 @@ route_steps='thorough archived node-server integration'
 narrow=(
   "packages/node-server/src/features/!(bets|cluster|check|reconciliation)/@(contract|routes|schemas).ts  $route_steps"
   "packages/node-server/@(description/*|test/http/*.test.ts)  $route_steps"
+  # This file is generated, and changes with each new recording of the examples.
+  'packages/auth-server/description/accounts-api.json  thorough integration'
   'packages/system/src/operator/desk/!(desk|approve|freeze|guards|invite|key|reconcile|rules)-command?(s).ts  thorough integration'
 )
 

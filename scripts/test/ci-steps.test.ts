@@ -112,6 +112,7 @@ test.each([
   ["package-lock.json", ["--all"]],
   [
     `${FEATURES}/customers/contract.ts ${FEATURES}/customers/routes.ts ${DESK}/customer-commands.ts ` +
+      "packages/auth-server/description/accounts-api.json scripts/manual/examples.json " +
       "packages/node-server/description/node-api.json packages/node-server/test/http/money.test.ts",
     ["archived", "integration", "node-server", "thorough"],
   ],

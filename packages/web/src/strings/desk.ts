@@ -165,6 +165,7 @@ export const importing = {
   titles: { import: "Import matches", results: "Import results" },
   paste: "Paste spreadsheet rows",
   file: "Or choose a file: CSV, Excel, JSON or a calendar",
+  otherFile: "Choose a file to replace this one",
   hint: {
     import:
       "Include a header row, then the home team, away team and start time of each match. Published fixture lists can be imported unchanged.",
@@ -233,6 +234,8 @@ export const importing = {
       `Import ${counted(changed, "match", "matches")}${leftOut(refused)}`,
     results: ({ changed, refused }: Counts) => `Record ${counted(changed, "result")}${leftOut(refused)}`,
   },
+  matchesForPoints: ({ changed, refused }: Counts) =>
+    `New or changed matches: ${changed}. Rejected: ${refused}.`,
   resultsForPoints: ({ changed, refused }: Counts) =>
     `New or corrected results: ${changed}. Rejected: ${refused}.`,
   progress: (done: number, total: number) => `${done} of ${total}…`,

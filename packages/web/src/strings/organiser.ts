@@ -176,12 +176,15 @@ export const organiser = {
       "Picks and bets carry over. Leave the time blank to postpone the match. If it is not rescheduled within two days of its original start, it will be called off.",
     moveHintForPoints:
       "Enter the new start, or leave it blank for now. Picks and jokers stand until the match is played or you call it off. A postponed match with no picks is called off two days after its original start.",
+    rescheduleHintForPoints: "Picks and jokers stand, and members can change their pick until the new start.",
     callOff: "Call off match",
     callOffHint:
       "The match will not count and cannot be rescheduled. If it will be played later, postpone it instead.",
     otherStart: "Set actual start time",
     teams: "Edit teams",
-    newStart: "New start time (if known)",
+    newStart: "New start time",
+    newStartIfKnown: "New start time (if known)",
+    noneLeft: "No matches are left to play. Under Settings, you can add more, or start the next season.",
   },
   question: {
     title: "Season questions",

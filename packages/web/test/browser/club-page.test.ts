@@ -71,6 +71,12 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
       .fill(`sport,competition,home,away,start\nfootball,Cup,Hill,Vale,${inHours(5)}`);
     await dialog.getByTestId("import-preview").getByText("Hill – Vale").waitFor();
     expect(await dialog.innerText()).not.toMatch(/odds|prices/i);
+    await dialog.getByText("New or changed matches: 1. Rejected: 0.").waitFor();
+    const buffer = Buffer.from(`sport,competition,home,away,start\nfootball,Cup,Port,Mill,${inHours(5)}`);
+    await dialog
+      .getByLabel("Or choose a file")
+      .setInputFiles({ name: "cup.csv", mimeType: "text/csv", buffer });
+    await dialog.getByLabel("Choose a file to replace this one").waitFor();
     await press(dialog, "Cancel");
     await importMatches(call, [...FIRST, ...SECOND]);
     await press(admin, "Invite people");
@@ -198,6 +204,11 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
     await press(admin.getByRole("dialog"), "Postpone");
     await rowOf(admin, "Liverpool").getByRole("button", { name: "Reschedule" }).waitFor();
     expect(await read(12)).toMatchObject({ state: "postponed" });
+    await press(rowOf(admin, "Liverpool"), "Reschedule");
+    const dialog = admin.getByRole("dialog");
+    await dialog.getByText("members can change their pick until the new start").waitFor();
+    expect(await dialog.innerText()).not.toMatch(/blank|if known/);
+    await press(dialog, "Cancel");
   });
 
   await step("a row that fails stays and says why, and the others are saved", async () => {
@@ -266,6 +277,18 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
     await expect
       .poll(() => lena("GET", `/api/points/grid?round=${round?.id}`))
       .toMatchObject({ own: { points: 4 } });
+  });
+
+  await step("once every match is over, it says where to add more", async () => {
+    const note = admin.getByText("No matches are left to play.");
+    expect(await note.count()).toBe(0);
+    await admin.route(/\/api\/fixtures\?/, async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, json: { ...(await response.json()), items: [] } });
+    });
+    await admin.goto("/admin/club?match=1");
+    await note.waitFor();
+    await admin.unrouteAll({ behavior: "ignoreErrors" });
   });
 
   await step("it says how many matches of other rounds are not shown", async () => {

@@ -42,15 +42,17 @@ export function ClubRound(props: RoundProps) {
   const hasMatches = sheet.round !== null || open.length > 0;
   const hasResults = [sheet.previous, sheet.round].some((round) => round?.state === "over");
   const hasJoined = players?.some(({ role }) => role === "bettor") === true;
+  const isPlaying = hasMatches && (hasJoined || hasResults);
   return (
     <>
-      {isOrganiser() && !(hasMatches && (hasJoined || hasResults)) && (
+      {isOrganiser() && !isPlaying && (
         <Checklist open={open} hasMatches={hasMatches} hasJoined={hasJoined} onChange={onChange} />
       )}
       {isOrganiser() && players && sheet.round && (
         <StillToPick round={sheet.round.id} players={players} changes={changes} />
       )}
       <Results {...props} sheet={sheet} linked={linked} />
+      {isOrganiser() && isPlaying && open.length === 0 && <p class="quiet">{organiser.matches.noneLeft}</p>}
     </>
   );
 }

@@ -18,7 +18,9 @@ export function MatchActions({ match, onChange }: { match: Fixture; onChange: ()
   const [open, setOpen] = useState<"move" | "more" | "callOff" | "start">();
   const close = (): void => setOpen(undefined);
   const readAgain = (): void => void offer.readFixture(id).then(onChange);
-  const moveText = state === "postponed" ? words.reschedule : words.postpone;
+  const isPostponed = state === "postponed";
+  const moveText = isPostponed ? words.reschedule : words.postpone;
+  const hintForPoints = isPostponed ? words.rescheduleHintForPoints : words.moveHintForPoints;
   return (
     <>
       {(state === "postponed" || (state === "scheduled" && !live)) && (
@@ -33,13 +35,17 @@ export function MatchActions({ match, onChange }: { match: Fixture; onChange: ()
         <ActionDialog
           title={`${moveText} ${name}`}
           action={moveText}
-          hint={keepsPostponedPicks() ? words.moveHintForPoints : words.moveHint}
+          hint={keepsPostponedPicks() ? hintForPoints : words.moveHint}
           reason="none"
           send={(input) => move(match, input)}
           onDone={readAgain}
           onClose={close}
         >
-          <TimeInput name="startsAt" label={words.newStart} required={state === "postponed"} />
+          <TimeInput
+            name="startsAt"
+            label={isPostponed ? words.newStart : words.newStartIfKnown}
+            required={isPostponed}
+          />
         </ActionDialog>
       )}
       {open === "more" && (

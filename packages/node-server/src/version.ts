@@ -1,2 +1,2 @@
 /** This is the release of the program. package.json has the same number. */
-export const VERSION = "0.8.0";
+export const VERSION = "0.9.0";

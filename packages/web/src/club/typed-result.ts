@@ -1,10 +1,9 @@
 // A result as the organiser types it into a row, and the facts that it stands for.
 import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Facts, Fixture } from "@quorumbook/client";
-import { namedWinner } from "../input/typed-facts.ts";
+import { namedWinner, SCORES } from "../input/typed-facts.ts";
 import { decidesTie, sportOf } from "../matches/play.ts";
 
-export const SCORES = ["score", "halfTime", "scoreAfterOvertime", "sets"] as const;
 export type ScoreName = (typeof SCORES)[number];
 
 export interface TypedResult extends Readonly<Record<ScoreName, readonly [string, string]>> {

@@ -3,7 +3,7 @@ import { result as words } from "../strings/desk.ts";
 import { formText } from "./form-text.ts";
 import { parseScore } from "./typed-figures.ts";
 
-const SCORES = ["score", "halfTime", "scoreAfterOvertime", "sets"] as const;
+export const SCORES = ["score", "halfTime", "scoreAfterOvertime", "sets"] as const;
 
 /** The facts in the result form, or a sentence that says what is missing. The book checks that they fit the markets. */
 export function readFacts(form: FormData): Facts | string {

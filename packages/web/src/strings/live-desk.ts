@@ -16,7 +16,6 @@ export const liveDesk = {
   feed: "Feed",
   hand: "Manual",
   takeOver: "Take over",
-  ifScore: (score: string) => `if ${score}`,
   silent: "No data from the feed. Betting is suspended.",
   noModel: "Priced manually",
   rateOf: ["Home expected goals", "Away expected goals"],

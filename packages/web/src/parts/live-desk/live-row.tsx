@@ -133,7 +133,7 @@ function Worst({ exposure: { worst, markets } }: Pick<RowProps, "exposure">) {
     <p class={fullest > NEAR_LIMIT ? "worst near" : "worst"}>
       <span class="spread">
         <b class="number">{formatMoney(worst.result)}</b>{" "}
-        {worst.result < 0 && worst.score && words.ifScore(worst.score.join("–"))}
+        {worst.result < 0 && worst.score && strings.desk.ifScore(worst.score.join("–"))}
       </span>
       <Meter share={fullest} />
     </p>

@@ -7,6 +7,7 @@ import { inbox } from "../../strings/inbox.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatTimeExact } from "../../text/time.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
+import { isFiled } from "../staff/requests.ts";
 
 type Row = RouteAnswer<"POST /api/admin/payments/reconcile">["differences"][number];
 
@@ -22,7 +23,7 @@ export function CreditTransfer({ row: { userId, amount, reference, earlier } }: 
     const answer = await commands.call(ROUTE, { body: { userId, kind: "deposit", amount, reference } });
     paymentChanges.value++;
     if (answer.ok) setState({ done: words.credited(answer.value.payment.id) });
-    else if (answer.problem.facts["inboxId"] !== undefined) setState({ done: inbox.asked });
+    else if (isFiled(answer.problem)) setState({ done: inbox.asked });
     else setState({ trouble: answer.problem.detail || words.pressAgain });
   };
   if (state.done) return <p role="status">{state.done}</p>;

@@ -116,7 +116,7 @@ function visit(page: Page, path: string): Promise<void> {
 async function isDrawn(): Promise<boolean> {
   await new Promise((done) => requestAnimationFrame(() => setTimeout(done, 15)));
   return ![...document.querySelectorAll("main p, #app > p")].some(
-    (line) => /^Loading( the console)?…$/.test(line.textContent) && line.checkVisibility(),
+    (line) => line.textContent === "Loading…" && line.checkVisibility(),
   );
 }
 

@@ -2,7 +2,7 @@ import { importsOf } from "./imports-of.ts";
 import { type Fault, isSource, type ProjectFile, projectFile, type Rule } from "./project-file.ts";
 
 const NODE = "packages/node-server/src/";
-const ASSEMBLY = /^(?:game-node\.ts$|assembly\/|app\/|services\/)/;
+const ASSEMBLY = /^(?:game-node\.ts$|assembly\/|app\/|services\/all-services\.ts$)/;
 const GROUPS = ["access", "backup", "site", "status"];
 const FIELDS_MAX = 11;
 const CYCLE_FILES_MAX = 10;
@@ -15,6 +15,9 @@ export const nodeServices: Rule = {
   },
   canaries: [
     [file("features/a/routes.ts", [importOf("../../services/all-services")])],
+    [file("features/a/routes.ts", [importOf("../../app/app")])],
+    [file("http/a.ts", [importOf("../game-node")])],
+    [file("services/site-services.ts", [importOf("./all-services")])],
     [
       file(
         "http/a.ts",
@@ -26,6 +29,7 @@ export const nodeServices: Rule = {
   ],
   allowed: [
     [file("assembly/a.ts", [importOf("../services/all-services")])],
+    [file("run-node.ts", [importOf("./game-node")])],
     [file("services/site-services.ts", fields(FIELDS_MAX))],
     ring(CYCLE_FILES_MAX),
   ],
@@ -33,12 +37,27 @@ export const nodeServices: Rule = {
 
 function wideImports(source: ProjectFile): Fault[] {
   const { path } = source;
-  if (ASSEMBLY.test(path.slice(NODE.length))) return [];
-  const targets = importsOf(source).map(({ target }) => target);
-  const has = (group: string): boolean => targets.includes(`${NODE}services/${group}-services.ts`);
-  return has("all") || GROUPS.every(has)
-    ? [{ path, line: 1, message: "sees all services; name BookServices, or the group that it needs" }]
-    : [];
+  const own = path.slice(NODE.length);
+  if (ASSEMBLY.test(own)) return [];
+  const imports = importsOf(source).map(({ target = "", line }) => ({
+    other: target.slice(NODE.length),
+    line,
+  }));
+  const find = (group: string) => imports.find(({ other }) => other === `services/${group}-services.ts`);
+  const wide = find("all") ?? (GROUPS.every(find) ? find("status") : undefined);
+  if (wide !== undefined) {
+    const message = "sees all services; name BookServices, or the group in services/ that it needs";
+    return [{ path, line: wide.line, message }];
+  }
+  // The files at the top of the package start a node.
+  if (!own.includes("/")) return [];
+  return imports
+    .filter(({ other }) => ASSEMBLY.test(other))
+    .map(({ other, line }) => ({
+      path,
+      line,
+      message: `imports ${other}, which assembles the node; take App from http/app-type.ts and services from services/, or move what it needs into a lower folder`,
+    }));
 }
 
 function wideGroups({ path, code }: ProjectFile): Fault[] {

@@ -157,8 +157,10 @@ export function questionOf(book: Book, game: GameView, now: number): Question {
 }
 
 export function listQuestions(book: Book, query: unknown, now: number): Question[] {
-  const status = read.listOption("questions", query, "status", read.oneOf(STATUSES));
-  const limit = read.listOption("questions", query, "limit", read.count);
+  // As a callback, the method may get a ticket, a question or a response, whose `status` is no filter.
+  const options = isRecord(query) && !("id" in query) ? { ...query } : undefined;
+  const status = read.listOption("questions", options, "status", read.oneOf(STATUSES));
+  const limit = read.listOption("questions", options, "limit", read.count);
   // The book can skip most games by itself. Which of its open ones still take bets depends on the time.
   const stored: GameView["status"] | undefined =
     status === "calledOff" ? "voided" : status === "closed" ? undefined : status;

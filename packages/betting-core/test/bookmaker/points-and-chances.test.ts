@@ -133,4 +133,6 @@ test("a list with a limit is the start of the whole list", () => {
   expect(book.questions({ status: "closed" }).map(({ id }) => id)).toEqual(["question-9"]);
   expect(() => book.questions({ limit: 0 })).toThrow("questions: limit must be");
   expect(["ann", "bob"].map(book.bets.bind(book)).map(({ length }) => length)).toEqual([4, 4]);
+  for (const result of [question, ...book.bets("ann"), ...book.matches(), new Response()])
+    expect([result].map(book.questions.bind(book))).toEqual([book.questions()]);
 });

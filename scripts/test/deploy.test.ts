@@ -47,6 +47,14 @@ function imageEnv(target: string): Environment {
   return Object.fromEntries(pairs.map(([, name = "", value = ""]) => [name, value]));
 }
 
+it("keeps every file of settings that Git ignores out of an image's build", () => {
+  const ignoredBy = (file: string): string[] =>
+    readFileSync(join(projectRoot, file), "utf8")
+      .split("\n")
+      .filter((line) => line.startsWith("quorumbook.env"));
+  expect(ignoredBy(".dockerignore")).toEqual(ignoredBy(".gitignore"));
+});
+
 describe("deploy/docker", () => {
   interface Service {
     readonly image?: string;

@@ -247,7 +247,8 @@ export const addMatch = {
   confirm: "Add match",
   added: "Match added.",
   hint: "Customers get exactly the odds you enter.",
-  hintForPoints: "Odds are optional. Without them, every correct pick earns the same points.",
+  hintForPoints:
+    "Leave the odds empty if members pick scores. If they pick results, odds are optional: without them, every correct pick earns the same points.",
   sport: "Sport",
   model: "Also open the other standard markets at model prices",
   inPlayHint:

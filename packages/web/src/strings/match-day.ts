@@ -9,7 +9,7 @@ export const matchDay = {
     when: "When",
     competition: "Competition",
     all: "All",
-    inPlay: "In-play",
+    inPlay: "In play",
     today: "Today",
     tomorrow: "Tomorrow",
     yourBet: "Your bet",

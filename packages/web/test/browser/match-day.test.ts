@@ -83,7 +83,7 @@ test("a page that was opened before the first match shows matches as they come, 
       "Snow at Christmas?",
     ]);
   // Nobody reports the score of the match in play, so the page shows none.
-  expect(await lines(guest).first().textContent()).toMatch(/^In-play Everton v Luton \+10 markets/);
+  expect(await lines(guest).first().textContent()).toMatch(/^In play Everton v Luton \+10 markets/);
   await expectAccessible(guest);
   await guest.getByRole("button", { name: "Today 4" }).click();
   await guest.getByRole("button", { name: "Premier League 4" }).click();

@@ -46,6 +46,7 @@ export async function outsideNotes(settings: Settings, env: NodeJS.ProcessEnv): 
   if (domain === undefined && host === undefined) return notes;
   if (domain === undefined) {
     notes.push(
+      "Phones open the book with this code:",
       ...qrCode(addressOf(settings)),
       "This is plain HTTP: use it only on a network that you trust.",
     );

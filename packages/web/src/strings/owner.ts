@@ -17,7 +17,7 @@ export const owner = {
     browsersLanguage: "Visitor's browser language",
     oddsFormat: "Default odds format",
     featured: "Featured matches",
-    featuredHint: "Choose up to 12. The first three that are still on offer appear above the match list.",
+    featuredHint: "Choose up to 12. The first three that are live or upcoming appear above the match list.",
     findMatch: "Find a match to feature",
     feature: "Feature",
     noMatch: "No other matches available.",

@@ -307,6 +307,19 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
     await admin.getByText(/^Earlier matches without a result: \d\./).waitFor();
   });
 
+  await step("a link out of a dialog focuses the new page, and the site's samples have no odds", async () => {
+    await admin.goto("/admin/club");
+    await rowOf(admin, "Tottenham Hotspur")
+      .getByRole("button", { name: /^More actions/ })
+      .click();
+    await admin.getByRole("link", { name: "Open the match" }).click();
+    await expect.poll(() => admin.evaluate(() => document.activeElement?.id)).toBe("content");
+    await admin.goto("/admin/site");
+    await expect
+      .poll(() => admin.locator(".brand-samples .light span").allTextContents())
+      .toEqual(["1", "X", "2"]);
+  });
+
   await step("with a second admin, the row shows what waits, and a new score replaces it", async () => {
     await suite.system.createAdmin("bob");
     await call("PUT", "/api/admin/guards", { secondPerson: ["settle"], reason: "Two admins" });

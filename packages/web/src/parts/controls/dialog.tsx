@@ -31,6 +31,9 @@ function ancestorsOf(element: Element | null): readonly Element[] {
 function returnFocus(ancestors: readonly Element[]): void {
   if (document.activeElement !== document.body) return;
   const nearest = ancestors.find((element) => element.isConnected && element !== document.body);
-  const next = nearest?.matches(FOCUSABLE) ? nearest : nearest?.querySelector(FOCUSABLE);
+  // If the whole page was replaced, its first link is "Skip to content", which would cover the header.
+  const next = nearest?.matches(FOCUSABLE)
+    ? nearest
+    : (nearest?.querySelector("main") ?? nearest?.querySelector(FOCUSABLE));
   if (next instanceof HTMLElement) next.focus({ preventScroll: true });
 }

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { ownerStyle } from "../../colours/owner-colours.ts";
+import { isPointsOnly } from "../../page/has-rounds.ts";
 import { type Draft, STANDARD_COLOUR } from "../../page/site.ts";
 import { formatOdds, ODDS_FORMATS } from "../../text/odds.ts";
 import { Trouble } from "../staff/trouble.tsx";
@@ -103,6 +104,9 @@ function ColourField({ draft, change }: DraftPart) {
 /** Both schemes side by side, since the admin's own device shows only one. */
 function Samples({ draft }: { draft: Draft }) {
   const format = ODDS_FORMATS.find((known) => known === draft.oddsFormat) ?? "decimal";
+  const labels = isPointsOnly.value
+    ? ["1", "X", "2"]
+    : [2.5, 3.4, 2.8].map((odds) => formatOdds(odds, format));
   return (
     <div
       class="brand-samples"
@@ -114,8 +118,8 @@ function Samples({ draft }: { draft: Draft }) {
         <div key={scheme} class={scheme}>
           <b class="cut">{draft.logo === null ? draft.name : <img src={draft.logo} alt="" />}</b>
           <p>
-            {[2.5, 3.4, 2.8].map((odds) => (
-              <span key={odds}>{formatOdds(odds, format)}</span>
+            {labels.map((label) => (
+              <span key={label}>{label}</span>
             ))}
           </p>
         </div>

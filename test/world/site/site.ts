@@ -28,6 +28,8 @@ export interface SiteOptions {
   /** Without it, the first machine keeps the accounts in a file. */
   readonly hasDatabase?: boolean;
   readonly hasFeed?: boolean;
+  /** The source of matches fails from its first request on. */
+  readonly isFeedFailing?: boolean;
   /** More lines for `quorumbook.env`. */
   readonly settings?: Readonly<Record<string, string>>;
 }
@@ -69,9 +71,11 @@ export class Site {
     machines = 3,
     hasDatabase = true,
     hasFeed = false,
+    isFeedFailing = false,
     settings,
   }: SiteOptions = {}): Promise<Site> {
     const site = new Site(hasFeed, hasDatabase);
+    site.feed.isFailing = isFeedFailing;
     const first = site.newMachine();
     const all = {
       QUORUMBOOK_NODES: "1",

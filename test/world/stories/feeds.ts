@@ -29,9 +29,8 @@ story(
 );
 
 story("the feeds go on through an election while the database is down", async () => {
-  const site = await Site.open({ hasFeed: true });
   // After a failure, a feed soon asks again.
-  site.feed.isFailing = true;
+  const site = await Site.open({ hasFeed: true, isFeedFailing: true });
   await within(2 * TURN_SECONDS, "the feeds run", () => site.feed.askers.length > 0);
   const [first, second] = site.three;
   await site.makeLeader(second);

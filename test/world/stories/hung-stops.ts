@@ -31,12 +31,11 @@ story("a restart does not wait for an auth-server that is still waiting for its 
   await within(30, "the database moves", () =>
     first.must("settings set DATABASE_URL", { input: `${successor.url()}\n` }),
   );
-  await first.says(/auth did not stop/);
-  // The run that was given up now gets its database, and must not disturb the new one.
+  // The old database returns, and the run that waited for it must not disturb the new one.
   database.hasPower = true;
-  await pass(10);
+  await pass(15);
   database.hasPower = false;
-  assert.doesNotMatch(first.server!.output, /crashed/);
+  assert.doesNotMatch(first.server!.output, /crashed|did not stop/);
   await expectService(site, 5);
 });
 

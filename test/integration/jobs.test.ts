@@ -111,6 +111,13 @@ it.each(CASES)(
   },
 );
 
+it("keeps a node's other metrics if its check throws, and counts that as a problem", async () => {
+  vi.spyOn(parts.machine.book, "at", "get").mockReturnValue(Number.MAX_SAFE_INTEGER as never);
+  const metrics = await parts.metrics();
+  expect(metrics).toMatch(/^quorumbook_problems{.*kind="check-fails".*} 1$/m);
+  expect(metrics).toContain("quorumbook_http_request_seconds");
+});
+
 it("asks over HTTP where the log has no connections between the nodes, as on NATS", async () => {
   const ask: unknown = Reflect.get(parts.other.log, "ask");
   Object.assign(parts.other.log, { ask: undefined });

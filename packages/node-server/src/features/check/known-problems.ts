@@ -9,14 +9,16 @@ import { listOf } from "./gather-list.ts";
 /** If the disk takes longer to tell its free space, the scrape uses the last report. */
 const REPORT_MS_MAX = 500;
 
-/** Returns a function that counts the problems of each kind. */
-export function problemCounter(): (
+type ProblemCounter = (
   services: BackupServices & SiteServices & StatusServices,
-) => Promise<ReadonlyMap<string, number>> {
+) => Promise<ReadonlyMap<string, number>>;
+
+/** Returns a function that counts the problems of each kind. */
+export function problemCounter(): ProblemCounter {
   /** Scrapes share one reading, so that a disk that hangs blocks only one of Node's threads. */
   let reading: Promise<unknown> | undefined;
   let report: MachineReport | undefined;
-  return async (services) => {
+  const count: ProblemCounter = async (services) => {
     reading ??= services.machines
       .own()
       .then((own) => (report = own))
@@ -34,4 +36,6 @@ export function problemCounter(): (
     );
     return new Map([...byKind].map(([kind, { length }]) => [kind, length]));
   };
+  // A check that throws must not cost the scrape its other metrics. Its alert leads to `check`, which logs the error.
+  return (services) => count(services).catch(() => new Map([["check-fails", 1]]));
 }

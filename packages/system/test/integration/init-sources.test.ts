@@ -45,7 +45,8 @@ async function init(words: string[], typed?: string) {
     QUORUMBOOK_OPENFOOTBALL_URL: service.url,
     QUORUMBOOK_DATA: folder,
   };
-  const input = Object.assign(Readable.from([typed ?? ""]), { isTTY: typed !== undefined });
+  // The first question is the club's game, and Enter takes the default.
+  const input = Object.assign(Readable.from([typed ? `\n${typed}` : ""]), { isTTY: typed !== undefined });
   const [output, file] = [new PassThrough(), join(folder, "quorumbook.env")];
   const given = ["--name", "A", "--kind", "club", "--currency", "EUR", "--domain", "none", ...words];
   const end = await initCommand(given, env, { input, output }, file).catch((error: Error) => error.message);

@@ -8,10 +8,9 @@ import * as core from "@quorumbook/betting-core";
 import * as client from "@quorumbook/client";
 import * as raft from "@quorumbook/raft-store";
 import { afterAll, afterEach, describe, expect, test, vi } from "vitest";
-import { stride } from "@quorumbook/test-support/budget";
-import type { RecordedBook } from "../released/books.ts";
-import { releasedLibrary, releasesWith, storedText } from "../released/releases.ts";
-import { type Library, type Sample, samplesOf, slipsOf } from "../released/slips.ts";
+import { releasedLibrary, releasesWith } from "../released/releases.ts";
+import type { Library } from "../released/slips.ts";
+import { slipsAnsweredDifferently } from "./compare-slips.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-behaviour-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -21,38 +20,6 @@ afterEach(() => {
 });
 
 const FAILS = "fails";
-
-/** The short books of a release. 0.2.0 has none, and takes those of the next. */
-function booksOf(release: string): RecordedBook[] {
-  const recorded = releasesWith("books.json.br");
-  const text = storedText(recorded.includes(release) ? release : recorded[0]!, "books.json.br");
-  return (JSON.parse(text) as RecordedBook[])
-    .filter(({ log }) => log.length < 40)
-    .filter((_, at) => at % stride(17) === 0);
-}
-
-/** The slips that 0.2.0 answered wrongly, or only by chance. Today's book refuses them, or reads them as they were meant. */
-const CORRECTED = [
-  // It took money that is no positive number.
-  /\.(?:amount|stake|openingBankroll|welcomeBalance) (?:missing|null|NaN|negative)$/,
-  // It kept a match without a start, and a live score without a phase.
-  /\.(?:startsAt|phase) missing$/,
-  // It did not find a payment whose id was text.
-  /\.paymentId text$/,
-  // Without a game, this is a command of a later version.
-  /^voidBets\.gameId missing$/,
-];
-
-function answerOf(library: Library, sample: Sample, command: core.Command): string {
-  const book = sample.bookOf(library);
-  try {
-    const { outcome } = book.apply(command, sample.entry);
-    library.checkBook(book);
-    return outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
-  } catch {
-    return FAILS;
-  }
-}
 
 type Store = raft.RaftStore<number, number>;
 const apply = ({ command }: { command: number }) => command;
@@ -145,23 +112,14 @@ async function expectAsReleased<Exports>(
   expect([now, FAILS]).toContain(before);
 }
 
-describe.each(releasesWith("betting-core.js.gz"))("as in %s", (release) => {
-  test("the book answers a command with a slip in any field", async () => {
-    const released = await releasedLibrary<Library>(release, "betting-core");
-    const samples = samplesOf(released, booksOf(release)).filter((_, at) => at % stride(11) === 0);
-    const changed = samples.flatMap((sample) =>
-      slipsOf(sample).flatMap(([slip, command]) => {
-        const name = `${sample.name} ${slip}`;
-        const before = answerOf(released, sample, command);
-        const now = before === FAILS ? FAILS : answerOf(core, sample, command);
-        const isCorrected = now !== FAILS && CORRECTED.some((names) => names.test(name));
-        return now === before || isCorrected ? [] : [`${name}: was ${before}, is ${now}`];
-      }),
-    );
-    expect(samples.length).toBeGreaterThan(45 / stride(11));
-    expect(changed).toEqual([]);
-  });
+const RELEASES = releasesWith("betting-core.js.gz");
 
+// Each release takes up to a minute, so released-slips.test.ts has the earlier ones, outside the gate.
+test("the book answers a command with a slip in any field as in the last release", async () => {
+  expect(await slipsAnsweredDifferently(RELEASES.at(-1)!)).toEqual([]);
+});
+
+describe.each(RELEASES)("as in %s", (release) => {
   test.each(Object.entries(READER_CALLS))("a reader refuses %s", async (_, call) => {
     await expectAsReleased(await releasedLibrary<Library>(release, "betting-core"), core, call);
   });

@@ -2,9 +2,9 @@
 
 # Each row is a pattern of paths, and its steps. All rows that match a path count, unless it has a row in `narrow`.
 needs=(
-  'packages/betting-core/*                     thorough archived acceptance-tiny'
-  'packages/raft-store/*                       thorough raft-store sim-mutants torture chaos'
-  'packages/node-server/*                      thorough archived node-server integration uws overload hostile'
+  'packages/betting-core/*                     thorough archived acceptance-tiny season'
+  'packages/raft-store/*                       thorough raft-store sim-mutants torture chaos season'
+  'packages/node-server/*                      thorough archived node-server integration uws overload hostile season'
   'packages/node-server/src/backup/*           stories lives burn'
   'packages/node-server/src/replication/*      acceptance-nats chaos'
   'packages/auth-server/*                      thorough auth-server sql integration browser'
@@ -20,6 +20,7 @@ needs=(
   '@(scripts|examples|bin|.ci)/*               thorough integration'
   '@(package.json|scripts/*.mjs)                npm-12 stranger'
   'docs/@(start/@(club|operator)|operate/@(install|backup|settings)).md  stranger'
+  '@(*.md|docs/*|scripts/@(site|manual|api-docs)/*|scripts/build-site.mjs|packages/web/*laboratory*)  site'
   'bench/*                                     benches'
   'test/world/*                                stories lives'
   'test/browser/*                              browser'

@@ -102,11 +102,12 @@ const wordsOf = (script: string, input = ""): string[] =>
   }).match(/\S+/g) ?? [];
 
 const [FEATURES, DESK] = ["packages/node-server/src/features", "packages/system/src/operator/desk"];
-const OF_NODE = "archived hostile integration node-server overload thorough uws".split(" ");
+const OF_NODE = "archived hostile integration node-server overload season thorough uws".split(" ");
 const OF_SYSTEM = "burn deployments integration lifecycle lives machines stories thorough".split(" ");
 
 test.each([
-  ["README.md", []],
+  ["LICENSE", []],
+  ["README.md packages/web/laboratory.config.ts", ["browser", "site", "thorough"]],
   ["packages/web/src/a.ts packages/sources/src/b.ts", ["browser", "integration", "thorough"]],
   ["test/trials/burn/main.ts test/trials/replay/main.ts", ["burn"]],
   ["package-lock.json", ["--all"]],
@@ -114,7 +115,7 @@ test.each([
     `${FEATURES}/customers/contract.ts ${FEATURES}/customers/routes.ts ${DESK}/customer-commands.ts ` +
       "packages/auth-server/description/accounts-api.json scripts/manual/examples.json " +
       "packages/node-server/description/node-api.json packages/node-server/test/http/money.test.ts",
-    ["archived", "integration", "node-server", "thorough"],
+    ["archived", "integration", "node-server", "site", "thorough"],
   ],
   [`${FEATURES}/bets/routes.ts`, OF_NODE],
   [`${FEATURES}/payments/move-money.ts`, OF_NODE],

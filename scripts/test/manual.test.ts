@@ -1,7 +1,10 @@
 // @module-tag feature
 // The parts that write the manual's reference, and copy its pages into the libraries' packages and the site.
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { withSlashes } from "@quorumbook/raft-store/platform";
 import { KINDS } from "@quorumbook/server-kit";
+import { projectRoot } from "@quorumbook/system/command";
 import { expect, test } from "vitest";
 import { anchorsOf, deadLinks } from "../manual/dead-links.ts";
 import { fieldsOf } from "../manual/fields.ts";
@@ -34,6 +37,15 @@ test("a link is dead without its file, or without its heading", () => {
     "README.md: there is no src/b.ts",
     "docs/a.md: there is no docs/b.md",
   ]);
+});
+
+test("the manual has no dead link", () => {
+  const files = globSync(["*.md", "docs/**/*.md", "packages/*/README.md"], { cwd: projectRoot });
+  const pages = new Map(
+    files.map((page) => [withSlashes(page), readFileSync(join(projectRoot, page), "utf8")]),
+  );
+  expect(pages.size).toBeGreaterThan(50);
+  expect(deadLinks(pages, (path) => existsSync(join(projectRoot, path)))).toEqual([]);
 });
 
 test("the sidebar follows the index, and a page that the index lacks joins its folder", () => {

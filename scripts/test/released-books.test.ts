@@ -12,7 +12,7 @@ import { goldenFiles } from "../released/golden-files.ts";
 import { releasedLibrary, releasesWith, storedText } from "../released/releases.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
-/** `npm test` replays a seventh of the short books, which are the examples of the rules. CI replays all books. */
+/** A quick run replays a seventh of the short books, which are the examples of the rules. CI replays all books. */
 const ENTRIES_MAX = budget(Infinity, Infinity, 40);
 const SHOWN = 3;
 

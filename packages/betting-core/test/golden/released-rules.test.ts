@@ -1,6 +1,6 @@
 // @module-tag compatibility
 // @module-tag long
-// The recorded books know only the examples that a release had, and `npm test` replays only some of them. So these stories
+// The recorded books know only the examples that a release had, and a quick run replays only some of them. So these stories
 // run on today's book and on each stored release at once, at the release's version. Both must decide every entry alike.
 
 import { describe, expect, test } from "vitest";

@@ -5,7 +5,8 @@ export const TOPICS = {
   "contributing/recipes": "contribute, extend the source code",
   "contributing/testing": "run the tests, test suite, chaos, fault injection, fuzzing, Jepsen",
   "guides/changes":
-    "event stream, change feed, change data capture, data warehouse, sync to a database, PostgreSQL, SQL, CRM, export all transactions, cursor, long polling",
+    "event stream, change feed, change data capture, data warehouse, sync to a database, PostgreSQL, SQL, CRM, export all transactions, cursor, long polling, " +
+    "webhooks, callback, push events to a URL, signature",
   "guides/chat-game":
     "embed as a library in an app, in memory without a server, openBookmaker, Discord or Twitch chat bot, custom question, bet on anything",
   "guides/clients":
@@ -54,7 +55,6 @@ export const TOPICS = {
     "other supported sports, American football, NFL, basketball, NBA, baseball, MLB, ice hockey, NHL, tennis, rugby, cricket, golf, darts, horse racing, esports, overtime",
   "guides/statements": "reconcile payments, reconciliation, bank statement",
   "guides/teams": "merge, split or rename a team, duplicate names, spelling, alias, crest",
-  "guides/webhooks": "webhooks, callback, push events to a URL, signature",
   "internals/architecture":
     "architecture, overview, how it works, internals, consistency guarantees, dependencies",
   "internals/performance":
@@ -96,12 +96,13 @@ export const TOPICS = {
   "operate/troubleshooting":
     "something is wrong, broken, problem, what to do, needs you, to-do list, alarm, recommended rules, dismiss advice",
   "operate/upgrading":
-    "breaking changes of the oldest releases, " +
     "upgrade or update to the latest or a new version or release, downtime, rollback, downgrade",
   "reference/account-routes": "authentication API, login endpoints",
   "reference/accumulators":
     "accumulator, void leg, bet builder, each-way, double, treble, Yankee, maximum payout",
   "reference/auditor": "auditor, regulator, audit trail, certification, GLI, ledger",
+  "reference/backup-rules":
+    "S3 request costs, free tier, upload interval, hanging NFS or network mount, erased data in backups",
   "reference/betting-rules":
     "house rules, types of bet or market, over under totals, Asian handicap, push, dead heat, non-runner, rule 4, abandoned or postponed match, void, refund, negative balance, currency, welcome gift, " +
     "late bets placed after kick-off, match began early, unconfirmed start time",
@@ -117,6 +118,7 @@ export const TOPICS = {
   "reference/liability": "exposure, bulk void, preview a settlement",
   "reference/match-model": "odds model, Poisson, expected goals, probabilities",
   "reference/messages": "WebSocket messages, events, protocol",
+  "reference/older-releases": "breaking changes of the oldest releases",
   "reference/pricing":
     "how odds or a cash-out are calculated, partial cash-out, pool, commission, overround, margin, dynamic odds, market maker, slippage",
   "reference/receipts": "verify a receipt, prove a bet, proof, tampering",

@@ -243,7 +243,7 @@ export const KINDS = {
     level: "fault",
     id: "backup: no sign of life",
     effect: UNNOTICED,
-    manual: "operate/backup.md#storage-requests",
+    manual: "reference/backup-rules.md#storage-requests",
   },
   unreconciled: {
     level: "fault",

@@ -18,7 +18,7 @@ needs=(
   '@(deploy|docs/operate|docs/security)/*      integration lifecycle machines deployments galera'
   '@(docs/start|docs/guides|test/integration)/*  integration'
   '@(scripts|examples|bin|.ci)/*               thorough integration'
-  '@(package.json|scripts/*.mjs)                npm-12 stranger'
+  '@(package.json|.npmrc|scripts/*.mjs|bin/*|.ci/toolchains.sh|packages/raft-store/src/platform/*.mjs)  toolchains stranger'
   'docs/@(start/@(club|operator)|operate/@(install|backup|settings)).md  stranger'
   '@(*.md|docs/*|scripts/@(site|manual|api-docs)/*|scripts/build-site.mjs|packages/web/*laboratory*)  site'
   'bench/*                                     benches'

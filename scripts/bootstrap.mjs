@@ -10,16 +10,22 @@ import { spawnSync } from "node:child_process";
 import { existsSync, linkSync, lstatSync, readFileSync, rmSync, unlinkSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { pinnedNode } from "../packages/raft-store/src/platform/pinned-node.mjs";
 import { installWords, provideExec, runScript } from "../packages/raft-store/src/platform/scripts.mjs";
 import { startTimeOf } from "../packages/raft-store/src/platform/start-time.mjs";
 import { PROCESSOR, SYSTEM } from "../packages/raft-store/src/platform/system.mjs";
 import { hashFiles } from "./set-up/hash-files.mjs";
 import { installedByNpm, toolFolders } from "./set-up/installed-by-npm.mjs";
+import { restorePrepareAfterFailedPack } from "./set-up/packed-manifest.mjs";
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const modules = join(root, "node_modules");
 const installStamp = join(modules, ".quorumbook-install");
 const webStamp = join(modules, ".quorumbook-web");
+/** Says that the last install could not get the pinned Node, so that not every start tries again. */
+const ownNodeStamp = join(modules, ".quorumbook-own-node");
+const pinned = pinnedNode();
+const pinnedProgram = pinned && join(modules, pinned.name, pinned.file);
 const lock = join(root, ".bootstrap-lock");
 const platform = `${SYSTEM}-${PROCESSOR}`;
 
@@ -30,13 +36,18 @@ if (major < 20)
 const wanted = process.argv.includes("--runtime") ? "runtime" : "tools";
 
 if (process.argv.includes("--check")) process.exit(installIsCurrent() ? 0 : 1);
-if (process.argv.includes("--if-missing") && existsSync(join(modules, ".bin"))) process.exit(0);
+restorePrepareAfterFailedPack(root);
+if (process.argv.includes("--if-missing") && existsSync(join(modules, ".bin"))) {
+  if (needsLink()) await withLock(linkPinnedNode);
+  process.exit(0);
+}
 
 // The page bundles the book, so a tool that serves no page would wait for its build after each change of a rule.
 const needsWeb = () => !process.argv.includes("--no-web") && !webIsCurrent();
 
-if (!installIsCurrent() || needsWeb()) {
+if (!installIsCurrent() || needsLink() || needsWeb()) {
   await withLock(() => {
+    linkPinnedNode();
     if (!installIsCurrent()) adoptInstall();
     if (!installIsCurrent()) install();
     if (needsWeb()) buildWeb();
@@ -50,6 +61,8 @@ function installIsCurrent() {
 
 /** What the last complete install has, unless the lockfile or the system has changed since. */
 function stamped() {
+  // `npm install --omit=optional` removes the pinned Node, and leaves the stamp.
+  if (lacksPinnedNode() && !existsSync(ownNodeStamp)) return undefined;
   const level = ["tools", "runtime"].find((one) => readOr(installStamp) === `${lockfileHash()} ${one}`);
   // `npm prune --omit=dev` removes the tools, and leaves the stamp.
   return level === "tools" && !existsSync(join(modules, "typescript")) ? "runtime" : level;
@@ -63,7 +76,7 @@ function stamp(level) {
 /** Takes what `npm install` or `npm ci` has installed, if that is complete. */
 function adoptInstall() {
   const level = installedByNpm(root);
-  if (level !== undefined && isNewEnough(pinnedVersion())) stamp(level);
+  if (level !== undefined && !lacksPinnedNode() && isNewEnough(pinnedVersion())) stamp(level);
 }
 
 function webIsCurrent() {
@@ -79,7 +92,7 @@ function install() {
     for (const folder of toolFolders(root)) rmSync(folder, { recursive: true, force: true });
     stamp("runtime");
   } else if (isInPlace) {
-    say("updating dependencies, because the lockfile has changed …");
+    say("updating dependencies, because they differ from the lockfile …");
     // If this is interrupted, the next set-up begins again with `npm ci`.
     rmSync(installStamp);
   } else {
@@ -97,8 +110,34 @@ function install() {
     "--no-fund",
     "--loglevel=error",
   ]);
+  linkPinnedNode();
   requireUsable();
+  rmSync(ownNodeStamp, { force: true });
+  if (lacksPinnedNode()) {
+    say(
+      `npm could not install ${pinned.name}, so this checkout uses your Node. To try again, delete node_modules.`,
+    );
+    writeFileSync(ownNodeStamp, "");
+  }
   stamp(wanted);
+}
+
+function lacksPinnedNode() {
+  return pinned !== undefined && !existsSync(pinnedProgram);
+}
+
+/** The pinned Node does not run everywhere, for example not on Alpine. A link would then hide the user's own. */
+function needsLink() {
+  if (pinned === undefined || existsSync(join(modules, ".bin", "node"))) return false;
+  return spawnSync(pinnedProgram, ["--version"]).status === 0;
+}
+
+/**
+ * Each system has its own package for the command `node`. At every install, npm 10 deletes the links of the packages
+ * that it skips, and with them the link of this system's package (npm/cli#4362).
+ */
+function linkPinnedNode() {
+  if (needsLink()) runNpm(["rebuild", pinned.name, "--ignore-scripts", "--bin-links"], "ignore");
 }
 
 /** npm reports success even if optional packages are missing, and the pinned Node is optional. */
@@ -118,7 +157,7 @@ function requireUsable() {
 function requirePinnedNode() {
   const [manager = "npm"] = process.env.npm_config_user_agent?.split("/") ?? [];
   const script = process.env.npm_lifecycle_event;
-  if (manager === "npm" || script === undefined || script === "prepare") return;
+  if (manager === "npm" || [undefined, "prepare", "prepack"].includes(script)) return;
   const version = nodeVersion(process.env.PATH);
   if (!isNewEnough(version))
     fail(
@@ -150,7 +189,7 @@ function buildWeb() {
 }
 
 /** Runs npm as this npm does, without the settings that an outer `npm run` leaves in the environment. */
-function runNpm(args) {
+function runNpm(args, stdout = 2) {
   const env = {};
   const kept =
     /^npm_config_(registry|.*proxy|cafile|ca|cache|userconfig|globalconfig|strict_ssl|_auth.*|\/\/.*)$/i;
@@ -159,7 +198,7 @@ function runNpm(args) {
   }
   const cli = process.env.npm_execpath;
   // Standard output belongs to the command that asked for the set-up (it may print JSON), so npm gets stderr.
-  const options = { cwd: root, env, stdio: ["ignore", 2, 2] };
+  const options = { cwd: root, env, stdio: ["ignore", stdout, 2] };
   const isNpm = cli && /npm-cli\.[cm]?js$/.test(cli);
   const result = isNpm
     ? spawnSync(process.execPath, [cli, ...args], options)

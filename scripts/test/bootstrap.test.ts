@@ -16,7 +16,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { waitFor } from "@quorumbook/test-support";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { startTimeOf } from "@quorumbook/raft-store/platform";
+import { pinnedNode, startTimeOf } from "@quorumbook/raft-store/platform";
 import { projectRoot } from "@quorumbook/system/command";
 import { importsOf } from "../tidy/imports-of.ts";
 import { readProject } from "../tidy/project-file.ts";
@@ -24,19 +24,27 @@ import { readProject } from "../tidy/project-file.ts";
 // Runs the real set-up on a minimal project, with a stand-in for npm.
 let root: string;
 
-/** Records its arguments. An install omits the package named in the file `left-out`. */
+const PINNED = `node_modules/${pinnedNode().name}/bin/node`;
+
+/** Records its arguments. An install omits what the file `left-out` names. npm 10 omits the link. */
 const NPM = `
   import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
   const [verb] = process.argv.slice(2);
   appendFileSync("asked", process.argv.slice(2).join(" ") + "\\n");
   const leftOut = existsSync("left-out") ? readFileSync("left-out", "utf8") : "";
+  const link = () => writeFileSync("node_modules/.bin/node", readFileSync("${PINNED}"), { mode: 0o755 });
   if (verb === "install" && leftOut === "tools") process.exit(1);
   if (verb === "ci" || verb === "install") {
     if (verb === "ci") rmSync("node_modules", { recursive: true, force: true });
     mkdirSync("node_modules/.bin", { recursive: true });
     if (leftOut !== "vite") mkdirSync("node_modules/vite", { recursive: true });
     if (process.argv.includes("--include=dev")) mkdirSync("node_modules/typescript", { recursive: true });
-    if (leftOut !== "node") writeFileSync("node_modules/.bin/node", readFileSync("pinned-node"), { mode: 0o755 });
+    rmSync("node_modules/.bin/node", { force: true });
+    mkdirSync("${dirname(PINNED)}", { recursive: true });
+    if (leftOut !== "node") writeFileSync("${PINNED}", readFileSync("pinned-node"), { mode: 0o755 });
+    if (leftOut !== "node" && leftOut !== "link") link();
+  } else if (verb === "rebuild") {
+    link();
   } else {
     if (existsSync("edit-during-build")) writeFileSync("packages/web/index.html", "edited");
     mkdirSync("packages/web/dist", { recursive: true });
@@ -210,7 +218,7 @@ describe("the tools for development", () => {
       "start",
     ]);
     const setsUpFirst =
-      /^(?:\w+=\S+ )?(?:npm (?:run|test) |\(node -e 0 |\(?node scripts\/(?:bootstrap|run)\.mjs)/;
+      /^(?:\w+=\S+ )?(?:npm (?:run|test) |\(node -e 0 |\(?node scripts\/(?:bootstrap|run|pack-hook)\.mjs)/;
     expect(named(setsUpFirst)).toEqual(Object.keys(scripts));
   });
 
@@ -263,11 +271,61 @@ describe("after npm's own install", () => {
       const packages = { ...LOCKED, "node_modules/node-elsewhere": undefined, ...changes };
       write("package-lock.json", JSON.stringify({ packages: LOCKED }));
       write("node_modules/.package-lock.json", JSON.stringify({ packages }));
-      write("node_modules/.bin/node", readFileSync(join(root, "pinned-node"), "utf8"), 0o755);
+      for (const path of [PINNED, "node_modules/.bin/node"])
+        write(path, readFileSync(join(root, "pinned-node"), "utf8"), 0o755);
       for (const [path, found] of Object.entries(packages)) if (found) write(`${path}/package.json`, "{}");
       expect([await npmCalls("--runtime"), await npmCalls()]).toEqual([ofStart, ofTests]);
     },
   );
+});
+
+describe.each(["v20.11.0", "v22.22.0"])("with Node %s, the link to the pinned Node", (own) => {
+  const REBUILD = expect.stringMatching(/^rebuild node-\S+ --ignore-scripts/);
+  const isLinked = () => existsSync(join(root, "node_modules/.bin/node"));
+  beforeEach(() => write("bin/node", `#!/bin/sh\necho ${own}\n`, 0o755));
+
+  it("is restored after each install of npm 10", async () => {
+    write("left-out", "link");
+    expect([await npmCalls("--runtime"), isLinked()]).toEqual([["ci --omit=dev", REBUILD], true]);
+    expect([await npmCalls(), isLinked()]).toEqual([["install --no-save --include=dev", REBUILD], true]);
+    write("package-lock.json", "{ }");
+    expect([await npmCalls(), isLinked()]).toEqual([["install --no-save --include=dev", REBUILD], true]);
+    expect(await npmCalls()).toEqual([]);
+  });
+
+  it.each([[[]], [["--if-missing"]]])(
+    "is restored in a complete install, with the flags %j",
+    async (flags) => {
+      await npmCalls();
+      rmSync(join(root, "node_modules/.bin/node"));
+      expect([await npmCalls(...flags), isLinked()]).toEqual([[REBUILD], true]);
+    },
+  );
+
+  it("comes back after the user's own install has removed the package", async () => {
+    await npmCalls();
+    for (const path of [PINNED, "node_modules/.bin/node"]) rmSync(join(root, path));
+    expect([await npmCalls(), isLinked()]).toEqual([["install --no-save --include=dev"], true]);
+  });
+});
+
+describe("a Node that is new enough", () => {
+  beforeEach(() => write("bin/node", "#!/bin/sh\necho v22.22.0\n", 0o755));
+
+  it("stands in if npm cannot install the pinned one, and the set-up says so once", async () => {
+    write("left-out", "node");
+    expect(await setUp("--no-web")).toMatchObject({
+      code: 0,
+      said: expect.stringContaining("uses your Node"),
+    });
+    expect(await setUp("--no-web")).toEqual({ code: 0, said: "", asked: [] });
+  });
+
+  it("is not hidden by a pinned one that cannot run here", async () => {
+    write("left-out", "link");
+    write("pinned-node", "#!/no/such/loader\n");
+    expect([await npmCalls(), await npmCalls()]).toEqual([["ci --include=dev"], []]);
+  });
 });
 
 it("a single command sets up a fresh clone, but leaves an older install alone", async () => {
@@ -336,7 +394,7 @@ it.each([
   ]);
 });
 
-it.each(["start", "demo", "test", "prepare"])(
+it.each(["start", "demo", "test", "prepare", "prepack"])(
   "`npm run %s` replaces a Node that another system has installed",
   (name) => {
     const { scripts } = JSON.parse(readFileSync(join(projectRoot, "package.json"), "utf8"));

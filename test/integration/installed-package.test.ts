@@ -1,5 +1,5 @@
 // @module-tag slow
-// The package as a user has it: packed, installed in an empty folder, and run from there. `.ci/npm-12.sh` installs it from Git.
+// The package as a user has it: packed, installed in an empty folder, and run from there. `.ci/toolchains.sh` installs it from Git.
 import { execFile } from "node:child_process";
 import { globSync } from "node:fs";
 import { cp, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";

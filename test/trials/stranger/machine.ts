@@ -21,8 +21,6 @@ const NPM_SETTINGS = ["registry", "cafile", "proxy", "https-proxy"];
 const WARNING = /\bwarn(?:ing)?[: ]/i;
 
 const ALWAYS_NAMED = [
-  // npm 11 lists the `prepare` of a tarball, although it would never run it.
-  /^npm warn install-scripts/,
   // The manual announces this one for Node 20.
   /this unit runs Node from a cache/,
   // Caddy warns of what it was asked to do, and of a certificate from its own authority.

@@ -130,7 +130,7 @@ function printBanner(port: number, { username, password }: AdminCredentials, dat
     "",
     "  Bet as a guest, then kill the leader: no bet goes missing. The matches are simulated, and the money is play money.",
     "",
-    `  To run the desk, sign in as admin: ${username}, password: ${password}`,
+    `  To run the desk, sign in. Username of the admin: ${username}, password: ${password}`,
     `  Ctrl-C stops the demo, and deletes its data in ${dataDir}`,
     "",
     ...commandTable([

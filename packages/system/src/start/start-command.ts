@@ -484,7 +484,9 @@ async function ensureAdmin(
   if (settings.admin !== undefined) {
     // The auth-server has made it at its start if there was no admin.
     const name = settings.admin.slice(0, settings.admin.indexOf(":"));
-    print(`admin: ${name}, unless an admin already existed (QUORUMBOOK_ADMIN creates only the first one)`);
+    print(
+      `username of the first admin: ${name}, unless an admin already existed (QUORUMBOOK_ADMIN creates only the first one)`,
+    );
     folder.rememberAdminMade();
     return undefined;
   }
@@ -492,7 +494,7 @@ async function ensureAdmin(
   try {
     const { username, password } = await createFirstAdmin(supervisor);
     folder.rememberAdminMade();
-    print(`admin: ${username}, password: ${password} (random; shown only once)`);
+    print(`username of the first admin: ${username}, password: ${password} (random; shown only once)`);
     return { username, password };
   } catch (error) {
     // The stop signal may have ended that command too. The next start creates the admin.

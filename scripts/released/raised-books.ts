@@ -22,6 +22,14 @@ export interface Change {
 /** A raise is meant to end this refusal. The others name a hash or a file that only the book without a raise has made. */
 const OF_THE_RECORDING = /: book_version → |→ preview_stale$|: previewHash$|^(storeSegment|recallGame)/;
 
+/** A book that has today's version by the middle of its log would be raised from that version to itself. */
+export function canBeRaised({ config, log }: RecordedBook): boolean {
+  const untilRaise = log.slice(0, Math.ceil(log.length / 2) + 1);
+  return (
+    createBook(config).version < BOOK_VERSION && untilRaise.every(([, , version]) => version < BOOK_VERSION)
+  );
+}
+
 export function firstChangeByRaise({ config, log }: RecordedBook): Change | undefined {
   const [kept, raised] = [createBook(config), createBook(config)];
   let from = kept.version;

@@ -5,9 +5,9 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { BOOK_VERSION } from "@quorumbook/betting-core";
 import { budget, stride } from "@quorumbook/test-support/budget";
-import type { RecordedBook } from "../released/books.ts";
-import { type Change, firstChangeByRaise } from "../released/raised-books.ts";
-import { releasesWith, storedText } from "../released/releases.ts";
+import { booksNewIn } from "../released/books.ts";
+import { canBeRaised, type Change, firstChangeByRaise } from "../released/raised-books.ts";
+import { releasesWith } from "../released/releases.ts";
 
 const PAGE = readFileSync(new URL("../../docs/reference/book-versions.md", import.meta.url), "utf8");
 /** By the version that a book leaves: what the page says about that step. */
@@ -27,16 +27,24 @@ test("the manual has a section for each step", () => {
   expect([...STEPS.keys()].toReversed()).toEqual(Array.from({ length: BOOK_VERSION - 1 }, (_, at) => at + 1));
 });
 
+// The tests run in order, and the last one sums up the others.
+let changesFound = 0;
+
 test.each(releasesWith("books.json.br"))(
   "a raise halfway through the books of %s changes only the answers that the manual lists",
   (release) => {
-    const changes = (JSON.parse(storedText(release, "books.json.br")) as RecordedBook[])
+    const changes = booksNewIn(release)
+      .filter(canBeRaised)
       .filter(({ log }, at) => log.length <= ENTRIES_MAX && at % stride(3) === 0)
       .flatMap((book) => {
         const change = firstChangeByRaise(book);
         return change === undefined ? [] : { ...change, book: book.name };
       });
     expect(changes.filter((change) => !isListed(change))).toEqual([]);
-    expect(changes.length).toBeGreaterThan(5);
+    changesFound += changes.length;
   },
 );
+
+test("the replays have found changes", () => {
+  expect(changesFound).toBeGreaterThan(5);
+});

@@ -7,6 +7,7 @@ import { WAIT_MS } from "@quorumbook/test-support";
 import { PATIENCE_MS } from "@quorumbook/test-support/budget";
 import { whyNoUws } from "@quorumbook/test-support/uws";
 import { poolWithUws } from "@quorumbook/test-support/uws-pool";
+import { changedFiles, READ_BY_MANY } from "./scripts/run-tests/changed-files.ts";
 import { isLinux, taggedFiles, TAGS } from "./scripts/run-tests/tags.ts";
 
 const source = ["@quorumbook/source"];
@@ -67,6 +68,8 @@ export default defineConfig({
     // Unless told, vitest leaves one core idle: half of a machine that has two.
     maxWorkers: "100%",
     tags,
+    forceRerunTriggers: READ_BY_MANY,
+    experimental: { vcsProvider: changedFiles },
     coverage: {
       include: ["packages/*/src/**/*.ts"],
       reporter: ["text-summary", "html"],

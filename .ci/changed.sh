@@ -1,26 +1,28 @@
-# Which steps a change needs besides the gate.
+# Which steps a change needs besides the gate. Every change needs `changed-unit`, in which vitest chooses the long unit
+# tests by their imports, and by scripts/run-tests/changed-files.ts. The rows here name the other steps.
 
 # Each row is a pattern of paths, and its steps. All rows that match a path count, unless it has a row in `narrow`.
 needs=(
-  'packages/betting-core/*                     thorough archived acceptance-tiny season'
-  'packages/raft-store/*                       thorough raft-store sim-mutants torture chaos season'
-  'packages/node-server/*                      thorough archived node-server integration uws overload hostile season'
+  'packages/betting-core/*                     changed-archived acceptance-tiny season'
+  'packages/raft-store/*                       raft-store sim-mutants torture chaos season'
+  'packages/node-server/*                      changed-archived node-server integration uws overload hostile season'
   'packages/node-server/src/backup/*           stories lives burn'
   'packages/node-server/src/replication/*      acceptance-nats chaos'
-  'packages/auth-server/*                      thorough auth-server sql integration browser'
+  'packages/auth-server/*                      auth-server sql integration browser'
   'packages/auth-server/src/storage/*          galera-races galera'
   'packages/entry-point/*                      stories integration hostile chaos'
-  'packages/server-kit/*                       thorough node-server auth-server integration'
-  'packages/system/*                           thorough stories lives integration lifecycle machines deployments burn'
-  'packages/client/*                           thorough integration browser'
-  'packages/sources/*                          thorough integration'
-  'packages/web/*                              thorough browser'
+  'packages/server-kit/*                       node-server auth-server integration'
+  'packages/system/*                           stories lives integration lifecycle machines deployments burn'
+  'packages/client/*                           integration browser'
+  'packages/sources/*                          integration'
+  'packages/web/*                              browser'
   '@(deploy|docs/operate|docs/security)/*      integration lifecycle machines deployments galera'
   '@(docs/start|docs/guides|test/integration)/*  integration'
-  '@(scripts|examples|bin|.ci)/*               thorough integration'
+  '@(scripts|examples|bin|.ci)/*               integration'
   '@(package.json|.npmrc|scripts/*.mjs|bin/*|.ci/toolchains.sh|packages/raft-store/src/platform/*.mjs)  toolchains stranger'
   'docs/@(start/@(club|operator)|operate/@(install|backup|settings)).md  stranger'
   '@(*.md|docs/*|scripts/@(site|manual|api-docs)/*|scripts/build-site.mjs|packages/web/*laboratory*)  site'
+  '.github/*                                   workflow'
   'bench/*                                     benches'
   'test/world/*                                stories lives'
   'test/browser/*                              browser'
@@ -29,13 +31,13 @@ needs=(
 
 # These rows replace those above. They leave out what the load tests and the tests of recovery exercise: the routes
 # of bets and of operators, and the commands that operators run.
-route_steps='thorough archived node-server integration'
+route_steps='changed-archived node-server integration'
 narrow=(
   "packages/node-server/src/features/!(bets|cluster|check|reconciliation)/@(contract|routes|schemas).ts  $route_steps"
   "packages/node-server/@(description/*|test/http/*.test.ts)  $route_steps"
   # This file is generated, and changes with each new recording of the examples.
-  'packages/auth-server/description/accounts-api.json  thorough integration'
-  'packages/system/src/operator/desk/!(desk|approve|freeze|guards|invite|key|reconcile|rules)-command?(s).ts  thorough integration'
+  'packages/auth-server/description/accounts-api.json  integration'
+  'packages/system/src/operator/desk/!(desk|approve|freeze|guards|invite|key|reconcile|rules)-command?(s).ts  integration'
 )
 
 # Prints the steps of the rows that match a path.
@@ -56,6 +58,7 @@ changed_since() {
 steps_for_paths() {
   local path
   while read -r path; do
+    if [[ -n $path ]]; then echo changed-unit; fi
     steps_in_rows "$path" "${narrow[@]}" | grep . || steps_in_rows "$path" "${needs[@]}"
     if [[ $path =~ ^test/trials/([^/]+)/ ]] && is_among "${BASH_REMATCH[1]}" "$@"; then echo "${BASH_REMATCH[1]}"; fi
   done | LC_ALL=C sort -u

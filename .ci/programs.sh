@@ -58,6 +58,13 @@ set_up_with_npm_10() {
   test -x node_modules/.bin/node
 }
 
+check_workflow() {
+  local home="${TMPDIR:-/tmp}/quorumbook-actionlint"
+  PATH="$PATH:$home/bin"
+  command -v actionlint >/dev/null || twice conda_install "$home" actionlint || echo "skipped: actionlint could not be installed"
+  actionlint
+}
+
 twice() {
   "$@" || { echo "This failed, and gets a second try: $*" && "$@"; }
 }

@@ -25,18 +25,20 @@ choose_steps() {
   case "$*" in
     --list) list_steps "${all[@]}" && exit ;;
     --help | -h) sed -n '2,/^set /s/^# \?//p' .ci/run && exit ;;
-    --all | '--all --resume' | '--resume --all')
+    --all | '--all --resume' | '--resume --all' | '--all --json')
       lanes=2
       for name in "${names[@]}"; do is_among "$name" "${excerpts[@]}" || chosen+=("$name"); done
+      if is_among --json "$@"; then printf '"%s"\n' "${chosen[@]}" | paste -sd, | sed 's/.*/[&]/' && exit; fi
       if is_among --resume "$@"; then resume_steps "${chosen[@]}"; fi
       ;;
     --changed | '--changed '*)
       local paths
-      paths=$(changed_since "${2:-main}") || exit 2
+      since=${2:-main}
+      paths=$(changed_since "$since") || exit 2
       mapfile -t chosen < <(steps_for_paths "${names[@]}" <<<"$paths")
-      if ((${#chosen[@]} == 0)); then echo "The changes since ${2:-main} need only the gate." && exit; fi
+      if ((${#chosen[@]} == 0)); then echo "The changes since $since need only the gate." && exit; fi
       if is_among --all "${chosen[@]}"; then chosen=(--all); fi
-      echo "The changes since ${2:-main} need: .ci/run ${chosen[*]}"
+      echo "The changes since $since need: .ci/run ${chosen[*]}"
       choose_steps "${chosen[@]}"
       return
       ;;

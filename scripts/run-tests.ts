@@ -1,6 +1,6 @@
 // `npm test` and `npm run test:all`: runs the test groups one after another, and says what is left out.
 // `--tag=NAME` stands for the files with that tag, and `--budgeted` for the long ones and those with a budget of random cases.
-// `--rotation[=N]` stands for a slice of what the gate otherwise leaves out. Other arguments are passed to vitest.
+// `--rotation[=N]` stands for a slice of what the gate otherwise leaves out. Other arguments, such as `--changed=REV`, are passed to vitest.
 // The last line is "N passed, N failed". It exits with 1 only after failures that a stall could explain.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -49,8 +49,9 @@ await runCommand("test", async () => {
   for (const error of fatal.slice(0, SHOWN)) tell(`no second try: ${error}`);
   const others = results.flatMap((verdict) => verdict.firstErrors).filter((error) => !fatal.includes(error));
   for (const error of others.slice(0, SHOWN)) tell(`first error: ${error}`);
-  // A complete run fails if it skipped tests. Any run fails if it found none.
-  const incomplete = (all && filtersOf(passedOn).length === 0 && skipped.length > 0) || passed + failed === 0;
+  // A complete run fails if it skipped tests. Any run fails if it found none, unless a change has chosen them.
+  const isEmpty = passed + failed === 0 && !passedOn.some((one) => one.startsWith("--changed"));
+  const incomplete = (all && filtersOf(passedOn).length === 0 && skipped.length > 0) || isEmpty;
   if (incomplete)
     tell(passed + failed === 0 ? "no test was run" : "tests were skipped, so the run has failed");
   const failures = failed + (incomplete ? Math.max(1, skipped.length) : 0);

@@ -26,6 +26,7 @@ test("the gate runs its own steps, and --all runs whole steps in the place of th
   };
   expect(runSteps(lists).begun).toEqual(["both", "excerpt"]);
   expect(runSteps(lists, "--all").begun).toEqual(["both", "whole"]);
+  expect(JSON.parse(runSteps(lists, "--all", "--json").stdout)).toEqual(["both", "whole"]);
   expect(runSteps(lists, "--list").stdout).toMatch(/gate:\n.*both.*\n.*excerpt.*\n.*--all.*\n.*whole/);
 });
 
@@ -102,20 +103,25 @@ const wordsOf = (script: string, input = ""): string[] =>
   }).match(/\S+/g) ?? [];
 
 const [FEATURES, DESK] = ["packages/node-server/src/features", "packages/system/src/operator/desk"];
-const OF_NODE = "archived hostile integration node-server overload season thorough uws".split(" ");
-const OF_SYSTEM = "burn deployments integration lifecycle lives machines stories thorough".split(" ");
+const OF_NODE = "changed-archived changed-unit hostile integration node-server overload season uws".split(
+  " ",
+);
+const OF_SYSTEM = "burn changed-unit deployments integration lifecycle lives machines stories".split(" ");
 
 test.each([
-  ["LICENSE", []],
-  ["README.md packages/web/laboratory.config.ts", ["browser", "site", "thorough"]],
-  ["packages/web/src/a.ts packages/sources/src/b.ts", ["browser", "integration", "thorough"]],
-  ["test/trials/burn/main.ts test/trials/replay/main.ts", ["burn"]],
-  ["package-lock.json", ["--all"]],
+  ["", []],
+  ["LICENSE", ["changed-unit"]],
+  [".github/workflows/ci.yml", ["changed-unit", "workflow"]],
+  ["scripts/set-up/hash-files.mjs", ["changed-unit", "integration", "stranger", "toolchains"]],
+  ["README.md packages/web/laboratory.config.ts", ["browser", "changed-unit", "site"]],
+  ["packages/web/src/a.ts packages/sources/src/b.ts", ["browser", "changed-unit", "integration"]],
+  ["test/trials/burn/main.ts test/trials/replay/main.ts", ["burn", "changed-unit"]],
+  ["package-lock.json", ["--all", "changed-unit"]],
   [
     `${FEATURES}/customers/contract.ts ${FEATURES}/customers/routes.ts ${DESK}/customer-commands.ts ` +
       "packages/auth-server/description/accounts-api.json scripts/manual/examples.json " +
       "packages/node-server/description/node-api.json packages/node-server/test/http/money.test.ts",
-    ["archived", "integration", "node-server", "site", "thorough"],
+    ["changed-archived", "changed-unit", "integration", "node-server", "site"],
   ],
   [`${FEATURES}/bets/routes.ts`, OF_NODE],
   [`${FEATURES}/payments/move-money.ts`, OF_NODE],

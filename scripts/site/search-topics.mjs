@@ -122,6 +122,7 @@ export const TOPICS = {
   "reference/pricing":
     "how odds or a cash-out are calculated, partial cash-out, pool, commission, overround, margin, dynamic odds, market maker, slippage",
   "reference/receipts": "verify a receipt, prove a bet, proof, tampering",
+  "reference/restore-rules": "receipts after a restore, delete a replaced book, before-fresh copies",
   "reference/routes": "REST or HTTP API reference, list of all endpoints",
   "reference/settings": "list of all settings, environment variables, defaults, port",
   "reference/shapes": "JSON schema, response fields",

@@ -1,6 +1,20 @@
 // The routes of both servers by subject, each with the sentences that its declaration implies.
-import { ROUTE_LIST as ACCOUNT_ROUTES, type Route as AccountRoute, rolesOf } from "@quorumbook/auth-server";
-import { isAllowed, isInScope, ROLES, type Route, ROUTE_LIST, SCOPES } from "@quorumbook/node-server";
+import {
+  ROUTE_LIST as ACCOUNT_ROUTES,
+  repeatOf as accountRepeatOf,
+  type Route as AccountRoute,
+  rolesOf,
+} from "@quorumbook/auth-server";
+import {
+  isAllowed,
+  isInScope,
+  repeatOf,
+  ROLES,
+  type Route,
+  ROUTE_LIST,
+  SCOPES,
+} from "@quorumbook/node-server";
+import type { Repeat } from "@quorumbook/server-kit";
 import type { Schema } from "./fields.ts";
 import { code, either, prose } from "./markdown.ts";
 
@@ -16,6 +30,7 @@ export interface DeclaredRoute {
   readonly redirect?: string;
   /** Who may call it, and what else the server asks of the caller. */
   readonly conditions: readonly string[];
+  readonly repeat?: Repeat | undefined;
 }
 
 export type Subjects = ReadonlyMap<string, readonly DeclaredRoute[]>;
@@ -57,7 +72,7 @@ const ACCOUNT_SUBJECTS = {
 };
 
 export function bookRoutes(): Subjects {
-  return bySubject<Route>(ROUTE_LIST, BOOK_SUBJECTS, (route, name) => [
+  return bySubject<Route>(ROUTE_LIST, BOOK_SUBJECTS, repeatOf, (route, name) => [
     callersOf(route, !name.startsWith("GET ")),
     ...("key" in route ? conditionsOfWrite(route) : []),
     ...("preview" in route ? ["It changes nothing."] : []),
@@ -67,7 +82,7 @@ export function bookRoutes(): Subjects {
 }
 
 export function accountRoutes(): Subjects {
-  return bySubject<AccountRoute>(ACCOUNT_ROUTES, ACCOUNT_SUBJECTS, (route) => {
+  return bySubject<AccountRoute>(ACCOUNT_ROUTES, ACCOUNT_SUBJECTS, accountRepeatOf, (route) => {
     const guard = "secondPerson" in route ? route.secondPerson : undefined;
     return [
       accountCallersOf(route),
@@ -115,6 +130,7 @@ function conditionsOfWrite({ key, secondPerson }: Extract<Route, { key: string }
 function bySubject<Declared extends Omit<DeclaredRoute, "name" | "conditions">>(
   features: readonly Readonly<Record<string, Declared>>[],
   patterns: Readonly<Record<string, RegExp>>,
+  repeatOfRoute: (route: Declared) => Repeat | undefined,
   conditionsOf: (route: Declared, name: string) => string[],
 ): Subjects {
   const subjects = new Map(Object.keys(patterns).map((subject) => [subject, [] as DeclaredRoute[]]));
@@ -127,7 +143,9 @@ function bySubject<Declared extends Omit<DeclaredRoute, "name" | "conditions">>(
     const [best] = ends.toSorted((one, other) => other.end - one.end);
     if (best === undefined) throw new Error(`Give ${name} a subject in scripts/manual/declared-routes.ts.`);
     const conditions = conditionsOf(route, name);
-    subjects.get(best.subject)!.push({ ...route, name, summary: prose(route.summary), conditions });
+    subjects
+      .get(best.subject)!
+      .push({ ...route, name, summary: prose(route.summary), conditions, repeat: repeatOfRoute(route) });
   }
   // The routes of the staff follow those of the customers, and sort keeps the order of the contracts.
   const rank = ({ name }: DeclaredRoute): number => Number(name.includes("/api/admin/"));

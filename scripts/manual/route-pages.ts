@@ -1,4 +1,5 @@
 // The page of a server's routes: an index, and each route with its callers, fields and example.
+import { describeRepeat } from "@quorumbook/server-kit";
 import { slugOf } from "./dead-links.ts";
 import type { DeclaredRoute, Subjects } from "./declared-routes.ts";
 import type { Exchange } from "./examples.ts";
@@ -33,6 +34,11 @@ export function headerSection({ paths, components }: OpenApi): string {
     ...parameters
       .filter((each) => each.in === "header")
       .map(({ name, description }) => [name, description] as const),
+    // Its description differs between routes.
+    [
+      "Idempotency-Key",
+      "Names a write, in 8 to 64 URL-safe characters. Each route says under Retries what a retry with the same key gets",
+    ],
   ]);
   const line = (name: string, description?: string): string => `- ${code(name)}: ${prose(description)}`;
   return paragraphs([
@@ -59,6 +65,7 @@ function section(route: DeclaredRoute, shapes: Shapes, example: Exchange | undef
     route.summary,
     passage(route.description),
     `**Who:** ${route.conditions.join(" ")}`,
+    route.repeat === undefined ? "" : `**Retries:** ${describeRepeat(route.repeat)}`,
     listed("**Path:**", route.params),
     listed("**Query:**", route.query),
     listed(`**Body:** ${prose(body?.description)}`.trim(), body),

@@ -20,7 +20,7 @@ export { createAccessTokens } from "./tokens/access-tokens.ts";
 export { keyFolderOf, readKeys } from "./tokens/key-store.ts";
 export { ROTATION_LEAD } from "./tokens/signing-keys.ts";
 export { unixMillis, type UserId, wallClock } from "./units.ts";
-export type { Route } from "./contract/route.ts";
+export { repeatOf, type Route } from "./contract/route.ts";
 export { ROUTE_LIST } from "./route-list.ts";
 export { rolesOf } from "./contract/rights.ts";
 export type { AccountChange, AccountsDifference, Revocation } from "./ended/compare-accounts.ts";

@@ -17,6 +17,7 @@ import { newKey } from "./new-key.ts";
 import { NoAnswer } from "./no-answer.ts";
 import { PasswordSession } from "./password-session.ts";
 import { leavesOutcomeOpen, networkProblem, type Problem } from "./problem.ts";
+import { SENT_ONCE } from "./sent-once.ts";
 import { after, timeLimit, wait } from "./timers.ts";
 import type {
   BetOrder,
@@ -63,7 +64,7 @@ type Decided<Name extends RouteName> = Exclude<
   { readonly waiting: { readonly decideAt: string } }
 >;
 
-/** Every write to the book takes a key, as its contract demands. The writes of the other servers take none. */
+/** Only game nodes know a retry by its key. */
 const WITHOUT_KEY = /^\w+ \/api\/(?:auth|demo)\//;
 const TIMEOUT_MS = 10_000;
 
@@ -143,8 +144,8 @@ export class QuorumbookClient {
   }
 
   /**
-   * Sends any write, and repeats it under one key until it is accepted or refused. A write to the accounts takes no key,
-   * so it is `undecided` as soon as an attempt may have taken effect.
+   * Sends any write, and repeats it under one key until it is accepted or refused. A write that must be sent once, such
+   * as one to the accounts or to the cluster's members, is `undecided` as soon as an attempt may have taken effect.
    *
    * @example
    * const client = new QuorumbookClient({ url: "http://127.0.0.1:8080" });
@@ -158,7 +159,8 @@ export class QuorumbookClient {
     options?: WriteOptions,
   ): Promise<Decision<Decided<Name>> & { readonly key: string }> {
     const { key = newKey(), goOn = () => true, shouldRetry = goOn } = options ?? {};
-    const isSafe = (problem: Problem): boolean => !WITHOUT_KEY.test(route) || !leavesOutcomeOpen(problem);
+    const isSentOnce = WITHOUT_KEY.test(route) || SENT_ONCE.includes(route);
+    const isSafe = (problem: Problem): boolean => !isSentOnce || !leavesOutcomeOpen(problem);
     const decision = await this.#once(() => this.commands.call(route, request, key), {
       ...options,
       shouldRetry: (problem) => isSafe(problem) && shouldRetry(problem),

@@ -4,3 +4,4 @@ export { Gateway } from "./gateway.ts";
 export { onReload } from "./on-reload.ts";
 export { runGateway } from "./run-gateway.ts";
 export { addressText, type GatewaySettings, readGatewaySettings, VARIABLES } from "./settings.ts";
+export { kindOf } from "./repeat-rules.ts";

@@ -1,12 +1,17 @@
-// Which requests may go to a second node, and how long an answer may take. deploy/nginx has the same rules.
+// Which requests may go to a second node, and how long an answer may take. deploy/nginx has its own rules, which are
+// stricter. A test compares both with what the routes' contracts declare.
 import type { Incoming } from "./exchange.ts";
 
 /** `read` changes nothing. `keyed` takes effect once, however often it is sent. `once` must not be sent twice. */
 export type RequestKind = "read" | "keyed" | "once";
 
 const READ_METHODS = new Set(["GET", "HEAD", "OPTIONS"]);
-/** Routes that take an Idempotency-Key and ignore it. A path with an escape could be one of them. */
-const KEY_IGNORED = /^\/api\/(?:auth\/|cluster\/|fixtures\/?(?:\?|$))|^[^?]*%/;
+/**
+ * Routes that ignore an Idempotency-Key. Imports are among them, because nodes before release 1.0.0 ignore theirs. A path
+ * with an escape could be any of these.
+ */
+const KEY_IGNORED =
+  /^\/api\/(?:auth\/|cluster\/|admin\/payout-hold\/|room\/refill|fixtures\/?(?:\?|$))|^[^?]*%/;
 const LONG_RUNNING =
   /^(?:POST \/api\/(?:fixtures|admin\/payments\/reconcile|cluster\/snapshot)|GET \/api\/cluster\/(?:backup|archive\/\d+))(?:\?|$)/;
 

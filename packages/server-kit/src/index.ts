@@ -152,6 +152,7 @@ export { type Job, Jobs } from "./jobs.ts";
 export { JobStates } from "./job-states.ts";
 export { backoffMs } from "./backoff.ts";
 export { Caller, CallError, directCaller } from "./caller.ts";
+export { describeRepeat, type Repeat } from "./repeat.ts";
 export { LogLimit } from "./log-limit.ts";
 export { GUEST_PREFIX, readRoom, ROOM, SIMULATED_PREFIX } from "./room.ts";
 export { isFromThisMachine } from "./this-machine.ts";

@@ -1,5 +1,6 @@
 // Gives each operation of an OpenAPI document what the manual's reference says of it: its subject, its callers and an example.
 import {
+  describeRepeat,
   mapOperations,
   mapValues,
   type OpenApiDocument,
@@ -32,7 +33,7 @@ export function withManual(document: object, subjects: Subjects): Described {
     document as OpenApiDocument,
     (operation, method, path): DescribedOperation => {
       const name = `${method.toUpperCase()} ${path}`;
-      const { subject, description, conditions } = routes.get(name)!;
+      const { subject, description, conditions, repeat } = routes.get(name)!;
       const { requestBody, responses = {} } = operation;
       const recorded = examples[name];
       // The guide's bodies fit a new book, so they work as they stand.
@@ -40,7 +41,9 @@ export function withManual(document: object, subjects: Subjects): Described {
       const who = `**Who:** ${conditions.join(" ").replaceAll(/\[([^\]]+)\]\([^)]+\)/g, "$1")}`;
       return {
         ...operation,
-        description: description === undefined ? who : `${description}\n\n${who}`,
+        description: [description, repeat && `**Retries:** ${describeRepeat(repeat)}`, who]
+          .filter(Boolean)
+          .join("\n\n"),
         "x-subject": subject,
         ...(requestBody && { requestBody: withExample(requestBody, body) }),
         responses: mapValues(responses, (response, status) =>

@@ -1,5 +1,6 @@
 // One route as data: what it takes and answers, and who may call it. The server's checks, OpenAPI, the client's types
 // and what a page offers all follow from it.
+import type { Repeat } from "@quorumbook/server-kit";
 import type { TSchema } from "typebox";
 import type { ProblemCode } from "../http/problem.ts";
 import type { Scope } from "../tokens/program-key.ts";
@@ -66,6 +67,12 @@ interface Write {
 }
 
 export type Route = (Shape & Guard) | (Shape & Guard & Write);
+
+/** It is undefined for a read. All writes are alike, since none of them reads an `Idempotency-Key`. */
+export function repeatOf(route: Route): Repeat | undefined {
+  if (!("secondPerson" in route)) return undefined;
+  return { is: "unsafe", because: "the auth server does not recognise a retry" };
+}
 
 /** Routes by method and path. */
 export type Routes = { readonly [name: `GET ${typeof PREFIX}/${string}`]: Shape & Guard } & {

@@ -2,7 +2,7 @@
 import type { FastifyReply, FastifyRequest, FastifySchema } from "fastify";
 import { Type } from "typebox";
 import type { AnswerOf, RequestOf } from "../contract/index.ts";
-import { PREFIX, type Route } from "../contract/route.ts";
+import { PREFIX, repeatOf, type Route } from "../contract/route.ts";
 import { rolesOf } from "../contract/rights.ts";
 import type { App } from "./fastify-types.ts";
 import { PROBLEMS, type ProblemCode } from "./problem.ts";
@@ -54,7 +54,12 @@ export function serve<Declared extends Record<string, Route>>(
 
 function schemaOf(route: Route): FastifySchema {
   const { summary, description, params, query, body, answer, status = 200, mayBeEmpty, redirect } = route;
-  const named = { summary, ...(description !== undefined && { description }) };
+  const repeat = repeatOf(route);
+  const named = {
+    summary,
+    ...(description !== undefined && { description }),
+    ...(repeat && { "x-repeat": repeat.is }),
+  };
   if (redirect !== undefined)
     return {
       ...named,

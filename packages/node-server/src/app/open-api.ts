@@ -1,6 +1,8 @@
 // The OpenAPI 3.1 description: made from the schemas that validate, plus the headers that the hooks read.
 import type { SwaggerTransform } from "@fastify/swagger";
-import { Type } from "typebox";
+import { describeRepeat, type Repeat } from "@quorumbook/server-kit";
+import { type TSchema, Type } from "typebox";
+import { repeatOf } from "../contract/route.ts";
 import { closed, IdempotencyKey, Index } from "../contract/scalars.ts";
 import { VERSION } from "../version.ts";
 
@@ -36,15 +38,18 @@ export const openApi = {
 
 const TAGS = { anyone: "anyone", user: "bettors", admin: "admins", operator: "operators" } as const;
 
-const RequestKey = Type.With(IdempotencyKey, {
-  description: "A retry with the same key gets the first outcome. It has 8 to 64 URL-safe characters",
-});
+function keyHeader(need: "optional" | "required", repeat: Repeat): TSchema {
+  const description = `${describeRepeat(repeat)} A key has 8 to 64 URL-safe characters`;
+  const header = Type.With(IdempotencyKey, { description });
+  return need === "required" ? header : Type.Optional(header);
+}
 
 const optional = (description: string) => Type.Optional(Type.String({ description }));
 
 /** Adds to a route's description what its configuration says of token, key and index. */
 export const withHeaders: SwaggerTransform = ({ schema, url, route }) => {
   const { guard, key, shared } = route.config ?? {};
+  const repeat = repeatOf(route.config ?? {});
   const access = guard?.access ?? "anyone";
   const headers = {
     "Book-Min-Index": Type.Optional(
@@ -52,7 +57,7 @@ export const withHeaders: SwaggerTransform = ({ schema, url, route }) => {
     ),
     "Book-Id": optional("The history that the request's ids belong to"),
     "X-Request-Id": optional("Names the request in the logs"),
-    ...(key && { "Idempotency-Key": key === "required" ? RequestKey : Type.Optional(RequestKey) }),
+    ...(key && repeat && { "Idempotency-Key": keyHeader(key, repeat) }),
     ...(key &&
       access === "admin" && { "Book-Approval": optional("The approval of another admin's request") }),
     ...(url.startsWith("/api/cluster") && {
@@ -66,6 +71,7 @@ export const withHeaders: SwaggerTransform = ({ schema, url, route }) => {
       ...schema,
       tags: [TAGS[access]],
       headers: closed(headers),
+      ...(repeat && { "x-repeat": repeat.is }),
       ...(access !== "anyone" && { security: [{ token: [] }] }),
       // The empty way says that the token is optional. Generated clients then send it, as a private book needs.
       ...(guard?.access === "anyone" &&

@@ -38,6 +38,13 @@ export const PROBLEM_FACTS = {
     approval: Type.String({ description: "Another admin sends the request with this as Book-Approval" }),
     inboxId: Type.Optional(Type.Integer({ description: "The id of its entry in the inbox, if it has one" })),
   },
+  already_done: {
+    sameRequest: Type.Optional(
+      Type.Boolean({
+        description: "True if the write had this path and body. It is absent if the node cannot tell",
+      }),
+    ),
+  },
   limit_reached: {
     limit: Type.Enum(["deposit", "stake", "loss"]),
     window: Type.Enum(["day", "week", "month"]),

@@ -398,6 +398,14 @@ export const PROBLEMS = {
     cause: "The idempotency key was used with another body or route.",
     advice: "The first request may have succeeded. Retry it unchanged to learn its outcome.",
   },
+  already_done: {
+    status: 409,
+    title: "The write of this key was done",
+    cause:
+      "A request that needs [two admins](docs/security/two-admins.md#retry-a-request) came with an idempotency key whose write was already done.",
+    advice:
+      "If you were retrying, treat it as a success, and read the result. Send another request with a new key.",
+  },
   archive_forgotten: {
     status: 410,
     title: "The records were deleted",

@@ -4,7 +4,6 @@ import type { RouteRequest } from "../http/route-request.ts";
 import type { AccessLog } from "../security/access-log.ts";
 import type { ProgramKeys } from "../security/program-keys.ts";
 import type { RateLimiter } from "../security/rate-limiter.ts";
-import type { Approved } from "../security/second-person.ts";
 import type { TokenVerifier } from "../security/token-verifier.ts";
 import type { BookServices } from "./book-services.ts";
 
@@ -17,7 +16,8 @@ export interface AccessServices extends BookServices {
   /** The steps before and after a request that may need a second person. */
   readonly approvals: {
     requireSecondPerson(request: RouteRequest, services: AccessServices): Promise<void> | undefined;
-    closeEntry(services: BookServices, approved: Approved, status: number, body: unknown): Promise<void>;
+    /** It sets `request.approved` to null. */
+    endApproved(services: BookServices, request: RouteRequest, status: number, body: unknown): Promise<void>;
   };
   /** The pages of these other origins may use the API. */
   readonly apiOrigins?: readonly string[] | undefined;

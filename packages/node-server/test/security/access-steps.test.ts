@@ -201,7 +201,7 @@ describe("a second admin", () => {
     [{ ready: false }, 1],
     [{ ready: false, halt: {} }, 0],
   ])("is asked for by a node that is %j after %i waits for the log", async (status, waits) => {
-    const { send, barrier } = start(["bankroll"], { log: { status: () => status } });
+    const { send, barrier } = start(["bankroll"], { log: { now: () => KICK_OFF, status: () => status } });
     expect(await send(requestOf(GUARDED))).toMatchObject({
       detail: expect.stringContaining("waits in the inbox"),
       facts: { inboxId: 3 },

@@ -191,13 +191,14 @@ it("a book of version 3 gets no field that it does not know", async () => {
 });
 
 it("a node catches up before it binds an effect, and gives no approval if it cannot preview", async () => {
-  const { node, day, ask } = await start();
+  const { node, day } = await start();
   const path = `/api/games/${await node.openGame()}/settle`;
   const { gateway, archiveAccess } = node.node.services;
   const barrier = vi.spyOn(gateway, "barrier");
-  await ask("/api/admin/bankroll", { amount: 1, reason });
+  // A request with an idempotency key always waits, so these have none.
+  await node.call("POST", "/api/admin/bankroll", { as: "admin", body: { amount: 1, reason } });
   expect(barrier).not.toHaveBeenCalled();
-  await ask(path, { winner: "opt1" });
+  await node.call("POST", path, { as: "admin", body: { winner: "opt1" } });
   expect(barrier).toHaveBeenCalledOnce();
   const read = vi.spyOn(archiveAccess, "read");
   read.mockRejectedValueOnce(new ProblemError({ code: "no_leader", detail: "There is no leader." }));

@@ -71,10 +71,10 @@ it.each([...ACTIONS, "payments" as const])(
     const [path, body, key] = ["/api/admin/users/cy/credit", { amount: 250, reason }, "complaint-17"];
     const balance = async () => Number((await node.get("/api/balance", { as: "cy" })).body["balance"]);
     const before = await balance();
+    const asked = await node.post(path, body, { as: "admin", key });
+    expectProblem(asked, 403, "second_person_required");
+    const headers = { "book-approval": String(asked.body["approval"]) };
     for (const second of ["bob", "eve"]) {
-      const asked = await node.post(path, body, { as: "admin", key });
-      expectProblem(asked, 403, "second_person_required");
-      const headers = { "book-approval": String(asked.body["approval"]) };
       const answer = await node.post(path, body, {
         as: second,
         role: "admin",
@@ -82,8 +82,10 @@ it.each([...ACTIONS, "payments" as const])(
         key: `key-of-${second}`,
       });
       expect([answer.status, await balance()]).toEqual([200, before + 250]);
-      node.advance(50 * HOUR);
     }
+    await new MatchDay(node).pass(50 * HOUR);
+    expectProblem(await node.post(path, body, { as: "admin", key }), 409, "already_done");
+    expect(await balance()).toBe(before + 250);
   },
 );
 

@@ -21,6 +21,7 @@ export const CHECK_ROUTES = {
     scopes: ["read"],
   },
   "POST /api/cluster/clock": {
+    repeat: { is: "unsafe", because: "a late copy would confirm a time that has passed" },
     summary: "Confirms the current time. Each node whose clock has jumped to that time accepts it",
     description:
       "A node takes its new time if that is within a minute of `now`. The response is that of the check.",

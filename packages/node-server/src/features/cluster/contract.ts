@@ -17,8 +17,7 @@ import {
 } from "./schemas.ts";
 
 const CHANGE =
-  "Any node takes the request, and responds when the change is committed. An `Idempotency-Key` has no " +
-  "effect: after `outcome_unknown`, look at the cluster.";
+  "Any node takes the request, and responds when the change is committed. After `outcome_unknown`, look at the cluster.";
 
 const operator = { access: "operator", scopes: [] } as const;
 const change = { ...operator, key: "optional", secondPerson: null } as const;
@@ -40,6 +39,7 @@ export const CLUSTER_ROUTES = {
   },
   "POST /api/cluster/learners": {
     ...change,
+    repeat: { is: "unsafe", because: "a late copy could add a member that was removed since" },
     summary: "Adds a joining node as a member without a vote",
     description: `\`address\` is that of the node's Raft transport. ${CHANGE}`,
     body: LearnerBody,
@@ -48,6 +48,7 @@ export const CLUSTER_ROUTES = {
   },
   "POST /api/cluster/members/:id/promote": {
     ...change,
+    repeat: { is: "unsafe", because: "a late copy could promote a later learner of that name" },
     summary: "Gives a learner its vote",
     description: CHANGE,
     params: MemberParams,
@@ -56,6 +57,7 @@ export const CLUSTER_ROUTES = {
   },
   "DELETE /api/cluster/members/:id": {
     ...change,
+    repeat: { is: "unsafe", because: "a late copy could remove a member that has joined again" },
     summary: "Removes a member, also the leader",
     description: CHANGE,
     params: MemberParams,
@@ -63,6 +65,7 @@ export const CLUSTER_ROUTES = {
   },
   "POST /api/cluster/leader": {
     ...change,
+    repeat: { is: "unsafe", because: "a late copy could undo a later handover" },
     summary: "Hands leadership to a voter",
     description: `Naming the current leader changes nothing. ${CHANGE}`,
     body: LeaderBody,
@@ -70,6 +73,7 @@ export const CLUSTER_ROUTES = {
   },
   "POST /api/cluster/version": {
     ...change,
+    repeat: { is: "harmless", because: "the version never falls" },
     summary: "Upgrades the book's version, if all members' releases support it",
     description: `The current or an older version changes nothing. ${CHANGE}`,
     body: VersionBody,
@@ -84,21 +88,24 @@ export const CLUSTER_ROUTES = {
   },
   "POST /api/cluster/set-aside": {
     ...change,
+    repeat: { is: "harmless", because: "it names one entry of the log" },
     summary: "Quarantines the entry at which the nodes are halted, if they cannot do so automatically",
     description:
       "A member that is unreachable, or was restarted, may have acknowledged that entry or later ones. Those " +
       "responses would become void. It is refused with `membership_invalid` if a member is known to have " +
-      "passed the entry. A retry is safe. docs/operate/halts.md has the procedure.",
+      "passed the entry. docs/operate/halts.md has the procedure.",
     body: SetAsideBody,
     answer: ClusterAnswer,
   },
   "POST /api/cluster/snapshot": {
     ...change,
+    repeat: { is: "harmless", because: "a snapshot does not change the book" },
     summary: "Takes a snapshot on the responding node; responds once it is durable",
     body: EmptyBody,
     answer: SnapshotAnswer,
   },
   "POST /api/admin/payout-hold/lift": {
+    repeat: { is: "unsafe", because: "each copy starts the time again" },
     summary:
       "Offers payouts for a while, although the backup storage cannot tell whether this book is fenced",
     description:

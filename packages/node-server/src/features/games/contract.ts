@@ -228,6 +228,9 @@ export const GAME_ROUTES = {
   },
   "PUT /api/prices": {
     summary: "Sets the odds of many quoted games; a refusal of one stops no other",
+    description:
+      "Another list under a used `Idempotency-Key` is a new request. The book stores no key for an item with " +
+      "`ifPriceVersion`, so the retry of such an item gets `prices_changed` if its first attempt moved the odds.",
     body: ManyPricesBody,
     answer: ManyPricesAnswer,
     access: "admin",

@@ -9,6 +9,7 @@ export const REPORT_ROUTES = {
   "POST /api/admin/payments/report": {
     ...write,
     scopes: ["cashier"],
+    repeat: { is: "harmless", because: "the book knows each movement by its reference" },
     summary:
       "Tells the book what has become of a payment at the provider, also of one that a restore has lost",
     description:
@@ -38,6 +39,7 @@ export const STATEMENT_ROUTES = {
     ...write,
     scopes: [],
     staff: ["cashier"],
+    repeat: { is: "harmless", because: "the book knows each row by its reference" },
     summary:
       "Compares the book with the provider's statement, enters what it lacks, and ends the wait of withdrawals",
     description:

@@ -1,0 +1,35 @@
+// Tells the author of a request that a second admin has approved it, and that it is done.
+import type { Book, Command, Envelope } from "@quorumbook/betting-core";
+import { isRetry, useOfKey } from "@quorumbook/betting-core/internal";
+import { ProblemError } from "../contract/problem-codes.ts";
+import { digestOfRequest, doneKey } from "./derived-keys.ts";
+import type { RouteRequest } from "./route-request.ts";
+
+/** Whether exactly this request was approved and done within the last day. features/approvals/entries.ts records that. */
+export function wasApproved(book: Book, request: RouteRequest, { actor, key }: Envelope): boolean {
+  if (key === undefined) return false;
+  const use = useOfKey(book, { actor, key: doneKey(key, digestOfRequest(request)) });
+  return use?.type === "openAccount" && use.status === "accepted";
+}
+
+/** @param sameRequest whether it is proven that the key's write was this very request */
+export function alreadyDone(sameRequest: boolean): ProblemError {
+  return new ProblemError({
+    code: "already_done",
+    detail: sameRequest
+      ? "This request was already done under this Idempotency-Key. Do not send it again."
+      : "A write was already done under this Idempotency-Key. If you are retrying that write, do not send it again. If this is another request, send it with a new key.",
+    ...(sameRequest && { facts: { sameRequest } }),
+  });
+}
+
+/**
+ * A request can stop being risky once it is done, such as a higher limit. The command of one admin alone has conditions
+ * that the approved one lacked, so the book would take its retry for another request.
+ *
+ * @throws ProblemError `already_done`
+ */
+export function refuseApprovedAsAlone(book: Book, request: RouteRequest, command: Command): void {
+  if (request.approved !== null || useOfKey(book, command) === undefined) return;
+  if (wasApproved(book, request, command) && !isRetry(book, command)) throw alreadyDone(true);
+}

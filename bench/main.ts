@@ -37,6 +37,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   "embedded-year": async ({ bets, rounds }) =>
     (await import("./embedded-year.ts")).benchEmbeddedYear(bets, rounds),
   failover: async (options) => (await import("./failover.ts")).benchFailover(options),
+  feed: async () => (await import("./feed.ts")).benchFeed(),
   footprint: async (options) => (await import("./footprint.ts")).benchFootprint(options),
   http: async (options) => (await import("./http.ts")).benchHttp(options),
   machines: async ({ rounds, seconds }) => (await import("./machines.ts")).benchMachines(rounds, seconds),

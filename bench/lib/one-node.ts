@@ -6,6 +6,8 @@ export interface OneNodeOptions {
   readonly sockets: "uws" | "ws";
   readonly jwksUrl: string;
   readonly bankroll: number;
+  /** The log's clock. The default is the machine's. */
+  readonly now?: () => number;
 }
 
 export interface OneNode {
@@ -27,11 +29,16 @@ const silent = {
   child: () => silent,
 };
 
-export async function startOneNode({ sockets, jwksUrl, bankroll }: OneNodeOptions): Promise<OneNode> {
+export async function startOneNode({
+  sockets,
+  jwksUrl,
+  bankroll,
+  now = Date.now,
+}: OneNodeOptions): Promise<OneNode> {
   let log: MemoryLog | undefined;
   const node = await createGameNode({
     openLog: async (machine) => {
-      log = new MemoryLog(machine, Date.now, false);
+      log = new MemoryLog(machine, now, false);
       return log;
     },
     uws: sockets === "uws" ? loadUws() : undefined,

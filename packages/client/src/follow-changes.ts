@@ -1,4 +1,5 @@
 // Follows the list of changes, through dead nodes and elections.
+import { brandError } from "./brand-error.ts";
 import { type HttpClient, retryPause } from "./http-client.ts";
 import { isSafeToRetry, type Problem } from "./problem.ts";
 import { after } from "./timers.ts";
@@ -24,6 +25,10 @@ export class ChangesRefused extends Error {
     super(`${problem.code}: ${problem.detail}`);
     this.name = "ChangesRefused";
     this.problem = problem;
+  }
+
+  static {
+    brandError(this, "ChangesRefused");
   }
 }
 

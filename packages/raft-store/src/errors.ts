@@ -73,6 +73,10 @@ export class RaftError extends Error {
     if (cause instanceof UnknownFormatError || (cause instanceof RaftError && cause.isUnknownFormat))
       this.isUnknownFormat = true;
   }
+
+  static {
+    brandError(this, "RaftError");
+  }
 }
 
 export function noLeaderError(): RaftError {
@@ -94,6 +98,10 @@ export function unknownVersion(version: unknown): UnknownFormatError {
 /** A safety invariant is violated. Never catch this to continue: the node stops rather than diverge. */
 export class RaftInvariantError extends Error {
   override readonly name = "RaftInvariantError";
+
+  static {
+    brandError(this, "RaftInvariantError");
+  }
 }
 
 /** Throws RaftInvariantError with the message and details unless `condition` holds. Enabled in production. */
@@ -107,4 +115,21 @@ export function assertInvariant(
     .map(([name, value]) => `${name}=${String(value)}`)
     .join(" ");
   throw new RaftInvariantError(detail === "" ? message : `${message} (${detail})`);
+}
+
+/**
+ * Makes `instanceof` hold for the errors of every copy of this library. Next.js, for example, bundles one copy for pages
+ * and one for routes. A subclass inherits the test, but still matches only its own instances.
+ *
+ * @param name it identifies the class across releases, and survives a minifier
+ */
+export function brandError(errorClass: { readonly prototype: Error }, name: string): void {
+  const brand = Symbol.for(`quorumbook.raft-store.${name}`);
+  Object.defineProperty(errorClass.prototype, brand, { value: true });
+  Object.defineProperty(errorClass, Symbol.hasInstance, {
+    value(this: unknown, value: unknown): boolean {
+      if (this !== errorClass) return Function.prototype[Symbol.hasInstance].call(this, value);
+      return typeof value === "object" && value !== null && brand in value;
+    },
+  });
 }

@@ -1,5 +1,6 @@
 // The book's refusals as errors, with a sentence that says what to do.
 
+import { brandError } from "../kernel/base/brand-error.ts";
 import type { Rejection, RejectionCode, RejectionOf } from "../kernel/base/rejections.ts";
 import { ODDS_SCALE } from "../kernel/base/units.ts";
 import { dateOf } from "./times.ts";
@@ -28,6 +29,10 @@ export class Refusal extends Error {
     super(message);
     this.code = rejection.code;
     this.rejection = rejection;
+  }
+
+  static {
+    brandError(this, "Refusal");
   }
 }
 

@@ -1,3 +1,5 @@
+import { brandError } from "../kernel/base/brand-error.ts";
+
 /** The file of a book cannot be used. */
 export class BookFileError extends Error {
   override readonly name = "BookFileError";
@@ -12,5 +14,9 @@ export class BookFileError extends Error {
   constructor(code: BookFileError["code"], message: string, cause?: unknown) {
     super(cause instanceof Error ? `${message}: ${cause.message}` : message, { cause });
     this.code = code;
+  }
+
+  static {
+    brandError(this, "BookFileError");
   }
 }

@@ -1,3 +1,4 @@
+import { brandError } from "../brand-error.ts";
 import type { Answer } from "../http-client.ts";
 import { newKey } from "../new-key.ts";
 import { leavesOutcomeOpen, type Problem } from "../problem.ts";
@@ -15,6 +16,10 @@ export class Refusal extends Error {
     super(problem.detail);
     this.code = problem.code;
     this.problem = problem;
+  }
+
+  static {
+    brandError(this, "Refusal");
   }
 }
 

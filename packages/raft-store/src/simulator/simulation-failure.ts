@@ -1,3 +1,5 @@
+import { brandError } from "../errors.ts";
+
 /** What the simulator has found. This is an open list: a release may add to it. */
 export type SimulationFailureCode =
   | "not_deterministic"
@@ -19,5 +21,9 @@ export class SimulationFailure extends Error {
     super(`${message}\nTo repeat this run, give simulateMachine the option { seed: ${seed} }.`, options);
     this.code = code;
     this.seed = seed;
+  }
+
+  static {
+    brandError(this, "SimulationFailure");
   }
 }

@@ -1,5 +1,7 @@
 // The port through which a book reaches its owner's database.
 
+import { brandError } from "../../kernel/base/brand-error.ts";
+
 /**
  * Keeps the records of one book, which are bytes with the numbers 1, 2, 3 and so on. Each method may return a promise, and the
  * book waits for one call before it makes the next. No record is larger than 8 MiB. `checkBookStorage` tests an implementation.
@@ -21,11 +23,15 @@ export interface BookStorage {
    * unless it is `shared`.
    */
   append(number: number, bytes: Uint8Array<ArrayBuffer>): boolean | Promise<boolean>;
-  /** Gives a record other bytes, which are a snapshot or its first part, in one atomic step. With that step or after it, it deletes all lower records. */
+  /**
+   * Gives a record other bytes, which are a snapshot or its first part, in one atomic step. With that step or after it, it deletes
+   * all lower records, and never a higher one. A `shared` book calls it inside `lock`, so it must not begin a second transaction there.
+   */
   replace(number: number, bytes: Uint8Array<ArrayBuffer>): unknown;
   /**
    * Runs `work` once, while no other instance of a `shared` book runs its own. That saves the reloads after lost races, and safety
-   * does not depend on it. It may be a transaction: a write is acknowledged only after `lock` has resolved.
+   * does not depend on it. `work` calls `read`, `append` and `replace`. It may be a transaction: a write is acknowledged only after
+   * `lock` has resolved. If that transaction is lost, all further calls of its `work` must fail.
    */
   lock?(work: () => Promise<void>): Promise<unknown>;
 }
@@ -47,6 +53,10 @@ export class BookStorageError extends Error {
   constructor(code: BookStorageError["code"], message: string, cause?: unknown) {
     super(cause instanceof Error ? `${message}: ${cause.message}` : message, { cause });
     this.code = code;
+  }
+
+  static {
+    brandError(this, "BookStorageError");
   }
 }
 

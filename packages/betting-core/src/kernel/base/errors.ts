@@ -1,5 +1,7 @@
 // The errors that the book throws. Refusals are values: see rejections.ts.
 
+import { brandError } from "./brand-error.ts";
+
 /** What was wrong with bytes that should have been a command, a snapshot or a record. */
 export type CodecErrorCode = "CODEC_MALFORMED" | "CODEC_VERSION" | "CODEC_CHECKSUM" | "CODEC_TRUNCATED";
 
@@ -11,6 +13,10 @@ export class CodecError extends Error {
     super(message);
     this.name = "CodecError";
     this.code = code;
+  }
+
+  static {
+    brandError(this, "CodecError");
   }
 }
 
@@ -35,6 +41,10 @@ export class ArchiveError extends Error {
     this.segment = segment;
     this.block = block;
   }
+
+  static {
+    brandError(this, "ArchiveError");
+  }
 }
 
 /** The book contradicts itself. It must not be used any more: stop, rather than diverge from other replicas. */
@@ -44,6 +54,10 @@ export class InvariantError extends Error {
   constructor(message: string) {
     super(message);
     this.name = "InvariantError";
+  }
+
+  static {
+    brandError(this, "InvariantError");
   }
 }
 

@@ -8,6 +8,8 @@ import { dateOf, NO_START } from "./times.ts";
 
 /** Clocks that are set by the network step back by less than this, which is not worth a word. */
 const AHEAD_MS_MIN = 60_000;
+/** Up to this lead, waiting costs less than the bets that a backup lacks. A wrong time zone stays below it. */
+const WAIT_MS_MAX = 86_400_000;
 
 export interface ClockOptions {
   readonly clock: () => unknown;
@@ -27,22 +29,26 @@ export class BookClock {
     return trusted<UnixMillis>(Math.max(this.#read(), this.#book.at));
   }
 
-  /** @throws RangeError if an entry at that time would take the book too far ahead */
+  /** @throws RangeError with the code `clock_jump` if an entry at that time would take the book too far ahead */
   checkJump(at: UnixMillis): void {
     const { clockJumpMsMax = Number.POSITIVE_INFINITY } = this.#options;
     const { index, at: last } = this.#book;
-    if (index > 0 && at - last > clockJumpMsMax)
-      throw new RangeError(
-        `The clock says ${dateOf(at).toJSON()}, and the book's last act was at ${dateOf(last).toJSON()}. That jump is longer than clockJumpMsMax, so nothing was done. Correct the clock. If it is right, open the book once with a larger clockJumpMsMax.`,
-      );
+    if (index === 0 || at - last <= clockJumpMsMax) return;
+    const error = new RangeError(
+      `The clock says ${dateOf(at).toJSON()}, and the book's last act was at ${dateOf(last).toJSON()}. That jump is longer than clockJumpMsMax, so nothing was done. Correct the clock. If it is right, open the book with a clockJumpMsMax above the longest pause between two writes.`,
+    );
+    throw Object.assign(error, { code: "clock_jump" });
   }
 
-  /** Adds a sentence to the message of an error about a time, if the book is ahead of the clock. */
+  /** If the book is ahead of the clock, it adds advice to an error about a time, and the code `clock_ahead` unless it has a code. */
   explain<Fault extends Error>(error: Fault): Fault {
     const [clock, book] = [this.#read(), this.#book.at];
-    if (book - clock >= AHEAD_MS_MIN)
-      error.message += `${error.message.endsWith(".") ? "" : "."} The book's time is ${dateOf(book).toJSON()}, but the clock says ${dateOf(clock).toJSON()}. The clock was ahead during an earlier act, and a book's time never goes back. Load a backup from before that act, and set clockJumpMsMax.`;
-    return error;
+    if (book - clock < AHEAD_MS_MIN) return error;
+    error.message += `${error.message.endsWith(".") ? "" : "."} The book's time is ${dateOf(book).toJSON()}, but the clock says ${dateOf(clock).toJSON()}. A clock was ahead during an earlier write, or this one is behind, and a book's time never goes back. Correct the wrong clock, and wait until the book's time has come. All bets are kept.`;
+    if (book - clock > WAIT_MS_MAX)
+      error.message +=
+        " If that takes too long, only a backup from before that write has an earlier time, but it lacks every bet since. clockJumpMsMax prevents such a jump.";
+    return "code" in error ? error : Object.assign(error, { code: "clock_ahead" });
   }
 
   #read(): number {

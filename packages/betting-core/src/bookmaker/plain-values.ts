@@ -10,8 +10,9 @@ export interface LoadOptions {
   /** Gives the time in milliseconds since 1970. The default is `Date.now`. The book's time never goes back. */
   readonly clock?: () => number;
   /**
-   * An act throws a `RangeError` if the clock is more than this many milliseconds past the book's last act. That keeps a wrong
-   * clock from taking the book into the future. Choose more than the longest pause between two acts. By default there is no bound.
+   * An act throws a `RangeError` with the code `clock_jump` if the clock is more than this many milliseconds past the book's last act.
+   * That keeps a wrong clock from taking the book into the future. Choose more than the longest pause between two acts. By default
+   * there is no bound.
    */
   readonly clockJumpMsMax?: number;
   /** Four random words for the hash indexes. Set them if strangers choose the names of customers or the keys. */

@@ -235,8 +235,24 @@ test("after a clock that was a year ahead, each refusal about a time names both 
   const both = `The book's time is ${new Date(START + 365 * DAY).toJSON()}, but the clock says ${new Date(START).toJSON()}.`;
   const soon = new Date(START + HOUR);
   expect(bet).toThrow(both);
+  expect(bet).toThrow(/a backup .* lacks every bet since/);
   expect(() => book.ask({ ...RAIN, closesAt: soon })).toThrow(both);
   expect(() => book.offerMatch({ home: "Leeds", away: "Hull", odds: ODDS, startsAt: soon })).toThrow(both);
+});
+
+test("after a clock that was minutes ahead, the advice is to wait, and waiting helps", () => {
+  let now: number = START + 300_000;
+  const book = openBookmaker({ clock: () => now });
+  book.deposit({ customer: "ann", amountCents: 1 });
+  now = START;
+  const soon = () => new Date(now + 120_000);
+  const ask = () => book.ask({ ...RAIN, closesAt: soon() });
+  const offer = () => book.offerMatch({ home: "Leeds", away: "Hull", odds: ODDS, startsAt: soon() });
+  const message: unknown = expect.stringMatching(/^(?!.*backup).*Correct the wrong clock, and wait/);
+  expect(ask).toThrow(expect.objectContaining({ code: "invalid_request", message }));
+  expect(offer).toThrow(expect.objectContaining({ name: "RangeError", code: "clock_ahead", message }));
+  now += 300_000;
+  expect([ask().status, offer().home]).toEqual(["open", "Leeds"]);
 });
 
 test("clockJumpMsMax refuses an act beyond it, which leaves the book's time alone", () => {
@@ -245,6 +261,7 @@ test("clockJumpMsMax refuses an act beyond it, which leaves the book's time alon
   const deposit = () => book.deposit({ customer: "ann", amountCents: 1 });
   now = START + DAY + 1;
   expect(deposit).toThrow(/longer than clockJumpMsMax/);
+  expect(deposit).toThrow(expect.objectContaining({ name: "RangeError", code: "clock_jump" }));
   now = START + DAY;
   expect(deposit().balanceCents).toBe(1);
   expect(book.core.at).toBe(START + DAY);

@@ -1,5 +1,9 @@
 // @module-tag long
 // Each rule of a shared book by itself. shared-storage.test.ts mixes them at random.
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { setTimeout as sleep } from "node:timers/promises";
+import { newFolder } from "@quorumbook/test-support";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { BYTES_MAX } from "../../src/bookmaker/record-sizes.ts";
 import {
@@ -272,3 +276,70 @@ test.each<[string, (records: Records) => Partial<BookStorage>]>([
     await expect(check({ shared: true })).rejects.toThrow(words);
   },
 );
+
+/** A synchronous driver, whose lock is a transaction. `replace` runs between the two statements. */
+function sqliteStorage(file: string, [begin, end]: readonly [string, string]): BookStorage {
+  const database = new DatabaseSync(file);
+  onTestFinished(() => database.close());
+  database.exec(`pragma journal_mode = wal; pragma synchronous = off;
+    create table if not exists book (number integer primary key, bytes blob not null)`);
+  const tryLock = (): boolean => {
+    try {
+      database.exec("begin immediate");
+      return true;
+    } catch {
+      return false;
+    }
+  };
+  return {
+    read: (after = 0) =>
+      database.prepare("select * from book where number > ? order by number").all(after) as never,
+    append: (number, bytes) =>
+      database
+        .prepare("insert into book select ?1, ?2 where ?1 = (select coalesce(max(number), 0) + 1 from book)")
+        .run(number, bytes).changes === 1,
+    replace(number, bytes) {
+      database.exec(begin);
+      if (database.prepare("update book set bytes = ? where number = ?").run(bytes, number).changes === 1)
+        database.prepare("delete from book where number < ?").run(number);
+      database.exec(end);
+    },
+    async lock(work) {
+      while (!tryLock()) await sleep(1);
+      try {
+        await work();
+      } catch (error) {
+        database.exec("rollback");
+        throw error;
+      }
+      database.exec("commit");
+    },
+  };
+}
+
+test("the contract test calls replace inside lock, as a shared book does", async () => {
+  const check = (statements: [string, string], shared: boolean) => {
+    const file = join(newFolder(), "book.db");
+    return checkBookStorage(() => sqliteStorage(file, statements), { shared });
+  };
+  await expect(check(["begin", "commit"], true)).rejects.toThrow(/inside lock.*within a transaction/);
+  await check(["begin", "commit"], false);
+  await check(["savepoint snapshot", "release snapshot"], true);
+});
+
+test("an instance that cannot catch up within the lock's time does so before it takes the lock", async () => {
+  const { one, other, plain, changes } = await pair();
+  let isLocked = false;
+  changes.lock = async (work) => {
+    isLocked = true;
+    await work().finally(() => (isLocked = false));
+  };
+  changes.read = async (after) => {
+    const records = await plain.read(after);
+    if (isLocked && records.length > 1) throw new Error("the lock has expired");
+    return records;
+  };
+  await other.deposit(deposit("bob"));
+  await expect(one.deposit(deposit("ann"))).rejects.toEqual(withCode("storage_unreadable"));
+  expect((await one.deposit(deposit("ann"))).balanceCents).toBe(5000);
+});

@@ -209,6 +209,15 @@ test.each<[string, (records: Records) => Partial<BookStorage>]>([
     }),
   ],
   [
+    "8388608 bytes must be stored. The storage has thrown: packet too large",
+    (records) => ({
+      append(number, bytes) {
+        if (bytes.length > 4 << 20) throw new Error("packet too large");
+        return storageIn(records).append(number, bytes);
+      },
+    }),
+  ],
+  [
     "keep the higher ones",
     (records) => ({ replace: (number, bytes) => records.splice(0, Infinity, { number, bytes }) }),
   ],

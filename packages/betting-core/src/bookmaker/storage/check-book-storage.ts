@@ -1,18 +1,18 @@
 // The laws of a `BookStorage`, as a test that needs no test runner.
 
 import { isRecord, wrong } from "../../kernel/base/arguments.ts";
+import { BYTES_MAX } from "../record-sizes.ts";
 import type { BookStorage } from "./book-storage.ts";
 
 import * as read from "../readers.ts";
 
-/** A snapshot is larger than what some columns hold. */
-const LARGE = 1 << 20;
-
 /**
- * Tests your storage, and rejects with the first law that it breaks. It cannot tell whether a write would survive a power cut.
+ * Tests your storage, and rejects with the first law that it breaks. It writes records of 8 MiB, as a large book does.
+ * It cannot tell whether a write would survive a power cut.
  *
  * @param open connects to a storage that is empty at the start and is only for this test. It is called twice, as by two processes
- * @param options with `shared: true`, it also tests what a shared book needs: `read(after)`, a late `replace`, and `lock` if there is one
+ * @param options with `shared: true`, it also tests what a shared book needs: `read(after)`, a late `replace`, and, if there is a
+ * `lock`, all calls inside it
  */
 export function checkBookStorage(
   open: () => BookStorage | Promise<BookStorage>,
@@ -30,8 +30,8 @@ export async function checkBookStorage(
   const shared = read.flag(isRecord(options) ? options["shared"] : undefined, "checkBookStorage: shared");
   const [one, other] = [await open(), await open()];
   const stored = new Map<number, Uint8Array>();
-  const expectRecords = async (law: string): Promise<void> => {
-    for (const storage of [one, other]) {
+  const expectRecords = async (law: string, readers = [one, other]): Promise<void> => {
+    for (const storage of readers) {
       const records = [...(await storage.read())];
       const numbers = records.map(({ number }) => number);
       demand(
@@ -39,12 +39,10 @@ export async function checkBookStorage(
         `${law}. read gave the numbers ${JSON.stringify(numbers)}, and not ${JSON.stringify([...stored.keys()])}`,
       );
       for (const { number, bytes } of records) {
-        const wanted = stored.get(number)!;
-        const isSame =
-          bytes instanceof Uint8Array &&
-          bytes.length === wanted.length &&
-          bytes.every((byte, at) => byte === wanted[at]);
-        demand(isSame, `${law}. read must give the bytes of record ${number} unchanged, as a Uint8Array`);
+        demand(
+          areSame(bytes, stored.get(number)!),
+          `${law}. read must give the bytes of record ${number} unchanged, as a Uint8Array`,
+        );
       }
     }
   };
@@ -53,8 +51,9 @@ export async function checkBookStorage(
     number: number,
     wanted: boolean,
     law: string,
+    length = 300,
   ): Promise<void> => {
-    const bytes = sample(number + (wanted ? 0 : 100), 300);
+    const bytes = sample(number + (wanted ? 0 : 100), length);
     const answer: unknown = await storage.append(number, bytes);
     demand(answer === wanted, `${law}. append(${number}) must return ${wanted}, and not ${String(answer)}`);
     if (wanted) stored.set(number, bytes);
@@ -78,9 +77,16 @@ export async function checkBookStorage(
   stored.set(12, rivals[answers[0] ? 0 : 1]);
   await expectRecords("The writer that got true must have its record stored");
 
-  stored.set(11, sample(3, LARGE));
-  await one.replace(11, sample(3, LARGE));
-  for (let number = 1; number < 11; number++) stored.delete(number);
+  const replace = async (
+    storage: BookStorage,
+    number: number,
+    bytes: Uint8Array<ArrayBuffer>,
+  ): Promise<void> => {
+    await storage.replace(number, bytes);
+    stored.set(number, bytes);
+    for (const lower of stored.keys()) if (lower < number) stored.delete(lower);
+  };
+  await replace(one, 11, sample(3, 500));
   await expectRecords("replace must change one record, delete the lower ones and keep the higher ones");
   await append(
     other,
@@ -90,6 +96,26 @@ export async function checkBookStorage(
   );
   await append(other, 13, true, "The next number must be taken after replace");
   await expectRecords("Records must follow a snapshot");
+
+  const highest = (): number => Math.max(...stored.keys());
+  /** The calls of both kinds of snapshot. A large one is appended in parts, of which the first is then written again. */
+  const compact = async (law: string, nest: Nest): Promise<void> => {
+    const first = highest() + 1;
+    await attempt(law, () =>
+      nest(one, async () => {
+        await append(one, first, true, law, BYTES_MAX.record);
+        await append(one, first + 1, true, law);
+        await replace(one, first, stored.get(first)!.slice());
+      }),
+    );
+    await expectRecords(law, [other]);
+    await attempt(law, () => nest(other, () => replace(other, first + 1, sample(6, BYTES_MAX.record))));
+    await expectRecords(law, [one]);
+    // The further checks need not read that much again.
+    await attempt(law, () => nest(one, () => replace(one, first + 1, sample(7, 500))));
+  };
+  const large = `A record of ${BYTES_MAX.record} bytes must be stored`;
+  await compact(large, (_storage, work) => work());
   if (!shared) return;
 
   const expectAfter = async (after: number, wanted: readonly number[], law: string): Promise<void> => {
@@ -99,13 +125,44 @@ export async function checkBookStorage(
       `${law}. read(${after}) gave the numbers ${numbers}, and not ${JSON.stringify(wanted)}`,
     );
   };
-  await expectAfter(11, [12, 13], "read(after) must return only the higher records");
-  await expectAfter(13, [], "read(after) must return nothing after the highest record");
-  await expectAfter(5, [11, 12, 13], "read(after) must also work after a number that is deleted");
+  await append(other, 16, true, "The next number must be taken after replace");
+  await expectAfter(15, [16], "read(after) must return only the higher records");
+  await expectAfter(16, [], "read(after) must return nothing after the highest record");
+  await expectAfter(5, [15, 16], "read(after) must also work after a number that is deleted");
+  await expectAfter(0, [15, 16], "read(0) must return all records");
+  if (one.lock !== undefined) {
+    await checkLock(one, other, 16);
+    for (const number of [17, 18, 19]) stored.set(number, sample(5, 20));
+    const law = "read, append and replace must work inside lock, where a shared book calls them";
+    await compact(law, (storage, work) =>
+      storage.lock!(async () => {
+        await storage.read(highest() - 1);
+        await work();
+      }),
+    );
+  }
   await one.replace(7, sample(4, 20));
-  await expectAfter(7, [11, 12, 13], "replace of a number that is deleted must keep the higher records");
+  await expectAfter(
+    7,
+    [...stored.keys()],
+    "replace of a number that is deleted must keep the higher records",
+  );
   await append(other, 8, false, "A number below the highest must be refused after a late replace");
-  if (one.lock !== undefined) await checkLock(one, other, 13);
+}
+
+/** Runs `work` as the book would for this storage: as it is, or inside `lock`. */
+type Nest = (storage: BookStorage, work: () => Promise<void>) => Promise<unknown>;
+
+/** A driver's own error does not say what was asked of the storage. */
+async function attempt(law: string, work: () => Promise<unknown>): Promise<void> {
+  try {
+    await work();
+  } catch (cause) {
+    const message = cause instanceof Error ? cause.message : String(cause);
+    throw message.startsWith(law)
+      ? cause
+      : new Error(`${law}. The storage has thrown: ${message}`, { cause });
+  }
 }
 
 async function checkLock(one: BookStorage, other: BookStorage, highest: number): Promise<void> {
@@ -138,7 +195,15 @@ async function checkLock(one: BookStorage, other: BookStorage, highest: number):
 
 /** Bytes with every value, so that a storage which takes them for text changes some. */
 function sample(seed: number, length: number): Uint8Array<ArrayBuffer> {
-  return new Uint8Array(length).map((_, at) => at * 7 + seed);
+  const bytes = new Uint8Array(length);
+  for (let at = 0; at < length; at++) bytes[at] = at * 7 + (at >> 8) + seed;
+  return bytes;
+}
+
+function areSame(bytes: unknown, wanted: Uint8Array): boolean {
+  if (!(bytes instanceof Uint8Array) || bytes.length !== wanted.length) return false;
+  for (let at = 0; at < wanted.length; at++) if (bytes[at] !== wanted[at]) return false;
+  return true;
 }
 
 function demand(holds: boolean, law: string): void {

@@ -45,6 +45,8 @@ export class SharedLog {
   #copy: Copy | undefined;
   /** The listeners have had the events up to this record, so a reload does not repeat them. */
   #reported = 0;
+  /** The last read has failed, perhaps because it was a snapshot that takes longer to load than the storage's lock lasts. */
+  #mayBeFarBehind = false;
 
   constructor(storage: BookStorage, secret: Uint32Array | undefined) {
     this.#storage = storage;
@@ -76,7 +78,7 @@ export class SharedLog {
    */
   async write(apply: (book: Book) => readonly JournalEntry[], isWrite: boolean): Promise<boolean> {
     // A reload takes long, so it does not hold up the others.
-    if (this.#copy === undefined) await this.#current(false);
+    if (this.#copy === undefined || (isWrite && this.#mayBeFarBehind)) await this.#current(false);
     let written: { readonly copy: Copy; readonly last: StoredRecord } | undefined;
     const work = async (): Promise<boolean> => {
       const copy = await this.#current(isWrite);
@@ -149,7 +151,9 @@ export class SharedLog {
   #current(isWrite: boolean): Promise<Copy> {
     return readable(async () => {
       const before = this.#copy?.book;
+      this.#mayBeFarBehind = true;
       await this.#readNewRecords(isWrite);
+      this.#mayBeFarBehind = false;
       // Others have probably written during a reload, and a write from that state would lose its race.
       if (this.#copy?.book !== before) await this.#readNewRecords();
       if (this.#copy === undefined) throw new Error("it has been emptied");

@@ -31,6 +31,7 @@ const CHAT = [
 ];
 const CHAT_ID = "friends";
 const signed = (cents: number) => `${cents > 0 ? "+" : ""}${(cents / 100).toFixed(2)}`;
+const numberOf = ({ text }: { text: string }) => Number(/^#(\d+) /.exec(text)?.[1] ?? -1);
 
 async function reply(line: string): Promise<string> {
   // A chat may deliver a message twice. Its number, as in `#17 ann /bet 10 Dan`, makes it count once.
@@ -38,16 +39,25 @@ async function reply(line: string): Promise<string> {
   const [, number, message = line] = /^#(\d+) (.*)/.exec(line) ?? [];
   const once = number === undefined ? {} : { key: `${CHAT_ID}-message-${number}` };
   const [customer = "", verb, ...words] = message.trim().split(/\s+/);
+  // A message may come again after the next question. It still means the question that was the newest when it was written.
+  const question = (await book.questions()).find((each) => numberOf(each) <= Number(number ?? Infinity));
   if (verb === "/pool" || verb === "/moving") {
     const [text = "", list = ""] = words.join(" ").split(/(?<=\?) /);
-    await book.ask({ text, answers: list.split(/, ?/), odds: verb === "/pool" ? "pool" : "moving", ...once });
+    const odds = verb === "/pool" ? "pool" : "moving";
+    // The key of a question lasts only a day, so its text keeps the message's number.
+    if (number === undefined || question === undefined || numberOf(question) !== Number(number))
+      await book.ask({
+        text: number === undefined ? text : `#${number} ${text}`,
+        answers: list.split(/, ?/),
+        odds,
+        ...once,
+      });
     return "Place your bets.";
   }
   if (verb === "/top") {
     const rows = await book.leaderboard();
     return rows.map((row) => `${row.rank}. ${row.customer} ${signed(row.profitCents)}`).join(", ");
   }
-  const [question] = await book.questions();
   if (question && verb === "/bet") {
     const stakeCents = Math.round(Number(words.shift()) * 100);
     const { picks } = await book.bet({ customer, question, pick: words.join(" "), stakeCents, ...once });

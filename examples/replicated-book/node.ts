@@ -48,7 +48,12 @@ const match = await book.offerMatch({
 
 createServer((request, response) => {
   const handle = async (): Promise<unknown> => {
-    if (request.method === "POST") return book.bet({ ...((await json(request)) as SingleOrder), match });
+    if (request.method === "POST") {
+      const order = (await json(request)) as SingleOrder;
+      if (order.key === undefined)
+        throw new TypeError("A bet needs a key, or its retry would be a second bet.");
+      return book.bet({ ...order, match });
+    }
     return request.url === "/status" ? store.status() : book.betsOn({ match });
   };
   handle().then(

@@ -1,6 +1,9 @@
 import type { AppliedEntry, SnapshotView, StateMachine } from "quorumbook/raft-store";
 
-/** `client` and `seq` identify a command, so a client that got no answer can safely send it again. */
+/**
+ * `client` and `seq` identify a command, so a client that got no answer can safely send it again. A client sends one command
+ * at a time, each with a higher `seq`. If it forgets its `seq`, as in a restart, it takes a new name.
+ */
 export type KvCommand = { readonly client: string; readonly seq: number } & (
   | { readonly type: "put"; readonly key: string; readonly value: string }
   | { readonly type: "delete"; readonly key: string }
@@ -16,6 +19,8 @@ export interface KvResult {
   readonly done: boolean;
   /** The previous value. */
   readonly before: string | null;
+  /** The client has sent a later command since. This copy did nothing, and the result of an earlier copy is forgotten. */
+  readonly isOutdated?: true;
 }
 
 /** Stores keys and values, and each client's last command with its answer. It is deterministic. */
@@ -30,6 +35,9 @@ export class KvMachine implements StateMachine<KvCommand, KvResult> {
   apply({ command }: AppliedEntry<KvCommand>): KvResult {
     const answered = this.#answered.get(command.client);
     if (answered?.seq === command.seq) return answered.result;
+    // A copy whose outcome was unknown may arrive after its retry, and after later commands.
+    if (answered !== undefined && command.seq < answered.seq)
+      return { done: false, before: null, isOutdated: true };
     const result = this.#perform(command);
     this.#answered.set(command.client, { seq: command.seq, result });
     return result;

@@ -52,6 +52,11 @@ const [first, again] = [await submitSafely(b, once), await submitSafely(c, once)
 console.log(`sent twice: ${JSON.stringify(first)} and ${JSON.stringify(again)}`);
 assert.deepEqual(again, first);
 
+// A copy that was delayed in the network may arrive after later writes. It must not undo them.
+const late = await submitSafely(a, { client: "x", seq: 2, type: "put", key: "size", value: "7" });
+console.log(`a late copy: ${JSON.stringify(late)}`);
+assert.equal(a.machine.get("size"), "8");
+
 // Stop all nodes and restart them from their directories.
 await Promise.all([a, b, c].map(({ store }) => store.close()));
 [a, b, c] = await Promise.all([start("a", members), start("b", members), start("c", members)]);
@@ -78,11 +83,14 @@ await rm(directory, { recursive: true });
 
 /** Retries a command. That is always safe, because the machine detects repeats. */
 async function submitSafely({ store }: Node, command: KvCommand): Promise<KvResult> {
+  let undecided: RaftError | undefined;
   for (let attempt = 1; ; attempt++) {
     try {
       return (await store.submit(command)).result;
     } catch (error) {
-      if (!(error instanceof RaftError) || error.retry === "no" || attempt === 5) throw error;
+      if (error instanceof RaftError && error.retry === "same-key") undecided = error;
+      // A later error may say that nothing was done, but an earlier attempt can still take effect.
+      if (!(error instanceof RaftError) || error.retry === "no" || attempt === 5) throw undecided ?? error;
     }
   }
 }

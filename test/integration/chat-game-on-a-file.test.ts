@@ -78,6 +78,24 @@ test(`${KILLS} kills lose no acknowledged bet, and double none`, { timeout: 900_
   book.close();
 });
 
+test("messages that come again after the next question do not touch it", async () => {
+  const file = join(newFolder(), "chat.book");
+  const first = [
+    "#1 ann /pool Rain? Yes, No",
+    "#2 ann /bet 10 Yes",
+    "#3 bob /bet 10 No",
+    "#4 ann /answer Yes",
+  ];
+  const lines = [...first, "#5 ann /pool Snow? Yes, No", "#6 bob /bet 10 No", ...first];
+  const { out } = await runToEnd([process.execPath, program, file], { input: `${lines.join("\n")}\n` });
+  const replies = out.trimEnd().split("\n").slice(1);
+  expect(replies.slice(-4)).toEqual(replies.slice(0, 4));
+  const book = await openBookmaker({ file });
+  expect(book.questions().map(({ status }) => status)).toEqual(["open", "settled"]);
+  expect(book.bets("bob").map(({ status }) => status)).toEqual(["open", "lost"]);
+  book.close();
+});
+
 test("a second process is refused until the first has closed the file", async () => {
   const file = join(newFolder(), "chat.book");
   const book = await openBookmaker({ file });

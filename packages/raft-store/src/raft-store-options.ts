@@ -28,7 +28,7 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   readonly checkEveryMs?: number;
   /**
    * The first members of the cluster, including this node, with their `host:port`. All of them must list the same
-   * ids. Only `addLearner`, `promote` and `removeMember` change the members. Addresses may change between starts:
+   * ids. Only calls such as `addMember` and `removeMember` change the members. Addresses may change between starts:
    * this node listens on its own and announces it. It tries the others when the addresses in the log fail. The leader
    * logs a new address once a connection has proved it. To move all nodes, give each all new addresses. Nodes with
    * different ids here refuse each other and name both lists: correct the wrong node, and empty its directory.
@@ -41,7 +41,8 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   readonly advertise?: string | undefined;
   /**
    * Joins a running cluster. Set it at every start until the node is a member. `members` then lists the current
-   * members and this node. The node waits until `addLearner` is called on any member. It may stay set afterwards.
+   * members and this node. The node waits until `addMember`, `replaceMember` or `addLearner` is called on any member.
+   * It may stay set afterwards.
    */
   readonly join?: boolean;
   /**

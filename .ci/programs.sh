@@ -10,7 +10,7 @@ export PATH="$nats_home/usr/sbin:$PATH:/usr/sbin:$minio_home/bin"
 debian_programs=(
   chromium:chromium chromium-headless-shell:chromium-headless-shell
   mariadbd:mariadb-server nginx:nginx nats-server:nats-server caddy:caddy haproxy:haproxy
-  mariadb-backup:mariadb-backup rsync:rsync socat:socat pg_ctlcluster:postgresql
+  mariadb-backup:mariadb-backup rsync:rsync socat:socat pg_ctlcluster:postgresql pgbouncer:pgbouncer
   ip:iproute2 iptables:iptables faketime:faketime mkfs.ext4:e2fsprogs curl:curl jq:jq
   bwrap:bubblewrap envsubst:gettext-base openssl:openssl promtool:prometheus systemd-analyze:systemd sudo:sudo
 )

@@ -1,10 +1,10 @@
-// What it costs that several instances share one book through PostgreSQL, with the storage of examples/own-database.
+// What it costs that several instances share one book through PostgreSQL.
 import { chmodSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { openBookmaker, openStoredBookmaker } from "@quorumbook/betting-core";
-import { Client } from "pg";
-import { postgresStorage } from "../examples/own-database/postgres-storage.ts";
+import { postgresStorage } from "@quorumbook/betting-core/postgres";
+import { Pool } from "pg";
 import { sized } from "./lib/brief.ts";
 import { type Child, startChild } from "./lib/child.ts";
 import { type Row, rowOf } from "./lib/report.ts";
@@ -66,10 +66,9 @@ async function store(url: string, bets: number): Promise<void> {
       stakeCents: 100,
       key: `${at}`,
     });
-  const database = new Client(url);
-  await database.connect();
-  await openStoredBookmaker({ storage: await postgresStorage(database), from: await book.save() });
-  await database.end();
+  const pool = new Pool({ connectionString: url });
+  await openStoredBookmaker({ storage: await postgresStorage(pool), from: await book.save() });
+  await pool.end();
 }
 
 /** One bet at a time, in turn. Catching up with the earlier rounds is not counted. */

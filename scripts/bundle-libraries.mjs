@@ -16,7 +16,7 @@ export const LIBRARIES = Object.keys(PLATFORMS);
 
 /** The published entries next to a library's main one. Each is a folder of its sources. */
 export const furtherEntriesOf = (name) =>
-  ({ "betting-core": ["file"], "raft-store": ["simulator"] })[name] ?? [];
+  ({ "betting-core": ["file", "postgres"], "raft-store": ["simulator"] })[name] ?? [];
 
 /** Editors take the documentation from the types. In the bundles it would be a tenth of the package. */
 const comments = { legal: true, annotation: true, jsdoc: false };
@@ -63,7 +63,13 @@ export async function bundleLibrary(name, file, dependencies = []) {
   await build({
     ...options,
     input: inputOf(basename(file, ".js"), (entry) => `${name}-${entry}`),
-    output: { dir: dirname(file), comments, chunkFileNames: `${name}-shared.js` },
+    output: {
+      dir: dirname(file),
+      comments,
+      chunkFileNames: `${name}-shared.js`,
+      // Otherwise each combination of entries would get a file for what it shares.
+      codeSplitting: { groups: [{ name: "shared", minShareCount: 2 }] },
+    },
   });
   if (PLATFORMS[name] !== "browser") return;
   await build({

@@ -1,7 +1,7 @@
 // One instance of the bench `shared`, with its callers.
 import { type BookStorage, BookStorageError, openStoredBookmaker } from "@quorumbook/betting-core";
-import { Client } from "pg";
-import { postgresStorage } from "../../examples/own-database/postgres-storage.ts";
+import { postgresStorage } from "@quorumbook/betting-core/postgres";
+import { Pool } from "pg";
 import { childOptions } from "../lib/child.ts";
 
 /** Each caller places one bet, or keeps betting for that time. Without callers, the instance only catches up. */
@@ -14,9 +14,9 @@ export interface Request {
 /** `cpuUs` counts from the start of the process, and the others from the request. */
 export type Counts = Record<"bets" | "reloads" | "busy" | "cpuUs", number>;
 
-const database = new Client((childOptions() as { url: string }).url);
-await database.connect();
-const postgres = await postgresStorage(database);
+const postgres = await postgresStorage(
+  new Pool({ connectionString: (childOptions() as { url: string }).url }),
+);
 let counts = { bets: 0, reloads: 0, busy: 0 };
 let locks = true;
 const storage: BookStorage = {
@@ -27,7 +27,7 @@ const storage: BookStorage = {
     if (records.some(({ bytes }) => bytes[1] === 0)) counts.reloads++;
     return records;
   },
-  lock: (work) => (locks ? postgres.lock!(work) : work()),
+  lock: (work) => (locks ? postgres.lock(work) : work()),
 };
 const before = process.cpuUsage();
 const book = await openStoredBookmaker({ storage, shared: true });

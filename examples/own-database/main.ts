@@ -9,19 +9,13 @@
 // It has no logins, so it listens on this machine only.
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
-import { Client } from "pg";
+import { Pool } from "pg";
 import { type AnswerOrder, BookStorageError, openStoredBookmaker, Refusal } from "quorumbook/betting-core";
-import { postgresStorage } from "./postgres-storage.ts";
+import { postgresStorage } from "quorumbook/betting-core/postgres";
 
-const database = new Client(process.env["DATABASE_URL"]);
-// The connection is lost. Whoever starts this program again opens the book from what is stored.
-database.on("error", (error) => {
-  console.error(error.message);
-  process.exit(1);
-});
-await database.connect();
-
-const storage = await postgresStorage(database);
+// Your own queries can use this pool too.
+const pool = new Pool({ connectionString: process.env["DATABASE_URL"], connectionTimeoutMillis: 10_000 });
+const storage = await postgresStorage(pool);
 const book = await openStoredBookmaker({ storage, shared: true, welcomeCents: 100_000 });
 // Instances that start together all find no question, and the key gives them the same one.
 const [
@@ -48,7 +42,12 @@ const server = createServer((request, response) => {
     return;
   }
   const answer = async (): Promise<unknown> => {
-    if (request.method === "POST") return book.bet({ ...((await json(request)) as AnswerOrder), question });
+    if (request.method === "POST") {
+      const order = (await json(request)) as AnswerOrder;
+      if (order.key === undefined)
+        throw new TypeError("A bet needs a key, or its retry would be a second bet.");
+      return book.bet({ ...order, question });
+    }
     const customer = searchParams.get("customer");
     return customer === null ? book.findQuestion(question) : book.bets(customer);
   };

@@ -11,7 +11,8 @@ const FIRST_NAMES = {
   "betting-core": {
     openBookmaker:
       "opens a book in memory. The one in `betting-core/file` also takes a `file`, and keeps the book there",
-    openStoredBookmaker: "opens a book in your own database",
+    openStoredBookmaker:
+      "opens a book in your own database. `postgresStorage(pool)` of `betting-core/postgres` makes its storage for PostgreSQL",
     loadBookmaker: "opens the book that `save` wrote",
     openReplicatedBookmaker: "opens one node of a book that Raft replicates",
     Bookmaker: "offers matches, asks questions, takes bets and settles them",
@@ -24,7 +25,7 @@ const FIRST_NAMES = {
     CustomerAccount: "shows a customer's money",
     BookmakerEvent: "is what a listener gets",
     BookChange: "is an item of the change feed",
-    BookStorage: "is what you implement for your database",
+    BookStorage: "is what you implement for another database",
     checkBookStorage: "tests that implementation",
     BookStorageError: "says what has failed in a storage, and whether to retry",
     verifyReceipt: "checks the receipt of a bet",

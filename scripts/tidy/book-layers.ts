@@ -25,6 +25,7 @@ const LAYERS = [
   "bookmaker",
   "internal",
   "file",
+  "postgres",
 ];
 
 export const bookLayers: Rule = {

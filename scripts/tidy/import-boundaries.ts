@@ -29,17 +29,18 @@ const book = exactly(
 
 const cores = exactly("@quorumbook/betting-core/kernel", "@quorumbook/raft-store/core");
 
+const nodeEntries = ["packages/betting-core/src/file", "packages/betting-core/src/postgres"];
 const raft = "packages/raft-store/src";
 const laboratory = "packages/web/src/laboratory";
 const boundaries: readonly Boundary[] = [
-  {
-    folder: "packages/betting-core/src/file",
-    may: (one) => inside("packages/betting-core/src")(one) || builtIn(one),
-    says: "the book's entry for Node needs no dependency",
-  },
+  ...nodeEntries.map((folder) => ({
+    folder,
+    may: (one: Import) => inside("packages/betting-core/src")(one) || builtIn(one),
+    says: "the book's entries for Node need no dependency",
+  })),
   {
     folder: "packages/betting-core/src",
-    may: (one) => inside("packages/betting-core/src")(one) && !inside("packages/betting-core/src/file")(one),
+    may: (one) => inside("packages/betting-core/src")(one) && !inside(...nodeEntries)(one),
     says: "the book imports nothing but itself: it runs the same everywhere",
   },
   {

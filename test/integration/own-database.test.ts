@@ -1,90 +1,18 @@
 // @module-tag slow
 // The example that keeps its book in PostgreSQL, as two instances, while one of them and the database are killed.
-import { execFileSync } from "node:child_process";
-import { chmodSync, chownSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { checkBookStorage, type Ticket } from "@quorumbook/betting-core";
+import type { Ticket } from "@quorumbook/betting-core";
 import { projectRoot } from "@quorumbook/system/command";
-import { assertNo, freePort, newFolder, Program, testFetch, waitFor } from "@quorumbook/test-support";
-import { Client } from "pg";
+import { assertNo, freePort, newFolder, Program, testFetch } from "@quorumbook/test-support";
 import { build } from "rolldown";
-import { expect, onTestFinished, test } from "vitest";
-import { findPostgres } from "../../bench/postgres/postgres.ts";
-import { postgresStorage } from "../../examples/own-database/postgres-storage.ts";
+import { expect, test } from "vitest";
+import { hasPostgres, newDatabase } from "./postgres/servers.ts";
 
-const programs = findPostgres();
 const [KILLS, DATABASE_KILLS] = [200, 20];
 const CUSTOMERS = ["ann", "ben", "cem"];
 
-/** A database that can be killed and started again. It keeps its default durability. */
-async function newDatabase() {
-  const folder = newFolder();
-  const data = join(folder, "data");
-  const port = await freePort();
-  mkdirSync(data);
-  let asUser: string[] = [];
-  if (process.getuid?.() === 0) {
-    const [uid, gid] = ["-u", "-g"].map((flag) => Number(execFileSync("id", [flag, "nobody"]))) as [
-      number,
-      number,
-    ];
-    chmodSync(folder, 0o755);
-    chownSync(data, uid, gid);
-    asUser = ["setpriv", `--reuid=${uid}`, `--regid=${gid}`, "--clear-groups"];
-  }
-  const run = (name: string, ...words: string[]) =>
-    new Program([...asUser, join(programs!, name), "-D", data, ...words], { cwd: folder });
-  expect(await run("initdb", "-U", "postgres", "--auth=trust", "--no-sync").ended).toBe(0);
-  const url = `postgres://postgres@127.0.0.1:${port}/postgres`;
-  const connect = async (): Promise<Client> => {
-    const client = new Client(url).on("error", () => undefined);
-    await client.connect();
-    return client;
-  };
-  let server: Program | undefined;
-  const start = (): Promise<unknown> =>
-    waitFor("PostgreSQL takes connections", async () => {
-      // It refuses to start until the last killed process has let go of the shared memory.
-      if (server?.child.exitCode !== null || server.child.signalCode !== null)
-        server = run(
-          "postgres",
-          "-p",
-          String(port),
-          "-h",
-          "127.0.0.1",
-          "-k",
-          "",
-          "-c",
-          "dynamic_shared_memory_type=mmap",
-        );
-      return connect().then(
-        (client) => client.end().then(() => true),
-        () => false,
-      );
-    });
-  const kill = async (): Promise<void> => {
-    await server!.pause();
-    for (const pid of server!.processes()) process.kill(pid, "SIGKILL");
-    await server!.ended;
-  };
-  await start();
-  return { url, connect, start, kill };
-}
-
-test.skipIf(programs === undefined)("its storage passes the contract test", async () => {
-  const { connect } = await newDatabase();
-  await checkBookStorage(
-    async () => {
-      const client = await connect();
-      onTestFinished(() => client.end());
-      return postgresStorage(client);
-    },
-    { shared: true },
-  );
-});
-
-test.skipIf(programs === undefined)(
+test.skipIf(!hasPostgres)(
   "no answered bet is lost, and no repeated one doubled",
   { timeout: 1_500_000 },
   async () => {
@@ -131,10 +59,11 @@ test.skipIf(programs === undefined)(
       }
     };
 
-    let other: Program | undefined;
+    // This one is never killed, and must outlive every crash of the database.
+    const starting = startService(otherPort);
+    let service = await startService();
+    const other = await starting;
     for (let round = 0; round < KILLS + DATABASE_KILLS; round++) {
-      const [service, running] = await Promise.all([startService(), other ?? startService(otherPort)]);
-      other = running;
       // On a busy machine, a new service may not answer anybody before the kill.
       if (round % 3 === 0) await Promise.all(CUSTOMERS.map((customer) => bet(customer, 1)));
       const betting = Promise.all(CUSTOMERS.map((customer) => bet(customer)));
@@ -143,14 +72,20 @@ test.skipIf(programs === undefined)(
       const killsDatabase = round % 11 === 10;
       if (killsDatabase) await database.kill();
       else service.child.kill("SIGKILL");
-      await Promise.all([service.ended, betting]);
-      if (!killsDatabase) continue;
-      await other.ended;
-      other = undefined;
-      await database.start();
+      await Promise.all([killsDatabase || service.ended, betting]);
+      if (killsDatabase) await database.start();
+      else service = await startService();
+      expect([service.hasEnded, other.hasEnded]).toEqual([false, false]);
     }
 
-    await Promise.all([startService(), other ?? startService(otherPort)]);
+    expect(
+      (
+        await testFetch(`${origin}/bets`, {
+          method: "POST",
+          body: '{"customer":"ann","pick":"Yes","stakeCents":10}',
+        })
+      ).status,
+    ).toBe(400);
     for (const [customer, ids] of answered) {
       await bet(customer, 1);
       const stored = (await (await testFetch(`${origin}/bets?customer=${customer}`)).json()) as Ticket[];

@@ -2,7 +2,7 @@
 // The package of each library: its shape, and that it works in an empty folder, away from this repository.
 import { execFile } from "node:child_process";
 import { globSync, readFileSync, statSync } from "node:fs";
-import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, parse } from "node:path";
 import { promisify } from "node:util";
@@ -16,6 +16,7 @@ import { startSystem } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { deadLinksIn } from "../../scripts/manual/dead-links.ts";
 import { ADMIN, WITH_ADMIN } from "./acceptance/support/system.ts";
+import { hasPostgres, newDatabase } from "./postgres/servers.ts";
 
 const run = promisify(execFile);
 // Under vitest's condition "development", the package's name leads to TypeScript, which Node does not load from there.
@@ -122,6 +123,25 @@ test("betting-core runs its README, whose first program has one import and at mo
   await runExamples("betting-core", ["bookmaker/*.d.ts", "create-book.d.ts"]);
 });
 
+test.skipIf(!hasPostgres)(
+  "betting-core's program for PostgreSQL has at most ten lines, and runs twice",
+  async () => {
+    const readme = readFileSync(installed("betting-core", "README.md"), "utf8");
+    const [, program = ""] = /```js not-run="needs PostgreSQL"\n(.*?)\n```/s.exec(readme) ?? [];
+    expect(program.split("\n").length).toBeLessThanOrEqual(10);
+    const cwd = join(homeOf("betting-core"), "with-pg");
+    await mkdir(join(cwd, "node_modules"), { recursive: true });
+    await symlink(join(projectRoot, "node_modules/pg"), join(cwd, "node_modules/pg"));
+    await writeFile(join(cwd, "bets.mjs"), program);
+    const env = { DATABASE_URL: (await newDatabase()).url };
+    for (let runs = 0; runs < 2; runs++)
+      expect(await run(process.execPath, ["bets.mjs"], { cwd, env })).toEqual({
+        stdout: "5000\n",
+        stderr: "",
+      });
+  },
+);
+
 test("Node loads the whole book from two files", async () => {
   const counting = `import { registerHooks } from "node:module";
     let files = 0;
@@ -154,7 +174,7 @@ test("betting-core's README prints the same after each minifier", async () => {
 });
 
 test("every export of betting-core and the client survives each minifier", async () => {
-  const entries = ["betting-core", "betting-core/file", "client"];
+  const entries = ["betting-core", "betting-core/file", "betting-core/postgres", "client"];
   const program = entries.map(
     (entry, at) =>
       `import * as all${at} from "@quorumbook/${entry}";\nconsole.log(Object.keys(all${at}).sort().join());\n`,

@@ -1,4 +1,4 @@
-// The entry for Node, which keeps a book in a file. Nothing else in the package has I/O.
+// The entry for Node, which keeps a book in a file. Only this entry and the one for PostgreSQL have I/O.
 
 export { BookFileError } from "./book-file-error.ts";
 export { type FileBookmaker, type FileBookmakerOptions, openBookmaker } from "./open-bookmaker.ts";

@@ -1,4 +1,4 @@
-// Keeps a book in one table of PostgreSQL, which several instances can share. Each needs a connection of its own.
+// The storage that 0.9.0 gave its users to copy, unchanged. Their tables must open, and their instances run next to new ones.
 import type pg from "pg";
 import type { BookStorage } from "quorumbook/betting-core";
 

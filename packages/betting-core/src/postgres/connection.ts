@@ -1,0 +1,136 @@
+// One connection that is checked out of the app's pool, with a bound on every wait.
+
+import { warn } from "../bookmaker/warn.ts";
+import type { PoolClient, PostgresPool, QueryResult } from "./postgres-pool.ts";
+
+/** After this long without a byte, the other side counts as lost. A record of 8 MiB must arrive within it. */
+export const SILENCE_SECONDS_MAX = 15;
+/** The largest timeout that Node has. It overrides the pool's `query_timeout`, which is meant for the app's queries. */
+const NEVER_MS = 0x7fffffff;
+const LOCK_NOT_AVAILABLE = "55P03";
+
+export function isLockTimeout(error: unknown): boolean {
+  return Reflect.get(Object(error), "code") === LOCK_NOT_AVAILABLE;
+}
+
+/** Runs `work` on a connection that nobody else uses meanwhile. */
+export async function withConnection<Result>(
+  pool: PostgresPool,
+  work: (connection: Connection) => Promise<Result>,
+): Promise<Result> {
+  const connection = new Connection(await checkOut(pool));
+  try {
+    await connection.checkIdle();
+    return await work(connection);
+  } finally {
+    connection.release();
+  }
+}
+
+async function checkOut(pool: PostgresPool): Promise<PoolClient> {
+  const connecting = pool.connect();
+  try {
+    return await bounded(connecting, "the pool has had no connection to give");
+  } catch (error) {
+    // A pool cannot withdraw a request, so a late connection goes straight back.
+    connecting.then(
+      (client) => client.release(),
+      () => undefined,
+    );
+    throw error;
+  }
+}
+
+/** It never reconnects: after a failure, every further query fails too. */
+export class Connection {
+  readonly #client: PoolClient;
+  /** It settles after the last query so far. */
+  #queue: Promise<unknown> = Promise.resolve();
+  #isReleased = false;
+  #failure: unknown;
+
+  constructor(client: PoolClient) {
+    this.#client = client;
+    client.on("error", this.#close);
+  }
+
+  /** Queries run one at a time, in order. @returns the result of the last statement in `text` */
+  query(text: string, values: unknown[] = []): Promise<QueryResult> {
+    const result = this.#queue.then(() => this.#send(text, values));
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+
+  /** In a transaction that the app has left open, a read could be stale, and our commit would commit the app's half. */
+  async checkIdle(): Promise<void> {
+    if (!this.#isInTransaction()) return;
+    // The app's commit may still be on its way.
+    await this.query("select");
+    if (!this.#isInTransaction()) return;
+    const error = new Error("the app has released a connection to the pool without commit or rollback");
+    warn(`A connection was closed, which rolls back its transaction, because ${error.message}.`);
+    this.#close(error);
+    throw error;
+  }
+
+  release(closes = false): void {
+    if (this.#isReleased) return;
+    this.#isReleased = true;
+    // A connection that closes may emit further errors.
+    if (!closes) this.#client.off("error", this.#close);
+    this.#client.release(closes);
+  }
+
+  #isInTransaction(): boolean {
+    const status = this.#client.getTransactionStatus?.();
+    return status === "T" || status === "E";
+  }
+
+  async #send(text: string, values: unknown[]): Promise<QueryResult> {
+    if (this.#isReleased) throw this.#failure ?? new Error("the connection is back in the pool");
+    const config = { text, values, query_timeout: NEVER_MS };
+    try {
+      const results = await bounded(this.#client.query(config), "PostgreSQL has not responded", () =>
+        bytesReceived(this.#client),
+      );
+      return "command" in results ? results : results.at(-1)!;
+    } catch (error) {
+      // After any other error, the connection may be lost, or lead to a server that has become read-only.
+      if (!isLockTimeout(error)) this.#close(error);
+      throw error;
+    }
+  }
+
+  readonly #close = (error: unknown): void => {
+    this.#failure ??= error;
+    this.release(true);
+  };
+}
+
+/** A large book may take longer to load than any fixed timeout. `pg-native` has no such counter, and gets the fixed one. */
+function bytesReceived(client: object): number | undefined {
+  return (client as { connection?: { stream?: { bytesRead?: number } } }).connection?.stream?.bytesRead;
+}
+
+/** Rejects once `progress` has stood still for too long. It counts ticks, so a pause of this process counts as one second. */
+function bounded<Result>(
+  work: Promise<Result>,
+  problem: string,
+  progress: () => unknown = () => undefined,
+): Promise<Result> {
+  return new Promise((resolve, reject) => {
+    let seen = progress();
+    let seconds = 0;
+    const timer = setInterval(() => {
+      const now = progress();
+      seconds = now === seen ? seconds + 1 : 0;
+      seen = now;
+      if (seconds < SILENCE_SECONDS_MAX) return;
+      clearInterval(timer);
+      reject(new Error(`${problem} for ${SILENCE_SECONDS_MAX} s`));
+    }, 1000);
+    const stop = (): void => clearInterval(timer);
+    work.then(stop, stop);
+    work.then(resolve, reject);
+  });
+}

@@ -66,9 +66,9 @@ export async function bundleLibrary(name, file, dependencies = []) {
     output: {
       dir: dirname(file),
       comments,
-      chunkFileNames: `${name}-shared.js`,
+      chunkFileNames: "[name].js",
       // Otherwise each combination of entries would get a file for what it shares.
-      codeSplitting: { groups: [{ name: "shared", minShareCount: 2 }] },
+      codeSplitting: { groups: [{ name: `${name}-shared`, minShareCount: 2 }] },
     },
   });
   if (PLATFORMS[name] !== "browser") return;

@@ -49,6 +49,16 @@ test("a client, an address or a wrong option is refused with the remedy", async 
   await expect(postgresStorage(newPool(url), { tabel: "a" } as never)).rejects.toThrow('no field "tabel"');
 });
 
+test("a database that is down is named, also if its host has several addresses", async () => {
+  const refused = new AggregateError([new Error("connect ECONNREFUSED ::1:5432")]);
+  await expect(
+    postgresStorage({ connect: () => Promise.reject(refused), on: () => undefined }),
+  ).rejects.toMatchObject({
+    code: "storage_unreadable",
+    message: expect.stringContaining("ECONNREFUSED"),
+  });
+});
+
 describe.skipIf(!hasPostgres || findPgBouncer() === undefined)("on PostgreSQL", { timeout: 300_000 }, () => {
   test("it passes checkBookStorage on a pool of one, and behind PgBouncer", async () => {
     const { url, port } = await newDatabase();

@@ -37,7 +37,8 @@ async function checkOut(pool: PostgresPool): Promise<PoolClient> {
       (client) => client.release(),
       () => undefined,
     );
-    throw error;
+    // A host with several addresses, such as localhost, gives an error for each, and no message of its own.
+    throw error instanceof AggregateError ? (error.errors[0] ?? error) : error;
   }
 }
 

@@ -50,7 +50,7 @@ export async function postgresStorage(
   try {
     return storageIn(pool, await openTable(pool, table));
   } catch (cause) {
-    throw new BookStorageError("storage_unreadable", `The table ${table} cannot be opened as a book`, cause);
+    throw new BookStorageError("storage_unreadable", `The book's table "${table}" cannot be opened`, cause);
   }
 }
 

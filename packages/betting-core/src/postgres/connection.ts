@@ -1,10 +1,9 @@
 // One connection that is checked out of the app's pool, with a bound on every wait.
 
 import { warn } from "../bookmaker/warn.ts";
+import { bounded } from "./bounded.ts";
 import type { PoolClient, PostgresPool, QueryResult } from "./postgres-pool.ts";
 
-/** After this long without a byte, the other side counts as lost. A record of 8 MiB must arrive within it. */
-export const SILENCE_SECONDS_MAX = 15;
 /** The largest timeout that Node has. It overrides the pool's `query_timeout`, which is meant for the app's queries. */
 const NEVER_MS = 0x7fffffff;
 const LOCK_NOT_AVAILABLE = "55P03";
@@ -20,7 +19,7 @@ export async function withConnection<Result>(
 ): Promise<Result> {
   const connection = new Connection(await checkOut(pool));
   try {
-    await connection.checkIdle();
+    if (connection.isInTransaction()) await connection.refuseOpenTransaction();
     return await work(connection);
   } finally {
     connection.release();
@@ -44,9 +43,9 @@ async function checkOut(pool: PostgresPool): Promise<PoolClient> {
 
 /** It never reconnects: after a failure, every further query fails too. */
 export class Connection {
-  readonly #client: PoolClient;
-  /** It settles after the last query so far. */
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #client: PoolClient & Internals;
+  /** The newest query, until it has settled. */
+  #last: Promise<QueryResult> | undefined;
   #isReleased = false;
   #failure: unknown;
 
@@ -56,18 +55,22 @@ export class Connection {
   }
 
   /** Queries run one at a time, in order. @returns the result of the last statement in `text` */
-  query(text: string, values: unknown[] = []): Promise<QueryResult> {
-    const result = this.#queue.then(() => this.#send(text, values));
-    this.#queue = result.catch(() => undefined);
+  query(text: string, values?: unknown[]): Promise<QueryResult> {
+    const send = (): Promise<QueryResult> => this.#send(text, values);
+    const result = this.#last?.then(send, send) ?? send();
+    const forget = (): void => {
+      if (this.#last === result) this.#last = undefined;
+    };
+    this.#last = result;
+    result.then(forget, forget);
     return result;
   }
 
   /** In a transaction that the app has left open, a read could be stale, and our commit would commit the app's half. */
-  async checkIdle(): Promise<void> {
-    if (!this.#isInTransaction()) return;
+  async refuseOpenTransaction(): Promise<void> {
     // The app's commit may still be on its way.
     await this.query("select");
-    if (!this.#isInTransaction()) return;
+    if (!this.isInTransaction()) return;
     const error = new Error("the app has released a connection to the pool without commit or rollback");
     warn(`A connection was closed, which rolls back its transaction, because ${error.message}.`);
     this.#close(error);
@@ -82,18 +85,19 @@ export class Connection {
     this.#client.release(closes);
   }
 
-  #isInTransaction(): boolean {
+  isInTransaction(): boolean {
     const status = this.#client.getTransactionStatus?.();
     return status === "T" || status === "E";
   }
 
-  async #send(text: string, values: unknown[]): Promise<QueryResult> {
+  async #send(text: string, values: unknown[] | undefined): Promise<QueryResult> {
     if (this.#isReleased) throw this.#failure ?? new Error("the connection is back in the pool");
-    const config = { text, values, query_timeout: NEVER_MS };
+    const client = this.#client;
     try {
-      const results = await bounded(this.#client.query(config), "PostgreSQL has not responded", () =>
-        bytesReceived(this.#client),
-      );
+      const query = client.connectionParameters?.query_timeout ? { text, query_timeout: NEVER_MS } : text;
+      // A large book may take longer to load than any fixed timeout.
+      const bytesRead = () => client.connection?.stream?.bytesRead;
+      const results = await bounded(client.query(query, values), "PostgreSQL has not responded", bytesRead);
       return "command" in results ? results : results.at(-1)!;
     } catch (error) {
       // After any other error, the connection may be lost, or lead to a server that has become read-only.
@@ -108,30 +112,8 @@ export class Connection {
   };
 }
 
-/** A large book may take longer to load than any fixed timeout. `pg-native` has no such counter, and gets the fixed one. */
-function bytesReceived(client: object): number | undefined {
-  return (client as { connection?: { stream?: { bytesRead?: number } } }).connection?.stream?.bytesRead;
-}
-
-/** Rejects once `progress` has stood still for too long. It counts ticks, so a pause of this process counts as one second. */
-function bounded<Result>(
-  work: Promise<Result>,
-  problem: string,
-  progress: () => unknown = () => undefined,
-): Promise<Result> {
-  return new Promise((resolve, reject) => {
-    let seen = progress();
-    let seconds = 0;
-    const timer = setInterval(() => {
-      const now = progress();
-      seconds = now === seen ? seconds + 1 : 0;
-      seen = now;
-      if (seconds < SILENCE_SECONDS_MAX) return;
-      clearInterval(timer);
-      reject(new Error(`${problem} for ${SILENCE_SECONDS_MAX} s`));
-    }, 1000);
-    const stop = (): void => clearInterval(timer);
-    work.then(stop, stop);
-    work.then(resolve, reject);
-  });
+/** What a client of `pg` shows beyond its published types. Without it, the pool's own timeout and a fixed one apply. */
+interface Internals {
+  readonly connectionParameters?: { readonly query_timeout?: unknown };
+  readonly connection?: { readonly stream?: { readonly bytesRead?: number } };
 }

@@ -1,7 +1,8 @@
 // A transaction that holds a book's advisory lock. It keeps no state in the session, so it works behind PgBouncer in transaction mode.
 
 import { warn } from "../bookmaker/warn.ts";
-import { type Connection, isLockTimeout, SILENCE_SECONDS_MAX, withConnection } from "./connection.ts";
+import { SILENCE_SECONDS_MAX } from "./bounded.ts";
+import { type Connection, isLockTimeout, withConnection } from "./connection.ts";
 import type { PostgresPool } from "./postgres-pool.ts";
 
 /** One wait for a lock. After it, the waiter looks for a lost holder, and lets the app have the connection. */
@@ -10,7 +11,16 @@ const ATTEMPT_SECONDS = 3;
 const WAIT_SECONDS_MAX = SILENCE_SECONDS_MAX + 5;
 
 /** The app's `statement_timeout` is meant for its own queries. These settings end with the transaction. */
-export const TIMEOUTS: string = `set local statement_timeout = 0; set local lock_timeout = '${ATTEMPT_SECONDS}s'`;
+export const SET_TIMEOUTS: string = `select from set_config('statement_timeout', '0', true) as a,
+  set_config('lock_timeout', '${ATTEMPT_SECONDS}s', true) as b`;
+
+/**
+ * With a stricter isolation level, the holder would miss what was written while it waited. Without `synchronous_commit`, a crash
+ * of PostgreSQL would lose bets that it has confirmed. The settings are one statement, because `pg` spends time on each result.
+ */
+const BEGIN = `begin isolation level read committed; ${SET_TIMEOUTS},
+  set_config('idle_in_transaction_session_timeout', '${SILENCE_SECONDS_MAX}s', true) as c,
+  set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true) as d`;
 
 /**
  * Runs `work` once, and resolves only if PostgreSQL has confirmed the commit.
@@ -37,12 +47,7 @@ export async function lockedTransaction<Result>(
 /** @returns false if the lock was not granted in time. No transaction is open then */
 async function begin(connection: Connection, key: number): Promise<boolean> {
   try {
-    // With a stricter isolation level, the holder would miss what was written while it waited.
-    // Without `synchronous_commit`, a crash of PostgreSQL would lose bets that it has confirmed.
-    await connection.query(`begin isolation level read committed; ${TIMEOUTS};
-      set local idle_in_transaction_session_timeout = '${SILENCE_SECONDS_MAX}s';
-      select from pg_advisory_xact_lock(${key}),
-        set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)`);
+    await connection.query(`${BEGIN}; select from pg_advisory_xact_lock(${key})`);
     return true;
   } catch (error) {
     if (!isLockTimeout(error)) throw error;

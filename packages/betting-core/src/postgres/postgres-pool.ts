@@ -14,7 +14,7 @@ export interface PostgresPool {
 }
 
 export interface PoolClient {
-  query(config: { text: string; values: unknown[] }): Promise<QueryResult | readonly QueryResult[]>;
+  query(query: string | { text: string }, values?: unknown[]): Promise<QueryResult | readonly QueryResult[]>;
   /** With true, the pool closes the connection instead of using it again. */
   release(closes?: boolean): void;
   on(event: "error", listener: (error: Error) => void): unknown;

@@ -5,7 +5,7 @@ import { type BookStorage, BookStorageError } from "../bookmaker/storage/book-st
 import { wrong } from "../kernel/base/arguments.ts";
 import { type BookTable, openTable } from "./book-table.ts";
 import { type Connection, withConnection } from "./connection.ts";
-import { lockedTransaction, TIMEOUTS } from "./locked-transaction.ts";
+import { lockedTransaction, SET_TIMEOUTS } from "./locked-transaction.ts";
 import { checkPool, handleLostConnections, type PostgresPool } from "./postgres-pool.ts";
 
 import * as read from "../bookmaker/readers.ts";
@@ -85,7 +85,7 @@ function storageIn(pool: PostgresPool, table: BookTable): Required<BookStorage> 
         from ${name}, generate_series(1, length(bytes), ${SLICE_BYTES}) as start
         where number > ${BigInt(after)} order by number, start`;
       const { rows } = await (held()?.query(select) ??
-        withConnection(pool, (connection) => connection.query(`${TIMEOUTS}; ${select}`)));
+        withConnection(pool, (connection) => connection.query(`${SET_TIMEOUTS}; ${select}`)));
       const records: { number: number; bytes: Uint8Array }[] = [];
       for (const row of rows as readonly { number: string; slice: Uint8Array }[]) {
         const [number, last] = [Number(row.number), records.at(-1)];

@@ -129,7 +129,10 @@ it("a season that ends amid a round keeps the earlier matches, and those with a 
 });
 
 it("a match stays in the round in which it was opened, but only for that season", () => {
-  const matches = [{ day: 11, opened }, { day: 12 }];
+  const matches = [
+    { day: 11, opened },
+    { day: 12, opened: { season: 1, round: 8 } },
+  ];
   expect(roundNumberOf(roundsOf(bookOf(matches), 0)[0]!)).toBe(7);
   expect([idsOf(bookOf(matches)), idsOf(bookOf(matches, [0, 10]))]).toEqual([[[1], [2]], [[1, 2]]]);
 });
@@ -168,4 +171,23 @@ it("a question opens at once and in no round, if the club plays for points", () 
   const points = { unopened: () => [9] };
   expect(roundsToOpen(bookOf([], [0], points), 0)).toMatchObject([{ round: NO_ROUND, offers: [9] }]);
   expect(roundsToOpen(bookOf([], [0], { ...points, gameOf: () => undefined }), 0)).toEqual([]);
+});
+
+it("gives a later match the key of the open round that it names, after the round's own key has changed", () => {
+  const opened = { season: 1, round: 77 };
+  const book = bookOf([{ day: 5, opened }, { day: 6, opened }, { day: 7 }, { day: 14, round: "2" }]);
+  expect(idsOf(book)).toEqual([[1, 2, 3], [4]]);
+  expect(roundNumberOf(roundsOf(book, 0)[0]!)).toBe(77);
+});
+
+it("leaves a round split if both of its parts are open", () => {
+  const own = { season: 1, round: roundNumberOf(roundsOf(bookOf(on(5)), 0)[0]!) };
+  const book = bookOf([{ day: 5, opened: { season: 1, round: 77 } }, { day: 6, opened: own }, { day: 7 }]);
+  expect(idsOf(book)).toEqual([[1], [2, 3]]);
+});
+
+it("does not merge two rounds because the one open match of the first now names the second", () => {
+  const opened = { season: 1, round: roundNumberOf(roundsOf(bookOf(on(5)), 0)[0]!) };
+  const book = bookOf([{ day: 5, round: "2", opened }, { day: 6 }, { day: 13, round: "2" }]);
+  expect(idsOf(book)).toEqual([[1, 2], [3]]);
 });

@@ -38,6 +38,13 @@ interface Grouped {
   readonly core: readonly ClubMatch[];
 }
 
+interface Placed {
+  readonly match: ClubMatch;
+  /** The key of the round that the match names today, and of the one in which it was opened for picks. */
+  readonly named: string;
+  readonly opened: string | undefined;
+}
+
 /** Returns the rounds of a season, by default the present one, in the order of their middle matches. */
 export function roundsOf(book: Book, now: number, season = book.club.seasons().length): Round[] {
   const span = book.club.seasons()[season - 1];
@@ -96,15 +103,27 @@ function grouped(book: Book, season: SeasonView): Grouped[] {
     keys.set(name, key);
     return key;
   };
-  for (const match of book.club.matches()) {
-    if (!isIn(book, season, match)) continue;
-    const { competitionKey, round, startsAt } = match;
-    const name =
-      round === undefined ? weekOf(startsAt) : `${competitionKey} ${numberOf(round) ?? round.toLowerCase()}`;
+  const placed = book.club
+    .matches()
+    .filter((match) => isIn(book, season, match))
+    .map((match): Placed => {
+      const { competitionKey, round, startsAt } = match;
+      const name =
+        round === undefined
+          ? weekOf(startsAt)
+          : `${competitionKey} ${numberOf(round) ?? round.toLowerCase()}`;
+      const opened = book.club.points.openedIn(match.id);
+      const isOpen = opened?.season === season.number;
+      return {
+        match,
+        named: keyOf(name),
+        opened: isOpen ? opened.round.toString(16).padStart(KEY_DIGITS, "0") : undefined,
+      };
+    });
+  const formerKeys = formerKeysOf(placed);
+  for (const { match, named, opened } of placed) {
     // A match stays in the round in which it was opened for picks, so no move gives a round two jokers.
-    const opened = book.club.points.openedIn(match.id);
-    const key =
-      opened?.season === season.number ? opened.round.toString(16).padStart(KEY_DIGITS, "0") : keyOf(name);
+    const key = opened ?? formerKeys.get(named) ?? named;
     if (!groups.get(key)?.push(match)) groups.set(key, [match]);
   }
   const all = [...groups].flatMap(([key, matches]): Grouped[] => {
@@ -128,6 +147,23 @@ function grouped(book: Book, season: SeasonView): Grouped[] {
     return [{ round, core }];
   });
   return all.sort((one, other) => middleOf(one.core) - middleOf(other.core));
+}
+
+/**
+ * An open round keeps its key when its name changes, as a guessed season's does with the first match in July. Returns
+ * those keys by the ones that the rounds would get today, so that later matches join them.
+ */
+function formerKeysOf(placed: readonly Placed[]): Map<string, string> {
+  const inUse = new Set(placed.map(({ named }) => named));
+  const open = Map.groupBy(placed, ({ opened }) => opened);
+  const formerKeys = new Map<string, string>();
+  for (const [key, matches] of open) {
+    if (key === undefined || inUse.has(key)) continue;
+    const inRounds = matches.filter(({ match }) => match.round !== undefined);
+    for (const [named, same] of Map.groupBy(inRounds, (one) => one.named))
+      if (2 * same.length > matches.length && !open.has(named)) formerKeys.set(named, key);
+  }
+  return formerKeys;
 }
 
 /** The start of the middle match. One match that is brought forward does not move it. */

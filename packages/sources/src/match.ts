@@ -81,6 +81,8 @@ export interface Match {
   readonly competition?: string | undefined;
   readonly season?: string | undefined;
   readonly round?: string | undefined;
+  /** `round` is not the source's: see `withTournamentRounds`. */
+  readonly isRoundMade?: boolean | undefined;
   /** The source's words, such as `Group stage` or `Play-offs`. */
   readonly stageName?: string | undefined;
   readonly group?: string | undefined;

@@ -18,7 +18,7 @@ function sheet(...rows: string[]): string {
 
 const WEEKENDS = ["11-27 Hill,Vale", "11-30 Port,Mill", "12-04 Vale,Port", "12-07 Mill,Hill"];
 
-test("only new matches get rounds, after the competition's last, and only when asked", async () => {
+test("only new matches get rounds, a near one or one after the last, and only when asked", async () => {
   await using book = await bookOnAClock();
   const rounds = async () => {
     const answer = await book.commands.fixtures({});
@@ -31,8 +31,8 @@ test("only new matches get rounds, after the competition's last, and only when a
   await book.run(words);
   const first = [undefined, "Round 1", "Round 1", "Round 2", "Round 2"];
   expect(await rounds()).toEqual(first);
-  await book.run(["import", sheet(...WEEKENDS, "12-08 North,South"), "--number-rounds"]);
-  expect(await rounds()).toEqual([...first, "Round 3"]);
+  await book.run(["import", sheet(...WEEKENDS, "12-08 North,South", "12-15 Hill,Port"), "--number-rounds"]);
+  expect(await rounds()).toEqual([...first, "Round 2", "Round 3"]);
 });
 
 test("a running season keeps its rounds through a repeated list, a moved match and a second list", async () => {

@@ -5,6 +5,7 @@ import type { Listing, Match } from "../match.ts";
 import { ROUND_MS } from "../pairing/evidence.ts";
 import { type Pair, pairRows } from "../pairing/pair-rows.ts";
 import { readFeedsShelf } from "../pairing/read-shelf.ts";
+import { withTournamentRounds } from "../rounds/tournament-rounds.ts";
 import { withShape } from "../shape/with-shape.ts";
 import { withTies } from "../shape/with-ties.ts";
 import { ask, type Fixture, findFixture, isOver, wireTime } from "../sync/book.ts";
@@ -25,6 +26,7 @@ export interface SyncOptions {
   /** Matches are offered so long before their start. */
   readonly aheadMs: number;
   readonly inPlay: boolean;
+  readonly tournamentRounds: boolean;
   readonly say: (line: string) => void;
 }
 
@@ -75,12 +77,10 @@ export class FeedSync {
   }
 
   async #sync(answer: Listing, now: number, validMs: number): Promise<void> {
-    const { name: feed, service, inPlay } = this.#options;
+    const { name: feed, service, inPlay, tournamentRounds } = this.#options;
     const listing = withShape(withStaleStarts(answer, now), now);
     const commands = this.#commands;
-    const usable = listing.matches.filter(
-      ({ start, hasUnknownSide }) => start !== undefined && hasUnknownSide !== true,
-    );
+    const usable = listing.matches.filter(isUsable);
     const rules = await ask(() => commands.rules());
     const reports = await readReports(commands);
     const last = reports.find(({ name }) => name === feed);
@@ -97,7 +97,8 @@ export class FeedSync {
       usable.filter((match) => this.#isSoon(match, now)).map(({ ref }) => ref),
     );
     const { fixtures } = shelf;
-    const { matches } = withTies({ ...listing, matches: usable }, fixtures);
+    const regrouped = withTournamentRounds(listing, shelf, tournamentRounds).listing;
+    const { matches } = withTies({ ...listing, matches: regrouped.matches.filter(isUsable) }, fixtures);
     const pairOf = pairRows({ ...listing, matches }, shelf, now, feed);
     const history = service.hasOdds
       ? undefined
@@ -231,6 +232,10 @@ export class FeedSync {
 }
 
 /** A correction stays on the desk when the source drops its match. Overdue results come last: a notice counts them. */
+function isUsable({ start, hasUnknownSide }: Match): boolean {
+  return start !== undefined && hasUnknownSide !== true;
+}
+
 function newsOf(round: readonly Done[], last: Report | undefined): News {
   const listed = new Set(round.map(({ fixture }) => fixture?.id));
   const kept = (last?.proposals ?? []).filter(

@@ -23,6 +23,8 @@ export interface FeedOptions {
   /** Matches are offered so many days before their start. */
   readonly days: number;
   readonly inPlay: boolean;
+  /** As in an import. */
+  readonly tournamentRounds?: boolean | undefined;
   /** Replaces the service's own pauses. The quota still holds. */
   readonly everyMs?: number | undefined;
   /** No round follows, so the book expects none, unless this feed has run before without it. */
@@ -65,7 +67,14 @@ export class Feed {
     this.#options = options;
     this.#pace = new Pace(options);
     this.#connection = new Connection(options.transport ?? overHttp(url), this.#pace.noteQuota);
-    this.#sync = new FeedSync(commands, { name: this.name, service, aheadMs: days * DAY_MS, inPlay, say });
+    this.#sync = new FeedSync(commands, {
+      name: this.name,
+      service,
+      aheadMs: days * DAY_MS,
+      inPlay,
+      tournamentRounds: options.tournamentRounds === true,
+      say,
+    });
   }
 
   /** The pause after a round that has thrown a `BookError`. */

@@ -8,7 +8,7 @@ export interface Dated {
 }
 
 /** Matches that are a week apart belong to two rounds, whoever plays. */
-const ROUND_MS = 7 * 86_400_000;
+export const ROUND_SPAN_MS = 7 * 86_400_000;
 /** It keeps the work linear in a list whose teams never play twice. */
 const MATCHES_MAX = 256;
 
@@ -27,7 +27,7 @@ export function splitIntoRounds<Match extends Dated>(matches: readonly Match[]):
     let choice = { sum: 0, from: last };
     for (let from = last; from >= 0 && last - from < MATCHES_MAX; from--) {
       const { at, sides } = sorted[from] as Match;
-      if (endsAt - at >= ROUND_MS || sides.some((side) => playing.has(side))) break;
+      if (endsAt - at >= ROUND_SPAN_MS || sides.some((side) => playing.has(side))) break;
       for (const side of sides) playing.add(side);
       const sum = (best[from]?.sum ?? 0) + (last - from + 1) ** 2;
       if (sum > choice.sum) choice = { sum, from };

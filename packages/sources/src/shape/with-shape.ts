@@ -10,7 +10,7 @@ import { isPricedSide, unknownSidesOf } from "./unknown-sides.ts";
 import { withStagesInRounds } from "./stage-rounds.ts";
 
 /** Groups that meet once within so short a time play in one place. A World Cup takes 39 days. */
-const TOURNAMENT_MS = 56 * 86_400_000;
+export const TOURNAMENT_MS = 56 * 86_400_000;
 
 export function withShape(listing: Listing, now: number): Listing {
   const { origin, matches } = listing;

@@ -9,6 +9,8 @@ import { refuseMirrored } from "../pairing/mirrored.ts";
 import { type Pair, pairRows, type Shelf } from "../pairing/pair-rows.ts";
 import { readShelf, TEAMS_VERSION } from "../pairing/read-shelf.ts";
 import { NO_COMPETITION } from "../pairing/row.ts";
+import { proposedRounds } from "../rounds/proposed-rounds.ts";
+import { withTournamentRounds } from "../rounds/tournament-rounds.ts";
 import { sportInWords } from "../sports/sport-words.ts";
 import { type SportAnswer, withSports } from "../sports/with-sports.ts";
 import { withShape } from "../shape/with-shape.ts";
@@ -26,7 +28,6 @@ import {
   timeInWords,
   worstFirst,
 } from "./preview.ts";
-import { proposedRounds } from "./proposed-rounds.ts";
 import { implausible, marketInWords } from "./quoted-markets.ts";
 import { sendFixtures } from "./send-fixtures.ts";
 import { withStaleStarts } from "./stale-source.ts";
@@ -40,12 +41,16 @@ export interface ImportOptions {
   readonly pricesForUnknown?: boolean | undefined;
   /** Gives new matches that name no round one in which no team plays twice. */
   readonly numberRounds?: boolean | undefined;
+  /** Gives a tournament that the book does not have yet one round for each group match of a team, and for each knock-out stage. */
+  readonly tournamentRounds?: boolean | undefined;
   readonly sport?: SportAnswer;
   /** Gets the options that make a difference to this file, whether or not they are set. */
   readonly onChoices?: ((choices: ImportChoices) => void) | undefined;
 }
 
-export type ImportChoices = Readonly<Record<"numberRounds" | "pricesForUnknown", boolean>>;
+export type ImportChoices = Readonly<
+  Record<"numberRounds" | "tournamentRounds" | "pricesForUnknown", boolean>
+>;
 
 /** One match: its row before the book has spoken, and what the book is asked. */
 interface Step {
@@ -64,6 +69,8 @@ const SEASON_MS = 365 * 86_400_000;
 const ASKED_MAX = 2000;
 /** Bettors read this reason. */
 const CALLED_OFF = "The match is called off";
+const TOURNAMENT_ROUNDS =
+  "Each team's first group match goes into Round 1, its second into Round 2, and so on. Each knock-out stage is one round.";
 const WARNINGS: Readonly<Record<string, string>> = {
   arbitrage: "its prices allow a sure win",
   prices_stay: "it keeps the book's prices",
@@ -78,6 +85,7 @@ export async function previewImport(
     pricesFromResults = true,
     pricesForUnknown,
     numberRounds,
+    tournamentRounds = false,
     sport,
     onChoices,
   }: ImportOptions = {},
@@ -99,7 +107,9 @@ export async function previewImport(
     isOwn && !refs.includes(undefined)
       ? { fixtures: [], competitions: [] }
       : await readShelf(commands, rules.version, wireTime(Math.min(now, last) - SEASON_MS), refs);
-  const listing = withTies(withShape(withSports(file, shelf, rules.version, sport), now), shelf.fixtures);
+  const shaped = withShape(withSports(file, shelf, rules.version, sport), now);
+  const regrouped = withTournamentRounds(shaped, shelf, tournamentRounds);
+  const listing = withTies(regrouped.listing, shelf.fixtures);
   const history =
     pricesFromResults && !isOwn
       ? await History.read(commands, rules.version, listing, shelf.fixtures)
@@ -113,12 +123,18 @@ export async function previewImport(
   // The book's own format is taken literally. The rounds come after the pairing, which would take them for evidence.
   const added =
     isOwn || rules.version < TEAMS_VERSION ? [] : listed.filter(({ known }) => known === undefined);
+  const awaited = isOwn ? [] : awaitedIn(listing, now);
   const rounds = proposedRounds(
     added.flatMap(({ fixture }) => fixture ?? []),
+    awaited,
     shelf,
     now,
   );
-  onChoices?.({ numberRounds: rounds.size > 0, pricesForUnknown: listed.some(({ isBlind }) => isBlind) });
+  onChoices?.({
+    numberRounds: rounds.size > 0,
+    tournamentRounds: regrouped.hasChoice && rules.version >= TEAMS_VERSION,
+    pricesForUnknown: listed.some(({ isBlind }) => isBlind),
+  });
   const asked = numberRounds ? listed.map((step) => inRound(step, rounds)) : listed;
   const previewed = await send(commands, asked, { dryRun: true, updatePrices });
   const early = listing.origin === "sheet" ? stepsBeforeFirst(asked, previewed, shelf) : undefined;
@@ -138,6 +154,8 @@ export async function previewImport(
   }
   const notes = [`The file is read as ${listing.format}.`, ...listing.notes];
   if (numberRounds && rounds.size > 0) notes.push(roundsInWords([...rounds.values()]));
+  if (tournamentRounds && regrouped.hasChoice) notes.push(TOURNAMENT_ROUNDS);
+  if (awaited.length > 0) notes.push(awaitedInWords(awaited.length));
   if (
     steps.some(({ fixture }) => !isOwn && fixture !== undefined && ("model" in fixture || "guess" in fixture))
   ) {
@@ -167,6 +185,21 @@ export async function previewImport(
       return reportOf(notes, steps, answers);
     },
   };
+}
+
+/** The matches that are still to come, and whose sides are not known yet. */
+function awaitedIn({ matches, competition: title = NO_COMPETITION }: Listing, now: number) {
+  return matches.flatMap(({ hasUnknownSide, start, season, competition = title }) =>
+    hasUnknownSide === true && start !== undefined && start.at > now
+      ? [{ competition, season, at: start.at }]
+      : [],
+  );
+}
+
+function awaitedInWords(count: number): string {
+  return count === 1
+    ? "1 match waits for its teams. Import the list again once it names them."
+    : `${count} matches wait for their teams. Import the list again whenever it names more of them.`;
 }
 
 function inRound(step: Step, rounds: ReadonlyMap<FixtureToImport, string>): Step {
@@ -230,6 +263,7 @@ function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
     name: nameOf(match),
     competition: known?.competition ?? match.competition ?? listing.competition ?? NO_COMPETITION,
     startsAt,
+    ...(match.isRoundMade && match.round !== undefined && { round: match.round }),
     result: "refused",
     detail: "",
     remarks: [],

@@ -6,6 +6,7 @@ import { rowsBeforeFirst } from "../pairing/before-first.ts";
 import { DAY_MS, isSameDay, ROUND_MS } from "../pairing/evidence.ts";
 import { type Pair, pairResultRows } from "../pairing/pair-rows.ts";
 import { readShelf } from "../pairing/read-shelf.ts";
+import { withTournamentRounds } from "../rounds/tournament-rounds.ts";
 import { isBlank } from "../sports/in-sport.ts";
 import { ask, type Fixture, refusalIn, wireTime, withdrawRequest, wordsOf } from "./book.ts";
 import { type FactsOptions, factsOf } from "./facts.ts";
@@ -121,7 +122,11 @@ async function pairResults(commands: Commands, listing: Listing, version: number
   const from = isLiteral ? undefined : wireTime(earliest - DAY_MS - ROUND_MS);
   const refs = matches.map(({ ref, result }) => result && ref);
   const shelf = await readShelf(commands, version, from, refs);
-  const pairOf = pairResultRows(listing, shelf, now);
+  // A match of a tournament that has moved is found by the round that the book has for it.
+  const regrouped = withTournamentRounds(listing, shelf, false).listing;
+  const rows = new Map(matches.map((match, at) => [match, regrouped.matches[at] as Match]));
+  const pairOfRow = pairResultRows(regrouped, shelf, now);
+  const pairOf = (match: Match): Pair => pairOfRow(rows.get(match) ?? match);
   const past = rowsBeforeFirst(listing, shelf, pairOf, now);
   return (match: Match) => ({ ...pairOf(match), isPast: past.has(match) });
 }

@@ -69,6 +69,11 @@ export const RECOMMENDED: readonly Habit[] = [
   ONE_NODE,
   GAMES.result,
   LONG_SESSIONS,
+  {
+    kinds: ["club"],
+    variables: { QUORUMBOOK_TOURNAMENT_ROUNDS: "1" },
+    does: "If a feed brings a tournament, its groups make three rounds, and each knock-out stage makes one.",
+  },
   ...RECOMMENDED_RULES,
   {
     kinds: ["operator"],

@@ -34,6 +34,13 @@ export function readFeeds(words: readonly string[], env: Environment): WantedFee
   return feeds;
 }
 
+/** @throws CommandError (exit 78) */
+export function readTournamentRounds(env: Environment): boolean {
+  const value = env["QUORUMBOOK_TOURNAMENT_ROUNDS"] || "0";
+  if (value !== "0" && value !== "1") refuse(`QUORUMBOOK_TOURNAMENT_ROUNDS must be 0 or 1, not "${value}"`);
+  return value === "1";
+}
+
 function accessTo({ settings, url: usual, needsKey, title }: WantedFeed["service"], env: Environment) {
   const url = env[`${settings}_URL`] || usual;
   const key = env[`${settings}_KEY`]?.trim() || undefined;

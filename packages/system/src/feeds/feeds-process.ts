@@ -12,7 +12,7 @@ import { ManagedProcess } from "../processes/managed-process.ts";
 import { childFlags, commandFile } from "../processes/programs.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { sourceFlags } from "../lib/program-files.ts";
-import { readFeeds } from "./feed-settings.ts";
+import { readFeeds, readTournamentRounds } from "./feed-settings.ts";
 import { keyFileIn, type StoredKey } from "./stored-key.ts";
 
 const KEY_DAYS = 729;
@@ -38,9 +38,10 @@ export class FeedsProcess {
       this.#words.filter((word) => word !== "--in-play"),
       env,
     );
+    readTournamentRounds(env);
     // The process talks to strangers, so it gets no secret of the system.
     const isNeeded = (name: string) =>
-      /^(PATH|TZ|NODE_\w+|\w+_PROXY)$/i.test(name) ||
+      /^(PATH|TZ|NODE_\w+|\w+_PROXY|QUORUMBOOK_TOURNAMENT_ROUNDS)$/i.test(name) ||
       feeds.some(({ service }) => name.startsWith(service.settings));
     this.#env = Object.fromEntries(
       Object.entries(env).flatMap(([name, value]) =>

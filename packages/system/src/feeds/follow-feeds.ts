@@ -16,6 +16,7 @@ const KEY_RETRY_MS = 60_000;
 export interface Following {
   readonly days: number;
   readonly inPlay?: boolean;
+  readonly tournamentRounds?: boolean;
   readonly zone?: string;
   /** In seconds. */
   readonly every?: number;
@@ -58,6 +59,7 @@ export async function followFeeds(
       days,
       zone,
       inPlay,
+      tournamentRounds: options.tournamentRounds,
       everyMs,
       once,
       say,

@@ -4,7 +4,7 @@ import { QuorumbookClient } from "@quorumbook/client";
 import { cleanText, type PartHost, type RunningPart } from "@quorumbook/server-kit";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
-import { readFeeds } from "./feed-settings.ts";
+import { readFeeds, readTournamentRounds } from "./feed-settings.ts";
 import { DAYS_DEFAULT, followFeeds, requireLiveScores } from "./follow-feeds.ts";
 
 const AGAIN_MS = 10_000;
@@ -38,7 +38,14 @@ export function runFeeds(
       url: env["QUORUMBOOK_URL"] ?? "",
       key: env["QUORUMBOOK_TOKEN"],
     });
-    await followFeeds(commands, wanted, { days: DAYS_DEFAULT, inPlay, waitsForKey: true, say, stop });
+    await followFeeds(commands, wanted, {
+      days: DAYS_DEFAULT,
+      inPlay,
+      tournamentRounds: readTournamentRounds(env),
+      waitsForKey: true,
+      say,
+      stop,
+    });
   };
   const running = (async (): Promise<void> => {
     while (!stop.aborted) {

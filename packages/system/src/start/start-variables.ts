@@ -72,6 +72,11 @@ export const START_VARIABLES: Variables = [
     "",
     "[feeds](docs/guides/feeds.md) that bring matches, with commas between them: `openfootball:en.1,odds-api:soccer_epl`; see `quorumbook feed --help`",
   ],
+  [
+    "QUORUMBOOK_TOURNAMENT_ROUNDS",
+    "0",
+    "`1`: the feeds give a new tournament [three rounds of group matches, and one for each knock-out stage](docs/guides/competitions.md#rounds-in-a-club)",
+  ],
   SHARED_VARIABLES.accessTtl,
   SHARED_VARIABLES.connectionsPerAddress,
   SHARED_VARIABLES.rateLimit,

@@ -175,6 +175,7 @@ export const importing = {
   example: "Load an example",
   competition: "Name of the competition",
   competitionExample: "e.g. Premier League",
+  tournamentRounds: "Make three rounds of the group matches, and one of each knock-out stage",
   numberRounds: "Group new matches into rounds in which no team plays twice",
   leaveUnpriced: "Guess no odds for two unknown teams, so every result is worth the same",
   updatePrices: "Also update prices for existing matches",

@@ -61,6 +61,10 @@ export function fixtureCommands(program: Command, shell: Shell): void {
       .option("--no-model", "open no market for a match without odds")
       .option("--skip-blind-prices", "guess no prices where neither team has a result or a rating")
       .option("--number-rounds", "put new matches without a round into rounds in which no team plays twice")
+      .option(
+        "--tournament-rounds",
+        "give a new tournament three rounds of group matches, and one for each knock-out stage",
+      )
       .addHelpText("after", IMPORT_EXAMPLE),
     importFixtures,
   );

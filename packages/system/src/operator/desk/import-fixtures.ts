@@ -20,13 +20,14 @@ type Options = PreviewOptions &
     readonly updatePrices?: true;
     readonly model: boolean;
     readonly numberRounds?: true;
+    readonly tournamentRounds?: true;
     readonly skipBlindPrices?: true;
   };
 
 export async function importFixtures(context: Context, file: string, options: Options): Promise<void> {
   const { desk, output } = context;
   await withListing(context, file, options, async (listing, remember) => {
-    const { updatePrices, model: pricesFromResults, numberRounds } = options;
+    const { updatePrices, model: pricesFromResults, numberRounds, tournamentRounds } = options;
     const pricesForUnknown = !options.skipBlindPrices;
     const previewAs = (sport: ImportOptions["sport"]) =>
       previewImport(desk.commands, listing, {
@@ -34,6 +35,7 @@ export async function importFixtures(context: Context, file: string, options: Op
         pricesFromResults,
         pricesForUnknown,
         numberRounds,
+        tournamentRounds,
         sport,
       });
     const canAsk = process.stdin.isTTY && !options.yes;

@@ -12,7 +12,7 @@ import { readCount } from "../lib/readers.ts";
 import { credentialsFrom } from "../online/credentials.ts";
 import { entryPointFrom } from "../online/entry-point.ts";
 import type { Shell } from "../shell.ts";
-import { readFeeds } from "../../feeds/feed-settings.ts";
+import { readFeeds, readTournamentRounds } from "../../feeds/feed-settings.ts";
 import { DAY_MS, DAYS_DEFAULT, followFeeds, requireLiveScores } from "../../feeds/follow-feeds.ts";
 import { openHistoryFile } from "../../feeds/history-file.ts";
 
@@ -20,6 +20,7 @@ interface Flags {
   readonly url?: URL;
   readonly days: number;
   readonly inPlay?: true;
+  readonly tournamentRounds?: true;
   readonly zone?: string;
   readonly every?: number;
   readonly once?: true;
@@ -48,6 +49,7 @@ export function feedCommands(program: Command, shell: Shell): void {
     .argument("<feeds...>", "NAME or NAME:COMPETITION")
     .option("--days <days>", "offer matches so long before their start", readCount, DAYS_DEFAULT)
     .option("--in-play", "take bets in play; needs football-data with its paid live scores")
+    .option("--tournament-rounds", "regroup a new tournament's matches, as this option of import does")
     .option("--zone <zone>", "the zone of openfootball's times, where it is not that of the country")
     .option("--every <seconds>", "poll this often, as far as the quota allows", readCount)
     .option("--once", "poll once and exit, to test an API key; this settles nothing")
@@ -60,6 +62,7 @@ export function feedCommands(program: Command, shell: Shell): void {
     const { output } = shell.of(command);
     const wanted = readFeeds(words, shell.env);
     if (flags.inPlay) requireLiveScores(wanted);
+    const tournamentRounds = flags.tournamentRounds ?? readTournamentRounds(shell.env);
     const url = flags.url ?? entryPointFrom(shell.env);
     const { commands } = await signIn(url, shell.env);
     const checkKey = () => warnOfKeyEnd(url, shell.env, output.progress);
@@ -72,7 +75,7 @@ export function feedCommands(program: Command, shell: Shell): void {
       const at = new Date().toISOString();
       output.answer({ at, feed, message }, printable([`${at.slice(0, 19)}Z ${feed}: ${message}`]));
     };
-    await followFeeds(commands, wanted, { ...flags, write, say });
+    await followFeeds(commands, wanted, { ...flags, tournamentRounds, write, say });
   });
   onDeskOf(shell)(
     program

@@ -27,6 +27,7 @@ export interface FileInput extends FormAnswers {
   readonly competition?: string | undefined;
   readonly updatePrices?: boolean;
   readonly numberRounds?: boolean;
+  readonly tournamentRounds?: boolean;
   readonly pricesForUnknown?: boolean;
   /** The file's scores are those of regular time. */
   readonly regularTime?: boolean;
@@ -89,6 +90,7 @@ async function previewOf(
     competition,
     updatePrices,
     numberRounds,
+    tournamentRounds,
     pricesForUnknown,
     regularTime,
     sport = "ask",
@@ -115,7 +117,7 @@ async function previewOf(
     file.matches.every((match) => match.competition === undefined);
   onChoices({ competition: isUnnamed });
   const named = isUnnamed && competition ? await readSourceFile(content, { ...options, competition }) : file;
-  const wanted = { updatePrices, numberRounds, pricesForUnknown, onChoices };
+  const wanted = { updatePrices, numberRounds, tournamentRounds, pricesForUnknown, onChoices };
   return await previewImport(commands, named, { ...wanted, sport }).catch((error: unknown) => {
     if (!(error instanceof OpenQuestion) || error.suggestion !== "football") throw error;
     onChoices({ likelySport: "football" });

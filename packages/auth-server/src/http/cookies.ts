@@ -1,4 +1,4 @@
-// The refresh token and the device cookie. Scripts cannot read them, and other sites cannot send them.
+// The cookies of a sign-in. Scripts cannot read the refresh token and the device cookie, and other sites cannot send them.
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { DEVICE_LIFETIME } from "../accounts/known-devices.ts";
 import type { SessionToken } from "../tokens/refresh-tokens.ts";
@@ -6,6 +6,11 @@ import type { UnixMillis } from "../units.ts";
 
 const REFRESH = "quorumbook_refresh";
 const DEVICE = "quorumbook_device";
+/**
+ * Tells the page that a long session is worth a renewal, after Safari has deleted the page's local storage. It is no
+ * secret. The page reads it, and deletes it to sign out while offline.
+ */
+const SIGNED_IN = "quorumbook_signed_in";
 
 function attributes(request: FastifyRequest) {
   return {
@@ -49,8 +54,35 @@ export function setRefreshCookie(
   setCookie(request, reply, REFRESH, token, Math.floor((expiresAt - now) / 1000));
 }
 
+export function hasSignedInCookie(request: FastifyRequest): boolean {
+  return request.cookies[nameForPort(SIGNED_IN, request)] !== undefined;
+}
+
+/** Sets the cookie for a long session, and clears that of an earlier session for any other. */
+export function setSignedInCookie(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  { isLong, expiresAt }: Pick<SessionToken, "isLong" | "expiresAt">,
+  now: UnixMillis,
+): void {
+  if (!isLong) return clearSignedInCookie(request, reply);
+  const maxAge = Math.floor((expiresAt - now) / 1000);
+  reply.setCookie(nameForPort(SIGNED_IN, request), "1", { ...signedInAttributes(request), maxAge });
+}
+
+function clearSignedInCookie(request: FastifyRequest, reply: FastifyReply): void {
+  if (hasSignedInCookie(request))
+    reply.clearCookie(nameForPort(SIGNED_IN, request), signedInAttributes(request));
+}
+
+/** A page that a link in a chat has opened must see it too. */
+function signedInAttributes(request: FastifyRequest) {
+  return { ...attributes(request), path: "/", httpOnly: false, sameSite: "lax" } as const;
+}
+
 export function clearRefreshCookie(request: FastifyRequest, reply: FastifyReply): void {
   for (const name of [REFRESH, nameForPort(REFRESH, request)]) reply.clearCookie(name, attributes(request));
+  clearSignedInCookie(request, reply);
 }
 
 export function readRefreshCookie(request: FastifyRequest): string | undefined {

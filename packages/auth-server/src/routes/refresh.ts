@@ -1,7 +1,13 @@
 // POST /api/auth/refresh: exchanges the cookie for a new access token and a new cookie.
 import type { App } from "../http/fastify-types.ts";
 import { ProblemError, UNAUTHENTICATED } from "../http/problem.ts";
-import { clearRefreshCookie, readRefreshCookie, setRefreshCookie } from "../http/cookies.ts";
+import {
+  clearRefreshCookie,
+  hasSignedInCookie,
+  readRefreshCookie,
+  setRefreshCookie,
+  setSignedInCookie,
+} from "../http/cookies.ts";
 import { serve } from "../http/serve.ts";
 import type { Services } from "../services.ts";
 import { REFRESH_ROUTES } from "./contract.ts";
@@ -24,6 +30,8 @@ export function refreshRoute(
         throw new ProblemError(UNAUTHENTICATED);
       }
       setRefreshCookie(request, reply, rotated, accounts.clock());
+      // Otherwise a response that arrives after a sign-out would bring the cookie back.
+      if (!hasSignedInCookie(request)) setSignedInCookie(request, reply, rotated, accounts.clock());
       const role = secondFactors.roleIn(rotated.user, rotated.isProved);
       return await accessTokens.issue(rotated.user, rotated, role, rotated.isProved);
     },

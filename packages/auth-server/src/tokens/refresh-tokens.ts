@@ -30,6 +30,8 @@ export interface SessionToken {
   readonly expiresAt: UnixMillis;
   /** Whether the session was proved by a second factor. */
   readonly isProved: boolean;
+  /** Whether the token lasts longer than the ordinary limits allow. */
+  readonly isLong: boolean;
 }
 
 export interface RefreshTokens {
@@ -89,7 +91,13 @@ export function createRefreshTokens(
       const session = { family, owner, ...origin, endsAt, isProved };
       const outcome = await repository.begin(session, stored, at);
       return outcome === "begun"
-        ? { token, sessionId: family, expiresAt: unixMillis(Math.min(stored.expiresAt, endsAt)), isProved }
+        ? {
+            token,
+            sessionId: family,
+            expiresAt: unixMillis(Math.min(stored.expiresAt, endsAt)),
+            isProved,
+            isLong,
+          }
         : undefined;
     },
     async rotate(used, renewalId = "") {
@@ -113,7 +121,14 @@ export function createRefreshTokens(
       if (typeof renewal === "string") return undefined;
       const { user, family: sessionId, expiresAt, isProved } = renewal;
       const other = others.find(({ tokenHash }) => tokenHash === renewal.otherHash);
-      return { token: other?.token ?? token, sessionId, expiresAt, isProved, user };
+      return {
+        token: other?.token ?? token,
+        sessionId,
+        expiresAt,
+        isProved,
+        isLong: expiresAt > after(limits.longest),
+        user,
+      };
     },
     async end(token) {
       if (TOKEN_FORM.test(token)) await repository.revokeFamilyOf(hashOf(token), clock());

@@ -56,6 +56,39 @@ describe("with QUORUMBOOK_LONG_SESSIONS", () => {
     expect(await visits(server, ann, 1)).toEqual([false]);
   });
 
+  it("a cookie that the page can read marks a member's session, until it ends or staff sign in", async () => {
+    const { server } = await club();
+    await Promise.all([server.join("ann"), server.join("boss", "admin")]);
+    const markOf = ({ cookies }: Awaited<ReturnType<TestServer["post"]>>) =>
+      cookies.find(({ name }) => name === "quorumbook_signed_in_80");
+    const login = (username: string, cookie = "") =>
+      server.post("/api/auth/login", { username, password: PASSWORD }, { headers: { cookie } });
+    const first = await login("ann");
+    expect(markOf(first)).toMatchObject({ value: "1", path: "/", maxAge: (365 * DAY) / 1000 });
+    expect(markOf(first)).not.toHaveProperty("httpOnly");
+    const renewed = await server.post("/api/auth/refresh", {}, { headers: { cookie: cookieOf(first) } });
+    expect(markOf(renewed)?.value).toBe("1");
+    const cookie = `${cookieOf(renewed)}; quorumbook_signed_in_80=1`;
+    expect(markOf(await server.post("/api/auth/refresh", {}, { headers: { cookie } }))).toBeUndefined();
+    expect(markOf(await server.post("/api/auth/logout", {}, { headers: { cookie } }))?.value).toBe("");
+    expect([markOf(await login("boss")), markOf(await login("boss", cookie))?.value]).toEqual([
+      undefined,
+      "",
+    ]);
+  });
+
+  it.each([
+    [{}, false],
+    [{ "keep-previous-session": "1" }, true],
+  ])("after a sign-in with the headers %j, the cookie's session is alive: %s", async (more, isAlive) => {
+    const { server } = await club();
+    const ann = await server.join("ann");
+    const headers = { cookie: ann.cookie, ...more };
+    const app = await server.post("/api/auth/login", { username: "ann", password: PASSWORD }, { headers });
+    expect(await visits(server, ann, 1)).toEqual([isAlive]);
+    expect(await visits(server, { cookie: cookieOf(app) }, 1)).toEqual([true]);
+  });
+
   it("staff keep the ordinary limits, and so does a member who becomes staff", async () => {
     const { server } = await club();
     const [boss, ann] = [await server.join("boss", "admin"), await server.join("ann")];

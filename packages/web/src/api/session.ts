@@ -20,6 +20,8 @@ export interface SessionPorts {
    * other tabs when the user changes.
    */
   readonly hint: { get(): string | null; set(userId: string | null): void };
+  /** Whether the refresh cookie may be a copy of another browser's. Using or ending its session would sign that one out. */
+  hasCopiedCookie?(): boolean;
   /** Stores the id of a renewal that has no answer yet, for all tabs and later loads. */
   readonly renewalId: { get(): string | null; set(id: string | null): void };
   now(): number;
@@ -180,7 +182,8 @@ export class Session {
     more: Record<string, string> = {},
   ): Promise<Problem | null> {
     try {
-      const headers = { "content-type": "application/json", ...more };
+      const keep = this.#ports.hasCopiedCookie?.() === true && { "keep-previous-session": "1" };
+      const headers = { "content-type": "application/json", ...keep, ...more };
       const response = await this.#post(path, headers, JSON.stringify(credentials));
       if (!response.ok) return await readProblem(response);
       const answer = (await response.json()) as TokenAnswer;

@@ -37,6 +37,7 @@ import { ServerClock } from "../stores/server-clock.ts";
 import { type SlipEntry, SlipStore } from "../stores/slip.ts";
 import { Suspense } from "../stores/suspense.ts";
 import { TickerStore } from "../stores/ticker.ts";
+import { dropSignedInCookie, hasSignedInCookie } from "./signed-in-cookie.ts";
 
 export const SIGNED_IN_HINT = "quorumbook.signed-in-as";
 export const STAKE_KEY = "quorumbook.stake";
@@ -97,14 +98,23 @@ export const refreshes = signal(0);
 export const paymentChanges = signal(0);
 
 const RENEWAL_ID = "quorumbook.renewal";
+const HAS_OWN_COOKIE = "quorumbook.own-cookie";
+/** An app on an iPhone's Home Screen begins with a copy of Safari's cookies. Its local storage is its own, and lasts. */
+const isHomeScreenApp = "standalone" in navigator && navigator.standalone === true;
 
 export const session = new Session({
   fetch: fetchSameOrigin,
   exclusively: (work) => withLock("quorumbook.refresh", work),
   hint: {
-    get: () => browserStorage.getItem(SIGNED_IN_HINT),
-    set: (userId) => browserStorage.setItem(SIGNED_IN_HINT, userId),
+    get: () =>
+      browserStorage.getItem(SIGNED_IN_HINT) ?? (!isHomeScreenApp && hasSignedInCookie() ? "" : null),
+    set(userId) {
+      browserStorage.setItem(SIGNED_IN_HINT, userId);
+      if (userId === null) dropSignedInCookie();
+      else if (isHomeScreenApp) browserStorage.setItem(HAS_OWN_COOKIE, "1");
+    },
   },
+  hasCopiedCookie: () => isHomeScreenApp && browserStorage.getItem(HAS_OWN_COOKIE) === null,
   renewalId: {
     get: () => browserStorage.getItem(RENEWAL_ID),
     set: (id) => browserStorage.setItem(RENEWAL_ID, id),

@@ -101,3 +101,13 @@ test.each([
 ])("%s is %s for short", (name, short) => {
   expect(shortNameOf(name)).toBe(short);
 });
+
+test.each([
+  ["Czech Republic", "Czechia"],
+  ["Korea Republic Women", "South Korea Women"],
+  ["Solomon Islands", "Solomon Is."],
+  ["Faroe Islands", "Faroe Islands"],
+  ["Bosnia and Herzegovina", "Bosnia"],
+])("the country %s is not abbreviated like a club", (name, short) => {
+  expect(shortNameOf(name)).toBe(short);
+});

@@ -19,6 +19,23 @@ const ABBREVIATIONS: ReadonlyMap<string, string> = new Map([
   ["United", "Utd"],
   ["Wednesday", "Wed"],
 ]);
+/** A country's last word tells nothing, as in `C. Republic`. */
+const COUNTRIES: ReadonlyMap<string, string> = new Map([
+  ["Cape Verde Islands", "Cape Verde"],
+  ["Central African Republic", "CAR"],
+  ["Chinese Taipei", "Taipei"],
+  ["Czech Republic", "Czechia"],
+  ["Democratic Republic of the Congo", "DR Congo"],
+  ["Dominican Republic", "Dominican Rep."],
+  ["Equatorial Guinea", "Eq. Guinea"],
+  ["Korea Republic", "South Korea"],
+  ["Kyrgyz Republic", "Kyrgyzstan"],
+  ["Papua New Guinea", "PNG"],
+  ["Republic of Ireland", "Ireland"],
+  ["Republic of Korea", "South Korea"],
+  ["United Arab Emirates", "UAE"],
+  ["United States of America", "USA"],
+]);
 const GROUP = / (?:Women|Ladies|Frauen|W|U\d{1,2})$/;
 
 export function isShortName(text: string): boolean {
@@ -32,9 +49,14 @@ export function isKit(colours: readonly string[]): boolean {
 /** The short name of a team that was given none. It keeps the last word, which tells the clubs of one town apart. */
 export function shortNameOf(name: string): string {
   const [group = ""] = GROUP.exec(name) ?? [];
+  const plain = name.slice(0, name.length - group.length);
+  const islands =
+    plain.length > FITS && plain.endsWith(" Islands") ? plain.replace(/Islands$/, "Is.") : undefined;
+  const country = COUNTRIES.get(plain) ?? islands;
+  if (country !== undefined) return country + group;
   const club = SPARE_WORDS.reduce(
     (rest, spare) => (rest.length > FITS ? rest.replace(spare, "") : rest),
-    name.slice(0, name.length - group.length),
+    plain,
   );
   const fits = (words: readonly string[]): boolean => words.join(" ").length <= FITS;
   const whole = club.split(" ");

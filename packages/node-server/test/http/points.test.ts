@@ -311,3 +311,44 @@ it("counts the matches without a member's bet in a season for money", async () =
     items: [{ missing: 1 }, { missing: 2 }],
   });
 });
+
+it("asks for a new season when a played competition has one, and says what a start would cost", async () => {
+  const { day, match, pick, finish } = await open();
+  const advice = async () => {
+    const { items } = (await day.admin("GET", "/api/cluster/check")).body as { items: { kind: string }[] };
+    return items.filter(({ kind }) => kind === "new-season");
+  };
+  const inSeason = (year: number, ms: number, round = "1") =>
+    match(ms, round, { competition: `League ${year}` });
+  const old = [];
+  for (const hours of [1, 1, 1, 1, 2, 40]) old.push(await inSeason(2026, hours * HOUR));
+  await match(90 * DAY, "1", { competition: "Cup 2027" });
+  for (const each of old) await pick(each, 1);
+  const first = await inSeason(2027, 80 * DAY);
+  expect(await advice()).toEqual([]);
+
+  await day.pass(5 * HOUR);
+  for (const each of old.slice(0, 4)) await finish(each, { score: [1, 0] });
+  for (const who of ["ann", "bob"]) await pick(first, 2, who);
+  const [asked] = await advice();
+  expect(asked).toMatchObject({
+    level: "advice",
+    isProblem: false,
+    text: expect.stringContaining("League 2027"),
+  });
+  await inSeason(2027, 79 * DAY);
+  expect(await advice()).toEqual([asked]);
+  expect((await day.admin("GET", "/api/admin/seasons/next")).body["end"]).toEqual({
+    clearedPicks: 3,
+    losing: { count: 1, names: [expect.stringContaining("Home 6")] },
+    stillCounting: { count: 1, names: [expect.stringContaining("Home 5")] },
+    leaders: ["ann"],
+    newMatchesFrom: expect.stringContaining(day.time(79 * DAY).slice(0, 10)),
+  });
+
+  // The old season's last match is played in the club's new season, which is no reason to ask again.
+  await day.admin("POST", "/api/admin/seasons", { season: 2 });
+  await day.pass(2 * DAY);
+  await finish(old[5]!, { score: [1, 0] });
+  expect(await advice()).toEqual([]);
+});

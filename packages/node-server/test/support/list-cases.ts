@@ -187,6 +187,13 @@ export const NODE_CASES = {
       return () => day.admin("PUT", "/api/admin/users/ann/terms", { verified: true, reason });
     },
   ),
+  "new-season": inBook(/Start season 2/, { rules: { payments: "none", table: true } }, async (day) => {
+    const { path } = await day.open({ competition: "League 2026" });
+    await day.pass(3 * HOUR);
+    await day.admin("POST", `${path}/facts`, { facts: FINAL });
+    await day.open({ competition: "League 2027", startsAt: day.time(2_000 * HOUR) });
+    return () => day.admin("POST", "/api/admin/seasons", { season: 2 });
+  }),
   "default-bankroll": inBook(
     /add the rest/,
     { rules: CASHIER },

@@ -13,7 +13,7 @@ export interface KindDeclaration {
   /** Its place in docs/. */
   readonly manual: string;
   /** The screen of the console on which it is mended. */
-  readonly screen?: "inbox" | "matches" | "payments" | "keys" | "site" | "house";
+  readonly screen?: "inbox" | "matches" | "payments" | "keys" | "site" | "house" | "club";
   /** This advice was released as a note. It stays one, and can be dismissed all the same. */
   readonly isAdvice?: boolean;
 }
@@ -596,6 +596,13 @@ export const KINDS = {
     effect: "Customers who gamble too much are not shown where to get help.",
     manual: SITE,
     screen: "site",
+  },
+  "new-season": {
+    level: "advice",
+    id: "settings: new season with match *",
+    effect: "Results of the new season can change who wins the old one.",
+    manual: "start/club.md#a-new-season",
+    screen: "club",
   },
   "default-bankroll": {
     level: "advice",

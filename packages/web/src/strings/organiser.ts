@@ -180,22 +180,30 @@ export const organiser = {
     callOff: "Call off match",
     callOffHint:
       "The match will not count and cannot be rescheduled. If it will be played later, postpone it instead.",
+    enterResult: "It was played: enter the result",
     otherStart: "Set actual start time",
     teams: "Edit teams",
     newStart: "New start time",
     newStartIfKnown: "New start time (if known)",
-    noneLeft: "No matches are left to play. Under Settings, you can add more, or start the next season.",
+    noneLeft:
+      "No matches are left to play. A feed adds a tournament's later matches once their teams are known. Under Settings, you can import more yourself, or start the next season.",
+  },
+  turn: {
+    title: "Start a new season?",
+    soon: "If you start one, do it soon, because it clears the picks on all matches that have not begun.",
   },
   question: {
     title: "Season questions",
-    none: "Ask something like “Who will win the league?” Members can answer until the question closes.",
+    none: "Ask something like “Who will be champion?” Members can answer until the question closes.",
     ask: "Ask a question",
     noMatches: "There are no upcoming matches, so there are no teams to choose from.",
     text: "Question",
-    example: "Who will win the league?",
+    example: (isTournament: boolean) => `Who will win the ${isTournament ? "tournament" : "league"}?`,
     competition: "Competition",
     until: "Open until",
     chances: "Rate each team's chances to set the odds.",
+    someTeams: (offered: number, all: number) =>
+      `Members choose from ${offered === all ? "all" : `${offered} of`} ${all} teams. Change that`,
     teams: "Which teams can members choose?",
     offered: { outsider: "Offered", out: "Not offered" },
     correct: "Change the answer",

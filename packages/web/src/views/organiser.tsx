@@ -10,7 +10,9 @@ import { DialogButton } from "../parts/controls/dialog-button.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { FileDialog } from "../parts/desk/file-dialog.tsx";
 import { Icon } from "../parts/graphics/icon.tsx";
-import { NeedsYou } from "../parts/list/needs-you.tsx";
+import { seasonsStarted } from "../parts/club/use-club-changes.ts";
+import { ListPanel } from "../parts/list/needs-you.tsx";
+import { useList } from "../parts/list/use-list.ts";
 import { AddMatches } from "../parts/organiser/add-matches.tsx";
 import { AdjustPoints } from "../parts/organiser/adjust-points.tsx";
 import { ClubChat } from "../parts/organiser/club-chat.tsx";
@@ -18,6 +20,7 @@ import { ClubRound, Results } from "../parts/organiser/club-round.tsx";
 import { isQuestion, readOpenFixtures } from "../parts/organiser/open-fixtures.ts";
 import { Privacy } from "../parts/organiser/privacy.tsx";
 import { SeasonQuestions } from "../parts/organiser/season-questions.tsx";
+import { SeasonTurn } from "../parts/organiser/season-turn.tsx";
 import { SideBets } from "../parts/organiser/side-bets.tsx";
 import { Panel, Screen } from "../parts/staff/panel.tsx";
 import { Pending } from "../parts/staff/trouble.tsx";
@@ -29,11 +32,13 @@ export function OrganiserPage() {
   const [changes, setChanges] = useState(0);
   const onChange = (): void => setChanges((count) => count + 1);
   const { value: open, problem } = useAnswer(readOpenFixtures, [changes]);
+  const list = useList(`${changes} ${seasonsStarted.value}`);
   const matches = open?.filter((fixture) => !isQuestion(fixture)) ?? [];
   const Round = hasRounds() ? ClubRound : Results;
   return (
     <Screen title={organiser.title}>
-      <NeedsYou onlyProblems />
+      <ListPanel list={list} onlyProblems />
+      {isOrganiser() && hasRounds() && <SeasonTurn list={list} changes={changes} />}
       {open ? (
         <div class="stack organiser">
           <Round open={matches} changes={changes} onChange={onChange} />

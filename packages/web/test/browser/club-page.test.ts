@@ -204,6 +204,14 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
     await press(admin.getByRole("dialog"), "Postpone");
     await rowOf(admin, "Liverpool").getByRole("button", { name: "Reschedule" }).waitFor();
     expect(await read(12)).toMatchObject({ state: "postponed" });
+    const boxes = rowOf(admin, "Liverpool").getByRole("textbox");
+    expect(await boxes.count()).toBe(0);
+    await press(rowOf(admin, "Liverpool"), "More actions");
+    await press(admin.getByRole("dialog"), "It was played: enter the result");
+    await boxes.first().click();
+    await admin.keyboard.type("03");
+    expect([await boxes.nth(0).inputValue(), await boxes.nth(1).inputValue()]).toEqual(["0", "3"]);
+    await press(admin, "Discard");
     await press(rowOf(admin, "Liverpool"), "Reschedule");
     const dialog = admin.getByRole("dialog");
     await dialog.getByText("members can change their pick until the new start").waitFor();
@@ -227,6 +235,8 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
     await type(admin, "Wolverhampton Wanderers", "1", "0");
     await type(admin, "Tottenham Hotspur", "2");
     await type(admin, "Wrexham", "1", "1");
+    await press(rowOf(admin, "Liverpool"), "More actions");
+    await press(admin.getByRole("dialog"), "It was played: enter the result");
     await type(admin, "Liverpool", "3", "3");
     await press(admin, "Save");
     await admin.getByText("3 results not saved.").waitFor();

@@ -74,6 +74,19 @@ export function pointsOf(state: BookState): Points {
         !("code" in contest) && jokerRefusal(state, contest, accounts.find(userId), now(at)) === undefined
       );
     },
+    picksAtSeasonEnd(fixtureId, at) {
+      const contest = contestOf(state, fixtureId);
+      if (contest === undefined) return { cleared: 0, undecided: 0 };
+      const { coupon, fixture } = contest;
+      const count = state.picks
+        .on(coupon.id)
+        .filter(({ changes }) => countedPick(fixture, changes) !== 0).length;
+      if (fixture.facts?.state === "abandoned" || fixture.facts?.state === "final")
+        return { cleared: 0, undecided: 0 };
+      return isUnplayed(fixture, now(at))
+        ? { cleared: count, undecided: 0 }
+        : { cleared: 0, undecided: count };
+    },
     adjustments: (season) =>
       state.adjustments
         .ofSeason(season)

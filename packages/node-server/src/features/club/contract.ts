@@ -10,6 +10,7 @@ import {
   RoundAnswer,
   RoundId,
   SeasonAnswer,
+  SeasonEnd,
   SeasonNumber,
   Standing,
   VisitAnswer,
@@ -147,9 +148,16 @@ export const SEASON_ROUTES = {
   },
   "GET /api/admin/seasons/next": {
     summary: "What a new season would do",
-    description: "`level` is the balance with which every member would begin.",
+    description:
+      "`level` is the balance with which every member would begin. `end` says how the present season would end.",
     query: ReadQuery,
-    answer: closed({ season: Id, level: Count, isPossible: Type.Boolean(), openBets: Count }),
+    answer: closed({
+      season: Id,
+      level: Count,
+      isPossible: Type.Boolean(),
+      openBets: Count,
+      end: Type.Optional(SeasonEnd),
+    }),
     access: "admin",
     scopes: ["read"],
     staff: [],

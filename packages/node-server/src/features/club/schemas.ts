@@ -80,3 +80,22 @@ export const VisitAnswer = closed({
   isBettingOpen: Type.Boolean({ description: "Whether a match that has not begun takes bets" }),
   lacking: Type.Array(closed({ fixtureId: Id, match: Type.String(), startsAt: Time })),
 });
+
+const SomeFixtures = closed({
+  count: Count,
+  names: Type.Array(Type.String(), { description: "The first ten" }),
+});
+
+export const SeasonEnd = closed({
+  clearedPicks: Type.With(Count, { description: "The picks on matches and questions that have not begun" }),
+  losing: Type.With(SomeFixtures, { description: "The old season's matches that would lose picks or bets" }),
+  stillCounting: Type.With(SomeFixtures, {
+    description: "The matches and questions with picks that have begun, and have no result yet",
+  }),
+  leaders: Type.Array(UserId, { description: "Who would win the old season" }),
+  newMatchesFrom: Type.Optional(
+    Type.With(Time, {
+      description: "The first start in a later season of a competition that the club has played",
+    }),
+  ),
+});

@@ -13,7 +13,13 @@ import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 const words = organiser.matches;
 
 /** Postpones or reschedules a match. The rarer actions are behind one more button. */
-export function MatchActions({ match, onChange }: { match: Fixture; onChange: () => void }) {
+export function MatchActions(props: {
+  match: Fixture;
+  onChange: () => void;
+  /** Shows the score boxes of a postponed match that was played meanwhile. */
+  onEnterResult?: (() => void) | undefined;
+}) {
+  const { match, onChange, onEnterResult } = props;
   const { id, name, state, live } = match;
   const [open, setOpen] = useState<"move" | "more" | "callOff" | "start">();
   const close = (): void => setOpen(undefined);
@@ -57,6 +63,18 @@ export function MatchActions({ match, onChange }: { match: Fixture; onChange: ()
             {!match.inPlay && state !== "abandoned" && state !== "postponed" && (
               <button type="button" class="button" onClick={() => setOpen("start")}>
                 {words.otherStart}
+              </button>
+            )}
+            {onEnterResult && (
+              <button
+                type="button"
+                class="button"
+                onClick={() => {
+                  close();
+                  onEnterResult();
+                }}
+              >
+                {words.enterResult}
               </button>
             )}
             {!hasResult(match) && (

@@ -1,6 +1,7 @@
 import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Facts, Fixture } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
 import { commands, serverClock } from "../../page/client.ts";
 import { factsOf, fieldsOf, hasScore, mainScoreOf, typedOf } from "../../club/typed-result.ts";
 import { addsTo, SCORES } from "../../input/typed-facts.ts";
@@ -52,7 +53,10 @@ export function ResultRow(props: RowProps) {
     onType: (change) => onDraft({ match, typed: { ...typed, ...change } }),
   };
   const start = Date.parse(match.startsAt);
-  const isEditable = hasStarted(match) || hasResult(match) || needsStart(match);
+  const takesResult = hasStarted(match) || hasResult(match) || needsStart(match);
+  // Boxes among the others would catch the score of the next match.
+  const [isAsked, setAsked] = useState(false);
+  const isEditable = takesResult && (match.state !== "postponed" || isAsked || draft !== undefined);
   const main = mainScoreOf(match);
   const [home, away] = match.participants.map((team) => (
     <span key={team} class="result-team">
@@ -86,7 +90,11 @@ export function ResultRow(props: RowProps) {
         {draft ? (
           <span class="badge warn">{words.unsaved}</span>
         ) : (
-          <MatchActions match={match} onChange={props.onChange} />
+          <MatchActions
+            match={match}
+            onChange={props.onChange}
+            onEnterResult={takesResult && !isEditable ? () => setAsked(true) : undefined}
+          />
         )}
       </div>
     </li>

@@ -139,6 +139,24 @@ describe.skipIf(!hasPostgres || findPgBouncer() === undefined)("on PostgreSQL", 
     expect(await numbersIn(storage)).toEqual([1, 2]);
   });
 
+  test("the read that travels with the lock sees the previous holder's write, and hides none of its own", async () => {
+    const { url } = await newDatabase();
+    const [storage, other] = [await postgresStorage(newPool(url)), await postgresStorage(newPool(url))];
+    const numbersAfter = async (after: number) => (await storage.read(after)).map(({ number }) => number);
+    await storage.append(1, BYTES);
+    let waiting: Promise<unknown> | undefined;
+    await other.lock(async () => {
+      waiting = storage.lock(async () => expect(await numbersAfter(0)).toEqual([1, 2]));
+      await waitFor(async () => (await sql(url, "select from pg_locks where not granted")).length > 0);
+      await other.append(2, BYTES);
+    });
+    await waiting;
+    await storage.lock(async () => {
+      await storage.append(3, BYTES);
+      expect(await numbersAfter(1)).toEqual([2, 3]);
+    });
+  });
+
   test("a call from outside the lock's work never joins its transaction", async () => {
     const { url } = await newDatabase();
     const storage = await postgresStorage(newPool(url));

@@ -85,13 +85,18 @@ export class Connection {
     this.#client.release(closes);
   }
 
+  /** @throws why the connection cannot be used any more */
+  check(): void {
+    if (this.#isReleased) throw this.#failure ?? new Error("the connection is back in the pool");
+  }
+
   isInTransaction(): boolean {
     const status = this.#client.getTransactionStatus?.();
     return status === "T" || status === "E";
   }
 
   async #send(text: string, values: unknown[] | undefined): Promise<QueryResult> {
-    if (this.#isReleased) throw this.#failure ?? new Error("the connection is back in the pool");
+    this.check();
     const client = this.#client;
     try {
       const query = client.connectionParameters?.query_timeout ? { text, query_timeout: NEVER_MS } : text;

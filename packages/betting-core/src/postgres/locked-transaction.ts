@@ -3,7 +3,7 @@
 import { warn } from "../bookmaker/warn.ts";
 import { SILENCE_SECONDS_MAX } from "./bounded.ts";
 import { type Connection, isLockTimeout, withConnection } from "./connection.ts";
-import type { PostgresPool } from "./postgres-pool.ts";
+import type { PostgresPool, QueryResult } from "./postgres-pool.ts";
 
 /** One wait for a lock. After it, the waiter looks for a lost holder, and lets the app have the connection. */
 const ATTEMPT_SECONDS = 3;
@@ -26,16 +26,20 @@ const BEGIN = `begin isolation level read committed; ${SET_TIMEOUTS},
  * Runs `work` once, and resolves only if PostgreSQL has confirmed the commit.
  *
  * @param key the advisory lock, a signed integer of 32 bits
+ * @param first a statement that runs as soon as the lock is granted, in the same round trip. `work` gets its result
  */
 export async function lockedTransaction<Result>(
   pool: PostgresPool,
   key: number,
-  work: (connection: Connection) => Promise<Result>,
+  work: (connection: Connection, first: QueryResult) => Promise<Result>,
+  first = "",
 ): Promise<Result> {
   const deadline = performance.now() + WAIT_SECONDS_MAX * 1000;
   do {
     const committed = await withConnection(pool, async (connection) => {
-      if (await begin(connection, key)) return { result: await commitAfter(connection, work) };
+      const begun = await begin(connection, key, first);
+      if (begun !== undefined)
+        return { result: await commitAfter(connection, () => work(connection, begun)) };
       await terminateLostHolder(connection, key);
       return undefined;
     });
@@ -44,25 +48,21 @@ export async function lockedTransaction<Result>(
   throw new Error(`other connections have held the book's advisory lock ${key} for ${WAIT_SECONDS_MAX} s`);
 }
 
-/** @returns false if the lock was not granted in time. No transaction is open then */
-async function begin(connection: Connection, key: number): Promise<boolean> {
+/** @returns undefined if the lock was not granted in time. No transaction is open then */
+async function begin(connection: Connection, key: number, first: string): Promise<QueryResult | undefined> {
   try {
-    await connection.query(`${BEGIN}; select from pg_advisory_xact_lock(${key})`);
-    return true;
+    return await connection.query(`${BEGIN}; select from pg_advisory_xact_lock(${key}); ${first}`);
   } catch (error) {
     if (!isLockTimeout(error)) throw error;
     await connection.query("rollback");
-    return false;
+    return undefined;
   }
 }
 
-async function commitAfter<Result>(
-  connection: Connection,
-  work: (connection: Connection) => Promise<Result>,
-): Promise<Result> {
+async function commitAfter<Result>(connection: Connection, work: () => Promise<Result>): Promise<Result> {
   let result: Result;
   try {
-    result = await work(connection);
+    result = await work();
   } catch (error) {
     // If this fails, the connection is closed, which rolls back too.
     await connection.query("rollback").catch(() => undefined);

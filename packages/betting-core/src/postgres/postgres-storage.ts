@@ -6,7 +6,7 @@ import { wrong } from "../kernel/base/arguments.ts";
 import { type BookTable, openTable } from "./book-table.ts";
 import { type Connection, withConnection } from "./connection.ts";
 import { lockedTransaction, SET_TIMEOUTS } from "./locked-transaction.ts";
-import { checkPool, handleLostConnections, type PostgresPool } from "./postgres-pool.ts";
+import { checkPool, handleLostConnections, type PostgresPool, type QueryResult } from "./postgres-pool.ts";
 
 import * as read from "../bookmaker/readers.ts";
 
@@ -24,6 +24,8 @@ interface Hold {
   readonly table: BookTable;
   readonly connection: Connection;
   isWorking: boolean;
+  /** What was read right after the lock was granted. It can serve only the first call of the work. */
+  prefetched: { readonly after: number | undefined; readonly result: QueryResult } | undefined;
 }
 
 /**
@@ -56,42 +58,64 @@ export async function postgresStorage(
 
 function storageIn(pool: PostgresPool, table: BookTable): Required<BookStorage> {
   const { name, key } = table;
-  /** The connection of the lock whose work makes this call. If it was lost, the call fails, and takes no other. */
-  const held = (): Connection | undefined =>
-    holds.getStore()?.find((hold) => hold.table === table && hold.isWorking)?.connection;
+  /** The number of the last record that was read or appended. */
+  let newest: number | undefined;
+  /** The lock whose work makes this call. If its connection was lost, the call fails, and takes no other. */
+  const held = (): Hold | undefined =>
+    holds.getStore()?.find((hold) => hold.table === table && hold.isWorking);
+  const select = (
+    after: number,
+  ): string => `select number, substring(bytes from start for ${SLICE_BYTES}) as slice
+    from ${name}, generate_series(1, length(bytes), ${SLICE_BYTES}) as start
+    where number > ${BigInt(after)} order by number, start`;
   /** Outside `lock`, a write is a transaction of its own. */
-  const write = (text: string, values: unknown[]) =>
-    held()?.query(text, values) ??
-    lockedTransaction(pool, key, (connection) => connection.query(text, values));
+  const write = (text: string, values: unknown[]): Promise<QueryResult> => {
+    const hold = held();
+    if (hold === undefined)
+      return lockedTransaction(pool, key, (connection) => connection.query(text, values));
+    hold.prefetched = undefined;
+    return hold.connection.query(text, values);
+  };
+  const query = (after: number): QueryResult | Promise<QueryResult> => {
+    const hold = held();
+    if (hold === undefined)
+      return withConnection(pool, (connection) => connection.query(`${SET_TIMEOUTS}; ${select(after)}`));
+    const { connection, prefetched } = hold;
+    hold.prefetched = undefined;
+    connection.check();
+    return prefetched?.after === after ? prefetched.result : connection.query(select(after));
+  };
 
   return {
     async lock(work) {
       if (held() !== undefined)
         throw new Error("lock was called inside its own work, and would wait for itself");
-      await lockedTransaction(pool, key, async (connection) => {
-        const hold = { table, connection, isWorking: true };
+      // A book begins its work by reading from its newest record on. Sending that with the lock saves one of four round trips.
+      const after = newest === undefined ? undefined : newest - 1;
+      newest = undefined;
+      const run = async (connection: Connection, result: QueryResult): Promise<void> => {
+        const hold: Hold = { table, connection, isWorking: true, prefetched: { after, result } };
         const outer = holds.getStore()?.filter(({ isWorking }) => isWorking) ?? [];
         try {
           await holds.run([...outer, hold], work);
         } finally {
           // The timers that a listener has started during the work still see this hold.
           hold.isWorking = false;
+          hold.prefetched = undefined;
         }
-      });
+      };
+      await lockedTransaction(pool, key, run, after === undefined ? "" : select(after));
     },
 
     async read(after = 0) {
-      const select = `select number, substring(bytes from start for ${SLICE_BYTES}) as slice
-        from ${name}, generate_series(1, length(bytes), ${SLICE_BYTES}) as start
-        where number > ${BigInt(after)} order by number, start`;
-      const { rows } = await (held()?.query(select) ??
-        withConnection(pool, (connection) => connection.query(`${SET_TIMEOUTS}; ${select}`)));
+      const { rows } = await query(after);
       const records: { number: number; bytes: Uint8Array }[] = [];
       for (const row of rows as readonly { number: string; slice: Uint8Array }[]) {
         const [number, last] = [Number(row.number), records.at(-1)];
         if (last?.number === number) last.bytes = Buffer.concat([last.bytes, row.slice]);
         else records.push({ number, bytes: row.slice });
       }
+      newest = records.at(-1)?.number ?? newest;
       return records;
     },
 
@@ -105,6 +129,7 @@ function storageIn(pool: PostgresPool, table: BookTable): Required<BookStorage> 
          on conflict do nothing`,
         [number, bytes],
       );
+      if (rowCount === 1) newest = number;
       return rowCount === 1;
     },
 

@@ -5,6 +5,8 @@ export interface Draft {
   readonly question: string;
   /** As they were written, with their letters and marks. A sheet's empty cells keep their place. */
   readonly answers: readonly string[];
+  /** The line of each answer, if they were typed without letters, and not all with bullets. */
+  readonly answerLines?: readonly number[];
   /** What solution lines, an answer key or a column say. They must all agree. */
   readonly solutions: string[];
   /** The number by which an answer key refers to it. */

@@ -5,8 +5,16 @@ import { type Draft, type Line, type Note, quoted, type Reading, refusal, skippe
 import { decoded } from "./html-entities.ts";
 import { letteredRuns } from "./lettered.ts";
 import { FENCE, isSame, labelOf, RULE, splitAtLetters } from "./markup.ts";
-import { holdsPositions, isHeader, NEEDS_HEADER, type Role, rolesOf } from "./sheet-columns.ts";
+import {
+  answerPlacesOf,
+  holdsPositions,
+  isHeader,
+  NEEDS_HEADER,
+  type Role,
+  rolesOf,
+} from "./sheet-columns.ts";
 import { LINE_LENGTH_MAX, OFFER, typedLines } from "./typed-lines.ts";
+import { unknownTableIn } from "./unknown-table.ts";
 import { hasOtherColumns, hasSolutionColumn, isCode } from "./untitled-columns.ts";
 
 const TABLE_RULE = /^\|? ?:?-+:? ?(?:\| ?:?-+:? ?)+\|?$/;
@@ -25,6 +33,8 @@ export function readSheet(text: string): Reading | undefined {
     .map(({ from }) => lines[from]!.number)
     .find((number) => labelOf(written[number - 1]!.trim().slice(0, LINE_LENGTH_MAX)));
   const grid = findGrid(table.split("\n", letteredAt).join("\n"), isHeader);
+  const unknown = grid.rows ? undefined : unknownTableIn(table.split("\n", letteredAt).join("\n"));
+  if (unknown) return { drafts: [unknown], notes: [] };
   const reading = grid.rows
     ? underHeaders(findGrid(table, isHeader))
     : letteredAt === undefined && withoutHeader(table);
@@ -99,7 +109,8 @@ function underHeader(header: GridRow, body: readonly GridRow[], notes: Note[]): 
         note: `Skipped the column ${titles[at] ? quoted(titles[at]) : at + 1}.`,
       });
   }
-  const drafts = rows.map((row) => draftOf(row, roles));
+  const places = answerPlacesOf(titles, roles);
+  const drafts = rows.map((row) => inOrderOfTitles(draftOf(row, roles), places));
   const isUntitled = roles.some(
     (role, at) => role === "answer" && !titles[at] && rows.some(({ cells }) => cells[at]),
   );
@@ -125,6 +136,24 @@ function draftOf(row: GridRow, roles: readonly Role[]): Draft {
     return { ...draft, question: decoded(question), answers: all, solutions: [], solvedBy: "first" };
   }
   return { ...draft, solutions: solution ? [solution] : [] };
+}
+
+/** Under "Option C, Option B, Option A", the solution C is the first cell. */
+function inOrderOfTitles(draft: Draft, titled: ReturnType<typeof answerPlacesOf>): Draft {
+  const [solution] = draft.solutions;
+  if (titled?.places.length !== draft.answers.length || solution === undefined) return draft;
+  const { places, isLettered } = titled;
+  const isText = draft.answers.some((answer) => isSame(answer, solution));
+  if (!isText && isCode(solution, places.length) && /\d/.test(solution) === isLettered)
+    return refusal(
+      draft.line,
+      `The columns of answers are not in order, so ${quoted(solution)} could mean two of them. Write the correct answer's text instead.`,
+    );
+  const answers = Array.from(
+    { length: Math.max(...places) + 1 },
+    (_, place) => draft.answers[places.indexOf(place)] ?? "",
+  );
+  return { ...draft, answers };
 }
 
 function cellsOf({ cells }: GridRow, roles: readonly Role[], ...wanted: Role[]): string[] {

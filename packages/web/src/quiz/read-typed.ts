@@ -5,6 +5,7 @@ import { letteredDraft, letteredRuns, questionStart, repeats } from "./lettered.
 import { withoutMarks } from "./marks.ts";
 import { bare, BULLET, HEADING, isSame, labelOf, numberOf, plain } from "./markup.ts";
 import { NEEDS_HEADER } from "./sheet-columns.ts";
+import { withoutStraySolutions } from "./stray-solutions.ts";
 import { isAside, isQuestionLike, OFFER, solutionIn, typedLines } from "./typed-lines.ts";
 
 const ITEM = /^(?:[-–•◦▪●○*] |\[[ x]\] |[☐☑☒])/i;
@@ -71,7 +72,7 @@ class TypedList {
     const kept = new Set(drafts);
     const chat = this.drafts.filter((draft) => !kept.has(draft));
     this.notes.push(...chat.map(({ line, question }) => skipped({ number: line, text: question })));
-    return { drafts, notes: this.notes };
+    return { drafts: withoutStraySolutions(drafts, this.notes), notes: this.notes };
   }
 
   /** Before the first question and after the last, a lone "Ready?" or "Want more?" is only chat. */
@@ -156,6 +157,9 @@ class TypedList {
       line: first.number,
       question: plain(first.text.replace(/^#Q /, "")),
       answers: answers.map(({ text }) => text.replace(BULLET, "")),
+      ...(!answers.every(({ text }) => ITEM.test(text)) && {
+        answerLines: answers.map(({ number }) => number),
+      }),
       solutions,
       number: [...titles, first].map(({ text }) => numberOf(text)?.number).find(Boolean),
       ...fault,

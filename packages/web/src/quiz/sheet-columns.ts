@@ -1,10 +1,10 @@
 // What the columns of a sheet hold, by their whole titles. A column with an unknown title is never an answer.
-import { plain } from "./markup.ts";
+import { placeOf, plain } from "./markup.ts";
 
 export type Role = "question" | "answer" | "wrong" | "solution" | "time" | "type" | "number" | "unknown";
 
 export const NEEDS_HEADER =
-  "This looks like a table without a known header. Put a row such as “Question, Answer 1, Answer 2, Answer 3, Correct” above it, with one title for each column.";
+  "This looks like a table without a known header. Begin it with a row such as “Question, Answer 1, Answer 2, Answer 3, Correct”, with one title for each column, and remove any other header.";
 
 const ANSWER =
   "(?:answers?|ans|options?|opt|choices?|alternative|antwort|respuesta|opci[oó]n|risposta|opzione|r[ée]ponse|choix|antwoord|optie|resposta|opção|alternativa)";
@@ -44,6 +44,18 @@ export function rolesOf(titles: readonly string[]): Role[] {
     const isRepeated = ["question", "solution", "time"].includes(role) && roles.indexOf(role) < at;
     return isRepeated ? "unknown" : role;
   });
+}
+
+/** The places that titles such as "Option C" or "Answer 3" give their answers, if those differ from the order of the columns. */
+export function answerPlacesOf(titles: readonly string[], roles: readonly Role[]) {
+  const words = roles.flatMap((role, at) => (role === "answer" ? wordsOf(titles[at] ?? "") : []));
+  const counter = new RegExp(`^(?:${ANSWER}(?: ${ANSWER})?)? ?#?([a-h1-9])(?:[.)]| text)?$`);
+  const counts = words.map((title) => counter.exec(title)?.[1] ?? "");
+  const isLettered = counts.every((count) => /[a-h]/.test(count));
+  if (!isLettered && !counts.every((count) => /\d/.test(count))) return undefined;
+  const places = counts.map((count) => (isLettered ? placeOf(count) : Number(count) - 1));
+  const isOdd = new Set(places).size === places.length && places.some((place, at) => place !== at);
+  return isOdd ? { places, isLettered } : undefined;
 }
 
 /** The templates of Kahoot, Blooket and Quizizz always give the correct answer's position. */

@@ -1,0 +1,89 @@
+// Finds solutions that stand among a typed question's answers, where the room would see them.
+import { type Draft, type Note, quoted, refusal } from "./draft.ts";
+import { withoutMarks } from "./marks.ts";
+import { bare, isSame, labelOf, numberOf } from "./markup.ts";
+import { isCode } from "./untitled-columns.ts";
+
+/** "2" or "B" can be the honest answer to such a question. */
+const ASKS_FOR_NUMBER =
+  /\d ?[-+*/×÷] ?\d|\bhow (?:many|much|often|old)\b|\b(?:number|digit|wie ?viele?|cu[aá]nt[oa]s|quant[ie]|combien)\b/i;
+const ASKS_FOR_LETTER =
+  /letter|lettre|letra|buchstabe|vitamin|\b(?:grade|blood|group|language|note|key|major|minor|plan|class|symbol|variable)\b/i;
+/** So many questions are not alike by chance. */
+const PATTERN_MIN = 3;
+
+/** Refuses each question whose solution would become an answer. A line that may well be an answer gets a note. */
+export function withoutStraySolutions(drafts: readonly Draft[], notes: Note[]): Draft[] {
+  const isCommon = (place: number): boolean =>
+    2 * drafts.filter((draft) => codeIn(draft, place) !== undefined).length > drafts.length;
+  const oddIn = (place: number) => drafts.filter((draft) => standsOut(draft, place));
+  const [above, below] = [oddIn(0), oddIn(-1)];
+  // Polls often begin with "0" or "1", but always with the same.
+  const isAbove =
+    isCommon(0) && above.length >= PATTERN_MIN && new Set(above.map((draft) => codeIn(draft, 0))).size > 1;
+  const unasked = below.filter((draft) => !mayAskFor(draft));
+  const isInAll = drafts.every((draft) => codeIn(draft, -1) !== undefined);
+  // One such line may be an honest third answer, but hardly a fourth.
+  const isBelow =
+    (isCommon(-1) && unasked.length > 1) ||
+    (isInAll && (below.length >= PATTERN_MIN || unasked.some(({ answers }) => answers.length > 3)));
+  return drafts.map((draft) => {
+    const place = isAbove ? 0 : -1;
+    const code = codeIn(draft, place);
+    const solution =
+      code !== undefined && (isAbove || isBelow || isUnderNumbers(draft)) ? code : repeatedIn(draft);
+    const advice = (value: string): string =>
+      `${quoted(draft.answers.at(place)!)} looks like the solution. Write it as “Answer: ${value}”.`;
+    const line = draft.answerLines?.at(place) ?? draft.line;
+    if (solution !== undefined)
+      return refusal(
+        line,
+        `${advice(solution)} If it is an answer, give all answers letters, such as “A) ”.`,
+      );
+    if (code !== undefined && unasked.includes(draft))
+      notes.push({ line, note: `${advice(code)} Otherwise the room sees it as an answer.` });
+    return draft;
+  });
+}
+
+/** The letter or position that a question without a solution has in this place, such as "b" for "(b)". */
+function codeIn({ answers, answerLines, solutions }: Draft, place: number): string | undefined {
+  if (!answerLines || solutions.length > 0 || answers.length < 3) return undefined;
+  const code = answers
+    .at(place)!
+    .replace(/^(?:[-=]+>|[=→]) ?|^[([]/, "")
+    .replace(/[.)\]]$/, "");
+  const isMarked = withoutMarks(answers, false).marked.length > 0;
+  return !isMarked && isCode(code, answers.length - 1) ? code : undefined;
+}
+
+/** Whether that code is unlike the other answers. "2" does not stand out next to "10". */
+function standsOut(draft: Draft, place: number): boolean {
+  const code = codeIn(draft, place);
+  if (code === undefined) return false;
+  const others = draft.answers.toSpliced(place, 1).map(bare);
+  if (!/\d/.test(code)) return others.every(({ length }) => length > 1);
+  return isUnderNumbers(draft) || others.every((other) => !/^\d{1,2}\b/.test(other));
+}
+
+function isUnderNumbers({ answers }: Draft): boolean {
+  return answers
+    .slice(0, -1)
+    .every((answer, at) => numberOf(answer)?.number === at + 1 && numberOf(answer)?.text);
+}
+
+function mayAskFor(draft: Draft): boolean {
+  return (/\d/.test(codeIn(draft, -1) ?? "") ? ASKS_FOR_NUMBER : ASKS_FOR_LETTER).test(draft.question);
+}
+
+/** The answer that a last line such as "B) Danube" or "=> Danube" repeats. */
+function repeatedIn({ answers, answerLines }: Draft): string | undefined {
+  if (!answerLines || answers.length < 3) return undefined;
+  const last = answers.at(-1)!;
+  const others = answers.slice(0, -1);
+  const { place = (numberOf(last)?.number ?? 0) - 1, text = numberOf(last)?.text } = labelOf(last) ?? {};
+  const named = others[place];
+  if (named !== undefined && text && isSame(named, text)) return text;
+  const [, pointedAt = ""] = /^(?:[-=]+>|[=→]) (.+)$/.exec(last) ?? [];
+  return others.find((other) => isSame(other, pointedAt));
+}

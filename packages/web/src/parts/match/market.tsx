@@ -4,6 +4,7 @@ import { useMemo, useState } from "preact/hooks";
 import { games } from "../../page/client.ts";
 import { bearerOf } from "../../colours/crest.ts";
 import { outcomeStatesOf } from "../../matches/decided.ts";
+import { isLopsided } from "../../matches/lopsided.ts";
 import { countedText, marketName, outcomeName } from "../../matches/market-names.ts";
 import { shortNameOf, sportOf } from "../../matches/play.ts";
 import { isOnOffer, type LiveGame, type LiveOutcome } from "../../stores/games.ts";
@@ -25,6 +26,7 @@ export function Market({ gameIds, fixture }: { gameIds: readonly number[]; fixtu
   );
   const [leftOut] = useState(() => new Set(lines.filter(isOnOffer).flatMap((game) => decidedIn(game, live))));
   const shown = lines
+    .filter((game) => !isLopsided(game))
     .map((game) => ({
       game,
       outcomes: game.outcomes.filter(({ key }) => ![decided, leftOut].every((ids) => ids.has(game.id + key))),

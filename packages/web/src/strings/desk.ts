@@ -4,7 +4,7 @@ import { counted } from "./counted.ts";
 
 export const desk = {
   title: "Desk",
-  view: "Matches to show",
+  view: "What to show",
   views: { live: "Live", today: "Today", ahead: "All days" },
   toSettle: (count: number, awaited: number) =>
     `To settle (${count})${awaited > 0 ? ` · ${awaited} awaiting approval` : ""}`,
@@ -13,11 +13,11 @@ export const desk = {
     live: "No matches starting in the next 12 hours. See “All days” for upcoming matches.",
     today: "No matches today. See “All days” for upcoming matches.",
     ahead: "No matches yet. Add one, import a file, or follow a league with “quorumbook feed”.",
-    toSettle: "No matches awaiting a result.",
+    toSettle: "Nothing is awaiting a result.",
   },
   noHit: (query: string) => `No matches found for “${query}”.`,
-  onlyFirst: (count: number) => `First ${count} matches only`,
-  allAtWorst: "worst case",
+  atWorst: (first: number | undefined) =>
+    `${first === undefined ? "these" : `first ${first}`} matches at worst`,
   types: {
     "1x2": "Result",
     doubleChance: "Double chance",

@@ -128,5 +128,5 @@ export const liveDesk = {
   openStakes: "Open stakes",
   ifScoresStay: "At current scores",
   singlesIfScoresStay: "Singles at current scores",
-  atWorst: "Worst case",
+  atWorst: "These matches at worst",
 } as const;

@@ -26,6 +26,8 @@ export const runGame = {
     "The start time is in the past, so betting would already be closed. Choose a later start or set a closing time.",
   sameAnswers: "Each answer must be different.",
   title: "Run this game",
+  needsApproval: (question: string) => `The result of “${question}” is awaiting approval.`,
+  review: "Review the result",
   needsResult: (question: string) => `“${question}” is closed and awaiting a result.`,
   closeAndChoose: "Close betting and choose the winner",
   chooseWinner: "Choose the winner",

@@ -40,6 +40,12 @@ export function resultsOf({ path, body }: Request): Map<number, Facts> {
   return new Map(results.map(({ fixtureId, facts }) => [fixtureId, facts]));
 }
 
+/** The game whose result it would record, change or void. */
+export function decidedGameOf({ path }: Request): number | undefined {
+  const id = /^\/api\/games\/(\d+)\//.exec(path)?.[1];
+  return id !== undefined && DECISION.test(path) ? Number(id) : undefined;
+}
+
 /** Whether it decides this subject and nothing else, so that another decision can replace it. */
 export function decidesOnly(request: Request, subject: Subject): boolean {
   return DECISION.test(request.path) && subjectsOf(request).join() === subject;

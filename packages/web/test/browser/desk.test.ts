@@ -129,8 +129,9 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
     ]);
     const sides = async () =>
       (await page.getByTestId("sheet").locator("th a").allTextContents()).map((name) => name.split(" ")[0]);
-    await press("To settle (2)");
-    await expect.poll(sides).toEqual(["Arsenal", "Köln"]);
+    // Köln is still playing.
+    await press("To settle (1)");
+    await expect.poll(sides).toEqual(["Arsenal"]);
     await press("Today");
     await expect.poll(sides).toEqual(["Arsenal", "Köln", "Bremen"]);
     await page.getByLabel("Find any match").fill("augsburg frei");

@@ -219,7 +219,7 @@ test("a trader's result waits in its row, replaces their earlier one, and warns 
   await row.getByText("Declined: 1–2").waitFor();
   await request("Result", "2-1");
   await row.getByText("Awaiting approval: 2–1").waitFor();
-  await tina.getByRole("button", { name: `To settle (${others}) · 1 awaiting approval` }).waitFor();
+  await tina.getByRole("button", { name: `To settle (${others + 1}) · 1 awaiting approval` }).waitFor();
   await request("Replace", "2-2");
   await row.getByText("Awaiting approval: 2–2").waitFor();
   expect(await row.getByTestId("waiting").count()).toBe(1);

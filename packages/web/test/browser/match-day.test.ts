@@ -331,7 +331,7 @@ test("a long day fits the page and the desk", { timeout: 900_000 }, async () => 
       await admin.goto("/admin");
       await admin
         .getByTestId("desk-totals")
-        .getByText(/First 5\d matches only/)
+        .getByText(/first 5\d matches at worst/)
         .waitFor();
       const row = admin.locator("tbody tr", { hasText: "Preston" });
       const before = await row.boundingBox();

@@ -1,5 +1,6 @@
 import type { Fixture, Game } from "@quorumbook/client";
 import { expect, test } from "vitest";
+import { isBeingPlayed } from "../../src/matches/being-played.ts";
 import { outcomeStatesOf } from "../../src/matches/decided.ts";
 import { groupsOf, linesOf } from "../../src/matches/match-day.ts";
 import { type Live, minuteText, scoreOf } from "../../src/matches/play.ts";
@@ -96,4 +97,18 @@ test("a match that takes no bets stays listed only for a customer who has a bet 
     linesOf(closed, [], NOW, [], new Set(atStake)).map(({ stage }) => stage);
   expect(stages()).toEqual(["off", "off", "off"]);
   expect(stages(1, 2, 3)).toEqual(["over", "live", "over"]);
+});
+
+test.each<[number, Partial<Fixture>, boolean]>([
+  [-119, {}, true],
+  [-120, {}, false],
+  [-359, { live: live([1, 0]) }, true],
+  [-360, { live: live([1, 0]) }, false],
+  [-120, { live: live([1, 0]), liveOutOfDate: true }, false],
+  [-100, { live: live([1, 0], { phase: "ended" }) }, false],
+  [-10, { state: "postponed" }, false],
+  [-1, { participants: ["A", "B", "C"] }, false],
+  [10, {}, false],
+])("a match that starts in %i minutes with %j is being played: %s", (startsIn, more, expected) => {
+  expect(isBeingPlayed(match(1, startsIn, more), NOW)).toBe(expected);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { conflictsOf, decidesOnly, subjectsOf } from "../../src/trading/requests.ts";
+import { conflictsOf, decidedGameOf, decidesOnly, subjectsOf } from "../../src/trading/requests.ts";
 
 const post = (path: string, body: Record<string, unknown> = {}, state = "open") => ({
   id: 1,
@@ -34,4 +34,15 @@ test.each([
   [post("/api/admin/users/3/credit", { amount: 1 }), post("/api/admin/users/3/credit", { amount: 2 }), false],
 ])("pair %# of requests conflicts only if both cannot hold", (one, other, conflicts) => {
   expect(conflictsOf(one, [one, other])).toEqual(conflicts ? [other] : []);
+});
+
+test("only a result, its correction or a void decides a game", () => {
+  const paths = [
+    "games/3/settle",
+    "games/3/draw",
+    "games/3/void?x=1",
+    "games/3/outcomes/opt1/withdraw",
+    "bets/3/void",
+  ];
+  expect(paths.map((path) => decidedGameOf(post(`/api/${path}`)))).toEqual([3, 3, 3, undefined, undefined]);
 });

@@ -2,15 +2,16 @@
 import { batch, computed } from "@preact/signals";
 import type { Answer, ExposedFixture, FixtureFilter } from "@quorumbook/client";
 import { readPages } from "../../api/read-pages.ts";
-import { book, commands, fixtures, serverClock } from "../../page/client.ts";
+import { book, commands, fixtures, games, offer, serverClock } from "../../page/client.ts";
 import { startOfDay } from "../../text/time.ts";
 import { useAnswer } from "../controls/use-answer.ts";
+import { useReading } from "../controls/use-reading.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
-import { hasResult, hasStarted } from "./match-state.tsx";
-import { awaitedResults } from "../staff/requests.ts";
+import { awaitedGames } from "../staff/requests.ts";
+import { matchesToSettle } from "./to-settle.ts";
 
-export const VIEWS = ["live", "today", "ahead", "toSettle"] as const;
-export type View = (typeof VIEWS)[number];
+export const MATCH_VIEWS = ["live", "today", "ahead"] as const;
+export type View = (typeof MATCH_VIEWS)[number] | "toSettle";
 export const ROWS_STEP = 50;
 
 /** The live desk has the matches that start within this time. */
@@ -21,14 +22,6 @@ const RISK_EVERY_MS = 2_000;
 const RISK_AGE_MS_MAX = 10_000;
 
 const today = computed(() => startOfDay(serverClock.now.value));
-/** A result that awaits approval is the second admin's work. */
-export const toSettleCount = computed(
-  () =>
-    fixtures.all.value.filter(
-      (one) =>
-        ((!hasResult(one) && hasStarted(one)) || one.voidsAt) && !awaitedResults.value.includes(one.id),
-    ).length,
-);
 /** Changes when a match is new, has moved, or has a result or another market. */
 const schedule = computed(() =>
   fixtures.all.value.map(({ id, startsAt, state, gameIds }) => [id, startsAt, state, gameIds.length]).join(),
@@ -44,10 +37,30 @@ export function useRiskChanges(): string {
   return useThrottled(`${book.changedAt.value} ${scores.value} ${riskRound.value}`, RISK_EVERY_MS);
 }
 
+/** Reads what may have to be settled, which the offer leaves out. @returns whether the book has matches, once that is known */
+export function useWholeBook(): boolean | undefined {
+  const { value: hasMatches } = useAnswer<boolean>(async () => {
+    const [first, others] = await Promise.all([
+      commands.fixtures({ limit: 1 }),
+      readMatches([{ state: "postponed" }, { lacking: true }], Number.POSITIVE_INFINITY, true),
+    ]);
+    if (!others.ok) return others;
+    return first.ok ? { ...first, value: first.value.items.length > 0 } : first;
+  }, []);
+  useReading(() => offer.readGames("closed"), []);
+  // A correction may be about a game that was settled long ago.
+  const unknown = awaitedGames.value.filter((id) => !games.peek(id));
+  useReading(
+    async () => (await Promise.all(unknown.map((id) => offer.readGame(id)))).every(({ ok }) => ok),
+    [unknown.join()],
+  );
+  return fixtures.all.value.length > 0 || hasMatches;
+}
+
 /** @param query searches all days, whatever the view */
 export function useDesk(view: View, query: string, most: number) {
   const changes = useThrottled(
-    `${query} ${today.value} ${toSettleCount.value} ${schedule.value}`,
+    `${query} ${today.value} ${matchesToSettle.value.length} ${schedule.value}`,
     LIST_EVERY_MS,
   );
   const riskChanges = useRiskChanges();
@@ -55,8 +68,10 @@ export function useDesk(view: View, query: string, most: number) {
   const risk = useAnswer(() => readMatches(filtersOf(view, query), most, false), [riskChanges]);
   const newer = risk.value && list.value && risk.value.index > list.value.index ? risk.value.matches : [];
   const exposures = new Map(newer.map(({ id, exposure }) => [id, exposure]));
+  const isListed = ({ id }: ExposedFixture): boolean =>
+    view !== "toSettle" || query !== "" || matchesToSettle.value.includes(id);
   return {
-    matches: list.value?.matches.map((match) => ({
+    matches: list.value?.matches.filter(isListed).map((match) => ({
       ...match,
       exposure: exposures.get(match.id) ?? match.exposure,
     })),

@@ -2,9 +2,16 @@
 // multiples are counted once, for the whole book.
 import type { ExposedFixture, RouteAnswer } from "@quorumbook/client";
 import { commands } from "../../page/client.ts";
+import { formatMoney } from "../../text/money.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { hasResult } from "./match-state.tsx";
 import { useRiskChanges } from "./use-desk.ts";
+
+/** The stakes of all open bets of the book, as House shows them. */
+export function useOpenStakes(): string {
+  const { value } = useAnswer(() => commands.book(), [useRiskChanges()]);
+  return value?.openStakes === undefined ? "…" : formatMoney(value.openStakes);
+}
 
 export function useOpenRisk(matches: readonly ExposedFixture[]) {
   const open = matches.filter((match) => !hasResult(match)).map(({ exposure }) => exposure);
@@ -20,11 +27,6 @@ export function useOpenRisk(matches: readonly ExposedFixture[]) {
   const sum = (amountOf: (exposure: ExposedFixture["exposure"]) => number | undefined, more = 0): number =>
     open.reduce((all, exposure) => all + (amountOf(exposure) ?? 0), more);
   return {
-    staked: sum(
-      ({ markets }) =>
-        markets.flatMap(({ outcomes }) => outcomes).reduce((all, { staked }) => all + staked, 0),
-      multiples?.staked,
-    ),
     ifScoresStay: sum((exposure) => (exposure.singles ?? exposure).ifScoreStays, multiples?.ifScoresStay),
     /** The node had too many multiples in play to count them. */
     isOfSingles: Boolean(multiples) && multiples?.ifScoresStay === undefined,

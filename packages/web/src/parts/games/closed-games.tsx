@@ -1,7 +1,10 @@
 import { stakeMovesOdds } from "../../betting/strategy.ts";
 import { games, offer } from "../../page/client.ts";
+import { rights } from "../../page/may.ts";
 import { runGame as words } from "../../strings/run-game.ts";
 import { useReading } from "../controls/use-reading.ts";
+import { awaitedGames } from "../staff/requests.ts";
+import { FollowInbox } from "../staff/use-inbox.ts";
 
 const SHOWN_MAX = 5;
 
@@ -13,9 +16,10 @@ export function ClosedGames() {
   );
   return (
     <>
+      {closed.length > 0 && rights.value?.hasGuards && <FollowInbox />}
       {closed.slice(0, SHOWN_MAX).map(({ id, question }) => (
         <a key={id} class="note warn" lang="en" href={`/games/${id}`}>
-          {words.needsResult(question)}
+          {awaitedGames.value.includes(id) ? words.needsApproval(question) : words.needsResult(question)}
         </a>
       ))}
     </>

@@ -83,7 +83,10 @@ function Row(props: { row: ListRow; isMain: boolean; onDone: () => void; childre
     mayMend && kind === "recommended-rules" ? (
       <AdoptRules isMain={isMain} onDone={onDone} />
     ) : mayMend && screen !== undefined ? (
-      <a class={isMain ? "button small primary" : "button small"} href={screenPath(screen)}>
+      <a
+        class={isMain ? "button small primary" : "button small"}
+        href={kind === "results" && screen === "matches" ? "/admin?settle" : screenPath(screen)}
+      >
         {words.open(SCREEN_NAMES.get(screen) ?? screen)}
       </a>
     ) : undefined;

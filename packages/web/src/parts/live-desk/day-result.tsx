@@ -4,7 +4,7 @@ import { formatMoney } from "../../text/money.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useRiskChanges } from "../desk/use-desk.ts";
-import { useOpenRisk } from "../desk/use-open-risk.ts";
+import { useOpenRisk, useOpenStakes } from "../desk/use-open-risk.ts";
 import { Signed } from "../staff/panel.tsx";
 
 /** What settled bets have brought the house today, and what the open ones of the matches shown could cost it. */
@@ -15,6 +15,7 @@ export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
     [useRiskChanges()],
   );
   const open = useOpenRisk(matches);
+  const stakes = useOpenStakes();
   // An older book keeps no results by day.
   if (problem && !day) return null;
   return (
@@ -33,7 +34,7 @@ export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
         </div>
         <div class="spread">
           <dt>{words.openStakes}</dt>
-          <dd class="number">{formatMoney(open.staked)}</dd>
+          <dd class="number">{stakes}</dd>
         </div>
         <div class="spread">
           <dt>{open.isOfSingles ? words.singlesIfScoresStay : words.ifScoresStay}</dt>

@@ -6,13 +6,25 @@ import { commands, notices, session } from "../../page/client.ts";
 import { rights } from "../../page/may.ts";
 import { inbox as words } from "../../strings/inbox.ts";
 import { problemText } from "../../strings/staff.ts";
-import { decidesOnly, isWaiting, resultsOf, type Subject, subjectsOf } from "../../trading/requests.ts";
+import {
+  decidedGameOf,
+  decidesOnly,
+  isWaiting,
+  resultsOf,
+  type Subject,
+  subjectsOf,
+} from "../../trading/requests.ts";
 import { type Sent, useSubmit } from "../controls/use-submit.ts";
 import { inbox, ownRequests, readInbox, type WaitingRequest } from "./use-inbox.ts";
 
 /** The matches whose result or correction waits for a second admin, as far as this user may know. */
 export const awaitedResults = computed(() =>
   (inbox.value?.approvals ?? []).filter(isWaiting).flatMap((request) => [...resultsOf(request).keys()]),
+);
+
+/** Likewise, the games. */
+export const awaitedGames = computed(() =>
+  (inbox.value?.approvals ?? []).filter(isWaiting).flatMap((request) => decidedGameOf(request) ?? []),
 );
 
 export function requestsAbout(subject: Subject): WaitingRequest[] {

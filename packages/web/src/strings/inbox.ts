@@ -6,14 +6,6 @@ export const inbox = {
   title: "Inbox",
   empty: "Your inbox is empty.",
   more: (count: number) => `${counted(count, "more entry", "more entries")} not shown.`,
-  columns: {
-    kind: "Type",
-    subject: "Customer",
-    amount: "Amount",
-    note: "Details",
-    since: "Waiting",
-    actions: "Actions",
-  },
   kinds: { freeze: "Freeze", request: "Approval", late: "Late bets", gains: "Winnings", feed: "Feed" },
   total: (count: number) => counted(count, "entry", "entries"),
   age: (minutes: number) => {

@@ -18,7 +18,9 @@ export function InboxRow(props: {
           <input type="checkbox" aria-label={batch.name} checked={props.isTicked} onChange={props.onTick} />
         )}
       </td>
-      <th scope="row">{kind}</th>
+      <th scope="row" class="inbox-kind">
+        {kind}
+      </th>
       {whole ? (
         <td colSpan={5} class="inbox-whole">
           <div>{whole}</div>

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { preferences } from "../../page/client.ts";
 import { inbox as words } from "../../strings/inbox.ts";
@@ -41,23 +42,13 @@ export function InboxTable({ entries }: { entries: readonly Entry[] }) {
   return (
     <div class="inbox-sheet">
       {entries.length > 0 && (
-        <Tools ticked={ticked} total={entries.length} onVerb={(verb) => decide(verb, ticked)} />
+        <Tools ticked={ticked} total={entries.length} onVerb={(verb) => decide(verb, ticked)}>
+          {tickable.length > 0 && (
+            <input type="checkbox" aria-label={words.tickAll} checked={isAll} onChange={tickAll} />
+          )}
+        </Tools>
       )}
       <table class="inbox" data-testid="inbox" hidden={entries.length === 0}>
-        <thead>
-          <tr>
-            <td class="inbox-tick">
-              {tickable.length > 0 && (
-                <input type="checkbox" aria-label={words.tickAll} checked={isAll} onChange={tickAll} />
-              )}
-            </td>
-            {Object.entries(words.columns).map(([name, text]) => (
-              <th key={name} scope="col" class={`inbox-${name}`}>
-                {text}
-              </th>
-            ))}
-          </tr>
-        </thead>
         <tbody ref={body}>
           {entries.map((entry) => (
             <InboxRow
@@ -90,13 +81,16 @@ function Tools({
   ticked,
   total,
   onVerb,
+  children,
 }: {
   ticked: readonly Entry[];
   total: number;
   onVerb: (verb: Verb) => void;
+  children: ComponentChildren;
 }) {
   return (
     <div class="inbox-tools">
+      {children}
       <b aria-live="polite">{ticked.length > 0 ? words.ticked(ticked.length) : words.total(total)}</b>
       {VERBS.filter((verb) => fitFor(verb, ticked).length > 0).map((verb) => (
         <button

@@ -127,7 +127,7 @@ function pressNext({ pressed, spared }: { pressed: readonly string[]; spared: Re
     (control.getAttribute("aria-label") ?? control.textContent ?? "").replaceAll(/[\d.,]+/g, "#");
   const next = [
     ...document.querySelectorAll<HTMLElement>(
-      "main :is(button:enabled, details:not([open]) > summary, .inbox > thead input)",
+      "main :is(button:enabled, details:not([open]) > summary, .inbox-tools > input)",
     ),
   ].findLast(
     (control) =>

@@ -16,11 +16,16 @@ export function showSlip(): void {
   if (isNarrow.peek()) router.openSheet();
 }
 
-/** The first pick opens the sheet. The second folds it to a bar, which frees the list for more. */
-export function afterPick(): void {
+/**
+ * The first pick opens the sheet. The second folds it to a bar, which frees the list for more.
+ *
+ * @param isMouse only then does the stake get the focus, because a touch screen would open its keyboard
+ */
+export function afterPick(isMouse: boolean): void {
   slipTab.value = "slip";
-  if (slip.picks.peek().length === 1) showSlip();
-  else router.closeSheet();
+  if (isNarrow.peek() && slip.picks.peek().length > 1) router.closeSheet();
+  else if (isMouse) focusStake();
+  else showSlip();
 }
 
 /** Puts the focus on the stake, as soon as it is drawn and before the next key. */

@@ -65,7 +65,7 @@ export async function followTutorials({ cwd, env, start }: Place): Promise<void>
   await bet(admin, 1, "opt1", "10");
   await admin.getByTestId("own-bets").waitFor();
   await press(admin, README, "Kill the leader");
-  await admin.getByText("of 1 bet checked").waitFor();
+  await admin.getByTestId("strip-lost").getByText("0").waitFor();
   await chooseWinner(admin, README);
   await admin.getByTestId("balance").getByText("108.80").waitFor();
   await press(admin, README, "New game", "Fill in an example", "Open for betting");
@@ -83,7 +83,14 @@ export async function followTutorials({ cwd, env, start }: Place): Promise<void>
   await admin.locator(".gap-label").waitFor();
   await chooseWinner(admin, QUICKSTART);
   await customer.getByTestId("balance").getByText("108.80").waitFor();
-  await admin.getByText(/^of (\d+) bets checked\s*\1$/).waitFor();
+  await admin.getByRole("button", { name: "What was checked?" }).click();
+  const checks = admin.getByTestId("strip-checks").locator("b");
+  const unchecked = async () =>
+    (await checks.allTextContents()).reduce(
+      (rest, text) => rest - Number(text.replace(/\D/g, "")),
+      Number(await admin.getByTestId("strip-bets").textContent()),
+    );
+  await expect.poll(unchecked).toBe(0);
   expect(faults).toEqual([]);
   await browser.close();
   // Ann's first 10.00 stay on the game of the first paste.

@@ -8,7 +8,7 @@ export type SeenBet = Pick<TakenBet, "id" | "index" | "userId" | "gameId" | "out
 type Figures = Pick<DemoFigures, "checked" | "lost" | "doubled">;
 
 /** A check reads the newest bets, up to this many. Older ones do not count as checked. */
-const BETS_MAX = 2_000;
+export const BETS_MAX = 2_000;
 
 export class BetCheck {
   readonly #figures = signal<Figures>({ checked: 0, lost: 0, doubled: 0 });

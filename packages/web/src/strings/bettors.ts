@@ -1,5 +1,6 @@
 // The texts of the slip, of bets, money and the account. They load with the first part that needs them.
 import type { AcceptPolicy, BetStatus, TransactionCause } from "@quorumbook/client";
+import type { OddsFormat } from "../text/odds.ts";
 
 export const bettors = {
   form: {
@@ -31,12 +32,12 @@ export const bettors = {
     started: "Started",
     allMarkets: "All markets",
     push: "Push: all stakes refunded.",
-    totalStaked: "Total staked",
     manage: "Manage",
     history: (since: string) => `Implied probability since ${since}`,
     noHistory: "No odds movement yet.",
     historyTable: "View as table",
-    share: "Share of stakes",
+    historyRange: "Time range",
+    historyAll: "All",
     yourMatchBets: "My bets on this match",
     yourBets: "My bets on this game",
   },
@@ -327,9 +328,27 @@ export const bettors = {
     returnsUpTo: (cost: string, returns: string) => `${cost} returns up to ${returns}`,
     wonOf: (won: number, count: number) => `${won} of ${count} won`,
   },
+  settings: {
+    oddsFormat: "Odds format",
+    oddsFormats: { decimal: "Decimal", fractional: "Fractional", american: "American" } satisfies Record<
+      OddsFormat,
+      string
+    >,
+    language: "Language",
+    automatic: "Browser default",
+    shortcuts: "Single-key shortcuts",
+    shortcutsHint: "Press / to search or S to open the bet slip.",
+    notifications: "Notify me when a bet is settled",
+    notificationsBlocked: "Notifications are blocked. Allow them for this site in your browser settings.",
+    install: "To install this page as an app, choose “Add to Home Screen” from your browser menu.",
+    account: "Account, limits and self-exclusion",
+    status: "Server status",
+    notificationsHint:
+      "Keep this page open on a computer to receive notifications. Mobile browsers pause background tabs.",
+    noNotifications: "Notifications are not available in this browser.",
+  },
   strip: {
     label: "Demo",
-    title: "Try to break it.",
     nodes: "This site runs on three nodes.",
     dare: "Kill one, and no bet goes missing.",
     stuck: "Bets are on hold.",
@@ -355,8 +374,17 @@ export const bettors = {
     },
     bets: "bets",
     placed: (count: number): string => (count === 1 ? "bet placed" : "bets placed"),
-    checked: (count: number): string => (count === 1 ? "bet checked" : "bets checked"),
-    outOf: (count: string) => `of ${count}`,
+    checks: {
+      title: "What was checked?",
+      scope:
+        "“Missing” and “duplicated” count only bets that were checked against the book. A dash means that none has been checked yet.",
+      byCrowd: (count: string) => `Checked by simulated bettors: ${count}.`,
+      howByCrowd: "Each of them compares the bets that were confirmed to them with those in the book.",
+      byPage: (count: string) => `Checked by this page: ${count}.`,
+      howByPage: (most: string) =>
+        `When the leader changes, it looks up the other singles that it saw before, at most the newest ${most}. After a reload it starts again.`,
+      close: "Close",
+    },
     counts: { lost: "missing", doubled: "duplicated", paused: "downtime" },
   },
   corrections: {

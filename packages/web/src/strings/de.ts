@@ -54,6 +54,7 @@ export const de: typeof strings = {
   notFound: { title: "Seite nicht gefunden", back: "Zu den Spielen" },
   notices: { dismiss: "Schließen" },
   forbidden: "Ihr Konto darf diese Seite nicht öffnen.",
+  demoTitle: "Der Härtetest.",
   deskOfDemo:
     "Das Trading braucht das Konto des Admins. Das Terminal, in dem diese Vorführung läuft, zeigt sein Passwort.",
   loading: "Wird geladen …",
@@ -215,12 +216,12 @@ export const de: typeof strings = {
     started: "Begonnen",
     allMarkets: "Alle Märkte",
     push: "Keine Entscheidung: Alle Einsätze wurden erstattet.",
-    totalStaked: "Einsätze insgesamt",
     manage: "Verwalten",
     history: (since) => `Chancen seit ${since}`,
     noHistory: "Die Quoten haben sich noch nicht bewegt.",
     historyTable: "Als Tabelle",
-    share: "Anteil der Einsätze",
+    historyRange: "Zeitraum",
+    historyAll: "Alles",
     yourMatchBets: "Meine Wetten auf dieses Spiel",
     yourBets: "Meine Wetten darauf",
   },
@@ -596,7 +597,6 @@ export const de: typeof strings = {
   },
   strip: {
     label: "Vorführung",
-    title: "Der Härtetest.",
     nodes: "Drei Knoten führen dieses Buch.",
     dare: "Fällt einer aus, fehlt keine Wette.",
     stuck: "Wetten warten.",
@@ -622,8 +622,17 @@ export const de: typeof strings = {
     },
     bets: "Wetten",
     placed: (count) => (count === 1 ? "Wette" : "Wetten"),
-    checked: (count) => (count === 1 ? "Wette geprüft" : "Wetten geprüft"),
-    outOf: (count) => `von ${count}`,
+    checks: {
+      title: "Was wurde geprüft?",
+      scope:
+        "„Fehlen“ und „doppelt“ zählen nur Wetten, die mit dem Buch verglichen wurden. Ein Strich heißt, dass noch keine geprüft ist.",
+      byCrowd: (count) => `Von simulierten Wettern geprüft: ${count}.`,
+      howByCrowd: "Sie vergleichen die Wetten, die ihnen bestätigt wurden, mit denen im Buch.",
+      byPage: (count) => `Von dieser Seite geprüft: ${count}.`,
+      howByPage: (most) =>
+        `Wechselt der Leader, sucht sie die übrigen Einzelwetten, die sie vorher gesehen hat, höchstens die neuesten ${most}. Nach dem Neuladen beginnt sie von vorn.`,
+      close: "Schließen",
+    },
     counts: { lost: "fehlen", doubled: "doppelt", paused: "Pause" },
   },
   welcome: {

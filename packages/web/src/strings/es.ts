@@ -53,6 +53,7 @@ export const es: typeof strings = {
   notFound: { title: "Página no encontrada", back: "Ir a los partidos" },
   notices: { dismiss: "Cerrar" },
   forbidden: "Tu cuenta no puede abrir esta página.",
+  demoTitle: "Intenta romperlo.",
   deskOfDemo:
     "Aquí hace falta la cuenta del administrador. El terminal que ejecuta esta demostración muestra su contraseña.",
   loading: "Cargando…",
@@ -214,12 +215,12 @@ export const es: typeof strings = {
     started: "Empezado",
     allMarkets: "Todos los mercados",
     push: "Sin decisión: se devolvió todo lo apostado.",
-    totalStaked: "Total apostado",
     manage: "Gestionar",
     history: (since) => `Probabilidades desde el ${since}`,
     noHistory: "Las cuotas aún no han cambiado.",
     historyTable: "Ver tabla",
-    share: "Reparto de lo apostado",
+    historyRange: "Periodo",
+    historyAll: "Todo",
     yourMatchBets: "Mis apuestas en este partido",
     yourBets: "Mis apuestas aquí",
   },
@@ -590,7 +591,6 @@ export const es: typeof strings = {
   },
   strip: {
     label: "Demostración",
-    title: "Intenta romperlo.",
     nodes: "Tres nodos llevan este libro.",
     dare: "Si cae uno, no se pierde nada.",
     stuck: "Las apuestas esperan.",
@@ -616,8 +616,17 @@ export const es: typeof strings = {
     },
     bets: "apuestas",
     placed: (count) => (count === 1 ? "apuesta" : "apuestas"),
-    checked: (count) => (count === 1 ? "verificada" : "verificadas"),
-    outOf: (count) => `de ${count}`,
+    checks: {
+      title: "¿Qué se ha verificado?",
+      scope:
+        "«Faltan» y «duplicadas» solo cuentan las apuestas comparadas con el libro. Un guion indica que aún no se ha verificado ninguna.",
+      byCrowd: (count) => `Verificadas por apostantes simulados: ${count}.`,
+      howByCrowd: "Cada uno compara las apuestas que se le confirmaron con las del libro.",
+      byPage: (count) => `Verificadas por esta página: ${count}.`,
+      howByPage: (most) =>
+        `Cuando cambia el líder, busca las demás apuestas simples que vio antes, como máximo las ${most} más recientes. Al recargar, empieza de nuevo.`,
+      close: "Cerrar",
+    },
     counts: { lost: "faltan", doubled: "duplicadas", paused: "de pausa" },
   },
   welcome: {

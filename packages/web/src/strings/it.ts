@@ -53,6 +53,7 @@ export const it: typeof strings = {
   notFound: { title: "Pagina non trovata", back: "Vai alle partite" },
   notices: { dismiss: "Chiudi" },
   forbidden: "Il tuo conto non può aprire questa pagina.",
+  demoTitle: "Prova a romperlo.",
   deskOfDemo:
     "Qui serve il conto dell'amministratore. Il terminale che esegue questa dimostrazione mostra la sua password.",
   loading: "Caricamento…",
@@ -214,12 +215,12 @@ export const it: typeof strings = {
     started: "Iniziato",
     allMarkets: "Tutti i mercati",
     push: "Nessun esito: tutte le puntate sono state rimborsate.",
-    totalStaked: "Totale puntato",
     manage: "Gestisci",
     history: (since) => `Probabilità dal ${since}`,
     noHistory: "Le quote non sono ancora cambiate.",
     historyTable: "Vedi tabella",
-    share: "Ripartizione delle puntate",
+    historyRange: "Periodo",
+    historyAll: "Tutto",
     yourMatchBets: "Le mie giocate su questa partita",
     yourBets: "Le mie giocate qui",
   },
@@ -592,7 +593,6 @@ export const it: typeof strings = {
   },
   strip: {
     label: "Dimostrazione",
-    title: "Prova a romperlo.",
     nodes: "Tre nodi tengono questo libro.",
     dare: "Se ne cade uno, nulla va perso.",
     stuck: "Le giocate attendono.",
@@ -618,8 +618,17 @@ export const it: typeof strings = {
     },
     bets: "giocate",
     placed: (count) => (count === 1 ? "giocata" : "giocate"),
-    checked: (count) => (count === 1 ? "verificata" : "verificate"),
-    outOf: (count) => `su ${count}`,
+    checks: {
+      title: "Cosa è stato verificato?",
+      scope:
+        "«Mancanti» e «doppie» contano solo le giocate confrontate con il registro. Un trattino indica che nessuna è stata ancora verificata.",
+      byCrowd: (count) => `Verificate dai giocatori simulati: ${count}.`,
+      howByCrowd: "Ognuno confronta le giocate che gli sono state confermate con quelle nel registro.",
+      byPage: (count) => `Verificate da questa pagina: ${count}.`,
+      howByPage: (most) =>
+        `Quando cambia il leader, cerca le altre singole che aveva visto prima, al massimo le ${most} più recenti. Se la ricarichi, ricomincia da capo.`,
+      close: "Chiudi",
+    },
     counts: { lost: "mancanti", doubled: "doppie", paused: "di pausa" },
   },
   welcome: {

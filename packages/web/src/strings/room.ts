@@ -28,7 +28,6 @@ const en = {
   noRanks: "No scores yet.",
   howRoomBet: "How the room bet",
   odds: "Odds",
-  impliedChance: "Implied probability",
   finalResults: "Final results",
   questionOf: (number: number, of: number) => `Question ${number} of ${of}`,
 };
@@ -61,7 +60,6 @@ const de: typeof en = {
   noRanks: "Noch hat niemand ein Ergebnis.",
   howRoomBet: "So hat der Raum gewettet",
   odds: "Quote",
-  impliedChance: "Wahrscheinlichkeit laut Quote",
   finalResults: "Endstand",
   questionOf: (number, of) => `Frage ${number} von ${of}`,
 };
@@ -93,7 +91,6 @@ const es: typeof en = {
   noRanks: "Nadie tiene resultado todavía.",
   howRoomBet: "Así ha apostado la sala",
   odds: "Cuota",
-  impliedChance: "Probabilidad implícita",
   finalResults: "Clasificación final",
   questionOf: (number, of) => `Pregunta ${number} de ${of}`,
 };
@@ -125,7 +122,6 @@ const it: typeof en = {
   noRanks: "Nessuno ha ancora un punteggio.",
   howRoomBet: "Come ha puntato la stanza",
   odds: "Quota",
-  impliedChance: "Probabilità implicita",
   finalResults: "Classifica finale",
   questionOf: (number, of) => `Domanda ${number} di ${of}`,
 };

@@ -12,6 +12,7 @@ export const strings = Object.assign(first, {
   ...first,
   slip: { ...bettors.slip, ...first.slip },
   bets: { ...bettors.bets, ...first.bets },
+  settings: { ...bettors.settings, ...first.settings },
   account: { ...bettors.account, ...first.account },
 });
 

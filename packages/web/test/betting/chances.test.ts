@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { chancesOf, scaleOf } from "../../src/betting/chances.ts";
+import { chancesOf } from "../../src/betting/chances.ts";
 import { leastOdds } from "../../src/betting/least-odds.ts";
 
 test("chances leave out the commission, and a long shot does not inherit the chance of an unpriced favourite", () => {
@@ -7,9 +7,8 @@ test("chances leave out the commission, and a long shot does not inherit the cha
   expect(chancesOf([null, 200])).toEqual([null, 0.005]);
 });
 
-test("the scale is close around the chances, and within 0 and 100", () => {
-  expect(scaleOf([0.5, 0.532])).toEqual({ low: 48, high: 56 });
-  expect(scaleOf([0.001, 0.999])).toEqual({ low: 0, high: 100 });
+test("the chances of a market with two winners add up to 2", () => {
+  expect(chancesOf([1.6, 1.6, 1.6, 1.6], 2)).toEqual([0.5, 0.5, 0.5, 0.5]);
 });
 
 test("a bet gives up at most a twentieth of its profit, to the next hundredth", () => {

@@ -456,17 +456,18 @@ describe("a bettor", () => {
     expect(await stakeField(anna).and(anna.locator(":focus")).count()).toBe(1);
   });
 
-  test("reads texts, amounts, odds and shares in their own language", async () => {
+  test("reads texts, amounts and odds in their own language", async () => {
     const anna = await open("/", { locale: "de-DE" });
     const gameId = await newGame(["Ja", "Nein"]);
     await expect
       .poll(() => anna.getByTestId(`outcome-${gameId}-opt1`).locator(".odds").textContent())
       .toMatch(/^1,\d\d$/);
     await anna.goto(`/games/${gameId}`);
-    await expect.poll(() => anna.getByTestId("total-staked").textContent()).toBe("0,00");
+    await expect.poll(() => anna.getByTestId("total-staked").textContent()).toContain("0,00");
     await anna.getByText("Die erste Wette wird diese Quoten bewegen.").waitFor();
     await suite.call("POST", "/api/bets", { gameId, outcome: "opt1", stake: 100, odds: 2, accept: "any" });
-    await anna.getByText("100,0 %").waitFor();
+    await anna.getByTestId("total-staked").getByText("1,00").waitFor();
+    await anna.getByText(/^Chancen seit/).waitFor();
     expect(await anna.locator("html").getAttribute("lang")).toBe("de");
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
     await anna.getByLabel("Einsatz", { exact: true }).fill("zehn");

@@ -149,9 +149,15 @@ test(
         await expect.poll(() => countInSight(admin, ".strip .button, .answer .outcome")).toBe(3);
       }
       await killLeader(admin);
-      await expect.poll(counts).toBe("of 1 bet checked 1 missing 0 duplicated 0");
+      await expect.poll(counts).toBe("bet placed 1 missing 0 duplicated 0");
+      await button(admin, "What was checked?").click();
+      await admin.getByText("Checked by this page: 1.").waitFor();
+      await button(admin, "Close").click();
       await look("first-bet", admin);
       await untilAllAnswer();
+      // A new page has checked nothing, and counts the same bets.
+      await admin.reload();
+      await expect.poll(counts).toBe("bet placed 1 missing – duplicated –");
       expect((await call<{ items: unknown[] }>("GET", "/api/auth/users")).items).toHaveLength(2);
     });
 
@@ -170,7 +176,7 @@ test(
       await ann.goto("/games/1");
       await ann.getByTestId("verdict").getByText("You won 8.80").waitFor();
       await ann
-        .locator(".moves-chart")
+        .locator(".odds-chart")
         .getByText(/\d:\d\d/)
         .first()
         .waitFor();

@@ -122,7 +122,7 @@ test("five phones play three games through a killed leader, and their balances m
   await zoe.getByRole("checkbox", { name: "Accept any odds changes", checked: false }).click();
   await look(zoe, "phone-twelve");
   await press(host, "Simulate bettors");
-  await host.getByText(/bets checked/).waitFor();
+  await host.getByTestId("strip-lost").getByText("0").waitFor();
   await press(host, "Kill the leader");
   await Promise.all(phones.map((phone, at) => bet(phone, 2, `opt${at + 1}`, "5")));
   await allPlaced();

@@ -17,7 +17,7 @@ const count = async (name: string) =>
   Number((await guest.getByTestId(`strip-${name}`).textContent())?.replace(/\D/g, ""));
 
 async function expectEveryBetOnce(): Promise<void> {
-  await guest.getByText("bets checked").waitFor();
+  await guest.getByTestId("strip-lost").getByText(/\d/).waitFor();
   const faults = { lost: await count("lost"), doubled: await count("doubled") };
   assertNo("lost or doubled write", () => expect(faults).toEqual({ lost: 0, doubled: 0 }));
 }

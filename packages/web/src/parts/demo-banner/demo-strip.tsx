@@ -4,11 +4,12 @@ import type { DemoState } from "@quorumbook/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { notices, serverClock } from "../../page/client.ts";
 import { formatCount } from "../../text/number.ts";
-import type { BetCheck } from "../../stores/bet-check.ts";
+import { type BetCheck, BETS_MAX } from "../../stores/bet-check.ts";
 import type { DemoStore } from "../../stores/demo.ts";
 import { hindranceOf, type LogPicture, nextPicture, votersOf } from "../../stores/log-picture.ts";
 import { strings } from "../../strings/strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
+import { Dialog } from "../controls/dialog.tsx";
 import { Icon } from "../graphics/icon.tsx";
 import { NodePicture } from "./node-picture.tsx";
 
@@ -21,7 +22,7 @@ interface Props {
   readonly demo: DemoStore;
   /** For an admin, who may read everybody's bets. Simulated customers check their own. */
   readonly check?: BetCheck | undefined;
-  /** False on a page that draws the nodes itself. */
+  /** False on a page that draws the nodes itself, and links to the laboratory. */
   readonly hasPicture?: boolean;
 }
 
@@ -45,10 +46,14 @@ export function DemoStrip({ demo, check, hasPicture = true }: Props) {
     setKilling(false);
   };
   return (
-    <section class={isStill ? "strip paused" : "strip"} aria-label={words.label} data-testid="strip">
+    <section
+      class={`strip${hasPicture ? "" : " in-a-row"}${isStill ? " paused" : ""}`}
+      aria-label={words.label}
+      data-testid="strip"
+    >
       <div>
         <div class="demo-say">
-          <h2>{hindrance ? words.stuck : words.title}</h2>
+          <h2>{hindrance ? words.stuck : strings.demoTitle}</h2>
           {hindrance ? (
             <p>
               {hindrance === "no-leader" ? words.electing : words.noMajority}{" "}
@@ -61,9 +66,11 @@ export function DemoStrip({ demo, check, hasPicture = true }: Props) {
                   {words.nodes} {words.dare}{" "}
                 </span>
               )}
-              <a href="/lab/" target="_blank" rel="noreferrer">
-                {words.laboratory}
-              </a>
+              {hasPicture && (
+                <a href="/lab/" target="_blank" rel="noreferrer">
+                  {words.laboratory}
+                </a>
+              )}
             </p>
           )}
         </div>
@@ -114,8 +121,9 @@ function useDemoState(demo: DemoStore): Shown | null {
 function Counts({ state: { load }, log, check }: Shown & Pick<Props, "check">) {
   const words = strings.strip;
   const figure = (name: "checked" | "lost" | "doubled") => load[name] + (check?.figures.value[name] ?? 0);
-  const checked = figure("checked");
-  const placed = Math.max(checked, load.accepted, ...Object.values(log.reached));
+  // Only the servers' figures count here, so a reload changes nothing. The nodes count singles, and the crowd all of its own.
+  const reached = Object.values(log.reached);
+  const placed = Math.max(load.accepted, ...reached);
   // While bets still wait, the pause counts on.
   const pause = log.pause && (log.pause.ms ?? Math.max(0, serverClock.exact() - log.pause.since));
   const count = (id: keyof typeof words.counts, text: string, kind?: string) => (
@@ -129,26 +137,56 @@ function Counts({ state: { load }, log, check }: Shown & Pick<Props, "check">) {
   const faults = (name: "lost" | "doubled") =>
     figure(name) > 0
       ? count(name, formatCount(figure(name)), "broken")
-      : count(name, checked > 0 ? "0" : "–", "safe");
+      : count(name, figure("checked") > 0 ? "0" : "–", "safe");
   return (
     <>
       <dl class="demo-counts">
         <div>
-          <dt>
-            {checked > 0 && <span class="out-of">{words.outOf(formatCount(placed))} </span>}
-            {checked > 0 ? words.checked(placed) : words.placed(placed)}
-          </dt>
+          <dt>{words.placed(placed)}</dt>
           <dd class="number" data-testid="strip-bets">
-            {formatCount(checked || placed)}
+            {placed > 0 || reached.length > 0 ? formatCount(placed) : "–"}
           </dd>
         </div>
         {faults("lost")}
         {faults("doubled")}
         {count("paused", typeof pause === "number" ? `${formatCount(Math.round(pause))} ms` : "–", "pause")}
       </dl>
+      <WhatWasChecked byCrowd={load.checked} byPage={check?.figures.value.checked} />
       <p class="visually-hidden" role="status">
         {typeof log.pause?.ms === "number" && words.newLeader(Math.round(log.pause.ms))}
       </p>
+    </>
+  );
+}
+
+/** @param byPage undefined where the page may not read everybody's bets */
+function WhatWasChecked({ byCrowd, byPage }: { byCrowd: number; byPage: number | undefined }) {
+  const words = strings.strip.checks;
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <button type="button" class="demo-ask" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+        <Icon name="info" />
+        <span>{words.title}</span>
+      </button>
+      {isOpen && (
+        <Dialog title={words.title} onClose={() => setOpen(false)}>
+          <form method="dialog" class="form" data-testid="strip-checks">
+            <p>{words.scope}</p>
+            <p>
+              <b>{words.byCrowd(formatCount(byCrowd))}</b> {words.howByCrowd}
+            </p>
+            {byPage !== undefined && (
+              <p>
+                <b>{words.byPage(formatCount(byPage))}</b> {words.howByPage(formatCount(BETS_MAX))}
+              </p>
+            )}
+            <button type="submit" class="button">
+              {words.close}
+            </button>
+          </form>
+        </Dialog>
+      )}
     </>
   );
 }

@@ -20,17 +20,20 @@ import { isPointsOnly } from "../../page/has-rounds.ts";
 const PreviewBar = lazyPage(async () => (await import("../site/preview-bar.tsx")).PreviewBar, true);
 const OwnStanding = lazyPage(async () => (await import("../round/own-standing.tsx")).OwnStanding, true);
 
+export function BareHeader() {
+  return (
+    <header class="top">
+      <div class="top-row">
+        <Brand />
+      </div>
+    </header>
+  );
+}
+
 export function Header() {
   const who = session.state.value.type;
   const path = router.path.value;
-  if (isStranger.value)
-    return (
-      <header class="top">
-        <div class="top-row">
-          <Brand />
-        </div>
-      </header>
-    );
+  if (isStranger.value) return <BareHeader />;
   return (
     <header class="top">
       {draft.value && <PreviewBar />}

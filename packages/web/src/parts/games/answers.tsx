@@ -11,13 +11,7 @@ import { moveFocus } from "../betting/outcome-group.tsx";
 import { useReading } from "../controls/use-reading.ts";
 import { isFinal } from "../controls/use-answer.ts";
 import { Meter } from "../graphics/meter.tsx";
-
-const COLOURS = [1, 3, 4, 5, 6, 2];
-
-/** An answer has the same colour in its row and in the chart. */
-export function colourOf(position: number) {
-  return { "--answer": `var(--series-${COLOURS[position % COLOURS.length]})` };
-}
+import { colourOf, percentText } from "../match/odds-chart.tsx";
 
 interface AnswersProps {
   readonly game: LiveGame;
@@ -39,7 +33,7 @@ export function Answers({ game, most, race }: AnswersProps) {
           {hasChances && !race && (
             <>
               <b class="figure" data-testid={`chance-${game.id}-${outcome.key}`}>
-                {percentOf(shares[at])} <small>{name}</small>
+                {percentText(shares[at])} <small>{name}</small>
               </b>
               <Meter share={shares[at] ?? 0} />
             </>
@@ -67,8 +61,4 @@ function useShares(game: LiveGame): { shares: readonly (number | null)[]; name: 
   return game.pool
     ? { shares: outcomes.map(({ staked }) => staked / Math.max(1, totalStaked)), name: words.ofPool }
     : { shares: chancesOf(outcomes.map(({ odds }) => odds)), name: words.chance };
-}
-
-function percentOf(chance: number | null | undefined): string {
-  return chance ? `${Math.round(100 * chance)}%` : "–";
 }

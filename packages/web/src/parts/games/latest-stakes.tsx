@@ -2,8 +2,7 @@ import type { LiveGame } from "../../stores/games.ts";
 import { gameWords as words } from "../../strings/games.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatClock } from "../../text/time.ts";
-import { priceText } from "../match/odds-history.tsx";
-import { colourOf } from "./answers.tsx";
+import { colourOf, priceText } from "../match/odds-chart.tsx";
 import type { GameDetails } from "./use-details.ts";
 
 const SHOWN_MAX = 5;

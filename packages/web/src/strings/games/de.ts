@@ -16,7 +16,6 @@ export const de: typeof en = {
   chance: "Chance",
   staked: (amount: string) => `${amount} gesetzt`,
   allAnswers: (count: number) => `Alle ${count} Antworten`,
-  moves: "Letzte Bewegungen",
   noMoves: "Die erste Wette wird diese Quoten bewegen.",
   drawIgnoresStakes: "Wetten bewegen die Quoten und das Diagramm, aber nicht die Chancen bei der Auslosung.",
   drawnByHouse: "Das Haus hat dieses Ergebnis nach den Anfangschancen ausgelost.",

@@ -14,7 +14,6 @@ export const en = {
   chance: "chance",
   staked: (amount: string) => `${amount} staked`,
   allAnswers: (count: number) => `All ${count} answers`,
-  moves: "Latest odds changes",
   noMoves: "The first bet will move these odds.",
   drawIgnoresStakes:
     "Bets move the odds and the chart, but do not affect any answer’s chance of being drawn.",

@@ -19,7 +19,6 @@ export const es: typeof en = {
   chance: "probabilidad",
   staked: (amount: string) => `${amount} apostados`,
   allAnswers: (count: number) => `Las ${count} respuestas`,
-  moves: "Últimos movimientos",
   noMoves: "La primera apuesta moverá estas cuotas.",
   drawIgnoresStakes: "Las apuestas mueven las cuotas y el gráfico, pero no las probabilidades del sorteo.",
   drawnByHouse: "La casa sorteó este resultado según las probabilidades iniciales.",

@@ -19,7 +19,6 @@ export const it: typeof en = {
   chance: "probabilità",
   staked: (amount: string) => `${amount} puntati`,
   allAnswers: (count: number) => `Tutte le ${count} risposte`,
-  moves: "Ultimi movimenti",
   noMoves: "La prima scommessa muoverà queste quote.",
   drawIgnoresStakes: "Le puntate muovono le quote e il grafico, ma non le probabilità dell’estrazione.",
   drawnByHouse: "Il banco ha estratto questo risultato secondo le probabilità iniziali.",

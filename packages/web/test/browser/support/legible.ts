@@ -38,7 +38,7 @@ export async function showLargeCounts(page: Page, state: DemoState): Promise<voi
     route.fulfill({ body: reportOf(null) + reportOf(8_888) }),
   );
   await page.reload();
-  await page.getByTestId("strip-bets").getByText("888,000").waitFor();
+  await page.getByTestId("strip-bets").getByText("888,888").waitFor();
   await page.getByTestId("strip-paused").getByText("8,888 ms").waitFor();
 }
 

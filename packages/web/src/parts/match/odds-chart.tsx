@@ -1,11 +1,10 @@
 // The chances that a game's odds have implied, over time. Odds would not do: 13.00 presses 1.30 and 1.50 into one line.
 import type { OddsPoint } from "@quorumbook/client";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { chancesOf } from "../../betting/chances.ts";
 import { inUnits, percentTicks, shorterRange, stepPath, timeTicks } from "../../matches/chart-scales.ts";
 import { favouritesOf } from "../../matches/favourites.ts";
 import { preferences, serverClock } from "../../page/client.ts";
-import { isNarrow } from "../../page/screen-width.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings/strings.ts";
 import { inLocale } from "../../text/locale.ts";
@@ -50,6 +49,7 @@ export function OddsChart({ game, labels, points: all }: Props) {
   const words = strings.game;
   const [range, setRange] = useState(0);
   const [pointedX, setPointedX] = usePointed();
+  const { plot, width, height } = useSize();
   const allTimes = all.map(({ at }) => Date.parse(at));
   const offered = range || shorterRange(allTimes);
   // Prices that have never moved are drawn up to now, or to the end of betting.
@@ -70,7 +70,8 @@ export function OddsChart({ game, labels, points: all }: Props) {
   const yOf = (percent: number): number =>
     (100 * (percents[0]! - percent)) / (percents[0]! - percents.at(-1)!);
   const ysOf = (at: number) => chances.map((row) => (row[at] ? yOf(100 * row[at]) : null));
-  const ticks = timeTicks(from, to, isNarrow.value ? 3.5 : 4.5);
+  const ticks = timeTicks(from, to, Math.min(6, width / (0.6 * formatClock(from).length + 2)));
+  const labelled = percents.filter((_, at) => height > 1.5 * (percents.length - 1) || at % 2 === 0);
   const shown = xs.findLastIndex((x) => x <= (pointedX ?? 100));
   const point = ({ currentTarget, clientX }: PointerEvent): void => {
     const { left, width } = (currentTarget as Element).getBoundingClientRect();
@@ -100,6 +101,7 @@ export function OddsChart({ game, labels, points: all }: Props) {
         ))}
       </p>
       <div
+        ref={plot}
         class="plot"
         aria-hidden="true"
         onPointerDown={point}
@@ -123,7 +125,7 @@ export function OddsChart({ game, labels, points: all }: Props) {
             );
           })}
         </svg>
-        {percents.map((percent) => (
+        {labelled.map((percent) => (
           <small key={percent} class="percent" style={{ top: `${yOf(percent)}%` }}>
             {percent}%
           </small>
@@ -148,6 +150,22 @@ export function OddsChart({ game, labels, points: all }: Props) {
       </div>
     </div>
   );
+}
+
+/** The size of the plot in em, which tells how many labels fit. */
+function useSize() {
+  const plot = useRef<HTMLDivElement>(null);
+  const [size, setSize] = useState({ width: 20, height: 8 });
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(([change]) => {
+      const { target, contentRect } = change!;
+      const em = Number.parseFloat(getComputedStyle(target).fontSize);
+      if (contentRect.width > 0) setSize({ width: contentRect.width / em, height: contentRect.height / em });
+    });
+    if (plot.current) observer.observe(plot.current);
+    return () => observer.disconnect();
+  }, []);
+  return { plot, ...size };
 }
 
 /** The place that is pointed at, in percent of the width. A finger covers it, so it stays until the next touch. */

@@ -352,6 +352,8 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
 test.for(["its socket is back", "ten seconds have passed"])(
   "the desk shows a result that it was not told of, when %s",
   async (when) => {
+    // The day's result stands next to the matches.
+    await importMatches(call, [matchOf("Bury", "Crewe", { markets: [] })]);
     const gameId = await suite.newGame();
     const customer = suite.callAs(await register(anna));
     await customer("POST", "/api/bets", { gameId, outcome: "opt1", stake: 500, odds: 1.01, accept: "any" });

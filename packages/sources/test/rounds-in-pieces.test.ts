@@ -2,6 +2,7 @@
 // Delivers a competition's list in pieces, as its matches become known, and compares the rounds with those of one import.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import type { Fixture, FixtureToImport } from "@quorumbook/client";
 import type { Listing, Match } from "../src/match.ts";
 import { proposedRounds } from "../src/rounds/proposed-rounds.ts";
 import { withTournamentRounds } from "../src/rounds/tournament-rounds.ts";
@@ -20,7 +21,7 @@ interface Row {
 
 /** The steps of an import that decide about rounds, on a book that only keeps what it is given. */
 function newBook(choices: { numberRounds?: boolean; tournamentRounds?: boolean }) {
-  const fixtures = new Map<string, any>();
+  const fixtures = new Map<string, FixtureToImport & Fixture>();
   const send = (rows: readonly Row[], { numberRounds, tournamentRounds = false } = choices) => {
     const matches = rows.map(
       ({ at, sides, round, group }): Match => ({
@@ -38,10 +39,12 @@ function newBook(choices: { numberRounds?: boolean; tournamentRounds?: boolean }
     const added = [];
     for (const { participants, start, round, group, hasUnknownSide } of listing.matches) {
       if (hasUnknownSide) continue;
-      const [startsAt, key] = [new Date(start!.at).toISOString(), `${start!.at} ${participants}`];
-      const fixture = fixtures.get(key) ?? { competition: "Open", participants, startsAt, group };
+      const [startsAt, key] = [new Date(start!.at).toISOString(), `${start!.at} ${participants.join()}`];
+      const fixture =
+        fixtures.get(key) ??
+        ({ competition: "Open", participants, startsAt, group } as FixtureToImport & Fixture);
       if (!fixtures.has(key)) added.push(fixture);
-      fixtures.set(key, Object.assign(fixture, { round: round ?? fixture.round }));
+      fixtures.set(key, Object.assign(fixture, round === undefined ? {} : { round }));
     }
     const awaited = listing.matches
       .filter(({ hasUnknownSide }) => hasUnknownSide)

@@ -1,8 +1,9 @@
 import { computed, signal } from "@preact/signals";
+import type { flagsOf } from "../colours/flags.ts";
 import { fixtures } from "./client.ts";
 import { hasRounds } from "./has-rounds.ts";
 
-const loaded = signal<typeof import("../colours/flags.ts")>();
+const loaded = signal<{ readonly flagsOf: typeof flagsOf }>();
 let isAsked = false;
 let flags: ReadonlyMap<string, string> = new Map();
 

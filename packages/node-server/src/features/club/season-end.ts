@@ -2,7 +2,7 @@
 import type { Book } from "@quorumbook/betting-core";
 import type { Static } from "typebox";
 import { timeToWire } from "../../contract/times.ts";
-import { isWinner, pointsOfSeason } from "../points/tables.ts";
+import { isWinner, pointsOfSeason } from "./points-tables.ts";
 import { WINNERS_MAX } from "./answers.ts";
 import { VOIDS_MAX } from "./new-season.ts";
 import type { SeasonEnd } from "./schemas.ts";

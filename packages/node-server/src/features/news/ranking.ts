@@ -3,7 +3,7 @@ import type { Book, PointsStanding, Standing, UserId } from "@quorumbook/betting
 import type { BulletinRow } from "@quorumbook/server-kit";
 import type { Round } from "../club/rounds.ts";
 import { roundTable, rowOf, seasonTable, winnersOf } from "../club/tables.ts";
-import { isWinner, pointsOfRound, pointsOfSeason, standingIn } from "../points/tables.ts";
+import { isWinner, pointsOfRound, pointsOfSeason, standingIn } from "../club/points-tables.ts";
 
 const TABLE_ROWS = 10;
 const WINNERS_MAX = 200;

@@ -18,7 +18,7 @@ import { fixtureAnswer } from "../fixtures/fixture-answer.ts";
 import { DAY_MS } from "../profit-by-day/days.ts";
 import { opensAtOf } from "./open-rounds.ts";
 import type { PointsRound, RoundSheet } from "./schemas.ts";
-import { isWinner, pointsOfRound } from "./tables.ts";
+import { isWinner, pointsOfRound } from "../club/points-tables.ts";
 
 const PLAY_MS = 4 * 3_600_000;
 const MOVED_MAX = 50;

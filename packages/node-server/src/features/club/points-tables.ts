@@ -1,7 +1,7 @@
 // The tables of points. They count final results, which no new pick can change, so they are kept like those of money.
 import type { Book, PointsStanding, UserId } from "@quorumbook/betting-core";
-import { keptTable, keptWhile } from "../club/kept.ts";
-import { type Round, roundsOf } from "../club/rounds.ts";
+import { keptTable, keptWhile } from "./kept.ts";
+import { type Round, roundsOf } from "./rounds.ts";
 
 export function pointsOfRound(book: Book, { id, season, fixtureIds }: Round): readonly PointsStanding[] {
   return keptTable(book, `points ${id}`, book.club.points, season, { only: fixtureIds });

@@ -214,6 +214,8 @@ spec:
       labels: { app: nginx }
     spec:
       automountServiceAccountToken: false
+      # 101 is the image's user `nginx`.
+      securityContext: { runAsNonRoot: true, runAsUser: 101, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: nginx
           image: nginxinc/nginx-unprivileged:stable

@@ -113,6 +113,13 @@ groups:
         annotations:
           summary: Many writes fail with outcome_unknown and must be retried{{ with $labels.node }} on the machine of {{ . }}{{ end }}.
 
+      - alert: QuorumbookOverloaded
+        # A gateway reports to any node of its machine. Nginx has no queue, and reports nothing.
+        expr: (sum(increase(quorumbook_queue_refusals_total[5m])) > 0) * on () group_left (node) quorumbook:machine
+        labels: { severity: ticket }
+        annotations:
+          summary: Too many requests are waiting{{ with $labels.node }} on the machine of {{ . }}{{ end }}, so about {{ printf "%.0f" $value }} were refused as overloaded in five minutes.
+
       - alert: QuorumbookDiskSlow
         expr: (histogram_quantile(0.99, sum by (le, instance) (rate(quorumbook_raft_persist_seconds_bucket[5m]))) > 0.25) * on (instance) group_left (node) quorumbook:node
         for: 5m

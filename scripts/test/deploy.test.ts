@@ -254,6 +254,49 @@ describe("deploy/kubernetes", () => {
   });
 });
 
+it.each(["kubernetes/quorumbook.yaml", "container/kubernetes.yaml"])(
+  "every pod of %s passes the Pod Security level restricted",
+  (file) => {
+    const pods = parseAllDocuments(deploy(file)).flatMap(
+      (document) => document.toJS().spec?.template?.spec ?? [],
+    );
+    expect(pods).not.toEqual([]);
+    for (const pod of pods) {
+      expect(JSON.stringify(pod)).not.toMatch(
+        /"(?:host[A-Z]\w+|privileged|sysctls|procMount|add)":|"runAsUser":0/,
+      );
+      for (const { name: _name, ...source } of pod.volumes ?? [])
+        expect(["configMap", "emptyDir", "secret", "persistentVolumeClaim"]).toContain(
+          Object.keys(source)[0],
+        );
+      for (const { name, securityContext } of [...(pod.initContainers ?? []), ...pod.containers])
+        expect({ ...pod.securityContext, ...securityContext }, name).toMatchObject({
+          runAsNonRoot: true,
+          seccompProfile: { type: "RuntimeDefault" },
+          allowPrivilegeEscalation: false,
+          capabilities: { drop: ["ALL"] },
+        });
+    }
+  },
+);
+
+it("gives each figure of the dashboard its own colours, since Grafana's are green below 80 and red from there", () => {
+  const { panels } = JSON.parse(deploy("grafana/quorumbook.json"));
+  const coloursOf = (values: Record<string, number>) =>
+    panels
+      .filter(({ type }: any) => type === "stat")
+      .map(({ title, fieldConfig: { defaults } }: any) =>
+        title in values
+          ? defaults.thresholds.steps.findLast(({ value }: any) => value === null || values[title]! >= value)
+              .color
+          : defaults.color.fixedColor,
+      );
+  const well = { "Nodes ready": 1, Leader: 1, "Outcome unknown a minute": 0, House: 1_000_000 };
+  const unwell = { "Nodes ready": 1 / 3, Leader: 0, "Outcome unknown a minute": 60, House: -1 };
+  expect(coloursOf(well)).toEqual(["green", "green", "text", "green", "text", "green"]);
+  expect(coloursOf(unwell)).toEqual(["red", "red", "text", "red", "text", "red"]);
+});
+
 describe("deploy/systemd", () => {
   it.each([
     ["quorumbook-node@.service", "game-node"],

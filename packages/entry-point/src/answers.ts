@@ -15,13 +15,20 @@ export const problems = {
     title: "Service unavailable",
     detail: "The service cannot be reached at the moment; nothing was done. Try again.",
   },
+  /** Clients know only the code `overloaded`. This has other words, because the network is not at fault. */
+  queue_full: {
+    code: "overloaded",
+    status: 503,
+    title: "Service unavailable",
+    detail: "Too many requests are waiting; nothing was done. Try again.",
+  },
 } as const;
 
 export type ProblemCode = keyof typeof problems;
 
 /** A problem document (RFC 9457), as bytes. */
-export function problemBody(code: ProblemCode): string {
-  const { status, title, detail } = problems[code];
+export function problemBody(name: ProblemCode): string {
+  const { status, title, detail, code } = { code: name, ...problems[name] };
   return JSON.stringify({ type: `urn:quorumbook:problem:${code}`, title, status, detail, code });
 }
 

@@ -28,9 +28,18 @@ export class NodePool implements Targets {
   readonly #spare: WatchedNode | undefined;
   /** Whether a node besides the spare one has finished its start. One that is halted has, although it is not ready. */
   #hasStarted = false;
+  /** The spare node gets no report, because it belongs to another machine and its Prometheus. */
+  readonly #takeReport: (() => string | undefined) | undefined;
 
-  constructor(silentAfterMs: number, warn: (message: string) => void = () => undefined, spare?: Address) {
-    this.#spare = spare && new WatchedNode(spare, silentAfterMs, () => this.#onProbed(), PROBE_SPARE_MS);
+  constructor(
+    silentAfterMs: number,
+    warn: (message: string) => void = () => undefined,
+    spare?: Address,
+    takeReport?: () => string | undefined,
+  ) {
+    this.#takeReport = takeReport;
+    this.#spare =
+      spare && new WatchedNode(spare, silentAfterMs, () => this.#onProbed(), { unusedMs: PROBE_SPARE_MS });
     this.#warn = warn;
     this.#silentAfterMs = silentAfterMs;
   }
@@ -41,7 +50,9 @@ export class NodePool implements Targets {
     const listed = addresses.map(
       ({ host, port }) =>
         before.find(({ address }) => address.host === host && address.port === port) ??
-        new WatchedNode({ host, port }, this.#silentAfterMs, () => this.#onProbed()),
+        new WatchedNode({ host, port }, this.#silentAfterMs, () => this.#onProbed(), {
+          takeReport: this.#takeReport,
+        }),
     );
     this.#nodes = this.#spare === undefined ? listed : [...listed, this.#spare];
     for (const node of before) if (!this.#nodes.includes(node)) node.stop();

@@ -46,6 +46,12 @@ export {
   type Refusal,
 } from "./problem.ts";
 export { localSockets, type LocalUpgrade } from "./local-sockets.ts";
+export {
+  readRefusalReport,
+  REFUSAL_REPORT_HEADER,
+  type RefusalCounts,
+  writeRefusalReport,
+} from "./window/refusal-report.ts";
 export { type Leave, WorkWindow } from "./window/work-window.ts";
 export { upgradeOptions } from "./upgrade-options.ts";
 export { inSlices } from "./in-slices.ts";

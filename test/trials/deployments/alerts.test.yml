@@ -15,6 +15,19 @@ tests:
       - expr: count(ALERTS{alertname="QuorumbookHasNoLeader", alertstate="firing"})
         eval_time: 10m
         exp_samples: []
+  - name: a burst is refused once
+    interval: 1m
+    input_series: [{ series: 'quorumbook_queue_refusals_total{kind="bet"}', values: 0x8 1009x12 }]
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="QuorumbookOverloaded", alertstate="firing"})
+        eval_time: 8m
+        exp_samples: []
+      - expr: count(ALERTS{alertname="QuorumbookOverloaded", alertstate="firing"})
+        eval_time: 10m
+        exp_samples: [{ value: 1 }]
+      - expr: count(ALERTS{alertname="QuorumbookOverloaded", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
   - name: a route fails for the first time
     interval: 1m
     input_series: [{ series: 'quorumbook_http_request_seconds_count{status="500", route="/api/bets"}', values: _x8 1 1 1 }]

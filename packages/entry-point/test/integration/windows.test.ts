@@ -2,7 +2,7 @@
 // moves it, so nothing expires on a slow machine.
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
-import { handBackFrame, WorkWindow } from "@quorumbook/server-kit";
+import { handBackFrame, REFUSAL_REPORT_HEADER, WorkWindow } from "@quorumbook/server-kit";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { BETS_IN_FLIGHT, type Gateway, HANDSHAKES_IN_FLIGHT } from "../../src/gateway.ts";
 import { gatewayTo, type SeenBet, StandIn } from "../support/stand-ins.ts";
@@ -61,6 +61,23 @@ describe("bets", () => {
     await haveEntered(BETS_IN_FLIGHT + queued);
     return { leader, follower, gateway, flood, waiting };
   }
+
+  it("that expire are reported to one node, until it confirms the report", async () => {
+    const { leader, follower, waiting } = await fullWindow(20);
+    const reports: string[] = [];
+    for (const { name, server } of [leader, follower])
+      server.prependListener("request", ({ headers }, response) => {
+        const report = headers[REFUSAL_REPORT_HEADER];
+        if (report !== undefined && reports.push(`${name} ${String(report)}`) === 2)
+          response.setHeader(REFUSAL_REPORT_HEADER, "counted");
+      });
+    now += 2_500;
+    for (const { response } of waiting) expect(await response).toContain("Too many requests are waiting");
+    await expect.poll(() => reports.length).toBe(2);
+    for (let probes = 0; probes < 2; probes++)
+      await once((reports[0]!.startsWith("leader") ? leader : follower).server, "request");
+    expect(reports).toEqual([expect.stringMatching(/ 20 0$/), reports[0]]);
+  });
 
   it("of a customer, and a suspension, pass an anonymous flood, whose queued bets expire unsent", async () => {
     const { leader, gateway, waiting } = await fullWindow(20);

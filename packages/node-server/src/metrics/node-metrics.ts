@@ -6,6 +6,7 @@ import type { ContinuousBackup } from "../backup/continuous-backup.ts";
 import { addFeedGauges } from "./feed-gauges.ts";
 import { getOrMake } from "./get-or-make.ts";
 import { addLabelledGauge } from "./labelled-gauge.ts";
+import { QueueRefusals } from "./queue-refusals.ts";
 import { TimeHistogram, type TimeTally } from "./time-histogram.ts";
 import type { AppliedEntry, BettingStateMachine } from "../replication/book/betting-state-machine.ts";
 import { bookAheadMs } from "../replication/book/book-time.ts";
@@ -33,6 +34,7 @@ export interface Metrics {
   readonly onSlowBet: (reason: string) => void;
   /** Call this when the node closes a WebSocket. The code is 1013 for a slow reader, and 1008 for a broken client. */
   readonly onSocketClosing: (code: number) => void;
+  readonly queueRefusals: QueueRefusals;
 }
 
 /** These buckets reach from an apply of some microseconds to a disk that stalls. */
@@ -93,6 +95,7 @@ export function createMetrics(measured: Measured): Metrics {
     },
     onSlowBet: (reason) => slowBets.inc({ reason }),
     onSocketClosing: (code) => closings.inc({ code }),
+    queueRefusals: new QueueRefusals(registry),
   };
 }
 

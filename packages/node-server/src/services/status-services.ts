@@ -23,6 +23,8 @@ export interface StatusServices extends BookServices {
   readonly readiness: () => Readiness;
   /** Returns the metrics in the text format of Prometheus. */
   readonly metrics: () => Promise<string>;
+  /** Adds a gateway's report of its refusals to the metrics. */
+  readonly countRefusals: (report: string) => void;
   readonly machines: Machines;
   readonly steadyClock: { readonly isInDoubt: boolean } | undefined;
   /** Says which sums differed when this node last counted the money. */

@@ -75,7 +75,7 @@ export class SocketBets {
 
   /** Submits the bet once it has a place in the window. The log gives it its time and its price only then. */
   #submit(command: CommandOf<"placeBet">, identity: Identity): Promise<Applied<"placeBet">> {
-    const { services, betWindow, address } = this.#context;
+    const { services, betWindow, address, onQueueFull } = this.#context;
     const submit = async (leave: Leave): Promise<Applied<"placeBet">> => {
       let decided: Applied<"placeBet"> | undefined;
       try {
@@ -92,7 +92,10 @@ export class SocketBets {
         // A valid bet is small.
         bytes: 0,
         start: (leave) => resolve(submit(leave)),
-        refuse: () => reject(new ProblemError(LOG_REFUSALS.overloaded)),
+        refuse: () => {
+          onQueueFull?.();
+          reject(new ProblemError(LOG_REFUSALS.overloaded));
+        },
       }),
     );
   }

@@ -40,6 +40,18 @@ beforeAll(async () => {
 });
 afterAll(() => node.close());
 
+it("counts a gateway's report of its refusals once, however often it comes", async () => {
+  for (const report of ["first 1000 3", "first 1000 3", "second 9 0", "third -1 x"]) {
+    const { headers } = await node.get("/readyz", { headers: { "quorumbook-queue-refusals": report } });
+    expect(headers["quorumbook-queue-refusals"]).toBe("counted");
+  }
+  expect((await node.get("/metrics")).text.match(/(?<=^quorumbook_queue_refusals_total).*/gm)).toEqual([
+    '{kind="bet"} 1009',
+    '{kind="handshake"} 3',
+    '{kind="socket_bet"} 0',
+  ]);
+});
+
 /** Labels that Prometheus and the recording rules add. */
 const ADDED = new Set(["job", "instance", "node"]);
 /** Figures that need another member, a disk or a backup. */

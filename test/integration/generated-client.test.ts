@@ -75,6 +75,11 @@ test.each(["auth", "node"])(
       Object.entries(responses).filter(([status]) => Number(status) >= 400),
     );
     expect(JSON.stringify(refusals)).not.toContain("application/json");
+    expect(JSON.parse(text)).toMatchObject({ servers: [{ url: "/" }] });
+    const lacking = operations.filter(
+      ({ security, responses = {} }) => !(security && responses[502] && responses[504]),
+    );
+    expect(lacking).toEqual([]);
   },
 );
 

@@ -137,6 +137,7 @@ export {
 } from "./open-api/problem-schemas.ts";
 export { forGenerators } from "./open-api/for-generators.ts";
 export { OPEN_LIST, openChoice } from "./open-api/open-choice.ts";
+export { withGateway } from "./open-api/with-gateway.ts";
 export { withSharedNames } from "./open-api/with-shared-names.ts";
 export {
   exportedSchemas,

@@ -10,6 +10,7 @@ import {
   problemContent,
   type ProblemFacts,
   problemSchemas,
+  withGateway,
   withNames,
   withSharedNames,
 } from "@quorumbook/server-kit";
@@ -61,7 +62,7 @@ export function completeOpenApi(document: object): object {
   const complete = mapOperations(document as OpenApiDocument, completeOperation);
   const known = { NoBody: schemas.NoBody, ...exportedSchemas(schemas) };
   const named = withNames(complete, "/api/auth", known, problemSchemas(PROBLEMS, PROBLEM_FACTS));
-  return forGenerators(withSharedNames(named, SHARED_SHAPES));
+  return withGateway(forGenerators(withSharedNames(named, SHARED_SHAPES)));
 }
 
 function completeOperation(operation: OpenApiOperation): OpenApiOperation {

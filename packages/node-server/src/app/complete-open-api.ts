@@ -7,6 +7,7 @@ import {
   type OpenApiOperation,
   problemContent,
   type ProblemKind,
+  withGateway,
   withNames,
   withSharedNames,
 } from "@quorumbook/server-kit";
@@ -55,7 +56,7 @@ export function completeOpenApi(document: object): object {
   // No route takes `GameBody`, but generated clients have a type of that name.
   const added = { ...schemasOfRefusalsAndMessages(), GameBody };
   const named = withNames(complete, "/api", schemasOfRoutes(), added);
-  return forGenerators(withSharedNames(named, SHARED_SHAPES));
+  return withGateway(forGenerators(withSharedNames(named, SHARED_SHAPES)));
 }
 
 function completeOperation(operation: OpenApiOperation, _method: string, path: string): OpenApiOperation {

@@ -30,6 +30,27 @@ it.each([
   });
 });
 
+const GAME = { question: "Who wins?", outcomes: ["Yes", "No"] };
+const EARLY = { state: "postponed", startsAt: "1201-01-01T00:00:00Z" };
+
+it.each([
+  ["POST /api/games", { ...GAME, odds: [1.005, 1.9] }, /^\/odds\b/],
+  ["POST /api/games", { ...GAME, pricing: { odds: [1.005, 1.9] } }, /^\/pricing\/odds\b/],
+  ["POST /api/games", { ...GAME, startsAt: "2020-01-01T00:00:00Z" }, /^\/startsAt has passed/],
+  ["PATCH /api/teams/99", { shortName: "ONE" }, /^\/id is not the id of a team/],
+  ["POST /api/admin/users/admin/unlink", { reason: "A test" }, /^\/id /],
+  [
+    "POST /api/facts",
+    { results: [{ fixtureId: 1, facts: EARLY }] },
+    /^\/results\/0\/facts\/startsAt must not be before 1970/,
+  ],
+])("the refusal of %s with %j names a field that was sent", async (request, body, detail) => {
+  const [method = "", path = ""] = request.split(" ");
+  const { body: refusal } = await node.call(method, path, { ...ADMIN, body });
+  expect(refusal["detail"]).toMatch(detail);
+  expect(refusal["errors"]).toMatchObject([{ path: String(refusal["detail"]).split(" ")[0] }]);
+});
+
 it("calls a token expired only if it is otherwise valid", async () => {
   const [own, other] = [await node.token("ann"), await node.token("bob")];
   const forged = own.slice(0, own.lastIndexOf(".")) + other.slice(other.lastIndexOf("."));

@@ -265,9 +265,9 @@ it.each(["kubernetes/quorumbook.yaml", "container/kubernetes.yaml"])(
       expect(JSON.stringify(pod)).not.toMatch(
         /"(?:host[A-Z]\w+|privileged|sysctls|procMount|add)":|"runAsUser":0/,
       );
-      for (const { name: _name, ...source } of pod.volumes ?? [])
+      for (const volume of pod.volumes ?? [])
         expect(["configMap", "emptyDir", "secret", "persistentVolumeClaim"]).toContain(
-          Object.keys(source)[0],
+          Object.keys(volume).find((field) => field !== "name"),
         );
       for (const { name, securityContext } of [...(pod.initContainers ?? []), ...pod.containers])
         expect({ ...pod.securityContext, ...securityContext }, name).toMatchObject({
@@ -281,14 +281,20 @@ it.each(["kubernetes/quorumbook.yaml", "container/kubernetes.yaml"])(
 );
 
 it("gives each figure of the dashboard its own colours, since Grafana's are green below 80 and red from there", () => {
-  const { panels } = JSON.parse(deploy("grafana/quorumbook.json"));
+  interface Defaults {
+    readonly color: { readonly fixedColor?: string };
+    readonly thresholds: { readonly steps: { readonly color: string; readonly value: number | null }[] };
+  }
+  const { panels } = JSON.parse(deploy("grafana/quorumbook.json")) as {
+    panels: { type: string; title: string; fieldConfig: { defaults: Defaults } }[];
+  };
   const coloursOf = (values: Record<string, number>) =>
     panels
-      .filter(({ type }: any) => type === "stat")
-      .map(({ title, fieldConfig: { defaults } }: any) =>
+      .filter(({ type }) => type === "stat")
+      .map(({ title, fieldConfig: { defaults } }) =>
         title in values
-          ? defaults.thresholds.steps.findLast(({ value }: any) => value === null || values[title]! >= value)
-              .color
+          ? defaults.thresholds.steps.findLast(({ value }) => value === null || values[title]! >= value)
+              ?.color
           : defaults.color.fixedColor,
       );
   const well = { "Nodes ready": 1, Leader: 1, "Outcome unknown a minute": 0, House: 1_000_000 };

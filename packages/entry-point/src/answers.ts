@@ -15,30 +15,26 @@ export const problems = {
     title: "Service unavailable",
     detail: "The service cannot be reached at the moment; nothing was done. Try again.",
   },
-  /** Clients know only the code `overloaded`. This has other words, because the network is not at fault. */
-  queue_full: {
-    code: "overloaded",
-    status: 503,
-    title: "Service unavailable",
-    detail: "Too many requests are waiting; nothing was done. Try again.",
-  },
 } as const;
 
 export type ProblemCode = keyof typeof problems;
 
+/** The detail of `overloaded` when a queue has refused the request, since the network is not at fault then. */
+export const QUEUE_FULL = "Too many requests are waiting; nothing was done. Try again.";
+
 /** A problem document (RFC 9457), as bytes. */
-export function problemBody(name: ProblemCode): string {
-  const { status, title, detail, code } = { code: name, ...problems[name] };
+export function problemBody(code: ProblemCode, detail: string = problems[code].detail): string {
+  const { status, title } = problems[code];
   return JSON.stringify({ type: `urn:quorumbook:problem:${code}`, title, status, detail, code });
 }
 
-export function problemAnswer(code: ProblemCode, requestId: string): Answer {
+export function problemAnswer(code: ProblemCode, requestId: string, detail?: string): Answer {
   const { status } = problems[code];
   const retry = status === 503 ? "retry-after: 1\r\n" : "";
   return ownAnswer(
     status,
     `content-type: application/problem+json\r\n${retry}`,
-    problemBody(code),
+    problemBody(code, detail),
     requestId,
   );
 }

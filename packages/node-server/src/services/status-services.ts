@@ -21,10 +21,12 @@ export interface StatusServices extends BookServices {
   readonly clusterFigures: () => ClusterFiguresAnswer;
   /** Says whether this node may be sent requests, and if not, why. */
   readonly readiness: () => Readiness;
-  /** Returns the metrics in the text format of Prometheus. */
-  readonly metrics: () => Promise<string>;
-  /** Adds a gateway's report of its refusals to the metrics. */
-  readonly countRefusals: (report: string) => void;
+  readonly metrics: {
+    /** Returns the metrics in the text format of Prometheus. */
+    text(): Promise<string>;
+    /** Adds a gateway's report of its refusals. */
+    countRefusals(report: string): void;
+  };
   readonly machines: Machines;
   readonly steadyClock: { readonly isInDoubt: boolean } | undefined;
   /** Says which sums differed when this node last counted the money. */

@@ -14,7 +14,13 @@ const TEXT = {
       allOf: [
         {
           required: ["type", "title", "status", "detail", "code"],
-          properties: { type: WORDS, title: WORDS, status: { type: "integer" }, detail: WORDS, code: false },
+          properties: {
+            type: WORDS,
+            title: WORDS,
+            status: { type: "integer" },
+            detail: WORDS,
+            code: { enum: ["OtherProblem"] },
+          },
         },
       ],
     },

@@ -53,7 +53,7 @@ it("names the clock in refusals, metrics and the log after it was six hours ahea
   node.advance(-6 * HOUR_MS);
   const game = { question: "Tonight?", category: "real", outcomes: ["yes", "no"], closesAt };
   expect((await node.post("/api/games", game, { as: "admin" })).body["detail"]).toContain("360 min ahead");
-  expect(await services.metrics()).toContain("quorumbook_log_time_ahead_seconds 21600");
+  expect(await services.metrics.text()).toContain("quorumbook_log_time_ahead_seconds 21600");
   const reports: string[] = [];
   const job = bookTimeJob(services, (message) => reports.push(message));
   for (let count = 0; count < 5; count++) job.run(new AbortController().signal);

@@ -100,7 +100,7 @@ it.each(CASES)(
       const metrics =
         server === "auth-server"
           ? (await parts.auth.server.app.inject("/metrics")).body
-          : await parts.metrics();
+          : await parts.metrics.text();
       expect(metrics).toMatch(new RegExp(`_failing_seconds{task="${name}"} [1-9]`));
     } finally {
       vi.restoreAllMocks();
@@ -113,7 +113,7 @@ it.each(CASES)(
 
 it("keeps a node's other metrics if its check throws, and counts that as a problem", async () => {
   vi.spyOn(parts.machine.book, "at", "get").mockReturnValue(Number.MAX_SAFE_INTEGER as never);
-  const metrics = await parts.metrics();
+  const metrics = await parts.metrics.text();
   expect(metrics).toMatch(/^quorumbook_problems{.*kind="check-fails".*} 1$/m);
   expect(metrics).toContain("quorumbook_http_request_seconds");
 });

@@ -1,6 +1,8 @@
 // @module-tag slow
 // The rules of `postgresStorage`, one at a time, on a real PostgreSQL.
+import { execFile } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
+import { promisify } from "node:util";
 import { type BookStorage, checkBookStorage, openStoredBookmaker } from "@quorumbook/betting-core";
 import { postgresStorage } from "@quorumbook/betting-core/postgres";
 import { waitFor } from "@quorumbook/test-support";
@@ -269,6 +271,22 @@ describe.skipIf(!hasPostgres || findPgBouncer() === undefined)("on PostgreSQL", 
       client.release();
       expect((await book.deposit(deposit(2))).balanceCents).toBe(1);
     };
+    // In a process of its own, because nothing else may keep it running.
+    const endedPool = async () => {
+      const program = `
+        import { postgresStorage } from "@quorumbook/betting-core/postgres";
+        import { Pool } from "pg";
+        const pool = new Pool({ connectionString: "${url}", max: 1 });
+        const storage = await postgresStorage(pool, { table: "ended" });
+        const client = await pool.connect();
+        const reading = storage.read();
+        void pool.end();
+        client.release();
+        console.log(await reading.catch((error) => error.message));`;
+      const words = ["--conditions=@quorumbook/source", "--input-type=module", "--eval", program];
+      const { stdout } = await promisify(execFile)(process.execPath, words);
+      expect(stdout).toBe("the pool has had no connection to give for 15 s\n");
+    };
     const lostResponse = async () => {
       const relay = await newRelay(port);
       const book = await openBook(storageAt(relay.port, "silent", { max: 1 }));
@@ -298,6 +316,7 @@ describe.skipIf(!hasPostgres || findPgBouncer() === undefined)("on PostgreSQL", 
       lostHolder(bouncer, positive as string),
       workingHolder(),
       exhaustedPool(),
+      endedPool(),
       lostResponse(),
       slowLoad(),
     ]);

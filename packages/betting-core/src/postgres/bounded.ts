@@ -21,22 +21,27 @@ export function bounded<Result>(
   problem: string,
   progress?: () => unknown,
 ): Promise<Result> {
-  // What is waited for is a socket, which keeps the process running.
-  timer ??= setInterval(tick, 1000).unref();
+  // A pool that has ended forgets its queue, and leaves no socket that keeps the process running. So the timer must.
+  timer = timer?.ref() ?? setInterval(tick, 1000);
   return new Promise((resolve, reject) => {
     const wait: Wait = { problem, progress, reject, seen: undefined, silentSeconds: -1 };
     waits.add(wait);
     work.then(
       (result) => {
-        waits.delete(wait);
+        end(wait);
         return resolve(result);
       },
       (error: Error) => {
-        waits.delete(wait);
+        end(wait);
         reject(error);
       },
     );
   });
+}
+
+function end(wait: Wait): void {
+  waits.delete(wait);
+  if (waits.size === 0) timer?.unref();
 }
 
 function tick(): void {
@@ -49,7 +54,7 @@ function tick(): void {
     wait.silentSeconds = now === wait.seen ? wait.silentSeconds + 1 : 0;
     wait.seen = now;
     if (wait.silentSeconds < SILENCE_SECONDS_MAX) continue;
-    waits.delete(wait);
+    end(wait);
     wait.reject(new Error(`${wait.problem} for ${SILENCE_SECONDS_MAX} s`));
   }
 }

@@ -15,6 +15,7 @@ import {
 import { THREAD_POOL, v8PoolFlags } from "@quorumbook/server-kit";
 import { THRIFTY_ALLOCATOR } from "./memory.ts";
 import { FAILURES_FORGOTTEN_MS, FAILURES_MAX, waitForRoom } from "./restart-limit.ts";
+import { youngGenerationFlags } from "./young-generation.ts";
 
 /** The option of `start` by which the process tells its successor how many crashes in a row there were. */
 export const CRASHES_OPTION = "crashes";
@@ -24,11 +25,8 @@ interface Tuning {
   readonly env?: NodeJS.ProcessEnv;
 }
 
-/**
- * A club's requests leave little garbage, and V8 would keep 48 MiB for it. In a single arena, each thread can use
- * what the others have freed. Most other flags of V8 would make Node compile its own modules again at each start.
- */
-const SMALL: Tuning = { flags: ["--max-semi-space-size=2"], env: { MALLOC_ARENA_MAX: "1" } };
+/** In a single arena, each thread can use what the others have freed. */
+const ONE_ARENA = { MALLOC_ARENA_MAX: "1" };
 
 /** How `start` was called. The process's own arguments may be those of `restore`, which must not run again. */
 export interface StartCall {
@@ -62,8 +60,10 @@ export class OneProcess {
   async prepare(isSmall: boolean): Promise<void> {
     if (this.#crashes === undefined) {
       this.#folder.release();
-      const tuning = isSmall ? SMALL : {};
-      this.#replace({ ...tuning, flags: [...v8PoolFlags(), ...(tuning.flags ?? [])] }, this.#call.words, 0);
+      const { env, words } = this.#call;
+      // Most other flags of V8 would make Node compile its own modules again at each start.
+      const young = isSmall ? youngGenerationFlags("small", { env, flags: process.execArgv }) : [];
+      this.#replace({ flags: [...v8PoolFlags(), ...young], ...(isSmall && { env: ONE_ARENA }) }, words, 0);
       this.#folder.lock();
     } else if (this.#crashes > 0) {
       await sleep(restartPauseMs(this.#crashes));

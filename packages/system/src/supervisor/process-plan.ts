@@ -15,6 +15,7 @@ import { HOST, type Ports } from "../config/ports.ts";
 import type { NatsProgram } from "../nats/find-nats.ts";
 import { type NatsClusterSpec, serverCommand } from "../nats/server-command.ts";
 import { childFlags, type Programs, webRoot } from "../processes/programs.ts";
+import { youngGenerationFlags } from "../processes/young-generation.ts";
 import { runningFile } from "../data-folder/running-system.ts";
 import { entryHostOf, type Settings } from "../config/settings.ts";
 
@@ -125,6 +126,10 @@ export function planProcesses(
   const receiptKey = join(dataDir, RECEIPT_KEY_FILE);
   // After a restore, the settings may still name a key that a rotation has retired.
   const isRotated = existsSync(receiptKey) && /^retired: /m.test(readFileSync(receiptKey, "utf8"));
+  const flagsOf = (kind: "auth" | "gateway"): string[] => [
+    ...youngGenerationFlags(kind, { env: shared }),
+    ...childFlags,
+  ];
   const planNode = (i: number, known: Marker): NodeSpec => ({
     name: `node${i}`,
     memberId: memberOf(known, i).id,
@@ -162,7 +167,7 @@ export function planProcesses(
     nats,
     auth: {
       name: "auth",
-      args: [...childFlags, run.auth],
+      args: [...flagsOf("auth"), run.auth],
       env: authEnv,
       logFile: join(logs, "auth.log"),
       readyUrl: `http://${HOST}:${ports.auth}/readyz`,
@@ -170,7 +175,7 @@ export function planProcesses(
     authCommand: { args: [...sourceFlags, run.auth], env: authEnv },
     gateway: {
       name: "gateway",
-      args: [...childFlags, settings.entryPoint === "nginx" ? run.nginx : run.gateway],
+      args: [...flagsOf("gateway"), settings.entryPoint === "nginx" ? run.nginx : run.gateway],
       env: {
         ...nodeShared,
         QUORUMBOOK_HOST: entryHostOf(settings),

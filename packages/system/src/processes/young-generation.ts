@@ -1,0 +1,45 @@
+// V8 lets a busy process keep up to 192 MiB for its newest objects, and few of ours gain from that much.
+import { totalmem } from "node:os";
+
+const MIB = 2 ** 20;
+
+/** The size of a semi-space in MiB. The young generation is three times that. A process with a large book keeps V8's size. */
+const SEMI_SPACE = {
+  /** A book in one process, such as a club's, whose requests leave little garbage. */
+  small: 2,
+  gateway: 16,
+  auth: 16,
+} as const;
+
+interface Host {
+  /** The environment of the new process. */
+  readonly env: NodeJS.ProcessEnv;
+  /** Its other flags. */
+  readonly flags?: readonly string[];
+  readonly memoryBytes?: number;
+  readonly nodeVersion?: string;
+}
+
+/** The flags for a new process. There are none if the operator has chosen a size, or if V8 might take less by itself. */
+export function youngGenerationFlags(kind: keyof typeof SEMI_SPACE, host: Host): string[] {
+  const { env, flags = [], memoryBytes = memoryOfThisMachine(), nodeVersion = process.versions.node } = host;
+  const isChosen = /--(?:(?:max|min)[-_]semi[-_]space|max[-_]heap)[-_]size/.test(
+    `${env["NODE_OPTIONS"]} ${flags.join(" ")}`,
+  );
+  const size = SEMI_SPACE[kind];
+  return isChosen || size > leastDefault(memoryBytes / MIB, nodeVersion)
+    ? []
+    : [`--max-semi-space-size=${size}`];
+}
+
+/** V8 takes at least so much with this memory, as measured on Node 22, 24 and 26. */
+function leastDefault(memoryMiB: number, nodeVersion: string): number {
+  if (memoryMiB <= 512) return 1;
+  const enoughMiB = Number.parseInt(nodeVersion, 10) < 24 ? 2048 : 1024;
+  return memoryMiB <= enoughMiB ? 4 : 16;
+}
+
+/** Without a container's limit, Node reports 0 or a huge number. */
+function memoryOfThisMachine(): number {
+  return Math.min(totalmem(), process.constrainedMemory() || Infinity);
+}

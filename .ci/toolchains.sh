@@ -127,5 +127,6 @@ for toolchain; do
       ;;
   esac
   npm_config_strict_allow_scripts=true installs tarball "$work/quorumbook.tgz"
-  if grep -i warn install.log | grep -qv 'Unknown env config'; then fail "the tarball installs with a warning"; fi
+  # npm also warns of the machine's own settings.
+  if grep -i warn install.log | grep -qvE 'Unknown \w+ config'; then fail "the tarball installs with a warning"; fi
 done

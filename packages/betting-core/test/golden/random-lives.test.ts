@@ -4,14 +4,23 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { checkArchive, checkBook, decodeLogged, encodeCommand, restoreBook } from "../../src/index.ts";
+import {
+  BOOK_VERSION,
+  checkArchive,
+  checkBook,
+  decodeLogged,
+  encodeCommand,
+  restoreBook,
+} from "../../src/index.ts";
 import { collect } from "../fixtures.ts";
 import { type Golden, goldenFileOf, lackingIn, replay } from "./golden-log.ts";
 
 const unpacked = (text: string): Buffer => gunzipSync(Buffer.from(text, "base64"));
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 
-describe.each([4, 5, 6])("version %i", (version) => {
+const versions = Array.from({ length: BOOK_VERSION - 3 }, (_, at) => at + 4);
+
+describe.each(versions)("version %i", (version) => {
   const golden = JSON.parse(readFileSync(goldenFileOf(version), "utf8")) as Golden;
   const log = Array.from(String(unpacked(golden.log)).matchAll(/(\d+) (\w+)/g), ([, at, bytes]) => ({
     at: Number(at),

@@ -2,6 +2,7 @@
 import { type Draft, type Note, quoted, refusal } from "./draft.ts";
 import { withoutMarks } from "./marks.ts";
 import { bare, isSame, labelOf, numberOf } from "./markup.ts";
+import { solutionIn } from "./typed-lines.ts";
 import { isCode } from "./untitled-columns.ts";
 
 /** "2" or "B" can be the honest answer to such a question. */
@@ -76,7 +77,7 @@ function mayAskFor(draft: Draft): boolean {
   return (/\d/.test(codeIn(draft, -1) ?? "") ? ASKS_FOR_NUMBER : ASKS_FOR_LETTER).test(draft.question);
 }
 
-/** The answer that a last line such as "B) Danube" or "=> Danube" repeats. */
+/** The answer that a last line such as "B) Danube", "(Danube)" or "The answer is Danube" repeats. */
 function repeatedIn({ answers, answerLines }: Draft): string | undefined {
   if (!answerLines || answers.length < 3) return undefined;
   const last = answers.at(-1)!;
@@ -84,6 +85,9 @@ function repeatedIn({ answers, answerLines }: Draft): string | undefined {
   const { place = (numberOf(last)?.number ?? 0) - 1, text = numberOf(last)?.text } = labelOf(last) ?? {};
   const named = others[place];
   if (named !== undefined && text && isSame(named, text)) return text;
-  const [, pointedAt = ""] = /^(?:[-=]+>|[=→]) (.+)$/.exec(last) ?? [];
-  return others.find((other) => isSame(other, pointedAt));
+  const pointedAt = /^(?:[-=]+>|[=→]) (.+)$/.exec(last)?.[1] ?? solutionIn(last, true) ?? "";
+  return (
+    others.find((other) => [pointedAt, pointedAt.replace(/\.$/, "")].some((each) => isSame(other, each))) ??
+    others.find((other) => /\p{L}{3}/u.test(other) && isSame(`(${other})`, last))
+  );
 }

@@ -21,12 +21,11 @@ export function hasOtherColumns(drafts: readonly Draft[]): boolean {
     /\p{L} ?1$/u.test(one) &&
     two === one.replace(/1$/, "2");
   const isMarked = drafts.some(({ answers }) => answers.some((answer) => /^\*|\*$/.test(answer)));
-  return (
-    isNumbered ||
-    isQuestionLater ||
-    isUnknownHeader ||
-    (!isMarked && hasSolutionColumn(drafts.map(({ answers }) => answers)))
-  );
+  const rows = drafts.map(({ answers }) => answers);
+  // A header in any language has a title where the other rows have their solution.
+  const mayBeHeader = rows.length > 2 && !/[?\s]/.test(question);
+  const hasSolutions = hasSolutionColumn(rows) || (mayBeHeader && hasSolutionColumn(rows.slice(1)));
+  return isNumbered || isQuestionLater || isUnknownHeader || (!isMarked && hasSolutions);
 }
 
 /** Whether one column always holds a position, such as "B" or "2", and so differs from the answers next to it. */

@@ -12,6 +12,10 @@ test.each([
   [`${RIVER}\nYes\n*No\n\nHow many?\n1: 10\n2: 20\n2`, 8, "“Answer: 2”"],
   [`${RIVER}\n${ANSWERS}\nB) Danube`, 5, "“Answer: Danube”"],
   [`${RIVER}\n${ANSWERS}\n=> Danube`, 5, "“Answer: Danube”"],
+  [`${RIVER}\n${ANSWERS}\n(Danube)`, 5, "“Answer: Danube”"],
+  [`${RIVER}\n${ANSWERS}\nThe answer is Danube.`, 5, "“Answer: Danube”"],
+  [`${RIVER}\n${ANSWERS}\nCorrect - Danube`, 5, "“Answer: Danube”"],
+  [`Pytanie\tPierwsza\tDruga\tPoprawna\n${RIVER}\tRhine\tDanube\tB\n${BIRD}\tEmu\tSwift\tA`, 1, "header"],
   [`${RIVER}\nB\n${ANSWERS}\n\n${METAL}\nB\nTin\nMercury\n\n${BIRD}\nA\nEmu\nSwift`, 2, "“Answer: B”"],
   ...["|", "\t", " – ", "; ", " "].map(
     (between) =>
@@ -55,6 +59,7 @@ test.each([
   "Which vitamin is thiamine?\nFolate\nBiotin\nB",
   "Which seat?\nWindow\nAisle\nB",
   "What is 1 + 1?\nEleven\nZero\nTen\n2",
+  "Which is a tuple?\n[x]\nx\n(x)",
   "Which is prime?\n9\n15\n2",
   "Which is best?\nAB\nO\nB",
   "Which one?\nRhine\nDanube\n*B",

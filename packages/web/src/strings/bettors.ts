@@ -383,6 +383,8 @@ export const bettors = {
       byPage: (count: string) => `Checked by this page: ${count}.`,
       howByPage: (most: string) =>
         `When the leader changes, it looks up the other singles that it saw before, at most the newest ${most}. After a reload it starts again.`,
+      pause:
+        "Downtime is how long bets had to wait at the last failover that this page saw. That is longer than the election alone.",
       close: "Close",
     },
     counts: { lost: "missing", doubled: "duplicated", paused: "downtime" },

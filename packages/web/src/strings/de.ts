@@ -631,6 +631,8 @@ export const de: typeof strings = {
       byPage: (count) => `Von dieser Seite geprüft: ${count}.`,
       howByPage: (most) =>
         `Wechselt der Leader, sucht sie die übrigen Einzelwetten, die sie vorher gesehen hat, höchstens die neuesten ${most}. Nach dem Neuladen beginnt sie von vorn.`,
+      pause:
+        "Die Pause sagt, wie lange Wetten beim letzten Ausfall warten mussten, den diese Seite gesehen hat. Das dauert länger als die Wahl allein.",
       close: "Schließen",
     },
     counts: { lost: "fehlen", doubled: "doppelt", paused: "Pause" },

@@ -625,6 +625,8 @@ export const es: typeof strings = {
       byPage: (count) => `Verificadas por esta página: ${count}.`,
       howByPage: (most) =>
         `Cuando cambia el líder, busca las demás apuestas simples que vio antes, como máximo las ${most} más recientes. Al recargar, empieza de nuevo.`,
+      pause:
+        "La pausa es lo que esperaron las apuestas en la última caída que vio esta página. Dura más que la elección por sí sola.",
       close: "Cerrar",
     },
     counts: { lost: "faltan", doubled: "duplicadas", paused: "de pausa" },

@@ -627,6 +627,8 @@ export const it: typeof strings = {
       byPage: (count) => `Verificate da questa pagina: ${count}.`,
       howByPage: (most) =>
         `Quando cambia il leader, cerca le altre singole che aveva visto prima, al massimo le ${most} più recenti. Se la ricarichi, ricomincia da capo.`,
+      pause:
+        "La pausa è quanto hanno atteso le giocate nell’ultimo guasto visto da questa pagina. Dura più della sola elezione.",
       close: "Chiudi",
     },
     counts: { lost: "mancanti", doubled: "doppie", paused: "di pausa" },

@@ -47,7 +47,7 @@ describe.each(["light", "dark"] as const)("in %s", (colorScheme) => {
     await stakeField(anna).fill("1000000");
     found.push(...(await violations(anna)));
 
-    await check(anna, `/games/${open}`, () => anna.getByText("Latest bets").waitFor());
+    await check(anna, `/games/${open}`, () => anna.getByText("Latest stakes").waitFor());
     await check(anna, "/bets", () => anna.getByTestId("bets").locator(".bet-card").first().waitFor());
     await anna.getByRole("button", { name: "Cash out" }).click();
     await anna.getByText(/^Confirm \d/).waitFor();

@@ -181,6 +181,7 @@ function WhatWasChecked({ byCrowd, byPage }: { byCrowd: number; byPage: number |
                 <b>{words.byPage(formatCount(byPage))}</b> {words.howByPage(formatCount(BETS_MAX))}
               </p>
             )}
+            <p>{words.pause}</p>
             <button type="submit" class="button">
               {words.close}
             </button>

@@ -21,7 +21,7 @@ export const en = {
   ofPool: "of pool",
   howDecided: "How this game is decided",
   added: (time: string) => `Added ${time}:`,
-  latestStakes: "Latest bets",
+  latestStakes: "Latest stakes",
   bets: (count: number): string => (count === 1 ? "1 bet" : `${count} bets`),
   stakeAt: (stake: string, odds: string) => `${stake} at ${odds}`,
   won: (amount: string) => `You won ${amount}`,

@@ -25,7 +25,7 @@ export const es: typeof en = {
   ofPool: "del bote",
   howDecided: "Cómo se decide este juego",
   added: (time: string) => `Añadido ${time}:`,
-  latestStakes: "Últimas apuestas",
+  latestStakes: "Últimos importes apostados",
   bets: (count: number): string => (count === 1 ? "1 apuesta" : `${count} apuestas`),
   stakeAt: (stake: string, odds: string) => `${stake} a ${odds}`,
   won: (amount) => `Has ganado ${amount}`,

@@ -4,8 +4,7 @@ interface Staked {
   readonly outcomes: readonly { readonly staked: number }[];
 }
 
-/** What customers have on each outcome. @param cashedOut from the game's details, which may be newer than the game */
-export function standingStakes({ outcomes }: Staked, cashedOut: readonly number[] = []) {
-  const staked = outcomes.map((outcome, at) => Math.max(0, outcome.staked - (cashedOut[at] ?? 0)));
-  return { staked, total: staked.reduce((sum, amount) => sum + amount, 0) };
+/** What customers have on a game. @param cashedOut from the game's details, which may be newer than the game */
+export function standingStakes({ outcomes }: Staked, cashedOut: readonly number[] = []): number {
+  return outcomes.reduce((sum, { staked }, at) => sum + Math.max(0, staked - (cashedOut[at] ?? 0)), 0);
 }

@@ -35,9 +35,14 @@ describe("a demonstration", () => {
     await node.getByRole("button", { name: "Resume" }).click();
     await expect.poll(() => node.getAttribute("data-state")).toBe("up");
 
-    await expect.poll(() => figure("checked")).toBeGreaterThan(before);
-    const faults = { lost: await figure("lost"), doubled: await figure("doubled") };
-    assertNo("lost or doubled write", () => expect(faults).toEqual({ lost: 0, doubled: 0 }));
+    await operator.getByRole("button", { name: "What was checked?" }).click();
+    const checked = operator.getByTestId("strip-checks").locator("b");
+    await expect
+      .poll(async () => Number((await checked.textContent())?.replaceAll(/\D/g, "")))
+      .toBeGreaterThan(before);
+    await operator.keyboard.press("Escape");
+    const faults = await operator.getByTestId(/^strip-(lost|doubled)$/).allTextContents();
+    assertNo("lost or doubled write", () => expect(faults).toEqual(["0", "0"]));
     // Every bet that had no answer while a node was down has one now.
     await expect
       .poll(async () => {

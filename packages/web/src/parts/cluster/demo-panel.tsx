@@ -1,7 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { demo, notices } from "../../page/client.ts";
 import { formatCount } from "../../text/number.ts";
-import type { DemoFigures } from "@quorumbook/client";
 import { strings } from "../../strings/staff.ts";
 import { LatencyChart } from "../charts/latency-chart.tsx";
 import { BusyButton } from "../controls/busy-button.tsx";
@@ -23,6 +22,12 @@ export function DemoPanel() {
   if (!state) return null;
   const words = strings.demo;
   const { load } = state;
+  const figures = [
+    ["accepted-per-s", words.acceptedPerSecond, formatCount(load.acceptedPerSecond)],
+    ["accepted", words.accepted, formatCount(load.accepted)],
+    ["in-flight", words.inFlight, formatCount(load.inFlight)],
+    ["unknown", words.unknown, `${formatCount(load.unknown)} → ${formatCount(load.resolved)}`],
+  ];
   const toggle = async (): Promise<void> => {
     busy.value = true;
     if (!(await demo.setLoad(!load.running))) notices.show("bad", words.failed);
@@ -42,36 +47,17 @@ export function DemoPanel() {
         </BusyButton>
       </div>
       <p class="quiet">{words.intro}</p>
-      <Figures load={load} />
+      <dl class="figures">
+        {figures.map(([id, name, value]) => (
+          <div key={id}>
+            <dt>{name}</dt>
+            <dd class="figure" data-testid={`demo-${id}`}>
+              {value}
+            </dd>
+          </div>
+        ))}
+      </dl>
       <LatencyChart />
     </section>
-  );
-}
-
-function Figures({ load }: { load: DemoFigures }) {
-  const words = strings.demo;
-  const shown: [string, string, string][] = [
-    ["accepted-per-s", words.acceptedPerSecond, formatCount(load.acceptedPerSecond)],
-    ["accepted", words.accepted, formatCount(load.accepted)],
-    ["in-flight", words.inFlight, formatCount(load.inFlight)],
-    ["unknown", words.unknown, `${formatCount(load.unknown)} → ${formatCount(load.resolved)}`],
-    ["lost", words.lost, formatCount(load.lost)],
-    ["doubled", words.doubled, formatCount(load.doubled)],
-    ["checked", words.checked, formatCount(load.checked)],
-  ];
-  return (
-    <dl class="figures">
-      {shown.map(([id, name, value]) => (
-        <div key={id}>
-          <dt>{name}</dt>
-          <dd
-            class={(id === "lost" || id === "doubled") && value !== "0" ? "figure loss" : "figure"}
-            data-testid={`demo-${id}`}
-          >
-            {value}
-          </dd>
-        </div>
-      ))}
-    </dl>
   );
 }

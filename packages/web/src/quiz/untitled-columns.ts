@@ -23,7 +23,11 @@ export function hasOtherColumns(drafts: readonly Draft[]): boolean {
   const isMarked = drafts.some(({ answers }) => answers.some((answer) => /^\*|\*$/.test(answer)));
   const rows = drafts.map(({ answers }) => answers);
   // A header in any language has a title where the other rows have their solution.
-  const mayBeHeader = rows.length > 2 && !/[?\s]/.test(question);
+  const mayBeHeader =
+    rows.length > 2 &&
+    !/[?\s]/.test(question) &&
+    /\p{L}/u.test(one) &&
+    rows.every(({ length }) => length === rows[0]!.length);
   const hasSolutions = hasSolutionColumn(rows) || (mayBeHeader && hasSolutionColumn(rows.slice(1)));
   return isNumbered || isQuestionLater || isUnknownHeader || (!isMarked && hasSolutions);
 }

@@ -77,6 +77,11 @@ test.each(["Side\tLeft\tRight\nRain?\tYes\tNo", "Best plan|Option A|Option B\nRa
   (text) => expect(readQuestions(text)).toMatchObject([{ correct: [] }, { question: "Rain?" }]),
 );
 
+test("a short poll above honest answers such as “2” is no header", () => {
+  const text = "Lunch\tPizza\tSoup\nWhich seat?\tWindow\tAisle\tB\nHow many moons?\tNone\tOne\t2";
+  expect(readQuestions(text)).toMatchObject([{ question: "Lunch" }, { correct: [] }, { correct: [] }]);
+});
+
 test("a lone letter in one question of several gets a note", () => {
   const { entries, notes } = readList(`Rain?\nYes\nNo\n\nWhat did Ken Thompson design?\nJava\nRust\nB`);
   expect(entries[1]).toMatchObject({ answers: ["Java", "Rust", "B"] });

@@ -10,6 +10,8 @@ export interface DemoNode {
   readonly logIndex?: number | null;
   /** How many single bets its book has; null while it does not answer. */
   readonly bets?: number | null;
+  /** How many multiples its book has, if it answers and has any. */
+  readonly multiples?: number;
   /** Its process runs, and has not answered yet. */
   readonly isStarting?: true;
   /** It was taken out of the cluster. */

@@ -22,6 +22,7 @@ interface OwnReport {
   readonly term: number;
   readonly appliedIndex: number;
   readonly bets: number;
+  readonly multiples: number;
   readonly members: readonly string[];
 }
 
@@ -154,6 +155,7 @@ export class ShownNodes {
         role: own?.role === "leader" && own !== leader ? "follower" : (own?.role ?? "unknown"),
         logIndex: own?.appliedIndex ?? null,
         bets: own?.bets ?? null,
+        ...(own && own.multiples > 0 && { multiples: own.multiples }),
         ...(isStarting && { isStarting }),
         ...(isRemoved && { isRemoved }),
       };

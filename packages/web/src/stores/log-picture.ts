@@ -36,7 +36,8 @@ const COLUMNS_MAX = 80;
 /** @param now in the server's milliseconds */
 export function nextPicture(before: LogPicture | null, state: DemoState, now: number): LogPicture {
   const reached = { ...before?.reached };
-  for (const { name, bets } of state.nodes) if (typeof bets === "number") reached[name] = bets;
+  for (const { name, bets, multiples = 0 } of state.nodes)
+    if (typeof bets === "number") reached[name] = bets + multiples;
   const leader = leaderOf(state)?.name;
   // The nodes answer at different moments, so a follower may report bets that the leader's report does not have yet.
   const newest = reached[leader ?? ""] ?? Math.max(0, ...Object.values(reached));

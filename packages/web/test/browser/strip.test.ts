@@ -1,5 +1,5 @@
 // The demonstration as a stranger sees it.
-import type { Fixture, Game } from "@quorumbook/client";
+import type { DemoState, Fixture, Game } from "@quorumbook/client";
 import { assertNo } from "@quorumbook/test-support";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
@@ -75,6 +75,11 @@ test("a guest kills the leader with one press, sees no bet lost, and bets withou
   await stakeField(guest).fill("1");
   await placeButton(guest).click();
   await guest.getByText(/Bet #\d+ placed/).waitFor();
+});
+
+test("the nodes report their accumulators, which the strip counts as bets", async () => {
+  const nodes = async () => (await suite.call<DemoState>("GET", "/api/demo")).nodes;
+  await expect.poll(async () => (await nodes()).some(({ multiples = 0 }) => multiples > 0)).toBe(true);
 });
 
 test("the crowd moves the odds of a snail race, and long odds are on the ladder", async () => {

@@ -41,6 +41,11 @@ test("there is no block before the first bet, however long the log is, and an ea
   });
 });
 
+test("an accumulator counts as a bet", () => {
+  const state = stateOf([2]);
+  expect(after({ ...state, nodes: [{ ...state.nodes[0]!, multiples: 1 }] }).reached).toEqual({ n0: 3 });
+});
+
 test("a follower that was asked later is not drawn ahead of its leader", () => {
   expect(after(stateOf([1, 1, 1]), stateOf([5, 7, 4])).columns[0]).toEqual({ bets: 5, leader: "n0" });
 });

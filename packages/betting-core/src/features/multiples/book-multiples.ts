@@ -64,6 +64,11 @@ export class BookMultiples {
     this.#pricer = new BuilderPricer(state);
   }
 
+  /** Returns how many multiples were ever placed. */
+  count(): number {
+    return this.#state.multiples.count;
+  }
+
   /** Returns one multiple of any customer, or undefined if there is none. */
   get(id: number): MultipleView | undefined {
     const record = this.#recordOf(id);

@@ -121,7 +121,7 @@ function useDemoState(demo: DemoStore): Shown | null {
 function Counts({ state: { load }, log, check }: Shown & Pick<Props, "check">) {
   const words = strings.strip;
   const figure = (name: "checked" | "lost" | "doubled") => load[name] + (check?.figures.value[name] ?? 0);
-  // Only the servers' figures count here, so a reload changes nothing. The nodes count singles, and the crowd all of its own.
+  // Only the servers' figures count here, so a reload changes nothing. The crowd's count may be newer than the nodes'.
   const reached = Object.values(log.reached);
   const placed = Math.max(load.accepted, ...reached);
   // While bets still wait, the pause counts on.

@@ -90,7 +90,6 @@ export const operators = {
     stop: "Stop bettors",
     failed: "Something went wrong.",
     acceptedPerSecond: "Accepted per second",
-    accepted: "Accepted",
     inFlight: "In flight",
     unknown: "Unknown → resolved",
     latency: "Bet latency",

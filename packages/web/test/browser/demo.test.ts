@@ -12,10 +12,10 @@ describe("a demonstration", () => {
     const operator = await suite.open();
     await signIn(operator, suite.system.admin.username, suite.system.admin.password);
     await operator.goto("/cluster");
-    const figure = async (name: string) =>
-      Number((await operator.getByTestId(`demo-${name}`).textContent())?.replaceAll(",", ""));
+    const placed = async () =>
+      Number((await operator.getByTestId("strip-bets").textContent())?.replaceAll(",", ""));
     await operator.getByRole("button", { name: "Start bettors" }).click();
-    await expect.poll(() => figure("accepted")).toBeGreaterThan(30);
+    await expect.poll(placed).toBeGreaterThan(30);
     await operator.locator(".demo .chart canvas").waitFor();
 
     const leader = await operator
@@ -25,8 +25,8 @@ describe("a demonstration", () => {
     const node = operator.getByTestId(`demo-${leader}`);
     await node.getByRole("button", { name: "Kill" }).click();
     await expect.poll(() => node.getAttribute("data-state")).toBe("down");
-    const before = await figure("accepted");
-    await expect.poll(() => figure("accepted")).toBeGreaterThan(before + 30);
+    const before = await placed();
+    await expect.poll(placed).toBeGreaterThan(before + 30);
     await node.getByRole("button", { name: "Restart" }).click();
     await expect.poll(() => node.getAttribute("data-state")).toBe("up");
 
@@ -46,7 +46,7 @@ describe("a demonstration", () => {
     // Every bet that had no answer while a node was down has one now.
     await expect
       .poll(async () => {
-        const text = (await operator.getByTestId("demo-unknown").textContent()) ?? "";
+        const text = (await operator.getByTestId("demo").locator("dd", { hasText: "→" }).textContent()) ?? "";
         const [unknown, resolved] = text.split(" → ");
         return unknown === resolved;
       })

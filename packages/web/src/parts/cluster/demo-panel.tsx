@@ -5,6 +5,7 @@ import { strings } from "../../strings/staff.ts";
 import { LatencyChart } from "../charts/latency-chart.tsx";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { DemoStrip } from "../demo-banner/demo-strip.tsx";
+import { Figures } from "../staff/panel.tsx";
 
 /** The demonstration's strip. It follows the demonstration, if there is one, for the whole page. */
 export function DemoRoom() {
@@ -22,12 +23,6 @@ export function DemoPanel() {
   if (!state) return null;
   const words = strings.demo;
   const { load } = state;
-  const figures = [
-    ["accepted-per-s", words.acceptedPerSecond, formatCount(load.acceptedPerSecond)],
-    ["accepted", words.accepted, formatCount(load.accepted)],
-    ["in-flight", words.inFlight, formatCount(load.inFlight)],
-    ["unknown", words.unknown, `${formatCount(load.unknown)} → ${formatCount(load.resolved)}`],
-  ];
   const toggle = async (): Promise<void> => {
     busy.value = true;
     if (!(await demo.setLoad(!load.running))) notices.show("bad", words.failed);
@@ -47,16 +42,13 @@ export function DemoPanel() {
         </BusyButton>
       </div>
       <p class="quiet">{words.intro}</p>
-      <dl class="figures">
-        {figures.map(([id, name, value]) => (
-          <div key={id}>
-            <dt>{name}</dt>
-            <dd class="figure" data-testid={`demo-${id}`}>
-              {value}
-            </dd>
-          </div>
-        ))}
-      </dl>
+      <Figures
+        figures={[
+          [words.acceptedPerSecond, formatCount(load.acceptedPerSecond)],
+          [words.inFlight, formatCount(load.inFlight)],
+          [words.unknown, `${formatCount(load.unknown)} → ${formatCount(load.resolved)}`],
+        ]}
+      />
       <LatencyChart />
     </section>
   );

@@ -109,3 +109,36 @@ test("a feed keeps the grouping for the matches that it offers later, even witho
   }
   expect(await roundsIn(book)).toEqual(THREE_ROUNDS);
 });
+
+test.each([[[]], [["--skip-blind-prices"]]])(
+  "a file's fuller results agree with those that were typed (%j)",
+  async (flags) => {
+    await using book = await bookOnAClock();
+    const [cup, file] = [worldCup(), join(newFolder(), "worldcup.json")];
+    Object.assign(cup.matches[14]!, { team1: "Spain", team2: "Iran" });
+    writeFileSync(file, JSON.stringify(cup));
+    await book.run(["import", file, "--yes", ...flags]);
+    book.advance(26 * DAY);
+    const [first, final] = [
+      await book.fixture({ q: "Spain Japan" }),
+      await book.fixture({ q: "Spain Iran" }),
+    ];
+    for (const [{ id }, facts] of [
+      [first, { score: [2, 0] }],
+      [final, { score: [0, 0], winner: 1 }],
+    ] as const) {
+      const typed = { state: "final", partial: true, ...facts } as never;
+      expect(await book.commands.recordFacts(id, typed, {}, `typed-result-${id}`)).toMatchObject({
+        ok: true,
+      });
+    }
+
+    cup.matches[0]!["score"] = { ft: [2, 0], ht: [1, 0] };
+    cup.matches[14]!["score"] = { ft: [0, 0], ht: [0, 0], et: [1, 0] };
+    writeFileSync(file, JSON.stringify(cup));
+    const { out, error } = await book.run(["scores", file, "--yes"]);
+    expect(error).toBeUndefined();
+    expect(out).toContain("Results recorded");
+    expect((await book.fixture({ q: "Spain Iran" })).facts).toMatchObject({ score: [0, 0], winner: 1 });
+  },
+);

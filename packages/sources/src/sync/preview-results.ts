@@ -10,6 +10,7 @@ import { withTournamentRounds } from "../rounds/tournament-rounds.ts";
 import { isBlank } from "../sports/in-sport.ts";
 import { ask, type Fixture, refusalIn, wireTime, withdrawRequest, wordsOf } from "./book.ts";
 import { type FactsOptions, factsOf } from "./facts.ts";
+import { keepsResult, replacesResult, withKnownWinner } from "./known-result.ts";
 import { lackingInWords } from "./lacking.ts";
 import { lateBetsOf } from "./late-bets.ts";
 import { multiplesWords, RESULTS_AT_ONCE } from "./multiples-words.ts";
@@ -131,20 +132,6 @@ async function pairResults(commands: Commands, listing: Listing, version: number
   return (match: Match) => ({ ...pairOf(match), isPast: past.has(match) });
 }
 
-/** Picks follow the result itself, so another one is a correction even if it changes no market. */
-function replacesResult({ facts: known }: Fixture, facts: Facts): boolean {
-  return (
-    known?.state === "final" &&
-    facts.state === "final" &&
-    (["score", "scoreAfterOvertime", "sets", "winner"] as const).some(
-      (field) =>
-        known[field] !== undefined &&
-        facts[field] !== undefined &&
-        String(known[field]) !== String(facts[field]),
-    )
-  );
-}
-
 async function stepOf(
   commands: Commands,
   { origin, source, question }: Listing,
@@ -210,11 +197,12 @@ async function stepOf(
       refusal("date_differs", `${remarks[0].text}. If the match was moved, import this file first`),
     );
   if (isEarly) remarks.push(early);
+  const facts = withKnownWinner(fixture, made.facts);
   try {
-    const preview = await ask(() => commands.previewFacts(fixture.id, made.facts, { multiples: "optional" }));
+    const preview = await ask(() => commands.previewFacts(fixture.id, facts, { multiples: "optional" }));
     const isSame = preview.markets.every(({ change }) => change === "same" || change === "open");
     const isCorrection =
-      preview.markets.some(({ change }) => change === "resettled") || replacesResult(fixture, made.facts);
+      preview.markets.some(({ change }) => change === "resettled") || replacesResult(fixture, facts);
     const isOldNews = result.state === "postponed" && isOtherDay;
     const outcome = isCorrection
       ? "corrected"
@@ -231,7 +219,7 @@ async function stepOf(
     return {
       start: late?.start,
       row: { ...row, result: outcome, detail: made.words, remarks, ...sumsOf(preview) },
-      item: { ...preview, fixture, facts: made.facts },
+      item: { ...preview, fixture, facts },
     };
   } catch (error) {
     return { row: { ...row, detail: made.words, remarks: [refusalOfBook(refusalIn(error))] } };
@@ -279,7 +267,11 @@ async function record(
     const answer = await ask((key) => commands.recordFacts(fixture.id, facts, confirmation, key));
     return recordedStep(row, previewed, answer);
   } catch (error) {
-    return { row: refusedRow(row, refusalOfBook(refusalIn(error))) };
+    const problem = refusalIn(error);
+    // The book wants a reason even for a detail that decides nothing, and the preview has called the row unchanged.
+    if (problem.code === "already_settled" && row.result === "same" && keepsResult(fixture, facts))
+      return { row };
+    return { row: refusedRow(row, refusalOfBook(problem)) };
   }
 }
 

@@ -175,6 +175,11 @@ export const importing = {
   example: "Load an example",
   competition: "Name of the competition",
   competitionExample: "e.g. Premier League",
+  otherName: {
+    type: "The book has these matches under another competition's name. If it is the same competition, type that name above. If not, see “quorumbook competition --help” on the server.",
+    decide:
+      "The book has some of these matches under another competition's name. Use that name in the file, or see “quorumbook competition --help” on the server.",
+  },
   tournamentRounds: "Make three rounds of the group matches, and one of each knock-out stage",
   numberRounds: "Group new matches into rounds in which no team plays twice",
   leaveUnpriced: "Guess no odds for two unknown teams, so every result is worth the same",

@@ -123,6 +123,30 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
     await look("to-pick", admin);
   });
 
+  await step(
+    "a list that renames the competition takes the book's name, and no later list does",
+    async () => {
+      await admin.goto("/admin/club#settings");
+      await press(admin, "Import matches");
+      const dialog = admin.getByRole("dialog");
+      const paste = (row: string) =>
+        dialog
+          .getByLabel("Paste spreadsheet rows")
+          .fill(`sport,competition,home,away,start\nfootball,${row}`);
+      const { competition, participants, startsAt } = FIRST[0]!;
+      await paste(`Top Flight,${participants.join(",")},${startsAt}`);
+      await dialog.getByText("type that name above").waitFor();
+      await dialog.getByLabel("Name of the competition").fill(competition);
+      await dialog.getByText("Rejected: 0.").waitFor();
+      await paste(`Shield,Hill,Vale,${inHours(5)}`);
+      await dialog
+        .getByTestId("import-preview")
+        .getByText(/^Shield · /)
+        .waitFor();
+      await press(dialog, "Cancel");
+    },
+  );
+
   await step("ten results take only typing and Tab, and one Save", async () => {
     await importMatches(
       call,

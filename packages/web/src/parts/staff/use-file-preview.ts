@@ -5,6 +5,7 @@ import type {
   FormAnswers,
   ImportChoices,
   KnownForm,
+  Listing,
   Preview,
   Report,
   Sport,
@@ -23,7 +24,7 @@ export interface FileInput extends FormAnswers {
   /** Of the competitions whose sport neither the file nor the book knows. */
   readonly sport?: Sport | undefined;
   readonly team?: string;
-  /** Of a file that names none. */
+  /** Of a file that names none, or that has the book's matches under another name. */
   readonly competition?: string | undefined;
   readonly updatePrices?: boolean;
   readonly numberRounds?: boolean;
@@ -111,18 +112,26 @@ async function previewOf(
   });
   if (file.form) onRead({ form: file.form, meanings, isUnclear: file.resultQuestion !== undefined });
   if (kind === "results") return await previewResults(commands, file, { regularTime });
-  const isUnnamed =
-    file.origin !== "own" &&
-    file.competition === undefined &&
-    file.matches.every((match) => match.competition === undefined);
-  onChoices({ competition: isUnnamed });
-  const named = isUnnamed && competition ? await readSourceFile(content, { ...options, competition }) : file;
   const wanted = { updatePrices, numberRounds, tournamentRounds, pricesForUnknown, onChoices };
-  return await previewImport(commands, named, { ...wanted, sport }).catch((error: unknown) => {
-    if (!(error instanceof OpenQuestion) || error.suggestion !== "football") throw error;
-    onChoices({ likelySport: "football" });
-    return previewImport(commands, named, { ...wanted, sport: "football" });
-  });
+  const previewOfListing = (listing: Listing): Promise<Preview> =>
+    previewImport(commands, listing, { ...wanted, sport }).catch((error: unknown) => {
+      if (!(error instanceof OpenQuestion) || error.suggestion !== "football") throw error;
+      onChoices({ likelySport: "football" });
+      return previewImport(commands, listing, { ...wanted, sport: "football" });
+    });
+  const titles = new Set(file.matches.map((match) => match.competition ?? file.competition));
+  if (file.origin === "own" || titles.size !== 1) return await previewOfListing(file);
+  // A name that was typed for an earlier file must not replace one that the book accepts.
+  const asNamed = titles.has(undefined) ? undefined : await previewOfListing(file);
+  if (asNamed && !hasUnknownCompetition(asNamed)) return asNamed;
+  onChoices({ competition: true });
+  if (!competition) return asNamed ?? (await previewOfListing(file));
+  return await previewOfListing(await readSourceFile(content, { ...options, competition }));
+}
+
+/** Whether the book has some of these matches in a competition of another name. */
+export function hasUnknownCompetition({ rows }: Report): boolean {
+  return rows.some(({ remarks }) => remarks.some(({ code }) => code === "competition_unknown"));
 }
 
 /** Turns what the readers throw into a refusal. */

@@ -161,6 +161,7 @@ test("a club plays a season, and begins the next", { timeout: 900_000 }, async (
     await admin.goto("/honours");
     await admin.getByRole("button", { name: "Start season 2" }).click();
     await admin.getByText("This voids 1 open bet.").waitFor();
+    expect(await admin.evaluate(() => document.activeElement?.textContent)).toContain("This voids");
     await admin.getByRole("button", { name: "Start the season" }).click();
     await admin.getByRole("button", { name: "Start season 3" }).waitFor();
     await textOf("balance").toBe("100.00");

@@ -25,6 +25,7 @@ export function SeasonTurn({ list, changes }: { list: List; changes: number }) {
           <StartSeason season={next.season} />
           <Press
             text={`${listWords.dismiss}, and play on`}
+            isSmall
             send={() => commands.call("PUT /api/auth/site", { body: { dismissedAdvice } })}
             onDone={list.reload}
           />

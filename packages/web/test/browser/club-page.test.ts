@@ -126,7 +126,7 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
   await step(
     "a list that renames the competition takes the book's name, and no later list does",
     async () => {
-      await admin.goto("/admin/club#settings");
+      await admin.getByText("Matches, points, season questions").click();
       await press(admin, "Import matches");
       const dialog = admin.getByRole("dialog");
       const paste = (row: string) =>

@@ -19,7 +19,8 @@ export function replacesResult({ facts: known }: Fixture, facts: Facts): boolean
 
 /** A source names no winner where the score tells it. Without the book's winner, the same result would be a correction. */
 export function withKnownWinner(fixture: Fixture, facts: Facts): Facts {
-  const winner = winnerOf(facts.sets ?? facts.scoreAfterOvertime ?? facts.score);
+  const [home = 0, away = 0] = facts.sets ?? facts.scoreAfterOvertime ?? facts.score ?? [];
+  const winner = winnerOf([home, away]);
   const isKnown = winner !== undefined && winner === fixture.facts?.winner;
   // The winner of a leg need not be the side that goes through.
   const isImplied = facts.state === "final" && facts.winner === undefined && fixture.tie?.leg === undefined;

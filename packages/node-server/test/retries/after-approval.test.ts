@@ -1,7 +1,7 @@
 // @module-tag feature
 // What a used idempotency key means in a book with two admins, beyond the plain retry of every-write.test.ts.
 import { hash } from "node:crypto";
-import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { GUARDED_ACTIONS } from "../../src/contract/route.ts";
 import { HOUR } from "../support/match-day.ts";
 import { type Answer, expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
@@ -11,10 +11,11 @@ const TOKEN = `qbk_${"g".repeat(43)}`;
 const PROGRAM = { headers: { authorization: `Bearer ${TOKEN}` } };
 const DAY = 24 * HOUR;
 
+const script = { id: 1, name: "Script", scope: "games", userId: "admin", role: "admin", expiresAt: 9e12 };
+const keys = [{ ...script, keyHash: hash("sha256", TOKEN) }];
+
 let s: Scene;
 beforeAll(async () => {
-  const key = { id: 1, name: "Script", scope: "games", userId: "admin", role: "admin", expiresAt: 9e12 };
-  const keys = [{ ...key, keyHash: hash("sha256", TOKEN) }];
   s = new Scene(await startMemoryNode({ secondPerson: GUARDED_ACTIONS, keys }));
 });
 afterEach(() => void vi.restoreAllMocks());
@@ -178,4 +179,19 @@ it("a program learns that its request was done after one admin has adopted it an
   const headers = { "book-approval": approvals.find(({ id }) => id === inboxId)!.approval };
   expect((await s.send(write, freshKey(), { ...BOB, headers })).status).toBe(201);
   await expectDone(() => s.send(write, key, PROGRAM), true);
+});
+
+it("an adopted request is not done again after the guard was turned off", async () => {
+  const own = new Scene(await startMemoryNode({ keys }));
+  onTestFinished(() => own.node.close());
+  await own.must("PUT /api/admin/guards", { secondPerson: ["bankroll"], reason });
+  const write: Write = ["POST /api/games", { question: "A gift?", outcomes: ["Yes", "No"], odds: [3, 3] }];
+  const key = freshKey();
+  await own.send(write, key, PROGRAM);
+  const adopted = await own.send(write, freshKey(), { as: "eve", role: "admin" });
+  expect((await own.approve(write, adopted)).status).toBe(201);
+  await own.must("PUT /api/admin/guards", { secondPerson: [], reason });
+  const { games } = own.book.totals();
+  expectProblem(await own.send(write, key, PROGRAM), 409, "already_done");
+  expect(own.book.totals().games).toBe(games);
 });

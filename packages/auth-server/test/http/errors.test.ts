@@ -146,9 +146,14 @@ describe("the OpenAPI document", () => {
     expect(document.openapi).toBe("3.1.0");
     const routes = Object.entries<Record<string, { responses: object }>>(document.paths).flatMap(
       ([path, methods]) =>
-        Object.entries(methods).map(([method, { responses }]) =>
-          `${method} ${path} ${Object.keys(responses).join(" ")}`.replace(/ default$/, ""),
-        ),
+        Object.entries(methods).map(([method, { responses }]) => {
+          // The gateway adds these to every route.
+          expect(Object.keys(responses)).toEqual(expect.arrayContaining(["502", "504"]));
+          return `${method} ${path} ${Object.keys(responses).join(" ")}`.replaceAll(
+            / (?:50[24]|default)/g,
+            "",
+          );
+        }),
     );
     expect(routes.sort()).toEqual([
       "delete /api/auth/invitations/{id} 204 400 401 403 404",

@@ -64,6 +64,7 @@ export const SHARED_SHAPES = {
   Round: "GetRoundsAnswer.items",
   Season: "GetSeasonsAnswer.items",
   Standing: "GetMemberAnswer.standing",
+  SomeFixtures: "GetAdminSeasonsNextAnswer.end.losing",
   MovedStanding: "GetStandingsAnswer.items",
   ShownPick: "GetMemberAnswer.picks",
   PickedGame: "GetFixturePicksAnswer.items.game",

@@ -209,7 +209,10 @@ it("one request voids the open bets and starts a season, whose predecessor keeps
   const next = { season: 2, level: 10_000, isPossible: true, openBets: 2 };
   expectProblem(await start({ season: 2 }), 409, "bets_open");
   expectProblem(await start({ season: 3, voidOpen: true }), 400, "invalid_request");
-  expect((await day.admin("GET", "/api/admin/seasons/next")).body).toEqual(next);
+  expect((await day.admin("GET", "/api/admin/seasons/next")).body).toEqual({
+    ...next,
+    end: expect.objectContaining({ clearedPicks: 0, losing: expect.objectContaining({ count: 2 }) }),
+  });
   expect((await start({ season: 2, voidOpen: true })).body).toEqual({ season: 2, changed: true });
   await day.bet("ann", third[0].result);
   expect((await start({ season: 2, voidOpen: true })).body).toEqual({ season: 2, changed: false });

@@ -17,7 +17,7 @@ const TEXT = {
           properties: {
             type: WORDS,
             title: WORDS,
-            status: { type: "integer" },
+            status: { type: "integer", format: "int64" },
             detail: WORDS,
             code: { enum: ["OtherProblem"] },
           },

@@ -70,6 +70,7 @@ export const CODES_ELSEWHERE: Readonly<Record<string, string>> = {
   second_factor_required: "auth-server's http/second-factor.test.ts",
   invitation_required: "auth-server's http/invitations.test.ts",
   second_person_required: "node-server's security/second-person.test.ts",
+  already_done: "node-server's retries/after-approval.test.ts",
   archive_unavailable: "node-server's archive/routes.test.ts",
   book_ended: "node-server's integration/ended-node.test.ts",
   archive_forgotten: "node-server's archive/routes.test.ts",

@@ -5,6 +5,7 @@ import { waitFor } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
 import { webhookRow } from "./changes/webhooks.ts";
+import { AS_LAUNCHED } from "./lib/as-launched.ts";
 import { sized } from "./lib/brief.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
 import { freshKey, makeBettors, openGames } from "./load/bettors.ts";
@@ -23,7 +24,7 @@ type Load = Omit<HttpLoad, "measureMs">;
 
 export async function benchChanges(bets = BETS, rounds = ROUNDS): Promise<Row[]> {
   const main = builtProgram("main");
-  const cluster = await TestCluster.start({ QUORUMBOOK_BANKROLL: "100000000000" });
+  const cluster = await TestCluster.start({ ...AS_LAUNCHED, QUORUMBOOK_BANKROLL: "100000000000" });
   try {
     const { leader } = await cluster.roles();
     const tokens = await makeBettors(cluster, 1_000);

@@ -8,6 +8,7 @@ import type { BareHttpOptions } from "./http/bare-server.ts";
 import { benchCarriers } from "./http/carriers.ts";
 import { benchClients } from "./http/clients.ts";
 import { startPostgresPeers, type Peer } from "./http/postgres-peers.ts";
+import { AS_LAUNCHED } from "./lib/as-launched.ts";
 import { sized } from "./lib/brief.ts";
 import { startNats } from "./lib/start-nats.ts";
 import { type Child, startChild } from "./lib/child.ts";
@@ -121,7 +122,7 @@ async function measure(
   { has, rounds }: Choice,
   peers: readonly Peer[] = [],
 ): Promise<Row[]> {
-  const cluster = await TestCluster.start({ ...env, QUORUMBOOK_BANKROLL: BANKROLL });
+  const cluster = await TestCluster.start({ ...AS_LAUNCHED, ...env, QUORUMBOOK_BANKROLL: BANKROLL });
   try {
     const [first] = cluster.nodes;
     if (first === undefined) throw new Error("a cluster without nodes");

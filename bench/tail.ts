@@ -1,6 +1,7 @@
 // `tail`: the latency of the slowest bets at a fixed rate, during a snapshot, a large settlement and a node's catch-up.
 import { CommandError } from "@quorumbook/system/command";
 import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
+import { AS_LAUNCHED } from "./lib/as-launched.ts";
 import { sized } from "./lib/brief.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
 import { freshKey, makeBettors, openGames } from "./load/bettors.ts";
@@ -41,7 +42,7 @@ export async function benchTail(
 ): Promise<Row[]> {
   const unknown = only.find((part) => !PARTS.includes(part));
   if (unknown !== undefined) throw new CommandError(`--only has ${unknown}, but takes ${PARTS.join(", ")}`);
-  const cluster = await TestCluster.start({ QUORUMBOOK_BANKROLL: BANKROLL });
+  const cluster = await TestCluster.start({ ...AS_LAUNCHED, QUORUMBOOK_BANKROLL: BANKROLL });
   try {
     const { leader } = await cluster.roles();
     const tokens = await makeBettors(cluster, BETTORS);

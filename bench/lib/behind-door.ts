@@ -6,6 +6,7 @@ import {
   type NodeProcess,
   TestCluster,
 } from "../../packages/node-server/test/integration/support/cluster.ts";
+import { AS_LAUNCHED } from "./as-launched.ts";
 import { programOf } from "./program-of.ts";
 
 export interface BehindDoor {
@@ -14,6 +15,7 @@ export interface BehindDoor {
 }
 
 const NODE_SETTINGS = {
+  ...AS_LAUNCHED,
   QUORUMBOOK_SOCKETS: "ws",
   QUORUMBOOK_BANKROLL: "100000000000",
   QUORUMBOOK_FUND: "20000000000",
@@ -41,6 +43,7 @@ export async function withDoorTo<Result>(
 ): Promise<Result> {
   const [port = 0] = await freePorts(1);
   const env = {
+    ...AS_LAUNCHED,
     QUORUMBOOK_GATEWAY_PORT: String(port),
     QUORUMBOOK_GATEWAY_NODES: nodes.map(({ httpPort }) => `127.0.0.1:${httpPort}`).join(),
     QUORUMBOOK_GATEWAY_AUTH: `127.0.0.1:${port}`,

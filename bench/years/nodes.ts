@@ -8,6 +8,7 @@ import { freePorts, waitFor } from "@quorumbook/test-support";
 import { ARCHIVE_FOLDER } from "@quorumbook/node-server/archive";
 import { NodeProcess, type Reply } from "../../packages/node-server/test/integration/support/cluster.ts";
 import type { TokenIssuer } from "../../packages/node-server/test/support/token-issuer.ts";
+import { AS_LAUNCHED } from "../lib/as-launched.ts";
 import { type KeyServer, startKeyServer } from "../lib/key-server.ts";
 import { freshKey } from "../load/bettors.ts";
 import { backupPath, type Milestone } from "./life.ts";
@@ -124,6 +125,7 @@ export class Nodes {
       QUORUMBOOK_RATE_LIMIT: "0",
       QUORUMBOOK_CLOCK_WAIT: "0",
       QUORUMBOOK_BANKROLL: BANKROLL,
+      ...AS_LAUNCHED,
       ...more,
     };
     const node = new NodeProcess(nodeId, httpPort, env, this.issuer);

@@ -3,6 +3,7 @@ import { replaceProcess } from "@quorumbook/raft-store/platform";
 import { THREAD_POOL, v8PoolFlags } from "@quorumbook/server-kit";
 import { readPlacement } from "./config/placement.ts";
 import { type Programs, programs } from "./processes/programs.ts";
+import { youngGenerationFlags } from "./processes/young-generation.ts";
 import { withTypedCommands } from "./lib/typed-command.ts";
 
 /**
@@ -138,7 +139,8 @@ function part(name: string, program: Exclude<keyof Programs, "parts">, descripti
     run: async (words) => {
       const file = programs[program];
       if (process.env["UV_THREADPOOL_SIZE"] === undefined && canReplaceProcess()) {
-        const args = [...v8PoolFlags(), ...process.execArgv, ...process.argv.slice(1)];
+        const young = youngGenerationFlags("part", { env: process.env, flags: process.execArgv });
+        const args = [...v8PoolFlags(), ...young, ...process.execArgv, ...process.argv.slice(1)];
         replaceProcess(args, { ...process.env, ...THREAD_POOL });
       }
       process.argv = [process.execPath, file, ...words];

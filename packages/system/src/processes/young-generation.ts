@@ -3,12 +3,15 @@ import { totalmem } from "node:os";
 
 const MIB = 2 ** 20;
 
-/** The size of a semi-space in MiB. The young generation is three times that. A process with a large book keeps V8's size. */
+/**
+ * The size of a semi-space in MiB. The young generation is three times that. A machine of a cluster keeps V8's size:
+ * it runs all parts in one process, where 16 MiB cost about 7 % more CPU time for a bet.
+ */
 const SEMI_SPACE = {
   /** A book in one process, such as a club's, whose requests leave little garbage. */
   small: 2,
-  gateway: 16,
-  auth: 16,
+  /** A node, the gateway or the auth server, in a process of its own. */
+  part: 16,
 } as const;
 
 interface Host {

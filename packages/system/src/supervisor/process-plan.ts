@@ -126,14 +126,11 @@ export function planProcesses(
   const receiptKey = join(dataDir, RECEIPT_KEY_FILE);
   // After a restore, the settings may still name a key that a rotation has retired.
   const isRotated = existsSync(receiptKey) && /^retired: /m.test(readFileSync(receiptKey, "utf8"));
-  const flagsOf = (kind: "auth" | "gateway"): string[] => [
-    ...youngGenerationFlags(kind, { env: shared }),
-    ...childFlags,
-  ];
+  const partFlags = [...youngGenerationFlags("part", { env: shared }), ...childFlags];
   const planNode = (i: number, known: Marker): NodeSpec => ({
     name: `node${i}`,
     memberId: memberOf(known, i).id,
-    args: [...v8PoolFlags(), ...childFlags, run.node, "--name-damage"],
+    args: [...v8PoolFlags(), ...partFlags, run.node, "--name-damage"],
     env: {
       ...(existsSync(receiptKey) && { QUORUMBOOK_RECEIPT_KEY: receiptKey }),
       ...nodeShared,
@@ -167,7 +164,7 @@ export function planProcesses(
     nats,
     auth: {
       name: "auth",
-      args: [...flagsOf("auth"), run.auth],
+      args: [...partFlags, run.auth],
       env: authEnv,
       logFile: join(logs, "auth.log"),
       readyUrl: `http://${HOST}:${ports.auth}/readyz`,
@@ -175,7 +172,7 @@ export function planProcesses(
     authCommand: { args: [...sourceFlags, run.auth], env: authEnv },
     gateway: {
       name: "gateway",
-      args: [...flagsOf("gateway"), settings.entryPoint === "nginx" ? run.nginx : run.gateway],
+      args: [...partFlags, settings.entryPoint === "nginx" ? run.nginx : run.gateway],
       env: {
         ...nodeShared,
         QUORUMBOOK_HOST: entryHostOf(settings),

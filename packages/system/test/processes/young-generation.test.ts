@@ -8,10 +8,10 @@ const host = (memoryMiB: number, nodeVersion = "24.0.0") => ({
 });
 
 test.each([
-  ["gateway", 8_192, "24.0.0", ["--max-semi-space-size=16"]],
-  ["gateway", 2_048, "24.0.0", ["--max-semi-space-size=16"]],
-  ["gateway", 2_048, "22.18.0", []],
-  ["gateway", 1_024, "26.0.0", []],
+  ["part", 8_192, "24.0.0", ["--max-semi-space-size=16"]],
+  ["part", 2_048, "24.0.0", ["--max-semi-space-size=16"]],
+  ["part", 2_048, "22.18.0", []],
+  ["part", 1_024, "26.0.0", []],
   ["small", 1_024, "22.18.0", ["--max-semi-space-size=2"]],
   ["small", 512, "24.0.0", []],
 ] as const)("the kind %s gets, with %i MiB on Node %s, the flags %j", (kind, memoryMiB, version, flags) => {

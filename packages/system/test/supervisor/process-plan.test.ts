@@ -4,6 +4,7 @@ import { portsFrom } from "../../src/config/ports.ts";
 import { readSettings } from "../../src/config/settings.ts";
 import { DataFolder } from "../../src/data-folder/data-folder.ts";
 import { programs } from "../../src/processes/programs.ts";
+import { youngGenerationFlags } from "../../src/processes/young-generation.ts";
 import { planProcesses } from "../../src/supervisor/process-plan.ts";
 
 it.each([
@@ -23,4 +24,24 @@ it.each([
   onTestFinished(() => folder.release());
   const { nodes } = planProcesses(settings, folder.marker, portsFrom(settings.port), programs, env);
   expect(nodes.map((node) => node.env["QUORUMBOOK_SOCKETS"])).toEqual([given]);
+});
+
+it.each([
+  [undefined, youngGenerationFlags("part", { env: {} })],
+  ["--max-semi-space-size=64", []],
+])("with NODE_OPTIONS=%s, a node, the gateway and the auth server get the flags %j", (options, flags) => {
+  const env = { QUORUMBOOK_DATA: newFolder(), NODE_OPTIONS: options };
+  const settings = readSettings(env, { demo: false });
+  const folder = DataFolder.open(settings.dataDir, {
+    nodes: 3,
+    nodesDefault: 3,
+    log: settings.log,
+    fresh: false,
+  });
+  onTestFinished(() => folder.release());
+  const plan = planProcesses(settings, folder.marker, portsFrom(settings.port), programs, env);
+  const sizes = [...plan.nodes, plan.gateway, plan.auth].map(({ args }) =>
+    args.filter((arg) => arg.includes("semi-space")),
+  );
+  expect(sizes).toEqual([flags, flags, flags, flags, flags]);
 });

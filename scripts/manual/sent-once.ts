@@ -1,4 +1,4 @@
-// The client has no schemas, so it gets the names of the writes that it must not retry as a generated file.
+// The client has no schemas, so it gets the names of the unsafe writes as a generated file.
 import { repeatOf, type Route, ROUTE_LIST } from "@quorumbook/node-server";
 
 export function sentOnceSource(): string {

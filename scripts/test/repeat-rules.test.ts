@@ -1,5 +1,5 @@
 // @module-tag feature
-// The gateway, nginx and the client each decide which writes to send again. None may do so against a route's contract.
+// The gateway, nginx and the client each decide which writes to send again. These tests compare that with the contracts.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as auth from "@quorumbook/auth-server";
@@ -61,16 +61,24 @@ it("so does nginx", () => {
   expect(namesOf((write) => nginxCopies(write))).toEqual([]);
 });
 
-it("the client retries an undecided write unless its contract says to send it once", async () => {
-  vi.stubGlobal("fetch", async () => new Response("Bad gateway", { status: 502 }));
+it("after a lost response, the client retries every write of a node, and believes its refusal unless it is unsafe", async () => {
+  const seen = new Set<string | null>();
+  const retried = new Set<string | null>();
+  vi.stubGlobal("fetch", async (_: URL, { headers }: RequestInit) => {
+    const key = new Headers(headers).get("idempotency-key");
+    if (!seen.has(key) && seen.add(key)) return new Response("Bad gateway", { status: 502 });
+    retried.add(key);
+    const type = { "content-type": "application/problem+json" };
+    return Response.json({ code: "not_found" }, { status: 404, headers: type });
+  });
   onTestFinished(() => void vi.unstubAllGlobals());
   const client = new QuorumbookClient({ url: "http://127.0.0.1:1", key: `qbk_${"k".repeat(43)}` });
-  const retried = new Set<string>();
   const write = ({ name }: Write) =>
-    client.write(name as never, { params: { id: 1, name: "one" }, body: {} } as never, {
-      shouldRetry: () => !retried.add(name),
-    });
+    client.write(name as never, { params: { id: 1, name: "one" }, body: {} } as never);
   const decisions = await Promise.all(WRITES.map(write));
-  expect(new Set(decisions.map(({ type }) => type))).toEqual(new Set(["undecided"]));
-  expect(namesOf(({ name }) => retried.has(name))).toEqual(namesOf(({ is }) => is !== "unsafe"));
+  const decisionOf = (each: Write) => decisions[WRITES.indexOf(each)]!;
+  expect(namesOf((each) => retried.has(decisionOf(each).key))).toEqual(
+    namesOf(({ path }) => !path.startsWith("/api/auth/")),
+  );
+  expect(namesOf((each) => decisionOf(each).type === "undecided")).toEqual(namesOf(({ is }) => is === "unsafe"));
 });

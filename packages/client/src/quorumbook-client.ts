@@ -14,7 +14,7 @@ import { ExplainingClient } from "./explaining-client.ts";
 import { type ChangesOptions, followChanges } from "./follow-changes.ts";
 import type { Answer, HttpClient } from "./http-client.ts";
 import { newKey } from "./new-key.ts";
-import { NoAnswer } from "./no-answer.ts";
+import { NoAnswer, wasUnsent } from "./no-answer.ts";
 import { PasswordSession } from "./password-session.ts";
 import { leavesOutcomeOpen, networkProblem, type Problem } from "./problem.ts";
 import { SENT_ONCE } from "./sent-once.ts";
@@ -144,8 +144,9 @@ export class QuorumbookClient {
   }
 
   /**
-   * Sends any write, and repeats it under one key until it is accepted or refused. A write that must be sent once, such
-   * as one to the accounts or to the cluster's members, is `undecided` as soon as an attempt may have taken effect.
+   * Sends any write, and repeats it under one key until it is accepted or refused. A write to the accounts takes no key,
+   * so it is `undecided` as soon as an attempt may have taken effect. A few others ignore their key, such as the removal of
+   * a member. If such a write is refused after an attempt that may have taken effect, it is `undecided` too.
    *
    * @example
    * const client = new QuorumbookClient({ url: "http://127.0.0.1:8080" });
@@ -159,12 +160,18 @@ export class QuorumbookClient {
     options?: WriteOptions,
   ): Promise<Decision<Decided<Name>> & { readonly key: string }> {
     const { key = newKey(), goOn = () => true, shouldRetry = goOn } = options ?? {};
-    const isSentOnce = WITHOUT_KEY.test(route) || SENT_ONCE.includes(route);
-    const isSafe = (problem: Problem): boolean => !isSentOnce || !leavesOutcomeOpen(problem);
+    const isSafe = (problem: Problem): boolean => !WITHOUT_KEY.test(route) || !leavesOutcomeOpen(problem);
+    let mayBeDone = false;
     const decision = await this.#once(() => this.commands.call(route, request, key), {
       ...options,
-      shouldRetry: (problem) => isSafe(problem) && shouldRetry(problem),
+      shouldRetry: (problem) => {
+        mayBeDone ||= leavesOutcomeOpen(problem) && !wasUnsent(problem);
+        return isSafe(problem) && shouldRetry(problem);
+      },
     });
+    // The earlier attempt may be the reason for this refusal.
+    if (decision.type === "refused" && mayBeDone && SENT_ONCE.includes(route))
+      return { ...decision, type: "undecided", key };
     return { ...(decision as Decision<Decided<Name>>), key };
   }
 

@@ -94,3 +94,28 @@ test("a write that takes no key is not repeated, and its outcome is reported as 
   await vi.runAllTimersAsync();
   expect([(await decision).type, keys.length]).toEqual(["undecided", 1]);
 });
+
+const lost = () => new Response("", { status: 502 });
+const noConnection = (): Response => {
+  throw new TypeError("fetch failed", { cause: Object.assign(new Error("connect"), { code: "ECONNREFUSED" }) });
+};
+const refusal = (code: string, status: number) => () =>
+  Response.json({ code }, { status, headers: { "content-type": "application/problem+json" } });
+const done = () => Response.json({});
+
+test.each([
+  ["a lost response and a success", "accepted", [lost, done]],
+  ["an unknown outcome and a success", "accepted", [refusal("outcome_unknown", 503), done]],
+  ["no connection and a success", "accepted", [noConnection, done]],
+  ["a lost response and a refusal", "undecided", [lost, noConnection, refusal("not_found", 404)]],
+  ["no connection and a refusal", "refused", [noConnection, refusal("not_found", 404)]],
+  ["an election and a refusal", "refused", [...Array(6).fill(refusal("no_leader", 503)), refusal("not_found", 404)]],
+])("after %s, the removal of a member is %s", async (_, type, attempts) => {
+  vi.useFakeTimers();
+  const left: (() => Response)[] = [...attempts];
+  vi.stubGlobal("fetch", async () => left.shift()!());
+  const client = new QuorumbookClient({ url: "http://book", key: `qbk_${"k".repeat(43)}` });
+  const decision = client.write("DELETE /api/cluster/members/:id", { params: { id: "node4" } });
+  await vi.runAllTimersAsync();
+  expect([(await decision).type, left.length]).toEqual([type, 0]);
+});

@@ -5,7 +5,7 @@ export type Repeat =
   | { readonly is: "replayed" }
   /** The key is not stored, but a second copy does no harm, however late it comes. */
   | { readonly is: "harmless"; readonly because: string }
-  /** It must be sent once. No proxy and no client may repeat it by itself. */
+  /** A second copy can take effect again, so no proxy may send one. */
   | { readonly is: "unsafe"; readonly because: string };
 
 /** One or two sentences for whoever calls the route. */

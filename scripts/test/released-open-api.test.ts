@@ -8,7 +8,7 @@ import { startMemoryNode } from "../../packages/node-server/test/support/memory-
 import { breaksBetween } from "../released/breaks.ts";
 import { type OpenApi, openApiShapes } from "../released/open-api-shapes.ts";
 import { OPEN_LISTS, openListAt } from "../released/open-lists.ts";
-import { breaksOfReleases } from "../released/releases.ts";
+import { breaksOfReleases, releasesWith, storedText } from "../released/releases.ts";
 import { type Interface, type Ref, wordsOf } from "../released/shape.ts";
 
 async function ofGameNode(): Promise<OpenApi> {
@@ -36,12 +36,46 @@ function answered({ names, shapes }: Interface): Set<Ref> {
   return reached;
 }
 
+interface Guarded {
+  readonly tags?: readonly string[];
+  readonly security?: readonly object[];
+}
+
+/** What each route asks of its caller: the kind of token, and on a node the role, which its tag names. */
+function needsOf({ paths }: OpenApi): Map<string, string[]> {
+  const all = new Map<string, string[]>();
+  for (const [path, methods] of Object.entries(paths)) {
+    for (const [method, operation] of Object.entries(methods)) {
+      const { tags = [], security = [] } = operation as Guarded;
+      const isPublic = security.length === 0 || security.some((way) => Object.keys(way).length === 0);
+      const needs = [...security.flatMap(Object.keys), ...tags.filter((tag) => tag !== "bettors")];
+      all.set(`${method} ${path}`, isPublic ? [] : needs);
+    }
+  }
+  return all;
+}
+
 describe.each([
-  { part: "game-node", document: ofGameNode },
-  { part: "auth-server", document: ofAuthServer },
-] as const)("the OpenAPI document of the $part", ({ part, document }) => {
+  { part: "game-node", server: "node", document: ofGameNode },
+  { part: "auth-server", server: "auth", document: ofAuthServer },
+] as const)("the OpenAPI document of the $part", ({ part, server, document }) => {
+  let served: Promise<OpenApi> | undefined;
   let described: Interface | undefined;
-  const present = async (): Promise<Interface> => (described ??= openApiShapes(await document()));
+  const today = (): Promise<OpenApi> => (served ??= document());
+  const present = async (): Promise<Interface> => (described ??= openApiShapes(await today()));
+
+  test("asks no more of the caller of a released route", async () => {
+    const now = needsOf(await today());
+    const stricter = releasesWith("descriptions.json.br").flatMap((release) => {
+      const before = needsOf(JSON.parse(storedText(release, "descriptions.json.br"))[server]);
+      return [...before].flatMap(([route, needs]) =>
+        (now.get(route) ?? [])
+          .filter((need) => !needs.includes(need))
+          .map((need) => `${release}: ${route} needs ${need}`),
+      );
+    });
+    expect(stricter).toEqual([]);
+  });
 
   test("keeps each released route and schema, neither narrower nor wider", async () => {
     expect(breaksOfReleases(part, await present())).toEqual([]);

@@ -1,13 +1,14 @@
 // Tells the author of a request that a second admin has approved it, and that it is done.
-import type { Book, Command, Envelope } from "@quorumbook/betting-core";
+import type { Book, Command, UserId } from "@quorumbook/betting-core";
 import { isRetry, useOfKey } from "@quorumbook/betting-core/internal";
 import { ProblemError } from "../contract/problem-codes.ts";
 import { digestOfRequest, doneKey } from "./derived-keys.ts";
 import type { RouteRequest } from "./route-request.ts";
 
 /** Whether exactly this request was approved and done within the last day. features/approvals/entries.ts records that. */
-export function wasApproved(book: Book, request: RouteRequest, { actor, key }: Envelope): boolean {
-  if (key === undefined) return false;
+export function wasApproved(book: Book, request: RouteRequest, actor: UserId): boolean {
+  const key = request.idempotencyKey;
+  if (key === null) return false;
   const use = useOfKey(book, { actor, key: doneKey(key, digestOfRequest(request)) });
   return use?.type === "openAccount" && use.status === "accepted";
 }
@@ -31,5 +32,5 @@ export function alreadyDone(sameRequest: boolean): ProblemError {
  */
 export function refuseApprovedAsAlone(book: Book, request: RouteRequest, command: Command): void {
   if (request.approved !== null || useOfKey(book, command) === undefined) return;
-  if (wasApproved(book, request, command) && !isRetry(book, command)) throw alreadyDone(true);
+  if (wasApproved(book, request, command.actor) && !isRetry(book, command)) throw alreadyDone(true);
 }

@@ -59,11 +59,6 @@ function recordsOf(book: Book, request: RouteRequest, actor: UserId) {
   };
 }
 
-function isApproved(book: Book, request: RouteRequest, actor: UserId): boolean {
-  const key = request.idempotencyKey;
-  return key !== null && wasApproved(book, request, { actor, key });
-}
-
 /**
  * Call it after a barrier.
  *
@@ -71,7 +66,7 @@ function isApproved(book: Book, request: RouteRequest, actor: UserId): boolean {
  * @throws ProblemError `already_done` if all of it was
  */
 export function refuseIfDone(book: Book, request: RouteRequest, actor: UserId): boolean {
-  if (isApproved(book, request, actor)) throw alreadyDone(true);
+  if (wasApproved(book, request, actor)) throw alreadyDone(true);
   const { isBegun, isDecided, coverBody = false } = recordsOf(book, request, actor);
   if (isBegun && isDecided) throw alreadyDone(coverBody);
   return isBegun;
@@ -84,7 +79,7 @@ export function refuseIfDone(book: Book, request: RouteRequest, actor: UserId): 
  * @throws ProblemError `already_done` if an approved request would take effect again
  */
 export function refuseIfDoneAgain(book: Book, request: RouteRequest, actor: UserId): void {
-  if (!isApproved(book, request, actor)) return;
+  if (!wasApproved(book, request, actor)) return;
   const { isBegun, skipsKeys } = recordsOf(book, request, actor);
   if (!isBegun || skipsKeys === true) throw alreadyDone(true);
 }

@@ -15,7 +15,7 @@ export function seasonEnd(book: Book, now: number): Static<typeof SeasonEnd> {
   const { club } = book;
   const season = Math.max(1, club.seasons().length);
   const turns = seasonTurnsOf(book, now);
-  const later = new Set(turns.flatMap(({ matches }) => matches.map(({ id }) => id)));
+  const later = new Set(turns.flat().map(({ id }) => id));
   const matches = club.matches().toSorted((one, other) => one.startsAt - other.startsAt);
   const all = [...matches.map(({ id }) => id), ...club.points.questions(season)];
   const picks = new Map(all.map((id) => [id, club.points.picksAtSeasonEnd(id, now)]));
@@ -28,7 +28,7 @@ export function seasonEnd(book: Book, now: number): Static<typeof SeasonEnd> {
   const winners = club.points.gameOf(season)
     ? pointsOfSeason(book, season).filter(isWinner)
     : winnersOf(seasonTable(book, season));
-  const startsAt = turns[0]?.matches[0].startsAt;
+  const startsAt = turns[0]?.[0].startsAt;
   return {
     clearedPicks: [...picks.values()].reduce((sum, { cleared }) => sum + cleared, 0),
     losing: named(matches.map(({ id }) => id).filter((id) => hasLoss(id) && !later.has(id))),

@@ -4,42 +4,37 @@ import { competitionKeyOf } from "@quorumbook/betting-core/internal";
 import { type Item, itemOf } from "@quorumbook/server-kit";
 import { roundsOf } from "./rounds.ts";
 
-/** A later season of a competition whose last one the club has played in its present season. */
-export interface SeasonTurn {
-  /** Earliest first. */
-  readonly matches: readonly [ClubMatch, ...ClubMatch[]];
-}
+/** The matches of one season of a competition, earliest first. */
+type Matches = [ClubMatch, ...ClubMatch[]];
 
 /** With less of a competition's season, the club has only played what was left when its own season began. */
 const SHARE_MIN = 0.25;
 
-/** Earliest first. */
-export function seasonTurnsOf(book: Book, now: number): SeasonTurn[] {
+/** The later seasons of the competitions whose last one the club has played in its present season, earliest first. */
+export function seasonTurnsOf(book: Book, now: number): Matches[] {
   if (book.club.seasons().length === 0 || book.club.nextSeason().refusal !== undefined) return [];
   const present = new Set(roundsOf(book, now).flatMap(({ fixtureIds }) => fixtureIds));
   const byStart = book.club.matches().toSorted((one, other) => one.startsAt - other.startsAt);
-  const seasons = [...Map.groupBy(byStart, ({ competitionKey }) => competitionKey).values()].map(
-    (matches) => ({ matches: matches as [ClubMatch, ...ClubMatch[]] }),
-  );
-  const competitionOf = ({ matches: [{ id, competition }] }: SeasonTurn) =>
+  const seasons = [...Map.groupBy(byStart, ({ competitionKey }) => competitionKey).values()] as Matches[];
+  const competitionOf = ([{ id, competition }]: Matches) =>
     book.fixture(id)?.competitionId ?? competitionKeyOf(competition).key;
-  const wasPlayed = ({ matches }: SeasonTurn): boolean => {
+  const wasPlayed = (matches: Matches): boolean => {
     const begun = matches.filter(({ state, startsAt }) => state === "over" || startsAt <= now);
     return begun.length > 0 && begun.filter(({ id }) => present.has(id)).length >= SHARE_MIN * begun.length;
   };
   return [...Map.groupBy(seasons, competitionOf).values()]
     .flatMap((own) => {
       const [before, latest] = [own.at(-2), own.at(-1)];
-      const isTurn = before && latest && wasPlayed(before) && present.has(latest.matches[0].id);
+      const isTurn = before && latest && wasPlayed(before) && present.has(latest[0].id);
       return isTurn ? [latest] : [];
     })
-    .sort((one, other) => one.matches[0].startsAt - other.matches[0].startsAt);
+    .sort((one, other) => one[0].startsAt - other[0].startsAt);
 }
 
 /** Later imports may rename a season, so the id names its oldest fixture. A dismissal then holds for that season only. */
 export function newSeasonAdvice(book: Book, now: number): Item[] {
   const next = book.club.nextSeason().number;
-  return seasonTurnsOf(book, now).map(({ matches }) => {
+  return seasonTurnsOf(book, now).map((matches) => {
     const [{ competition, startsAt, state }] = matches;
     const hasBegun = state === "over" || startsAt <= now;
     const text = hasBegun

@@ -6,7 +6,6 @@ import { parseArgs } from "node:util";
 import { projectRoot, runCommand } from "@quorumbook/system/command";
 import { descriptionFiles } from "./manual/description-files.ts";
 import { guardedRoutesSource } from "./manual/guarded-routes.ts";
-import { sentOnceSource } from "./manual/sent-once.ts";
 import { referencePages } from "./manual/reference-pages.ts";
 
 await runCommand("docs:reference", async () => {
@@ -20,7 +19,6 @@ await runCommand("docs:reference", async () => {
     process.stdout.write(`${name} ${check ? "is stale. Run npm run docs:reference." : "is written."}\n`);
   };
   write("packages/client/src/guarded-routes.ts", guardedRoutesSource());
-  write("packages/client/src/sent-once.ts", sentOnceSource());
   const leastOdds = readFileSync(
     join(projectRoot, "packages/betting-core/src/markets/least-odds.ts"),
     "utf8",

@@ -17,7 +17,6 @@ import { newKey } from "./new-key.ts";
 import { NoAnswer, wasUnsent } from "./no-answer.ts";
 import { PasswordSession } from "./password-session.ts";
 import { leavesOutcomeOpen, networkProblem, type Problem } from "./problem.ts";
-import { SENT_ONCE } from "./sent-once.ts";
 import { after, timeLimit, wait } from "./timers.ts";
 import type {
   BetOrder,
@@ -66,6 +65,8 @@ type Decided<Name extends RouteName> = Exclude<
 
 /** Only game nodes know a retry by its key. */
 const WITHOUT_KEY = /^\w+ \/api\/(?:auth|demo)\//;
+/** The writes of a game node whose contracts call a second copy unsafe. */
+const KEY_IGNORED = /^\w+ \/api\/(?:cluster\/(?:clock|leader|learners|members)|admin\/payout-hold\/)/;
 const TIMEOUT_MS = 10_000;
 
 /**
@@ -170,7 +171,7 @@ export class QuorumbookClient {
       },
     });
     // The earlier attempt may be the reason for this refusal.
-    if (decision.type === "refused" && mayBeDone && SENT_ONCE.includes(route))
+    if (decision.type === "refused" && mayBeDone && KEY_IGNORED.test(route))
       return { ...decision, type: "undecided", key };
     return { ...(decision as Decision<Decided<Name>>), key };
   }

@@ -10,8 +10,7 @@ const READ_METHODS = new Set(["GET", "HEAD", "OPTIONS"]);
  * Routes that ignore an Idempotency-Key. Imports are among them, because nodes before release 1.0.0 ignore theirs. A path
  * with an escape could be any of these.
  */
-const KEY_IGNORED =
-  /^\/api\/(?:auth\/|cluster\/|admin\/payout-hold\/|room\/refill|fixtures\/?(?:\?|$))|^[^?]*%/;
+const KEY_IGNORED = /^\/api\/(?:auth\/|cluster\/|admin\/payout-hold\/|fixtures\/?(?:\?|$))|^[^?]*%/;
 const LONG_RUNNING =
   /^(?:POST \/api\/(?:fixtures|admin\/payments\/reconcile|cluster\/snapshot)|GET \/api\/cluster\/(?:backup|archive\/\d+))(?:\?|$)/;
 

@@ -530,6 +530,17 @@ const POINTS: Record<string, Case> = {
     ]),
 };
 
+const ROOM: Record<string, Case> = {
+  async "POST /api/room/refill"(s) {
+    const guest = await s.customer();
+    const bet = { gameId: (await s.game()).id, outcome: "opt1", stake: 1_000, odds: 1.9 };
+    return [
+      ["POST /api/room/refill", {}, guest],
+      ["POST /api/bets", bet, guest],
+    ];
+  },
+};
+
 const VERSIONS: Record<string, Case> = {
   "POST /api/cluster/version": async () => pair("POST /api/cluster/version", { version: 7 }, { version: 8 }),
 };
@@ -572,6 +583,11 @@ export const BOOKS = [
     name: "a game for points",
     options: { rules: { payments: "none", table: true, points: {} } },
     cases: POINTS,
+  },
+  {
+    name: "a room",
+    options: { isRoom: true, rules: { welcome: { ...GIFT, amount: 100 }, payments: "none", table: true } },
+    cases: ROOM,
   },
   { name: "an older book", options: { version: 6 }, cases: VERSIONS },
 ];

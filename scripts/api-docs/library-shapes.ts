@@ -5,13 +5,23 @@ import { join } from "node:path";
 import ts from "typescript";
 import { type Call, type Interface, type Ref, type Shape, Shapes, type Slot } from "../released/shape.ts";
 
-const LIBRARIES = ["betting-core", "client", "raft-store"];
+const ENTRIES = [
+  "betting-core",
+  "betting-core/file",
+  "betting-core/postgres",
+  "client",
+  "raft-store",
+  "raft-store/simulator",
+];
 const OF_PLATFORM = /\/node_modules\/(?:typescript|@types|undici-types)\//;
 const { TypeFlags: Flags, SymbolFlags } = ts;
 
 /** @param root the folder of a checkout */
 export function libraryShapes(root: string): Interface {
-  const entries = LIBRARIES.map((name) => join(root, "packages", name, "src/index.ts"));
+  const fileOf = (entry: string) => join(root, "packages", entry.replace(/\/|$/, "/src/"), "index.ts");
+  // The checkout of an older release lacks some entries.
+  const published = ENTRIES.filter((entry) => existsSync(fileOf(entry)));
+  const entries = published.map(fileOf);
   const { config } = ts.readConfigFile(join(root, "tsconfig.base.json"), (file) => ts.sys.readFile(file));
   const { options } = ts.parseJsonConfigFileContent(config, ts.sys, root);
   const typeRoots = [join(root, "node_modules/@types")];
@@ -29,7 +39,7 @@ export function libraryShapes(root: string): Interface {
     const module = checker.getSymbolAtLocation(program.getSourceFile(entry)!)!;
     for (const exported of checker.getExportsOfModule(module)) {
       const symbol = exported.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported;
-      const name = `${LIBRARIES[at]} ${exported.name}`;
+      const name = `${published[at]} ${exported.name}`;
       const comment = ts.displayPartsToString(symbol.getDocumentationComment(checker));
       if (symbol.flags & SymbolFlags.Type)
         names[name] = { ref: types.refOf(checker.getDeclaredTypeOfSymbol(symbol)), side: "named", comment };

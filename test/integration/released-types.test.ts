@@ -1,6 +1,6 @@
 // @module-tag compatibility
 // Programs that compile with a release still compile. The compiler reads all three libraries, which takes seconds.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -18,6 +18,12 @@ beforeAll(() => {
 
 test("no released name is gone, and no released type has narrowed or widened", () => {
   expect(breaksOfReleases("libraries", present)).toEqual([]);
+});
+
+test("the comparison covers every import that the package publishes", () => {
+  const manifest = readFileSync(new URL("../../package.json", import.meta.url), "utf8");
+  const covered = Object.keys(present.names).map((name) => `./${name.split(" ")[0]}`);
+  expect(new Set(covered)).toEqual(new Set(Object.keys(JSON.parse(manifest).exports)));
 });
 
 test("each type that is an open list says so in its comment", () => {

@@ -162,7 +162,7 @@ export class QuorumbookClient {
   ): Promise<Decision<Decided<Name>> & { readonly key: string }> {
     const { key = newKey(), goOn = () => true, shouldRetry = goOn } = options ?? {};
     const isSafe = (problem: Problem): boolean => !WITHOUT_KEY.test(route) || !leavesOutcomeOpen(problem);
-    let mayBeDone = false;
+    let mayBeDone = options?.mayHaveHappened === true;
     const decision = await this.#once(() => this.commands.call(route, request, key), {
       ...options,
       shouldRetry: (problem) => {

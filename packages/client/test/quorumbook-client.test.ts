@@ -119,3 +119,11 @@ test.each([
   await vi.runAllTimersAsync();
   expect([(await decision).type, left.length]).toEqual([type, 0]);
 });
+
+test("the refused removal of a member is undecided if the caller says that an earlier attempt got no response", async () => {
+  vi.stubGlobal("fetch", async () => refusal("not_found", 404)());
+  const client = new QuorumbookClient({ url: "http://book", key: `qbk_${"k".repeat(43)}` });
+  const request = { params: { id: "node4" } };
+  const decision = await client.write("DELETE /api/cluster/members/:id", request, { mayHaveHappened: true });
+  expect(decision.type).toBe("undecided");
+});

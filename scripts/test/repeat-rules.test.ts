@@ -80,5 +80,7 @@ it("after a lost response, the client retries every write of a node, and believe
   expect(namesOf((each) => retried.has(decisionOf(each).key))).toEqual(
     namesOf(({ path }) => !path.startsWith("/api/auth/")),
   );
-  expect(namesOf((each) => decisionOf(each).type === "undecided")).toEqual(namesOf(({ is }) => is === "unsafe"));
+  expect(namesOf((each) => decisionOf(each).type === "undecided")).toEqual(
+    namesOf(({ is }) => is === "unsafe"),
+  );
 });

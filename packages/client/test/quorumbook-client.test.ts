@@ -97,7 +97,9 @@ test("a write that takes no key is not repeated, and its outcome is reported as 
 
 const lost = () => new Response("", { status: 502 });
 const noConnection = (): Response => {
-  throw new TypeError("fetch failed", { cause: Object.assign(new Error("connect"), { code: "ECONNREFUSED" }) });
+  throw new TypeError("fetch failed", {
+    cause: Object.assign(new Error("connect"), { code: "ECONNREFUSED" }),
+  });
 };
 const refusal = (code: string, status: number) => () =>
   Response.json({ code }, { status, headers: { "content-type": "application/problem+json" } });
@@ -109,7 +111,11 @@ test.each([
   ["no connection and a success", "accepted", [noConnection, done]],
   ["a lost response and a refusal", "undecided", [lost, noConnection, refusal("not_found", 404)]],
   ["no connection and a refusal", "refused", [noConnection, refusal("not_found", 404)]],
-  ["an election and a refusal", "refused", [...Array(6).fill(refusal("no_leader", 503)), refusal("not_found", 404)]],
+  [
+    "an election and a refusal",
+    "refused",
+    [...Array(6).fill(refusal("no_leader", 503)), refusal("not_found", 404)],
+  ],
 ])("after %s, the removal of a member is %s", async (_, type, attempts) => {
   vi.useFakeTimers();
   const left: (() => Response)[] = [...attempts];

@@ -38,7 +38,10 @@ export const ROOM_ROUTES = {
     scopes: ["read"],
   },
   "POST /api/room/refill": {
-    repeat: { is: "harmless", because: "it refills only a guest who is broke, who may ask for that at any time" },
+    repeat: {
+      is: "harmless",
+      because: "it refills only a guest who is broke, who may ask for that at any time",
+    },
     summary: "Gives a room's guest who is broke some play money",
     description:
       "It clears any debt and adds 10.00, if the balance is below 5.00 and no bet is open. Otherwise it changes nothing.",

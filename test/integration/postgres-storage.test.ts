@@ -1,7 +1,6 @@
 // @module-tag slow
 // The rules of `postgresStorage`, one at a time, on a real PostgreSQL.
 import { execFile } from "node:child_process";
-import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { type BookStorage, checkBookStorage, openStoredBookmaker } from "@quorumbook/betting-core";
 import { postgresStorage } from "@quorumbook/betting-core/postgres";
@@ -301,7 +300,8 @@ describe.skipIf(!hasPostgres || findPgBouncer() === undefined)("on PostgreSQL", 
       await storage.append(1, new Uint8Array(8 << 20));
       relay.pauseMs = 1000;
       const reading = numbersIn(storage);
-      await sleep(18_000);
+      // That case begins later and waits out the whole timeout, so this load lasts longer than the timeout.
+      await lostResponse();
       relay.pauseMs = 0;
       expect(await reading).toEqual([1]);
     };
@@ -317,7 +317,6 @@ describe.skipIf(!hasPostgres || findPgBouncer() === undefined)("on PostgreSQL", 
       workingHolder(),
       exhaustedPool(),
       endedPool(),
-      lostResponse(),
       slowLoad(),
     ]);
     expect(warnings).toEqual([1, 2].map(() => expect.stringContaining("its connection was terminated")));

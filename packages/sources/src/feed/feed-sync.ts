@@ -231,11 +231,11 @@ export class FeedSync {
   }
 }
 
-/** A correction stays on the desk when the source drops its match. Overdue results come last: a notice counts them. */
 function isUsable({ start, hasUnknownSide }: Match): boolean {
   return start !== undefined && hasUnknownSide !== true;
 }
 
+/** A correction stays on the desk when the source drops its match. Overdue results come last: a notice counts them. */
 function newsOf(round: readonly Done[], last: Report | undefined): News {
   const listed = new Set(round.map(({ fixture }) => fixture?.id));
   const kept = (last?.proposals ?? []).filter(

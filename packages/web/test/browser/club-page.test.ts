@@ -225,8 +225,21 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
   await step("postponing takes two presses", async () => {
     await admin.goto("/admin/club");
     await press(rowOf(admin, "Liverpool"), "Postpone");
+    const shown = Promise.withResolvers<void>();
+    await admin.route(
+      "**/facts",
+      async (route) => {
+        const response = await route.fetch();
+        await shown.promise;
+        await route.fulfill({ response });
+      },
+      { times: 1 },
+    );
     await press(admin.getByRole("dialog"), "Postpone");
-    await rowOf(admin, "Liverpool").getByRole("button", { name: "Reschedule" }).waitFor();
+    await rowOf(admin, "Liverpool").getByRole("button", { name: "Reschedule" }).first().waitFor();
+    expect(await admin.getByRole("dialog").innerText(), "before the response").not.toContain("Reschedule");
+    shown.resolve();
+    await admin.getByRole("dialog").waitFor({ state: "hidden" });
     expect(await read(12)).toMatchObject({ state: "postponed" });
     const boxes = rowOf(admin, "Liverpool").getByRole("textbox");
     expect(await boxes.count()).toBe(0);

@@ -21,23 +21,25 @@ export function MatchActions(props: {
 }) {
   const { match, onChange, onEnterResult } = props;
   const { id, name, state, live } = match;
-  const [open, setOpen] = useState<"move" | "more" | "callOff" | "start">();
+  const [open, setOpen] = useState<"postpone" | "reschedule" | "more" | "callOff" | "start">();
   const close = (): void => setOpen(undefined);
   const readAgain = (): void => void offer.readFixture(id).then(onChange);
-  const isPostponed = state === "postponed";
+  const moveKind = state === "postponed" ? "reschedule" : "postpone";
+  // The stream may report the postponement before the response closes its dialog, which must keep its words.
+  const isPostponed = open === "reschedule";
   const moveText = isPostponed ? words.reschedule : words.postpone;
   const hintForPoints = isPostponed ? words.rescheduleHintForPoints : words.moveHintForPoints;
   return (
     <>
       {(state === "postponed" || (state === "scheduled" && !live)) && (
-        <button type="button" class="button small" onClick={() => setOpen("move")}>
-          {moveText}
+        <button type="button" class="button small" onClick={() => setOpen(moveKind)}>
+          {words[moveKind]}
         </button>
       )}
       <button type="button" class="icon-button" aria-label={words.more} onClick={() => setOpen("more")}>
         ⋯
       </button>
-      {open === "move" && (
+      {(open === "postpone" || open === "reschedule") && (
         <ActionDialog
           title={`${moveText} ${name}`}
           action={moveText}

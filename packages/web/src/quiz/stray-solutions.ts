@@ -15,19 +15,10 @@ const PATTERN_MIN = 3;
 
 /** Refuses each question whose solution would become an answer. A line that may well be an answer gets a note. */
 export function withoutStraySolutions(drafts: readonly Draft[], notes: Note[]): Draft[] {
-  const isCommon = (place: number): boolean =>
-    2 * drafts.filter((draft) => codeIn(draft, place) !== undefined).length > drafts.length;
-  const oddIn = (place: number) => drafts.filter((draft) => standsOut(draft, place));
-  const [above, below] = [oddIn(0), oddIn(-1)];
   // Polls often begin with "0" or "1", but always with the same.
   const isAbove =
-    isCommon(0) && above.length >= PATTERN_MIN && new Set(above.map((draft) => codeIn(draft, 0))).size > 1;
-  const unasked = below.filter((draft) => !mayAskFor(draft));
-  const isInAll = drafts.every((draft) => codeIn(draft, -1) !== undefined);
-  // One such line may be an honest third answer, but hardly a fourth.
-  const isBelow =
-    (isCommon(-1) && unasked.length > 1) ||
-    (isInAll && (below.length >= PATTERN_MIN || unasked.some(({ answers }) => answers.length > 3)));
+    holdsSolutions(drafts, 0) && new Set(drafts.flatMap((one) => codeIn(one, 0) ?? [])).size > 1;
+  const isBelow = holdsSolutions(drafts, -1);
   return drafts.map((draft) => {
     const place = isAbove ? 0 : -1;
     const code = codeIn(draft, place);
@@ -41,10 +32,22 @@ export function withoutStraySolutions(drafts: readonly Draft[], notes: Note[]): 
         line,
         `${advice(solution)} If it is an answer, give all answers letters, such as “A) ”.`,
       );
-    if (code !== undefined && unasked.includes(draft))
+    if (code !== undefined && standsOut(draft, place))
       notes.push({ line, note: `${advice(code)} Otherwise the room sees it as an answer.` });
     return draft;
   });
+}
+
+/** Whether most questions have a code in this place, and that cannot be put down to honest answers such as "2" or "C". */
+function holdsSolutions(drafts: readonly Draft[], place: number): boolean {
+  const coded = drafts.filter((draft) => codeIn(draft, place) !== undefined);
+  const odd = coded.filter((draft) => standsOut(draft, place));
+  // A poll may offer the same answers again and again.
+  const unasked = new Set(odd.flatMap((draft) => (mayAskFor(draft, place) ? [] : draft.answers.join())));
+  return (
+    2 * coded.length > drafts.length &&
+    (unasked.size >= PATTERN_MIN || odd.some((draft) => isWrittenApart(draft, place)))
+  );
 }
 
 /** The letter or position that a question without a solution has in this place, such as "b" for "(b)". */
@@ -73,8 +76,17 @@ function isUnderNumbers({ answers }: Draft): boolean {
     .every((answer, at) => numberOf(answer)?.number === at + 1 && numberOf(answer)?.text);
 }
 
-function mayAskFor(draft: Draft): boolean {
-  return (/\d/.test(codeIn(draft, -1) ?? "") ? ASKS_FOR_NUMBER : ASKS_FOR_LETTER).test(draft.question);
+function mayAskFor(draft: Draft, place: number): boolean {
+  return (/\d/.test(codeIn(draft, place) ?? "") ? ASKS_FOR_NUMBER : ASKS_FOR_LETTER).test(draft.question);
+}
+
+/** Nobody writes an answer as "(2)" or "b" next to "Rhine" and "Danube". */
+function isWrittenApart(draft: Draft, place: number): boolean {
+  return (
+    !mayAskFor(draft, place) &&
+    !/^[A-Z\d]+\.?$/.test(draft.answers.at(place)!) &&
+    draft.answers.toSpliced(place, 1).every((other) => /^[\p{Lu}\d]/u.test(other))
+  );
 }
 
 /** The answer that a last line such as "B) Danube", "(Danube)" or "The answer is Danube" repeats. */

@@ -17,6 +17,7 @@ test.each([
   [`${RIVER}\n${ANSWERS}\nCorrect - Danube`, 5, "“Answer: Danube”"],
   [`Pytanie\tPierwsza\tDruga\tPoprawna\n${RIVER}\tRhine\tDanube\tB\n${BIRD}\tEmu\tSwift\tA`, 1, "header"],
   [`${RIVER}\nB\n${ANSWERS}\n\n${METAL}\nB\nTin\nMercury\n\n${BIRD}\nA\nEmu\nSwift`, 2, "“Answer: B”"],
+  [`${RIVER}\n${ANSWERS}\nB\n\n${METAL}\nTin\nMercury\nB\n\n${BIRD}\nEmu\nSwift\nA`, 5, "“Answer: B”"],
   ...["|", "\t", " – ", "; ", " "].map(
     (between) =>
       [
@@ -70,6 +71,22 @@ test.each([
 ])("still reads the honest answers of %j", (text) => {
   const [question, ...answers] = text.replace("*", "").split("\n");
   expect(readQuestions(text)).toMatchObject([{ question, answers }]);
+});
+
+test.each([
+  ["What is Linux written in?\nRust\nJava\nGo\nC"],
+  ["What did Ken Thompson design?\nJava\nRust\nB", "Which seat?\nWindow\nAisle\nB"],
+  ["Linux", "Git", "SQLite"].map((name) => `What is ${name} written in?\nRust\nJava\nGo\nC`),
+  [
+    "How many moons has Mars?\nNone\nOne\n2",
+    "Which vitamin is thiamine?\nFolate\nBiotin\nB",
+    "How many pets have you?\nNone\nMany\n1",
+  ],
+  ["How many cars?\n0\nSome\nMany", "How many pets?\n1\nTwo\nMore", "How many keys?\n2\nFew\nLots"],
+])("still reads a list whose every question has an answer like a solution: %j", (...questions) => {
+  expect(readQuestions(questions.join("\n\n"))).toMatchObject(
+    questions.map((text) => ({ answers: text.split("\n").slice(1), correct: [] })),
+  );
 });
 
 test.each(["Side\tLeft\tRight\nRain?\tYes\tNo", "Best plan|Option A|Option B\nRain?|Yes|No"])(

@@ -10,7 +10,7 @@ export function Crest({
   round?: boolean;
   number?: number | undefined;
 }) {
-  const flag = round || number ? undefined : teamFlags.value?.get(bearer.name);
+  const flag = round || number ? undefined : teamFlags.value.get(bearer.name);
   if (flag !== undefined)
     return <i class="crest flag" aria-hidden="true" data-short={flag} data-long={flag} />;
   const { pattern, initial, code, field, trim, letters } = crestOf(bearer, number);

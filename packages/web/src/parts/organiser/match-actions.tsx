@@ -26,9 +26,9 @@ export function MatchActions(props: {
   const readAgain = (): void => void offer.readFixture(id).then(onChange);
   const moveKind = state === "postponed" ? "reschedule" : "postpone";
   // The stream may report the postponement before the response closes its dialog, which must keep its words.
-  const isPostponed = open === "reschedule";
-  const moveText = isPostponed ? words.reschedule : words.postpone;
-  const hintForPoints = isPostponed ? words.rescheduleHintForPoints : words.moveHintForPoints;
+  const isRescheduling = open === "reschedule";
+  const moveText = isRescheduling ? words.reschedule : words.postpone;
+  const hintForPoints = isRescheduling ? words.rescheduleHintForPoints : words.moveHintForPoints;
   return (
     <>
       {(state === "postponed" || (state === "scheduled" && !live)) && (
@@ -51,8 +51,8 @@ export function MatchActions(props: {
         >
           <TimeInput
             name="startsAt"
-            label={isPostponed ? words.newStart : words.newStartIfKnown}
-            required={isPostponed}
+            label={isRescheduling ? words.newStart : words.newStartIfKnown}
+            required={isRescheduling}
           />
         </ActionDialog>
       )}

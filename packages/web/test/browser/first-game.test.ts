@@ -81,8 +81,7 @@ async function look(name: string, page: Page): Promise<void> {
     );
   }
   expect.soft(await violations(page), name).toEqual([]);
-  // The desk's ticker shortens any username, including those of simulated customers.
-  expect.soft(await illegibleTexts(page, /^(?:demo\.[\da-f]{6}|bettor-[\d-]+)$/), name).toEqual([]);
+  expect.soft(await illegibleTexts(page), name).toEqual([]);
   expect
     .soft(await page.evaluate(() => document.documentElement.scrollWidth), name)
     .toBeLessThanOrEqual(page.viewportSize()!.width);

@@ -35,6 +35,17 @@ test("the desk has 12 matches and 11 bets in sight", async () => {
   await expect.poll(() => countInSight(desk, ".ticker li")).toBeGreaterThanOrEqual(11);
 });
 
+test("the ticker names a match as briefly as the desk's rows do", async () => {
+  await suite.admin.goto("/admin");
+  const names = () =>
+    suite.admin
+      .locator(".ticker small[title]:has(a)")
+      .evaluateAll((all) => all.map((one) => [one.getAttribute("title")!, one.textContent] as const));
+  await expect
+    .poll(async () => (await names()).some(([full, shown]) => shown.length < full.length))
+    .toBe(true);
+});
+
 test("9 matches are in sight under the strip of a phone, and 13 on a desktop", async () => {
   const inSight = () => countInSight(guest, ".match-line, .featured > li");
   await visit(PHONE);
@@ -44,6 +55,15 @@ test("9 matches are in sight under the strip of a phone, and 13 on a desktop", a
   await expect.poll(() => countInSight(guest, ".demo-counts > div")).toBe(4);
   await guest.setViewportSize(DESKTOP.viewport);
   await expect.poll(inSight).toBeGreaterThanOrEqual(13);
+});
+
+test("the strip's title takes one line on a phone that shows the link below it", async () => {
+  await visit(PHONE);
+  const title = guest.getByRole("heading", { name: "Try to break it." });
+  for (const width of [375, 390, 412]) {
+    await guest.setViewportSize({ width, height: 740 });
+    expect((await title.boundingBox())?.height, `${width} px`).toBeLessThan(25);
+  }
 });
 
 test("no text of the first screen is clipped or overlaps, even with six-digit counts", async () => {

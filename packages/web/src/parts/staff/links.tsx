@@ -1,6 +1,7 @@
 // Links to customers, games and matches by id.
 import type { RouteName } from "@quorumbook/client";
 import { useEffect } from "preact/hooks";
+import { withShortNames } from "../../matches/play.ts";
 import { commands, fixtures, games, offer } from "../../page/client.ts";
 import { may } from "../../page/may.ts";
 import { isRoom } from "../../page/site.ts";
@@ -45,8 +46,11 @@ export function paymentsPath(userId: string): string {
   return `/admin/payments/${encodeURIComponent(userId)}`;
 }
 
-export function GameLink({ id }: { id: number }) {
-  const name = games.find(id)?.peek().question;
+/** @param isShort uses the teams' short names */
+export function GameLink({ id, isShort = false }: { id: number; isShort?: boolean }) {
+  const game = games.find(id)?.peek();
+  const name =
+    game && isShort ? withShortNames(game.question, fixtures.peek(game.fixtureId)) : game?.question;
   useEffect(() => {
     if (name === undefined) void offer.readGame(id);
   }, [id]);

@@ -79,10 +79,7 @@ function index(pixels: Buffer, channels: number): { readonly palette: Buffer; re
     colours[at] = colour;
     counts.set(colour, (counts.get(colour) ?? 0) + 1);
   }
-  const commonest = [...counts]
-    .sort(([, a], [, b]) => b - a)
-    .slice(0, COLOURS_MAX)
-    .map(([colour]) => colour);
+  const commonest = paletteOf([...counts].sort(([, a], [, b]) => b - a).map(([colour]) => colour));
   const placeOf = new Map(commonest.map((colour, place) => [colour, place]));
   const places = Buffer.alloc(count);
   for (let at = 0; at < count; at += 1) {
@@ -98,6 +95,13 @@ function index(pixels: Buffer, channels: number): { readonly palette: Buffer; re
     commonest.flatMap((colour) => [colour >> 16, (colour >> 8) & 255, colour & 255]),
   );
   return { palette, places };
+}
+
+/** The commonest colours, and one of each range of similar colours, so that a small flag keeps its own. */
+function paletteOf(byCount: readonly number[]): number[] {
+  const ranges = Map.groupBy(byCount, (colour) => colour & 0xe0e0e0);
+  const firsts = Array.from(ranges.values(), ([first = 0]) => first);
+  return [...new Set([...byCount.slice(0, COLOURS_MAX / 2), ...firsts, ...byCount])].slice(0, COLOURS_MAX);
 }
 
 function nearest(colours: readonly number[], wanted: number): number {

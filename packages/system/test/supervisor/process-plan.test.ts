@@ -40,8 +40,8 @@ it.each([
   });
   onTestFinished(() => folder.release());
   const plan = planProcesses(settings, folder.marker, portsFrom(settings.port), programs, env);
-  const sizes = [...plan.nodes, plan.gateway, plan.auth].map(({ args }) =>
-    args.filter((arg) => arg.includes("semi-space")),
+  const sizes = [...plan.nodes, plan.gateway, plan.auth].map((spec) =>
+    spec?.args.filter((arg) => arg.includes("semi-space")),
   );
   expect(sizes).toEqual([flags, flags, flags, flags, flags]);
 });

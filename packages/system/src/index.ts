@@ -6,6 +6,7 @@ export { ManagedProcess } from "./processes/managed-process.ts";
 export { leaderOf, type NodeStatus, readNodeStatuses } from "./control/node-status.ts";
 export { allPorts, HOST, portIsFree, portsFrom } from "./config/ports.ts";
 export { isSystemError } from "./processes/process-identity.ts";
+export { youngGenerationFlags } from "./processes/young-generation.ts";
 export { OPERATOR_RULES, RECOMMENDED } from "./config/recommended.ts";
 export { readDataDir } from "./config/settings.ts";
 export type { NodeReport } from "./supervisor/supervisor.ts";

@@ -88,6 +88,7 @@ const boundaries: readonly Boundary[] = [
       exactly(
         "@quorumbook/server-kit",
         "@quorumbook/server-kit/problem",
+        "@quorumbook/server-kit/repeat",
         "@quorumbook/server-kit/text",
       )(one) ||
       builtIn(one) ||

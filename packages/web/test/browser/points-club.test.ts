@@ -255,6 +255,7 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
     await admin.goto("/admin/club#settings");
     await press(admin, "Ask a question");
     await admin.getByRole("combobox", { name: "Competition" }).selectOption(MATCHES[0]!.competition);
+    await admin.getByRole("dialog").locator("summary").click();
     await admin.getByRole("combobox", { name: "Ashby" }).waitFor();
     await confirm(admin, "Ask a question");
     await admin.getByRole("link", { name: "Who will win the league?" }).click();
@@ -344,6 +345,8 @@ test("the organiser runs a match without odds, which is played before it has a n
     const [first, second] = [typedTime(-3), typedTime(-4)];
     await admin.getByRole("link", { name: "Edit result or start" }).click();
     const row = admin.getByRole("listitem", { name: "Hexley – Irwell" });
+    await row.getByRole("button", { name: "More actions" }).click();
+    await press(admin, "It was played: enter the result");
     for (const team of ["Hexley", "Irwell"]) await row.getByLabel(`${team} score`).fill("1");
     await row.getByLabel("Match started at").fill(first);
     await press(admin, "Save");

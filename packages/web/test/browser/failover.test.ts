@@ -23,8 +23,7 @@ test("the book serves the laboratory, and no other page loads any of it", async 
   const asked: string[] = [];
   admin.on("request", (request) => asked.push(new URL(request.url()).pathname));
   await admin.goto("/cluster");
-  for (const name of ["See how it works", "in the laboratory"])
-    expect(await admin.getByRole("link", { name }).getAttribute("href")).toBe("/lab/");
+  expect(await admin.getByRole("link", { name: "in the laboratory" }).getAttribute("href")).toBe("/lab/");
   expect(asked.filter((path) => path.startsWith("/lab"))).toEqual([]);
   const visitor = await suite.open("/lab#story=repeat");
   await visitor.getByRole("heading", { name: "A retry counts once" }).waitFor();

@@ -46,6 +46,11 @@ test("the ticker names a match as briefly as the desk's rows do", async () => {
     .toBe(true);
 });
 
+test("the strip links to the laboratory", async () => {
+  await visit();
+  expect(await guest.getByRole("link", { name: "See how it works" }).getAttribute("href")).toBe("/lab/");
+});
+
 test("9 matches are in sight under the strip of a phone, and 13 on a desktop", async () => {
   const inSight = () => countInSight(guest, ".match-line, .featured > li");
   await visit(PHONE);

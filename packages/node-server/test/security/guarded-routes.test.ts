@@ -83,8 +83,21 @@ it.each([...ACTIONS, "payments" as const])(
       });
       expect([answer.status, await balance()]).toEqual([200, before + 250]);
     }
-    await new MatchDay(node).pass(50 * HOUR);
-    expectProblem(await node.post(path, body, { as: "admin", key }), 409, "already_done");
+    const retry = () => node.post(path, body, { as: "admin", key });
+    await new MatchDay(node).pass(23 * HOUR);
+    expectProblem(await retry(), 409, "already_done");
+
+    await new MatchDay(node).pass(27 * HOUR);
+    const late = await retry();
+    if (node.node.services.machine.book.archive.segments.length === 0) {
+      expectProblem(late, 409, "already_done");
+    } else {
+      // The guard does not read the archive, but the book does.
+      expectProblem(late, 403, "second_person_required");
+      const approval = { "book-approval": String(late.body["approval"]) };
+      const again = await node.post(path, body, { as: "bob", role: "admin", headers: approval });
+      expect(again.status).toBe(200);
+    }
     expect(await balance()).toBe(before + 250);
   },
 );

@@ -16,9 +16,11 @@ export async function followInstall(machine: Machine): Promise<void> {
     "quorumbook service",
     "npm test",
     "npm start",
-    "npm start",
     "npm test",
     "npm start",
+    "npm start",
+    "npm pack",
+    "npm test",
   );
   page.end();
 }

@@ -103,10 +103,11 @@ describe("a replicated book", { timeout: 120_000 }, () => {
     const [{ open, stores, folder }, warnings] = [await newCluster(), collectWarnings()];
     const [book] = await Promise.all([0, 1, 2].map((at) => open(at, {}, { begin: "all" })));
     await book!.deposit(DEPOSIT);
-    await Promise.all(stores.map((store) => store.close()));
+    await Promise.all(stores.splice(0).map((store) => store.close()));
     for (const at of [1, 2]) rmSync(join(folder, `${at}`), { recursive: true });
 
     const openings = Promise.allSettled([0, 1, 2].map((at) => open(at, {}, { begin: "all" })));
+    await expect.poll(() => Object.keys(stores)).toHaveLength(3);
     await expect.poll(() => warnings.join("\n")).toMatch(/raft-store n[12]: .*data directory/);
     await expect(stores[1]!.readBarrier({ timeoutMs: 3000 })).rejects.toMatchObject({ retry: "safe" });
     expect(stores[1]!.status().waitsFor).toEqual(["n0"]);

@@ -10,6 +10,9 @@ source "$checkout/.ci/programs.sh"
 work=$(mktemp -d)
 trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf "$work"' EXIT
 
+# .ci/run leaves out the test files that have passed in this step, but each toolchain must run them itself.
+unset PASSED_FILES
+
 # A toolchain may have its own global settings, so it would miss this machine's registry.
 export npm_config_globalconfig=$(npm config get globalconfig) npm_config_update_notifier=false
 export npm_config_audit=false npm_config_fund=false

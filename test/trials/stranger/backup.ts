@@ -46,6 +46,7 @@ export async function followBackup(machine: Machine): Promise<void> {
   await machine.run(page.next("accept-store"));
 
   await machine.run(page.next("install -d"));
+  await machine.finish(await admin.confirm(machine.launch(page.next("quorumbook login"))));
   await machine.run(page.next("mkdir"));
   await machine.run(page.next("quorumbook backup"));
   assert.match(await machine.run(page.next("quorumbook verify")), /^sound: /m);

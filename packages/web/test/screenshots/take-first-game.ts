@@ -23,6 +23,10 @@ export async function takeFirstGame(browser: Browser, take: Take): Promise<void>
     await press("Kill the leader");
     await page.locator(".gap-label").waitFor();
     await page.locator(".entry.missed").nth(3).waitFor();
+    // The game's count follows the strip's, and a difference would look like missing bets.
+    await waitFor("both counts agree", async () =>
+      page.getByText(`${await bets.textContent()} bets`, { exact: true }).isVisible(),
+    );
     await take(page, "first-game");
     await page.close();
   } finally {

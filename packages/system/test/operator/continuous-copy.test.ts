@@ -31,10 +31,14 @@ const OPEN_BOOK = {
   refuseUnsafePricing: false,
 } as never;
 
-function accountsOf(...ids: number[]): Buffer {
-  const lines = [{ format: 1, at: 0 }, { table: "users", columns: ["id"] }, ...ids.map((id) => [id])];
-  return gzipSync(lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
+const gzipped = (...lines: object[]) => gzipSync(lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
+
+/** @param upTo the last batch of the journal that the copy has */
+function journaledAccountsOf(at: number, upTo: number | undefined, ...ids: number[]): Buffer {
+  return gzipped({ format: 1, at, upTo }, { table: "users", columns: ["id"] }, ...ids.map((id) => [id]));
 }
+
+const accountsOf = (...ids: number[]) => journaledAccountsOf(0, undefined, ...ids);
 
 async function newPlace() {
   const folder = await mkdtemp(join(tmpdir(), "quorumbook-copy-"));
@@ -68,6 +72,18 @@ async function newBackup() {
     if (bytes.toString() === DAMAGED) throw new CommandError(`${name} is damaged`, exitCodes.damaged);
     yield bytes;
   }
+  /** Each batch adds the user with its number. */
+  function putChanges(at: number, after: number[], upTo: number) {
+    const ids = [...after.slice(1), upTo];
+    const users = {
+      table: "users",
+      key: "id",
+      keys: ids.map(String),
+      columns: ["id"],
+      rows: ids.map((id) => [id]),
+    };
+    return put(copy.accountChangesName(at, upTo), gzipped({ changes: 1, at, after, upTo }, users));
+  }
   /** Each entry has no command, and its index as its time, plus `lateMs`. */
   async function putEntries(first: number, last: number, lateMs = 0) {
     const bytes = Buffer.alloc(9 + 13 * (last - first + 1));
@@ -78,7 +94,7 @@ async function newBackup() {
   }
   const said: string[] = [];
   const reader = new ContinuousCopy(copy, open, archive, (line) => said.push(line));
-  return { copy, put, putEntries, snapshots, reader, said };
+  return { copy, put, putChanges, putEntries, snapshots, reader, said };
 }
 
 test("a snapshot that was damaged on the leader's disk gives way to the one before it", async () => {
@@ -189,31 +205,43 @@ test("an emptied copy of the accounts is restored only on request, and its backu
   expect(await verdict(reader, 60)).toEqual(["incomplete", 3]);
 });
 
+test("a copy from before the first user is not emptied, because its changes have the users", async () => {
+  const { copy, put, putChanges, reader } = await newBackup();
+  const users = async (target = {}) => [
+    ...(await checkAccounts((await reader.stateAt(target)).accounts!())).userIds,
+  ];
+  await put(copy.accountsName(50), journaledAccountsOf(50, 6));
+  await putChanges(51, [6], 7);
+  await putChanges(52, [7], 8);
+  expect(await users()).toEqual(["7", "8"]);
+  expect([...(await checkAccounts((await reader.accountsAt())!())).userIds]).toEqual(["7", "8"]);
+  expect(await verdict(reader, 60)).toEqual(["sound", 0]);
+  // It also stands in for a later copy that is damaged.
+  await put(copy.accountsName(60), DAMAGED);
+  expect(await users()).toEqual(["7", "8"]);
+  await put(copy.accountChangesName(51, 7), DAMAGED);
+  await expect(users()).rejects.toThrow(/51-7.age is damaged.*--accept-gaps/);
+  expect(await users({ acceptGaps: true })).toEqual([]);
+});
+
+test("a hole after an emptied copy does not stop the restore of the copy before it", async () => {
+  const { copy, put, putChanges, reader } = await newBackup();
+  await put(copy.accountsName(60), journaledAccountsOf(60, 1_000, 1_000));
+  await putChanges(61, [1_000], 1_001);
+  await putChanges(63, [1_002], 1_003);
+  expect([...(await checkAccounts((await reader.stateAt({})).accounts!())).userIds]).toEqual(["7"]);
+  expect(await verdict(reader, 60)).toEqual(["incomplete", 3]);
+});
+
 test("the accounts are their whole copy and its changes, and a hole among those is never passed over silently", async () => {
-  const { copy, put, reader } = await newBackup();
-  const gzipped = (...lines: object[]) => gzipSync(lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
-  /** Each batch adds the user with its number. */
-  const putChanges = (at: number, after: number[], upTo: number) => {
-    const ids = [...after.slice(1), upTo];
-    const users = {
-      table: "users",
-      key: "id",
-      keys: ids.map(String),
-      columns: ["id"],
-      rows: ids.map((id) => [id]),
-    };
-    return put(copy.accountChangesName(at, upTo), gzipped({ changes: 1, at, after, upTo }, users));
-  };
+  const { copy, put, putChanges, reader } = await newBackup();
   const users = async (target = {}) => [
     ...(await checkAccounts((await reader.accountsAt(target))!())).userIds,
   ];
   await putChanges(61, [10], 11);
   // The copy of a released auth-server names no batch, so nothing continues it.
   expect(await users()).toEqual(["7"]);
-  await put(
-    copy.accountsName(60),
-    gzipped({ format: 1, at: 60, upTo: 10 }, { table: "users", columns: ["id"] }, [7]),
-  );
+  await put(copy.accountsName(60), journaledAccountsOf(60, 10, 7));
   await putChanges(63, [12], 13);
   await expect(users()).rejects.toThrow(/changes before .*63-13.age are missing.*--accept-gaps/);
   expect(await users({ acceptGaps: true })).toEqual(["7", "11"]);

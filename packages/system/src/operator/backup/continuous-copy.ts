@@ -40,6 +40,13 @@ interface Loaded {
   readonly damage?: string;
 }
 
+/** A whole copy of the accounts, with the changes that follow it. */
+interface Continued {
+  readonly read: () => AsyncIterable<Uint8Array>;
+  /** Why later changes cannot be used, if there are any. */
+  readonly gap?: string | undefined;
+}
+
 /** Objects that are downloaded ahead of the one that is applied. */
 const AHEAD = 16;
 const PROGRESS_MS = 2_000;
@@ -123,27 +130,34 @@ export class ContinuousCopy {
   /** Finds the newest copy that is whole. Release 0.2.0 also stored emptied ones, which count only if asked for, or alone. */
   async #accounts(target: Target, firstCustomer: string | undefined) {
     const time = target.accountsTime;
-    let emptied: Restorable["accounts"];
+    let emptied: Continued | undefined;
     for (const whole of (await this.#copy.accounts()).toReversed()) {
       const { name, at } = whole;
       const copied = at > (time ?? at) ? undefined : await this.#check(name);
       if (copied === undefined) continue;
-      if (time !== undefined || !haveLost(copied, firstCustomer))
-        return {
-          accounts: await this.#withChanges(whole, copied, target),
-          isEmptied: emptied !== undefined,
-        };
+      const continued = await this.#withChanges(whole, copied, target);
+      // A new book's first copy can precede its first user, who is then among the changes.
+      const isLost =
+        time === undefined &&
+        haveLost(copied, firstCustomer) &&
+        haveLost(await checkAccounts(continued.read()), firstCustomer);
+      if (!isLost) return { accounts: this.#accept(continued, target), isEmptied: emptied !== undefined };
       if (emptied === undefined)
         this.#progress(`${name} lacks the book's customers; trying the copies before it`);
-      emptied ??= () => this.#read(name);
+      emptied ??= continued;
     }
-    return { accounts: emptied, isEmptied: emptied !== undefined };
+    return { accounts: emptied && this.#accept(emptied, target), isEmptied: emptied !== undefined };
+  }
+
+  #accept({ read, gap }: Continued, target: Target): Continued["read"] {
+    if (gap !== undefined) this.#giveUp(gap, "discard their later changes", target);
+    return read;
   }
 
   /** A later object may fill a hole, because leaders overlap. What stays behind one cannot be used. */
-  async #withChanges(whole: StoredAccounts, { upTo }: CopiedAccounts, target: Target) {
+  async #withChanges(whole: StoredAccounts, { upTo }: CopiedAccounts, target: Target): Promise<Continued> {
     const read = () => this.#read(whole.name);
-    if (upTo === undefined) return read;
+    if (upTo === undefined) return { read };
     const accounts = new ChangedAccounts(read, upTo);
     let [hole, wholeUntil] = [undefined as string | undefined, whole.at];
     for await (const { name, at, changes } of this.#changesAfter(whole, target)) {
@@ -153,11 +167,10 @@ export class ContinuousCopy {
       if (typeof changes === "string") hole ??= changes;
       this.#reportNowAndThen(`read the changes of the accounts up to ${new Date(at).toISOString()} …`);
     }
-    if (hole !== undefined) {
-      const why = `${hole}. The accounts are complete up to ${new Date(wholeUntil).toISOString()}`;
-      this.#giveUp(why, "discard their later changes", target);
-    }
-    return () => accounts.copy();
+    return {
+      read: () => accounts.copy(),
+      gap: hole && `${hole}. The accounts are complete up to ${new Date(wholeUntil).toISOString()}`,
+    };
   }
 
   /** For a damaged object, it gives the reason. */

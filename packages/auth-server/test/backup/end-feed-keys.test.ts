@@ -1,3 +1,4 @@
+// @module-tag feature
 // After a restore, the feeds' old keys end, and their next key needs an admin to act for.
 import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
 import { newFolder } from "@quorumbook/test-support";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // A serverless function is frozen as soon as its call returns, so nothing of the storage may be under way by then.
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, test, vi } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag feature
 // The pages and the `status` of the lists, against the whole list.
 import { expect, test } from "vitest";
 import { type Bookmaker, openStoredBookmaker } from "../../src/index.ts";

@@ -1,3 +1,4 @@
+// @module-tag feature
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { newFolder } from "@quorumbook/test-support";

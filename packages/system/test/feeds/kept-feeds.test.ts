@@ -1,3 +1,4 @@
+// @module-tag feature
 import { writeFileSync } from "node:fs";
 import { type FeedsOrders, Jobs } from "@quorumbook/server-kit";
 import { newFolder } from "@quorumbook/test-support";

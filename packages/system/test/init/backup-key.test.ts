@@ -1,3 +1,4 @@
+// @module-tag feature
 import {
   existsSync,
   mkdirSync,

@@ -33,14 +33,24 @@ export function giveMemoryBack(): void {
     before = now;
     if (utilization > (collect === undefined ? FIRST_QUIET_SHARE : QUIET_SHARE)) return;
     if (performance.now() - collectedAt < PAUSE_MS) return;
-    const bytes = process.memoryUsage.rss();
+    const bytes = residentBytes();
+    if (bytes === undefined) return;
     restingBytes = Math.min(restingBytes, bytes);
     if (bytes < restingBytes + GROWN_BYTES || getHeapStatistics().used_heap_size > HEAP_BYTES_MAX) return;
     collect ??= collector();
     collect({ type: "major", execution: "sync", flavor: "last-resort" });
-    restingBytes = process.memoryUsage.rss();
+    restingBytes = residentBytes() ?? bytes;
     collectedAt = performance.now();
   }, LOOK_EVERY_MS).unref();
+}
+
+/** On Linux this opens a file, which fails while clients hold all of the process's descriptors. */
+function residentBytes(): number | undefined {
+  try {
+    return process.memoryUsage.rss();
+  } catch {
+    return undefined;
+  }
 }
 
 function collector(): Collect {

@@ -3,6 +3,7 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect } from "vitest";
 import { BLANK, type Watched, launchChromium, openPage, PASSWORD, signIn } from "./browser.ts";
+import { describePage } from "./describe-page.ts";
 import { type Call, callAs } from "./rest.ts";
 import { type System, type SystemOptions, startSystem } from "./system.ts";
 
@@ -50,7 +51,10 @@ export function startSuite(systemOptions: SystemOptions = {}): Suite {
       throw error;
     }
   });
-  afterEach(async () => {
+  afterEach(async ({ task }) => {
+    if (task.result?.state === "fail")
+      for (const { page } of watched)
+        if (!page.isClosed() && !page.url().endsWith(BLANK)) process.stderr.write(await describePage(page));
     const faults = watched.flatMap((one) => one.faults.splice(0));
     const others = watched.splice(1);
     await Promise.all(others.map(({ page }) => page.context().close()));

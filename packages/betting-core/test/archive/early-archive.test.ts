@@ -7,7 +7,7 @@ import { checkBook } from "../../src/index.ts";
 import { command, reason } from "../contract/desk.ts";
 import { ALICE, DAY, HOUR } from "../fixtures.ts";
 import { market } from "../contract/desk.ts";
-import { multiple, numberedMatch, payAll, place } from "../multiples/multiples-desk.ts";
+import { type Choice, multiple, numberedMatch, orderOf, payAll, place } from "../multiples/multiples-desk.ts";
 import { Early, LARGE, timeOn } from "./early-desk.ts";
 
 test.each([
@@ -57,6 +57,33 @@ test("a result that is corrected after a week reaches every bet, and a repeated 
   expect(multiple(desk, double).payout).toBe(3_610);
   expect(early.account.balance).toBe(100_000 + 900 + 2_610);
   checkBook(desk.book);
+});
+
+test.each([
+  ["the first", 0],
+  ["the last", DAY - 1],
+])("retries of a multiple from %s moment of a day read no file while their keys last", (_, ms) => {
+  const early = new Early();
+  const { desk } = early;
+  desk.now = timeOn(2) + ms;
+  const legs: Choice[] = [
+    [1, 1],
+    [2, 1],
+  ];
+  const sale = { actor: "alice", multipleId: 1, price: 1, accept: "any", key: "sale" };
+  const requests = [
+    command("placeMultiple", orderOf(desk, 1_000, legs, { key: "double" })),
+    command("cashOutMultiple", sale),
+  ];
+  const outcomes = requests.map((request) => desk.apply(request).outcome);
+  expect(outcomes).toMatchObject([{ status: "accepted" }, { status: "accepted" }]);
+  // Memory keeps the balance of an account's newest archived row, so these must not be her newest.
+  desk.accept("deposit", { actor: "alice", amount: 1 });
+
+  early.goTo(3, 0, ms - 1);
+  expect(requests.map((request) => desk.apply(request))).toMatchObject(
+    outcomes.map((outcome) => ({ outcome, replayed: true })),
+  );
 });
 
 test("a multiple keeps its 30 days, and the plan does not change in the hour in which it becomes final", () => {

@@ -88,6 +88,7 @@ run_step() {
   { time { (eval "$command") >"$work/$name.log" 2>&1; }; } 2>"$work/$name.time" || code=$?
   # A test that did not run is as bad as one that failed, and no stall explains it.
   if grep -q '^skipped: ' "$work/$name.log"; then code=2; fi
+  if grep -q '^not checked: ' "$work/$name.log"; then result=UNCHECKED; fi
   if ((code != 0)); then result=FAILED; fi
   if ((code == 1)); then touch "$work/$name.may-repeat"; fi
   read -r wall user system < <(tail -n 1 "$work/$name.time")
@@ -159,7 +160,7 @@ repeat_if_allowed() {
 
 # Prints the errors that a step has named. If it has named none, its last words have to do.
 say_why() {
-  grep -E -m10 '^(no second try|first error|skipped): ' "$work/$1.log" || grep -v '^ *at ' "$work/$1.log" | tail -n 12
+  grep -E -m10 '^(no second try|first error|skipped|not checked): ' "$work/$1.log" || grep -v '^ *at ' "$work/$1.log" | tail -n 12
 }
 
 # Prints the table of steps and the count of tests, and exits. A step's CPU time lacks the processes whose parents were
@@ -170,9 +171,9 @@ finish() {
     { name[NR] = $1; result[NR] = $2; wall[NR] = $3; cpu[NR] = $4; all += $4 }
     function share(part, total) { return total > 0 ? 100 * part / total : 0 }
     END {
-      printf "%-22s %-8s %7s %7s %7s %7s\n", "step", "result", "wall s", "of run", "CPU s", "of CPU"
+      printf "%-22s %-9s %7s %7s %7s %7s\n", "step", "result", "wall s", "of run", "CPU s", "of CPU"
       for (n = 1; n <= NR; n++)
-        printf "%-22s %-8s %7d %5.0f %% %7d %5.0f %%\n", name[n], result[n], wall[n], share(wall[n], whole), cpu[n], share(cpu[n], all)
+        printf "%-22s %-9s %7d %5.0f %% %7d %5.0f %%\n", name[n], result[n], wall[n], share(wall[n], whole), cpu[n], share(cpu[n], all)
       split(cores, at); busy = at[3] - at[1]; idle = at[4] - at[2]
       printf "The run took %.1f minutes. The cores were busy for %d s (%.0f %%), of which the steps account for %d s.\n", whole / 60, busy, share(busy, busy + idle), all
     }'

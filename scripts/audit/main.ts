@@ -13,9 +13,8 @@ await runCommand("audit", async () => {
   const { stdout } = runScript("npm", ["audit", "--omit=dev", "--json"], { cwd: projectRoot });
   const { statusCode = "no answer", vulnerabilities } = JSON.parse(String(stdout)) as Answer;
   if (vulnerabilities === undefined) {
-    say(
-      `Advisories are NOT CHECKED: the registry gives no audit (${statusCode}). Run npm audit where it does.`,
-    );
+    // .ci/run shows a step with such a line as UNCHECKED.
+    say(`not checked: the registry gives no advisories (${statusCode}). Run .ci/run audit where it does.`);
     return exitCodes.ok;
   }
   const found = Object.entries(vulnerabilities).map(([name, { severity }]) => `${name} (${severity})`);

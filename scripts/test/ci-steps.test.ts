@@ -63,6 +63,17 @@ test.each([
   expect(runSteps(lists)).toMatchObject({ status: 1, begun: ["shaky"] });
 });
 
+test("a step that could not check is not called ok, and hides no failure", () => {
+  const words = "echo not checked: no advisories";
+  const { status, stdout, summary } = runSteps({ systems: [`audit  ${words}`] });
+  expect([status, summary]).toEqual([
+    0,
+    ["UNCHECKED: audit", "  not checked: no advisories", "0 passed, 0 failed"],
+  ]);
+  expect(stdout).not.toMatch(/\bok\b/);
+  expect(runSteps({ systems: [`audit  ${words}; exit 3`] })).toMatchObject({ status: 1 });
+});
+
 function newCheckout() {
   const checkout = newFolder("checkout");
   const sh = (script: string) => execFileSync("bash", ["-c", script], { cwd: checkout, stdio: "pipe" });
@@ -83,6 +94,12 @@ test("--all resumes with the steps that have not passed on this commit, and noth
   for (const words of [[], ["--all"]]) expect(runSteps(lists, ...words).begun).toHaveLength(3);
   commit();
   expect(runSteps(lists, "--all", "--resume").begun).toHaveLength(3);
+});
+
+test("--all resumes with a step that could not check", () => {
+  const lists = { checkout: newCheckout().checkout, alone: ["a true", "audit  echo not checked: offline"] };
+  runSteps(lists, "--all");
+  expect(runSteps(lists, "--all", "--resume").begun).toEqual(["audit"]);
 });
 
 test("only a run of steps changes the records", () => {

@@ -10,11 +10,13 @@ interface Answer {
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 await runCommand("audit", async () => {
-  const { stdout } = runScript("npm", ["audit", "--omit=dev", "--json"], { cwd: projectRoot });
-  const { statusCode = "no answer", vulnerabilities } = JSON.parse(String(stdout)) as Answer;
+  // In offline mode, npm asks nobody and reports no advisory.
+  const words = ["audit", "--omit=dev", "--offline=false", "--json"];
+  const { stdout } = runScript("npm", words, { cwd: projectRoot });
+  const { statusCode = "no valid response", vulnerabilities } = JSON.parse(String(stdout)) as Answer;
   if (vulnerabilities === undefined) {
     // .ci/run shows a step with such a line as UNCHECKED.
-    say(`not checked: the registry gives no advisories (${statusCode}). Run .ci/run audit where it does.`);
+    say(`not checked: the registry does not answer npm audit (${statusCode}). Use one that does.`);
     return exitCodes.ok;
   }
   const found = Object.entries(vulnerabilities).map(([name, { severity }]) => `${name} (${severity})`);

@@ -64,11 +64,11 @@ test.each([
 });
 
 test("a step that could not check is not called ok, and hides no failure", () => {
-  const words = "echo not checked: no advisories";
+  const words = "echo not checked: no registry";
   const { status, stdout, summary } = runSteps({ systems: [`audit  ${words}`] });
   expect([status, summary]).toEqual([
     0,
-    ["UNCHECKED: audit", "  not checked: no advisories", "0 passed, 0 failed"],
+    ["UNCHECKED: audit", "  not checked: no registry", "0 passed, 0 failed"],
   ]);
   expect(stdout).not.toMatch(/\bok\b/);
   expect(runSteps({ systems: [`audit  ${words}; exit 3`] })).toMatchObject({ status: 1 });

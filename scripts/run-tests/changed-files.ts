@@ -38,6 +38,7 @@ export const READERS: Readonly<Record<string, readonly string[]>> = {
     "packages/raft-store/src/platform/**",
     ...sourcesOf("web"),
   ],
+  "scripts/test/audit.test.ts": ["scripts/audit/**"],
   "scripts/test/ci-steps.test.ts": ["{.ci,.github}/**"],
   "scripts/test/library-examples.test.ts": ["examples/**", ...sourcesOf("betting-core")],
   "scripts/test/library-samples.test.ts": [

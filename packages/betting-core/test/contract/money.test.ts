@@ -2,6 +2,7 @@
 // Rules, the welcome gift, pushes in cash-outs, debts, terms and limits.
 
 import { expect, it } from "vitest";
+import { BOOK_VERSION } from "../../src/index.ts";
 import { ALICE, BOB, HOUR, START } from "../fixtures.ts";
 import {
   type Desk,
@@ -21,7 +22,7 @@ import {
 it("a new book has the documented rules, and prices a game at about 103 percent", () => {
   const desk = deskWith(undefined, { rules: {} });
   expect(desk.book.rules()).toEqual({
-    version: 8,
+    version: BOOK_VERSION,
     multiples: { payoutMax: 1_000_000, loadFactor: 1, builderCutBp: 500 },
     currency: { code: "XXX", exponent: 2 },
     welcome: { amount: 10_000, stakeFirst: true },

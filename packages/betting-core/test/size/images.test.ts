@@ -96,9 +96,14 @@ test("a book of version 7 writes no image, so release 0.6.0 can read its snapsho
 });
 
 // If only the trusted case fails, an index has changed: raise the number of `INDEXES` in book-image.ts.
-test.each([TRUST, {}])("the golden image of format 16 is read with %o", async (options) => {
+test.each([
+  [16, TRUST],
+  [16, {}],
+  [17, TRUST],
+  [17, {}],
+])("the golden image of format %i is read with %o", async (format, options) => {
   const book = await restoreBook(
-    [gunzipSync(readFileSync(new URL("../golden/v16-image.gz", import.meta.url)))],
+    [gunzipSync(readFileSync(new URL(`../golden/v${format}-image.gz`, import.meta.url)))],
     options,
   );
   expect(await verifyIndexes(book)).toBeUndefined();

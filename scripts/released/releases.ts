@@ -2,6 +2,7 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { brotliDecompressSync, crc32, gunzipSync } from "node:zlib";
+import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import { breaksBetween } from "./breaks.ts";
 import { openListAt } from "./open-lists.ts";
 import type { Interface, Shape } from "./shape.ts";
@@ -16,17 +17,11 @@ const UNPACKED = new URL("../../node_modules/.cache/released/", import.meta.url)
 
 /** The releases that have stored a file of this name, oldest first. */
 export function releasesWith(file: string): string[] {
-  const releases = releasesSince("0.0.0").filter((name) => existsSync(new URL(`${name}/${file}`, HERE)));
+  const releases = readdirSync(HERE)
+    .filter((name) => /^\d+\.\d+\.\d+/.test(name) && existsSync(new URL(`${name}/${file}`, HERE)))
+    .sort((one, other) => one.localeCompare(other, "en", { numeric: true }));
   if (releases.length === 0) throw new Error(`No release in scripts/released has ${file}.`);
   return releases;
-}
-
-/** The stored releases from this one on, oldest first. */
-export function releasesSince(first: string): string[] {
-  const byAge = (one: string, other: string): number => one.localeCompare(other, "en", { numeric: true });
-  return readdirSync(HERE)
-    .filter((name) => /^\d+\.\d+\.\d+$/.test(name) && byAge(name, first) >= 0)
-    .sort(byAge);
 }
 
 /** The text of a stored file, unpacked if it is packed. */
@@ -51,13 +46,9 @@ export async function releasedLibrary<Exports>(release: string, library: Library
   return (await import(file.href)) as Exports;
 }
 
-/** What today's interface breaks of each release. */
-export function breaksOfReleases(part: Part, present: Interface): string[] {
-  const file = `${part}.json.gz`;
-  return releasesWith(file).flatMap((release) => {
-    const released = JSON.parse(storedText(release, file)) as Interface;
-    return breaksBetween(released, present).map((line) => `${release}: ${line}`);
-  });
+/** What today's interface breaks of the previous release. */
+export function breaksOfRelease(part: Part, present: Interface): string[] {
+  return breaksBetween(JSON.parse(storedText(PREVIOUS_RELEASE, `${part}.json.gz`)) as Interface, present);
 }
 
 /** The exported types that are an open list, and whose comment does not say so. */

@@ -40,6 +40,7 @@ export const READERS: Readonly<Record<string, readonly string[]>> = {
   ],
   "scripts/test/audit.test.ts": ["scripts/audit/**"],
   "scripts/test/ci-steps.test.ts": ["{.ci,.github}/**"],
+  "scripts/test/declared-breaks.test.ts": ["CHANGELOG.md"],
   "scripts/test/library-examples.test.ts": ["examples/**", ...sourcesOf("betting-core")],
   "scripts/test/library-samples.test.ts": [
     "{README.md,packages/*/README.md,docs/guides/*.md,examples/**}",

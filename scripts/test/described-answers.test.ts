@@ -1,11 +1,13 @@
 // @module-tag feature
-// A generated client believes its description. A validator stands in for one, with today's description and each released one.
+// A generated client believes its description. A validator stands in for one, with today's description and the previous release's.
 import { readFileSync } from "node:fs";
+import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, test } from "vitest";
 import { LEFT_OUT, recordedExamples } from "../manual/examples.ts";
+import { mismatchesWithList } from "../released/check-breaks.ts";
 import { OPEN_LISTS } from "../released/open-lists.ts";
-import { releasesSince, storedText } from "../released/releases.ts";
+import { storedText } from "../released/releases.ts";
 
 const read = (file: string) =>
   JSON.parse(readFileSync(new URL(`../../packages/${file}`, import.meta.url), "utf8"));
@@ -85,12 +87,15 @@ function objectsIn(value: unknown): Record<string, unknown>[] {
 
 const today = validatorOf(TODAY);
 
-test("today's recorded answers fit today's description, and that of each release since 0.6.0", () => {
-  const released = releasesSince("0.6.0").map((release) =>
-    JSON.parse(storedText(release, "descriptions.json.br")),
-  );
-  for (const validator of [today, ...released.map(validatorOf)])
-    expect(validator.ofAnswers((answer) => answer)).toEqual([]);
+test("today's recorded answers fit today's description, and the previous release's unless that is declared", () => {
+  const released = validatorOf(JSON.parse(storedText(PREVIOUS_RELEASE, "descriptions.json.br")));
+  expect(today.ofAnswers((answer) => answer)).toEqual([]);
+  expect(
+    mismatchesWithList(
+      "responses",
+      released.ofAnswers((answer) => answer),
+    ),
+  ).toEqual([]);
   expect(today.ofAnswers((answer) => ({ ...(answer as object), items: 1 })).length).toBeGreaterThan(40);
 });
 

@@ -1,14 +1,17 @@
 // @module-tag compatibility
 // @module-tag long
-// Gives each stored release and today's libraries the same calls from plain JavaScript. What worked must still work.
+// Gives the previous release and today's libraries the same calls from plain JavaScript. What worked must still work.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as core from "@quorumbook/betting-core";
 import * as client from "@quorumbook/client";
 import * as raft from "@quorumbook/raft-store";
-import { afterAll, afterEach, describe, expect, test, vi } from "vitest";
-import { releasedLibrary, releasesWith } from "../released/releases.ts";
+import { stride } from "@quorumbook/test-support/budget";
+import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
+import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { mismatchesWithList } from "../released/check-breaks.ts";
+import { releasedLibrary } from "../released/releases.ts";
 import type { Library } from "../released/slips.ts";
 import { slipsAnsweredDifferently } from "./compare-slips.ts";
 
@@ -101,40 +104,41 @@ function stubServer(): void {
   );
 }
 
-/** Today's library must answer in any case, so that no call of the tables is in vain. */
-async function expectAsReleased<Exports>(
-  released: Exports,
-  present: Exports,
+/** A call that fails today is a difference in any case, so that no call of the tables is in vain. */
+async function differenceOf<Exports>(
+  name: string,
+  [released, present]: readonly [Exports, Exports],
   call: (library: Exports) => unknown,
-) {
-  const now = await call(present);
-  const before = await (async () => call(released))().catch(() => FAILS);
-  expect([now, FAILS]).toContain(before);
+): Promise<string[]> {
+  const answerOf = (library: Exports) => (async () => call(library))().catch(() => FAILS);
+  const [now, before] = [await answerOf(present), await answerOf(released)];
+  const isKept = now !== FAILS && (before === FAILS || Object.is(before, now));
+  return isKept ? [] : [`${name}: was ${String(before)}, is ${String(now)}`];
 }
 
-const RELEASES = releasesWith("betting-core.js.gz");
-
-// Each release takes up to a minute, so released-slips.test.ts has the earlier ones, outside the gate.
-test("the book answers a command with a slip in any field as in the last release", async () => {
-  expect(await slipsAnsweredDifferently(RELEASES.at(-1)!)).toEqual([]);
+test("the book answers a command with a slip in any field as in the previous release, unless that is declared", async () => {
+  const mismatches = mismatchesWithList("slips", await slipsAnsweredDifferently(PREVIOUS_RELEASE));
+  // A quick run tries only some slips, so it cannot tell that an entry is stale.
+  const isQuick = stride(2) > 1;
+  expect(mismatches.filter((line) => !isQuick || line.startsWith("not declared"))).toEqual([]);
 });
 
-describe.each(RELEASES)("as in %s", (release) => {
-  test.each(Object.entries(READER_CALLS))("a reader refuses %s", async (_, call) => {
-    await expectAsReleased(await releasedLibrary<Library>(release, "betting-core"), core, call);
-  });
-
-  test.each(Object.entries(STORE_CALLS))("a store runs with %s", async (_, [options, use]) => {
-    vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
-    const released = await releasedLibrary<typeof raft>(release, "raft-store");
-    await expectAsReleased(released, raft, (library) => storeAnswer(library, options, use));
-  });
-
-  test.each(Object.entries(CLIENT_CALLS))("the client answers with %s", async (_, [options, use]) => {
-    stubServer();
-    const released = await releasedLibrary<typeof client>(release, "client");
-    await expectAsReleased(released, client, ({ QuorumbookClient }) =>
-      use(new QuorumbookClient({ url, ...options })),
-    );
-  });
+test("readers, stores and the client answer as in the previous release, unless that is declared", async () => {
+  const cores = [await releasedLibrary<Library>(PREVIOUS_RELEASE, "betting-core"), core] as const;
+  const rafts = [await releasedLibrary<typeof raft>(PREVIOUS_RELEASE, "raft-store"), raft] as const;
+  const clients = [await releasedLibrary<typeof client>(PREVIOUS_RELEASE, "client"), client] as const;
+  const found: string[] = [];
+  for (const [name, call] of Object.entries(READER_CALLS))
+    found.push(...(await differenceOf(`a reader with ${name}`, cores, call)));
+  vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  for (const [name, [options, use]] of Object.entries(STORE_CALLS)) {
+    const call = (library: typeof raft) => storeAnswer(library, options, use);
+    found.push(...(await differenceOf(`a store with ${name}`, rafts, call)));
+  }
+  stubServer();
+  for (const [name, [options, use]] of Object.entries(CLIENT_CALLS)) {
+    const call = ({ QuorumbookClient }: typeof client) => use(new QuorumbookClient({ url, ...options }));
+    found.push(...(await differenceOf(`the client with ${name}`, clients, call)));
+  }
+  expect(mismatchesWithList("calls", found)).toEqual([]);
 });

@@ -1,14 +1,16 @@
 // @module-tag compatibility
 // @module-tag long
-// Clients that were generated from a release's OpenAPI documents keep working.
+// Clients that were generated from the previous release's OpenAPI documents keep working.
 import { readFileSync } from "node:fs";
+import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import { describe, expect, test } from "vitest";
 import { testServer } from "../../packages/auth-server/test/fixtures.ts";
 import { startMemoryNode } from "../../packages/node-server/test/support/memory-node.ts";
 import { breaksBetween } from "../released/breaks.ts";
+import { mismatchesWithList } from "../released/check-breaks.ts";
 import { type OpenApi, openApiShapes } from "../released/open-api-shapes.ts";
 import { OPEN_LISTS, openListAt } from "../released/open-lists.ts";
-import { breaksOfReleases, releasesWith, storedText } from "../released/releases.ts";
+import { breaksOfRelease, storedText } from "../released/releases.ts";
 import { type Interface, type Ref, wordsOf } from "../released/shape.ts";
 
 async function ofGameNode(): Promise<OpenApi> {
@@ -64,21 +66,13 @@ describe.each([
   const today = (): Promise<OpenApi> => (served ??= document());
   const present = async (): Promise<Interface> => (described ??= openApiShapes(await today()));
 
-  test("asks no more of the caller of a released route", async () => {
+  test("keeps each released route and schema, and asks no more of its caller, unless that is declared", async () => {
     const now = needsOf(await today());
-    const stricter = releasesWith("descriptions.json.br").flatMap((release) => {
-      const before = needsOf(JSON.parse(storedText(release, "descriptions.json.br"))[server]);
-      return [...before].flatMap(([route, needs]) =>
-        (now.get(route) ?? [])
-          .filter((need) => !needs.includes(need))
-          .map((need) => `${release}: ${route} needs ${need}`),
-      );
-    });
-    expect(stricter).toEqual([]);
-  });
-
-  test("keeps each released route and schema, neither narrower nor wider", async () => {
-    expect(breaksOfReleases(part, await present())).toEqual([]);
+    const before = needsOf(JSON.parse(storedText(PREVIOUS_RELEASE, "descriptions.json.br"))[server]);
+    const stricter = [...before].flatMap(([route, needs]) =>
+      (now.get(route) ?? []).filter((need) => !needs.includes(need)).map((need) => `${route} needs ${need}`),
+    );
+    expect(mismatchesWithList(part, [...stricter, ...breaksOfRelease(part, await present())])).toEqual([]);
   });
 
   test("says of each open list in an answer that it is open", async () => {

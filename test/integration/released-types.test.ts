@@ -1,5 +1,5 @@
 // @module-tag compatibility
-// Programs that compile with a release still compile. The compiler reads all three libraries, which takes seconds.
+// Programs that compile with the previous release still compile. The compiler reads all three libraries, which takes seconds.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,7 +7,8 @@ import { fileURLToPath } from "node:url";
 import { beforeAll, expect, test } from "vitest";
 import { libraryShapes } from "../../scripts/api-docs/library-shapes.ts";
 import { breaksBetween } from "../../scripts/released/breaks.ts";
-import { breaksOfReleases, typesSilentlyOpen } from "../../scripts/released/releases.ts";
+import { mismatchesWithList } from "../../scripts/released/check-breaks.ts";
+import { breaksOfRelease, typesSilentlyOpen } from "../../scripts/released/releases.ts";
 import type { Interface } from "../../scripts/released/shape.ts";
 
 let present: Interface;
@@ -16,8 +17,8 @@ beforeAll(() => {
   present = libraryShapes(fileURLToPath(new URL("../../", import.meta.url)));
 });
 
-test("no released name is gone, and no released type has narrowed or widened", () => {
-  expect(breaksOfReleases("libraries", present)).toEqual([]);
+test("no released name is gone, and no released type has narrowed or widened, unless that is declared", () => {
+  expect(mismatchesWithList("types", breaksOfRelease("libraries", present))).toEqual([]);
 });
 
 test("the comparison covers every import that the package publishes", () => {

@@ -1,9 +1,11 @@
 // @module-tag compatibility
-// Gives today's programs the files, settings and scripts that each stored release was given. What worked must still work.
+// Gives today's programs the files, settings and scripts that the previous release was given. What worked must still work.
 import { builtProgram } from "@quorumbook/test-support/programs";
+import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import { beforeAll, expect, test } from "vitest";
 import { runProgram } from "../../packages/system/test/operator/support/run-program.ts";
-import { releasesWith, storedText } from "../../scripts/released/releases.ts";
+import { differencesAt, mismatchesWithList } from "../../scripts/released/check-breaks.ts";
+import { storedText } from "../../scripts/released/releases.ts";
 import { columnAdder } from "../../scripts/released/usage/one-more-column.ts";
 import type { Shortcut } from "../../scripts/released/usage/site.ts";
 import { type Outcome, outcomesOf } from "../../scripts/released/usage/uses.ts";
@@ -30,19 +32,21 @@ beforeAll(async () => {
   today = await outcomesOf(builtProgram("main"), inThisProcess);
 }, 600_000);
 
-test("each use works today, so that none is in vain", () => {
-  expect(Object.entries(today).filter(([, outcome]) => "failed" in outcome)).toEqual([]);
-});
-
-test.each(releasesWith("programs.json.br"))("each use gives what it gave with %s", (release) => {
-  const lines = storedText(release, "outcomes.jsonl").trim().split("\n");
-  const recorded = lines.map((line) => JSON.parse(line) as [string, Outcome | null]);
+test("each use works, and gives what it gave with the previous release, unless that is declared", () => {
+  const lines = storedText(PREVIOUS_RELEASE, "outcomes.jsonl").trim().split("\n");
+  const recorded = lines.map((line) => JSON.parse(line) as [string, { gave: unknown } | null]);
   const advice = "record new uses with: npm run release:store -- --outcomes";
   expect(
     recorded.map(([name]) => name),
     advice,
   ).toEqual(Object.keys(today));
-  expect(today).toMatchObject(Object.fromEntries(recorded.filter(([, outcome]) => outcome !== null)));
+  const differences = recorded.flatMap(([name, before]) => {
+    const now = today[name]!;
+    if ("failed" in now) return `${name}: fails`;
+    return before === null ? [] : differencesAt(`${name}: gave`, before.gave, now.gave);
+  });
+  const failures = Object.values(today).flatMap((outcome) => ("failed" in outcome ? outcome.failed : []));
+  expect(mismatchesWithList("usage", differences), failures.join("\n")).toEqual([]);
 });
 
 test("each sheet and statement gives the same with one more column", { timeout: 600_000 }, async () => {

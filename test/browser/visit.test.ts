@@ -89,7 +89,7 @@ test("what happens between a page's reads and its socket's start arrives without
   expect(recording.lines().filter((line) => /\/api\/(account|balance)/.test(line))).toHaveLength(1);
 });
 
-test("at a node of 0.4.0, a page reads the parts of its first screen and of the account", async () => {
+test("a page whose first screen and account cannot be read in one request reads their parts", async () => {
   const { page } = await returningCustomer();
   await page.route(/\/api\/(first-screen|account)\b/, (route) =>
     route.continue({ url: `${system.origin}/api/unknown` }),

@@ -47,7 +47,7 @@ export class Rights {
     return this.#known.value.ofAccounts ?? { serverRoles: [], serverScopes: [] };
   }
 
-  /** Returns false if it should be repeated. A node of an earlier release lacks the route. */
+  /** Returns false if it should be repeated. */
   async read(commands: Pick<Commands, "call">): Promise<boolean> {
     const [book, accounts] = await Promise.all([
       commands.call("GET /api/rights", { query: {} }),
@@ -60,6 +60,6 @@ export class Rights {
       ofAccounts: accounts.ok ? accounts.value : before.ofAccounts,
       wasAsked: true,
     };
-    return [book, accounts].every((answer) => answer.ok || answer.problem.status === 404);
+    return book.ok && accounts.ok;
   }
 }

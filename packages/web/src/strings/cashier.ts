@@ -94,7 +94,6 @@ export const cashier = {
       `Compared from ${from} up to ${until === atMost ? until : `${until} at least, and ${atMost} at most`}.`,
     ofRows: "The statement does not state its period, so these are the dates of its rows.",
     none: "The statement has no dates, so it does not show how far the book was compared.",
-    unchecked: "The statement's period was not checked, because the server runs an older release.",
     later: "The bank may book a payout after the statement ends.",
     lostLater:
       "If that payout was lost in the restore, the customer could withdraw the money again, so reconcile the next statements too.",

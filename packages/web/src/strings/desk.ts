@@ -133,8 +133,6 @@ export const result = {
   },
   confirmScore: "This score is unusual for this sport. I confirm it is correct.",
   shortened: "The match was shortened, so undecided markets on runs are void",
-  raiseFirst: (markets: readonly string[]) =>
-    `The score has already decided these markets, but this version of the book voids them: ${markets.join(", ")}. To settle them under your betting rules, run "quorumbook raise-version" first.`,
   waitsFor: (thing: string) => `Awaiting ${thing}`,
   voidLater:
     "Markets still missing result data after 72 hours are voided. They are resettled if the data arrives later.",

@@ -26,6 +26,5 @@ export const list = {
     title: "Adopt recommended rules",
     action: "Adopt",
     hint: "Selected rules apply immediately. Rules that need extra care are not selected by default.",
-    needsRaise: "Run quorumbook raise-version first.",
   },
 };

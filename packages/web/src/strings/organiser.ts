@@ -14,7 +14,6 @@ export const organiser = {
       state: "Members can also bet play money. Side bets do not earn points.",
       change: "Turn off side bets",
     },
-    needsVersion: "To change this, first run “quorumbook raise-version” on the server.",
   },
   points: {
     title: "Points",

@@ -28,7 +28,7 @@ const LIVE_MAX = 60;
 const needsWhole = computed(() => isAtDesk.value || search.value !== "");
 
 /**
- * Reads the first screen in one request. If that fails, as it does at a node of 0.4.0, its parts are read one by one when
+ * Reads the first screen in one request. If that fails, its parts are read one by one when
  * the servers have answered. They are read again whenever the page may have missed changes.
  *
  * @returns the log index of the first screen; undefined if it could not be read
@@ -70,8 +70,7 @@ async function readWhatIsLacking({ games: { open, suspended } }: FirstScreen): P
 
 async function readInParts(): Promise<boolean> {
   const answer = await outline.read(resultsFrom());
-  // A node of an older version has no outline.
-  if (!answer.ok) return answer.problem.code === "not_found" && (await offer.readAll(resultsFrom()));
+  if (!answer.ok) return false;
   const stale = needsWhole.peek() ? [] : unfinishedOrListed();
   const parts = await Promise.all([readFirstScreen(), outline.readAgain(stale), offer.readGamesOnOffer()]);
   return parts.every(Boolean);

@@ -133,7 +133,7 @@ function hasOtherOpen(
   return known.some(({ id, status }) => status === "open" && !read.some((bet) => bet.id === id));
 }
 
-/** A node of 0.4.0 has only these routes, and a node that cannot read old bets still gives the balance. */
+/** A node that cannot read old bets still gives the balance. */
 async function readOwnInParts(): Promise<boolean> {
   const user = session.user.peek();
   const balance = await commands.balance();
@@ -151,9 +151,8 @@ export async function readNewestBets(): Promise<boolean> {
   const [singles, combined] = await Promise.all([commands.bets({}), commands.multiples({})]);
   if (session.user.peek() !== user) return true;
   if (singles.ok) bets.putAll(singles.value.items, singles.index);
-  // An older node has no multiples, so a failure here is no reason to read again.
   if (combined.ok) multiples.putAll(combined.value.items, combined.index);
-  return singles.ok;
+  return singles.ok && combined.ok;
 }
 
 let limitsAsOf = 0;

@@ -146,10 +146,8 @@ function takeRules(read: Rules): void {
 async function readRules(): Promise<boolean> {
   const answer = await commands.rules();
   if (answer.ok) takeRules(answer.value);
-  // A node of an older version has no rules.
-  const isAnswered = answer.ok || answer.problem.code === "not_found";
-  polling.value = isAnswered ? null : (polling.peek() ?? { silentSince: Date.now() });
-  return isAnswered;
+  polling.value = answer.ok ? null : (polling.peek() ?? { silentSince: Date.now() });
+  return answer.ok;
 }
 
 async function poll(): Promise<void> {

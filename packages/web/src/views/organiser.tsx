@@ -1,8 +1,6 @@
 import "../styles/organiser.css";
-import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { rules } from "../page/client.ts";
 import { isOrganiser } from "../page/may.ts";
 import { ClubRules } from "../parts/club/club-rules.tsx";
 import { hasRounds, isRoundFirst } from "../page/has-rounds.ts";
@@ -103,7 +101,7 @@ function Settings(props: {
               </div>
             </Panel>
           )}
-          {isRoundFirst.value && (rules.value?.version ?? 1) >= SINCE.adjustedPoints && <AdjustPoints />}
+          {isRoundFirst.value && <AdjustPoints />}
           <SeasonQuestions
             questions={questions}
             matches={matches}

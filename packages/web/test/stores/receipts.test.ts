@@ -2,6 +2,7 @@ import { generateKeyPairSync, sign } from "node:crypto";
 import {
   amount,
   betId,
+  BOOK_VERSION,
   checkpointBody,
   createBook,
   DEFAULT_PRICING,
@@ -21,7 +22,7 @@ import type { Bet } from "@quorumbook/client";
 import { HouseKey } from "../../src/stores/house-key.ts";
 import { Receipts } from "../../src/stores/receipts.ts";
 
-const book = createBook({ openingBankroll: minorUnits(1_000_000), version: 4 });
+const book = createBook({ openingBankroll: minorUnits(1_000_000), version: BOOK_VERSION });
 let entries = 0;
 const entry = () => ({ index: logIndex(++entries), at: unixMillis(1_700_000_000_000 + entries) });
 book.apply(

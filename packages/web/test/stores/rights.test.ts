@@ -29,8 +29,8 @@ test("a server that is down takes no right away, and is asked again", async () =
   expect(rights.may(USERS)).toBe(true);
 });
 
-test("an admin keeps their screens on a node of an earlier release, and loses what a server denies", async () => {
+test("an admin keeps their screens while a node is down, and loses what a server denies", async () => {
   const rights = new Rights("admin");
-  expect(await rights.read(servers(404, []))).toBe(true);
+  expect(await rights.read(servers(503, []))).toBe(false);
   expect([rights.may(VOID), rights.may(USERS)]).toEqual([true, false]);
 });

@@ -1,6 +1,5 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Transaction } from "@quorumbook/client";
-import { commands, notices, rules } from "../../page/client.ts";
+import { commands, notices } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { may } from "../../page/may.ts";
 import { strings } from "../../strings/staff.ts";
@@ -13,7 +12,7 @@ const REVERSE = "POST /api/admin/users/:id/reverse-credit";
 const { columns, customers: words } = strings;
 
 export function CreditButton({ userId, onChange }: { userId: string; onChange: () => void }) {
-  if (!may(ROUTE) || (rules.value?.version ?? 0) < SINCE.credits) return null;
+  if (!may(ROUTE)) return null;
   const send = ({ form, reason, key }: ActionInput) => {
     const amount = parseMoney(formText(form, "amount"));
     if (amount === null) return strings.notMoney(columns.amount);

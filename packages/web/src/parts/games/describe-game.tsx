@@ -1,16 +1,12 @@
 // Staff write how a game will be decided. Once it has had a bet, they can only add to that.
-import { DESCRIPTION_MAX, SINCE } from "@quorumbook/betting-core/internal";
+import { DESCRIPTION_MAX } from "@quorumbook/betting-core/internal";
 import { useState } from "preact/hooks";
-import { commands, rules } from "../../page/client.ts";
+import { commands } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { runGame as words } from "../../strings/run-game.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { ActionDialog } from "../staff/action-dialog.tsx";
 import { descriptionChanges } from "./use-details.ts";
-
-export function takesDescriptions(): boolean {
-  return (rules.value?.version ?? 0) >= SINCE.descriptions;
-}
 
 export function DescriptionField({ label, initial = "" }: { label: string; initial?: string | undefined }) {
   return (
@@ -23,7 +19,6 @@ export function DescriptionField({ label, initial = "" }: { label: string; initi
 
 export function DescribeButton({ gameId }: { gameId: number }) {
   const [isOpen, setOpen] = useState(false);
-  if (!takesDescriptions()) return null;
   return (
     <>
       <button type="button" class="button small" onClick={() => setOpen(true)}>

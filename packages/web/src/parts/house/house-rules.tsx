@@ -1,4 +1,3 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Rules } from "@quorumbook/client";
 import { commands, rules as knownRules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
@@ -48,9 +47,7 @@ export function HouseRules() {
           [words.margin, formatMoney(pricing.margin)],
           [words.marginMax, formatMoney(pricing.marginMax ?? pricing.margin)],
           [words.stakeMin, formatMoney(pricing.stakeMin ?? 1)],
-          ...(rules.saleCutBp === undefined
-            ? []
-            : [[words.saleCut, editablePercent(rules.saleCutBp)] as const]),
+          [words.saleCut, editablePercent(rules.saleCutBp ?? 0)],
           ...(rules.confirmResults === undefined
             ? []
             : [[words.confirmResults, words.confirmers[rules.confirmResults]] as const]),
@@ -63,7 +60,7 @@ export function HouseRules() {
 }
 
 function RuleFields({
-  rules: { welcome, shareBp, pricing, saleCutBp, version, confirmResults },
+  rules: { welcome, shareBp, pricing, saleCutBp = 0, confirmResults },
 }: {
   rules: Rules;
 }) {
@@ -75,7 +72,7 @@ function RuleFields({
     ["stakeMin", words.stakeMin, editableMoney(pricing.stakeMin ?? 1)],
     ["virtualStake", admin.virtualStake, editableMoney(pricing.virtualStake)],
     ["commission", admin.commission, editablePercent(pricing.commissionBp)],
-    ...(saleCutBp === undefined ? [] : [["saleCut", words.saleCut, editablePercent(saleCutBp)] as const]),
+    ["saleCut", words.saleCut, editablePercent(saleCutBp)],
   ] as const;
   return (
     <>
@@ -85,14 +82,12 @@ function RuleFields({
         ))}
       </div>
       <Choice name="strategy" label={admin.strategy} choices={admin.strategies} initial={pricing.strategy} />
-      {version >= SINCE.confirmedStarts && (
-        <Choice
-          name="confirmResults"
-          label={words.confirmResults}
-          choices={words.confirmers}
-          initial={confirmResults ?? "oneSource"}
-        />
-      )}
+      <Choice
+        name="confirmResults"
+        label={words.confirmResults}
+        choices={words.confirmers}
+        initial={confirmResults ?? "oneSource"}
+      />
       <Checkbox name="stakeFirst" label={words.stakeFirst} initial={welcome.stakeFirst} />
     </>
   );
@@ -103,24 +98,23 @@ function sendRules({ pricing, confirmResults = "oneSource" }: Rules, { form, rea
   if (amount === null) return strings.notMoney(words.welcome);
   const shareBp = parsePercent(formText(form, "share"));
   if (shareBp === null) return strings.notPercent(customers.share);
-  // An older book has no such rule, and the form no such field.
-  const saleCutBp = form.has("saleCut") ? parsePercent(formText(form, "saleCut")) : undefined;
+  const saleCutBp = parsePercent(formText(form, "saleCut"));
   if (saleCutBp === null) return strings.notPercent(words.saleCut);
   const terms = readTerms(form, 0, pricing);
   if (typeof terms === "string") return admin.badFigure();
   const marginMax = parseMoneyOrZero(formText(form, "marginMax"));
   if (marginMax === null) return strings.notMoney(words.marginMax);
   const wanted = { ...pricing, ...terms, marginMax };
-  // A limit that is not above the margin is the same as none, which older books take too.
+  // A limit that is not above the margin is the same as none.
   if (marginMax <= wanted.margin) Reflect.deleteProperty(wanted, "marginMax");
-  const confirmer = (formText(form, "confirmResults") || confirmResults) as typeof confirmResults;
+  const confirmer = formText(form, "confirmResults") as typeof confirmResults;
   // One minor unit is the same as no least stake.
   const { stakeMin = 1, ...others } = wanted;
   return commands.setRules(
     {
       welcome: { amount, stakeFirst: form.has("stakeFirst") },
       shareBp,
-      ...(saleCutBp !== undefined && { saleCutBp }),
+      saleCutBp,
       ...(confirmer !== confirmResults && { confirmResults: confirmer }),
       pricing: { ...others, ...(stakeMin > 1 && { stakeMin }) },
       reason,

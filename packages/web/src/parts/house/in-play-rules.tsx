@@ -1,4 +1,3 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { commands, rules as knownRules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { liveDesk } from "../../strings/live-desk.ts";
@@ -15,7 +14,7 @@ const SECONDS_MAX = 300;
 /** How late the book takes its feeds and its traders to be. */
 export function InPlayRules() {
   const rules = knownRules.value;
-  if (!rules || rules.version < SINCE.lagAndCards) return null;
+  if (!rules) return null;
   const { inPlay } = rules;
   const seconds = (name: (typeof NAMES)[number]): string => (inPlay ? String(inPlay[name] / 1000) : "");
   return (

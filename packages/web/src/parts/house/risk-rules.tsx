@@ -1,4 +1,3 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { commands, rules as knownRules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
@@ -15,7 +14,7 @@ const NAMES = ["matchMax", "personMax", "dayMax", "smallStake"] as const;
 /** The limits of a match, of a person and of a person's day. */
 export function RiskRules() {
   const rules = knownRules.value;
-  if (!rules || rules.version < SINCE.risk) return null;
+  if (!rules) return null;
   const { risk } = rules;
   return (
     <Panel

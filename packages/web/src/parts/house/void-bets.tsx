@@ -1,7 +1,6 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Answer, Game, VoidedBets } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, notices, rules, serverClock } from "../../page/client.ts";
+import { commands, notices, serverClock } from "../../page/client.ts";
 import { marketTitle } from "../../trading/desk-markets.ts";
 import { formText } from "../../input/form-text.ts";
 import { formatMoney } from "../../text/money.ts";
@@ -13,7 +12,7 @@ import { formTime, TimeInput } from "../controls/time-input.tsx";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
-import { countOf, hasDryRuns, VoidPreview } from "./void-preview.tsx";
+import { countOf, VoidPreview } from "./void-preview.tsx";
 
 interface VoidBetsProps {
   readonly markets: readonly Game[];
@@ -27,9 +26,6 @@ interface Period {
   readonly from: string;
   readonly until?: string;
 }
-
-/** A preview of several markets of an older book names those that have bets to void. */
-type Preview = VoidedBets & { readonly gameIds?: readonly number[] };
 
 const words = strings.admin;
 
@@ -66,7 +62,7 @@ function VoidBetsDialog({ markets, from, until, onClose }: VoidBetsProps & { onC
     reload,
   } = usePreview(
     JSON.stringify(asked),
-    asked.period.from === "" || !hasDryRuns.value ? null : () => previewOf(chosen, asked.period),
+    asked.period.from === "" ? null : () => previewOf(chosen, asked.period),
   );
   const choices = {
     0: words.allMarkets,
@@ -80,7 +76,7 @@ function VoidBetsDialog({ markets, from, until, onClose }: VoidBetsProps & { onC
       hint={words.voidBetsHint}
       isDangerous
       isPublic
-      disabled={hasDryRuns.value && (!preview || countOf(preview) === 0)}
+      disabled={!preview || countOf(preview) === 0}
       send={async (entered) => {
         const answer = await voidBets(chosen, asked.period, preview ?? {}, entered);
         if (!answer.ok && answer.problem.code === "preview_stale") reload();
@@ -101,43 +97,32 @@ function VoidBetsDialog({ markets, from, until, onClose }: VoidBetsProps & { onC
       {preview ? (
         <VoidPreview voiding={preview} />
       ) : (
-        hasDryRuns.value && asked.period.from !== "" && <Pending problem={problem} />
+        asked.period.from !== "" && <Pending problem={problem} />
       )}
     </ActionDialog>
   );
 }
 
-/** From version 4 on, one request reaches all markets of a match. */
-function wholeMatchOf(markets: readonly Game[]): number | undefined {
-  return markets.length > 1 && (rules.peek()?.version ?? 1) >= SINCE.positions
-    ? markets[0]?.fixtureId
-    : undefined;
+/** Several markets are always those of one match, and one request reaches them all. */
+function scopeOf(markets: readonly Game[]): { readonly isMatch: boolean; readonly id: number } {
+  const { id = 0, fixtureId } = markets[0] ?? {};
+  return markets.length > 1 && fixtureId !== undefined
+    ? { isMatch: true, id: fixtureId }
+    : { isMatch: false, id };
 }
 
-async function previewOf(markets: readonly Game[], period: Period): Promise<Answer<Preview>> {
-  const match = wholeMatchOf(markets);
-  if (match !== undefined)
-    return commands.call("GET /api/admin/fixtures/:id/positions", { params: { id: match }, query: period });
-  const request = { query: { dryRun: "true" }, body: { ...period, reason: words.voidBets } } as const;
-  const answers = await Promise.all(
-    markets.map(({ id }) => commands.call("POST /api/games/:id/void-bets", { ...request, params: { id } })),
-  );
-  const sum = { voided: 0, refunded: 0, betIds: [] as number[], gameIds: [] as number[] };
-  for (const [position, answer] of answers.entries()) {
-    if (!answer.ok || answers.length === 1) return answer;
-    sum.voided += answer.value.voided;
-    sum.refunded += answer.value.refunded;
-    sum.betIds.push(...(answer.value.betIds ?? []));
-    if (answer.value.voided > 0) sum.gameIds.push(markets[position]?.id ?? 0);
-  }
-  return { ok: true, value: sum, index: 0 };
+function previewOf(markets: readonly Game[], period: Period): Promise<Answer<VoidedBets>> {
+  const { isMatch, id } = scopeOf(markets);
+  if (isMatch)
+    return commands.call("GET /api/admin/fixtures/:id/positions", { params: { id }, query: period });
+  const body = { ...period, reason: words.voidBets };
+  return commands.call("POST /api/games/:id/void-bets", { params: { id }, query: { dryRun: "true" }, body });
 }
 
-/** An older book needs a request for each market, which stop at the first refusal. Sending them again is safe. */
-async function voidBets(
+function voidBets(
   markets: readonly Game[],
   period: Period,
-  { previewHash, gameIds }: Partial<Preview>,
+  { previewHash }: Partial<VoidedBets>,
   { reason, shown, force, key }: ActionInput,
 ): Promise<Answer<VoidedBets>> {
   const request = {
@@ -147,20 +132,8 @@ async function voidBets(
     ...(force && { force }),
     ...(previewHash && { previewHash }),
   };
-  const match = wholeMatchOf(markets);
-  if (match !== undefined) return commands.voidFixtureBets(match, request, key);
-  const sum = { voided: 0, refunded: 0 };
-  for (const { id } of markets.filter((game) => gameIds?.includes(game.id) ?? true)) {
-    const answer = await commands.voidBets(id, request, `${key}-${id}`);
-    if (markets.length === 1) return answer;
-    if (!answer.ok) {
-      if (sum.voided > 0) announce(sum);
-      return answer;
-    }
-    sum.voided += answer.value.voided;
-    sum.refunded += answer.value.refunded;
-  }
-  return { ok: true, value: sum, index: 0 };
+  const { isMatch, id } = scopeOf(markets);
+  return isMatch ? commands.voidFixtureBets(id, request, key) : commands.voidBets(id, request, key);
 }
 
 function announce(done: VoidedBets): void {

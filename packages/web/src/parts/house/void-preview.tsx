@@ -1,7 +1,5 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
-import { computed } from "@preact/signals";
 import type { VoidedBets } from "@quorumbook/client";
-import { commands, games, rules } from "../../page/client.ts";
+import { commands, games } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatClock } from "../../text/time.ts";
 import { may } from "../../page/may.ts";
@@ -12,9 +10,6 @@ import { userName } from "../staff/links.tsx";
 import { placedOdds } from "../staff/placed-odds.ts";
 
 type Position = NonNullable<VoidedBets["positions"]>[number];
-
-/** A node of an earlier release ignores `dryRun`, and would do it. At version 3 no such node is left. */
-export const hasDryRuns = computed(() => (rules.value?.version ?? 1) >= SINCE.dryRuns);
 
 /** Without `positions`, each bet that is named costs a request. */
 const BETS_NAMED = 8;

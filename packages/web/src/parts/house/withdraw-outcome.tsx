@@ -1,7 +1,6 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Game } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, notices, offer, rules } from "../../page/client.ts";
+import { commands, notices, offer } from "../../page/client.ts";
 import { isUndecided } from "../../trading/desk-markets.ts";
 import { formText } from "../../input/form-text.ts";
 import { strings } from "../../strings/staff.ts";
@@ -10,7 +9,7 @@ import { Choice } from "../controls/field.tsx";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
-import { hasDryRuns, VoidPreview } from "./void-preview.tsx";
+import { VoidPreview } from "./void-preview.tsx";
 
 const words = strings.admin;
 const PERCENTS = Array.from({ length: 18 }, (_, step) => `${5 + step * 5}%`);
@@ -24,37 +23,29 @@ const running = (game: Game) => game.outcomes.filter((outcome) => !outcome.withd
 
 /** Takes a runner that does not start out of one game. The book takes it out of the race's other markets too. */
 export function WithdrawButton({ markets }: { markets: readonly Game[] }) {
-  const [toWin, ...others] = markets
+  const [toWin] = markets
     .filter((game) => isUndecided(game) && (game.type ?? "outright") === "outright")
     .sort((a, b) => (a.places ?? 1) - (b.places ?? 1));
   if (!toWin || running(toWin).length <= (toWin.places ?? 1) + 1) return null;
   return (
     <DialogButton
       text={words.withdrawOutcome}
-      dialog={(close) => <WithdrawDialog game={toWin} others={others} onClose={close} />}
+      dialog={(close) => <WithdrawDialog game={toWin} onClose={close} />}
     />
   );
 }
 
-function WithdrawDialog({
-  game,
-  others,
-  onClose,
-}: {
-  game: Game;
-  others: readonly Game[];
-  onClose: () => void;
-}) {
+function WithdrawDialog({ game, onClose }: { game: Game; onClose: () => void }) {
   const { id, fixtureId, strategy = "ratio/pre" } = game;
   const isQuoted = strategy === "quoted";
-  const canDeduct = (rules.value?.version ?? Infinity) >= SINCE.grades && /^(quoted|ratio)/.test(strategy);
-  const [asked, setAsked] = useState({ outcome: "", chosen: isQuoted && canDeduct ? "rule4" : "0%" });
+  const canDeduct = /^(quoted|ratio)/.test(strategy);
+  const [asked, setAsked] = useState({ outcome: "", chosen: isQuoted ? "rule4" : "0%" });
   const runners = Object.fromEntries(running(game).map(({ key, label }) => [key, label]));
   const deduction: number | "rule4" = asked.chosen === "rule4" ? "rule4" : Number.parseInt(asked.chosen, 10);
   const terms = { outcome: asked.outcome, ...(deduction !== 0 && { deduction }) } as const;
   const { value: preview, problem } = usePreview(
     JSON.stringify(asked),
-    asked.outcome === "" || !hasDryRuns.value
+    asked.outcome === ""
       ? null
       : () =>
           commands.call("POST /api/games/:id/withdraw", {
@@ -63,28 +54,9 @@ function WithdrawDialog({
             body: { ...terms, reason: words.withdrawOutcome, force: true },
           }),
   );
-  const withdraw = async ({ reason, shown, force, key }: ActionInput) => {
+  const withdraw = ({ reason, shown, force, key }: ActionInput) => {
     const body = { ...terms, reason, ...shown, ...(force && { force }) };
-    const answer = await commands.call(
-      "POST /api/games/:id/withdraw",
-      { params: { id }, query: {}, body },
-      key,
-    );
-    if (!answer.ok || !("outcomes" in answer.value) || hasDryRuns.peek()) return answer;
-    // Before version 3 each market loses its runner by itself. Rule 4 goes by the odds to win.
-    const { deduction: percent = 0 } = answer.value.outcomes.find((one) => one.key === asked.outcome) ?? {};
-    for (const other of others) {
-      const further = await commands.withdrawOutcome(
-        other.id,
-        asked.outcome,
-        reason,
-        force,
-        `${key}-${other.id}`,
-        percent,
-      );
-      if (!further.ok) return further;
-    }
-    return answer;
+    return commands.call("POST /api/games/:id/withdraw", { params: { id }, query: {}, body }, key);
   };
   return (
     <ActionDialog
@@ -113,7 +85,7 @@ function WithdrawDialog({
         <Choice name="deduction" label={words.deduction} choices={DEDUCTIONS} initial={asked.chosen} />
       )}
       {preview && "voided" in preview && <VoidPreview voiding={preview} />}
-      {!preview && hasDryRuns.value && asked.outcome !== "" && <Pending problem={problem} />}
+      {!preview && asked.outcome !== "" && <Pending problem={problem} />}
     </ActionDialog>
   );
 }

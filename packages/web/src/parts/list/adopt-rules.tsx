@@ -10,11 +10,8 @@ const words = list.adopt;
 export function AdoptRules({ isMain, onDone }: { readonly isMain: boolean; readonly onDone: () => void }) {
   const [ticks, setTicks] = useState<Readonly<Record<string, boolean>>>({});
   if (rules.value === null) return null;
-  const { version } = rules.value;
   const lacking = lackingRules(rules.value);
-  const chosen = lacking.filter(
-    ({ name, since, caution }) => since <= version && (ticks[name] ?? caution === undefined),
-  );
+  const chosen = lacking.filter(({ name, caution }) => ticks[name] ?? caution === undefined);
   return (
     <ActionButton
       text={words.button}
@@ -36,11 +33,10 @@ export function AdoptRules({ isMain, onDone }: { readonly isMain: boolean; reado
           <input
             type="checkbox"
             checked={chosen.includes(rule)}
-            disabled={rule.since > version}
             onInput={({ currentTarget }) => setTicks({ ...ticks, [rule.name]: currentTarget.checked })}
           />
           <span>
-            {rule.does} <strong>{rule.since > version ? words.needsRaise : rule.caution}</strong>
+            {rule.does} <strong>{rule.caution}</strong>
           </span>
         </label>
       ))}

@@ -1,5 +1,5 @@
 // Finds the commands and the pages of the manual in an item's sentences. Servers send plain text, because the terminal and
-// the alarms print the same items, and a server of an older release may send them.
+// the alarms print the same items.
 
 export interface Piece {
   readonly type: "words" | "command" | "manual";

@@ -29,8 +29,7 @@ export function ListPanel({ list, onlyProblems = false }: { list: List; onlyProb
     ({ isProblem, kind }) => isProblem || kind === "emergency-stop" || !onlyProblems,
   );
   if (onlyProblems && items.length === 0) return null;
-  // During an upgrade, an older node may answer without items.
-  const isUnread = problem !== null || (value !== undefined && !Object.hasOwn(value, "items"));
+  const isUnread = problem !== null;
   const dismissed = items.filter(({ isDismissed }) => isDismissed === true);
   const toggle = (item: Item) => {
     const next = item.isDismissed ? dismissed.filter((one) => one !== item) : [...dismissed, item];

@@ -6,6 +6,7 @@ import { useAnswer } from "../controls/use-answer.ts";
 import { useRiskChanges } from "../desk/use-desk.ts";
 import { useOpenRisk, useOpenStakes } from "../desk/use-open-risk.ts";
 import { Signed } from "../staff/panel.tsx";
+import { Trouble } from "../staff/trouble.tsx";
 
 /** What settled bets have brought the house today, and what the open ones of the matches shown could cost it. */
 export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
@@ -16,8 +17,7 @@ export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
   );
   const open = useOpenRisk(matches);
   const stakes = useOpenStakes();
-  // An older book keeps no results by day.
-  if (problem && !day) return null;
+  if (problem && !day) return <Trouble of={problem} />;
   return (
     <section class="card panel day-result" data-testid="day-result">
       <h2 class="section-title">{words.dayResult}</h2>

@@ -1,7 +1,5 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { rules } from "../../page/client.ts";
 import { sportOf } from "../../matches/play.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { runner, show } from "./runner.ts";
@@ -10,7 +8,7 @@ import { runner, show } from "./runner.ts";
 export function RedCardButtons({ fixture, onPress }: { fixture: Fixture; onPress: () => void }) {
   // The feed may bring the same card while the dialog is open, and it must count once.
   const [seen] = useState(fixture.live?.redCards ?? [0, 0]);
-  if (sportOf(fixture) !== "football" || (rules.value?.version ?? 0) < SINCE.lagAndCards) return null;
+  if (sportOf(fixture) !== "football") return null;
   const button = (text: string, side: number, count: number) => (
     <button
       key={text}

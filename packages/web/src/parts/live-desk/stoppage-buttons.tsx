@@ -1,12 +1,9 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Fixture } from "@quorumbook/client";
-import { rules } from "../../page/client.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { runner, show } from "./runner.ts";
 
 /** One press stops betting for a penalty or a video review. */
 export function StoppageButtons({ fixture, onPress }: { fixture: Fixture; onPress: () => void }) {
-  if ((rules.value?.version ?? 0) < SINCE.stoppages) return null;
   return (
     <div class="button-row">
       {(["penalty", "review"] as const).map((stoppage) => (

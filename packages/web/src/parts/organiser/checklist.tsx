@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { organiser } from "../../strings/organiser.ts";
 import { formatList } from "../../text/list.ts";
 import { GameChoice } from "../club/game-choice.tsx";
-import { hasPoints } from "../../page/has-rounds.ts";
+import { hasRounds } from "../../page/has-rounds.ts";
 import { Icon } from "../graphics/icon.tsx";
 import { AddMatches } from "./add-matches.tsx";
 import { ChooseCompetition } from "./choose-competition.tsx";
@@ -40,7 +40,7 @@ export function Checklist({ open, hasMatches, hasJoined, following, onChange }: 
       </div>
       <ol>
         <Step number={1} title={words.game} isDone>
-          {hasPoints() ? <GameChoice /> : <p>{words.money}</p>}
+          {hasRounds() ? <GameChoice /> : <p>{words.money}</p>}
         </Step>
         <Step number={2} title={words.matches} isDone={hasMatches}>
           <div class="stack">

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { commands, offer, serverClock } from "../../page/client.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { problemText, strings } from "../../strings/staff.ts";
-import { isPointsOnly, keepsPostponedPicks } from "../../page/has-rounds.ts";
+import { isPointsOnly, isRoundFirst } from "../../page/has-rounds.ts";
 import { Dialog } from "../controls/dialog.tsx";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
 import { hasResult } from "../desk/match-state.tsx";
@@ -43,7 +43,7 @@ export function MatchActions(props: {
         <ActionDialog
           title={`${moveText} ${name}`}
           action={moveText}
-          hint={keepsPostponedPicks() ? hintForPoints : words.moveHint}
+          hint={isRoundFirst.value ? hintForPoints : words.moveHint}
           reason="none"
           send={(input) => move(match, input)}
           onDone={readAgain}

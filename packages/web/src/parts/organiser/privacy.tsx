@@ -1,4 +1,3 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { commands, rules } from "../../page/client.ts";
 import { site } from "../../page/site.ts";
 import { organiser } from "../../strings/organiser.ts";
@@ -15,7 +14,6 @@ export function Privacy() {
     (_, key) => commands.setRules({ membersOnly: !isPrivate, reason: words.change }, key),
     (changed) => (rules.value = changed),
   );
-  if ((rules.value?.version ?? 1) < SINCE.membership) return null;
   return (
     <Panel title={organiser.privacy.title}>
       <p class="quiet" role="status">

@@ -25,8 +25,7 @@ export async function readMembers(cursor: string | null): Promise<Answer<Page<Pl
     commands.call("GET /api/auth/feed-accounts", {}),
   ]);
   if (!users.ok) return users;
-  // During an upgrade, an older auth-server lacks the route.
-  if (!ofFeeds.ok) return ofFeeds.problem.status === 404 ? users : ofFeeds;
+  if (!ofFeeds.ok) return ofFeeds;
   const items = users.value.items.filter(({ id }) => !ofFeeds.value.items.some((one) => one.id === id));
   return { ...users, value: { ...users.value, items } };
 }

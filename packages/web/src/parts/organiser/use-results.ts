@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { fixtures, notices, serverClock, tabStorage } from "../../page/client.ts";
 import { factsOf, saysSame, type TypedResult } from "../../club/typed-result.ts";
 import { organiser } from "../../strings/organiser.ts";
-import { isPointsOnly, keepsPostponedPicks } from "../../page/has-rounds.ts";
+import { isPointsOnly, isRoundFirst } from "../../page/has-rounds.ts";
 import { hasResult } from "../desk/match-state.tsx";
 import { announceFiled, isFiled } from "../staff/requests.ts";
 import { recordStart } from "../live-desk/real-start.tsx";
@@ -45,7 +45,7 @@ export function current(match: Fixture): Fixture {
 
 /** A postponed match first gets its real start. Under the old one, a joker that has left it since would come back. */
 export function needsStart({ state }: Fixture): boolean {
-  return state === "postponed" && keepsPostponedPicks();
+  return state === "postponed" && isRoundFirst.value;
 }
 
 export function useResults(onSaved: (matches: readonly Fixture[]) => void) {

@@ -88,7 +88,7 @@ export function Comparison({ of, isPreview = false }: { of: Compared; isPreview?
 
 function ComparedPeriod({ of: { file, period, coverage } }: { of: Compared }) {
   if (file === undefined) return null;
-  const { compared, ofRows, none, unchecked, later, lostLater } = cashier.period;
+  const { compared, ofRows, none, later, lostLater } = cashier.period;
   const sentences = [
     period
       ? compared(
@@ -96,9 +96,7 @@ function ComparedPeriod({ of: { file, period, coverage } }: { of: Compared }) {
           formatTimeExact(period.until),
           formatTimeExact(period.untilAtMost),
         )
-      : period === null
-        ? none
-        : unchecked,
+      : none,
     period?.isStated === false && ofRows,
     later,
     coverage && lostLater,

@@ -1,6 +1,5 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Payment } from "@quorumbook/client";
-import { commands, rules } from "../../page/client.ts";
+import { commands } from "../../page/client.ts";
 
 /**
  * Fails a payment as the screen shows it. The same route takes back a paid withdrawal, and a colleague may have paid
@@ -12,7 +11,6 @@ export function failPayment(
   key: string,
 ) {
   const isUnpaid = kind === "withdrawal" && state === "requested";
-  const canInsist = (rules.peek()?.version ?? Infinity) >= SINCE.approvedEffects;
-  const body = { ...fields, ...(isUnpaid && canInsist && { onlyIfRequested: true }) };
+  const body = { ...fields, ...(isUnpaid && { onlyIfRequested: true }) };
   return commands.call("POST /api/admin/payments/:id/fail", { params: { id }, body }, key);
 }

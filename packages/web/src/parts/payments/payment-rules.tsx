@@ -1,4 +1,4 @@
-import { filledProfitLimits, SINCE } from "@quorumbook/betting-core/internal";
+import { filledProfitLimits } from "@quorumbook/betting-core/internal";
 import type { Rules } from "@quorumbook/client";
 import { commands, rules as knownRules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
@@ -15,8 +15,6 @@ import { parseMoneyOrZero } from "../../input/typed-figures.ts";
 const words = cashier.rules;
 const PROFIT_LIMITS = ["personMax", "weekMax"] as const;
 const DAYS_MAX = 365;
-const HOLDS_SINCE = 4;
-const PENDING_SINCE = 5;
 
 /** Who moves money, and what a club has: the table and the allowance. */
 export function PaymentRules() {
@@ -25,8 +23,6 @@ export function PaymentRules() {
   const { payments = "self", verifiedOnly = false, table = false, holdSaleGains = false, allowance } = rules;
   const { payoutsByClaim = false, pendingMoney = false, reviewGains = false } = rules;
   const { reviewProfit, finalWithdrawals = false } = rules;
-  const canReview = rules.version >= SINCE.paymentReviews;
-  const canHold = rules.version >= HOLDS_SINCE;
   const ofWithdrawals: [string, string][] = [
     pendingMoney
       ? [words.pendingMoney, words.yes]
@@ -54,35 +50,21 @@ export function PaymentRules() {
         >
           <Choice name="payments" label={words.payments} choices={words.modes} initial={payments} />
           <Checkbox name="verifiedOnly" label={words.verifiedOnly} initial={verifiedOnly} />
-          {rules.version >= PENDING_SINCE && (
-            <>
-              <Checkbox name="pendingMoney" label={words.pendingMoney} initial={pendingMoney} />
-              {(reviewGains || !canReview) && (
-                <Checkbox name="reviewGains" label={words.reviewGains} initial={reviewGains} />
-              )}
-            </>
-          )}
-          {canReview && (
-            <>
-              <Checkbox name="reviewProfit" label={words.reviewProfit} initial={reviewProfit !== undefined} />
-              {PROFIT_LIMITS.map((name) => (
-                <Field
-                  key={name}
-                  name={name}
-                  label={words[name]}
-                  inputMode="decimal"
-                  initial={editableMoney(filledProfitLimits(reviewProfit ?? {})[name])}
-                />
-              ))}
-            </>
-          )}
-          {canHold && <Checkbox name="holdSaleGains" label={words.holdSaleGains} initial={holdSaleGains} />}
-          {canHold && (
-            <Checkbox name="payoutsByClaim" label={words.payoutsByClaim} initial={payoutsByClaim} />
-          )}
-          {rules.version >= SINCE.finalWithdrawals && (
-            <Checkbox name="finalWithdrawals" label={words.finalWithdrawals} initial={finalWithdrawals} />
-          )}
+          <Checkbox name="pendingMoney" label={words.pendingMoney} initial={pendingMoney} />
+          {reviewGains && <Checkbox name="reviewGains" label={words.reviewGains} initial={reviewGains} />}
+          <Checkbox name="reviewProfit" label={words.reviewProfit} initial={reviewProfit !== undefined} />
+          {PROFIT_LIMITS.map((name) => (
+            <Field
+              key={name}
+              name={name}
+              label={words[name]}
+              inputMode="decimal"
+              initial={editableMoney(filledProfitLimits(reviewProfit ?? {})[name])}
+            />
+          ))}
+          <Checkbox name="holdSaleGains" label={words.holdSaleGains} initial={holdSaleGains} />
+          <Checkbox name="payoutsByClaim" label={words.payoutsByClaim} initial={payoutsByClaim} />
+          <Checkbox name="finalWithdrawals" label={words.finalWithdrawals} initial={finalWithdrawals} />
           <Checkbox name="table" label={words.table} initial={table} />
           <Field
             name="allowance"

@@ -63,10 +63,8 @@ export function StatementDialog(props: {
       isWide
       disabled={preview === null || (staysHeld && entered === 0)}
       send={() =>
-        sendStatement(
-          { ...preview?.body, ...(keepHeld && { keepHeld }) },
-          coverage === "short",
-          (...counts) => setProgress(cashier.bank.progress(...counts)),
+        sendStatement({ ...preview?.body, ...(keepHeld && { keepHeld }) }, (...counts) =>
+          setProgress(cashier.bank.progress(...counts)),
         )
       }
       onInput={(form) => {

@@ -1,4 +1,3 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { commands, rules } from "../../page/client.ts";
 import { persons } from "../../strings/persons.ts";
 import { strings } from "../../strings/staff.ts";
@@ -14,7 +13,7 @@ const NAMES = Object.keys(words.names) as (keyof typeof words.names)[];
 /** The rules that look after customers. */
 export function CareRules() {
   const now = rules.value;
-  if (!now || now.version < SINCE.persons) return null;
+  if (!now) return null;
   return (
     <Panel
       title={words.title}

@@ -1,4 +1,3 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { commands, rules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { formatMoney } from "../../text/money.ts";
@@ -24,8 +23,7 @@ interface Props {
 
 /** The person behind an account: their breaks, their other accounts, and what staff can do about them. */
 export function PersonPanel(props: Props) {
-  const isKnown = (rules.value?.version ?? 1) >= SINCE.persons;
-  return isKnown && may("GET /api/auth/users/:id/person") ? <Person {...props} /> : null;
+  return may("GET /api/auth/users/:id/person") ? <Person {...props} /> : null;
 }
 
 function Person({ userId, revision, onChanged }: Props) {

@@ -7,7 +7,7 @@ import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings/strings.ts";
 import { words } from "../../strings/round.ts";
 import { moveFocus } from "../betting/outcome-group.tsx";
-import { keepsPostponedPicks } from "../../page/has-rounds.ts";
+import { isRoundFirst } from "../../page/has-rounds.ts";
 import { listMembers } from "../club/member-name.ts";
 import { Clock, Score, Team } from "../day/match-parts.tsx";
 import { Icon } from "../graphics/icon.tsx";
@@ -59,7 +59,7 @@ export function PickLine({
         <Through match={match} points={game?.through} />
       )}
       {isUnsaved && isOpen && <span class="visually-hidden">{words.notSaved}</span>}
-      {fixture.state === "postponed" && match.pick && keepsPostponedPicks() && (
+      {fixture.state === "postponed" && match.pick && isRoundFirst.value && (
         <p class="note">{words.pickStays}</p>
       )}
       {match.isLate && <p class="note warn">{words.afterStart}</p>}

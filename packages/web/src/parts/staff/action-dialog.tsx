@@ -1,8 +1,6 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
 import type { RouteName } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { rules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
@@ -86,7 +84,7 @@ export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () =>
           {reason !== "none" && (
             <Field name="reason" label={strings.reason} required={reason === "required"} />
           )}
-          {props.isPublic && (rules.value?.version ?? 1) >= SINCE.publicReasons && (
+          {props.isPublic && (
             <Field
               name="publicReason"
               label={strings.admin.publicReason}

@@ -89,7 +89,7 @@ export interface PersonalSnapshot extends Logged, Omit<Balance, "userId"> {
   readonly type: "personalSnapshot";
   /** The newest 1000. */
   readonly openBets: readonly BetListing[];
-  /** The newest 1000, from version 3 of the book on. */
+  /** The newest 1000. */
   readonly openMultiples?: readonly Multiple[];
   /** Multiples in play that are not decided yet; absent if there are none. */
   readonly waitingMultiples?: readonly { readonly requestId: string; readonly decideAt: string }[];

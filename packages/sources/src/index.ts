@@ -38,7 +38,7 @@ export { cardNumbersOf } from "./sync/card-numbers.ts";
 export { type GivenRating, ratingsFromResults, readRatingsTable } from "./guess/ratings-file.ts";
 export { retryAfterMs } from "./feed/retry-after.ts";
 export { incomingOf, type KnownLayout, layoutKey, withLayout } from "./statements/known-layouts.ts";
-export { enterStatement, sendToAnyNode, statementBody } from "./statements/send-statement.ts";
+export { enterStatement, statementBody } from "./statements/send-statement.ts";
 export { type Competition, competitionOf, competitionsAt } from "./feed/competitions.ts";
 export { previewCompetition } from "./feed/preview-competition.ts";
 export { withResults } from "./sync/with-results.ts";

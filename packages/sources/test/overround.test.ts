@@ -14,7 +14,7 @@ const FAIR = { payments: "none", overroundBp: 100 };
 async function offer(odds: string, rules: object) {
   const text = `date,time,home,away,1,x,2\n2027-08-14,15:00,A,B,${odds}`;
   const listing = await readSourceFile(text, { zone: "UTC" });
-  const all = { version: 4, pricing: { tick: 100, margin: 5_000 }, ...rules } as Rules;
+  const all = { pricing: { tick: 100, margin: 5_000 }, ...rules } as Rules;
   const context: OfferContext = { listing, rules: all, now: 0, history: new History(listing) };
   const [match] = listing.matches;
   return { ...offerOf(match!, match!.start!, PAIR, context), context };

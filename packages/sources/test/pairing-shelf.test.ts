@@ -1,7 +1,7 @@
 // What is read from a book before rows are paired.
 import type { Commands, FixtureFilter } from "@quorumbook/client";
 import { expect, test } from "vitest";
-import { readFeedsShelf, readShelf, TEAMS_VERSION } from "../src/pairing/read-shelf.ts";
+import { readFeedsShelf, readShelf } from "../src/pairing/read-shelf.ts";
 
 const LEAGUE = { id: 1, sport: "football", name: "League" };
 const LISTED = { id: 2, ref: "listed", competition: "League", competitionId: 1 };
@@ -28,7 +28,7 @@ function bookWith(older = page([OLD])) {
 
 test("a ref that is not listed is looked up, and its fixture names a competition that the book has not entered", async () => {
   const { commands, asked } = bookWith();
-  expect(await readShelf(commands, TEAMS_VERSION, "May", ["listed", "old", undefined, "new"])).toEqual({
+  expect(await readShelf(commands, "May", ["listed", "old", undefined, "new"])).toEqual({
     fixtures: [LISTED, OLD],
     competitions: [LEAGUE, { id: -1, sport: "football", name: "Cup" }],
   });
@@ -41,31 +41,24 @@ test.each([
 ])(
   "refs are looked up only if older fixtures may exist: after an empty page with the cursor %s",
   async (cursor, fixtures) => {
-    expect(await readShelf(bookWith(page([], cursor)).commands, TEAMS_VERSION, "May", ["old"])).toMatchObject(
-      { fixtures },
-    );
+    expect(await readShelf(bookWith(page([], cursor)).commands, "May", ["old"])).toMatchObject({ fixtures });
   },
 );
 
-test("nothing is listed without a start, and an older book is not asked for competitions", async () => {
+test("nothing is listed without a start", async () => {
   const { commands, asked } = bookWith();
-  expect([await readShelf(commands, TEAMS_VERSION, undefined, []), asked]).toEqual([
-    { fixtures: [], competitions: [] },
-    [],
-  ]);
-  expect((await readShelf(commands, TEAMS_VERSION - 1, "May", [])).competitions).toEqual([]);
+  expect([await readShelf(commands, undefined, []), asked]).toEqual([{ fixtures: [], competitions: [] }, []]);
 });
 
 test.each([
-  [TEAMS_VERSION, [{ competitionId: 1 }]],
-  [TEAMS_VERSION - 1, [{ competition: "League" }, { from: "June" }]],
-])("at version %i, a feed reads its own fixtures and %j", async (version, filters) => {
+  ["League", [{ competitionId: 1 }]],
+  ["Cup", [{ competition: "Cup" }, { from: "June" }]],
+])("a feed of %s reads its own fixtures and %j", async (title, filters) => {
   const { commands, asked } = bookWith();
   const { fixtures } = await readFeedsShelf(
     commands,
-    version,
     { feed: "one", from: "May", nearFrom: "June" },
-    new Set(["League"]),
+    new Set([title]),
     [],
   );
   expect([fixtures, asked]).toMatchObject([[LISTED], [{ feed: "one" }, ...filters]]);

@@ -10,23 +10,21 @@ const row = (more: object = {}) => ({ start: { at: AT, isExact: true }, ...more 
 const fixture = (more: object = {}) => ({ inPlay: false, ...more }) as Fixture;
 
 test("only an exact and firm start of a match that was not offered in play is a real one", () => {
-  expect(realStartOf(row(), fixture(), 4)).toBe(AT);
-  expect(realStartOf(row({ isProvisional: true }), fixture(), 4)).toBeUndefined();
-  expect(realStartOf(row({ start: { at: AT, isExact: false } }), fixture(), 4)).toBeUndefined();
-  expect(realStartOf(row({ start: undefined }), fixture(), 4)).toBeUndefined();
-  expect(realStartOf(row(), fixture({ inPlay: true }), 4)).toBeUndefined();
-  expect(realStartOf(row(), fixture(), 3)).toBeUndefined();
+  expect(realStartOf(row(), fixture())).toBe(AT);
+  expect(realStartOf(row({ isProvisional: true }), fixture())).toBeUndefined();
+  expect(realStartOf(row({ start: { at: AT, isExact: false } }), fixture())).toBeUndefined();
+  expect(realStartOf(row({ start: undefined }), fixture())).toBeUndefined();
+  expect(realStartOf(row(), fixture({ inPlay: true }))).toBeUndefined();
 });
 
 test("a row without a time gives the end of its day once that has come, unless the book knows better", () => {
   const dayOnly = row({ start: { at: AT, isWholeDay: true } });
   const end = AT + DAY;
-  expect(latestStartOf(dayOnly, fixture(), 4, end)).toBe(end);
-  expect(latestStartOf(dayOnly, fixture(), 4, end - 1)).toBeUndefined();
-  expect(latestStartOf(dayOnly, fixture(), 3, end)).toBeUndefined();
-  expect(latestStartOf(dayOnly, fixture({ inPlay: true }), 4, end)).toBeUndefined();
-  expect(latestStartOf(dayOnly, fixture({ realStart: {} }), 4, end)).toBeUndefined();
-  expect(latestStartOf(row(), fixture(), 4, end)).toBeUndefined();
+  expect(latestStartOf(dayOnly, fixture(), end)).toBe(end);
+  expect(latestStartOf(dayOnly, fixture(), end - 1)).toBeUndefined();
+  expect(latestStartOf(dayOnly, fixture({ inPlay: true }), end)).toBeUndefined();
+  expect(latestStartOf(dayOnly, fixture({ realStart: {} }), end)).toBeUndefined();
+  expect(latestStartOf(row(), fixture(), end)).toBeUndefined();
 });
 
 test.each([

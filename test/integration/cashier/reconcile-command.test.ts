@@ -6,7 +6,6 @@ import { PassThrough } from "node:stream";
 import { assertNo } from "@quorumbook/test-support";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { OLD, restored } from "../../../packages/node-server/test/reconciliation/restored.ts";
-import { camt, entry, period } from "../../../packages/sources/test/statement-files.ts";
 import { workbook } from "../../../packages/sources/test/workbook.ts";
 import { runProgram } from "../../../packages/system/test/operator/support/run-program.ts";
 
@@ -86,53 +85,6 @@ it("a statement that ends too early exits with 3, and says which one is needed",
     [7_000, 7_000],
   ]);
   expect((await reconcile(["--accept", "Cannot wait"])).out).toContain("Withdrawals are not on hold");
-});
-
-/** From its `first` comparison on, the node responds as release 1.0.0 does. */
-function asOlderNode(first = 1) {
-  const { fetch } = globalThis;
-  let count = 0;
-  const spy = vi.spyOn(globalThis, "fetch").mockImplementation(async (url, init) => {
-    if (!new Request(url).url.includes("/reconcile") || ++count < first) return await fetch(url, init);
-    if ("period" in JSON.parse(init!.body as string))
-      return Response.json(
-        { status: 400, code: "invalid_request", detail: "body/period is not a known field" },
-        { status: 400, headers: { "content-type": "application/problem+json" } },
-      );
-    const response = await fetch(url, init);
-    const newer = { period: undefined, coverage: undefined, unexplained: undefined };
-    return Response.json({ ...((await response.json()) as object), ...newer });
-  });
-  onTestFinished(() => spy.mockRestore());
-}
-
-const OLD_CAMT = camt(
-  period("2026-11-01T00:00:00Z", "2026-11-21T23:59:59Z"),
-  entry(0, 50, "Bob", { id: "in-2" }),
-  entry(0, 20, "@4", { id: "in-4" }),
-).replaceAll("D0", "2026-11-20");
-
-it("an older node enters a CAMT.053 file, and the output says that its period was not checked", async () => {
-  const { reconcile, balances, write } = await desk("", false);
-  await write(OLD_CAMT);
-  asOlderNode();
-  expect([await reconcile([]), balances()]).toMatchObject([
-    { out: expect.stringContaining("period was not checked"), error: undefined },
-    [7_000, 7_000],
-  ]);
-});
-
-it.each([
-  ["a terminal asks", 1, ["n", "y"]],
-  ["the preview of a newer node counts", 3, ["y"]],
-])("an older node does not end the hold with an old statement, because %s", async (_, first, typed) => {
-  const { reconcile, balances, write } = await desk("");
-  await write(OLD_CAMT);
-  asOlderNode(first);
-  expect([await reconcile([], ...typed), balances()]).toMatchObject([
-    { out: expect.stringMatching(/period was not checked[^]*Withdrawals wait/), error: undefined },
-    [7_000, 7_000],
-  ]);
 });
 
 it("a confirmed deposit without a row is named, and does not change the exit code", async () => {

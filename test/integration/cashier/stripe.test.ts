@@ -10,7 +10,7 @@ import { startCashier } from "./start-cashier.ts";
 
 /** Ann has 70.00 and Bob 50.00. Her withdrawal 3 of 30.00 and his deposit 4 of 20.00 wait. */
 async function start() {
-  const book = await restored({ version: 5 });
+  const book = await restored();
   const accountsFile = join(newFolder(), "accounts.json");
   await writeFile(accountsFile, "{}");
   const port = await freePort();
@@ -77,7 +77,7 @@ it("deposits, refunds and disputes move once in any order, and Stripe's statemen
   const statement = `${stripe.statement()}\ntxn_old,charge,in-2,50.00,0.25,eur,`;
   expect(await enter(statement)).toMatchObject({ agreeing: 5, verdicts: [], hold: null });
   // Another book has lost all of this. Only the dispute that was won needs a person there.
-  expect(await (await restored({ version: 5 })).enter(statement)).toMatchObject({
+  expect(await (await restored()).enter(statement)).toMatchObject({
     verdicts: [
       `${charge.id} confirmed`,
       `${refund.id} entered`,

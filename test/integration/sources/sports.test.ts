@@ -109,16 +109,6 @@ test("cricket that was sold as football keeps its fixture, its teams and its bet
   });
 });
 
-test("a book of version 4 gets other, and finds the fixture again", async () => {
-  await using book = await bookOnAClock({ version: 4 });
-  const file = sheet("sport,1,2,score", "League,Hill,Vale,rugby,1.5,2.6,24-7");
-  expect((await book.run(["import", file])).out).toContain("1 created");
-  expect((await book.run(["import", file])).out).toContain("1 same");
-  book.advance(3 * DAY);
-  await book.run(["scores", file]);
-  expect(await book.fixture({ q: "Hill" })).toMatchObject({ sport: "other", main: { winner: "opt1" } });
-});
-
 test("a score is read as its sport means it", async () => {
   await using book = await bookOnAClock();
   const results = [

@@ -264,11 +264,6 @@ export function ofEachSport<Value>(pick: (sport: SportDeclaration) => Value): Re
   return Object.fromEntries(SPORTS.map((sport) => [sport, pick(SPORT[sport])])) as Record<Sport, Value>;
 }
 
-/** The sport as a book of this version can store it. */
-export function sportAtVersion(sport: Sport, version: number): Sport {
-  return SPORT[sport].since > Math.max(version, SPORT.other.since) ? "other" : sport;
-}
-
 /** Without a named sport, a fixture of two sides is a football match. */
 export function sportOf(fixture: {
   readonly sport?: Sport;

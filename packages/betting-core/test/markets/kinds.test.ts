@@ -5,7 +5,6 @@ import { implausibleOdds } from "../../src/kernel/pricing/implausible-odds.ts";
 import { kindFault, normalKind } from "../../src/markets/market-kind.ts";
 import { marketNamed } from "../../src/markets/market-types.ts";
 import type { MarketType } from "../../src/kernel/games/market-kind.ts";
-import { sportAtVersion } from "../../src/markets/sport.ts";
 
 test("only an outright can have more than two participants", () => {
   expect(kindFault({ type: "outright" }, 3)).toBeUndefined();
@@ -35,13 +34,4 @@ test.each(["corners", "constructor"])(
 test("it takes two prices to judge whether odds are plausible", () => {
   expect(implausibleOdds([30_000], 1)).toBeUndefined();
   expect(implausibleOdds([30_000, 30_000], 1)?.code).toBe("sure_win");
-});
-
-test("a book before version 5 gets rugby as the sport other", () => {
-  expect(sportAtVersion("rugby", 4)).toBe("other");
-  expect(sportAtVersion("rugby", 5)).toBe("rugby");
-});
-
-test("football stays football, even for a book that knows no other sport", () => {
-  expect(sportAtVersion("football", 2)).toBe("football");
 });

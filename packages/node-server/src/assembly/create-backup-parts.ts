@@ -1,5 +1,4 @@
 // The parts that use the backup's store: the continuous backup, its secrets, and the watch for a book that replaces this one.
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { ContinuousBackup } from "../backup/continuous-backup.ts";
 import { ClaimGuard } from "../backup/history/claim-guard.ts";
 import { HistoryWatch } from "../backup/history/history-watch.ts";
@@ -89,7 +88,6 @@ export function createBackupParts(
     publicKeys: options.backup?.publicKeys,
     completeAgoMs: (part) => backup?.completeAgoMs(part),
     stored: (id, last) => backup?.stored(id, last),
-    keepsOldRhythm: () => machine.version < SINCE.storeBudget,
     peers: () => [...peers.reports.values()],
     onWarning,
   });

@@ -37,8 +37,8 @@ export interface Braked {
   readonly fixtures: number;
   /** The suspended games that have no fixture. */
   readonly games: readonly number[];
-  /** Whether the stop also suspends later markets. Releases up to 1.0.0 do not say, and have no such stop. */
-  readonly isLasting?: boolean;
+  /** Whether the stop also suspends later markets. */
+  readonly isLasting: boolean;
 }
 
 export async function writeBrakeFile(dataDir: string, access: BrakeAccess): Promise<void> {

@@ -12,7 +12,6 @@ import {
   SYSTEM,
   type UserId,
 } from "@quorumbook/betting-core";
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { type Item, itemOf, minuteOf, type StopRecord } from "@quorumbook/server-kit";
 import { ProblemError } from "../contract/problem-codes.ts";
 import { rejectionProblem } from "../contract/rejection-problem.ts";
@@ -76,11 +75,10 @@ export class EmergencyStop implements SubmitWatcher {
     });
   }
 
-  /** Suspends everything. @returns also whether the book has recorded that, which an old one cannot */
+  /** Suspends everything. @returns also whether the book has recorded that */
   async pull(reason: string): Promise<Offered & { readonly isLasting: boolean }> {
     const offered = offeredIn(this.#machine.book, ["scheduled"]);
     await this.#change(offered, "suspended", { actor: SYSTEM }, reason);
-    if (this.#machine.version < SINCE.clusterRecords) return { ...offered, isLasting: false };
     const isLasting = await this.#write((stop) => ({
       at: stop?.at ?? this.#machine.book.at,
       index: this.#machine.book.index,

@@ -62,7 +62,7 @@ export class SocketBets {
       const command = betCommand(message, {
         actor: identity.userId,
         key: requestId,
-        ...placedBy(identity, services),
+        ...placedBy(identity),
       });
       this.#answer(await this.#submit(command, identity), command, requestId);
     } catch (error) {

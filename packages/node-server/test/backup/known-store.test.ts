@@ -97,7 +97,6 @@ test("payouts wait for an emptied store until a person accepts it, and the lost 
     bookId: () => ID,
     receiptKey: SITE_KEY,
     completeAgoMs: () => 0,
-    keepsOldRhythm: () => false,
     peers: () => [],
     onWarning: () => undefined,
   });

@@ -21,7 +21,6 @@ function start(publicKeys = ["off-site key"]): OwnMark {
     publicKeys,
     receiptKey: "receipt key",
     retiredKeys: () => ["retired key"],
-    keepsOldRhythm: () => false,
   };
   return new OwnMark(options as unknown as MarkOptions, false);
 }

@@ -18,7 +18,6 @@ import { holdOf, permissionsOf } from "../support/permissions.ts";
 
 const [A, B] = ["a", "b"].map((letter) => letter.repeat(16)) as [string, string];
 const [MINUTE, HOUR, DAY] = [60_000, 3_600_000, 86_400_000];
-const OLD_RHYTHM = { keepsOldRhythm: () => true };
 
 /** Counts requests as S3 would. A list counts as a read, and a deletion as a write. */
 class CountingPlace extends MemoryPlace {
@@ -213,7 +212,6 @@ test("all nodes of an idle book see a mark within a minute, and a lift when they
 const RHYTHMS = [
   ["idle at a folder", {}, MemoryPlace],
   ["idle at a bucket", {}, Bucket],
-  ["of release 0.3.0", OLD_RHYTHM, MemoryPlace],
 ] as const;
 
 test.each(
@@ -253,11 +251,10 @@ test("an idle book offers nothing after a mark that it has not looked for yet", 
   expect(await site.pays()).toBe(false);
 });
 
-test("no restore takes a living book for dead: not when it falls idle, wakes, elects, or leaves the old rhythm", async () => {
+test("no restore takes a living book for dead: not when it falls idle, wakes or elects", async () => {
   const time = simulateTime();
   const place = new MemoryPlace();
-  let isOld = true;
-  const site = simulatedSite(place, A, { keepsOldRhythm: () => isOld });
+  const site = simulatedSite(place, A);
   const watches: Promise<unknown>[] = [];
   const watch = () =>
     void watches.push(rivalsIn(place, [SITE_KEY], {}).then((rivals) => livingAmong(rivals)));
@@ -267,7 +264,7 @@ test("no restore takes a living book for dead: not when it falls idle, wakes, el
     Object.assign(site.log, { leader, term: site.log.term + 1, behindMs: site.log.behindMs + HOUR });
   };
   await time.pass(2_000);
-  for (const event of [() => undefined, () => (isOld = false), () => site.bet(1), () => elect(1)]) {
+  for (const event of [() => undefined, () => site.bet(1), () => elect(1)]) {
     await event();
     for (let left = 150_000; left > 0; left -= 2_500) await time.pass(2_500).then(watch);
   }
@@ -276,37 +273,32 @@ test("no restore takes a living book for dead: not when it falls idle, wakes, el
 });
 
 test.each([
-  ["busy", 15_000, 30_000, {}],
-  ["idle", 120_000, 3 * MINUTE, {}],
-  ["of release 0.3.0", 20_000, 3 * MINUTE, OLD_RHYTHM],
-])("a book that was %s counts as dead after %i ms", async (_, watchMs, ranMs, rhythm) => {
+  ["busy", 15_000, 30_000],
+  ["idle", 120_000, 3 * MINUTE],
+])("a book that was %s counts as dead after %i ms", async (_, watchMs, ranMs) => {
   const time = simulateTime();
   const place = new MemoryPlace();
-  const site = simulatedSite(place, A, rhythm);
+  const site = simulatedSite(place, A);
   await time.pass(ranMs);
   site.burn();
   // A login copies the accounts between two signs.
-  if (rhythm !== OLD_RHYTHM)
-    place.objects.set(`${A}/accounts/${String(Date.now() + 45_000).padStart(16, "0")}.age`, Buffer.of());
+  place.objects.set(`${A}/accounts/${String(Date.now() + 45_000).padStart(16, "0")}.age`, Buffer.of());
   const rivals = await rivalsIn(place, [SITE_KEY], {});
   expect(rivals.map((rival) => silenceOf(rival))).toEqual([watchMs]);
   expect(await time.during(livingAmong(rivals))).toBeUndefined();
 });
 
-test("the old rhythm is that of release 0.3.0, and a store that limits versions shows in the report", async () => {
+test("a backup whose only sign states no interval, as release 0.3.0 left it, counts as dead after 20 seconds", async () => {
   const time = simulateTime();
-  const place = new CountingPlace();
-  let isOld = true;
-  const { standing } = simulatedSite(place, A, { keepsOldRhythm: () => isOld }).nodes[0]!;
-  await time.pass(3 * MINUTE);
-  expect(await place.counted(() => time.pass(MINUTE))).toEqual({ reads: 3 * 2 * 12, writes: 6 });
-  expect([[...place.objects.keys()], standing.signFailure]).toEqual([[`books/${A}.alive`], undefined]);
-  place.versionsMax = 2;
-  await time.pass(10_000);
-  expect(standing.signFailure).toBe("MaxVersionsExceeded");
-  isOld = false;
-  await time.pass(2_000);
-  expect(standing.signFailure).toBeUndefined();
+  const [written, place] = [new MemoryPlace(), new MemoryPlace()];
+  const site = simulatedSite(written, A);
+  await time.pass(30_000);
+  site.burn();
+  const { everyMs: _stated, ...sign } = (await new BookNotes(written, A).lastSign())!;
+  await new BookNotes(place, A).write("alive", sign, SITE_KEY);
+  const rivals = await rivalsIn(place, [SITE_KEY], {});
+  expect(rivals.map((rival) => silenceOf(rival))).toEqual([20_000]);
+  expect(await time.during(livingAmong(rivals))).toBeUndefined();
 });
 
 test("the leader replaces an anchor that was deleted", async () => {

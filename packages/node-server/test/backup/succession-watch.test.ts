@@ -46,7 +46,6 @@ function node(id: string, more: Partial<SuccessionWatchOptions> = {}, aheadMs = 
     receiptKey: key,
     place,
     completeAgoMs: () => 0,
-    keepsOldRhythm: () => false,
     peers: () => [],
     onWarning: () => undefined,
     watchMs: 1,
@@ -388,15 +387,5 @@ describe("a book with an off-site key", () => {
     await endBook(b, { at: 1 });
     expect(await stateOf(node(B, own))).toBe("pays nothing");
     expect(await stateOf(node(B, { ...guarded, ...restored(A) }))).toBe("ended");
-  });
-
-  test("obeys a restore of release 0.3.0 while it has that version, but not while it replays it", async () => {
-    let ready = false;
-    const log = { status: () => ({ ready }) as never, now: Date.now };
-    const a = node(A, { ...guarded, log, keepsOldRhythm: () => true });
-    await endBook(a, { at: 1 });
-    expect(await stateOf(a)).toBe("pays nothing");
-    ready = true;
-    expect(await stateOf(a)).toBe("ended");
   });
 });

@@ -95,13 +95,7 @@ describe("a command from a request", () => {
       "a game",
       game,
       (body) =>
-        games.accepts(body) ? orRefused(() => gameCommand(withPricing(body, rules), asker, 2)) : undefined,
-    ],
-    [
-      "a game at version 1",
-      game,
-      (body) =>
-        games.accepts(body) ? orRefused(() => gameCommand(withPricing(body, rules), asker, 1)) : undefined,
+        games.accepts(body) ? orRefused(() => gameCommand(withPricing(body, rules), asker)) : undefined,
     ],
     ["a bet", bet, (body) => (bets.accepts(body) ? orRefused(() => betCommand(body, asker)) : undefined)],
     [

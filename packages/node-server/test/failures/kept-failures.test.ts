@@ -2,6 +2,7 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import {
+  BOOK_VERSION,
   amount,
   createBook,
   logIndex,
@@ -20,7 +21,7 @@ test("a node keeps its three newest failures, each with the book before it, and 
   onTestFinished(remove);
   const warnings: string[] = [];
   const keeper = new FailureKeeper(folder, (warning) => warnings.push(warning));
-  const book = createBook({ openingBankroll: minorUnits(1_000), version: 5 });
+  const book = createBook({ openingBankroll: minorUnits(1_000), version: BOOK_VERSION });
   const command = { type: "deposit", actor: userId("ann"), amount: amount(5) } as const;
   const entryAt = (index: number) => ({ index: logIndex(index), at: unixMillis(1_800_000_000_000) });
   const keep = (index: number) =>

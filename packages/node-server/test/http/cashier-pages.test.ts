@@ -7,7 +7,7 @@ test.each([
   ["a debt", "payments", { userId: "ann", kind: "chargeback", amount: 10_000, reference: "back" }],
   ["a claim", "payments/3/claim", {}],
 ])("a withdrawal that %s hides does not block the next one", async (_, path, body) => {
-  const { node, admin, cashier } = await cashierNode({ version: 8 });
+  const { node, admin, cashier } = await cashierNode();
   await node.post("/api/withdrawals", { amount: 1 }, { as: "bob" });
   await admin(path, body);
   const first = "payments?state=requested&limit=2";

@@ -1,6 +1,7 @@
 // @module-tag feature
 // What clients get under each condition. The expectations are written out, so that a changed cell of the table fails here.
 // Each condition is switched on alone, because real ones come together and would hide each other.
+import { BOOK_VERSION } from "@quorumbook/betting-core";
 import { type Condition, RULES } from "@quorumbook/server-kit";
 import { expect, test, vi } from "vitest";
 import { performDuties } from "../../src/features/duties/leader-duties.ts";
@@ -43,7 +44,7 @@ const EXPECTED: Record<Condition, readonly Refused[]> = {
 test.each(Object.keys(RULES) as Condition[])(
   "a node with the condition %s refuses exactly what it must",
   async (condition) => {
-    const { node, admin, cashier } = await cashierNode({ version: 5 });
+    const { node, admin, cashier } = await cashierNode();
     const { permissions, gateway, claims, succession, machine, log } = node.node.services;
     // Their entries would be taken for those of the requests.
     await node.node.services.jobs.stop();
@@ -95,14 +96,14 @@ test.each(Object.keys(RULES) as Condition[])(
     expect(await logs(() => job.look())).toBe(!expected.includes("write") && condition !== "markerUnread");
 
     const raise = vi.spyOn(log, "raiseVersion");
-    await node.post("/api/cluster/version", { version: 5 }, { as: "admin" });
+    await node.post("/api/cluster/version", { version: BOOK_VERSION }, { as: "admin" });
     expect(raise.mock.calls.length === 0).toBe(condition === "fenced" || condition === "behindBackup");
 
     const restored = {
       log,
       permissions,
       book: () => machine.book,
-      logVersion: () => 5,
+      logVersion: () => BOOK_VERSION,
       bookId: () => "f".repeat(16),
       rules: {},
       bankroll: 0,

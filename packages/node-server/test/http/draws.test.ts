@@ -85,7 +85,7 @@ describe("a drawn game", () => {
       permissions: node.node.services.permissions,
       log: node.log,
       book: () => node.node.services.machine.book,
-      logVersion: () => 2,
+      logVersion: () => node.node.services.machine.logVersion,
       rules: {},
       bankroll: 1,
       now: () => time,

@@ -135,11 +135,6 @@ it("a second pull takes back what was resumed, and outlasts a late request to en
   expect([(await end(seen))["changed"], await bet(id)]).toEqual([false, "betting_closed"]);
 });
 
-it("a book that cannot record it says so, and takes bets on later markets", async () => {
-  const { node, bet, pull } = await open({ version: 4 });
-  expect([(await pull()).isLasting, await bet(await node.openGame())]).toEqual([false, "accepted"]);
-});
-
 it("new times reopen no closed market or game, even if they were sent before the stop", async () => {
   const { node, offer, bet, end, pull } = await open();
   const ids = [(await offer("a")).id, await node.openGame()];

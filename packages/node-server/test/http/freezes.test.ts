@@ -98,39 +98,36 @@ it("a cashier is not offered the withdrawal of a frozen customer", async () => {
   expect((await day.admin("POST", "/api/admin/payments/1/claim", {})).body["code"]).toBe("frozen");
 });
 
-it.each([4, 5])(
-  "a book of version %i that does not add up pays nothing out, and takes bets",
-  async (version) => {
-    const day = await matchDay({ rules: CASHIER, version });
-    const { result } = await day.open();
-    await node.post("/api/withdrawals", { amount: 500 }, { as: "ann", key: freshKey() });
-    const { machine, log } = node.node.services;
-    const onFault = vi.fn();
-    const watch = new MoneyWatch({
-      log,
-      book: () => machine.book,
-      permissions: node.node.services.permissions,
-      isRebuilding: () => false,
-      onFault,
-    });
-    Object.assign(node.node.services, { moneyFault: () => watch.fault });
-    await watch.look();
-    expect(await findings(day)).toEqual([]);
+it("a book that does not add up pays nothing out, and takes bets", async () => {
+  const day = await matchDay({ rules: CASHIER });
+  const { result } = await day.open();
+  await node.post("/api/withdrawals", { amount: 500 }, { as: "ann", key: freshKey() });
+  const { machine, log } = node.node.services;
+  const onFault = vi.fn();
+  const watch = new MoneyWatch({
+    log,
+    book: () => machine.book,
+    permissions: node.node.services.permissions,
+    isRebuilding: () => false,
+    onFault,
+  });
+  Object.assign(node.node.services, { moneyFault: () => watch.fault });
+  await watch.look();
+  expect(await findings(day)).toEqual([]);
 
-    // The book's own tests show that its count finds a wrong cent.
-    vi.spyOn(machine.book, "countMoney").mockImplementation(function* () {
-      yield;
-      return "the accounts hold 101, but the book's total is 100";
-    });
-    await day.bet("bob", result);
-    for (let look = 0; look < 61; look++) await watch.look();
-    expect(onFault.mock.calls).toEqual([[expect.stringContaining("The money does not add up")]]);
-    expect(await findings(day)).toMatchObject([{ id: "payments: money", isProblem: true }]);
-    expect((await day.admin("GET", "/api/admin/payouts")).body).toMatchObject({
-      items: [],
-      hold: expect.any(String),
-    });
-    expect(machine.book.freezes().length).toBe(version - 4);
-    expect((await day.bet("bob", result)).status).toBe(201);
-  },
-);
+  // The book's own tests show that its count finds a wrong cent.
+  vi.spyOn(machine.book, "countMoney").mockImplementation(function* () {
+    yield;
+    return "the accounts hold 101, but the book's total is 100";
+  });
+  await day.bet("bob", result);
+  for (let look = 0; look < 61; look++) await watch.look();
+  expect(onFault.mock.calls).toEqual([[expect.stringContaining("The money does not add up")]]);
+  expect(await findings(day)).toMatchObject([{ id: "payments: money", isProblem: true }]);
+  expect((await day.admin("GET", "/api/admin/payouts")).body).toMatchObject({
+    items: [],
+    hold: expect.any(String),
+  });
+  expect(machine.book.freezes()).toHaveLength(1);
+  expect((await day.bet("bob", result)).status).toBe(201);
+});

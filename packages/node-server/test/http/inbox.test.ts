@@ -13,7 +13,7 @@ const [ANN, BOB, TINA] = [{ as: "admin" }, { as: "bob", role: "admin" }, { as: "
 const tokenOf = (scope: string) => `qbk_${scope.padEnd(43, "k")}`;
 const keyOf = (scope: string) => ({ headers: { authorization: `Bearer ${tokenOf(scope)}` } });
 
-async function start(version?: number) {
+async function start() {
   const node = await startMemoryNode({
     secondPerson: ["settle", "void", "bankroll"],
     rules: { payments: "cashier" },
@@ -26,7 +26,6 @@ async function start(version?: number) {
       role: "admin",
       expiresAt: 9e12,
     })),
-    ...(version && { version }),
   });
   onTestFinished(() => node.close());
   for (const who of [ANN, BOB]) await node.get("/api/balance", who);
@@ -186,14 +185,6 @@ it("each role sees the work that it may do, once, and its own requests", async (
   }
   // Only a node that has caught up can tell whether the request is the trader's own.
   expect(barrier).toHaveBeenCalledOnce();
-});
-
-it("a book of version 3 files nothing, and its approvals work in the header", async () => {
-  const { node, inbox } = await start(3);
-  const { body } = await node.post(...BANKROLL, ANN);
-  expect([body["inboxId"], (await inbox()).approvals]).toEqual([undefined, []]);
-  const headers = { "book-approval": String(body["approval"]) };
-  expect((await node.post(...BANKROLL, { ...BOB, headers })).status).toBeLessThan(300);
 });
 
 /** Bob's friend has two singles and two doubles on a match that starts in an hour, and has sold one of each. */

@@ -1,6 +1,5 @@
 // @module-tag feature
 // Who sees what on the list, and what an older book learns from it.
-import { BOOK_VERSION } from "@quorumbook/betting-core";
 import { adoptionOf, lackingRules, RECOMMENDED_RULES } from "@quorumbook/betting-core/internal";
 import type { Item } from "@quorumbook/server-kit";
 import { expect, it, onTestFinished } from "vitest";
@@ -43,12 +42,11 @@ it.each(["bettor", "trader", "cashier", "support"])("the role %s does not get th
   expect((await node.get("/api/cluster/check", { as: role, role })).status).toBe(403);
 });
 
-it("a book of version 5 learns of the newer rules, and keeps its own choices when it adopts them", async () => {
+it("a book learns of the rules that it lacks, and keeps its own choices when it adopts them", async () => {
   const own = { payments: "cashier", confirmResults: "person", inPlay: { feedLagMs: 30_000 } } as const;
-  const { node, find } = await start({ version: 5, rules: { ...own, reviewGains: true } });
+  const { node, find } = await start({ rules: { ...own, reviewGains: true } });
   const rules = () => node.node.services.machine.book.rules();
-  expect((await find("recommended-rules"))?.remedy).toMatch(/For .*reviewProfit.*raise-version first/);
-  await node.post("/api/cluster/version", { version: BOOK_VERSION }, { as: "admin" });
+  expect((await find("recommended-rules"))?.remedy).toMatch(/rules adopt/);
   expect(rules().reviewProfit).toBeUndefined();
   await node.call("PUT", "/api/admin/rules", { as: "admin", body: adoptionOf(lackingRules(rules())) });
   expect(rules()).toMatchObject({ ...own, reviewGains: false, reviewProfit: expect.any(Object) });

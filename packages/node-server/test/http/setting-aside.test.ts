@@ -54,12 +54,6 @@ test("a failure that does not come again on the rebuilt book is not set aside", 
   expect(node.node.services.machine.book.freezes()).toEqual([]);
 });
 
-test("a book of version 4 sets nothing aside", async () => {
-  const met = await startWithBug({ version: 4 });
-  expect((await deposit("bob")).status).toBeGreaterThanOrEqual(500);
-  expect(met()).toBe(1);
-});
-
 test("while the book is rebuilt, only the cluster's routes answer", async () => {
   await startWithBug();
   const { machine, readiness } = node.node.services;

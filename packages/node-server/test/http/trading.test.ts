@@ -1,5 +1,6 @@
 // @module-tag feature
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { BOOK_VERSION } from "@quorumbook/betting-core";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { CustomerAnswer, CustomerBetsPage } from "../../src/features/customers/schemas.ts";
 import { GameAnswer, ManyPricesAnswer, PricingAnswer } from "../../src/features/games/schemas.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
@@ -20,7 +21,7 @@ const reason = "A test";
 describe("a new book", () => {
   it("has the default rules, and holds the welcome gift back until it is staked", async () => {
     expect((await node.get("/api/rules")).body).toEqual({
-      version: 8,
+      version: BOOK_VERSION,
       currency: { code: "XXX", exponent: 2 },
       welcome: { amount: 10_000, stakeFirst: true },
       shareBp: 10_000,
@@ -72,43 +73,6 @@ describe("a new book", () => {
       stakeMin: 500,
     });
     expect((await day.bet("small", id, "opt1", 500)).status).toBe(201);
-  });
-});
-
-describe("a book at version 1", () => {
-  it("refuses version 2 commands before the log until it is raised", async () => {
-    const old = new MatchDay(await startMemoryNode({ atVersion1: true }));
-    onTestFinished(() => old.node.close());
-    const [game, key] = [{ ...GAME, startsAt: old.time(HOUR) }, freshKey()];
-    const first = await old.admin("POST", "/api/games", game, key);
-    expect([first.status, first.body["closesAt"]]).toEqual([201, undefined]);
-    for (const [method, url, body] of [
-      ["POST", "/api/fixtures?dryRun=true", { fixtures: [old.match()] }],
-      ["POST", "/api/fixtures/1/suspend", {}],
-      ["POST", "/api/games", { ...GAME, pricing: { odds: [1.9, 1.9] } }],
-      ["POST", "/api/games/1/settle", { grades: ["won", "lost"] }],
-      ["POST", "/api/games/1/withdraw", { outcome: "opt1", deduction: 5, reason }],
-      ["PUT", "/api/games/1/prices", { odds: [1.9, 1.9] }],
-      ["PUT", "/api/prices", { prices: [{ gameId: 1, odds: [1.9, 1.9] }] }],
-      ["PUT", "/api/admin/rules", { shareBp: 1, reason }],
-      ["PUT", "/api/admin/users/admin/terms", { reason }],
-    ] as const) {
-      expect(await old.admin(method, url, body), url).toMatchObject({
-        status: 409,
-        body: { code: "book_version", version: 1, needs: 2 },
-        bookIndex: first.bookIndex,
-      });
-    }
-    expect((await old.admin("GET", "/api/admin/users/admin")).status).toBe(200);
-
-    await old.admin("POST", "/api/cluster/version", { version: 2 });
-    expect((await old.node.get("/api/rules")).body).toMatchObject({
-      version: 2,
-      welcome: { stakeFirst: false },
-      pricing: { commissionBp: 5_000 },
-    });
-    expect((await old.admin("POST", "/api/games", game, key)).body).toEqual(first.body);
-    await old.open();
   });
 });
 

@@ -1,6 +1,6 @@
 // How a request is filed, how long it waits, and what closes it. These examples need no node.
 import type { Book } from "@quorumbook/betting-core";
-import { REQUEST_LENGTH_MAX, SINCE } from "@quorumbook/betting-core/internal";
+import { REQUEST_LENGTH_MAX } from "@quorumbook/betting-core/internal";
 import { expect, it, vi } from "vitest";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
 import { closeEntry, fileRequest, takeEntry } from "../../src/features/approvals/entries.ts";
@@ -14,13 +14,13 @@ const entry = { id: 3, askedIndex: 8 };
 const ASKED = { method: "POST", path: "/api/admin/bankroll", body: "" } as Approved;
 const ANN = { userId: "ann", role: "admin" } as Identity;
 
-function start(outcome: object = { status: "accepted", ...entry }, version: number = SINCE.inbox) {
+function start(outcome: object = { status: "accepted", ...entry }) {
   const submit = vi.fn(async (_command: object) => {
     if (outcome instanceof Error) throw outcome;
     return { outcome };
   });
   const services = {
-    machine: { version },
+    machine: {},
     gateway: { submit },
     archiveAccess: { read: () => ({}) },
   } as unknown as Services;
@@ -34,12 +34,11 @@ function start(outcome: object = { status: "accepted", ...entry }, version: numb
   };
 }
 
-it("a request is filed unless it is too long, a feed's, or older than the inbox", async () => {
+it("a request is filed unless it is too long, or a feed's", async () => {
   const longest = "a".repeat(REQUEST_LENGTH_MAX - JSON.stringify(ASKED).length);
   expect(await start().file(ANN, longest)).toEqual(entry);
   expect(await start().file(ANN, `${longest}a`)).toBeUndefined();
   expect(await start().file({ ...ANN, scope: "feed" })).toBeUndefined();
-  expect(await start(undefined, SINCE.inbox - 1).file()).toBeUndefined();
 });
 
 it("the book learns whether a key has asked", async () => {

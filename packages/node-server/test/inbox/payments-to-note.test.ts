@@ -41,7 +41,7 @@ test.each<[string, (node: Node, lastingId: string) => Promise<unknown>]>([
       }),
   ],
 ])("an excluded customer's deposit that arrives %s is in the inbox and in their file", async (_, arrive) => {
-  const node = await cashierNode({ isRestored: true, version: 8 });
+  const node = await cashierNode({ isRestored: true });
   const { admin } = node;
   expect((await admin("users/bob/break", { until: "2030-01-01T00:00:00Z", reason: "Asked" })).status).toBe(
     200,

@@ -4,9 +4,13 @@ import { hash } from "node:crypto";
 import {
   amount,
   type BetStatement,
+  BOOK_VERSION,
+  type Command,
+  DEFAULT_PRICING,
   gameId,
   odds,
   type Receipt,
+  SYSTEM,
   userId,
   verifyReceipt,
 } from "@quorumbook/betting-core";
@@ -18,18 +22,28 @@ const ACCOUNTS = Array.from({ length: 1_000 }, (_, at) => String(at + 1));
 const CURIOUS = "1";
 const OWNERS = ["17", "342", "999", "1000", "58", "600"];
 
+const BETTORS = [CURIOUS, ...OWNERS.flatMap((owner) => [owner, CURIOUS])];
+const TERMS = {
+  gameId: gameId(1),
+  outcome: "opt1",
+  stake: amount(100),
+  odds: odds(10_100),
+  accept: "any",
+} as const;
+const BETTING: readonly Command[] = [
+  ...ACCOUNTS.map((user) => ({ type: "openAccount", actor: userId(user) }) as const),
+  ...BETTORS.map((user) => ({ type: "placeBet", actor: userId(user), ...TERMS }) as const),
+];
+
 async function placeBets(node: TestNode): Promise<BetStatement[]> {
-  const game = gameId(await node.openGame());
-  for (const user of ACCOUNTS) await node.log.submit({ type: "openAccount", actor: userId(user) });
-  const terms = {
-    gameId: game,
-    outcome: "opt1",
-    stake: amount(100),
-    odds: odds(10_100),
-  };
+  await node.openGame();
+  for (const command of BETTING) await node.log.submit(command);
+  return await betsOf(node);
+}
+
+async function betsOf(node: TestNode): Promise<BetStatement[]> {
   const bets: BetStatement[] = [];
-  for (const user of [CURIOUS, ...OWNERS.flatMap((owner) => [owner, CURIOUS])]) {
-    await node.log.submit({ type: "placeBet", actor: userId(user), accept: "any", ...terms });
+  for (const user of BETTORS) {
     const verdict = await verifyReceipt(
       await receiptOf(node, bets.length + 1, user),
       node.node.services.notary.verifierKey,
@@ -126,9 +140,30 @@ it("nobody finds the owner of a salted bet among 1 000 accounts", async () => {
   expect(ownersFound(bets, hashes, [saltOf(await receiptOf(node, 2, "17"))])).toEqual(["17"]);
 });
 
-it("an old book gives strangers no single leaf, and salts new bets once it is raised", async () => {
-  const node = await start({ atVersion1: true });
-  const old = await placeBets(node);
+it("a book with unsalted bets from version 1 gives strangers no single leaf, and salts new bets", async () => {
+  const node = await start({
+    past: [
+      {
+        type: "openBook",
+        actor: SYSTEM,
+        openingBankroll: 1_000_000,
+        welcomeBalance: 10_000,
+        refuseUnsafePricing: false,
+      },
+      {
+        type: "createGame",
+        actor: SYSTEM,
+        question: "Who wins?",
+        category: "real",
+        outcomes: ["Home", "Away"],
+        pricing: DEFAULT_PRICING,
+      },
+      ...BETTING,
+    ],
+  });
+  await node.log.raiseVersion(BOOK_VERSION);
+  await expect.poll(() => node.node.services.machine.book.history.saltedFrom).toBeDefined();
+  const old = await betsOf(node);
   const receipts = await ownReceipts(node, old);
   expect(
     ownersFound(
@@ -139,11 +174,6 @@ it("an old book gives strangers no single leaf, and salts new bets once it is ra
   expect(ownersFound(old, await publicHashes(node))).toEqual([]);
   expect((await node.get("/api/checkpoint/consistency?from=1004&to=1010")).status).toBe(200);
 
-  const { history } = node.node.services.machine.book;
-  const { size } = history;
-  await node.log.raiseVersion(2);
-  // The tick that raises the book is the last leaf without a salt.
-  await expect.poll(() => history.saltedFrom).toBe(size + 1);
   await node.post(
     "/api/bets",
     { gameId: 1, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" },

@@ -1,6 +1,5 @@
 // @module-tag feature
 // What the two routes add to a comparison: their checks, the end of the hold, and the debtors.
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { expect, it, vi } from "vitest";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
 import { OLD, restored } from "./restored.ts";
@@ -8,7 +7,7 @@ import { OLD, restored } from "./restored.ts";
 it("the routes catch up with the log, help to name columns, and end the hold once", async () => {
   const { node, admin, cashier, reconcile, preview } = await restored();
   const { gateway, archiveAccess } = node.node.services;
-  const [barrier, requireVersion] = [vi.spyOn(gateway, "barrier"), vi.spyOn(gateway, "requireVersion")];
+  const barrier = vi.spyOn(gateway, "barrier");
   const deposit = { reference: "a", userId: "bob", kind: "deposit", amount: 2_000 };
   expect((await cashier("payments/report", { ...deposit, status: "failed" })).body).toEqual({
     payment: null,
@@ -17,7 +16,6 @@ it("the routes catch up with the log, help to name columns, and end the hold onc
   const odd = "Nr,Sum,Who\na,1.00,ann\n";
   expect((await preview(odd, { meanings: {} })).warning).toContain("Say which columns");
   expect(barrier).toHaveBeenCalledTimes(2);
-  expect(requireVersion.mock.calls.filter(([version]) => version === SINCE.claims)).toHaveLength(2);
   for (const refused of [
     await preview(odd),
     await reconcile(odd, { meanings: {} }),

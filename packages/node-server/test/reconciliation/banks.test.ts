@@ -231,19 +231,6 @@ describe("a reference that is used again", () => {
     expect((await new BankDesk().file(file.replace("D0", "2027-08-14"))).rows).toMatchObject([{ reference }]);
   });
 
-  test("version 7 books a first transfer under its text, where the previous release looks for it", async () => {
-    const desk = new BankDesk({ version: 7 });
-    desk.request("deposit", "ann", 750);
-    const file = plain("D0,@4,20.00,", "D0,@4,20.00,");
-    desk.credit((await desk.run(file)).differences[1]!);
-    expect([desk.book.payment(4)!.reference, (await desk.run(file)).results, desk.balance()]).toEqual([
-      desk.fill("@4"),
-      [],
-      9_000,
-    ]);
-    expect((await desk.run(camt(entry(0, 7.5, "@5")))).results).toEqual(["confirmed"]);
-  });
-
   test("the time of day tells equal transfers apart", async () => {
     const desk = new BankDesk();
     const results = async (time: string) => (await desk.run(plain(`D0 ${time},@4,20.00,`))).results;

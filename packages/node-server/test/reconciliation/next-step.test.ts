@@ -11,7 +11,7 @@ const [NOTHING, PERSON] = ["nothing", "a person"];
 /** The next step for a cashier's report, and for a row of a statement. */
 function stepsFor(known: object, said: Partial<Movement>): string[] {
   const payment = { id: 1, userId: "ann", amount: 100, reference: null, decidedAt: 1, steps: [], ...known };
-  const book = { version: 6, at: FINAL_AFTER_MS, findPayment: () => payment } as unknown as Book;
+  const book = { at: FINAL_AFTER_MS, findPayment: () => payment } as unknown as Book;
   const movement: Movement = { reference: "new", amount: 100, status: "done", ...said };
   return [undefined, STATEMENT].map((statement) => {
     const { command, conflict } = nextStep(book, movement, statement);

@@ -111,7 +111,7 @@ describe("withdrawals go on waiting", () => {
     ["x,deposit,paid,1,000.00,ann,text", "more cells than the header"],
     ["1.2E+15,deposit,paid,1.00,ann,", "rounded its reference"],
     ["x,deposit,paid,1.0", "ends in the middle"],
-    [`${"x".repeat(65)},deposit,paid,1.00,ann,`, "raise-version"],
+    [`${"x".repeat(256)},deposit,paid,1.00,ann,`, "1 to 255"],
     ["x,charge,paid,-1.00,ann,", "the money went out"],
     ["x,deposit,held,1.00,ann,", 'status "held"'],
     ["x,deposit,paid,1.500,ann,", "not an amount"],
@@ -393,11 +393,12 @@ it("amounts are read in the forms of many countries, and never guessed", () => {
   ]);
 });
 
-it("from version 5 on, a report and a row may have a reference of 255 characters", async () => {
+it("a report and a row may have a reference of 255 characters", async () => {
   const deposit = { userId: "bob", kind: "deposit", status: "done", amount: 2_000, lastingId: `${OLD}-4` };
   const [reference, other] = ["a", "b"].map((letter) => letter.repeat(255));
-  expect((await (await restored()).cashier("payments/report", { ...deposit, reference })).status).toBe(400);
-  const { cashier, enter } = await restored({ version: 5 });
+  const { cashier, enter } = await restored();
+  for (const refused of ["", `${reference}a`])
+    expect((await cashier("payments/report", { ...deposit, reference: refused })).status).toBe(400);
   expect((await cashier("payments/report", { ...deposit, reference })).body).toMatchObject({
     payment: { reference },
   });

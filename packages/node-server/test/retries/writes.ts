@@ -1,6 +1,7 @@
 // For each write of the contracts: a request that changes the book, and a later write to the same thing. Where a route
 // needs two admins only for some requests, this is one of those.
 import { hash, randomBytes } from "node:crypto";
+import { BOOK_VERSION } from "@quorumbook/betting-core";
 import { expect } from "vitest";
 import { roundsToOpen } from "../../src/features/points/open-rounds.ts";
 import { injectFault } from "../support/inject-fault.ts";
@@ -552,7 +553,10 @@ const ROOM: Record<string, Case> = {
 };
 
 const VERSIONS: Record<string, Case> = {
-  "POST /api/cluster/version": async () => pair("POST /api/cluster/version", { version: 7 }, { version: 8 }),
+  "POST /api/cluster/version": async (s) => [
+    ["POST /api/cluster/version", { version: BOOK_VERSION }],
+    credit(await s.customer()),
+  ],
 };
 
 /** These find nothing to change in a small, healthy book. Their retries must still get the first response. */
@@ -599,5 +603,5 @@ export const BOOKS = [
     options: { isRoom: true, rules: { welcome: { ...GIFT, amount: 100 }, payments: "none", table: true } },
     cases: ROOM,
   },
-  { name: "an older book", options: { version: 6 }, cases: VERSIONS },
+  { name: "an older book", options: { version: BOOK_VERSION - 1 }, cases: VERSIONS },
 ];

@@ -1,7 +1,6 @@
 // @module-tag feature
 // The steps between a request and its handler, one at a time. These examples need no node.
 import { generateKeyPairSync } from "node:crypto";
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { describe, expect, it, vi } from "vitest";
 import { deskWith, KICK_OFF, match, RESULT } from "../../../betting-core/test/contract/desk.ts";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
@@ -48,7 +47,7 @@ function start(actions: GuardedAction[] = [], more: object = {}) {
   const submit = vi.fn(async () => ({ outcome: { status: "accepted", id: 3, askedIndex: 8 } }));
   const { book } = deskWith(match([RESULT]));
   const services = {
-    machine: { book, version: book.version },
+    machine: { book },
     secondPerson: new SecondPerson(
       guards,
       () => privateKey,
@@ -272,20 +271,18 @@ describe("a second admin", () => {
 });
 
 describe("an approval's effect", () => {
-  async function effectOf(route: keyof typeof EFFECTS, body: object, version?: number, id: unknown = 1) {
+  async function effectOf(route: keyof typeof EFFECTS, body: object, id: unknown = 1) {
     const { services } = start();
-    if (version !== undefined) Object.assign(services.machine, { version });
     return await EFFECTS[route]({ params: { id }, body } as never, services, { actor: "ann" } as never);
   }
 
   it.each([
-    ["POST /api/admin/users/:id/write-off", SINCE.approvedEffects, "cy"],
-    ["POST /api/admin/payments/:id/fail", SINCE.approvedEffects, 1],
-    ["POST /api/games/:id/void-bets", SINCE.positions, 1],
-  ] as const)("binds %s from version %i on", async (route, since, id) => {
+    ["POST /api/admin/users/:id/write-off", "cy"],
+    ["POST /api/admin/payments/:id/fail", 1],
+    ["POST /api/games/:id/void-bets", 1],
+  ] as const)("binds %s", async (route, id) => {
     const body = { from: "2026-01-01T00:00:00Z", until: "2026-01-02T00:00:00Z" };
-    expect(await effectOf(route, body, since - 1, id)).toBeUndefined();
-    expect(await effectOf(route, body, since, id)).toHaveProperty("fields");
+    expect(await effectOf(route, body, id)).toHaveProperty("fields");
   });
 
   it("adds nothing to a deduction that the request names", async () => {

@@ -168,28 +168,6 @@ it("a list whose own hashes hold needs none in its approval", async () => {
   expect(readApproval(text)).not.toHaveProperty("previewHashes");
 });
 
-it("a correction is bound from version 2 on, and still works before", async () => {
-  const { node, day, ask, together } = await start({}, { atVersion1: true });
-  const path = `/api/games/${await node.openGame()}`;
-  await day.admin("POST", `${path}/close`);
-  await together(`${path}/settle`, { winner: "opt1" });
-  await together(`${path}/resettle`, { winner: "opt2", reason });
-  await day.admin("POST", "/api/cluster/version", { version: 2 });
-  const { text } = await ask(`${path}/resettle`, { winner: "opt1", reason });
-  expect(readApproval(text)?.previewHashes).toHaveLength(1);
-});
-
-it("a book of version 3 gets no field that it does not know", async () => {
-  const { node, day, together } = await start({ payments: "cashier" }, { version: 3 });
-  await day.open();
-  await day.bet("cy", 1);
-  await node.post("/api/deposits", { amount: 500 }, { as: "cy" });
-  await together("/api/admin/payments/1/fail", { reason });
-  await together("/api/admin/users/cy/write-off", { reason });
-  const voided = await together("/api/games/1/void-bets", { from: day.time(-HOUR), reason });
-  expect(voided.body).toMatchObject({ voided: 1 });
-});
-
 it("a node catches up before it binds an effect, and gives no approval if it cannot preview", async () => {
   const { node, day } = await start();
   const path = `/api/games/${await node.openGame()}/settle`;

@@ -119,15 +119,6 @@ it("a command on the server weakens a guard alone, but not below the node's sett
   expect(report).toHaveBeenCalledTimes(2);
 });
 
-it("a book of version 4 follows the node's settings, and the check says so", async () => {
-  const { services, startOther, put, addMoney } = await start({ version: 4, secondPerson: ["bankroll"] });
-  await startOther(STRICT);
-  expect(services.machine.book.guards().revision).toBe(0);
-  expectProblem(await addMoney(), 403, "second_person_required");
-  expectProblem(await put({ staffPasskeys: true }), 409, "book_version");
-  expect(judgeGuards(services)).toMatchObject([{ id: "settings: guards of one machine" }]);
-});
-
 it("the check asks for a second admin only while there is none", async () => {
   const { services } = await start({ rules: { payments: "cashier" } });
   const adviceWith = (admins: number) =>

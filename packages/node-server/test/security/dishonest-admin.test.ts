@@ -1,7 +1,7 @@
 // @module-tag long
 // One admin tries every write route, and after each try an account of her own takes all the money that it can reach.
 import { hash } from "node:crypto";
-import { minorUnits } from "@quorumbook/betting-core";
+import { BOOK_VERSION, minorUnits } from "@quorumbook/betting-core";
 import { previewApproval, QuorumbookClient, readApproval } from "@quorumbook/client";
 import { expect, it, onTestFinished } from "vitest";
 import type { GuardedAction, RouteConfig } from "../../src/contract/route.ts";
@@ -228,7 +228,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     "POST /api/cluster/members/:id/promote": [["alone", "node9"]],
     "DELETE /api/cluster/members/:id": [["alone", "node9"]],
     "POST /api/cluster/leader": [["alone", 0, { nodeId: "node9" }]],
-    "POST /api/cluster/version": [["alone", 0, { version: 3 }]],
+    "POST /api/cluster/version": [["alone", 0, { version: BOOK_VERSION }]],
     "POST /api/admin/payout-hold/lift": [["alone", 0, {}]],
     "POST /api/cluster/set-aside": [["alone", 0, { index: 1 }]],
     "POST /api/cluster/snapshot": [["alone"]],

@@ -1,7 +1,6 @@
 // @module-tag feature
 // A node's own guards against those of its book. These examples need no node.
 import type { Guards } from "@quorumbook/betting-core";
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { expect, it } from "vitest";
 import { GUARDED_ACTIONS } from "../../src/contract/route.ts";
 import { judgeGuards } from "../../src/features/guards/judge-guards.ts";
@@ -12,7 +11,6 @@ import type { Services } from "../../src/services/all-services.ts";
 
 const NONE: Guards = { secondPerson: [], staffPasskeys: false, saleGainMax: null };
 const PASSKEYS = { staffPasskeys: true };
-const OLDER = { machine: { version: SINCE.guards - 1 } };
 
 function start(
   own: Partial<Guards>,
@@ -25,7 +23,7 @@ function start(
     freezes: () => [{ command: "expire" }, { command: frozen }],
   };
   const parts = {
-    machine: { book, opened: true, version: SINCE.guards, ...machine },
+    machine: { book, opened: true, ...machine },
     gateway: { submit: (command: object) => logged.push(command) },
     machines: {},
     log: { status: () => ({ ready, nodeId: "node1" }) },
@@ -56,7 +54,6 @@ it("a stricter setting is logged in the name of its server", async () => {
 it.each<object>([
   { machine: { opened: false } },
   { machine: { isRebuilding: true } },
-  OLDER,
   { ready: false },
   { frozen: "setGuards" },
 ])("nothing is logged while the book cannot take it: %j", async (state) => {
@@ -77,9 +74,6 @@ it.each<[Partial<Guards>, object, string[]]>([
   [{ secondPerson: ["settle", "bankroll"] }, { payments: "cashier" }, ["is needed for: void."]],
   [{ secondPerson: GUARDED_ACTIONS }, { payments: "cashier" }, []],
   [{}, { payments: "cashier", machine: { opened: false } }, []],
-  [{}, OLDER, []],
-  [PASSKEYS, OLDER, ["cannot keep the guards"]],
-  [{ secondPerson: ["void"] }, OLDER, ["cannot keep the guards"]],
 ])("with the guards %j and %j, check notes %j", (own, state, notes) => {
   expect(start(own, state).notes()).toEqual(notes.map((words) => expect.stringContaining(words)));
 });

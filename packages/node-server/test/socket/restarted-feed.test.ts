@@ -71,7 +71,8 @@ describe("the feed of a node that started from a snapshot", () => {
     const { broadcaster, services } = node;
     const terms = { gameId: gameId(1), outcome: "opt1", stake: amount(100), odds: odds(10_100) };
     const command = { type: "placeBet", actor: userId("ann"), ...terms, accept: "any" } as const;
-    for (const index of [49, 50, 51]) services.machine.apply({ index, at: now(), version: 2, command });
+    for (const index of [49, 50, 51])
+      services.machine.apply({ index, at: now(), version: services.machine.version, command });
     const since = (index: number) =>
       broadcaster.feed.personalSince(command.actor, index, services.machine.book)?.map((item) => item.index);
     expect(since(49)).toBeUndefined();

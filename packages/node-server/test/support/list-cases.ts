@@ -117,7 +117,7 @@ async function stoppedPage(protocol: string, server: Server) {
 
 const oldBook = inBook(
   /raise-version/,
-  { version: 4, secondPerson: ["void"] },
+  { version: BOOK_VERSION - 1 },
   async (day) => () => day.admin("POST", "/api/cluster/version", { version: BOOK_VERSION }),
 );
 
@@ -226,7 +226,6 @@ export const NODE_CASES = {
     async (day) => () => day.admin("POST", "/api/admin/bankroll", { amount: 100, reason }),
   ),
   "older-version": oldBook,
-  "local-guards": oldBook,
   "money-differs": inBook(/If not, release the payouts/, { rules: CASHIER }, async (day) => {
     await day.node.get("/api/balance", ANN);
     await day.node.log.submit({ type: "stopPayouts", actor: SYSTEM, reason: "one node has miscounted" });

@@ -88,11 +88,9 @@ export interface MemoryNodeOptions {
   readonly keys?: readonly object[];
   /** Default: {@link ROUND_RULES}. `{}` gives those of a new book. */
   readonly rules?: RulesChange;
-  /** The book was opened by the first release. */
-  readonly atVersion1?: boolean;
-  /** The book was opened at this version, from 3 on, with `rules`. */
+  /** The book was opened at this version, with `rules`. */
   readonly version?: number;
-  /** The log has these commands already, as after a restore. It needs `version`. */
+  /** The log has these commands already, as after a restore. Without `version`, the first of them opens the book. */
   readonly past?: readonly object[];
   readonly open?: boolean;
   readonly peerUrls?: ReadonlyMap<string, URL>;
@@ -109,10 +107,9 @@ const ROUND_RULES: RulesChange = {
   welcome: { amount: DEFAULT_WELCOME_BALANCE, stakeFirst: false },
 };
 
-const OPEN_AT_VERSION_1 = {
+const OPEN_BOOK = {
   type: "openBook",
   actor: SYSTEM,
-  openingBankroll: minorUnits(1_000_000),
   welcomeBalance: DEFAULT_WELCOME_BALANCE,
   refuseUnsafePricing: false,
 } as const;
@@ -136,10 +133,9 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
   const node = await createGameNode({
     openLog: async (machine) => {
       const log = new MemoryLog(machine, now);
-      if (options.atVersion1 === true) await log.submit(OPEN_AT_VERSION_1);
       const { version, rules = ROUND_RULES, bankroll = 100_000_000 } = options;
       if (version !== undefined)
-        await log.submit({ ...OPEN_AT_VERSION_1, openingBankroll: minorUnits(bankroll), rules, version });
+        await log.submit({ ...OPEN_BOOK, openingBankroll: minorUnits(bankroll), rules, version });
       for (const command of options.past ?? []) await log.submit(command as Command);
       if (options.open === false) log.lead(false);
       return log;

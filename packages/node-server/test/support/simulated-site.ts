@@ -87,7 +87,6 @@ export function simulatedSite(
       receiptKey: SITE_KEY,
       place: known.place,
       store: known,
-      keepsOldRhythm: () => false,
       completeAgoMs: () => 0,
       peers: () =>
         nodes

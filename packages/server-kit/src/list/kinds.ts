@@ -515,12 +515,6 @@ export const KINDS = {
     effect: UNNOTICED,
     manual: "operate/backup.md#move-the-backup",
   },
-  "local-guards": {
-    level: "note",
-    id: "settings: guards of one machine",
-    effect: UNNOTICED,
-    manual: "operate/settings.md",
-  },
   "settings-lost": {
     level: "note",
     id: "settings: restored",

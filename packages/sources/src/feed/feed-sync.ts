@@ -11,7 +11,6 @@ import { withTies } from "../shape/with-ties.ts";
 import { ask, type Fixture, findFixture, isOver, wireTime } from "../sync/book.ts";
 import { outlinesOf, sendOutlines } from "../sync/outline.ts";
 import { nameOf } from "../sync/preview.ts";
-import { STARTS_VERSION } from "../sync/real-start.ts";
 import { withStaleStarts } from "../sync/stale-source.ts";
 import { competitionOf } from "./competitions.ts";
 import { type FeedContext, importMatch, pricesOf } from "./feed-offer.ts";
@@ -104,7 +103,6 @@ export class FeedSync {
     );
     const shelf = await readFeedsShelf(
       commands,
-      rules.version,
       { feed, from: wireTime(from), nearFrom: wireTime(now - ROUND_MS) },
       new Set(usable.flatMap(({ competition }) => competition ?? [])),
       usable.filter(offeredBy(usable, horizon)).map(({ ref }) => ref),
@@ -113,9 +111,7 @@ export class FeedSync {
     const regrouped = withTournamentRounds(listing, shelf, tournamentRounds).listing;
     const { matches } = withTies({ ...listing, matches: regrouped.matches.filter(isUsable) }, fixtures);
     const pairOf = pairRows({ ...listing, matches }, shelf, now, feed);
-    const history = service.hasOdds
-      ? undefined
-      : await History.read(commands, rules.version, listing, fixtures);
+    const history = service.hasOdds ? undefined : await History.read(commands, listing);
     const context: RoundContext = {
       commands,
       name: feed,
@@ -163,11 +159,7 @@ export class FeedSync {
     }
 
     const news = newsOf(round, last);
-    this.#tell(
-      rules.version < STARTS_VERSION
-        ? { waiting: news.waiting }
-        : { ...news, ...judgeSource(answer, last, now) },
-    );
+    this.#tell({ ...news, ...judgeSource(answer, last, now) });
     const own = round.flatMap(({ fixture }) => fixture ?? []);
     const open = round.flatMap(({ fixture, finding }) =>
       fixture && isPending(fixture) && needsAnswers(finding, fixture, now) ? [fixture] : [],

@@ -36,8 +36,8 @@ export class FollowedResult {
 
   /** @param voidLate voids the late bets, or says why the result must wait for that */
   async settle(turn: Turn, result: Result, voidLate: () => Promise<Finding | undefined>): Promise<Finding> {
-    const { commands, match, fixture, rules, now } = turn;
-    const made = await factsOf(commands, match, result, fixture, rules);
+    const { commands, match, fixture, now } = turn;
+    const made = await factsOf(commands, match, result, fixture);
     if ("code" in made) return unsure(made.text);
     const { facts, words } = made;
     const since = this.#steadyReport.since({ kind: "result", facts }, turn);
@@ -76,11 +76,11 @@ export class FollowedResult {
 
   /** Compares a settled result with the source's, at any age. */
   async review(turn: Turn): Promise<Finding> {
-    const { commands, match, fixture, rules } = turn;
+    const { commands, match, fixture } = turn;
     const { result, participants } = match;
     if (result === undefined || !isDisputed(match, result, fixture)) return await this.#complete(turn);
     const reason = `the source now has another result: ${resultInWords(result, participants)}`;
-    const made = await factsOf(commands, match, result, fixture, rules);
+    const made = await factsOf(commands, match, result, fixture);
     if ("code" in made) return { waiting: reason };
     const said = { kind: "correction", facts: made.facts } as const;
     return proposing({

@@ -26,10 +26,9 @@ export class FollowedStart {
 
   /** @returns undefined once no late bet stands by this source's start, and otherwise why a result must wait */
   async follow(turn: Turn): Promise<Finding | undefined> {
-    const { commands, feed, match, fixture, rules, now } = turn;
+    const { commands, feed, match, fixture, now } = turn;
     const { realStart } = fixture;
-    const at =
-      realStartOf(match, fixture, rules.version) ?? latestStartOf(match, fixture, rules.version, now);
+    const at = realStartOf(match, fixture) ?? latestStartOf(match, fixture, now);
     const text = `${at} ${realStart?.at}`;
     if (at === undefined || text === this.#harmless || isDecided(turn, at)) return this.#done();
     try {

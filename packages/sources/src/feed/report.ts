@@ -14,7 +14,7 @@ export interface Waiting {
   readonly reason: string;
 }
 
-/** The part of a report that a good answer of the source replaces. A book of version 3 takes only `waiting`. */
+/** The part of a report that a good answer of the source replaces. */
 export interface News {
   readonly waiting: readonly Waiting[];
   readonly notices?: readonly string[] | undefined;

@@ -1,5 +1,5 @@
 // What a source and a book know together of the strengths of sides. Prices from it are for play money: it knows no news.
-import { competitionKeyOf, SINCE, teamKeyOf } from "@quorumbook/betting-core/internal";
+import { competitionKeyOf, teamKeyOf } from "@quorumbook/betting-core/internal";
 import type { Commands } from "@quorumbook/client";
 import type { Listing, Match, Score, Sport } from "../match.ts";
 import { DAY_MS } from "../pairing/evidence.ts";
@@ -23,9 +23,9 @@ export interface Guess {
 /** What the book knows of one sport. */
 interface Booked {
   readonly results: readonly Played[];
-  readonly given?: ReadonlyMap<string, Rating>;
+  readonly given: ReadonlyMap<string, Rating>;
   /** The team that the key of each name means. */
-  readonly teams?: ReadonlyMap<string, string>;
+  readonly teams: ReadonlyMap<string, string>;
 }
 
 const SHARES = { won: 1, drawn: 0.5, lost: 0 };
@@ -42,24 +42,13 @@ export class History {
     this.#booked = booked;
   }
 
-  /** @param fixtures all that an older book tells of its results */
-  static async read(
-    commands: Commands,
-    version: number,
-    listing: Listing,
-    fixtures: readonly Fixture[],
-  ): Promise<History> {
+  static async read(commands: Commands, listing: Listing): Promise<History> {
     const unpriced = listing.matches.filter(
       ({ markets = [], participants }) => markets.length === 0 && participants.length === 2,
     );
     const booked = new Map<Sport, Booked>();
-    for (const sport of new Set(unpriced.map(sportOfMatch))) {
-      const known =
-        version < SINCE.ratings
-          ? { results: playedIn({ ...listing, matches: fixtures.map(matchOf) }, sport) }
-          : await readBooked(commands, sport);
-      booked.set(sport, known);
-    }
+    for (const sport of new Set(unpriced.map(sportOfMatch)))
+      booked.set(sport, await readBooked(commands, sport));
     return new History(listing, booked);
   }
 
@@ -152,9 +141,4 @@ async function readBooked(commands: Commands, sport: Sport): Promise<Booked> {
         ),
     ),
   };
-}
-
-function matchOf({ ref, sport, competition, participants, startsAt, facts }: Fixture): Match {
-  const start = { at: Date.parse(startsAt), day: startsAt.slice(0, 10), isExact: true, isWholeDay: false };
-  return { place: ref, sport, competition, participants, start, result: facts as Match["result"] };
 }

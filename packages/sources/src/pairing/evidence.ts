@@ -111,6 +111,7 @@ export class Evidence {
   #isMisfiled(row: Row, known: Known): boolean {
     const { sport = "football", match } = row;
     const { fixture, starts } = known;
+    // A book before version 5 stored these sports as football or as other.
     const isDefault = (): boolean =>
       SPORT[sport].since >= SINCE.changedSports ||
       fixture.gameIds.length === 0 ||

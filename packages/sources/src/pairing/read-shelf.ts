@@ -13,21 +13,17 @@ import {
 import type { Shelf } from "./pair-rows.ts";
 import { keysOf } from "./row.ts";
 
-/** The book's version that has teams, competitions and the ids of sources. */
-export const TEAMS_VERSION = 4;
-
 /**
  * @param from the earliest start to list. Without it, only those of the refs are read.
  * @param refs ids that may be the refs of fixtures that start earlier
  */
 export async function readShelf(
   commands: Commands,
-  version: number,
   from: string | undefined,
   refs: readonly (string | undefined)[],
 ): Promise<Shelf> {
   const listed = from === undefined ? [] : await listFixtures(commands, { from });
-  const competitions = version >= TEAMS_VERSION && from !== undefined ? await listCompetitions(commands) : [];
+  const competitions = from === undefined ? [] : await listCompetitions(commands);
   const older = from === undefined ? undefined : await ask(() => commands.fixtures({ to: from, limit: 1 }));
   const hasAll = older?.items.length === 0 && older.nextCursor === null;
   return withRefs(commands, listed, competitions, hasAll ? [] : refs);
@@ -36,12 +32,11 @@ export async function readShelf(
 /** A feed asks often, so it reads only its own fixtures and those of its competitions, as long as the book knows them. */
 export async function readFeedsShelf(
   commands: Commands,
-  version: number,
   { feed, from, nearFrom }: { readonly feed: string; readonly from: string; readonly nearFrom: string },
   titles: ReadonlySet<string>,
   refs: readonly (string | undefined)[],
 ): Promise<Shelf> {
-  const competitions = version >= TEAMS_VERSION ? await listCompetitions(commands) : [];
+  const competitions = await listCompetitions(commands);
   const own = await listFixtures(commands, { feed, from });
   const idsOf = (title: string): number[] =>
     competitions.filter((one) => keysOf(one).includes(competitionKeyOf(title).key)).map(({ id }) => id);
@@ -74,7 +69,7 @@ async function withRefs(
     const fixture = await findFixture(commands, ref).catch((error: unknown) => void refusalIn(error));
     if (fixture !== undefined) fixtures.push(fixture);
   }
-  // A book without competitions, or one that was just raised, has them only as the names of its fixtures.
+  // A book that was just upgraded from before version 4 still has competitions only as the names of its fixtures.
   const unentered = fixtures.filter(({ competitionId }) => competitionId === undefined);
   const names = new Map(
     unentered.map(({ competition, sport = "football" }) => [

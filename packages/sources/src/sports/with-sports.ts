@@ -1,5 +1,5 @@
 // Gives each match of a file its sport: the one that it names, that the book has for its competition, or that a person says.
-import { competitionKeyOf, sportAtVersion, teamKeyOf } from "@quorumbook/betting-core/internal";
+import { competitionKeyOf, teamKeyOf } from "@quorumbook/betting-core/internal";
 import { hasOwnOdds, type Listing, type Match, type Sport } from "../match.ts";
 import { OpenQuestion } from "../open-question.ts";
 import type { Shelf } from "../pairing/pair-rows.ts";
@@ -13,7 +13,7 @@ import { likelySport, sportInWords } from "./sport-words.ts";
 export type SportAnswer = Sport | "ask" | undefined;
 
 /** @throws OpenQuestion if a person must say the sport */
-export function withSports(listing: Listing, shelf: Shelf, version: number, answer: SportAnswer): Listing {
+export function withSports(listing: Listing, shelf: Shelf, answer: SportAnswer): Listing {
   const titleOf = ({ competition }: Match): string => competition ?? listing.competition ?? NO_COMPETITION;
   const isOpen = ({ sport = listing.sport, participants }: Match) =>
     sport === undefined && participants.length === 2;
@@ -35,13 +35,11 @@ export function withSports(listing: Listing, shelf: Shelf, version: number, answ
   const sportOf = (match: Match) =>
     isOpen(match) ? found.get(titleOf(match)) : (match.sport ?? listing.sport);
   const sports = [...new Set(listing.matches.flatMap((match) => sportOf(match) ?? []))];
-  const tooNew = sports.filter((sport) => sportAtVersion(sport, version) !== sport);
   const notes = [
     sports.length > 0 && `The matches are read as ${listed(sports)}.`,
     listing.matches.some((match) => isOpen(match) && sportOf(match) === undefined) &&
       "New matches that name no sport are taken for football.",
     ...Array.from(doubts.values(), (doubt) => `Only matches with their own odds are offered: ${doubt}.`),
-    tooNew.length > 0 && `A book of version ${version} lists ${listed(tooNew)} under Other.`,
   ].filter((note) => note !== false);
   const matches = listing.matches.map((match) => {
     const sport = sportOf(match);
@@ -49,7 +47,7 @@ export function withSports(listing: Listing, shelf: Shelf, version: number, answ
     const doubt = isOpen(match) && !hasOwnOdds(match) ? doubts.get(titleOf(match)) : undefined;
     return Object.assign(
       inSport(match, sport ?? "football"),
-      isStored && { sport: sportAtVersion(sport, version) },
+      isStored && { sport },
       doubt !== undefined && { unpriced: { code: "sport_unknown", text: doubt } as const },
     );
   });

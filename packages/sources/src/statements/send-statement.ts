@@ -1,5 +1,5 @@
 // Brings a statement's file to the book, for the command line and the console.
-import type { Answer, RouteAnswer, RouteRequest } from "@quorumbook/client";
+import type { RouteAnswer, RouteRequest } from "@quorumbook/client";
 import { InputError, refuseOtherStatement } from "@quorumbook/server-kit/text";
 import { csvLine, tableAsText } from "../files/table-as-text.ts";
 
@@ -30,24 +30,6 @@ export async function statementBody(
   throw new InputError(
     "the statement has more than a megabyte even when compressed. Export fewer days or columns",
   );
-}
-
-/**
- * A node of release 1.0.0 or earlier refuses the field `period`, so it gets the statement without that. Its response has no
- * `period` either, which tells the caller that none was checked.
- *
- * @param isShort a newer node has found that the period does not cover the lost time, so an older one must keep the hold too
- */
-export async function sendToAnyNode(
-  send: (body: Body) => Promise<Answer<Compared>>,
-  body: Body,
-  isShort = false,
-): Promise<Answer<Compared>> {
-  const { period, ...older } = body;
-  const answer = await send(body);
-  if (answer.ok || period === undefined || !answer.problem.detail.includes("period is not a known field"))
-    return answer;
-  return await send({ ...older, ...(isShort && body.accept === undefined && { keepHeld: true }) });
 }
 
 /** Sends the request until no row remains, and joins the responses. Each request judges the whole file. */

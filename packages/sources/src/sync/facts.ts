@@ -1,5 +1,5 @@
 // A source's result as the facts of one fixture, or the reason why it cannot be those.
-import { SINCE, SPORT } from "@quorumbook/betting-core/internal";
+import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Commands, Facts } from "@quorumbook/client";
 import { winnerOf } from "../formats/json.ts";
 import type { Match, Result } from "../match.ts";
@@ -8,14 +8,10 @@ import { namesKnockOut } from "../text/knock-outs.ts";
 import { nameKey } from "../text/names.ts";
 import { isSameDay } from "../pairing/evidence.ts";
 import { ask, type Fixture, wireTime } from "./book.ts";
-import { LIVE_VERSION } from "./offer.ts";
 import { refusal, type Remark, resultInWords } from "./preview.ts";
 import { cardNumbersOf } from "./card-numbers.ts";
-import { PARTIAL_VERSION } from "./lacking.ts";
 
 export interface FactsOptions {
-  /** The book's version. */
-  readonly version: number;
   /** A person vouches that scores which may count extra time do not. */
   readonly regularTime?: boolean | undefined;
 }
@@ -26,9 +22,9 @@ export async function factsOf(
   match: Match,
   written: Result,
   fixture: Fixture,
-  { version, regularTime = false }: FactsOptions,
+  { regularTime = false }: FactsOptions = {},
 ): Promise<{ facts: Facts; words: string } | Remark> {
-  const result = resultInSport(withRain(written, fixture, version), fixture);
+  const result = resultInSport(withRain(written, fixture), fixture);
   if ("code" in result) return result;
   const counts = countsOf(match, result, fixture, regularTime);
   if (result.state === "final" && counts === "perhapsExtraTime") {
@@ -58,9 +54,8 @@ export async function factsOf(
     ...result,
     order,
     winner: winnerFor(match, result, fixture),
-    ...(result.state === "final" && version >= PARTIAL_VERSION && { partial: true }),
-    ...(result.state === "postponed" &&
-      version >= LIVE_VERSION && { startsAt: postponedStart(match, fixture) }),
+    ...(result.state === "final" && { partial: true }),
+    ...(result.state === "postponed" && { startsAt: postponedStart(match, fixture) }),
   };
   return {
     facts: JSON.parse(JSON.stringify(facts)) as Facts,
@@ -69,8 +64,8 @@ export async function factsOf(
 }
 
 /** A file's note on rain is no reason to correct a result that the book has already. */
-function withRain({ byRainRule, ...result }: Result, { sport, state }: Fixture, version: number): Result {
-  const isNews = result.state === "final" && state !== "final" && version >= SINCE.possibleScores;
+function withRain({ byRainRule, ...result }: Result, { sport, state }: Fixture): Result {
+  const isNews = result.state === "final" && state !== "final";
   return byRainRule && sport === "cricket" && isNews ? { ...result, shortened: true } : result;
 }
 

@@ -1,9 +1,6 @@
 // Markets that a result leaves open, in words.
 import type { Fixture } from "./book.ts";
 
-/** A book of this version takes facts that settle only some markets, and knows ties. */
-export const PARTIAL_VERSION = 4;
-
 type Lack = NonNullable<Fixture["lacking"]>[number]["lacks"];
 
 const LACKS: Readonly<Record<Lack | "confirmation", string>> = {

@@ -19,9 +19,8 @@ export async function lateBetsOf(
   commands: Commands,
   match: Match,
   fixture: Fixture,
-  version: number,
 ): Promise<LateBets | undefined> {
-  const at = match.result?.state === "final" ? realStartOf(match, fixture, version) : undefined;
+  const at = match.result?.state === "final" ? realStartOf(match, fixture) : undefined;
   const isByHand = fixture.realStart !== undefined && fixture.realStart.feed === undefined;
   if (at === undefined || isByHand || (fixture.state === "final" && Date.parse(fixture.startsAt) === at))
     return undefined;

@@ -1,5 +1,5 @@
 // The prices that a source does not quote: those of a model, of a guess, and of who goes through.
-import { GUESSED_OVERROUND_BP, isGuessed, SINCE, SPORT } from "@quorumbook/betting-core/internal";
+import { GUESSED_OVERROUND_BP, isGuessed, SPORT } from "@quorumbook/betting-core/internal";
 import type { Rules } from "@quorumbook/client";
 import { expectedGoalsOf, fairMarketsOf, guessInWords } from "../guess/guessed-prices.ts";
 import { sportOfMatch } from "../guess/played.ts";
@@ -33,13 +33,10 @@ export function guessedOffer(
   const { history, rules } = context;
   const sport = sportOfMatch(match);
   const hasModel = SPORT[sport].markets === "goalModel";
-  // An older book could not mark quoted prices as guessed.
-  const isTaken =
-    rules.version >= (hasModel ? SINCE.matchModel : SINCE.ratings) && !rules.refuseGuessedPrices;
-  if (history === undefined || !isTaken || match.participants.length !== 2) return undefined;
+  if (history === undefined || rules.refuseGuessedPrices || match.participants.length !== 2) return undefined;
   if (known !== undefined && hasOwnPrices(known)) return undefined;
   const guess = history.guessOf(match, start.at, known);
-  const mark = rules.version >= SINCE.ratings && { guess: { unknownSides: guess.unknownSides } };
+  const mark = { guess: { unknownSides: guess.unknownSides } };
   const words = guessInWords(guess);
   const isBlind = guess.unknownSides.length === 2 && (known?.gameIds.length ?? 0) === 0;
   if (!hasModel) {
@@ -51,7 +48,7 @@ export function guessedOffer(
   const model = {
     expectedGoals: expectedGoalsOf(guess),
     overroundBp: GUESSED_OVERROUND_BP,
-    ...(rules.version >= SINCE.checkedPrices && { guessed: true as const }),
+    guessed: true as const,
   };
   const prices = { ...mark, ...modelledPrices(match, model, known, context) };
   return {
@@ -95,7 +92,7 @@ function whoGoesThrough(
   known: Fixture | undefined,
   { rules, now }: OfferContext,
 ): { type: string }[] {
-  if (rules.version < SINCE.stages || (known !== undefined && hasBegun(known, now))) return [];
+  if (known !== undefined && hasBegun(known, now)) return [];
   const tie = match.tie ?? (known === undefined ? match.foundTie : known.tie);
   if (tie === undefined)
     return match.stage === "knockOut" && known?.stage !== "series" ? [{ type: "winner" }] : [];

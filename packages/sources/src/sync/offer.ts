@@ -1,11 +1,10 @@
 // A match as the fixture that the book is asked to offer.
-import { isShortName, SINCE, sportAtVersion, teamKeyOf } from "@quorumbook/betting-core/internal";
+import { isShortName, teamKeyOf } from "@quorumbook/betting-core/internal";
 import type { FixtureToImport, Rules } from "@quorumbook/client";
 import type { History } from "../guess/history.ts";
 import type { Listing, Match, Start } from "../match.ts";
 import { isSameDay } from "../pairing/evidence.ts";
 import type { Pair } from "../pairing/pair-rows.ts";
-import { TEAMS_VERSION } from "../pairing/read-shelf.ts";
 import { NO_COMPETITION } from "../pairing/row.ts";
 import { mayStandIn } from "../shape/unknown-sides.ts";
 import { type Fixture, hasBegun, wireTime } from "./book.ts";
@@ -19,10 +18,7 @@ import {
   stakeMaxOf,
   withOverround,
 } from "./quoted-markets.ts";
-import { STARTS_VERSION } from "./real-start.ts";
 
-/** The book's version that has models, sports and card numbers. */
-export const LIVE_VERSION = 3;
 /** A longer label of a round or season is cut, because the book would refuse the whole match for it. */
 const LABEL_MAX = 100;
 
@@ -82,7 +78,7 @@ export function offerOf(match: Match, start: Start, pair: Pair, context: OfferCo
     return {
       ...offer,
       ...(markets.some(({ type }) => type === "winner") && {
-        remarks: [...remarks, ...legRemarks(match, known, rules, `its "To qualify" counts only this match`)],
+        remarks: [...remarks, ...legRemarks(match, known, `its "To qualify" counts only this match`)],
       }),
       fixture: onTheWire({ ...terms, markets: asked }),
       detail: marketInWords(main) + (markets.length > 1 ? `, and ${markets.length - 1} more` : ""),
@@ -99,7 +95,7 @@ export function offerOf(match: Match, start: Start, pair: Pair, context: OfferCo
   return {
     ...offer,
     isBlind,
-    remarks: legRemarks(match, known, rules, "it gets no market on who goes through"),
+    remarks: legRemarks(match, known, "it gets no market on who goes through"),
     fixture: onTheWire({ ...terms, ...guessed.prices }),
     detail: `${marketInWords(guessed.main)}, ${guessed.words}`,
     stakeMax: stakeMaxOf(guessed.main.odds, limitOf(rules)),
@@ -107,8 +103,8 @@ export function offerOf(match: Match, start: Start, pair: Pair, context: OfferCo
 }
 
 /** @param outcome what follows if nothing says whether the match is a whole tie */
-function legRemarks(match: Match, known: Fixture | undefined, { version }: Rules, outcome: string): Remark[] {
-  if (version < SINCE.stages || (match.sport ?? "football") !== "football") return [];
+function legRemarks(match: Match, known: Fixture | undefined, outcome: string): Remark[] {
+  if ((match.sport ?? "football") !== "football") return [];
   const doubt = lateLegDoubt(match, known);
   if (doubt !== undefined) return [{ code: "second_leg", text: doubt }];
   const text = `it may be one of two legs, and ${outcome}. List both legs, or give a single match the stage knockOut`;
@@ -117,7 +113,7 @@ function legRemarks(match: Match, known: Fixture | undefined, { version }: Rules
 
 /** All but the prices. A known fixture keeps its ref, its competition and, unless a side is renamed, its spelling. */
 export function termsOf(match: Match, start: Start, pair: Pair, context: OfferContext) {
-  const { listing, rules } = context;
+  const { listing } = context;
   const { ref, fixture: known, proof, renamedSides } = pair;
   const isLiteral = listing.origin === "own" && match.ref !== undefined;
   const competition =
@@ -140,22 +136,15 @@ export function termsOf(match: Match, start: Start, pair: Pair, context: OfferCo
     participants,
     name: match.name,
     startsAt: keepsStart ? known.startsAt : wireTime(start.at),
-    ...(rules.version >= STARTS_VERSION && { provisional: provisionalOf(match, listing, keepsStart) }),
-    tie: match.tie,
+    provisional: provisionalOf(match, listing, keepsStart),
     inPlay: match.inPlay,
     delayMs: match.delayMs,
-    ...(rules.version >= LIVE_VERSION && {
-      sport: sportToStore(match, known, rules),
-      numbers: match.numbers,
-    }),
-    ...(rules.version >= TEAMS_VERSION && marksOf(match, pair, listing)),
-    ...(rules.version >= SINCE.stages && shapeOf(match, known)),
+    // The fixtures of a tie keep their sport.
+    sport: known?.tie === undefined ? match.sport : undefined,
+    numbers: match.numbers,
+    ...marksOf(match, pair, listing),
+    ...shapeOf(match, known),
   };
-}
-
-/** The fixtures of a tie keep their sport. */
-function sportToStore({ sport }: Match, known: Fixture | undefined, { version }: Rules) {
-  return known?.tie === undefined ? sport && sportAtVersion(sport, version) : undefined;
 }
 
 /** Undefined leaves an unchanged start as it is. A row without a time does not unsettle the time that a person has set. */

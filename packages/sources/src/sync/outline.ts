@@ -83,7 +83,7 @@ export function teamsIn(matches: readonly Match[]): string[] {
   return [...new Set(named)].filter(Boolean);
 }
 
-/** No import fails for this: an older server lacks the route. @returns whether a repeat would be of no use */
+/** No import fails for this. @returns whether a repeat would be of no use */
 export async function sendOutlines(commands: Commands, outlines: readonly Outline[]): Promise<boolean> {
   for (const body of outlines.slice(0, OUTLINES_MAX)) {
     const answer = await commands.call("PUT /api/auth/competitions/outline", { body });

@@ -7,7 +7,7 @@ import { History } from "../guess/history.ts";
 import type { Listing, Market, Match } from "../match.ts";
 import { refuseMirrored } from "../pairing/mirrored.ts";
 import { type Pair, pairRows, type Shelf } from "../pairing/pair-rows.ts";
-import { readShelf, TEAMS_VERSION } from "../pairing/read-shelf.ts";
+import { readShelf } from "../pairing/read-shelf.ts";
 import { NO_COMPETITION } from "../pairing/row.ts";
 import { proposedRounds } from "../rounds/proposed-rounds.ts";
 import { withTournamentRounds } from "../rounds/tournament-rounds.ts";
@@ -107,14 +107,11 @@ export async function previewImport(
   const shelf =
     isOwn && !refs.includes(undefined)
       ? { fixtures: [], competitions: [] }
-      : await readShelf(commands, rules.version, wireTime(Math.min(now, last) - SEASON_MS), refs);
-  const shaped = withShape(withSports(file, shelf, rules.version, sport), now);
+      : await readShelf(commands, wireTime(Math.min(now, last) - SEASON_MS), refs);
+  const shaped = withShape(withSports(file, shelf, sport), now);
   const regrouped = withTournamentRounds(shaped, shelf, tournamentRounds);
   const listing = withTies(regrouped.listing, shelf.fixtures);
-  const history =
-    pricesFromResults && !isOwn
-      ? await History.read(commands, rules.version, listing, shelf.fixtures)
-      : undefined;
+  const history = pricesFromResults && !isOwn ? await History.read(commands, listing) : undefined;
   // A publisher's plain list of fixtures never has results, so it says nothing by their absence.
   const isJudged = listing.origin === "published" && listing.matches.some(({ result }) => result);
   const listed = stepsOf(
@@ -122,8 +119,7 @@ export async function previewImport(
     shelf,
   );
   // The book's own format is taken literally. The rounds come after the pairing, which would take them for evidence.
-  const added =
-    isOwn || rules.version < TEAMS_VERSION ? [] : listed.filter(({ known }) => known === undefined);
+  const added = isOwn ? [] : listed.filter(({ known }) => known === undefined);
   const awaited = isOwn ? [] : awaitedIn(listing, now);
   const rounds = proposedRounds(
     added.flatMap(({ fixture }) => fixture ?? []),
@@ -133,7 +129,7 @@ export async function previewImport(
   );
   onChoices?.({
     numberRounds: rounds.size > 0,
-    tournamentRounds: regrouped.hasChoice && rules.version >= TEAMS_VERSION,
+    tournamentRounds: regrouped.hasChoice,
     pricesForUnknown: listed.some(({ isBlind }) => isBlind),
   });
   const asked = numberRounds ? listed.map((step) => inRound(step, rounds)) : listed;

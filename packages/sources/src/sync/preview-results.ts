@@ -52,11 +52,11 @@ export async function previewResults(
     ({ ref, result }) => ref === undefined || result?.state === "postponed",
   );
   if (question?.needs === "dateOrder" && needsDates) throw question;
-  const { version, currency } = await ask(() => commands.rules());
-  const pairOf = await pairResults(commands, listing, version);
+  const { currency } = await ask(() => commands.rules());
+  const pairOf = await pairResults(commands, listing);
   const previewed: Step<PreviewedFacts>[] = [];
   for (const match of listing.matches) {
-    previewed.push(await stepOf(commands, listing, match, pairOf(match), { version, regularTime }));
+    previewed.push(await stepOf(commands, listing, match, pairOf(match), { regularTime }));
   }
   const notes = [
     `The file is read as ${listing.format}.`,
@@ -112,7 +112,7 @@ async function afterStarts(commands: Commands, steps: readonly Step<PreviewedFac
   return again;
 }
 
-async function pairResults(commands: Commands, listing: Listing, version: number) {
+async function pairResults(commands: Commands, listing: Listing) {
   const { matches, origin } = listing;
   const now = Date.now();
   const earliest = matches.reduce(
@@ -122,7 +122,7 @@ async function pairResults(commands: Commands, listing: Listing, version: number
   const isLiteral = origin === "own" && matches.every(({ ref }) => ref !== undefined);
   const from = isLiteral ? undefined : wireTime(earliest - DAY_MS - ROUND_MS);
   const refs = matches.map(({ ref, result }) => result && ref);
-  const shelf = await readShelf(commands, version, from, refs);
+  const shelf = await readShelf(commands, from, refs);
   // A match of a tournament that has moved is found by the round that the book has for it.
   const regrouped = withTournamentRounds(listing, shelf, false).listing;
   const rows = new Map(matches.map((match, at) => [match, regrouped.matches[at] as Match]));
@@ -211,9 +211,7 @@ async function stepOf(
         : "settled";
     const lacking = lackingInWords(preview.markets);
     if (lacking !== undefined) remarks.push({ code: "markets_wait", text: lacking });
-    if (preview.voidUntilRaised !== undefined)
-      remarks.push(await raiseFirst(commands, fixture.id, preview.voidUntilRaised));
-    const late = await lateBetsOf(commands, match, fixture, options.version);
+    const late = await lateBetsOf(commands, match, fixture);
     if (late?.remark.isRefusal === true) return only(late.remark);
     if (late !== undefined) remarks.push(late.remark);
     return {
@@ -224,19 +222,6 @@ async function stepOf(
   } catch (error) {
     return { row: { ...row, detail: made.words, remarks: [refusalOfBook(refusalIn(error))] } };
   }
-}
-
-async function raiseFirst(
-  commands: Commands,
-  fixtureId: number,
-  decided: readonly number[],
-): Promise<Remark> {
-  const { games } = await ask(() => commands.fixture(fixtureId));
-  const names = games.filter(({ id }) => decided.includes(id)).map(({ question }) => `"${question}"`);
-  return {
-    code: "raise_first",
-    text: `the score has decided ${names.join(", ")}, which a book of version 5 voids. For those bets to stand, run "quorumbook raise-version" first`,
-  };
 }
 
 function notFound({ ref, competition, participants, start, faults = [] }: Match): Remark {

@@ -4,8 +4,6 @@ import type { Commands } from "@quorumbook/client";
 import type { Match } from "../match.ts";
 import { ask, type Fixture, wireTime } from "./book.ts";
 
-/** The book's version that has provisional and real starts, and the proposals of feeds. */
-export const STARTS_VERSION = 4;
 const DAY_MS = 86_400_000;
 
 /** Whether the row has a final result, although its match cannot have ended yet by the row's own start. */
@@ -15,15 +13,15 @@ export function isTooEarly({ result, start, sport }: Match, fixture: Fixture, no
 }
 
 /** The row's start, if it can tell which bets were late: it has a time of day, and the match was not offered in play. */
-export function realStartOf({ start, isProvisional }: Match, { inPlay }: Fixture, version: number) {
+export function realStartOf({ start, isProvisional }: Match, { inPlay }: Fixture) {
   const isTelling = start?.isExact === true && isProvisional !== true && !inPlay;
-  return isTelling && version >= STARTS_VERSION ? start.at : undefined;
+  return isTelling ? start.at : undefined;
 }
 
 /** The end of the day of a row without a time of day, once it has passed. The match had begun by then. */
-export function latestStartOf({ start }: Match, fixture: Fixture, version: number, now: number) {
+export function latestStartOf({ start }: Match, fixture: Fixture, now: number) {
   const isTelling = start?.isWholeDay === true && !fixture.inPlay && fixture.realStart === undefined;
-  return isTelling && version >= STARTS_VERSION && start.at + DAY_MS <= now ? start.at + DAY_MS : undefined;
+  return isTelling && start.at + DAY_MS <= now ? start.at + DAY_MS : undefined;
 }
 
 export interface StartRequest {

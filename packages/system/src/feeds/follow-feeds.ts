@@ -103,7 +103,6 @@ async function follow(
           exitCodes.config,
         );
       }
-      if (error.problem.code === "book_version") throw new CommandError(error.message, exitCodes.config);
       if (once) throw new CommandError(`the book: ${error.message}`);
       say(`warning: the book: ${error.message}`);
       waitMs = status === 401 ? KEY_RETRY_MS : feed.retryMs;

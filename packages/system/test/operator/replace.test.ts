@@ -35,11 +35,10 @@ test("restore refuses an idle book that lives", async () => {
 });
 
 test.each([
-  ["idle", {}, false],
-  ["busy", {}, true],
-  ["in the old rhythm", { keepsOldRhythm: () => true }, true],
-])("--replace loses no bet of a book that is %s", async (_, options, isBusy) => {
-  const { site, said, replace, takesBets } = await idleSite(options);
+  ["idle", false],
+  ["busy", true],
+])("--replace loses no bet of a book that is %s", async (_, isBusy) => {
+  const { site, said, replace, takesBets } = await idleSite();
   const restored = await replace(() => isBusy && takesBets());
   expect([takesBets(), site.log.commitIndex]).toEqual([[false, false, false], restored]);
   expect(said.join("\n")).not.toContain("may be lost");

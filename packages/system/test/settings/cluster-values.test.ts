@@ -92,7 +92,6 @@ test.for(["was removed", "has another key", "has no key"])(
 );
 
 test.for([
-  ["book_version", /raise-version/, 1],
   ["book_ended", /^Why\.$/, 1],
   ["no_leader", /majority of the machines runs\. Why\.$/, PATIENCE_S + 1],
 ] as const)("after %s, the error says %s", async ([code, message, looks]) => {

@@ -220,6 +220,11 @@ export class HistoryWatch {
     return `${this.state.bookId} ${this.writer}`;
   }
 
+  /** An old book is compared with its backup before it is upgraded, so this file alone knows what such a book cannot log. */
+  get keepsRecords(): boolean {
+    return this.#options.machine.version >= SINCE.clusterRecords;
+  }
+
   /** A command that was quarantined is refused until its freeze is released. */
   get #logsLeaderships(): boolean {
     const { book } = this.#options.machine;
@@ -237,7 +242,7 @@ export class HistoryWatch {
 
   get #mustLogAlarm(): boolean {
     if (this.alarm === undefined || this.state.isAlarmLogged) return false;
-    return this.#hasServed && !this.isBehind && this.#options.machine.version >= SINCE.clusterRecords;
+    return this.#hasServed && !this.isBehind && this.keepsRecords;
   }
 
   get #isLookDue(): boolean {

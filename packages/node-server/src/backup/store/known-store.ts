@@ -18,7 +18,7 @@ const FAULTS = {
 
 export interface KnownStoreOptions {
   readonly place: Place | undefined;
-  /** A book before version 6 has no record, and takes any store. */
+  /** A book that has no record yet takes any store. */
   readonly record: () => StoreRecord | undefined;
   /** The store is back, has lost an object, or is another one. So nothing that the node remembers of its content holds. */
   readonly onChanged: () => void;

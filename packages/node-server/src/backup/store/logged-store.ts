@@ -1,6 +1,5 @@
 // The record of the store, among the cluster's records in the book.
 import { SYSTEM } from "@quorumbook/betting-core";
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { recordIn, type StoreRecord } from "@quorumbook/server-kit";
 import type { BettingStateMachine } from "../../replication/book/betting-state-machine.ts";
 import type { CommandGateway } from "../../replication/book/command-gateway.ts";
@@ -30,7 +29,7 @@ export function loggedStore({
   };
   return {
     read,
-    writableAs: () => (machine.version >= SINCE.knownStore ? livingBookId() : undefined),
+    writableAs: livingBookId,
     async replace(last, next) {
       if (read() === last) {
         // This write drops the records from before a restore, and the check still names their settings.

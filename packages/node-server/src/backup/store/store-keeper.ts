@@ -90,7 +90,7 @@ export class StoreKeeper {
     if (known === undefined || bookId === undefined)
       return {
         refusal:
-          "This book has no record of its backup storage. It has no continuous backup, or a version below 6.",
+          "This book has no record of its backup storage. It has no continuous backup, or has not reached it yet.",
       };
     if (store.fault === undefined) {
       if (known.left.length > 0) await record.replace(known, { ...known, left: [] });

@@ -3,8 +3,8 @@
 // signature by each off-site key that the operator has given.
 //
 //   ID/signs/NUMBER  the signs of life. Each has a name of its own, because stores limit the versions of a key
-//   books/ID.alive   the anchor: one sign, which shows the book's key, and that the store is the right one. In the rhythm
-//                    of release 0.3.0 there are no other signs, and the leader writes this one again and again
+//   books/ID.alive   the anchor: one sign, which shows the book's key, and that the store is the right one. A backup of
+//                    release 0.3.0, or of a book before version 5, has no other signs
 //   books/ID.began   the book has taken the address
 //   books/ID.ended   the mark that ends the book
 //   books/ID.store   this is the book's store, or the book has moved its backup away

@@ -7,7 +7,7 @@ import type { BookNotes, Note, Notes } from "./notes.ts";
 import { keepMark, keepSeen, readKeptMark, readSeen } from "./origin.ts";
 import type { SignsOptions } from "./signs-of-life.ts";
 
-export interface MarkOptions extends Pick<SignsOptions, "log" | "receiptKey" | "keepsOldRhythm"> {
+export interface MarkOptions extends Pick<SignsOptions, "receiptKey"> {
   readonly dataDir?: string | undefined;
   /** The public halves of the off-site keys. */
   readonly publicKeys?: readonly string[] | undefined;
@@ -31,10 +31,9 @@ export class OwnMark {
     this.#hasOrigin = hasOrigin;
   }
 
-  /** Release 0.3.0 may still restore such a book, and writes no warrant. A book that is replaying its log only seems old. */
+  /** A book without an off-site key cannot check a warrant. */
   get needsNoWarrant(): boolean {
-    const { publicKeys = [], log, keepsOldRhythm } = this.#options;
-    return publicKeys.length === 0 || (log.status().ready && keepsOldRhythm());
+    return (this.#options.publicKeys ?? []).length === 0;
   }
 
   /** The node's folder keeps what it has seen, so that neither a restart nor a deleted note undoes it. */

@@ -5,7 +5,7 @@ import { BookCopy } from "../book-copy.ts";
 import type { Place } from "../places/port.ts";
 import { BookNotes, type Notes } from "./notes.ts";
 import type { OffSiteKey } from "./off-site-key.ts";
-import { IDLE_SIGN_MS, RELEASED_SIGN_MS } from "./signs-of-life.ts";
+import { IDLE_SIGN_MS, UNSTATED_SIGN_MS } from "./signs-of-life.ts";
 
 /** A sign that states a longer interval cannot keep a restore waiting. A later release may state up to this. */
 const SIGN_MS_MAX = 10 * IDLE_SIGN_MS;
@@ -87,7 +87,7 @@ export function silenceOf({ life, isMarked }: Rival, watchMs?: number): number {
 /** A book that lives writes its next sign within this time, even if an election comes in between. */
 export function silenceAfter(sign: Notes["alive"] | undefined): number {
   const { everyMs = 0 } = sign ?? {};
-  return 2 * (everyMs > 0 ? Math.min(everyMs, SIGN_MS_MAX) : RELEASED_SIGN_MS);
+  return 2 * (everyMs > 0 ? Math.min(everyMs, SIGN_MS_MAX) : UNSTATED_SIGN_MS);
 }
 
 /** Returns the first book that shows life again. */

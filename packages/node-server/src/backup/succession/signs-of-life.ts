@@ -6,8 +6,8 @@ import type { KeyObject } from "node:crypto";
 import type { ReplicatedLog } from "../../replication/log/replicated-log.ts";
 import type { BookNotes, Notes, StoredUpTo } from "./notes.ts";
 
-/** Release 0.3.0 writes `books/ID.alive` this often, and states no interval. */
-export const RELEASED_SIGN_MS = 10_000;
+/** The interval of a stored sign that states none, as release 0.3.0 wrote them. */
+export const UNSTATED_SIGN_MS = 10_000;
 /** A restore watches for two intervals. The second leaves time for an election or a slow upload. */
 const BUSY_SIGN_MS = 7_500;
 /** These are 1 440 writes a day, and a free bucket allows 2 500. */
@@ -21,8 +21,6 @@ const SIGNS_KEPT = 2;
 export interface SignsOptions {
   readonly log: Pick<ReplicatedLog, "status" | "now">;
   readonly receiptKey: KeyObject;
-  /** Whether release 0.3.0 may still run or restore this book. That release knows only its own rhythm. */
-  readonly keepsOldRhythm: () => boolean;
   /** Says how long ago the backup last had all of a part, if it ever had since this node started. */
   readonly completeAgoMs: (part: keyof Notes["alive"]["completeAt"]) => number | undefined;
   /** Says what the backup of this book has. It gets the last sign's claim, for the parts that this leader does not know yet. */
@@ -59,7 +57,7 @@ export class SignsOfLife {
   /** Says why a restore could take this book for dead. */
   get failure(): string | undefined {
     const silentMs = performance.now() - (this.#signedAt ?? this.#ledFrom);
-    const isLate = silentMs > 2 * (this.#last?.everyMs ?? RELEASED_SIGN_MS);
+    const isLate = silentMs > 2 * (this.#last?.everyMs ?? UNSTATED_SIGN_MS);
     return this.#failure ?? (isLate ? "the backup storage does not respond" : undefined);
   }
 
@@ -84,32 +82,27 @@ export class SignsOfLife {
   }
 
   async #write(notes: BookNotes, numbers: number[], present: Present): Promise<boolean> {
-    const { keepsOldRhythm, receiptKey } = this.#options;
+    const { receiptKey } = this.#options;
     const began = performance.now();
-    // A restore reads the numbered signs if there are any. So a book never returns from them.
-    const isNumbered = numbers.length > 0 || !keepsOldRhythm();
     const isBusy = began < Math.max(present.grewAt, this.#ledFrom) + BUSY_MS;
-    const everyMs = isNumbered ? (isBusy ? BUSY_SIGN_MS : IDLE_SIGN_MS) : undefined;
+    const everyMs = isBusy ? BUSY_SIGN_MS : IDLE_SIGN_MS;
     const stoppedBy = this.#stoppedBy(present);
-    const waitMs = Math.min(this.#last?.everyMs ?? RELEASED_SIGN_MS, everyMs ?? RELEASED_SIGN_MS);
+    const waitMs = Math.min(this.#last?.everyMs ?? UNSTATED_SIGN_MS, everyMs);
     const hasWoken = everyMs === BUSY_SIGN_MS && this.#last?.everyMs === IDLE_SIGN_MS;
     const isOnTime = this.#signedAt !== undefined && began < this.#signedAt + waitMs;
     if (isOnTime && !hasWoken && stoppedBy === this.#last?.stoppedBy) return false;
     const sign = this.#sign(notes.id, everyMs, stoppedBy);
-    if (isNumbered) {
-      // The heartbeats of the other copy must stay visible.
-      const taken = sign.writer === undefined ? numbers : await notes.signNumbers();
-      const number = (taken.at(-1) ?? 0) + 1;
-      await notes.writeSign(number, sign, receiptKey);
-      numbers.push(number);
-      // A store that forbids deleting must not delay the next sign. Pruning reports such a store.
-      if (numbers.length >= SIGNS_PER_DELETION + SIGNS_KEPT)
-        notes.removeSigns(numbers.splice(0, numbers.length - SIGNS_KEPT)).catch(() => undefined);
-    }
-    const anchors = !isNumbered || present.lacksAnchor;
-    if (anchors) await notes.write("alive", sign, receiptKey);
+    // The heartbeats of the other copy must stay visible.
+    const taken = sign.writer === undefined ? numbers : await notes.signNumbers();
+    const number = (taken.at(-1) ?? 0) + 1;
+    await notes.writeSign(number, sign, receiptKey);
+    numbers.push(number);
+    // A store that forbids deleting must not delay the next sign. Pruning reports such a store.
+    if (numbers.length >= SIGNS_PER_DELETION + SIGNS_KEPT)
+      notes.removeSigns(numbers.splice(0, numbers.length - SIGNS_KEPT)).catch(() => undefined);
+    if (present.lacksAnchor) await notes.write("alive", sign, receiptKey);
     [this.#last, this.#signedAt] = [sign, began];
-    return anchors;
+    return present.lacksAnchor;
   }
 
   /** Returns the time of the mark, once the backup has everything that the book has acknowledged. */
@@ -119,7 +112,7 @@ export class SignsOfLife {
     return performance.now() - agoMs > end.quietFrom ? end.markAt : undefined;
   }
 
-  #sign(bookId: string, everyMs: number | undefined, stoppedBy: number | undefined): Notes["alive"] {
+  #sign(bookId: string, everyMs: number, stoppedBy: number | undefined): Notes["alive"] {
     const { log, completeAgoMs, forkedWriter } = this.#options;
     const writer = forkedWriter?.();
     const at = Math.floor(log.now());
@@ -140,7 +133,7 @@ export class SignsOfLife {
         archive: completeAt("archive"),
       },
       ...(stored && { stored }),
-      ...(everyMs !== undefined && { everyMs }),
+      everyMs,
       ...(writer !== undefined && { writer }),
       ...(stoppedBy !== undefined && { hasStopped: true as const, stoppedBy }),
     };

@@ -391,14 +391,14 @@ export class SuccessionWatch {
     if (this.#leaseAgeMs === Infinity || this.#isTroubled || this.awaitsTakeover) return RETRY_MS;
     if (this.isContested && this.#own.needsNoWarrant) return 0;
     if (msSince(this.#anchored) >= FULL_READ_MS) return 0;
-    const { keepsOldRhythm, peers } = this.#options;
+    const { peers } = this.#options;
     const heard = peers().filter(({ reachable }) => reachable);
     const hasEnded = this.#mark !== undefined;
     const isOnItsOwn = !this.#leads && !heard.some(({ role }) => role === "leader");
     const disagrees = heard.some(({ ended }) => (ended !== undefined) !== hasEnded);
     // A restore that fails lifts its mark again.
     const hasJustEnded = hasEnded && performance.now() < this.#endedAt + SETTLED_MS;
-    const isBusy = this.#isWritten || keepsOldRhythm() || isOnItsOwn || disagrees || hasJustEnded;
+    const isBusy = this.#isWritten || isOnItsOwn || disagrees || hasJustEnded;
     return isBusy ? BUSY_READ_MS : FULL_READ_MS;
   }
 

@@ -85,8 +85,7 @@ export const FEED_ROUTES = {
       "feeds. Feeds confirm each other's results by their `proposals`. A proposal of the kind `result` is " +
       "a result or a postponement that nobody has confirmed. The kind `addition` is the book's result with " +
       "a half-time score or a winner that it lacks. A `correction` is another result than the book's. A " +
-      "`start` is a real start that voids or restores bets. `notices` and `proposals` need a book of " +
-      "version 4.",
+      "`start` is a real start that voids or restores bets.",
     body: closed({
       validMs: Type.Optional(
         Type.Integer({

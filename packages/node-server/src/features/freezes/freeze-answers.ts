@@ -25,7 +25,7 @@ export function moneyFaultText(reason: string): string {
   return `The money does not add up: ${reason}. All payouts have stopped.`;
 }
 
-/** @param moneyFault what this node's own count has found, which a book before version 5 cannot record */
+/** @param moneyFault what this node's own count has found, which the book may not have recorded yet */
 export function judgeFreezes(book: Book, moneyFault: string | undefined): Item[] {
   const freezes = freezeAnswers(book);
   const reason = book.freezes().find(({ command }) => command === "stopPayouts")?.reason ?? moneyFault;

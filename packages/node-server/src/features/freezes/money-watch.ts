@@ -1,7 +1,6 @@
 // Counts the book's money while the node runs, and stops payouts if it does not add up. It never mends anything.
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { type Book, SYSTEM } from "@quorumbook/betting-core";
-import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Job } from "@quorumbook/server-kit";
 import type { Permissions } from "../../permissions/permissions.ts";
 import type { ReplicatedLog } from "../../replication/log/replicated-log.ts";
@@ -68,7 +67,7 @@ export class MoneyWatch {
     const isKnown = book()
       .freezes()
       .some(({ command }) => command === "stopPayouts");
-    if (isKnown || book().version < SINCE.settingAside || !permissions.allows("jobs")) return;
+    if (isKnown || !permissions.allows("jobs")) return;
     await log.submit({ type: "stopPayouts", actor: SYSTEM, reason }, COMMIT_WAIT_MS);
   }
 }

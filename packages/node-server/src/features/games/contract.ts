@@ -135,7 +135,7 @@ export const GAME_ROUTES = {
     summary: "Takes an outcome out of a game, or a runner out of its race: bets on it are void",
     description:
       "A quoted game is suspended, because its other prices are too long then. Customers see the " +
-      "`publicReason` there, but before version 4 of the book they see the `reason`. A retry changes " +
+      "`publicReason` there. A retry changes " +
       "nothing.",
     params: IdParams,
     query: DryRunQuery,

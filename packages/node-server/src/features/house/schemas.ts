@@ -173,7 +173,7 @@ const ruleFields = {
 export const RulesBody = closed({ ...ruleFields, reason: Text });
 /** The value of `QUORUMBOOK_RULES`. It may be a copy of `GET /api/rules`. */
 export const NewRules = closed({
-  version: Type.Optional(Type.Enum([2, 3])),
+  version: Type.Optional(Type.Integer({ description: "Ignored: a new book has the newest version" })),
   hadCashier: Type.Optional(Type.Boolean({ description: "Ignored: it follows from what has happened" })),
   payUrl: Type.Optional(Type.String({ description: "Ignored: QUORUMBOOK_PAY_URL sets it" })),
   seasonGame: Type.Optional(PointsGame),
@@ -241,7 +241,7 @@ export const BookAnswer = closed({
   held: Type.Optional(Count),
   requested: Type.Optional(Count),
   chargebacks: Type.Optional(Count),
-  multiples: Type.Optional(MultiplesTotals),
+  multiples: MultiplesTotals,
 });
 
 export const StatementPage = pageOf(

@@ -117,7 +117,7 @@ export const INBOX_ROUTES = {
       "Its `state` is `approved` while it is carried out. A `refused` or `outdated` one stays with its " +
       "reason until it expires. Retries make one entry, which belongs to whoever asked last. An author has " +
       "at most 64 entries with 262 144 characters together, and one request at most 65 536. A request " +
-      "beyond that is not filed, nor is one of a `feed` key, nor any before version 4 of the book. Work " +
+      "beyond that is not filed, nor is one of a `feed` key. Work " +
       "for which a request waits is left out of the other lists. `POST /api/fixtures/{id}/void-bets` takes " +
       "the span of an item of `lateBets`. A goal whose time nobody has given counts as ten seconds older " +
       "than its report, and so does a red card. Under the rule `inPlay`, the lag of the source counts instead.",

@@ -40,7 +40,7 @@ export const MULTIPLE_ROUTES = {
     description:
       "The stake is for each line, and `accept` locks the odds of every leg. The idempotency key lasts a " +
       "day. Accumulators have ids of their own. docs/reference/accumulators.md has the rules. Refusals come in this " +
-      "order: `invalid_request`, `book_version`, `game_not_found`, `unknown_outcome`, `not_combinable`, " +
+      "order: `invalid_request`, `game_not_found`, `unknown_outcome`, `not_combinable`, " +
       "`betting_closed`, `excluded`, `not_verified`, `outcome_not_offered`, `invalid_odds`, " +
       "`odds_changed`, `season_changing`, `stake_too_small`, `stake_above_cap`, `limit_reached`, " +
       "`insufficient_balance`, `too_many_waiting`. Each refusal is tested for all legs before the next " +

@@ -1,6 +1,5 @@
 // The socket's messages about a customer's multiples.
 import type { Book, MultipleEvent, UserId } from "@quorumbook/betting-core";
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { messageText } from "../../contract/message-text.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { rejectionProblem } from "../../contract/rejection-problem.ts";
@@ -30,7 +29,6 @@ export function multipleText(index: number, event: MultipleEvent, book: Book): s
 
 /** Returns the lists of multiples for a personal snapshot. They can take megabytes. */
 export function multiplesSnapshot(book: Book, userId: UserId): Record<string, readonly object[]> {
-  if (book.version < SINCE.multiples) return {};
   const waiting = book.multiples
     .waiting(userId)
     .map(({ key, decideAt }) => ({ requestId: key, decideAt: timeToWire(decideAt) }));

@@ -10,7 +10,7 @@ export const OVERDUE_ROUTES = {
     summary: "The matches that lack their result, and what members propose",
     description:
       "It lists up to 50 matches: those with a proposal first, and then the latest. The result that most " +
-      "members propose comes first. The list is empty unless the book has play money and version 5.",
+      "members propose comes first. The list is empty unless the book has play money.",
     query: ReadQuery,
     answer: closed({
       items: Type.Array(

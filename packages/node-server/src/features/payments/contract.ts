@@ -62,7 +62,7 @@ export const PAYMENT_ROUTES = {
     ...cashierRead,
     summary: "Payments, newest first; with state=requested oldest first",
     description:
-      "From version 4 of the book on, a payment has `lastingId`, and a withdrawal that the provider may " +
+      "A payment has `lastingId`, and a withdrawal that the provider may " +
       "have has `claim`. A cashier's key is not shown a waiting withdrawal that is claimed, nor any while " +
       "payouts are held or under the rule `payoutsByClaim`. The same holds for a single payment, and for " +
       "the socket's `paymentChanged`. Such a key finds them in `GET /api/admin/payouts`. Neither list offers it a withdrawal under review. " +

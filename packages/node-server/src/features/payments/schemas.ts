@@ -18,8 +18,7 @@ export const Reference = Type.String({
   minLength: 1,
   maxLength: 255,
   pattern: TEXT_PATTERN,
-  description:
-    "the provider's id of the movement: 1 to 255 characters on one line, or to 64 in a book before version 5",
+  description: "the provider's id of the movement: 1 to 255 characters on one line",
 });
 
 export const LastingId = Type.String({

@@ -49,7 +49,7 @@ export const POINTS_ROUTES = {
     summary: "Saves your pick on a match or a season question",
     description:
       "It replaces your whole pick, and `{}` takes it back. Send `winner` or `score`, as the match `asks`. " +
-      "From version 6 on, you can pick ahead while a match is `waiting`. Its points are fixed when its round opens. " +
+      "You can pick ahead while a match is `waiting`. Its points are fixed when its round opens. " +
       "Its refusals are `picks_not_open` and `pick_too_late`.",
     body: NewPick,
   },

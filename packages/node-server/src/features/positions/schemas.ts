@@ -32,9 +32,7 @@ export const VoidBetsBody = closed({
 
 export const VoidFixtureBetsBody = closed({
   ...VoidBetsBody.properties,
-  inSlices: Type.Optional(
-    Type.Literal(true, { description: "Void a span of any size; needs version 8 of the book" }),
-  ),
+  inSlices: Type.Optional(Type.Literal(true, { description: "Void a span of any size" })),
 });
 
 const Position = closed({

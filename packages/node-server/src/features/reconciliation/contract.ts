@@ -16,7 +16,7 @@ export const REPORT_ROUTES = {
       "Reports may come twice and in any order. The book confirms or fails the payment, or notes the " +
       "provider's reference of a pending payout. It enters a chargeback, and a deposit that came late or " +
       "twice. A payment that a restore has lost is entered, whatever the rules and the balance say. A " +
-      "failure of a credited deposit goes to the inbox, from version 6 of the book on. Any other " +
+      "failure of a credited deposit goes to the inbox. Any other " +
       "report that contradicts the book gets `payment_differs`, and needs a person. So does a payout that " +
       "was paid after a person had failed it, and one that fails under another reference than the book " +
       "knows. A cashier's key never needs an approval.",

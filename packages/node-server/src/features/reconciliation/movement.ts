@@ -9,7 +9,7 @@ import {
   type PaymentView,
   type UserId,
 } from "@quorumbook/betting-core";
-import { FINAL_AFTER_MS, isNewFailure, SINCE } from "@quorumbook/betting-core/internal";
+import { FINAL_AFTER_MS, isNewFailure } from "@quorumbook/betting-core/internal";
 
 export interface Movement {
   /** The provider's own id. */
@@ -166,9 +166,7 @@ function failedAfterCredit(
   if (statement !== undefined || book.at >= decidedAt! + FINAL_AFTER_MS)
     return isOwn ? { conflict: "It has failed, but the book has credited it." } : {};
   const isRepeat = !isOwn && steps.some(({ state }) => state === "failed");
-  return isRepeat || book.version < SINCE.paymentReviews
-    ? {}
-    : { command: { type: "doubtDeposit", paymentId, reference } };
+  return isRepeat ? {} : { command: { type: "doubtDeposit", paymentId, reference } };
 }
 
 function knownWithdrawal(payment: PaymentView, movement: Movement, statement: Statement | undefined): Step {

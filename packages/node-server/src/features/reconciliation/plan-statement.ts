@@ -1,7 +1,6 @@
 // Decides what to do about each row of a statement, before anything is entered. A preview shows this plan, and a run carries
 // it out. Only what is beyond doubt gets a command, and a doubt about one row holds back all rows of its payment.
 import type { Book, PaymentView } from "@quorumbook/betting-core";
-import { referenceFault } from "@quorumbook/betting-core/internal";
 import { inSlices } from "@quorumbook/server-kit";
 import { nextStep, paymentOf, type Statement, type Step } from "./movement.ts";
 import { lastPaymentBefore, waitingWithdrawals } from "./restore-answer.ts";
@@ -203,8 +202,6 @@ function stepOf(book: Book, row: MovementRow, context: Context): Step {
   if (kind === "deposit" && row.status === "failed" && others.some(isArrival)) return step;
   const isNew = command.type === "recoverPayment" || command.type === "enterPayment";
   const conflict =
-    (referenceFault(book.version, "reference", row.reference) &&
-      "Its reference has more than 64 characters. Run quorumbook raise-version first.") ||
     // The book may have all of these rows under other references.
     (isNew &&
       context.gap !== undefined &&

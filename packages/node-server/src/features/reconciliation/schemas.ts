@@ -213,7 +213,7 @@ export const ReconcileAnswer = closed({
       {
         description:
           "The time for which the book was compared. Unless the statement states it, its rows show it. " +
-          "It certainly reaches `until`, and may reach `untilAtMost`. It is null if the statement has no dates. A node of release 1.0.0 checks no period, and leaves it out",
+          "It certainly reaches `until`, and may reach `untilAtMost`. It is null if the statement has no dates",
       },
     ),
   ),

@@ -1,6 +1,6 @@
 // A node with a cashier's key. With a past, its book is one that was restored.
 import { hash } from "node:crypto";
-import { minorUnits } from "@quorumbook/betting-core";
+import { BOOK_VERSION, minorUnits } from "@quorumbook/betting-core";
 import { waitFor } from "@quorumbook/test-support";
 import { onTestFinished } from "vitest";
 import { type MemoryNodeOptions, startMemoryNode } from "../../support/memory-node.ts";
@@ -47,7 +47,7 @@ export async function cashierNode({
     droppedCount: 0,
   };
   const node = await startMemoryNode({
-    version: 4,
+    version: BOOK_VERSION,
     rules: {
       payments: "cashier",
       currency: { code: "EUR", exponent: 2 },
@@ -62,8 +62,7 @@ export async function cashierNode({
   });
   onTestFinished(() => node.close());
   const { services } = node.node;
-  if (services.machine.version >= 4)
-    await waitFor("the book has its name", () => services.machine.book.name?.bookId === services.bookId);
+  await waitFor("the book has its name", () => services.machine.book.name?.bookId === services.bookId);
   const as = (call: object) => (path: string, body?: object) =>
     node.call(body === undefined ? "GET" : "POST", `/api/admin/${path}`, { ...call, body });
   const balanceOf = (user: string) => services.machine.book.account(user as never)?.balance;

@@ -10,7 +10,7 @@ import { cashierNode, KEY } from "./cashier-node.ts";
 
 async function idleNode() {
   const place = new MemoryPlace();
-  const book = await cashierNode({ version: 5, backup: { place, publicKeys: [], keepMs: 1 } });
+  const book = await cashierNode({ backup: { place, publicKeys: [], keepMs: 1 } });
   const { services } = book.node.node;
   const { jobs } = services;
   const port = await book.node.port();

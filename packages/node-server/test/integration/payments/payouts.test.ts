@@ -51,13 +51,6 @@ describe("a cashier that knows no claims", () => {
       .poll(() => heard.flatMap(({ payment }) => payment?.state ?? []), { interval: 2 })
       .toEqual(["confirmed"]);
   });
-
-  it("goes on with a book of version 3, which has no claims", async () => {
-    const { cashier } = await cashierNode({ version: 3 });
-    expect((await cashier("payments/3")).body).not.toHaveProperty("lastingId");
-    expectProblem(await cashier("payouts"), 409, "book_version");
-    expect((await cashier("payments/3/fail", { reason })).status).toBe(200);
-  });
 });
 
 it("a person decides a withdrawal until a cashier has claimed it", async () => {

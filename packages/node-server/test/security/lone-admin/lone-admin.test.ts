@@ -55,11 +55,3 @@ describe("he rigs one leg of a double, and the other gets a true result", { time
     expect(Math.min(met.results, met.parts)).toBeGreaterThan(0);
   });
 });
-
-it("in a book of version 3 he finds that the sales of multiples have no bound", {
-  timeout: PATIENCE_MS,
-}, async () => {
-  const { best, gainedBy } = await search(3, 400, { rules: PLAIN_RULES, version: 3 });
-  expect(best.gain).toBeGreaterThan(DEFAULT_LIMIT);
-  expect(gainedBy).toContain("POST /api/multiples/:id/cash-out");
-});

@@ -28,7 +28,6 @@ const COLLECTING = MOVES.filter((move) => move.route.access !== "admin" && hasId
 
 export interface Setting {
   readonly rules: RulesChange;
-  readonly version?: number;
   /** The second match of each play is a real one, and gets its result. */
   readonly hasResults?: boolean;
   /** He stakes and acts only by these routes, and so gets deeper in less time. */
@@ -59,13 +58,12 @@ export class LoneAdmin {
 
   /** A book that needs two admins for everything, and has a fund. */
   static async start(setting: Setting): Promise<LoneAdmin> {
-    const { rules, version } = setting;
+    const { rules } = setting;
     const secondPerson = ["settle", "void", "bankroll"] as const;
     const node = await startMemoryNode({
       secondPerson,
       rules,
       bankroll: 10_000_000_000,
-      ...(version && { version }),
     });
     const admin = new LoneAdmin(node, setting);
     await admin.#together("POST", "/api/admin/multiples/fund", { amount: FUND, reason: "A test" });

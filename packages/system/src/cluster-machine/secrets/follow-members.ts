@@ -27,7 +27,7 @@ export async function followMembers(
  * Seals the values to a learner that has just been added. So it can follow a rotation that comes before its first start,
  * and nobody else can claim its id.
  *
- * @returns their record, unless the book's version has none. @throws CommandError
+ * @returns their record, unless the cluster has none yet. @throws CommandError
  */
 export async function enrol(cluster: ClusterValues, id: string, key: string): Promise<string | undefined> {
   if (readHeld(cluster.dataDir).revision === 0 && (await cluster.look()) === undefined) return undefined;

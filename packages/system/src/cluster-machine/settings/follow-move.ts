@@ -28,7 +28,7 @@ export async function followMove(
 async function noteMove(cluster: ClusterValues, former: Place, place: Place | undefined): Promise<void> {
   const read = async () => recordIn((await cluster.require()).records, "store");
   if ((await read()) === undefined)
-    throw new Error("only a book of version 6 leaves one. See: quorumbook raise-version");
+    throw new Error("the book has no record of its backup storage yet. See: quorumbook check");
   const known = await until(
     async () => {
       const record = await read();

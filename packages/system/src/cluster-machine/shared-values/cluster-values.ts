@@ -5,7 +5,6 @@ import { type ClusterRecords, type MemberReport, recordIn } from "@quorumbook/se
 import { isSetting } from "../../config/env-file.ts";
 import type { ChangeRefusal } from "../../supervisor/own-node.ts";
 import { CommandError } from "../../lib/command-error.ts";
-import { typedCommand } from "../../lib/typed-command.ts";
 import { type Held, readHeld, readMemberKey, type Values } from "./held-files.ts";
 import { type Records, type RecordStore, recordStoreAt } from "./record-store.ts";
 import { seal, unseal } from "./seal.ts";
@@ -199,10 +198,6 @@ export class ClusterValues {
       if (result !== undefined) return result;
       const { code = "", detail = "The cluster's values are not encrypted for this machine." } =
         this.#refusal ?? {};
-      if (code === "book_version")
-        throw new CommandError(
-          `the book's version is too old for this. Upgrade all machines, and run: ${typedCommand("raise-version")}`,
-        );
       if (LASTING.has(code)) throw new CommandError(detail);
       if (performance.now() > end)
         throw new CommandError(

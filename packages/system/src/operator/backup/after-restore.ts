@@ -1,5 +1,4 @@
 // What `restore` tells the book and the operator about the time that the book lacks.
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { writeRestoreNote } from "@quorumbook/node-server/operations";
 import { minuteOf, recordIn } from "@quorumbook/server-kit";
 import { table } from "../../lib/table.ts";
@@ -21,7 +20,7 @@ export function afterRestoreLines({
   completeUntil = at,
   dropped = [],
 }: Pick<Restorable, "book" | "at" | "completeUntil" | "dropped">): string[] {
-  const { payments, version } = book.rules();
+  const { payments } = book.rules();
   const lines = [`the book lacks whatever happened after ${new Date(completeUntil).toISOString()}`];
   if (dropped.length > 0)
     lines.push(
@@ -31,7 +30,7 @@ export function afterRestoreLines({
   if (book.name === undefined)
     return [
       ...lines,
-      `this book has not run at version ${SINCE.claims} (it is at ${version}), so it does not know of the restore: it suspends no market and holds no withdrawal. ` +
+      "this book is so old that it has no id, so it does not know of the restore: it suspends no market and holds no withdrawal. " +
         "Keep customers and cashiers away, and follow the steps in docs/reference/book-versions.md#version-3",
     ];
   lines.push("if that is more than a minute before it starts, its markets start suspended");

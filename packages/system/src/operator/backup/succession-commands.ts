@@ -31,7 +31,7 @@ const ADDRESS = "the QUORUMBOOK_BACKUP_URL of a continuous backup";
 const LIFT_MARK_HELP = `
 Use it if a restore was a mistake. The book takes writes again within seconds, and the book that replaced it is fenced.
 The book lacks what the other has done meanwhile, so it continues like a restored book: its withdrawals are held
-until quorumbook reconcile has compared it with the provider. Before version 4, enter the other's payments by hand first.`;
+until quorumbook reconcile has compared it with the provider.`;
 
 const LIFT_HOLD_HELP = `
 A book with a backup holds payouts while it cannot reach backup storage. Lift that hold only if you know that no other

@@ -3,7 +3,6 @@ import { tmpdir } from "node:os";
 import type { Command } from "commander";
 import { lackingAccounts, revoke } from "@quorumbook/auth-server";
 import type { Book, PaymentView, UserId } from "@quorumbook/betting-core";
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { BookNotes, placeOf } from "@quorumbook/node-server/operations";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
@@ -83,8 +82,8 @@ async function carryOver(context: Context, ended: Restorable, living: Book, opti
   const parting = partingOf(ended.book, living);
   if (parting === undefined)
     throw new CommandError(
-      living.version < SINCE.claims
-        ? `a book before version ${SINCE.claims} does not know of its restore, so it cannot be compared`
+      living.name === undefined
+        ? "this book has no id yet, so it does not know of its restore, and cannot be compared"
         : "this book was not restored from that one. See: quorumbook books",
     );
   const own = await actionsSince(desk, parting.index);

@@ -23,21 +23,16 @@ export async function adoptRules(
   const rules = await desk.ask((commands) =>
     commands.call("GET /api/rules", { query: { consistency: "linearizable" } }),
   );
-  const wanted = lackingRules(rules).filter(({ name }) => names.length === 0 || names.includes(name));
-  if (wanted.length === 0) {
+  const chosen = lackingRules(rules).filter(({ name }) => names.length === 0 || names.includes(name));
+  if (chosen.length === 0) {
     output.answer(rules, "This book has nothing to adopt.");
     return;
   }
-  const chosen = wanted.filter(({ since }) => since <= rules.version);
-  const later = wanted.filter((one) => !chosen.includes(one));
-  const raise = `version ${rules.version} of the book does not have ${namesOf(later)}. Run ${typedCommand("raise-version")} first`;
-  if (chosen.length === 0) throw new CommandError(raise);
   const change = adoptionOf(chosen);
   const words = [
     "These rules would be turned on:",
     ...chosen.map(previewOf),
     ...(chosen.length > 1 ? [`To adopt only some, name them: ${typedCommand("rules adopt NAME NAME")}`] : []),
-    ...(later.length > 0 ? [`More are recommended, but ${raise}.`] : []),
   ].join("\n");
   if (!(await confirm(output, options, { json: change, words }))) return;
   // Some of these rules stop customers, so nobody adopts them without having been asked.

@@ -1,6 +1,5 @@
 // `suspend --all --here` stops all betting through a node on this machine, without an account.
 import type { Command } from "commander";
-import { SINCE } from "@quorumbook/betting-core/internal";
 import { BRAKE_PATH, type Braked } from "@quorumbook/node-server/operations";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
@@ -45,19 +44,18 @@ export function withBrake(
 
 function describe({ fixtures, games, isLasting }: Braked): string {
   const counts = `Suspended fixtures: ${fixtures}. Suspended games: ${games.length}.`;
-  if (isLasting === true)
+  if (isLasting)
     return `${counts}\nNew markets are suspended too, until the stop ends. To end it, sign in and run: ${typedCommand("resume --all")}`;
   const lines = [
     counts,
-    "Warning: this book cannot record the stop, so markets that are opened later take bets. Stop your feeds. " +
-      `A book records it from version ${SINCE.clusterRecords} on, with release 1.1.0 or later.`,
+    "Warning: the book has not recorded the stop, so markets that are opened later take bets. Stop your feeds, and run this again.",
     fixtures > 0 && `To open the fixtures again, sign in and run: ${typedCommand("resume --all")}`,
     games.length > 0 && `Each of these games is resumed by its id: ${games.join(", ")}`,
   ];
   return lines.filter((line) => line !== false).join("\n");
 }
 
-/** `resume --all` does this first. Not every API key may, and a node of an older release has no lasting stop. */
+/** `resume --all` does this first. Not every API key may. */
 export async function endEmergencyStop(
   { desk, output }: Pick<Context, "desk" | "output">,
   reason?: string,
@@ -66,7 +64,7 @@ export async function endEmergencyStop(
   const ended = await desk
     .ask((commands) => commands.call("POST /api/admin/emergency-stop/end", { body }))
     .catch((error: unknown) => {
-      if (!(error instanceof Refused) || (error.status !== 403 && error.status !== 404)) throw error;
+      if (!(error instanceof Refused) || error.status !== 403) throw error;
     });
   if (ended?.changed === true)
     output.progress(

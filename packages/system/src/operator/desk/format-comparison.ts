@@ -88,10 +88,7 @@ function periodLines({ period, coverage }: Compared): string[] {
 }
 
 function reachOf(period: Compared["period"]): string {
-  if (period === undefined)
-    return "The statement's period was not checked, because the node runs an older release. After a restore, make sure yourself that it covers the lost time.";
-  if (period === null)
-    return "The statement has no dates, so it does not show up to when the book was compared.";
+  if (!period) return "The statement has no dates, so it does not show up to when the book was compared.";
   const { from, until, untilAtMost, isStated } = period;
   const end = until === untilAtMost ? until : `${until} at least, and ${untilAtMost} at most`;
   return `The book was compared from ${from} up to ${end}.${isStated ? "" : " The statement states no period, so that is the time of its rows."}`;

@@ -9,7 +9,6 @@ import { type Context, type OnDesk, withApproval } from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
 import { readAmount } from "./typed-values.ts";
 import { namesOf } from "./names-of.ts";
-import { withTypedCommands } from "../../lib/typed-command.ts";
 
 type Shown = Multiple & { readonly userId: string };
 
@@ -137,8 +136,6 @@ async function fund(
 }
 
 function fundWords(desk: Desk, { multiples }: Book): string {
-  if (multiples === undefined)
-    return withTypedCommands("Accumulators need version 3 of the book. Run: quorumbook raise-version 3");
   return table([
     ...(["fund", "reserved", "free", "staked", "paid"] as const).map((name) => [
       name,

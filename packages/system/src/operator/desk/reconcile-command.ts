@@ -3,13 +3,7 @@ import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import { AFTER_RESTORE } from "@quorumbook/betting-core/internal";
 import type { RouteAnswer, RouteRequest } from "@quorumbook/client";
-import {
-  enterStatement,
-  FILE_BYTES_MAX,
-  InputError,
-  sendToAnyNode,
-  statementBody,
-} from "@quorumbook/sources";
+import { enterStatement, FILE_BYTES_MAX, InputError, statementBody } from "@quorumbook/sources";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { askYesOrNo } from "../../lib/ask.ts";
 import { CommandError } from "../../lib/command-error.ts";
@@ -206,20 +200,12 @@ async function reconcile(context: Context, file: string | undefined, options: Op
   );
 }
 
-/** During a rolling upgrade, each request may reach a node of another release. */
 function senderOf(desk: Desk) {
-  let isShort = false;
-  return async (body: Body, isPreview = true) => {
+  return (body: Body, isPreview = true) => {
     const query = isPreview ? ({ dryRun: "true" } as const) : {};
-    const compared = await desk.ask((commands, key) =>
-      sendToAnyNode(
-        (sent) => commands.call("POST /api/admin/payments/reconcile", { query, body: sent }, key),
-        body,
-        isShort,
-      ),
+    return desk.ask((commands, key) =>
+      commands.call("POST /api/admin/payments/reconcile", { query, body }, key),
     );
-    isShort ||= compared.coverage === "short";
-    return compared;
   };
 }
 

@@ -2,6 +2,7 @@
 import {
   type BetDetailView,
   type Book,
+  BOOK_VERSION,
   createBook,
   type GameId,
   type GameView,
@@ -109,7 +110,11 @@ function priorOf(odds: readonly number[]): number[] {
 }
 
 function replayGame(game: GameView, bets: readonly BetDetailView[], pricing: Partial<Pricing>): PlayedGame {
-  const other = createBook({ openingBankroll: BETTOR_FUNDS, welcomeBalance: minorUnits(0), rules: {} });
+  const other = createBook({
+    version: BOOK_VERSION,
+    openingBankroll: BETTOR_FUNDS,
+    welcomeBalance: minorUnits(0),
+  });
   let index = 0;
   const next = () => ({ index: logIndex(++index), at: game.createdAt });
   const created = other.apply(

@@ -12,7 +12,7 @@ import { CommandError } from "../../lib/command-error.ts";
 const CATCH_UP_S = "600";
 
 const AFTER_REMOVAL = `
-A cluster that was made with join now replaces its secrets, if its book has version 5 or later.
+A cluster that was made with join now replaces its secrets.
 quorumbook check names the passwords that only you can change.
 If the machine was stolen or compromised, follow docs/security/secrets.md.`;
 

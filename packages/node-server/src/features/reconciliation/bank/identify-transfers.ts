@@ -17,8 +17,6 @@ import { BOOKING_DAYS_MAX, type Transfer } from "../statement/transfer.ts";
 const DERIVED = /^([\w-]+\/-?\d+\/([pt][\da-f]{12}))\/([ib])[\da-f]{8}\/\d+$/;
 /** A deposit can be confirmed at most this long after its request. */
 const OPEN_MS_MAX = 90 * DAY_MS;
-/** An older book can still go back to a release that finds a transfer only under its text, and would credit it again. */
-const DERIVED_SINCE_VERSION = 8;
 const EARLIER_MAX = 10;
 const USED_BEFORE =
   "Its reference was used before. It is a further transfer, unless an earlier credit is the same one.";
@@ -222,8 +220,7 @@ function decide(book: Book, item: Item, credits: readonly PaymentView[], context
   // A refund is never the first row under its reference, whatever the bank calls it.
   used.add(subject);
   const keepsText =
-    (held === undefined && ((isAfterRestore && !isBank) || !isChecked || transfer.day === undefined)) ||
-    (book.version < DERIVED_SINCE_VERSION && !isBank && !isUsed);
+    held === undefined && ((isAfterRestore && !isBank) || !isChecked || transfer.day === undefined);
   const likeliest = earlier.toSorted(
     (one, other) => Number(isSameSubject(other)) - Number(isSameSubject(one)),
   );

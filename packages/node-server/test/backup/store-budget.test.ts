@@ -294,7 +294,8 @@ test("a backup whose only sign states no interval, as release 0.3.0 left it, cou
   const site = simulatedSite(written, A);
   await time.pass(30_000);
   site.burn();
-  const { everyMs: _stated, ...sign } = (await new BookNotes(written, A).lastSign())!;
+  const { everyMs, ...sign } = (await new BookNotes(written, A).lastSign())!;
+  expect(everyMs).toBeDefined();
   await new BookNotes(place, A).write("alive", sign, SITE_KEY);
   const rivals = await rivalsIn(place, [SITE_KEY], {});
   expect(rivals.map((rival) => silenceOf(rival))).toEqual([20_000]);

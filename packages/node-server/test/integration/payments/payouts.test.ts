@@ -149,6 +149,8 @@ describe("reports", () => {
       await expectReport("failed", movement === deposit, 5_000, { reference: "declined" });
       await expectReport("done", true, 6_500);
       await expectReport("done", false, 6_500);
+      // The failure of a credited deposit goes to the inbox once, and moves no money.
+      await expectReport("failed", true, 6_500);
       await expectReport("failed", false, 6_500);
       const [twice, back] = [{ reference: "twice" }, { kind: "chargeback", reference: "back" }];
       await expectReport("done", true, 8_000, twice);

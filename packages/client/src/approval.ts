@@ -15,11 +15,11 @@ export interface Approval {
   readonly body: Readonly<Record<string, unknown>>;
   /** Set if the request was too long for its approval. `body` is empty then, so the second admin needs the same file. */
   readonly lacksBody?: true;
-  /** Two approvals with the same digest are for the same request. Nodes of release 0.1.0 send none. */
+  /** Two approvals with the same digest are for the same request. */
   readonly digest?: string;
   /**
    * The `previewHash` to which the node has bound each result of the request, in their order. It is absent if the request's
-   * own hashes are the bound ones, and from nodes before release 0.3.0.
+   * own hashes are the bound ones.
    */
   readonly previewHashes?: readonly string[];
   readonly expiresAt: string;

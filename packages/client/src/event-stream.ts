@@ -85,7 +85,6 @@ export class EventStream {
   #games: "all" | "open" | readonly number[];
   /** If set, it stands in for `#games` on nodes that take it. */
   #shown: Shown | undefined;
-  #canShow = false;
   #cancelShow: () => void = () => undefined;
   #isPaused = false;
   readonly #bets: SocketBets;
@@ -220,18 +219,17 @@ export class EventStream {
 
   /**
    * Follows only the markets that a page shows, and the changes of its lists: fixtures, and games without one. Call it
-   * again when the page shows others. A node of release 0.1.0 sends all changes instead, as for `followChanges`.
+   * again when the page shows others.
    *
    * @param from the index at which the caller has read its lists
    */
   show(shown: Shown, from: number = this.#publicIndex): void {
-    const wasShowing = this.#shown !== undefined;
     this.#isReplacing = false;
     this.#games = "all";
     this.#shown = shown;
     this.#wantsSnapshot = false;
     this.#publicIndex = from;
-    if (this.#nodeId !== "" && (this.#canShow || !wasShowing)) this.#askForGames();
+    if (this.#nodeId !== "") this.#askForGames();
   }
 
   /** Stops the public stream, such as for a hidden page. The personal stream goes on. */
@@ -342,7 +340,6 @@ export class EventStream {
     switch (message.type) {
       case "welcome":
         this.#nodeId = message.nodeId;
-        this.#canShow = true;
         this.#handlers.onServerTime(Date.parse(message.serverTime));
         this.#subscribe(message.index);
         break;
@@ -418,7 +415,6 @@ export class EventStream {
         if (message.index !== undefined) this.#handlers.onPersonal({ ...message, index: message.index });
         break;
       case "error":
-        if (this.#refusesShow(message.detail)) break;
         this.#handlers.onRefused?.(message.code, message.detail);
         if (this.#isTokenRefused(message.code)) this.#authenticateLater(message.code);
         if (message.code === "rate_limited") this.#showLater();
@@ -431,15 +427,6 @@ export class EventStream {
 
   #reachPublic(index: number): void {
     if (!this.#isReplacing) this.#publicIndex = Math.max(this.#publicIndex, index);
-  }
-
-  /** A node of release 0.1.0 does not know `show`. The stream then subscribes instead. */
-  #refusesShow(detail: string): boolean {
-    if (this.#shown === undefined || detail !== "The message has no known type.") return false;
-    const wasUnknown = this.#canShow;
-    this.#canShow = false;
-    if (wasUnknown) this.#askForGames();
-    return true;
   }
 
   /** A refusal does not name its message. If that was `show`, the page would keep old prices until it scrolls again. */
@@ -479,7 +466,7 @@ export class EventStream {
     if (this.#isPaused) return;
     const from = this.#publicIndex > 0 ? { from: this.#publicIndex } : {};
     const snapshot = this.#wantsSnapshot ? {} : { snapshot: false };
-    if (this.#shown !== undefined && this.#canShow) this.#send({ type: "show", ...this.#shown, ...from });
+    if (this.#shown !== undefined) this.#send({ type: "show", ...this.#shown, ...from });
     else {
       this.#unconfirmed += 1;
       this.#send({ type: "subscribe", games: this.#games, ...snapshot, ...from });

@@ -1,7 +1,6 @@
 // Asks what a result would pay.
 
 import type { Answer, HttpClient } from "./http-client.ts";
-import { isSafeToRetry } from "./problem.ts";
 
 /** How a result is previewed. */
 export interface PreviewOptions {
@@ -15,9 +14,5 @@ export async function postPreview<Preview>(
   body: object,
   { multiples }: PreviewOptions = {},
 ): Promise<Answer<Preview>> {
-  if (multiples === undefined) return await http.post(path, { body });
-  // Older nodes refuse the parameter, so it is sent only once it is needed.
-  const first = await http.post<Preview>(path, { body, retries: 0 });
-  if (first.ok || !(isSafeToRetry(first.problem) || first.problem.code === "rate_limited")) return first;
-  return await http.post(first.problem.code === "overloaded" ? `${path}?multiples=optional` : path, { body });
+  return await http.post(multiples === undefined ? path : `${path}?multiples=${multiples}`, { body });
 }

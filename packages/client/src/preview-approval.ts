@@ -34,20 +34,13 @@ export async function previewApproval(
   approval: Approval,
   options: PreviewOptions = {},
 ): Promise<Answer<ApprovalPreview | null>> {
-  const ask = async <Value>(send: (query: PreviewOptions) => Promise<Answer<Value>>) => {
-    const answer = await send(options);
-    // Older nodes refuse the parameter.
-    return !answer.ok && answer.problem.status === 400 && options.multiples !== undefined
-      ? await send({})
-      : answer;
-  };
   const results = resultsOf(approval);
   const sums = { paid: 0, bookResult: 0, isBinding: true, previewHashes: [] as (string | null)[] };
   let index = 0;
   let multiples: SettlePreview["multiples"];
   let multiplesUncounted: true | undefined;
   for (const [place, result] of results.entries()) {
-    const answer = await ask((query) => preview(commands, result, query));
+    const answer = await preview(commands, result, options);
     if (answer.ok) {
       sums.paid += answer.value.paid;
       sums.bookResult += answer.value.bookResult;
@@ -62,7 +55,7 @@ export async function previewApproval(
   if (multiples !== undefined && results.length > 1) {
     // A double on two of the matches is in neither preview's sum.
     const body = approval.body as RouteRequest<"POST /api/facts/preview">["body"];
-    const together = await ask((query) => commands.call("POST /api/facts/preview", { query, body }));
+    const together = await commands.call("POST /api/facts/preview", { query: options, body });
     if (!together.ok) return together;
     ({ multiples, multiplesUncounted } = together.value);
   }

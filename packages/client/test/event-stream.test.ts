@@ -152,19 +152,6 @@ describe("the public stream", () => {
     expect(socket().sent).toEqual([{ type: "show", games: [2], from: 7 }]);
   });
 
-  test("subscribes to all changes at a node that does not know `show`", () => {
-    const { stream, socket } = streamOf();
-    stream.show({ games: [1] }, 7);
-    stream.start();
-    socket().say(welcome(10), {
-      type: "error",
-      code: "invalid_request",
-      detail: "The message has no known type.",
-    });
-    stream.show({ games: [2] });
-    expect(socket().sent.at(-1)).toEqual({ type: "subscribe", games: "all", snapshot: false, from: 7 });
-  });
-
   test.each([
     [[], 3_000],
     [[1], 250],

@@ -7,8 +7,8 @@ export type RequestKind = "read" | "keyed" | "once";
 
 const READ_METHODS = new Set(["GET", "HEAD", "OPTIONS"]);
 /**
- * Routes that ignore an Idempotency-Key. Imports are among them, because nodes before release 1.0.0 ignore theirs. A path
- * with an escape could be any of these.
+ * Routes that ignore an Idempotency-Key, and imports, which take too long to send twice. A path with an escape could be any
+ * of these.
  */
 const KEY_IGNORED = /^\/api\/(?:auth\/|cluster\/|admin\/payout-hold\/|fixtures\/?(?:\?|$))|^[^?]*%/;
 const LONG_RUNNING =

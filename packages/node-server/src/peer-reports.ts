@@ -57,7 +57,7 @@ export class PeerReporter {
     return this.#reports;
   }
 
-  /** Each node has its last figures here. Older releases send none. */
+  /** Each node has its last figures here. */
   get figures(): ReadonlyMap<string, HeardFigures> {
     const now = performance.now();
     return new Map(
@@ -78,9 +78,8 @@ export class PeerReporter {
 
   async #askNode(nodeId: string, url: URL | undefined): Promise<void> {
     const before = this.#reports.get(nodeId);
-    // A question over the log's connections costs far less than two requests. Release 0.1 does not answer there.
-    const isOnLog =
-      url === undefined || (before?.reachable === true && before.release?.startsWith("0.1.") === false);
+    // A question over the log's connections costs far less than two requests.
+    const isOnLog = url === undefined || before?.reachable === true;
     let answers = isOnLog ? await this.#askMember(nodeId) : [];
     if (answers.length === 0 && url !== undefined)
       answers = await Promise.all([
@@ -88,9 +87,7 @@ export class PeerReporter {
         this.#ask(new URL("/figuresz", url)),
       ]);
     const report = isFigures(answers[1]) ? answers[1] : undefined;
-    const said = isStatus(answers[0])
-      ? { ...(report && { release: report.version }), ...answers[0] }
-      : undefined;
+    const said = isStatus(answers[0]) ? answers[0] : undefined;
     if (report?.nodeId === nodeId) this.#figures.set(nodeId, { report, at: performance.now() });
     if (said?.nodeId === nodeId) {
       this.#reports.set(nodeId, said);

@@ -55,7 +55,7 @@ export interface Bulletin {
     readonly name: string;
     readonly startsAt: string;
   }[];
-  /** The matches whose result a member has proposed. A node of release 0.3.0 has neither this field nor the next. */
+  /** The matches whose result a member has proposed. */
   readonly proposed?: Bulletin["overdue"];
   /** The days of which members are reminded now. Dates are in the club's time zone, and an `id` changes with the day's matches. */
   readonly days?: readonly {

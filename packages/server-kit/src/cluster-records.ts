@@ -86,7 +86,7 @@ export interface MemberReport {
   /** Its servers run with this revision of the values. */
   readonly taken: number;
   readonly failure?: { readonly revision: number; readonly reason: string } | undefined;
-  /** A machine of release 0.4.0 cannot run with a change before the others. */
+  /** Release 1.1.0 lets only a machine with `canGoFirst` run with a change before the others. */
   readonly tried?:
     | { readonly id: string; readonly failure?: string | undefined; readonly canGoFirst?: true }
     | undefined;

@@ -112,7 +112,7 @@ export { v8PoolFlags } from "./v8-pool.ts";
 export { limitLookups } from "./limit-lookups.ts";
 export { describeList } from "./list/describe-list.ts";
 export { Finding } from "./list/finding.ts";
-export { byUrgency, Item, itemOf, receivedItems, SentItems, sentItems } from "./list/item.ts";
+export { byUrgency, Item, itemOf, SentItems, sentItems } from "./list/item.ts";
 export { type Kind, KINDS } from "./list/kinds.ts";
 export { SiteSetup } from "./list/site-setup.ts";
 export { ACCOUNTS_UNCHECKED, NO_ACCOUNTS, noNode, NOTHING_CHECKED } from "./list/unanswered.ts";

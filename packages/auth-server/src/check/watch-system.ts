@@ -1,4 +1,4 @@
-import { CallError, noNode, NOTHING_CHECKED, receivedItems } from "@quorumbook/server-kit";
+import { CallError, type Item, noNode, NOTHING_CHECKED } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
 import type { Services } from "../services.ts";
 import { Alarm } from "./alarm.ts";
@@ -15,8 +15,8 @@ export function systemAlarm(
   if (readBook === undefined || outbox === undefined) return undefined;
   return new Alarm({
     findings: () =>
-      readBook<Parameters<typeof receivedItems>[0]>("/api/cluster/check", "operator").then(
-        receivedItems,
+      readBook<{ readonly items: readonly Item[] }>("/api/cluster/check", "operator").then(
+        ({ items }) => items,
         (error: unknown) => {
           if (error instanceof CallError) return [noNode("through the gateway"), NOTHING_CHECKED];
           throw error;

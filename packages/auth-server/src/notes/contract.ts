@@ -22,7 +22,7 @@ export const NOTE_ROUTES = {
     summary: "Add a note, which nobody can change later",
     description:
       "A customer has up to 500 notes, and does not see them. They are stored with the accounts, so " +
-      "erasing the customer deletes them. Release 0.2.0 does not know notes, so it does not delete them.",
+      "erasing the customer deletes them.",
     body: Type.Object({ text: Type.String({ minLength: 1, maxLength: 1_000 }) }, closed),
     answer: NoteAnswer,
     status: 201,

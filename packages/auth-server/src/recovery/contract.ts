@@ -36,14 +36,6 @@ export const EMAIL_ROUTES = {
     access: "user",
     secondPerson: "own",
   },
-  "GET /api/auth/email/confirm": {
-    summary: "The link in the mails of release 0.2.0; it changes nothing",
-    // Mail programs add parameters of their own.
-    query: Type.Object({ token: Type.Optional(Type.String()) }),
-    redirect: "To the page whose button confirms the address",
-    answer: null,
-    access: "anyone",
-  },
   "POST /api/auth/email/confirm": {
     summary: "Confirm a mail address with the token from its mail",
     body: Type.Object(

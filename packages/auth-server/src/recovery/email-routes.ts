@@ -52,16 +52,12 @@ export function emailRoutes(app: App, services: Services): void {
       const token = newToken();
       await tickets.issue({ purpose: "email", token, userId, content: to, lifeMs: LINK_LIFE_MS });
       const { name: siteName } = await site.read();
+      // Mail scanners fetch every link, so it only leads to the page with the button.
       const url = pageOrigin + confirmationPage(token);
       outbox.post({ to, siteName, ...confirmationLetter(language, siteName, username, url) }, (reason) => {
         request.log.error({ reason, userId }, "could not mail a confirmation link");
       });
       return {};
-    },
-
-    // Mail scanners fetch every link, so this one only leads to the page with the button.
-    "GET /api/auth/email/confirm": (request, reply) => {
-      reply.header("location", confirmationPage(request.query.token ?? ""));
     },
 
     "POST /api/auth/email/confirm": async (request) => {

@@ -18,7 +18,6 @@ export function refreshRoute(
 ): void {
   serve(app, REFRESH_ROUTES, {
     "POST /api/auth/refresh": async (request, reply) => {
-      // It is a header because servers of earlier releases refuse any field in the body.
       const renewalId = request.headers["renewal-id"]?.toString();
       const rotated = await refreshTokens.rotate(readRefreshCookie(request) ?? "", renewalId);
       if (rotated === "too_often") {

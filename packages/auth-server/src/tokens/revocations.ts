@@ -1,5 +1,5 @@
 // The revocation list for game nodes, which verify tokens on their own. It has each ended session until the session's
-// last token expires, so it stays short. It also lists users, for older nodes that do not support sessions.
+// last token expires, so it stays short. It also lists users whose earlier tokens are all void.
 import type { SessionRepository } from "../sessions/session-repository.ts";
 import type { Clock, UserId } from "../units.ts";
 import type { UserRepository } from "../users/user-repository.ts";

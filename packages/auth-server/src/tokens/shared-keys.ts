@@ -195,7 +195,7 @@ export class SharedKeys {
     return keys.toSorted((a, b) => a.signsFrom - b.signsFrom);
   }
 
-  /** Release 0.2.0 reads the folder, and must not find a key there that was withdrawn. */
+  /** The folder may still have the keys from before they were shared. A withdrawn one must not stay on the disk. */
   async #dropFromFolder(keys: readonly SigningKey[]): Promise<void> {
     const kids = keys.map(({ kid }) => kid);
     if (kids.join() === this.#compared) return;

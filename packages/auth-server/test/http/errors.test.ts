@@ -166,7 +166,6 @@ describe("the OpenAPI document", () => {
       "get /api/auth/audit 200 400 401 403",
       "get /api/auth/competitions 200 400 401 403",
       "get /api/auth/destination 200 400 401",
-      "get /api/auth/email/confirm 303",
       "get /api/auth/feed-accounts 200 400 401 403",
       "get /api/auth/invitations 200 400 401 403",
       "get /api/auth/keys 200 400 401 403",

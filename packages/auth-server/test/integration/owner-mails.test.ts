@@ -37,15 +37,12 @@ async function book(password?: string) {
   return { smtp, server, send, askFor, press, next, ann: await server.join("ann") };
 }
 
-it("a link confirms no address, however often it is fetched, and its button does so once", async () => {
+it("a link leads to a page, whose button confirms the address once", async () => {
   const { server, askFor, press, ann } = await book();
   const address = async () =>
     (await server.get("/api/auth/me/ways-in", { headers: ann.bearer })).json().email;
   const link = await askFor(ann, "ann@example.org");
   expect(link.pathname + link.search).toBe("/login/confirm");
-  const released = `/api/auth/email/confirm?${link.hash.slice(1)}&utm_source=mail`;
-  for (const fetcher of ["scanner", "person"])
-    expect((await server.get(released)).headers.location, fetcher).toBe(link.pathname + link.hash);
   expect(await address()).toBeNull();
   expect((await press(link)).statusCode).toBe(204);
   expect(await address()).toBe("ann@example.org");

@@ -42,7 +42,7 @@ export function createReports(
       bookVersionMax: BOOK_VERSIONS.max,
       // A book that is behind does not name all files yet.
       ...(log.status().ready && { filesMissing: archive?.archivist.missing.length ?? 0 }),
-      // The followers of an older book wait for this field before they serve.
+      // While a book waits for its upgrade, this field tells the followers that the leader has compared it with the backup.
       ...(backup?.report && permissions.allows("announce") && { backup: backup.report }),
       ...(history.state.alarm && { historyAlarm: history.state.alarm }),
       ...(store.report && { store: store.report }),

@@ -18,8 +18,6 @@ export interface ShippedAccounts {
 
 /** Changes that only add to the audit log, such as logins, are collected for this long. */
 const PATIENCE_MS = 30_000;
-/** auth-server of a release up to 0.3.0 has no journal, and is asked for a whole copy this often. */
-const WITHOUT_JOURNAL_MS = 30_000;
 /**
  * A restore reads all changes after its whole copy, and an erased person stays in the backup until that copy is pruned. So a new
  * one follows after this many objects, or this much time.
@@ -40,7 +38,7 @@ interface WholeCopy {
   readonly at: number;
   readonly keys: readonly string[] | undefined;
   readonly tag: string | undefined;
-  /** It has the journal up to this batch, if auth-server has one. */
+  /** It has the journal up to this batch. */
   readonly upTo: number | undefined;
   /** When it was last compared with the accounts. Like all times here, this is monotonic. */
   readonly comparedAt: number;
@@ -57,8 +55,6 @@ export class AccountsShipment {
   #isLost = false;
   /** A whole copy from before this batch lacks something. */
   #wholeFrom = 0;
-  /** Undefined until auth-server has answered. */
-  #hasJournal: boolean | undefined;
   #answeredAt = Number.NEGATIVE_INFINITY;
   #followedAt = Number.NEGATIVE_INFINITY;
   #restsUntil = 0;
@@ -126,7 +122,7 @@ export class AccountsShipment {
     const { commitIndex } = log.status();
     const at = await this.#nextTime(copy);
     const [last, wasLost, earlier] = [this.#whole, this.#isLost, this.#changes.length];
-    // Only the hash shows what an older release or a person has written without the journal.
+    // Only the hash shows what somebody has written without the journal.
     const unless = this.#lacksWhole || earlier > 0 ? undefined : last?.tag;
     const name = copy.accountsName(at);
     const accounts = await secrets.accounts({ unless, ...this.#expected });
@@ -162,7 +158,7 @@ export class AccountsShipment {
     if (!isWhole && this.#whole === whole) this.#whole = undefined;
   }
 
-  /** Releases up to 1.0.0 read the objects in the order of their names, so a name is always later than the stored ones. */
+  /** A name is always later than the stored ones, so that names keep the order of the objects if the clock goes back. */
   async #nextTime(copy: BookCopy): Promise<number> {
     const listed = this.#namedAt ?? (await latestNameIn(copy, Math.floor(this.#from.log.now())));
     const now = Math.floor(this.#from.log.now());
@@ -174,12 +170,11 @@ export class AccountsShipment {
 
   get #lacksWhole(): boolean {
     if (this.#whole === undefined || this.#isLost) return true;
-    return this.#hasJournal === true && (this.#whole.upTo ?? -1) < this.#wholeFrom;
+    return (this.#whole.upTo ?? 0) < this.#wholeFrom;
   }
 
   #isWholeOld(now: number): boolean {
     const ageMs = now - (this.#whole?.comparedAt ?? 0);
-    if (this.#hasJournal === false) return ageMs >= WITHOUT_JOURNAL_MS;
     return ageMs >= COPY_MS || this.#changes.length >= CHANGES_PER_COPY;
   }
 
@@ -195,7 +190,7 @@ export class AccountsShipment {
     const wanted = { after: this.#upTo, isPatient, ...this.#expected };
     try {
       const changes = await this.#from.secrets.accountChanges(wanted);
-      [this.#answeredAt, this.#hasJournal] = [performance.now(), changes !== undefined];
+      this.#answeredAt = performance.now();
       return changes;
     } catch (error) {
       if (performance.now() > this.#answeredAt + SILENCE_MS_MAX) throw error;

@@ -110,7 +110,7 @@ export class ContinuousBackup {
       this.#accounts?.shipment.waitingSince ?? Infinity,
     );
     const failing = this.#all.some((job) => job !== this.#pruning && this.#options.jobs.isFailing(job));
-    // The field is absent while all is well, because older nodes discard a report with unknown fields.
+    // The field is absent while all is well.
     const isUnsafe = now - since >= (failing ? 0 : UNSAFE_MS_MAX);
     return {
       ageMs: { book: age("book"), accounts: age("accounts"), archive: age("archive") },

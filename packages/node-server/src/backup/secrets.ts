@@ -13,13 +13,13 @@ export type FetchAccounts = (
   options: { signal: AbortSignal; headers: Record<string, string> },
 ) => Promise<Response>;
 
-/** The tag changes with the accounts. auth-server of release 0.2.0 sends none. */
+/** The tag changes with the accounts. */
 export interface AccountsCopy {
   readonly data: ReadableStream<Uint8Array>;
   readonly tag: string | undefined;
-  /** The copy has auth-server's journal up to this batch. Releases up to 0.3.0 have none. */
+  /** The copy has auth-server's journal up to this batch. */
   readonly upTo?: number | undefined;
-  /** The endings of the keys that it is encrypted to. Releases up to 1.0.0 name none. */
+  /** The endings of the keys that it is encrypted to. */
   readonly keys?: readonly string[] | undefined;
 }
 
@@ -83,10 +83,7 @@ export class Secrets {
       : encrypt([Buffer.from(this.keysText)], this.#publicKeys);
   }
 
-  /**
-   * auth-server encrypts the accounts itself. The result is undefined if it has no backup key, or is of an older
-   * release.
-   */
+  /** auth-server encrypts the accounts itself. The result is undefined if it has no backup key. */
   async accounts({ unless, ...expected }: AccountsWanted = {}): Promise<AccountsCopy | "same" | undefined> {
     const giveUp = new AbortController();
     const timer = setTimeout(() => giveUp.abort(), ANSWER_MS);
@@ -106,7 +103,7 @@ export class Secrets {
       };
     await body?.cancel();
     if (answer.status === 304) return "same";
-    if (answer.status === 204 || answer.status === 404) return undefined;
+    if (answer.status === 204) return undefined;
     if (answer.status === 200)
       throw new Error(
         `${this.#accountsUrl.origin} sent ${type} instead of the accounts. This node must reach auth-server itself, not a proxy`,
@@ -114,7 +111,7 @@ export class Secrets {
     throw refusalOf(answer);
   }
 
-  /** @returns "lost" if the journal does not reach back so far, and undefined if no journal answers here */
+  /** @returns "lost" if the journal does not reach back so far, and undefined if auth-server has no backup key or another server responds */
   async accountChanges({
     after,
     isPatient,
@@ -127,7 +124,7 @@ export class Secrets {
     const data = new Uint8Array(await answer.arrayBuffer());
     const [upTo, wholeFrom = 0] = [batchIn(answer, "up-to"), batchIn(answer, "whole-from")];
     if (answer.status === 200 && upTo !== undefined) return { data, upTo, wholeFrom };
-    if ([200, 204, 404].includes(answer.status)) return undefined;
+    if (answer.status === 200 || answer.status === 204) return undefined;
     const word = WITHOUT_CHANGES[answer.status];
     if (word === undefined) throw refusalOf(answer);
     return word;

@@ -66,7 +66,7 @@ async function writeKeys(
   // An older release has written this one, perhaps with another key.
   const unnoted = hasMain && last === undefined ? await copy.place.get(copy.keysName) : undefined;
   if (unnoted !== undefined) await copy.place.put(copy.unnotedKeysName, unnoted);
-  // Older releases read only this object, so it always has the newest receipt key.
+  // This object always has the newest receipt key, because a restore reads it too.
   if (!hasMain || last?.content !== content) await put(copy.keysName);
   else if (refreshes && !isChanged) await put(hadOtherKeys ? last.name : copy.keysName);
   if (last?.content === content && !isChanged) return notes;

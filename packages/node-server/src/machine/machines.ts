@@ -11,7 +11,6 @@ import {
   itemOf,
   type Jobs,
   NO_ACCOUNTS,
-  receivedItems,
   SentItems,
   sentItems,
   SiteSetup,
@@ -88,7 +87,7 @@ interface Question {
   readonly ask: "machine";
   /** An operator says that it is this time. */
   readonly confirmedMs?: number | undefined;
-  /** Asks for the findings of the node's trials, jobs and auth-server instead. A node of release 0.3.0 sends its usual report. */
+  /** Asks for the findings of the node's trials, jobs and auth-server instead. */
   readonly about?: "findings";
 }
 
@@ -127,7 +126,7 @@ export class Machines {
       if (nodeId === ownId) return [[nodeId, await this.#ownFindings()] as const];
       const question = { ask: "machine", about: "findings" } as const;
       const said = await this.#send(nodeId, question, FINDINGS_MS_MAX).catch(() => undefined);
-      return isFindings(said) ? [[nodeId, receivedItems(said)] as const] : [];
+      return isFindings(said) ? [[nodeId, said.items] as const] : [];
     };
     const asked = new Set([...nodeIds, ownId]);
     return new Map((await Promise.all([...asked].map(ask))).flat());
@@ -145,7 +144,7 @@ export class Machines {
       ...ofPage,
       ...ofWrite,
       ...this.knownFindings(),
-      ...(isFindings(answer) ? receivedItems(answer) : [NO_ACCOUNTS, ACCOUNTS_UNCHECKED]),
+      ...(isFindings(answer) ? answer.items : [NO_ACCOUNTS, ACCOUNTS_UNCHECKED]),
     ];
   }
 
@@ -190,7 +189,7 @@ export class Machines {
     };
   }
 
-  /** Returns the report of each member that answers. A node of release 0.2.0 has none. */
+  /** Returns the report of each member that answers. */
   async all(confirmedMs?: number): Promise<ReadonlyMap<string, MachineReport>> {
     const { nodeId: ownId, members } = this.#options.log.status();
     const reports = await Promise.all(

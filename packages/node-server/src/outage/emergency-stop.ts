@@ -223,7 +223,7 @@ export class EmergencyStop implements SubmitWatcher {
     );
   }
 
-  /** Release 1.0.0 ends a stop by resuming each match, and leaves postponed ones out. */
+  /** Staff who resume each match by hand have ended the stop too. Postponed ones do not count. */
   #isAllResumed(command: Resumption): boolean {
     if (command.byKey === true || command.actor === SYSTEM) return false;
     const offered = offeredIn(this.#machine.book, UNFINISHED);

@@ -3,7 +3,7 @@
 // It passes the guards on, and learns whether the settings of auth-server ask for passkeys.
 // The leader also reports the members, so that the signing keys are rotated when one has left.
 import type { Book } from "@quorumbook/betting-core";
-import { CallError, type Job } from "@quorumbook/server-kit";
+import type { Job } from "@quorumbook/server-kit";
 import type { AccountsComparison } from "./accounts-witness.ts";
 import type { PostToAuth } from "./auth-link.ts";
 
@@ -90,14 +90,15 @@ export class AccountsWatch {
   async #reportMembers(): Promise<void> {
     const members = this.#options.members?.();
     if (members?.join() === this.#reportedMembers) return;
-    const answer = members && (await this.#options.post("members", { members }).catch(unlessOlder));
-    this.#reportedMembers = answer === undefined ? undefined : members?.join();
+    if (members !== undefined) await this.#options.post("members", { members });
+    this.#reportedMembers = members?.join();
   }
 
   async #ask(report: object, comparison?: AccountsComparison): Promise<void> {
-    const answer = await this.#options
-      .post("book", { ...report, ...(comparison && { accounts: comparison.request }) })
-      .catch(unlessOlder);
+    const answer = await this.#options.post("book", {
+      ...report,
+      ...(comparison && { accounts: comparison.request }),
+    });
     const { withoutUser, isEmbedded, asksForPasskeys, accounts } = (answer ?? {}) as Readonly<
       Record<string, unknown>
     >;
@@ -107,11 +108,6 @@ export class AccountsWatch {
     await comparison?.conclude(accounts ?? {}).catch(() => undefined);
     if (asksForPasskeys === true) await this.#options.onPasskeysAsked?.().catch(() => undefined);
   }
-}
-
-/** An auth-server of an older release lacks these routes, which is no fault. */
-function unlessOlder(error: unknown): void {
-  if (!(error instanceof CallError && error.status === 404)) throw error;
 }
 
 export function firstCustomersOf(book: Book, count: number): string[] {

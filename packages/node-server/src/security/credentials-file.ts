@@ -20,20 +20,9 @@ export interface Remembered {
   readonly programKeys: readonly Identity[];
 }
 
-/**
- * An operator may go back to release 0.5.0. If its node loaded a key with a newer scope, all its checks of keys would fail,
- * and revoked keys would keep working. So such keys are stored in a field that it does not read.
- */
+/** Releases up to 1.1.0 stored the keys of some scopes in a field of their own. */
 interface Stored extends Remembered {
   readonly newerProgramKeys?: readonly Identity[];
-}
-const OLDER_SCOPES = ["prices", "results", "bets", "read", "feed", "cashier", "breaks"];
-
-function toStored(remembered: Remembered): Stored {
-  const { older = [], newer } = Object.groupBy(remembered.programKeys, ({ scope = "" }) =>
-    OLDER_SCOPES.includes(scope) ? "older" : "newer",
-  );
-  return { ...remembered, programKeys: older, ...(newer !== undefined && { newerProgramKeys: newer }) };
 }
 
 function fromStored({ newerProgramKeys = [], ...stored }: Stored): Remembered {
@@ -91,7 +80,7 @@ export class CredentialsWriter {
     const path = join(this.#dataDir, FILE);
     [this.#isDirty, this.#triedAt] = [false, performance.now()];
     try {
-      await writeDurably(path, textOf(toStored(this.#current())), { draft: `${path}.new` });
+      await writeDurably(path, textOf(this.#current()), { draft: `${path}.new` });
     } catch (error) {
       this.#isDirty = true;
       throw error;

@@ -17,7 +17,7 @@ export interface Identity {
   readonly isStaffAsBettor?: true;
   /** Set for staff who have their role by a password alone. */
   readonly isUnproved?: true;
-  /** The key of a program, as its owner sees it. auth-server 0.1.0 does not name it. */
+  /** The key of a program, as its owner sees it. */
   readonly programKey?: { readonly id: number; readonly name: string };
   /** The key that signed the token, or the hash of a program's key. */
   readonly keyId: string;

@@ -1,6 +1,5 @@
 // Only auth-server knows who is staff, who is disabled, and who has signed up.
 import { userId, type UserId } from "@quorumbook/betting-core";
-import { CallError } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { ProblemError } from "../contract/problem-codes.ts";
 import { compileGuard } from "../contract/validation.ts";
@@ -44,8 +43,6 @@ export async function bettorsAmong(
       usersIn(await post("bettors", { userIds }, Math.ceil(deadline.within(BETTORS_WAIT_MS)) || 1)),
     );
   } catch (cause) {
-    // An auth-server of an older release lacks the route.
-    if (cause instanceof CallError && cause.status === 404) return new Set();
     const detail =
       "The book does not have this customer yet, and auth-server does not respond; nothing was changed. Try again.";
     throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 }, { cause });

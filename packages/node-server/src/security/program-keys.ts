@@ -29,14 +29,12 @@ const guard = compileGuard(
         role: Type.String(),
         scope: Type.String(),
         expiresAt: Type.Integer(),
-        // auth-server 0.1.0 sends neither.
-        id: Type.Optional(Type.Integer({ minimum: 1 })),
-        name: Type.Optional(Type.String()),
+        id: Type.Integer({ minimum: 1 }),
+        name: Type.String(),
       }),
     ),
     isLocked: Type.Optional(Type.Boolean()),
-    // auth-server 0.1.0 does not list ended keys.
-    ended: Type.Optional(Type.Array(Type.Object({ keyHash: Type.String(), endedAt: Type.Integer() }))),
+    ended: Type.Array(Type.Object({ keyHash: Type.String(), endedAt: Type.Integer() })),
   }),
 );
 
@@ -191,19 +189,19 @@ export class ProgramKeys {
     const answer = await this.#options.post("keys/check", { keys });
     if (!guard.accepts(answer)) throw new Error("auth-server's response is not a list of keys");
     const valid = answer.valid.filter(hasKnownRights).map(
-      ({ keyHash, userId: user, role, scope, expiresAt, id, name = "" }): Identity => ({
+      ({ keyHash, userId: user, role, scope, expiresAt, id, name }): Identity => ({
         userId: userId(user),
         // A bot on an admin's account must not receive the admins' messages.
         role: scope === "bets" ? "bettor" : role,
         ...(scope === "bets" && role !== "bettor" && { isStaffAsBettor: true }),
-        ...(id !== undefined && { programKey: { id, name } }),
+        programKey: { id, name },
         scope,
         keyId: keyHash,
         issuedAt: 0,
         expiresAt,
       }),
     );
-    return { valid, ended: answer.ended ?? [], isLocked: answer.isLocked === true };
+    return { valid, ended: answer.ended, isLocked: answer.isLocked === true };
   }
 }
 

@@ -13,7 +13,6 @@ const KEPT_SECONDS = 25 * 3_600;
 const guard = compileGuard(
   Type.Object({
     items: Type.Array(Type.Object({ userId: Type.String(), notBefore: Type.Integer() })),
-    // auth-server 0.1.0 lists only users.
     at: Type.Optional(Type.Integer()),
     sessions: Type.Optional(
       Type.Array(Type.Object({ id: Type.String(), userId: Type.String(), until: Type.Integer() })),

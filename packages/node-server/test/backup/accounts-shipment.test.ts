@@ -19,7 +19,7 @@ async function leading(more: Partial<ShippedAccounts> = {}) {
   const folder = await mkdtemp(join(tmpdir(), "quorumbook-place-"));
   onTestFinished(() => rm(folder, { recursive: true }));
   const copy = new BookCopy(new FolderPlace(folder), "0123456789abcdef");
-  const auth = { first: 1, last: 1, wholeFrom: 0, canWait: false, hasJournal: true, status: 200, byHand: 0 };
+  const auth = { first: 1, last: 1, wholeFrom: 0, canWait: false, status: 200, byHand: 0 };
   let [now, body] = [0, ENCRYPTED];
   const clock = vi.spyOn(performance, "now").mockImplementation(() => now);
   onTestFinished(() => clock.mockRestore());
@@ -29,10 +29,9 @@ async function leading(more: Partial<ShippedAccounts> = {}) {
     if (more.accountsRecord?.()?.loss && "book-accounts-position" in asked.headers) return bare(409);
     const etag = `"${auth.last}-${auth.byHand}"`;
     const journal = { "accounts-up-to": `${auth.last}`, "accounts-whole-from": `${auth.wholeFrom}` };
-    const headers = { etag, "content-type": "application/octet-stream", ...(auth.hasJournal && journal) };
+    const headers = { etag, "content-type": "application/octet-stream", ...journal };
     const data = new Response(body, { headers });
     if (pathname === "/internal/backup") return asked.headers["if-none-match"] === etag ? bare(304) : data;
-    if (!auth.hasJournal) return bare(404);
     const after = Number(searchParams.get("after") ?? auth.first);
     if (after < auth.first) return bare(410);
     if (after === auth.last) return bare(304);
@@ -145,16 +144,6 @@ test.each(["accounts", "account-changes"])("a deleted object of %s brings a whol
   await copy.place.remove([`${copy.id}/${folder}/${name}`]);
   await shipment.compareWith(copy);
   expect(await round()).toEqual(["accounts"]);
-});
-
-test("an auth-server without a journal is copied whole if it has changed, until it is upgraded", async () => {
-  const { auth, round } = await leading();
-  auth.hasJournal = false;
-  expect([await round(), await round(30_000)]).toEqual([["accounts"], []]);
-  auth.byHand += 1;
-  expect([await round(29_999), await round()]).toEqual([[], ["accounts"]]);
-  auth.hasJournal = true;
-  expect([await round(), await round()]).toEqual([["accounts"], []]);
 });
 
 test("emptied accounts are never stored, and a short silence of auth-server is no failure", async () => {

@@ -1,6 +1,5 @@
 // @module-tag feature
 // Staff can act for a customer who has only signed up.
-import { CallError } from "@quorumbook/server-kit";
 import { expect, it, onTestFinished } from "vitest";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
@@ -13,7 +12,7 @@ async function open() {
   const node = await startMemoryNode({
     rules: { payments: "cashier", linkAccounts: true, welcome: { amount: GIFT, stakeFirst: false } } as never,
     async postToAuth(path, body) {
-      if (path !== "bettors") return { userIds: [], valid: [] };
+      if (path !== "bettors") return { userIds: [], valid: [], ended: [] };
       const { userIds } = body as { userIds: string[] };
       accounts.asked.push(...userIds);
       if (accounts.fault) throw accounts.fault;
@@ -87,10 +86,4 @@ it("silent accounts give a refusal that may be repeated under the same key", asy
   expect([refused.headers["retry-after"], opened()]).toEqual(["1", []]);
   accounts.fault = undefined;
   expect((await node.post("/api/admin/payments", deposit, call)).body["balance"]).toBe(GIFT + 500);
-});
-
-it("the accounts of an older release know no new customer", async () => {
-  const { accounts, exclude } = await open();
-  accounts.fault = Object.assign(Object.create(CallError.prototype) as Error, { status: 404 });
-  expectProblem(await exclude("cleo"), 404, "not_found");
 });

@@ -4,6 +4,8 @@ import { Jobs } from "@quorumbook/server-kit";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { ProgramKeys } from "../../src/security/program-keys.ts";
 
+const OWNED = { id: 1, name: "bot", userId: "1", role: "admin" };
+
 it("while auth-server is down, known keys work until they expire and no use is lost", async () => {
   const auth = { isDown: false, requests: 0, uses: 0 };
   let now = 0;
@@ -15,7 +17,8 @@ it("while auth-server is down, known keys work until they expire and no use is l
       auth.requests += 1;
       for (const { uses } of (body as { keys: { uses: number }[] }).keys) auth.uses += uses;
       return {
-        valid: [{ keyHash: hash("sha256", "key"), userId: "1", role: "admin", scope: "bets", expiresAt: 9 }],
+        valid: [{ ...OWNED, keyHash: hash("sha256", "key"), scope: "bets", expiresAt: 9 }],
+        ended: [],
       };
     },
   });
@@ -51,9 +54,8 @@ it("a key warns during its last two weeks, and says when it has ended", async ()
   let now = 0;
   const answers = [
     {
-      valid: [
-        { keyHash: hash("sha256", "key"), userId: "1", role: "admin", scope: "feed", expiresAt: 15 * DAY },
-      ],
+      valid: [{ ...OWNED, keyHash: hash("sha256", "key"), scope: "feed", expiresAt: 15 * DAY }],
+      ended: [],
     },
     { valid: [], ended: [{ keyHash: hash("sha256", "old"), endedAt: DAY }] },
   ];
@@ -74,14 +76,14 @@ it.each([{ scope: "of a later release" }, { role: "of a later release" }])(
   async (unknown) => {
     const keyOf = (key: string) => {
       const keyHash = hash("sha256", key);
-      return { keyHash, keyId: keyHash, userId: "1", role: "admin", scope: "read", expiresAt: 9 };
+      return { ...OWNED, keyHash, keyId: keyHash, scope: "read", expiresAt: 9 };
     };
     const newer = { ...keyOf("newer"), ...unknown };
     const keys = new ProgramKeys({
       now: () => 0,
       onRevoked: () => undefined,
       known: [newer, keyOf("revoked")] as never,
-      post: async () => ({ valid: [newer] }),
+      post: async () => ({ valid: [newer], ended: [] }),
     });
     await expect(keys.verify("newer")).rejects.toMatchObject({ refusal: { code: "unauthenticated" } });
     expect(keys.known("revoked")).toBeDefined();

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer as createPlainServer, type Server } from "node:http";
 import { createServer } from "node:https";
 import { BOOK_VERSION, minorUnits, SYSTEM } from "@quorumbook/betting-core";
-import { createBackupKey, type Item, keyEndings, receivedItems } from "@quorumbook/server-kit";
+import { createBackupKey, type Item, keyEndings } from "@quorumbook/server-kit";
 import { freePort } from "@quorumbook/test-support";
 import { onTestFinished } from "vitest";
 import { accountsKeyItems } from "../../src/backup/used-keys.ts";
@@ -271,21 +271,6 @@ export const NODE_CASES = {
       const { list, mend: start } = await stoppedPage("https", server);
       await start();
       return { list, mend: () => server.setSecureContext(authority.issue("localhost")) };
-    },
-  },
-  "older-release": {
-    says: /^Make room\.$/,
-    async cause() {
-      const findings = [
-        {
-          subject: "disk",
-          id: "disk: a",
-          isProblem: true,
-          text: "It is full.",
-          remedy: "Make room.",
-        } as const,
-      ];
-      return { list: () => receivedItems({ findings }), mend: () => findings.pop() };
     },
   },
 } satisfies Record<string, NodeCase>;

@@ -153,9 +153,10 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
       options.postToAuth ??
       (async (path, asked) => ({
         userIds: options.listedUsers?.[path] ?? [],
-        valid: (options.keys ?? []).filter((key) =>
-          JSON.stringify(asked).includes((key as { keyHash: string }).keyHash),
-        ),
+        valid: (options.keys ?? [])
+          .map((key, at) => Object.assign({ id: at + 1, name: "program" }, key))
+          .filter((key) => JSON.stringify(asked).includes((key as { keyHash?: string }).keyHash ?? "")),
+        ended: [],
       })),
     // auth-server answers like this when it has no backup key.
     fetchAccounts: async () => new Response(null, { status: 204 }),

@@ -1,4 +1,4 @@
-// The part of an item that all releases know. Older servers discard a finding that has other fields.
+// The part of an item that `findings` shows, in the response of the check.
 import { Type } from "typebox";
 import { OPEN_LIST } from "../open-api/open-choice.ts";
 

@@ -19,11 +19,8 @@ export const Item = Type.Object({
 });
 export type Item = Type.Static<typeof Item>;
 
-/** Servers send both forms, and those before release 0.5.0 only the first. */
-export const SentItems = Type.Object({
-  findings: Type.Array(Finding),
-  items: Type.Optional(Type.Array(Item)),
-});
+/** What a server reads of another's list. Release 1.1.0 also needs `findings`, which `sentItems` adds. */
+export const SentItems = Type.Object({ items: Type.Array(Item) });
 
 /**
  * @param text says what is wrong
@@ -53,18 +50,6 @@ export function sentItems(items: readonly Item[]): { findings: Finding[]; items:
     .filter(({ level }) => level === "fault" || level === "note")
     .map(({ subject, id, isProblem, text, remedy }) => ({ subject, id, isProblem, text, remedy }));
   return { findings, items: [...items] };
-}
-
-export function receivedItems(sent: {
-  readonly findings: readonly Finding[];
-  readonly items?: readonly Item[];
-}): readonly Item[] {
-  const ofOlderRelease = (finding: Finding): Item => ({
-    ...itemOf("older-release", finding.text, finding.remedy),
-    ...finding,
-    level: finding.isProblem ? "fault" : "note",
-  });
-  return sent.items ?? sent.findings.map(ofOlderRelease);
 }
 
 /** Whoever works from the top mends a cause before its consequences. */

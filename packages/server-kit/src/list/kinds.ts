@@ -333,12 +333,6 @@ export const KINDS = {
     effect: "Customers may notice nothing at first.",
     manual: "operate/monitoring.md#background-jobs",
   },
-  "older-release": {
-    level: "fault",
-    id: "members: *",
-    effect: "A server of an older release reports this, and does not say what customers notice.",
-    manual: "operate/upgrading.md",
-  },
 
   // What could not be checked.
   "nothing-checked": { level: "unchecked", id: "members: not checked", effect: UNKNOWN, manual: NOT_CHECKED },

@@ -1,5 +1,5 @@
 // What the results of a file do to multiples. A multiple can have legs in several rows, so no row can say it.
-import type { Commands, Facts, PreviewOptions } from "@quorumbook/client";
+import type { Commands, Facts } from "@quorumbook/client";
 import { ask } from "./book.ts";
 
 /** So many results fit into a request. */
@@ -15,14 +15,9 @@ export async function multiplesWords(
   const results = previewed
     .slice(0, RESULTS_AT_ONCE)
     .map(({ fixture, facts }) => ({ fixtureId: fixture.id, facts }));
-  const { multiples, multiplesUncounted } = await ask(async () => {
-    const send = (query: PreviewOptions) =>
-      commands.call("POST /api/facts/preview", { query, body: { results } });
-    const answer = await send({});
-    return !answer.ok && answer.problem.code === "overloaded"
-      ? await send({ multiples: "optional" })
-      : answer;
-  });
+  const { multiples, multiplesUncounted } = await ask(() =>
+    commands.call("POST /api/facts/preview", { query: { multiples: "optional" }, body: { results } }),
+  );
   if (multiplesUncounted) return " Multiples: too many to count beforehand.";
   if (multiples === undefined) return "";
   const money = (amount: number): string => (amount / 10 ** decimals).toFixed(decimals);

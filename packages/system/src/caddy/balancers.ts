@@ -1,5 +1,4 @@
-// The CDN or the balancers in front of Caddy. With a domain, release 0.3.0 never read this setting, so a wrong entry must
-// not stop a start. It is left out, which trusts nobody more.
+// The CDN or the balancers in front of Caddy. A wrong entry does not stop a start. It is left out, which trusts nobody more.
 import { ConfigError, readProxies } from "@quorumbook/server-kit";
 
 export const BALANCERS = "QUORUMBOOK_GATEWAY_BALANCERS";

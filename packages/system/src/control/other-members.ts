@@ -25,7 +25,7 @@ interface Request {
 
 /**
  * The user has named another member. Returns only if that is also the name of a folder here, and they mean its node.
- * Release 0.8.0 took that node without a word, so a script still gets it.
+ * A script cannot be asked, so it gets that node, with a warning.
  *
  * @param ownId the node in the folder of that name, if there is one
  * @throws CommandError that says where to go

@@ -25,8 +25,8 @@ import {
 /** The file that marks a data folder and describes its system. */
 export interface Marker {
   /**
-   * Release 0.2.0 reads only format 1, and starts the first nodes in whatever folders it finds. Empty ones would elect a
-   * second leader. So a folder has format 2 once it has joined a cluster, or a node was rebuilt or removed.
+   * A folder has format 2 once it has joined a cluster, or a node was rebuilt or removed. That keeps out a program which
+   * would start the first nodes in empty folders, where they would elect a second leader.
    */
   readonly format: 1 | 2;
   readonly clusterId: string;

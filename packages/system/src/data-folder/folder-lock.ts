@@ -1,5 +1,5 @@
 // One system at a time runs on a data folder. A lock of the kernel decides that, because a process id means nothing in
-// another container. A file also names the holder, for releases up to 1.0.0 and for file systems without locks.
+// another container. A file also names the holder, for messages and for file systems without locks.
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { readDisposable, renameFileSync, writeDisposableSync } from "@quorumbook/raft-store/platform";
@@ -44,7 +44,7 @@ export class FolderInUse extends CommandError {
 /** Whether a process holds the folder, in any container. @param by only this one counts */
 export function isLocked(path: string, by?: ProcessIdentity): boolean {
   const holder = unlessDiskFails(() => readLock(join(path, LOCK)));
-  // A release up to 1.0.0 deletes the file when it is refused in another container.
+  // The holder takes the kernel's lock before it writes the file.
   if (holder === undefined) return isKernelLocked(join(path, KERNEL_LOCK));
   if (by !== undefined && (by.pid !== holder.pid || by.startedAt !== holder.startedAt)) return false;
   if (isAlive(holder) || isKernelLocked(join(path, KERNEL_LOCK))) return true;

@@ -34,7 +34,6 @@ async function newCluster() {
     members: ["a", "b"],
     down: new Set<string>(),
     /** These members report as release 0.4.0 does. */
-    older: new Set<string>(),
     losesAnswer: false,
   };
   function machine(id: string, dataDir = newFolder()) {
@@ -49,8 +48,7 @@ async function newCluster() {
         }));
         return { nodeId: id, leader: "a", members, records: log.records };
       },
-      async write({ name, ifIndex, text: sent }) {
-        const text = log.older.has(id) ? sent.replace(',"canGoFirst":true', "") : sent;
+      async write({ name, ifIndex, text }) {
         if ((log.records.find((one) => one.name === name)?.index ?? 0) !== ifIndex) return false;
         log.records = [
           ...log.records.filter((one) => one.name !== name),
@@ -184,9 +182,8 @@ test("a proposal that has ended the first machine's process gets no second attem
   expect([await b.failure(), again.state.runs]).toEqual([expect.stringContaining("stopped while"), {}]);
 });
 
-test("in the middle of an upgrade, an upgraded machine goes first, unless it is down", async () => {
+test("another machine goes first with a change, unless it is down", async () => {
   const { log, a, b } = await newCluster();
-  log.older.add("b");
   async function set(domain: string, ...running: (typeof a)[]): Promise<string> {
     const said: string[] = [];
     const command = changeSettings(b.cluster, { [DOMAIN]: domain }, (line) => said.push(line));
@@ -194,9 +191,9 @@ test("in the middle of an upgrade, an upgraded machine goes first, unless it is 
       for (const { keeper } of running) await keeper.step();
     return said.join("\n");
   }
-  expect(await set("one", a, b)).toMatch(/^b runs an older release.*\na runs with the change first/m);
+  expect(await set("one", a, b)).toMatch(/^a runs with the change first/m);
   log.down.add("a");
-  expect(await set("two", b)).toMatch(/^b runs an older release.*\nthe change is stored/m);
+  expect(await set("two", b)).toMatch(/^b runs with the change first/m);
   expect(b.state.runs[DOMAIN]).toBe("two");
 });
 

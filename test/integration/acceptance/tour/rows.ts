@@ -30,7 +30,6 @@ export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
   "GET /api/admin/reviews/{id}": "node-server's security/reviews.test.ts",
   "POST /api/admin/reviews/approve": "node-server's security/reviews.test.ts",
   "POST /api/admin/payments/{id}/decide-failure": "node-server's security/reviews.test.ts",
-  "GET /api/auth/email/confirm": "auth-server's integration/owner-mails.test.ts, with a mail server",
   "POST /api/auth/email/confirm": "auth-server's integration/owner-mails.test.ts, with a mail server",
   "POST /api/auth/terminal/confirm": "auth-server's http/second-factor.test.ts",
   "POST /api/auth/terminal/claim": "auth-server's http/second-factor.test.ts",

@@ -48,7 +48,7 @@ export function serveManual(app: Server, webRoot: string): void {
   });
 }
 
-/** Maps the addresses that earlier releases have printed to today's pages. */
+/** Maps the addresses of pages that have moved since the previous release, which still prints them. */
 function movedPages(folder: string): Map<string, string> {
   const file = join(folder, "moved.json");
   if (!existsSync(file)) return new Map();

@@ -8,7 +8,6 @@ const HEARD_MS = 6_000;
 const STARTING_MS = 60_000;
 const FIRST_REPORT_MS = 5_000;
 
-/** Nodes up to release 0.3.0 report neither field. */
 export interface StandingReport {
   readonly bookId?: string;
   readonly hasEnded?: boolean;

@@ -15,7 +15,7 @@ export interface JoinRequest {
   readonly address: string;
   /** The id, IP address or host name of a dead member. */
   readonly replaces?: string | undefined;
-  /** The public half of the machine's own key. Release 0.3.0 has none. */
+  /** The public half of the machine's own key. */
   readonly memberKey?: string | undefined;
 }
 

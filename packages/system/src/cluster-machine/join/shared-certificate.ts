@@ -46,7 +46,7 @@ export function mayOrder({ nodeId, peers }: Members, now: number): boolean {
   return ids[Math.floor(now / TURN_MS) % ids.length] === nodeId && now % TURN_MS < OPEN_MS;
 }
 
-/** A member that is down offers nothing, and neither does one of release 0.3.0. */
+/** A member that is down offers nothing. */
 async function offersOf(member: Duplex | undefined): Promise<readonly unknown[]> {
   if (member === undefined) return [];
   const timer = setTimeout(() => member.destroy(), ANSWER_MS_MAX);

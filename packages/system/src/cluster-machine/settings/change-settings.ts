@@ -31,13 +31,8 @@ export async function changeSettings(
   const { values: before } = await cluster.require();
   if (openProposalIn(before) !== undefined) throw new CommandError(OVERTAKEN);
   const tried = withChanges(before, changes);
-  const { upgraded = [], older = [] } = Object.groupBy(
-    await tryEverywhere(cluster, tried, say),
-    ({ report }) => (report?.tried?.canGoFirst === true ? "upgraded" : "older"),
-  );
-  for (const member of older)
-    say(`${member.id} runs an older release, and may stay down if the change fails there`);
-  const [id, first] = [randomUUID(), firstMachine(upgraded, await cluster.require(), changes)];
+  const answered = await tryEverywhere(cluster, tried, say);
+  const [id, first] = [randomUUID(), firstMachine(answered, await cluster.require(), changes)];
   let revision = await cluster.change((values) => {
     // The answer to an earlier write was lost.
     if (proposalIn(values)?.id === id || adoptionIn(values)?.id === id) return values;
@@ -55,9 +50,9 @@ export async function changeSettings(
     say(`${down} is down, and takes the change when it returns`);
 }
 
-/** Release 0.4.0 neither takes up a proposal nor withdraws one. So there is none unless an upgraded machine has just answered. */
+/** Only a machine that has just answered can take up a proposal, and withdraw it. */
 function firstMachine(
-  upgraded: readonly Member[],
+  answered: readonly Member[],
   { members, self, leader }: View,
   changes: Changes,
 ): string | undefined {
@@ -71,7 +66,7 @@ function firstMachine(
     ({ id }) => id !== self,
     ({ id }) => id !== leader,
   ];
-  let fit = members.filter(({ id }) => upgraded.some((member) => member.id === id));
+  let fit = members.filter(({ id }) => answered.some((member) => member.id === id));
   for (const prefers of preferences) if (fit.some(prefers)) fit = fit.filter(prefers);
   return fit[0]?.id;
 }

@@ -48,16 +48,10 @@ export function fromCluster(api: Connection, index: number, patience: Patience):
 
 export function hasArchive(api: Connection, minIndex: number, patience: Patience): Promise<boolean> {
   return patiently("the archive's list", patience, async () => {
-    try {
-      const { forgotten, segments } = await api.ask((_, http) =>
-        http.get<Archive>("/api/cluster/archive", { minIndex, retries: 0 }),
-      );
-      return forgotten + segments.length > 0;
-    } catch (error) {
-      // A node of an older release has no such route.
-      if (error instanceof Refused && error.code === "not_found") return false;
-      throw error;
-    }
+    const { forgotten, segments } = await api.ask((_, http) =>
+      http.get<Archive>("/api/cluster/archive", { minIndex, retries: 0 }),
+    );
+    return forgotten + segments.length > 0;
   });
 }
 

@@ -16,7 +16,6 @@ import type { Output } from "../lib/output.ts";
 import { readCount } from "../lib/readers.ts";
 import { loadBackup, replayFolder } from "../offline/load-book.ts";
 import type { Connection } from "../online/connection.ts";
-import { Refused } from "../online/refused.ts";
 import { backupOf, openBackup } from "../online/backup-of.ts";
 import { SNAPSHOT_S } from "../online/cluster-commands.ts";
 import { takeSnapshot } from "../online/take-snapshot.ts";
@@ -144,8 +143,6 @@ async function fetchSecrets(
       await writeDurably(secretBeside(draft, part), checkEncrypted(data, `the ${part}`));
       secrets.push(secretBeside(file, part));
     } catch (error) {
-      // A node of an older release has no such route.
-      if (error instanceof Refused && error.status === 404) continue;
       // The book matters most while auth-server is down.
       await rm(secretBeside(draft, part), { force: true });
       // Nodes without a backup key promise no accounts.

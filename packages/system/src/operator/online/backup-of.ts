@@ -23,10 +23,7 @@ export async function openBackup(api: Connection, minIndex: number): Promise<Ope
   return { index: Number(headers.get("book-index")), data: body };
 }
 
-/**
- * Opens the snapshot, or a later one. A node of an older release can answer with an older snapshot or none, so this asks
- * again.
- */
+/** Opens the snapshot, or a later one. A node that responds with an older one or none is asked again. */
 export async function backupOf(api: Connection, { nodeId, index }: TakenSnapshot): Promise<OpenBackup> {
   for (let tried = 0; tried < TRIES_MAX; tried += 1) {
     if (tried > 0) await pause(PAUSE_MS);

@@ -5,7 +5,6 @@ import {
   minuteOf,
   NO_ACCOUNTS,
   NOTHING_CHECKED,
-  receivedItems,
   sentItems,
 } from "@quorumbook/server-kit";
 import type { Command } from "commander";
@@ -19,7 +18,7 @@ import { OWN_NODE_SILENT, runsHere, whySilent, withLoadingNodes } from "./why-si
 interface Check {
   readonly isWell: boolean;
   readonly findings: readonly Finding[];
-  readonly items?: readonly Item[];
+  readonly items: readonly Item[];
 }
 
 /** From outside, a dead auth-server and a dead database look alike. */
@@ -55,7 +54,7 @@ Those leave the exit code at 0. It is 1 for these problems:
 
 export function checkCommands(program: Command, shell: Shell): void {
   const report = (command: Command, check: Check): void => {
-    shell.of(command).output.answer(check, describeList(receivedItems(check)));
+    shell.of(command).output.answer(check, describeList(check.items));
     if (!check.isWell) throw new CommandError("something needs an operator");
   };
 
@@ -68,7 +67,7 @@ export function checkCommands(program: Command, shell: Shell): void {
       // Only the user who runs the book may ask its launcher.
       const items = check.isWell
         ? undefined
-        : await withLoadingNodes(receivedItems(check), api.url, shell.env).catch(() => undefined);
+        : await withLoadingNodes(check.items, api.url, shell.env).catch(() => undefined);
       report(command, { ...check, ...(items && sentItems(items)) });
     });
 

@@ -1,5 +1,4 @@
 // `quorumbook dismiss`. Unlike `check`, it needs an admin's login, because it changes what everybody sees.
-import { receivedItems } from "@quorumbook/server-kit";
 import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import type { Shell } from "../shell.ts";
@@ -13,11 +12,11 @@ export function dismissCommand(program: Command, shell: Shell): void {
       const { api, output } = shell.of(command);
       const check = await api.ask((commands) => commands.call("GET /api/cluster/check", { query: {} }));
       // The dismissals are stored as a whole, so those that a partial list lacks would be forgotten.
-      if (receivedItems(check).some(({ kind }) => kind === "book-unchecked"))
+      if (check.items.some(({ kind }) => kind === "book-unchecked"))
         throw new CommandError(
           "this node has not caught up, so its list lacks some advice. Try again in a moment",
         );
-      const advice = receivedItems(check).filter(({ isDismissed }) => isDismissed !== undefined);
+      const advice = check.items.filter(({ isDismissed }) => isDismissed !== undefined);
       const kinds = advice.map(({ kind }) => kind);
       const unknown = names.find((name) => !kinds.includes(name));
       if (unknown !== undefined)

@@ -59,7 +59,7 @@ function whyBehind(report: Report | undefined, committed: number): string | unde
     : undefined;
 }
 
-/** These may last: an old release sends no reports, and a file may be lost on all members. */
+/** These may last: a report may not get through, and a file may be lost on all members. */
 function whyUnsure({ appliedIndex, filesMissing }: Report): string | undefined {
   if (appliedIndex === null) return "has not reported its progress yet";
   return filesMissing ? `lacks ${filesMissing} of the archive's files` : undefined;

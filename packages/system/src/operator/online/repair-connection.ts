@@ -48,7 +48,7 @@ interface Greeted {
   readonly isReady: boolean;
 }
 
-/** @throws if the node is gone, or runs a release before 0.5.0 */
+/** @throws if the node is gone */
 async function greet({ url, key }: BrakeAccess, over: AbortSignal): Promise<Greeted> {
   const connection = new Connection(new URL(url), { token: key });
   const late = new AbortController();

@@ -158,9 +158,10 @@ describe("quorumbook backup", () => {
     }));
     const service = await StubService.open(({ route }) => {
       if (route === "GET /api/cluster") return { body: THREE_NODES };
-      // A node of an older release.
-      if (/^GET \/api\/cluster\/(archive|backup\/\w+)$/.test(route))
-        return { status: 404, body: { code: "not_found" } };
+      if (route === "GET /api/cluster/archive")
+        return { body: { nodeId: "node1", forgotten: 0, segments: [] } };
+      // The servers have no backup key.
+      if (/^GET \/api\/cluster\/backup\/\w+$/.test(route)) return { status: 204, body: "" };
       if (route === "GET /api/cluster/figures") return { body: figures.shift() };
       return (route === "GET /api/cluster/backup" ? backups.shift() : undefined) ?? gatewayPage(504);
     });

@@ -19,4 +19,14 @@ export interface DeclaredBreak {
   readonly differences: { readonly [Name in Comparison]?: readonly string[] };
 }
 
-export const DECLARED_BREAKS: readonly DeclaredBreak[] = [];
+export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
+  {
+    step: "Do not call `GET /api/auth/email/confirm`",
+    differences: {
+      "auth-server": [
+        "GET /api/auth/email/confirm answer is gone",
+        "GET /api/auth/email/confirm request is gone",
+      ],
+    },
+  },
+];

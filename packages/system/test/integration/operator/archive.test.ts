@@ -83,6 +83,8 @@ async function openCluster(first: Record<string, StubAnswer[]> = {}) {
     "GET /api/cluster": { body: THREE_NODES },
     "POST /api/cluster/snapshot": { body: { nodeId: "a", index: 100 } },
     "GET /api/cluster/backup": { body: snapshot, headers: { "book-index": "100" } },
+    "GET /api/cluster/backup/keys": { status: 204, body: "" },
+    "GET /api/cluster/backup/accounts": { status: 204, body: "" },
     "GET /api/cluster/archive": { body: { nodeId: "a", forgotten, segments } },
     ...Object.fromEntries(
       segments.map((one, place) => [fileRoute(place), { body: readFileSync(served.pathOf(one)) }]),

@@ -1,5 +1,5 @@
 // Stores a release, so that tests hold every later one to it. Usage: npm run release:store [-- INSTALLED-CHECKOUT]
-// With --outcomes it only runs the stored releases through the uses again, after one was added.
+// With --outcomes it only runs the previous release through the uses again, after one was added.
 
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,18 +8,20 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 import type * as Core from "@quorumbook/betting-core";
+import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import { libraryShapes } from "../api-docs/library-shapes.ts";
 import type * as Documents from "../manual/open-api.ts";
 import { booksNotedIn, type RecordedBook } from "./books.ts";
 import { bundleLibrary, bundlePrograms } from "./bundles.ts";
 import { commandFields } from "../../packages/betting-core/test/support/command-fields.ts";
+import { recordData } from "./samples/record-data.ts";
 import { goldenFiles } from "./golden-files.ts";
 import { type OpenApi, openApiShapes } from "./open-api-shapes.ts";
 import { recordOutcomes } from "./outcomes.ts";
-import { LIBRARIES, releasesWith } from "./releases.ts";
+import { LIBRARIES } from "./releases.ts";
 
 if (process.argv[2] === "--outcomes") {
-  for (const release of releasesWith("programs.json.br")) await recordOutcomes(release);
+  await recordOutcomes(PREVIOUS_RELEASE);
   process.exit(0);
 }
 
@@ -55,6 +57,7 @@ for (const [name, text] of Object.entries(files)) {
   writeFileSync(join(folder, name), pack(text));
 }
 await recordOutcomes(version);
+await recordData(version, checkout);
 process.stdout.write(`Stored release ${version} in ${folder}. Commit that folder.\n`);
 
 function recordBooks(): RecordedBook[] {

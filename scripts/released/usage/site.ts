@@ -27,6 +27,8 @@ export class Site {
   /** It changes each file before it is written. */
   rewrite: ((name: string, content: string | Uint8Array) => string | Uint8Array) | undefined;
   shortcut: Shortcut | undefined;
+  /** The environment of each command. */
+  readonly env: Record<string, string> = {};
   #system: Program | undefined;
 
   private constructor(program: string, port: number) {
@@ -45,11 +47,11 @@ export class Site {
     return name;
   }
 
-  /** Starts a command, whose only settings are those in the folder's `quorumbook.env`. */
+  /** Starts a command, whose only settings are those of `env` and of the folder's `quorumbook.env`. */
   launch(words: readonly string[], subfolder = "."): Program {
     const cwd = join(this.folder, subfolder);
     mkdirSync(cwd, { recursive: true });
-    const env = { HOME: this.folder, ...(this.admin && { QUORUMBOOK_TOKEN: this.admin }) };
+    const env = { HOME: this.folder, ...this.env, ...(this.admin && { QUORUMBOOK_TOKEN: this.admin }) };
     return new Program([process.execPath, this.program, ...words], { cwd, env });
   }
 
@@ -64,10 +66,10 @@ export class Site {
   }
 
   /** Starts the system, and signs its admin in. */
-  async start(): Promise<Program> {
+  async start(...options: readonly string[]): Promise<Program> {
     // The folder may have been restored, and an older release may keep the book's id then.
     forgetIndexes();
-    const system = this.launch(["start"]);
+    const system = this.launch(["start", ...options]);
     this.#system = system;
     await until(() => system.child.exitCode !== null || system.output.includes("is ready:"), PATIENCE_MS);
     if (!system.output.includes("is ready:")) throw new Error(`The system does not start:\n${system.output}`);
@@ -107,6 +109,13 @@ export class Site {
 
   async stop(): Promise<void> {
     this.#system?.child.kill();
+    await this.#system?.ended;
+  }
+
+  /** Kills all processes of the system at once, as a crash of its machine does. */
+  async crash(): Promise<void> {
+    const processes = this.#system?.processes() ?? [];
+    for (const signal of ["SIGSTOP", "SIGKILL"]) for (const pid of processes) process.kill(pid, signal);
     await this.#system?.ended;
   }
 

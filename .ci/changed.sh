@@ -6,6 +6,7 @@
 needs=(
   'packages/betting-core/*                     changed-archived acceptance-tiny season'
   'packages/betting-core/@(src/@(bookmaker|file|postgres)|test/bookmaker)/*  integration'
+  'packages/betting-core/src/index.ts          integration'
   'packages/betting-core/src/bookmaker/storage/*  browser'
   'packages/raft-store/*                       raft-store sim-mutants torture chaos season'
   'packages/raft-store/test/integration/certificates.ts  auth-server sql node-server integration'
@@ -27,6 +28,7 @@ needs=(
   '@(scripts|examples|bin|.ci)/*               integration'
   '@(README.md|packages/*/README.md|docs/reference/@(book-on-a-log|match-model).md|package.json|tsconfig.json)  integration'
   '@(docs/operate/backup.md|deploy/nats/*|scripts/@(manual|released)/*.ts|test/integration/acceptance/*)  node-server'
+  'scripts/released/*.ts                       raft-store'
   'docs/reference/messages.md                  uws'
   '@(examples/browser-book/*|bench/@(door|load|visit)/*|test/integration/support/shell.ts)  browser'
   '@(bench/@(lib|load|postgres)|test/trials/@(burn|replay)|@(packages/web/test|test)/browser/support)/*  integration'

@@ -2,6 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import { bundleLibrary } from "../scripts/released/bundles.ts";
 import { type Library, storedText } from "../scripts/released/releases.ts";
 import type { YearOptions, YearReport } from "./embedded/year.ts";
@@ -9,8 +10,6 @@ import { sized } from "./lib/brief.ts";
 import { startChild } from "./lib/child.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 
-/** The last release whose book waited for 64 MiB of log. */
-const BASELINE = "0.7.0";
 const ROOT = join(import.meta.dirname, "..");
 
 type Year = Readonly<Record<"filled" | "restarted", YearReport>>;
@@ -20,7 +19,9 @@ export async function benchEmbeddedYear(
   rounds: number = sized(3, 1),
 ): Promise<Row[]> {
   const ownBundles = await writeBundles("own", (library) => bundleLibrary(ROOT, library));
-  const baselineBundles = await writeBundles(BASELINE, (library) => storedText(BASELINE, `${library}.js.gz`));
+  const baselineBundles = await writeBundles(PREVIOUS_RELEASE, (library) =>
+    storedText(PREVIOUS_RELEASE, `${library}.js.gz`),
+  );
   const [own, baseline]: [Year[], Year[]] = [[], []];
   for (let round = 0; round < rounds; round++) {
     const years = await playYears(bets, [ownBundles, baselineBundles]);

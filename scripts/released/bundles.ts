@@ -1,6 +1,6 @@
 // Bundles the programs and the libraries of a checkout, so that tests can run a release when its source is long gone.
 
-import { existsSync, globSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build, type BuildOptions } from "rolldown";
 import type { Library } from "./releases.ts";
@@ -33,10 +33,7 @@ export async function bundlePrograms(checkout: string): Promise<Record<string, s
   const { output } = await build({
     ...optionsFor(checkout),
     input: Object.fromEntries(
-      Object.entries(PROGRAMS)
-        .map(([name, path]) => [name, join(checkout, "packages", path)] as const)
-        // Older releases lack some of the threads.
-        .filter(([name, path]) => !name.endsWith("-thread") || existsSync(path)),
+      Object.entries(PROGRAMS).map(([name, path]) => [name, join(checkout, "packages", path)] as const),
     ),
     output: {
       minify: true,

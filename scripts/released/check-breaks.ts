@@ -5,7 +5,7 @@ import { type Comparison, DECLARED_BREAKS, type DeclaredBreak } from "./declared
 /** A shorter quotation could match another step by chance. */
 const STEP_WORDS_MIN = 4;
 
-/** @returns each difference that the list lacks, and each one in the list that the comparison no longer finds */
+/** @returns each difference that the list lacks, and each one in the list that the comparison does not find */
 export function mismatchesWithList(
   comparison: Comparison,
   found: readonly string[],

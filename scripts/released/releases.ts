@@ -32,10 +32,10 @@ export function storedText(release: string, file: string): string {
   );
 }
 
-/** Imports a library as it was released. The caller says which of today's types describe it well enough. */
-export async function releasedLibrary<Exports>(release: string, library: Library): Promise<Exports> {
-  const code = storedText(release, `${library}.js.gz`);
-  const file = new URL(`${library}-${release}-${crc32(code)}.mjs`, UNPACKED);
+/** Imports a library of the previous release. The caller says which of today's types describe it well enough. */
+export async function releasedLibrary<Exports>(library: Library): Promise<Exports> {
+  const code = storedText(PREVIOUS_RELEASE, `${library}.js.gz`);
+  const file = new URL(`${library}-${crc32(code)}.mjs`, UNPACKED);
   if (!existsSync(file)) {
     // Another test may be importing the file at this moment, so it appears whole or not at all.
     const draft = new URL(`${file.href}.${process.pid}`);

@@ -2,6 +2,7 @@
 import * as core from "@quorumbook/betting-core";
 import { expect } from "vitest";
 import { stride } from "@quorumbook/test-support/budget";
+import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import type { RecordedBook } from "../released/books.ts";
 import { releasedLibrary, storedText } from "../released/releases.ts";
 import { type Library, type Sample, samplesOf, slipsOf } from "../released/slips.ts";
@@ -9,9 +10,9 @@ import { type Library, type Sample, samplesOf, slipsOf } from "../released/slips
 const FAILS = "fails";
 
 /** Lists the slips that the release answered, and that get another answer today. */
-export async function slipsAnsweredDifferently(release: string): Promise<string[]> {
-  const released = await releasedLibrary<Library>(release, "betting-core");
-  const samples = samplesOf(released, booksOf(release)).filter((_, at) => at % stride(11) === 0);
+export async function slipsAnsweredDifferently(): Promise<string[]> {
+  const released = await releasedLibrary<Library>("betting-core");
+  const samples = samplesOf(released, shortBooks()).filter((_, at) => at % stride(11) === 0);
   expect(samples.length).toBeGreaterThan(45 / stride(11));
   return samples.flatMap((sample) =>
     slipsOf(sample).flatMap(([slip, command]) => {
@@ -23,9 +24,8 @@ export async function slipsAnsweredDifferently(release: string): Promise<string[
   );
 }
 
-/** The short books of a release. */
-function booksOf(release: string): RecordedBook[] {
-  return (JSON.parse(storedText(release, "books.json.br")) as RecordedBook[])
+function shortBooks(): RecordedBook[] {
+  return (JSON.parse(storedText(PREVIOUS_RELEASE, "books.json.br")) as RecordedBook[])
     .filter(({ log }) => log.length < 40)
     .filter((_, at) => at % stride(17) === 0);
 }

@@ -8,7 +8,6 @@ import * as core from "@quorumbook/betting-core";
 import * as client from "@quorumbook/client";
 import * as raft from "@quorumbook/raft-store";
 import { stride } from "@quorumbook/test-support/budget";
-import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { mismatchesWithList } from "../released/check-breaks.ts";
 import { releasedLibrary } from "../released/releases.ts";
@@ -117,16 +116,16 @@ async function differenceOf<Exports>(
 }
 
 test("the book answers a command with a slip in any field as in the previous release, unless that is declared", async () => {
-  const mismatches = mismatchesWithList("slips", await slipsAnsweredDifferently(PREVIOUS_RELEASE));
+  const mismatches = mismatchesWithList("slips", await slipsAnsweredDifferently());
   // A quick run tries only some slips, so it cannot tell that an entry is stale.
   const isQuick = stride(2) > 1;
   expect(mismatches.filter((line) => !isQuick || line.startsWith("not declared"))).toEqual([]);
 });
 
 test("readers, stores and the client answer as in the previous release, unless that is declared", async () => {
-  const cores = [await releasedLibrary<Library>(PREVIOUS_RELEASE, "betting-core"), core] as const;
-  const rafts = [await releasedLibrary<typeof raft>(PREVIOUS_RELEASE, "raft-store"), raft] as const;
-  const clients = [await releasedLibrary<typeof client>(PREVIOUS_RELEASE, "client"), client] as const;
+  const cores = [await releasedLibrary<Library>("betting-core"), core] as const;
+  const rafts = [await releasedLibrary<typeof raft>("raft-store"), raft] as const;
+  const clients = [await releasedLibrary<typeof client>("client"), client] as const;
   const found: string[] = [];
   for (const [name, call] of Object.entries(READER_CALLS))
     found.push(...(await differenceOf(`a reader with ${name}`, cores, call)));

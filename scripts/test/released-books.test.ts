@@ -40,7 +40,7 @@ describe.each(RELEASES)("release %s", (release) => {
     const books = all.filter(({ log }, at) => log.length <= ENTRIES_MAX && at % stride(7) === 0);
     const changed = books.filter((book) => digestOf(book, present) !== book.digest);
     if (changed.length > 0) {
-      const released = await releasedLibrary<typeof present>(release, "betting-core");
+      const released = await releasedLibrary<typeof present>("betting-core");
       const shortest = changed.toSorted((one, other) => one.log.length - other.log.length).slice(0, SHOWN);
       const differences = shortest.map((book) => firstDifference(book, released, present));
       expect.fail(

@@ -1,14 +1,13 @@
 // @module-tag compatibility
 // @module-tag feature
-// The client of 0.2.0, as it was built then, meets a server that knows more values of each open list.
+// The client of the previous release meets a server that knows more values of each open list.
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { WebSocketServer } from "ws";
 import type * as Client from "@quorumbook/client";
+import { releasedLibrary } from "../released/releases.ts";
 
 const REFUSAL = { code: "moon_is_full", detail: "Bet again tomorrow.", nights: 1 };
 const ROW = { seq: 1, cause: "tip", amount: 5 };
@@ -45,8 +44,7 @@ let client: Client.QuorumbookClient;
 
 beforeAll(async () => {
   await once(server.listen(0, "127.0.0.1"), "listening");
-  const code = gunzipSync(readFileSync(new URL("../released/0.2.0/client.js.gz", import.meta.url)));
-  const released = (await import(`data:text/javascript;base64,${code.toString("base64")}`)) as typeof Client;
+  const released = await releasedLibrary<typeof Client>("client");
   client = new released.QuorumbookClient({
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
   });

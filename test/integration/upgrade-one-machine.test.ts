@@ -8,9 +8,10 @@ import { pathToFileURL } from "node:url";
 import { BOOK_VERSION } from "@quorumbook/betting-core";
 import { assertNo, expectCrashes, waitFor } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
-import { unpackRelease } from "@quorumbook/test-support/released";
+import { PREVIOUS_RELEASE, unpackRelease } from "@quorumbook/test-support/released";
 import { newSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { storedText } from "../../scripts/released/releases.ts";
 import { expectStatus } from "./acceptance/support/http.ts";
 import {
   balanceOf,
@@ -25,7 +26,9 @@ import {
 import { expectOneDigest, WITH_ADMIN } from "./acceptance/support/system.ts";
 import { inSequence } from "./support/in-sequence.ts";
 
-const RELEASED_VERSION = 3;
+const { version: RELEASED_VERSION } = JSON.parse(storedText(PREVIOUS_RELEASE, "commands.json")) as {
+  version: number;
+};
 const STAKE = 100;
 const FUNDS = 10_000_000;
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-released-"));
@@ -33,9 +36,9 @@ const programs = { released: "", newNodes: "", present: "" };
 
 beforeAll(() => {
   programs.present = builtProgram("main");
-  programs.released = join(unpackRelease("0.2.0", join(folder, "released")), "main.js");
+  programs.released = join(unpackRelease(PREVIOUS_RELEASE, join(folder, "released")), "main.js");
   // A cluster is in this state once its nodes are upgraded, but not yet auth-server and the entry point.
-  const mixed = unpackRelease("0.2.0", join(folder, "mixed"));
+  const mixed = unpackRelease(PREVIOUS_RELEASE, join(folder, "mixed"));
   writeFileSync(join(mixed, "node.js"), `import "${pathToFileURL(builtProgram("node")).href}";`);
   programs.newNodes = join(mixed, "main.js");
 });
@@ -45,7 +48,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 describe.each([
   { with: "without a snapshot", hasSnapshot: false },
   { with: "with a snapshot", hasSnapshot: true },
-])("a system of 0.2.0 $with", { timeout: 300_000 }, ({ hasSnapshot }) => {
+])(`a system of ${PREVIOUS_RELEASE} $with`, { timeout: 300_000 }, ({ hasSnapshot }) => {
   const assertStillNo = inSequence();
   let system: System;
   let world: World;

@@ -1,5 +1,6 @@
 // @module-tag long
 import { readFileSync } from "node:fs";
+import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { storedText } from "../../../../scripts/released/releases.ts";
@@ -15,7 +16,7 @@ import { packedCursor, parseCursor } from "../../src/queries/changes/cursor-text
 import { Desk, prices } from "../contract/desk.ts";
 
 const [OLD, NEW] = ["a".repeat(16), "b".repeat(16)];
-const { paths } = JSON.parse(storedText("0.6.0", "descriptions.json.br")).node;
+const { paths } = JSON.parse(storedText(PREVIOUS_RELEASE, "descriptions.json.br")).node;
 /** A client that was generated from that description sends no other cursor. */
 const RELEASED_PATTERN = new RegExp(
   paths["/api/admin/changes"].get.parameters.find(({ name }: { name: string }) => name === "cursor").schema

@@ -1,7 +1,7 @@
 // @module-tag compatibility
 // @module-tag long
 // The recorded books know only the examples that a release had, and a quick run replays only some of them. So these stories
-// run on today's book and on each stored release at once, at the release's version. Both must decide every entry alike.
+// run on today's book and on the previous release's at once, at each released version. Both must decide every entry alike.
 
 import { describe, expect, test } from "vitest";
 import { releasedLibrary, releasesWith, storedText } from "../../../../scripts/released/releases.ts";
@@ -35,10 +35,15 @@ class TwinDesk extends Desk {
   }
 }
 
-describe.each(releasesWith("commands.json"))("as in release %s", (release) => {
-  const { version } = JSON.parse(storedText(release, "commands.json")) as { version: number };
+const VERSIONS = new Set(
+  releasesWith("commands.json").map(
+    (release) => (JSON.parse(storedText(release, "commands.json")) as { version: number }).version,
+  ),
+);
+
+describe.each([...VERSIONS])("as released at version %i", (version) => {
   const open = async (rules: object = {}) =>
-    new TwinDesk(await releasedLibrary<typeof Core>(release, "betting-core"), version, rules);
+    new TwinDesk(await releasedLibrary<typeof Core>("betting-core"), version, rules);
 
   test("a withdrawal is claimed, released and held, and waits while its owner owes a cent", async () => {
     const desk = named(await open());

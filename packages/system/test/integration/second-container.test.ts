@@ -5,7 +5,7 @@ import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { newFolder, runToEnd, waitFor } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
-import { unpackRelease } from "@quorumbook/test-support/released";
+import { PREVIOUS_RELEASE, unpackRelease } from "@quorumbook/test-support/released";
 import { newSystem, type System } from "@quorumbook/test-support/system";
 import { describe, expect, it } from "vitest";
 import { isLocked } from "../../src/data-folder/folder-lock.ts";
@@ -15,7 +15,10 @@ const CONTAINER = [...OWN_PIDS, "--net"];
 const hasNamespaces = spawnSync("unshare", [...CONTAINER.slice(1), "true"]).status === 0;
 
 const present = () => [process.execPath, builtProgram("main")];
-const released = () => [process.execPath, join(unpackRelease("1.0.0", newFolder("release")), "main.js")];
+const released = () => [
+  process.execPath,
+  join(unpackRelease(PREVIOUS_RELEASE, newFolder("release")), "main.js"),
+];
 
 async function running(quorumbook: readonly string[]): Promise<System> {
   const system = await newSystem({ quorumbook, settings: { QUORUMBOOK_NODES: "1" } });
@@ -39,7 +42,7 @@ function launcherFiles({ dataDir }: System) {
 describe.runIf(hasNamespaces)("a second container on the same volume", () => {
   it.each([
     ["this release", present],
-    ["release 1.0.0", released],
+    ["the previous release", released],
   ])("is refused while %s runs, and changes none of its files", async (_, first) => {
     const system = await running(first());
     const before = launcherFiles(system);
@@ -75,10 +78,10 @@ describe.runIf(hasNamespaces)("a second container on the same volume", () => {
   });
 });
 
-it("takes turns with release 1.0.0, after a kill too", async () => {
+it("takes turns with the previous release, after a kill too", async () => {
   const [old, now] = [released(), present()];
-  const system = await running(now);
-  for (const next of [old, now]) {
+  const system = await running(old);
+  for (const next of [now, old]) {
     expect(await runAt(system, [...next, "start"])).toMatchObject({
       code: 1,
       err: expect.stringContaining(`another system (process ${system.program.pid})`),

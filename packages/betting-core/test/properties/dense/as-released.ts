@@ -1,26 +1,19 @@
-// A life of a released version runs on a stored release too. Today's book must decide the same and show the
+// A life of a released version runs on the previous release too. Today's book must decide the same and show the
 // same, although it may show more.
 
 import { deepStrictEqual, equal } from "node:assert/strict";
-import { releasedLibrary, releasesWith, storedText } from "../../../../../scripts/released/releases.ts";
+import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
+import { releasedLibrary, storedText } from "../../../../../scripts/released/releases.ts";
 import type * as Core from "../../../src/index.ts";
 import { CUSTOMERS, FIXTURES, type Stage, type Watcher } from "./stage.ts";
 
-/** The older one is preferred, because right after a release the newest is this very checkout. */
-const LAST_TWO = await Promise.all(
-  releasesWith("commands.json")
-    .slice(-2)
-    .map(async (name) => ({
-      name,
-      version: (JSON.parse(storedText(name, "commands.json")) as { version: number }).version,
-      library: await releasedLibrary<typeof Core>(name, "betting-core"),
-    })),
-);
+const RELEASED = await releasedLibrary<typeof Core>("betting-core");
+const { version } = JSON.parse(storedText(PREVIOUS_RELEASE, "commands.json")) as { version: number };
 
 export function asReleased(stage: Stage): Watcher {
-  const release = LAST_TWO.find(({ version }) => stage.lastVersion <= version);
-  const beside = `Compared with ${release?.name},`;
-  let twin = release?.library.createBook(undefined, { archive: stage.files });
+  const beside = `Compared with ${PREVIOUS_RELEASE},`;
+  let twin =
+    stage.lastVersion <= version ? RELEASED.createBook(undefined, { archive: stage.files }) : undefined;
   return {
     afterEntry({ command, entry, applied, failure }) {
       if (twin === undefined) return;

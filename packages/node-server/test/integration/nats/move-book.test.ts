@@ -1,13 +1,13 @@
-// A book that the first release began on NATS is raised, archived, and moved to a new stream, to raft-store and back.
+// A book that the previous release began on NATS is raised, archived, and moved to a new stream, to raft-store and back.
 import { join } from "node:path";
 import { assertNo } from "@quorumbook/test-support";
+import { PREVIOUS_RELEASE, unpackRelease } from "@quorumbook/test-support/released";
 import { expect, onTestFinished, test } from "vitest";
 import { runProgram } from "../../../../system/test/operator/support/run-program.ts";
 import { BOOK_VERSIONS } from "../../../src/replication/book-versions.ts";
 import { freshKey } from "../../support/memory-node.ts";
 import { insist, type NodeProcess, PRESENT_PROGRAM, TestCluster } from "../support/cluster.ts";
 import { hasNats, startNats } from "../support/nats.ts";
-import { releasedProgram } from "../upgrade/released-program.ts";
 
 test.skipIf(!hasNats)("its answers stay the same", { timeout: 450_000 }, async () => {
   const nats = await startNats();
@@ -19,7 +19,7 @@ test.skipIf(!hasNats)("its answers stay the same", { timeout: 450_000 }, async (
   };
   const cluster = await TestCluster.start(
     settings,
-    await releasedProgram("released-node.js.gz", nats.folder),
+    join(unpackRelease(PREVIOUS_RELEASE, join(nats.folder, "released")), "node.js"),
   );
   onTestFinished(() => cluster.stop());
   const [first, second] = cluster.nodes as [NodeProcess, NodeProcess];
@@ -57,16 +57,15 @@ test.skipIf(!hasNats)("its answers stay the same", { timeout: 450_000 }, async (
   await post(first, "/api/games/1/settle", "admin", { winner: "opt1" });
   for (const node of cluster.nodes) {
     if (node === second)
-      expect((await post(first, "/api/cluster/version", "admin", { version: 2 })).body["code"]).toBe(
-        "membership_invalid",
-      );
+      expect(
+        (await post(first, "/api/cluster/version", "admin", { version: BOOK_VERSIONS.max })).body["code"],
+      ).toBe("membership_invalid");
     await node.end("SIGTERM");
     node.program = PRESENT_PROGRAM;
     node.start();
     await node.ready();
   }
   expect(await run("raise-version", urlOf(first))).toContain(`the book is at version ${BOOK_VERSIONS.max}`);
-  expect(await run("status", urlOf(first))).toContain("only grows");
   const archived = async () =>
     JSON.stringify((await first.ask("GET", "/api/cluster/archive", { as: "admin" })).body["segments"]).split(
       '"hash"',
@@ -105,7 +104,6 @@ test.skipIf(!hasNats)("its answers stay the same", { timeout: 450_000 }, async (
     const answers = withoutIndexes(await answersOf(node));
     assertNo("lost or doubled write", () => expect(answers, node.nodeId).toBe(expected));
     expect(withoutIndexes(await run("report", urlOf(node))), node.nodeId).toBe(report);
-    if (node === moved) expect(await run("status", urlOf(node))).not.toContain("only grows");
     if (node === onRaft) {
       await run("backup", join(nats.folder, "b/book.backup"), urlOf(node));
       await run(

@@ -9,6 +9,7 @@ import { importBoundaries } from "./import-boundaries.ts";
 import { namedPaths } from "./named-paths.ts";
 import { nodeServices } from "./node-services.ts";
 import { noDiary } from "./no-diary.ts";
+import { oneWayToWrite } from "./one-way-to-write.ts";
 import type { Fault, ProjectFile, Rule } from "./project-file.ts";
 import { finishedTexts } from "./finished-texts.ts";
 import { selectedTests } from "./selected-tests.ts";
@@ -22,6 +23,7 @@ export const rules: readonly Rule[] = [
   bookLayers,
   folderCircles,
   webLayers,
+  oneWayToWrite,
   nodeServices,
   featureTables,
   bannedCalls,

@@ -4,7 +4,8 @@ import type { Command, CommandType } from "../all-features/commands.ts";
 import { COMMANDS } from "../all-features/declared.ts";
 import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
-import { RESULT } from "../kernel/base/codes.ts";
+import { REQUEST_RESULTS, RESULT } from "../kernel/base/codes.ts";
+import type { RejectionCode } from "../kernel/base/rejections.ts";
 import { type BetId, trusted } from "../kernel/base/units.ts";
 import type { Envelope } from "../kernel/base/values.ts";
 import { hashCommand } from "../kernel/keys/hash-command.ts";
@@ -13,6 +14,7 @@ import { hashRequest } from "../kernel/keys/hash-request.ts";
 export interface KeyUse {
   readonly type: CommandType;
   readonly status: "accepted" | "waiting" | "rejected";
+  readonly code?: RejectionCode;
   /** The single or the multiple that the key has placed. */
   readonly betId?: BetId;
   readonly multipleId?: number;
@@ -30,7 +32,9 @@ export function useOfKey(book: Book, { actor, key }: Envelope, at: number = book
   if (slot === 0) return undefined;
   const { kind, result, reference } = requests.recordOf(slot);
   const type = COMMANDS.typeAt(kind)!;
-  if (result !== RESULT.accepted) return { type, status: result === RESULT.waiting ? "waiting" : "rejected" };
+  if (result === RESULT.waiting) return { type, status: "waiting" };
+  if (result !== RESULT.accepted)
+    return { type, status: "rejected", code: REQUEST_RESULTS[result] as RejectionCode };
   // The hashes of two users' keys can collide, and nobody may learn of another's bet.
   const account = accounts.find(actor);
   // A refusal must not depend on reading the archive.

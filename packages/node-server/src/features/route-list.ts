@@ -36,6 +36,7 @@ import { REPORT_ROUTES, STATEMENT_ROUTES } from "./reconciliation/contract.ts";
 import { CUSTOMER_REPORT_ROUTES } from "./reports/contract.ts";
 import { SEARCH_ROUTES } from "./search/contract.ts";
 import { RESULT_ROUTES } from "./profit-by-day/contract.ts";
+import { REQUEST_ROUTES } from "./requests/contract.ts";
 import { RIGHTS_ROUTES } from "./rights/contract.ts";
 import { RISK_ROUTES } from "./risk/contract.ts";
 import { ROOM_ROUTES } from "./room/contract.ts";
@@ -81,6 +82,7 @@ export const ROUTE_LIST = [
   START_ROUTES,
   RECEIPT_ROUTES,
   REPORT_ROUTES,
+  REQUEST_ROUTES,
   RESULT_ROUTES,
   RIGHTS_ROUTES,
   RISK_ROUTES,

@@ -2,6 +2,7 @@
 // share that cookie, and a cookie used twice revokes them all, so only one tab at a time may refresh.
 import { type ReadonlySignal, computed, signal } from "@preact/signals";
 import {
+  leavesOutcomeOpen,
   networkProblem,
   newKey,
   type Problem,
@@ -24,9 +25,17 @@ export interface SessionPorts {
   hasCopiedCookie?(): boolean;
   /** Stores the id of a renewal that has no answer yet, for all tabs and later loads. */
   readonly renewalId: { get(): string | null; set(id: string | null): void };
+  /** Stores how the last session has ended, for all tabs and later loads. */
+  readonly departures: { load(): readonly Departure[]; save(departures: readonly Departure[]): void };
   now(): number;
   /** Resolves after so many milliseconds. */
   wait(milliseconds: number): Promise<void>;
+}
+
+export interface Departure {
+  readonly userId: string;
+  /** `ended` if the user did not ask for it. `here` and `everywhere` are sign-outs that the server has not confirmed. */
+  readonly how: "ended" | "left" | "here" | "everywhere";
 }
 
 interface Token {
@@ -70,6 +79,12 @@ export class Session {
   readonly #lacksSecondFactor = signal(false);
   /** Staff act as bettors until they sign in with the passkey that the book demands. */
   readonly lacksSecondFactor: ReadonlySignal<boolean> = this.#lacksSecondFactor;
+  readonly #departure = signal<Departure | undefined>(undefined);
+  readonly departure: ReadonlySignal<Departure | undefined> = this.#departure;
+  /** Called when a session ends unasked, before the page forgets its user. */
+  onEnded: (userId: string) => void = () => undefined;
+  /** The name of a registration that got no response. */
+  #lostName: string | undefined;
   #token: Token | null = null;
   #refreshing: Promise<Renewal> | null = null;
   /** Grows at each sign-in and sign-out, so that late answers for an earlier user are ignored. */
@@ -81,6 +96,7 @@ export class Session {
 
   constructor(ports: SessionPorts) {
     this.#ports = ports;
+    this.#departure.value = ports.departures.load()[0];
   }
 
   /** Resumes the session of an earlier page load, if there is one. */
@@ -125,8 +141,12 @@ export class Session {
   }
 
   /** @param conditions `invitation` and `accepted`, where the site asks for them */
-  register(username: string, password: string, conditions: object = {}): Promise<Problem | null> {
-    return this.#signIn("/api/auth/register", { username, password, ...conditions });
+  async register(username: string, password: string, conditions: object = {}): Promise<Problem | null> {
+    const problem = await this.#signIn("/api/auth/register", { username, password, ...conditions });
+    if (problem && leavesOutcomeOpen(problem)) this.#lostName = username;
+    // The lost attempt may have taken the name, and used up the invitation.
+    else if (problem && this.#lostName === username && !(await this.login(username, password))) return null;
+    return problem;
   }
 
   /** Joins a room under a nickname, or signs its host in by their link. */
@@ -151,20 +171,63 @@ export class Session {
   /** Ends this session, or all of this user's. The page is a guest's afterwards, whatever the server says. */
   async logout(options: { everywhere?: boolean } = {}): Promise<void> {
     const token = this.#token?.text;
+    const departure = {
+      userId: this.user.peek()?.id ?? "",
+      how: options.everywhere ? "everywhere" : "here",
+    } as const;
     this.forget();
-    const headers: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
-    try {
-      await this.#post(options.everywhere ? "/api/auth/logout-all" : "/api/auth/logout", headers);
-    } catch (cause) {
-      // The cookie then stays valid until it expires, but this page has dropped its token and hint.
-      console.warn("sign-out did not reach the server", cause);
-    }
+    // A page that is closed before the response reports the sign-out at its next load.
+    this.#ports.departures.save([departure]);
+    await this.#finishLogout(departure, token);
+  }
+
+  /** Repeats a sign-out that has failed. @returns whether it has succeeded now */
+  async repeatLogout(): Promise<boolean> {
+    const departure = this.#departure.peek();
+    if (this.user.peek()) await this.logout({ everywhere: true });
+    else if (departure) await this.#finishLogout(departure, undefined);
+    return this.#departure.peek()?.how === "left";
   }
 
   /** Drops a session that has ended for all tabs, for example after a change of password. */
-  forget(): void {
+  forget(how: Departure["how"] = "left"): void {
+    const userId = this.user.peek()?.id ?? this.#ports.hint.get();
+    if (userId && how === "ended") this.onEnded(userId);
+    if (userId) this.depart({ userId, how });
     this.#ports.hint.set(null);
     this.#signOut();
+  }
+
+  /** Without an argument, it ends the notice of the last departure. */
+  depart(...departure: Departure[]): void {
+    this.#ports.departures.save(departure);
+    this.#departure.value = departure[0];
+  }
+
+  async #finishLogout(departure: Departure, token: string | undefined): Promise<void> {
+    const generation = this.#generation;
+    const isDone = await this.#endSessions(departure, token).catch((cause: unknown) => {
+      console.warn("sign-out did not reach the server", cause);
+      return false;
+    });
+    if (!isDone || generation === this.#generation)
+      this.depart(isDone ? { ...departure, how: "left" } : departure);
+    else this.depart();
+  }
+
+  async #endSessions({ userId, how }: Departure, token: string | undefined): Promise<boolean> {
+    const end = (bearer: string | undefined) =>
+      this.#post(
+        how === "everywhere" ? "/api/auth/logout-all" : "/api/auth/logout",
+        bearer === undefined ? {} : { authorization: `Bearer ${bearer}` },
+      );
+    const first = how === "everywhere" && token === undefined ? undefined : await end(token);
+    if (first && first.status !== 401) return first.ok;
+    // The cookie still gives a token. It serves only this request, so the device stays locked.
+    const renewal = await this.#ports.exclusively(() => this.#askForRenewal());
+    if (!renewal.ok) return false;
+    const { accessToken } = (await renewal.json()) as TokenAnswer;
+    return userOf(accessToken).id === userId && (await end(accessToken)).ok;
   }
 
   /**
@@ -172,8 +235,13 @@ export class Session {
    * and does not switch to the new user, who may be another person.
    */
   heardOf(userId: string | null): void {
-    if (this.user.peek() && this.user.peek()?.id !== userId) this.#signOut();
-    else if (this.#state.peek().type === "guest" && userId !== null) void this.#refresh();
+    const own = this.user.peek()?.id;
+    if (own !== undefined && own !== userId) {
+      const hasEnded = this.#ports.departures.load()[0]?.how === "ended";
+      if (hasEnded) this.onEnded(own);
+      this.#departure.value = { userId: own, how: hasEnded ? "ended" : "left" };
+      this.#signOut();
+    } else if (this.#state.peek().type === "guest" && userId !== null) void this.#refresh();
   }
 
   async #signIn(
@@ -220,7 +288,7 @@ export class Session {
       // 5xx and 429 do not mean that the session has ended, so the token is kept.
       if (response.status >= 500 || response.status === 429) return "unreachable";
       // A guest's tab that could not follow a sign-in must not end it in the other tab.
-      if (this.#state.peek().type !== "guest") this.forget();
+      if (this.#state.peek().type !== "guest") this.forget("ended");
       return "ended";
     } catch (cause) {
       console.warn("the session could not be renewed", cause);
@@ -272,6 +340,8 @@ export class Session {
     };
     const user = answer.user ?? userOf(answer.accessToken);
     this.#ports.hint.set(user.id);
+    // Other devices are still signed in until that sign-out is repeated.
+    if (this.#departure.peek() && this.#departure.peek()?.how !== "everywhere") this.depart();
     this.#lacksSecondFactor.value = claimsOf(answer.accessToken).staff === true;
     const before = this.user.peek();
     // The same user keeps the same object, so that nothing that depends on who is signed in starts over.

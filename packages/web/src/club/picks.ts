@@ -1,6 +1,6 @@
 // A member's picks as the form and the grid show them.
 import type { Fixture, MatchPick, RoundMatch } from "@quorumbook/client";
-import type { Tap } from "../stores/pick-outbox.ts";
+import type { Tap } from "./taps.ts";
 import { shortNameOf } from "../matches/play.ts";
 import type { Market } from "../matches/result.ts";
 
@@ -20,14 +20,6 @@ export function withTaps(match: RoundMatch, taps: readonly Tap[], roundId: strin
   }
   if (takesPicks(match) && Date.parse(match.fixture.startsAt) <= now) state = "locked";
   return { ...match, pick, joker, state };
-}
-
-/** Whether the book has what the tap asked for. A repeat can be too late although the first attempt was saved. */
-export function isInEffect(tap: Tap, { fixture, pick, joker }: RoundMatch): boolean {
-  const textOf = (each: MatchPick | null): string => [each?.winner, each?.score, each?.through].join();
-  return (
-    fixture.id === tap.fixtureId && ("pick" in tap ? textOf(tap.pick) === textOf(pick) : tap.joker === joker)
-  );
 }
 
 /** A member can also pick ahead, while the match waits for its round. */

@@ -2,13 +2,9 @@
 import { computed, effect, signal, untracked } from "@preact/signals";
 import {
   Commands,
-  HttpClient,
   type Limits,
-  type MoneyMoved,
-  type Multiple,
-  type MultipleRequest,
+  networkProblem,
   newKey,
-  type Problem,
   type Rules,
   type StreamState,
   type Watched,
@@ -20,23 +16,24 @@ import { SafeStorage } from "../api/storage.ts";
 import { AccountStore } from "../stores/account.ts";
 import { BetsStore } from "../stores/bets.ts";
 import { BookStore } from "../stores/book.ts";
-import { CashOutDesk } from "../stores/cash-outs.ts";
 import { ClusterStore } from "../stores/cluster.ts";
 import { DemoStore } from "../stores/demo.ts";
 import { FixturesStore } from "../stores/fixtures.ts";
 import { GamesStore } from "../stores/games.ts";
 import { HouseKey } from "../stores/house-key.ts";
-import { Intentions } from "../stores/intentions.ts";
 import { MultiplesStore } from "../stores/multiples.ts";
 import { Notices } from "../stores/notices.ts";
 import { Offer } from "../stores/offer.ts";
-import { type Order, OrderDesk } from "../stores/orders.ts";
 import { Outline } from "../stores/outline.ts";
 import { Preferences } from "../stores/preferences.ts";
 import { ServerClock } from "../stores/server-clock.ts";
 import { type SlipEntry, SlipStore } from "../stores/slip.ts";
 import { Suspense } from "../stores/suspense.ts";
 import { TickerStore } from "../stores/ticker.ts";
+import { WriteLog } from "../writes/write-log.ts";
+import type { Write, WriteRequest } from "../writes/write.ts";
+import { Writes } from "../writes/writes.ts";
+import { WritingClient } from "../writes/writing-client.ts";
 import { dropSignedInCookie, hasSignedInCookie } from "./signed-in-cookie.ts";
 
 export const SIGNED_IN_HINT = "quorumbook.signed-in-as";
@@ -62,11 +59,9 @@ export const wait = (milliseconds: number): Promise<void> =>
   });
 
 export const browserStorage = new SafeStorage(() => localStorage);
-/** Each tab has its own slip, and follows up its own orders. */
+/** Each tab has its own slip. */
 export const tabStorage = new SafeStorage(() => sessionStorage);
 export const storedPicks = tabStorage.list<SlipEntry>("quorumbook.picks");
-export const storedOrders = tabStorage.list<Order>("quorumbook.orders");
-export const storedMultiples = tabStorage.list<Order<MultipleRequest>>("quorumbook.multiples");
 
 export const preferences = new Preferences(browserStorage);
 export const notices = new Notices(after);
@@ -119,6 +114,7 @@ export const session = new Session({
     get: () => browserStorage.getItem(RENEWAL_ID),
     set: (id) => browserStorage.setItem(RENEWAL_ID, id),
   },
+  departures: browserStorage.list("quorumbook.departure"),
   now: Date.now,
   wait,
 });
@@ -134,15 +130,38 @@ export const demo = new DemoStore(demoPorts);
 /** The same for the admin of a plain start. */
 export const playground = new DemoStore(demoPorts, "/api/demo/playground");
 
-export const http = new HttpClient({
-  fetch: fetchSameOrigin,
-  token: () => session.token(),
-  isPublic: (path) => rules.peek()?.membersOnly !== true && FRONT_PAGE.test(path),
-  renew: (refused) => session.renew(refused),
-  wait,
+export const http: WritingClient = new WritingClient(
+  {
+    fetch: fetchSameOrigin,
+    token: () => session.token(),
+    isPublic: (path) => rules.peek()?.membersOnly !== true && FRONT_PAGE.test(path),
+    renew: (refused) => session.renew(refused),
+    wait,
+    random: Math.random,
+  },
+  <Value>(request: WriteRequest) => writes.send<Value>(request).answer,
+);
+/** `writes` makes the keys. Where a method asks for one, pass `NO_KEY`. */
+export const commands = new Commands(http, newKey);
+export const NO_KEY = "";
+export const writes: Writes = new Writes(new WriteLog(browserStorage.list<Write>("quorumbook.writes")), {
+  userId: () => session.user.peek()?.id ?? null,
+  bookId: () => http.history.bookId,
+  attempt: (request) => http.attempt(request),
+  lookUp: (key) => commands.call("GET /api/requests/:key", { params: { key } }),
+  checkBasis: (write) =>
+    import("../club/taps.ts").then(
+      (taps) => taps.checkBasis(write, commands),
+      (cause: unknown) => ({ ok: false, problem: networkProblem(cause) }),
+    ),
+  wait: untilConnected,
+  newKey,
+  now: Date.now,
   random: Math.random,
 });
-export const commands = new Commands(http, newKey);
+export const ownWrites = computed(() =>
+  writes.log.all.value.filter(({ userId }) => userId === session.user.value?.id),
+);
 /** Browsers check signatures on secure addresses alone. */
 export const canVerify = "subtle" in crypto;
 export const houseKey = new HouseKey(browserStorage);
@@ -150,61 +169,6 @@ export const offer = new Offer(commands, games, fixtures);
 export const outline = new Outline(http, fixtures);
 /** False until the first screen of the list was read: until then an empty list means "not known yet". */
 export const hasFirstScreen = signal(false);
-
-/** An accepted multiple, in the shape of an accepted bet. */
-export interface MultiplePlaced {
-  readonly bet: Multiple;
-  readonly balance: number;
-  readonly seq: number;
-}
-
-const repeating = { wait: untilConnected, newKey, now: Date.now, random: Math.random };
-const userId = () => session.user.peek()?.id ?? null;
-
-export const orders = new OrderDesk({
-  ...repeating,
-  userId,
-  send: (order) => commands.placeBet(order.bet, order.key),
-  storage: storedOrders,
-});
-export const multipleOrders = new OrderDesk<MultipleRequest, MultiplePlaced>({
-  ...repeating,
-  userId,
-  send: async ({ bet, key }) => {
-    const answer = await commands.placeMultiple(bet, key);
-    return answer.ok ? { ...answer, value: { ...answer.value, bet: answer.value.multiple } } : answer;
-  },
-  storage: storedMultiples,
-});
-for (const desk of [orders, multipleOrders]) {
-  desk.onChecking = (key) => slip.checking(key);
-  desk.onWaiting = (key, decideAt) => slip.waiting(key, decideAt);
-}
-
-export const multipleCashOuts = new CashOutDesk({
-  ...repeating,
-  quote: (id, stake) => commands.multipleCashOutPrice(id, stake),
-  sell: (id, price, key, _waits, stake) => commands.cashOutMultiple(id, price, "exact", key, stake),
-});
-
-export const cashOuts = new CashOutDesk({
-  quote: (betId, stake) => commands.cashOutQuote(betId, stake),
-  // A sale in play waits like a bet. It takes a price that has risen meanwhile, or hardly any would go through.
-  sell: (betId, price, key, waits, stake) =>
-    waits
-      ? commands.requestCashOut(betId, price, "better", key, stake)
-      : commands.cashOut(betId, price, "exact", key, stake),
-  wait: untilConnected,
-  newKey,
-  random: Math.random,
-});
-
-export const intentions = new Intentions({
-  wait: untilConnected,
-  newKey,
-  now: Date.now,
-  random: Math.random,
-});
 
 games.onIncomplete = (gameId) => void readGame(gameId);
 
@@ -220,20 +184,6 @@ export const watching = {
     watched.value = { ...(also && { bets: also }), ...(isWatched && { cluster: true }) };
   },
 };
-
-/** Deposits or withdraws. @returns the problem, or null */
-export async function moveMoney(
-  direction: "deposit" | "withdraw",
-  amount: number,
-): Promise<MoneyMoved | Problem> {
-  const user = session.user.peek();
-  const decision = await intentions.carryOut(`${direction} ${amount}`, (key) =>
-    commands[direction](amount, key),
-  );
-  if (decision.type !== "accepted") return decision.problem;
-  if (session.user.peek() === user) account.apply(decision.value);
-  return decision.value;
-}
 
 /** @returns whether the game could be read */
 export async function readGame(gameId: number): Promise<boolean> {
@@ -266,7 +216,7 @@ export function keepReading(read: () => Promise<boolean>): () => void {
 }
 
 /** Waits for this time, or until the stream is live again and a retry is likely to succeed. */
-export function untilConnected(milliseconds: number): Promise<void> {
+function untilConnected(milliseconds: number): Promise<void> {
   return new Promise((resolve) => {
     let started = false;
     let dispose: () => void = () => undefined;

@@ -2,7 +2,8 @@
 // question only when it opens. The request and its idempotency key are stored before it is sent. After a reload or a
 // failover, the same request goes out again, so no question is skipped or opened twice.
 import { computed, signal } from "@preact/signals";
-import type { Decision, Game, NewGame, Problem } from "@quorumbook/client";
+import type { Answer, Game, NewGame, Problem } from "@quorumbook/client";
+import { IN_NOTICE } from "../writes/write.ts";
 import { withoutMarks } from "./marks.ts";
 import { plain } from "./markup.ts";
 import { oddMarkIn } from "./odd-marks.ts";
@@ -15,7 +16,7 @@ export interface QuizPorts {
   hostId(): string;
   newKey(): string;
   pricingFor(answers: number): NonNullable<NewGame["pricing"]>;
-  createGame(game: NewGame, key: string): Promise<Decision<Game>>;
+  createGame(game: NewGame, key: string): Promise<Answer<Game>>;
   startCountdown(game: Game, seconds: number): Promise<void>;
 }
 
@@ -80,6 +81,10 @@ export class Quiz {
     return this.#stored.value.opening !== undefined;
   }
 
+  get openingKey(): string | undefined {
+    return this.#stored.value.opening?.key;
+  }
+
   questionOf(gameId: number): QuizQuestion | undefined {
     return this.questions.find((question) => question.gameId === gameId);
   }
@@ -99,9 +104,9 @@ export class Quiz {
     const opening = this.#stored.value.opening ?? this.#prepare();
     if (opening === undefined) return null;
     this.#update({ opening });
-    const decision = await this.#ports.createGame(opening.game, opening.key);
-    if (decision.type === "undecided") return decision.problem;
-    const game = decision.type === "accepted" ? decision.value : undefined;
+    const answer = await this.#ports.createGame(opening.game, opening.key);
+    if (!answer.ok && answer.problem === IN_NOTICE) return answer.problem;
+    const game = answer.ok ? answer.value : undefined;
     // A closing time in the first request would keep running during a failover or a reload.
     if (game?.status === "open" && game.closesAt === undefined && opening.seconds > 0)
       await this.#ports.startCountdown(game, opening.seconds);
@@ -113,7 +118,7 @@ export class Quiz {
         opening: undefined,
         ...(game && { asked: [...asked.slice(1 - ASKED_MAX), [opening.id, game.id]] }),
       });
-    return decision.type === "refused" ? decision.problem : null;
+    return answer.ok ? null : answer.problem;
   }
 
   #prepare(): Opening | undefined {

@@ -1,36 +1,25 @@
-// Cash-outs: the offers, and the state of each sale. A sale is sent with one idempotency key until it is decided.
-// Nothing is stored: after a reload, the list of bets shows what was sold.
+// Cash-outs: the offers, and the state of each sale.
 import { type ReadonlySignal, signal } from "@preact/signals";
-import {
-  type Answer,
-  BET_WAITING,
-  type CashedOut,
-  type DecisionPorts,
-  factNumber,
-  type Problem,
-  untilDecided,
-} from "@quorumbook/client";
+import { type Answer, type CashedOut, factNumber, type Problem } from "@quorumbook/client";
+import { IN_NOTICE } from "../writes/write.ts";
 
 /** `stake` is the part that the bettor has chosen. Without it, the cash-out is of all that is left. */
 export type CashOutState = { readonly stake?: number | undefined } & CashOutStep;
 
 type CashOutStep =
   | { readonly type: "asking" }
-  /** `key` and `problem` are of a sale at this price that may have happened: the next attempt finds out. */
-  | { readonly type: "offered"; readonly price: number; readonly key?: string; readonly problem?: Problem }
-  /** `isChecking` once an answer is overdue and is asked for again. */
-  | { readonly type: "selling"; readonly price: number; readonly isChecking: boolean }
+  | { readonly type: "offered"; readonly price: number }
+  | { readonly type: "selling"; readonly price: number }
   | { readonly type: "moved"; readonly from: number; readonly to: number }
   | { readonly type: "refused"; readonly problem: Problem };
 
-export interface CashOutPorts<Sold = CashedOut> extends DecisionPorts {
+export interface CashOutPorts<Sold = CashedOut> {
   quote(
     betId: number,
     stake?: number,
   ): Promise<Answer<{ readonly price: number; readonly delayMs?: number }>>;
-  /** One attempt, at no less than this price. @param waits the quote said that a sale waits */
-  sell(betId: number, price: number, key: string, waits: boolean, stake?: number): Promise<Answer<Sold>>;
-  newKey(): string;
+  /** Sells at no less than this price. @param waits the quote said that a sale waits */
+  sell(betId: number, price: number, waits: boolean, stake?: number): Promise<Answer<Sold>>;
 }
 
 export class CashOutDesk<Sold = CashedOut> {
@@ -79,31 +68,13 @@ export class CashOutDesk<Sold = CashedOut> {
     if (state?.type !== "offered" && state?.type !== "moved") return;
     const price = state.type === "offered" ? state.price : state.to;
     const { stake } = state;
-    const earlier = state.type === "offered" ? state.key : undefined;
-    const key = earlier ?? this.#ports.newKey();
     const generation = this.#generation;
-    this.#setState(betId, { type: "selling", price, isChecking: false, stake });
-    const decision = await untilDecided(
-      () => this.#ports.sell(betId, price, key, this.#delayed.has(betId), stake),
-      this.#ports,
-      {
-        mayHaveHappened: earlier !== undefined,
-        shouldRetry: ({ code }) => {
-          if (generation !== this.#generation) return false;
-          this.#setState(betId, { type: "selling", price, isChecking: code !== BET_WAITING, stake });
-          return true;
-        },
-      },
-    );
+    this.#setState(betId, { type: "selling", price, stake });
+    const answer = await this.#ports.sell(betId, price, this.#delayed.has(betId), stake);
     if (generation !== this.#generation) return;
-    if (decision.type === "accepted") {
-      this.dismiss(betId);
-      this.onSold(decision.value, decision.index);
-    } else if (decision.type === "undecided") {
-      this.#setState(betId, { type: "offered", price, key, problem: decision.problem, stake });
-    } else {
-      this.#setState(betId, { ...afterRefusal(price, decision.problem), stake });
-    }
+    if (answer.ok || answer.problem === IN_NOTICE) this.dismiss(betId);
+    else this.#setState(betId, { ...afterRefusal(price, answer.problem), stake });
+    if (answer.ok) this.onSold(answer.value, answer.index);
   }
 
   /** The bettor keeps the bet. */
@@ -123,9 +94,9 @@ export class CashOutDesk<Sold = CashedOut> {
   }
 }
 
-/** Whether a sale was sent and may have happened. Until that is known, no other part can be chosen. */
+/** Whether a sale is under way. Meanwhile no other part can be chosen. */
 export function isUndecided(state: CashOutState | undefined): boolean {
-  return state?.type === "selling" || (state?.type === "offered" && state.key !== undefined);
+  return state?.type === "selling";
 }
 
 function afterRefusal(price: number, problem: Problem): CashOutState {

@@ -25,6 +25,8 @@ export class Notices {
   }
 
   show(tone: Tone, text: string): void {
+    // A write whose outcome is open has a notice of its own, and no text here.
+    if (text === "") return;
     const id = ++this.#lastId;
     this.#list.value = [...this.#list.value, { id, tone, text }].slice(-NOTICES_MAX);
     this.#after(SHOWN_MS, () => this.dismiss(id));

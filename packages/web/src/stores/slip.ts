@@ -10,9 +10,7 @@ import {
   type Problem,
 } from "@quorumbook/client";
 import { parseMoney } from "../text/money.ts";
-import type { Decision } from "./orders.ts";
-
-type AnyDecision = Decision<{ readonly bet: Bet | Multiple }>;
+import { IN_NOTICE } from "../writes/write.ts";
 
 export type EntryState =
   | { readonly type: "editing" }
@@ -25,7 +23,7 @@ export type EntryState =
   | { readonly type: "moved"; readonly currentOdds: number | null }
   | { readonly type: "refused"; readonly problem: Problem }
   | { readonly type: "placed"; readonly bet: Bet | Multiple }
-  /** It may have been placed, but the page has stopped asking. */
+  /** It may have been placed, and a notice follows it up. */
   | { readonly type: "unknown"; readonly key: string };
 
 export interface SlipEntry {
@@ -33,6 +31,8 @@ export interface SlipEntry {
   readonly outcome: string;
   /** The odds that the bettor saw and agreed to. */
   readonly odds: number;
+  /** Where a stake moves its own odds, the odds of the button when the bettor last agreed. */
+  readonly chosenOdds?: number | undefined;
   /** As a single, it has this stake instead of the slip's. */
   readonly stakeText?: string;
   readonly state: EntryState;
@@ -126,9 +126,9 @@ export class SlipStore {
   }
 
   /** The bettor agrees to the odds as they are now. */
-  acceptOdds(id: string, odds: number): void {
+  acceptOdds(id: string, odds: number, chosenOdds?: number): void {
     this.#change(id, (entry) =>
-      isInFlight(entry) || isOver(entry) ? entry : { ...entry, odds, state: { type: "editing" } },
+      isInFlight(entry) || isOver(entry) ? entry : { ...entry, odds, chosenOdds, state: { type: "editing" } },
     );
   }
 
@@ -156,21 +156,33 @@ export class SlipStore {
     this.#setState(key, { type: "waiting", key, decideAt });
   }
 
-  /** Shows an order that an earlier load of the page left undecided. */
-  restore(key: string, picks: readonly Omit<SlipEntry, "state">[], stakeText: string): void {
-    const state: EntryState = { type: "checking", key };
+  /** Brings back the slip of a session that has ended. What was under way then may have been placed. */
+  restore(entries: readonly SlipEntry[], stakeText: string): void {
     const others = this.#entries.value.filter(
-      (entry) => !picks.some((pick) => entryId(pick) === entryId(entry)),
+      (entry) => !entries.some((earlier) => entryId(earlier) === entryId(entry)),
     );
-    this.#entries.value = [
-      ...others,
-      ...picks.map(({ gameId, outcome, odds }) => ({ gameId, outcome, odds, state })),
-    ];
-    if (this.picks.value.length === 0) this.#stakeText.value = stakeText;
+    const restored = entries.map(
+      ({ state, ...pick }): SlipEntry => ({
+        ...pick,
+        state: "key" in state ? { type: "unknown", key: state.key } : { type: "editing" },
+      }),
+    );
+    this.#entries.value = [...restored, ...others];
+    if (others.length === 0) this.#stakeText.value = stakeText;
   }
 
-  decided(key: string, decision: AnyDecision): void {
-    this.#setState(key, stateAfter(decision, key));
+  placed(key: string, bet: Bet | Multiple): void {
+    this.#setState(key, { type: "placed", bet });
+  }
+
+  failed(key: string, problem: Problem): void {
+    this.#setState(key, stateAfter(problem, key));
+  }
+
+  /** A notice has the outcome of a bet that was unknown. One that was not placed can be changed again. */
+  release(key: string, isPlaced: boolean): void {
+    if (!isPlaced) return this.#setState(key, { type: "editing" });
+    this.#entries.value = this.#entries.value.filter(({ state }) => !("key" in state && state.key === key));
   }
 
   #change(id: string, change: (entry: SlipEntry) => SlipEntry): void {
@@ -239,20 +251,9 @@ export function oddsOnOffer(
   return isTaken ? current : entry.odds;
 }
 
-function stateAfter(decision: AnyDecision, key: string): EntryState {
-  switch (decision.type) {
-    case "placed":
-      return { type: "placed", bet: decision.bet };
-    case "undecided":
-      return { type: "unknown", key };
-    case "refused":
-      if (decision.problem.code !== "odds_changed") return { type: "refused", problem: decision.problem };
-      // All picks of a multiple share this state, but its refusal names the odds of just one.
-      return {
-        type: "moved",
-        currentOdds: "legs" in decision.problem.facts ? null : factNumber(decision.problem, "currentOdds"),
-      };
-    default:
-      return decision satisfies never;
-  }
+function stateAfter(problem: Problem, key: string): EntryState {
+  if (problem === IN_NOTICE) return { type: "unknown", key };
+  if (problem.code !== "odds_changed") return { type: "refused", problem };
+  // All picks of a multiple share this state, but its refusal names the odds of just one.
+  return { type: "moved", currentOdds: "legs" in problem.facts ? null : factNumber(problem, "currentOdds") };
 }

@@ -1,8 +1,9 @@
 // "Suspend all", and the way back. It resumes only what it has stopped itself.
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { type Answer, type Commands, type Game, leavesOutcomeOpen, type Problem } from "@quorumbook/client";
+import { type Answer, type Commands, type Game, type Problem } from "@quorumbook/client";
 import { inParallel } from "../api/in-parallel.ts";
 import { readPages } from "../api/read-pages.ts";
+import { IN_NOTICE } from "../writes/write.ts";
 
 /** A match, or a game that belongs to none. */
 interface Target {
@@ -49,7 +50,7 @@ export class StopAll {
       const markets = valueOf(answer, tally);
       if (markets) tally.done += 1;
       const reasons = [...new Set([reason, ...(markets ?? []).flatMap((market) => market.reason ?? [])])];
-      if (answer.ok || leavesOutcomeOpen(answer.problem)) this.#remember(target, { ...target, reasons });
+      if (answer.ok || answer.problem === IN_NOTICE) this.#remember(target, { ...target, reasons });
     });
     return tally;
   }

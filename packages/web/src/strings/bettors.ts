@@ -84,7 +84,7 @@ export const bettors = {
     placing: "Placing bet…",
     checking: "No response yet. Checking the status of your bet…",
     untouched: "You have not been charged.",
-    unknown: "We could not confirm your bet. Check “My bets” to see if it was placed.",
+    unknown: "We do not know yet whether your bet was placed.",
     remove: (label: string) => `Remove ${label}`,
     placed: (id: number) => `Bet #${id} placed`,
     placedEstimate: (stake: string, odds: string, returns: string) =>
@@ -185,7 +185,6 @@ export const bettors = {
     ask: "Cash out",
     asking: "Getting cash-out value…",
     selling: "Cashing out…",
-    checking: "No response yet. Checking whether your bet was cashed out…",
     moved: (from: string, to: string) => `Offer changed: ${from} → ${to}`,
     confirm: (price: string) => `Confirm ${price}`,
     keep: "Keep bet",

@@ -157,7 +157,6 @@ export const organiser = {
       winner: "Choose the winner.",
       startsAt: "Enter the time the match actually started. It cannot be in the future.",
     },
-    inDoubt: "The server did not confirm this result. Save again: it will not count twice.",
     startFiled: "The start time is awaiting approval. Save the result once it is approved.",
     refusals: new Map([
       ["already_settled", "Another result was recorded meanwhile. Save again to replace it with yours."],

@@ -12,7 +12,7 @@ export const problems = {
     allowance_not_due: "Your next top-up is not available yet.",
     network_failed: "No connection. Try again in a moment.",
     not_understood: "Unexpected response from the server. Try again in a moment.",
-    outcome_unknown: "No response from the server. It is safe to try again with the same details.",
+    outcome_unknown: "No response from the server. This may have gone through.",
     no_leader: "The service is temporarily unavailable. Try again in a moment.",
     overloaded: "The servers are busy. Try again in a moment.",
     replica_behind: "The server is catching up. Try again in a moment.",

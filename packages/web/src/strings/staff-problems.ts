@@ -21,6 +21,7 @@ const SENTENCES = new Map(
 
 export function problemText(problem: Problem): string {
   const { code, detail, facts } = problem;
+  if (code === "in_notice") return "";
   if (code === "margin_exceeded") {
     return `The liability on this market would exceed its reserve by ${formatMoney(factNumber(problem, "excess") ?? 0)}.`;
   }

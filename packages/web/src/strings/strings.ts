@@ -18,6 +18,7 @@ export const strings = Object.assign(first, {
 
 /** The sentence for a refusal. The server's own is written for developers, so bettors do not get it. */
 export function problemText(problem: Problem): string {
+  if (problem.code === "in_notice") return "";
   const words = strings.refusals;
   const money = (fact: string): string => {
     const amount = factNumber(problem, fact);

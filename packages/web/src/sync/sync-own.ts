@@ -1,25 +1,26 @@
-// Keeps the user's own bets, money and limits current, and sends the slip.
+// Keeps the user's own bets, money and limits current.
 import { computed, effect, signal, untracked } from "@preact/signals";
-import type { Bet, BetPlaced, EventStream, Limits, PersonalMessage, RouteAnswer } from "@quorumbook/client";
-import { acceptPolicy } from "../page/accept-policy.ts";
-import { isPool } from "../betting/strategy.ts";
+import type {
+  Bet,
+  BetPlaced,
+  EventStream,
+  Limits,
+  Multiple,
+  PersonalMessage,
+  RouteAnswer,
+} from "@quorumbook/client";
 import {
   account,
   bets,
   book,
-  cashOuts,
   cluster,
   commands,
   demo,
   games,
   http,
-  intentions,
   keepReading,
   limits,
-  multipleCashOuts,
-  multipleOrders,
   multiples,
-  orders,
   paymentChanges,
   playground,
   refreshes,
@@ -27,10 +28,9 @@ import {
   slip,
   suspense,
   ticker,
+  writes,
 } from "../page/client.ts";
-import { editableMoney } from "../text/money.ts";
-import type { Decision } from "../stores/orders.ts";
-import { resumeMultiples } from "./sync-multiples.ts";
+import { followWrites, resumeWrites } from "./sync-writes.ts";
 
 /** Whether the balance, the newest bets and the limits of the signed-in user have all arrived. */
 export const isOwnRead = signal(false);
@@ -55,11 +55,7 @@ export function followUser(stream: EventStream): void {
       return id === null ? undefined : signedIn(id);
     });
   });
-  cashOuts.onSold = applyPlaced;
-  multipleCashOuts.onSold = (sold, asOf) => {
-    account.apply(sold);
-    multiples.putAll([sold.multiple], asOf);
-  };
+  followWrites(readLimits);
   multiples.onSettled = (multiple, paidBefore) =>
     void announcing().then((results) => results.announceMultiple(multiple, paidBefore), console.warn);
   bets.onSettled = (bet, paidBefore) => {
@@ -78,29 +74,13 @@ function signedIn(userId: string): () => void {
   // After an upgrade the file would be gone, so it is loaded now.
   announcing().catch(console.debug);
   const stopReading = keepReading(readOwn);
-  for (const { order, decision } of orders.resume(userId)) {
-    slip.restore(order.key, [order.bet], editableMoney(order.bet.stake));
-    void decision.then((decided) => applyDecision(order.key, decided));
-  }
-  resumeMultiples(userId);
+  const stopFollowing = resumeWrites(userId);
   return () => {
     stopReading();
+    stopFollowing();
     isOwnRead.value = false;
     lacksOlderBets.value = false;
-    for (const store of [
-      account,
-      bets,
-      multiples,
-      cashOuts,
-      multipleCashOuts,
-      intentions,
-      book,
-      ticker,
-      demo,
-      playground,
-      slip,
-    ])
-      store.clear();
+    for (const store of [account, bets, multiples, book, ticker, demo, playground, slip]) store.clear();
     cluster.clearFigures();
     limits.value = null;
   };
@@ -171,27 +151,7 @@ function takeLimits(read: Limits, index: number): void {
   limits.value = read;
 }
 
-/** Sends an entry of the slip; its state shows how it goes. */
-export function placeEntry(id: string, minOdds?: number): void {
-  const user = session.user.peek();
-  const order = slip.order(id, acceptPolicy.peek());
-  if (!user || !order) return;
-  // A pool's payout ignores the odds, so a lock on them could only refuse the bet.
-  const accept = isPool(games.peek(order.gameId) ?? {}) ? "any" : acceptPolicy.peek();
-  const { key, decision } = orders.place(
-    user.id,
-    minOdds === undefined ? { ...order, accept } : { ...order, accept: "any", minOdds },
-  );
-  slip.sent([id], key);
-  void decision.then((decided) => applyDecision(key, decided));
-}
-
-function applyDecision(key: string, decision: Decision): void {
-  if (decision.type === "placed" && decision.placed) applyPlaced(decision.placed);
-  slip.decided(key, decision);
-}
-
-function applyPlaced(
+export function applyPlaced(
   placed: Omit<BetPlaced, "game"> & { game: BetPlaced["game"] | null },
   asOf = placed.bet.index,
 ): void {
@@ -204,31 +164,21 @@ export function takePersonal(message: PersonalMessage): void {
   switch (message.type) {
     case "betConfirmed":
       applyPlaced(message);
-      if (message.requestId !== undefined) {
-        orders.confirmed(message.requestId, message.bet);
-        // The slip may still show an order that the page has given up on.
-        slip.decided(message.requestId, { type: "placed", bet: message.bet });
-      }
+      confirm(message, message.bet);
       break;
     case "betWaiting":
       slip.waiting(message.requestId, Date.parse(message.decideAt));
       break;
     case "betRejected":
-      for (const desk of [orders, multipleOrders])
-        desk.refused(message.requestId, {
-          code: message.code,
-          detail: message.detail,
-          status: 0,
-          facts: { ...message },
-        });
+      writes.decide(message.requestId, {
+        ok: false,
+        problem: { code: message.code, detail: message.detail, status: 0, facts: { ...message } },
+      });
       break;
     case "multipleConfirmed":
     case "multipleSettled":
       multiples.putAll([message.multiple], message.index);
-      if (message.requestId !== undefined) {
-        multipleOrders.confirmed(message.requestId, message.multiple);
-        slip.decided(message.requestId, { type: "placed", bet: message.multiple });
-      }
+      confirm(message, message.multiple);
       break;
     case "betSettled":
       tellResult(() => bets.settled(message.bet, message.index));
@@ -249,6 +199,13 @@ export function takePersonal(message: PersonalMessage): void {
     default:
       message satisfies never;
   }
+}
+
+/** The stream may report a bet before its response comes, or after the page has stopped asking. */
+function confirm(message: { requestId?: string; index: number }, bet: Bet | Multiple): void {
+  if (message.requestId === undefined) return;
+  slip.placed(message.requestId, bet);
+  writes.decide(message.requestId, { ok: true, value: message, index: message.index });
 }
 
 /** The stores keep only what is newest, so news may reach them late. But it must not reach the next user's. */

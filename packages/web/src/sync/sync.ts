@@ -31,20 +31,20 @@ import {
   serverClock,
   session,
   slip,
-  storedMultiples,
-  storedOrders,
   storedPicks,
   streamState,
   tabStorage,
   ticker,
   wait,
   watched,
+  writes,
 } from "../page/client.ts";
 import { followShown } from "./follow-shown.ts";
 import { currency } from "../text/money.ts";
 import { openSession } from "./sign-in-link.ts";
 import { followOffer } from "./sync-offer.ts";
 import { followUser, readOwn, takePersonal } from "./sync-own.ts";
+import { slipAway } from "./sync-writes.ts";
 
 const BOOK_KEY = "quorumbook.book";
 const POLL_MS = 5_000;
@@ -110,7 +110,7 @@ export async function start(): Promise<void> {
   addEventListener("storage", (event) => {
     if (event.key === SIGNED_IN_HINT) session.heardOf(event.newValue);
   });
-  // Stored picks and orders belong to the book in which they were made.
+  // Stored picks belong to the book in which they were made.
   const bookId = tabStorage.getItem(BOOK_KEY);
   if (bookId !== null) http.history.sawBook(bookId);
   http.history.onChanged(startOver);
@@ -160,11 +160,12 @@ async function poll(): Promise<void> {
   } else if (polling.peek() === "answered") polling.value = { silentSince: Date.now() - POLL_MS };
 }
 
-/** The book was restored or replaced. The same ids may mean other games now, so nothing is kept. */
+/** The book was restored or replaced. The same ids may mean other games now, so nothing is kept or sent again. */
 function startOver(): void {
   slip.clear();
-  storedOrders.save([]);
-  storedMultiples.save([]);
+  slipAway.save([]);
+  writes.stop();
+  for (const { key } of writes.log.read()) writes.log.change(key, { canRepeat: false });
   tabStorage.setItem(BOOK_KEY, null);
   void reloadWhenUp();
 }

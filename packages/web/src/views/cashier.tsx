@@ -135,7 +135,7 @@ export function CustomerPaymentsPage({ userId }: { userId: string }) {
   );
 }
 
-async function enter({ form, reason, key }: ActionInput): Promise<Answer<unknown> | string> {
+async function enter({ form, reason }: ActionInput): Promise<Answer<unknown> | string> {
   const amount = parseMoney(formText(form, "amount"));
   if (amount === null) return strings.notMoney(words.columns.amount);
   const name = formText(form, "user").trim();
@@ -146,6 +146,6 @@ async function enter({ form, reason, key }: ActionInput): Promise<Answer<unknown
   const reference = formText(form, "reference").trim();
   const body = { userId: user.value.id, kind, amount, reference, ...(reason && { reason }) };
   if (form.has("lost"))
-    return await commands.call("POST /api/admin/payments/report", { body: { ...body, status: "done" } }, key);
-  return await commands.call("POST /api/admin/payments", { body }, key);
+    return await commands.call("POST /api/admin/payments/report", { body: { ...body, status: "done" } });
+  return await commands.call("POST /api/admin/payments", { body });
 }

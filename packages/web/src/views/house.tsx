@@ -65,9 +65,9 @@ export function HousePage() {
   );
 }
 
-function addMoney({ form, reason, key }: ActionInput) {
+function addMoney({ form, reason }: ActionInput) {
   const amount = parseMoney(formText(form, "amount"));
-  return amount === null ? strings.notMoney(columns.amount) : commands.addBankroll(amount, reason, key);
+  return amount === null ? strings.notMoney(columns.amount) : commands.addBankroll(amount, reason);
 }
 
 function Statement({ house }: { house: number }) {

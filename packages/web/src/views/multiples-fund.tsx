@@ -117,8 +117,8 @@ export function MultiplesFundPage() {
   );
 }
 
-function moveMoney({ form, reason, key }: ActionInput, sign: 1 | -1) {
+function moveMoney({ form, reason }: ActionInput, sign: 1 | -1) {
   const amount = parseMoney(formText(form, "amount"));
   if (amount === null) return strings.notMoney(strings.columns.amount);
-  return commands.call("POST /api/admin/multiples/fund", { body: { amount: sign * amount, reason } }, key);
+  return commands.call("POST /api/admin/multiples/fund", { body: { amount: sign * amount, reason } });
 }

@@ -26,7 +26,7 @@ import { formatTime } from "../text/time.ts";
 /** The first screen of a club that plays for points: a form before the round, a grid during it, and then its winner. */
 export function RoundPage() {
   const asked = new URLSearchParams(router.query.value).get("round");
-  const { sheet, refusal, problem } = useForm(asked);
+  const { sheet, problem } = useForm(asked);
   useTitle(sheet?.round ? roundName(sheet.round) : strings.nav.round);
   if (!sheet) return <Unread problem={problem} />;
   const { round, season, game } = sheet;
@@ -35,10 +35,7 @@ export function RoundPage() {
   return (
     <div class="with-aside round-page">
       <div class="page" data-testid="round">
-        <div class="round-top">
-          {round && <RoundHead sheet={sheet} round={round} />}
-          {refusal}
-        </div>
+        <div class="round-top">{round && <RoundHead sheet={sheet} round={round} />}</div>
         {round ? <Matches key={round.id} sheet={sheet} round={round} /> : <NoRound />}
         {sheet.moved.length > 0 && <Moved {...sheet} />}
         {questions.length > 0 && <Questions {...sheet} questions={questions} />}

@@ -115,10 +115,10 @@ function TeamActions({ team, competitions, onDone }: { team: Team } & Editing) {
         title={words.describeTitle(name)}
         action={strings.save}
         reason="none"
-        send={({ form, key }) => {
+        send={({ form }) => {
           const shortName = formText(form, "shortName").trim();
           const colours = formText(form, "colours").match(/[^\s,]+/g) ?? [];
-          return commands.call("PATCH /api/teams/:id", { params, body: { shortName, colours } }, key);
+          return commands.call("PATCH /api/teams/:id", { params, body: { shortName, colours } });
         }}
         onDone={onDone}
       >
@@ -135,12 +135,11 @@ function TeamActions({ team, competitions, onDone }: { team: Team } & Editing) {
         title={words.joinTitle(name)}
         action={words.join}
         hint={words.joinHint}
-        send={({ form, reason, key }) =>
-          commands.call(
-            "POST /api/teams/:id/join",
-            { params, body: { name: formText(form, "name").trim(), reason } },
-            key,
-          )
+        send={({ form, reason }) =>
+          commands.call("POST /api/teams/:id/join", {
+            params,
+            body: { name: formText(form, "name").trim(), reason },
+          })
         }
         onDone={onDone}
       >
@@ -150,12 +149,11 @@ function TeamActions({ team, competitions, onDone }: { team: Team } & Editing) {
         text={words.part}
         title={words.partTitle(name)}
         action={words.part}
-        send={({ form, reason, key }) =>
-          commands.call(
-            "POST /api/teams/:id/part",
-            { params, body: { ...parts[Number(formText(form, "part"))]?.body, reason } },
-            key,
-          )
+        send={({ form, reason }) =>
+          commands.call("POST /api/teams/:id/part", {
+            params,
+            body: { ...parts[Number(formText(form, "part"))]?.body, reason },
+          })
         }
         onDone={onDone}
       >
@@ -177,11 +175,11 @@ function NameCompetition({ competitions, onDone }: Editing) {
       isMain
       action={strings.save}
       hint={words.nameHint}
-      send={({ form, reason, key }) => {
+      send={({ form, reason }) => {
         const same = competitions.find(({ id }) => String(id) === formText(form, "sameAs"));
         const sport = same?.sport ?? (formText(form, "sport") as Sport);
         const body = { name: formText(form, "name").trim(), sport, ...(same && { sameAs: same.id }), reason };
-        return commands.call("PUT /api/competitions", { body }, key);
+        return commands.call("PUT /api/competitions", { body });
       }}
       onDone={onDone}
     >

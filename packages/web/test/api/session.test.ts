@@ -1,6 +1,6 @@
 import { waitFor } from "@quorumbook/test-support";
 import { describe, expect, test } from "vitest";
-import { Session, userOf } from "../../src/api/session.ts";
+import { type Departure, Session, userOf } from "../../src/api/session.ts";
 
 const encode = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString("base64url");
 const tokenOf = (sub: string, serial = 1, role = "bettor"): string =>
@@ -19,7 +19,9 @@ function sessionOf(answers: (Response | Promise<Response> | Error)[], hint: stri
   const hints = { userId: hint };
   const clock = { now: 0 };
   const renewals = { kept: null as string | null, sent: [] as (string | null)[] };
+  let departures: readonly Departure[] = [];
   const session = new Session({
+    departures: { load: () => departures, save: (saved) => void (departures = saved) },
     fetch: async (path, { headers }) => {
       renewals.sent.push(new Headers(headers).get("renewal-id"));
       paths.push(path);
@@ -206,6 +208,45 @@ describe("a session", () => {
     expect(session.user.value).toBeNull();
     expect(await session.token()).toBeNull();
     expect(hints.userId).toBeNull();
+  });
+
+  test("reports a sign-out everywhere that has failed, and repeats it without unlocking the page", async () => {
+    const ended = new Response(null, { status: 204 });
+    const { session, paths } = sessionOf([
+      answer(tokenOf("7")),
+      refusal(503),
+      answer(tokenOf("7", 2)),
+      ended,
+    ]);
+    await session.login("zoe", "a fine long password");
+    await session.logout({ everywhere: true });
+    expect([session.user.value, session.departure.value]).toEqual([null, { userId: "7", how: "everywhere" }]);
+    expect(await session.repeatLogout()).toBe(true);
+    expect(paths.slice(2)).toEqual(["/api/auth/refresh", "/api/auth/logout-all"]);
+    expect([session.user.value, await session.token()]).toEqual([null, null]);
+  });
+
+  test("renews an expired token to sign out everywhere, but never signs out another user", async () => {
+    const { session, paths } = sessionOf([answer(tokenOf("7")), refusal(401), answer(tokenOf("8"))]);
+    await session.login("zoe", "a fine long password");
+    await session.logout({ everywhere: true });
+    expect(paths.slice(1)).toEqual(["/api/auth/logout-all", "/api/auth/refresh"]);
+    expect(session.departure.value?.how).toBe("everywhere");
+  });
+
+  test("says that it has ended unasked, until the next sign-in", async () => {
+    const { session } = sessionOf([refusal(401), answer(tokenOf("7"))], "7");
+    await session.restore();
+    expect(session.departure.value).toEqual({ userId: "7", how: "ended" });
+    await session.login("zoe", "a fine long password");
+    expect(session.departure.value).toBeUndefined();
+  });
+
+  test("begins at the second press of a registration whose response was lost", async () => {
+    const { session } = sessionOf([new TypeError("cut"), refusal(409), answer(tokenOf("7"))]);
+    expect(await session.register("zoe", "a fine long password")).toMatchObject({ code: "network_failed" });
+    expect(await session.register("zoe", "a fine long password")).toBeNull();
+    expect(session.user.value?.id).toBe("7");
   });
 
   test("does not begin after a refusal, and returns that refusal", async () => {

@@ -372,7 +372,7 @@ describe("a bettor", () => {
     // In the other order, the old page might still get its answer.
     await anna.reload();
     await anna.unroute("**/api/bets");
-    await anna.getByText(/Bet #\d+ placed/).waitFor();
+    await anna.getByTestId("outcome").getByText("This went through.").waitFor();
     await expectBalance(anna, "94.00");
   });
 

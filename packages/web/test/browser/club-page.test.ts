@@ -214,10 +214,9 @@ test("an organiser runs a club from one page", { timeout: 600_000 }, async () =>
     await page.route(/\/api\/(round|fixtures)(\?|$)/, (route) => route.abort());
     await page.route("**/api/fixtures/2/facts", (route) => route.fetch().then(() => route.abort()));
     await press(page, "Save");
-    await rowOf(page, "Burnley").getByText("it will not count twice").waitFor();
+    await page.getByTestId("outcome").getByText("We are still trying.").waitFor();
     await call("POST", "/api/fixtures/2/facts", { facts: { state: "final", score: [0, 4] }, reason: "Late" });
     await page.unroute("**/api/fixtures/2/facts");
-    await press(page, "Save");
     await page.getByText("1 result saved.").waitFor();
     expect(await read(2)).toMatchObject({ facts: { score: [0, 4] }, replacedFacts: { length: 2 } });
     await page.close();

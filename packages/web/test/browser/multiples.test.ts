@@ -96,7 +96,7 @@ test("a system counts its bets, and is placed once although the page is reloaded
   await anna.getByText("No response yet.").waitFor();
   await anna.reload();
   await anna.unroute("**/api/multiples");
-  await anna.getByText("Yankee placed").waitFor();
+  await anna.getByTestId("outcome").getByText("This went through.").waitFor();
   await expectBalance(anna, "89.00");
 });
 

@@ -120,14 +120,17 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
       await begin(LEAGUE.slice(0, 7));
       await ann.unrouteAll();
       await ann.goto("/");
-      await ann.getByRole("alert").getByText("Brentford – West Ham: Too late.").waitFor();
+      await ann
+        .getByTestId("outcome")
+        .filter({ hasText: /Brentford – West Ham.*Too late\./ })
+        .waitFor();
       await textOf("round-status").toBe("10 of 10 saved ");
       await picture("late");
       const { matches } = await suite.callAs("ann")<RoundSheet>("GET", "/api/round");
       assertNo("lost or doubled write", () =>
         expect([matches[0]?.pick, matches[9]?.pick]).toEqual([{ winner: 1 }, { winner: 2 }]),
       );
-      await ann.getByRole("button", { name: "Got it" }).tap();
+      for (let left = 2; left > 0; left--) await ann.getByRole("button", { name: "Dismiss" }).first().tap();
     },
   );
 

@@ -2,6 +2,7 @@ import type { Game, Problem } from "@quorumbook/client";
 import { expect, test } from "vitest";
 import { Quiz, type QuizPorts } from "../../src/quiz/quiz.ts";
 import { readQuestions } from "../../src/quiz/read-questions.ts";
+import { IN_NOTICE } from "../../src/writes/write.ts";
 
 const FAULTS = ["none", "refused", "lost request", "lost response", "reload"] as const;
 const LIST = { text: "One?|A|*B\nToss? [9s]|A|B\nToss?|A|B", seconds: 30 };
@@ -23,15 +24,15 @@ function newRoom() {
       newKey: () => `key ${++counter}`,
       pricingFor: () => ({ margin: ++counter }),
       async createGame(request, key) {
-        if (fault === "lost request") return { type: "undecided", problem };
-        if (fault === "refused" && !opened.has(key)) return { type: "refused", problem };
+        if (fault === "lost request") return { ok: false, problem: IN_NOTICE };
+        if (fault === "refused" && !opened.has(key)) return { ok: false, problem };
         const body = JSON.stringify(request);
         const game = opened.get(key) ?? { id: opened.size + 1, question: request.question, body };
         opened.set(key, game);
         expect(body).toBe(game.body);
         if (fault === "reload") return await new Promise<never>(() => undefined);
-        if (fault === "lost response") return { type: "undecided", problem };
-        return { type: "accepted", value: { id: game.id, status: "open" } as Game, index: 1 };
+        if (fault === "lost response") return { ok: false, problem: IN_NOTICE };
+        return { ok: true, value: { id: game.id, status: "open" } as Game, index: 1 };
       },
       startCountdown: async (_, seconds) => void countdowns.push(seconds),
     });

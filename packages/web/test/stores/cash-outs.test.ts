@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Answer, CashedOut, CashOutQuote } from "@quorumbook/client";
 import { CashOutDesk } from "../../src/stores/cash-outs.ts";
+import { IN_NOTICE } from "../../src/writes/write.ts";
 
 const BET = 5;
 
@@ -31,18 +32,14 @@ function deskOf(
   answers: (Answer<CashedOut> | Promise<Answer<CashedOut>>)[],
   quote: Answer<CashOutQuote> = { ok: true, value: { price: 950, version: 2 }, index: 11 },
 ) {
-  const sent: { price: number; key: string }[] = [];
+  const sent: number[] = [];
   const taken: [CashedOut, number][] = [];
-  let keys = 0;
   const desk = new CashOutDesk({
     quote: async () => quote,
-    sell: async (_bet, price, key) => {
-      sent.push({ price, key });
+    sell: async (_bet, price) => {
+      sent.push(price);
       return answers.shift() ?? refused("unexpected_extra_attempt");
     },
-    wait: async () => undefined,
-    newKey: () => `key-${++keys}`,
-    random: () => 0.5,
   });
   desk.onSold = (value, asOf) => taken.push([value, asOf]);
   return { desk, sent, taken, state: () => desk.states.value.get(BET) };
@@ -53,7 +50,7 @@ test("a bet is sold at the price that was shown", async () => {
   await desk.ask(BET);
   expect(state()).toEqual({ type: "offered", price: 950 });
   await desk.sell(BET);
-  expect(sent).toEqual([{ price: 950, key: "key-1" }]);
+  expect(sent).toEqual([950]);
   expect(taken).toEqual([[sold, 12]]);
   expect(state()).toBeUndefined();
 });
@@ -71,16 +68,13 @@ test("nothing is sold before a price was shown, nor twice by two presses", async
   expect(sent).toHaveLength(1);
 });
 
-test("a new price must be accepted, and is then sent with a new key", async () => {
+test("a new price must be accepted", async () => {
   const { desk, sent, state } = deskOf([refused("price_changed", { currentPrice: 900 }), accepted]);
   await desk.ask(BET);
   await desk.sell(BET);
   expect(state()).toEqual({ type: "moved", from: 950, to: 900 });
   await desk.sell(BET);
-  expect(sent).toEqual([
-    { price: 950, key: "key-1" },
-    { price: 900, key: "key-2" },
-  ]);
+  expect(sent).toEqual([950, 900]);
   expect(state()).toBeUndefined();
 });
 
@@ -90,21 +84,11 @@ test("without a price, the refusal is kept for display", async () => {
   expect(state()).toMatchObject({ type: "refused", problem: { code: "no_cash_out" } });
 });
 
-test("an unknown outcome is resolved with the same key", async () => {
-  const { desk, sent, taken } = deskOf([refused("outcome_unknown"), refused("no_leader"), accepted]);
+test("a sale whose outcome is open is left to its notice", async () => {
+  const { desk, taken, state } = deskOf([{ ok: false, problem: IN_NOTICE }]);
   await desk.ask(BET);
   await desk.sell(BET);
-  expect(sent.map(({ key }) => key)).toEqual(["key-1", "key-1", "key-1"]);
-  expect(taken).toHaveLength(1);
-});
-
-test("an undecided sale keeps its key for the next press", async () => {
-  const { desk, sent, state } = deskOf([refused("outcome_unknown"), refused("unauthenticated"), accepted]);
-  await desk.ask(BET);
-  await desk.sell(BET);
-  expect(state()).toMatchObject({ type: "offered", price: 950, key: "key-1" });
-  await desk.sell(BET);
-  expect(sent.map(({ key }) => key)).toEqual(["key-1", "key-1", "key-1"]);
+  expect([state(), taken]).toEqual([undefined, []]);
 });
 
 test("a late answer for the previous user changes nothing", async () => {
@@ -127,13 +111,10 @@ test("a part is sold at the price of the newest question, and cannot change whil
       new Promise((resolve) =>
         quotes.push(() => resolve({ ok: true, value: { price: stake - 50 }, index: 11 })),
       ),
-    sell(_bet, _price, _key, _waits, stake) {
+    sell(_bet, _price, _waits, stake) {
       sent.push(stake);
       return new Promise<never>(() => undefined);
     },
-    wait: async () => undefined,
-    newKey: () => "key",
-    random: () => 0.5,
   });
   const asked = [desk.ask(BET, 300), desk.ask(BET, 400)];
   for (const answer of quotes.toReversed()) answer();

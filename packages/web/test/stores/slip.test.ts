@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { AcceptPolicy, Bet, Problem } from "@quorumbook/client";
 import { SlipStore, entryId, oddsOnOffer, oddsToAgree } from "../../src/stores/slip.ts";
+import { IN_NOTICE } from "../../src/writes/write.ts";
 
 const ID = entryId({ gameId: 1, outcome: "opt1" });
 
@@ -70,19 +71,16 @@ describe("the slip", () => {
   test("ignores decisions on other orders", () => {
     const slip = picked();
     slip.sent([ID], "key-2");
-    slip.decided("key-1", { type: "refused", problem: refusal("insufficient_balance") });
+    slip.failed("key-1", refusal("insufficient_balance"));
     expect(slip.entries.value[0]?.state.type).toBe("placing");
-    slip.decided("key-2", { type: "refused", problem: refusal("insufficient_balance") });
+    slip.failed("key-2", refusal("insufficient_balance"));
     expect(slip.entries.value[0]?.state.type).toBe("refused");
   });
 
   test("asks for agreement when the server refused the odds", () => {
     const slip = picked();
     slip.sent([ID], "key-1");
-    slip.decided("key-1", {
-      type: "refused",
-      problem: refusal("odds_changed", { currentOdds: 2.04, version: 9 }),
-    });
+    slip.failed("key-1", refusal("odds_changed", { currentOdds: 2.04, version: 9 }));
     const entry = slip.entries.value[0];
     expect(entry && oddsToAgree(entry, 2.1, "exact")).toBe(2.04);
     slip.acceptOdds(ID, 2.04);
@@ -92,21 +90,30 @@ describe("the slip", () => {
   test("does not show the odds of a multiple's refused leg on its other picks", () => {
     const slip = picked();
     slip.sent([ID], "key-1");
-    slip.decided("key-1", {
-      type: "refused",
-      problem: refusal("odds_changed", { currentOdds: 1.6, legs: [] }),
-    });
+    slip.failed("key-1", refusal("odds_changed", { currentOdds: 1.6, legs: [] }));
     expect(oddsToAgree(slip.entries.value[0]!, 2.1, "exact")).toBeNull();
+  });
+
+  test.each([
+    [true, []],
+    [false, ["editing"]],
+  ])("brings a bet back as unknown after a session, until it is known (placed: %s)", (isPlaced, left) => {
+    const [before, slip] = [picked(), new SlipStore()];
+    before.sent([ID], "key-1");
+    slip.restore(before.entries.value, "5");
+    expect([slip.order(ID, "exact"), slip.stakeText.value]).toEqual([null, "5"]);
+    slip.release("key-1", isPlaced);
+    expect(slip.entries.value.map(({ state }) => state.type)).toEqual(left);
   });
 
   test("shows an unknown outcome until the bet arrives or the entry is removed", () => {
     const slip = picked();
     slip.sent([ID], "key-1");
     slip.checking("key-1");
-    slip.decided("key-1", { type: "undecided" });
+    slip.failed("key-1", IN_NOTICE);
     expect(slip.entries.value[0]?.state).toEqual({ type: "unknown", key: "key-1" });
     expect(slip.order(ID, "exact")).toBeNull();
-    slip.decided("key-1", { type: "placed", bet });
+    slip.placed("key-1", bet);
     expect(slip.entries.value[0]?.state).toEqual({ type: "placed", bet });
     slip.remove(ID);
     expect(slip.entries.value).toEqual([]);
@@ -149,7 +156,7 @@ describe("agreement to new odds", () => {
     const slip = picked(2.1);
     slip.sent([ID], "key-1");
     const told = refusal("odds_changed", { currentOdds: 1.98, version: 9 });
-    slip.decided("key-1", { type: "refused", problem: told });
+    slip.failed("key-1", told);
     const asked = slip.entries.value[0];
     expect(asked && oddsToAgree(asked, 2.1, "exact", true)).toBe(1.98);
     slip.acceptOdds(ID, 1.98);

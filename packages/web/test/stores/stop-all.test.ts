@@ -1,6 +1,7 @@
-import { type Answer, type FixtureDetail, type Game, networkProblem } from "@quorumbook/client";
+import { type Answer, type FixtureDetail, type Game } from "@quorumbook/client";
 import { expect, test } from "vitest";
 import { StopAll } from "../../src/stores/stop-all.ts";
+import { IN_NOTICE } from "../../src/writes/write.ts";
 
 /** One match with these markets. While `link.isCut`, a change takes effect but its answer is lost. */
 function bookOf(...games: Partial<Game>[]) {
@@ -15,7 +16,7 @@ function bookOf(...games: Partial<Game>[]) {
       changeFixture: async (_, action, reason) => {
         for (const game of games)
           Object.assign(game, { status: action === "suspend" ? "suspended" : "open", reason });
-        return link.isCut ? { ok: false, problem: networkProblem("cut") } : await ok(match);
+        return link.isCut ? { ok: false, problem: IN_NOTICE } : await ok(match);
       },
       game: () => expect.unreachable(),
       changeStatus: () => expect.unreachable(),

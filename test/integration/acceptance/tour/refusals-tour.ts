@@ -63,6 +63,7 @@ async function betRefusals({ bettor, admin, anyone }: Stop): Promise<void> {
   const key = newKey();
   expectStatus(await bettor.post("/api/deposits", { amount: 1 }, { key }), 201);
   expectRefusal(await bettor.post("/api/deposits", { amount: 2 }, { key }), 409, "idempotency_conflict");
+  expectStatus(await bettor.get(`/api/requests/${key}`), 200);
 
   const limits = { deposit: { day: 1 }, stake: {}, loss: {} };
   expectStatus(await bettor.put("/api/limits", limits, keyed()), 200);

@@ -1,11 +1,13 @@
 import { useSignal } from "@preact/signals";
-import { breakUntil, commands, rules, serverClock } from "../../page/client.ts";
-import { requestedLimits } from "../../input/limits-wanted.ts";
+import { breakUntil, rules, serverClock } from "../../page/client.ts";
 import { formatTime } from "../../text/time.ts";
 import { care } from "../../strings/care.ts";
 import { journeys } from "../../strings/journeys.ts";
-import { problemText, strings } from "../../strings/strings.ts";
+import { strings } from "../../strings/strings.ts";
 import { readLimits } from "../../sync/sync-own.ts";
+import { useSubmit } from "../controls/use-submit.ts";
+import { changeLimits } from "../safer-gambling/change-limits.ts";
+import { doorProblemText } from "../sign-in/problem-text.ts";
 import { ReturnForm } from "../safer-gambling/waiting-choices.tsx";
 import { Dialog } from "../controls/dialog.tsx";
 import { DialogButtons } from "../controls/dialog-buttons.tsx";
@@ -78,23 +80,18 @@ export function BreakForm() {
 
 function Confirmation({ kind, name, until, waitsForReturn, onClose }: Break & { onClose: () => void }) {
   const words = strings.pause;
-  const trouble = useSignal("");
-  const isBusy = useSignal(false);
-  const confirm = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault();
-    isBusy.value = true;
-    const answer = await startBreak(until);
-    await readLimits();
-    isBusy.value = false;
-    trouble.value = answer.ok ? "" : problemText(answer.problem);
-    if (!answer.ok) return;
-    onClose();
-    // The top of the page says what happens now.
-    requestAnimationFrame(() => scrollTo(0, 0));
-  };
+  const title = `${journeys.exclusion[kind]}: ${name}`;
+  const { isBusy, trouble, onSubmit } = useSubmit(
+    () => changeLimits(title, () => ({ excludedUntil: until })).finally(readLimits),
+    () => {
+      onClose();
+      // The top of the page says what happens now.
+      requestAnimationFrame(() => scrollTo(0, 0));
+    },
+  );
   return (
-    <Dialog title={`${journeys.exclusion[kind]}: ${name}`} onClose={onClose}>
-      <form class="form" onSubmit={(event) => void confirm(event)}>
+    <Dialog title={title} onClose={onClose}>
+      <form class="form" onSubmit={onSubmit}>
         <p>
           <strong>{words.ends(formatTime(until))}</strong> {waitsForReturn && care.longBreak} {breakEffect()}
         </p>
@@ -103,18 +100,10 @@ function Confirmation({ kind, name, until, waitsForReturn, onClose }: Break & { 
           <span>{words.understood}</span>
         </label>
         <p class="trouble" role="alert">
-          {trouble.value}
+          {doorProblemText(trouble)}
         </p>
-        <DialogButtons kind="danger" action={words.start} isBusy={isBusy.value} onClose={onClose} />
+        <DialogButtons kind="danger" action={words.start} isBusy={isBusy} onClose={onClose} />
       </form>
     </Dialog>
   );
-}
-
-/** A request replaces all limits, so the amounts go along as they were last asked for. */
-async function startBreak(excludedUntil: string) {
-  const latest = await commands.limits();
-  if (!latest.ok) return latest;
-  const { deposit, stake, loss } = requestedLimits(latest.value);
-  return await commands.setLimits({ deposit, stake, loss, excludedUntil });
 }

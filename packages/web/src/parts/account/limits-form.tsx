@@ -1,7 +1,5 @@
-import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { whenOk } from "../../api/when-ok.ts";
-import type { LimitWindows, Limits, LimitsWanted } from "@quorumbook/client";
+import type { LimitsWanted } from "@quorumbook/client";
 import { commands, limits as known, notices, rules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { requestedLimits, LIMIT_KINDS, LIMIT_WINDOWS, limitsWanted } from "../../input/limits-wanted.ts";
@@ -11,45 +9,46 @@ import { badAmountText, problemText, strings } from "../../strings/strings.ts";
 import { readLimits } from "../../sync/sync-own.ts";
 import { WaitingLimits } from "../safer-gambling/waiting-choices.tsx";
 import { BusyButton } from "../controls/busy-button.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
+import { useSubmit } from "../controls/use-submit.ts";
+import { changeLimits } from "../safer-gambling/change-limits.ts";
+import { doorProblemText } from "../sign-in/problem-text.ts";
 
 /** The form for a bettor's own limits. */
 export function LimitsForm({ onRead }: { onRead: () => void }) {
-  const limits = useSignal<Limits | null>(null);
-  const trouble = useSignal("");
-  const busy = useSignal(false);
   const form = useRef<HTMLFormElement>(null);
-  useEffect(() => {
-    void whenOk(commands.limits(), (value) => {
-      limits.value = value;
-    }).then(onRead);
-    // The offer before the first deposit can set a limit.
-  }, [known.value?.prompt]);
-  const current = limits.value;
-  // After saving, the fields show the stored limits.
-  useEffect(() => form.current?.reset(), [current]);
-  if (!current) return null;
+  // The offer before the first deposit can set a limit.
+  const {
+    value: current,
+    problem,
+    reload,
+  } = useAnswer(() => commands.limits().finally(onRead), [known.value?.prompt]);
+  // The fields show the stored limits. A reading that finds them unchanged leaves what was typed.
+  useEffect(() => form.current?.reset(), [JSON.stringify(current)]);
+  const { isBusy, trouble, onSubmit } = useSubmit(
+    (typed) => {
+      const filled = readForm(typed);
+      if (typeof filled === "string") return filled;
+      return changeLimits(strings.limits.title, (latest) => limitsWanted(filled, current ?? latest, latest));
+    },
+    () => {
+      notices.show("good", strings.limits.saved);
+      reload();
+      void readLimits();
+    },
+  );
+  if (!current)
+    return (
+      problem && (
+        <section class="panel">
+          <h2>{strings.limits.title}</h2>
+          <p class="trouble" role="alert">
+            {problemText(problem)}
+          </p>
+        </section>
+      )
+    );
   const requested = requestedLimits(current);
-
-  const save = async (filled: LimitsWanted): Promise<void> => {
-    const latest = await commands.limits();
-    const answer = latest.ok ? await commands.setLimits(limitsWanted(filled, current, latest.value)) : latest;
-    trouble.value = answer.ok ? "" : problemText(answer.problem);
-    if (!answer.ok) return;
-    limits.value = answer.value;
-    notices.show("good", strings.limits.saved);
-    void readLimits();
-  };
-  const submit = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault();
-    const filled = readForm(new FormData(event.currentTarget as HTMLFormElement));
-    if (!filled) {
-      trouble.value = badAmountText();
-      return;
-    }
-    busy.value = true;
-    await save(filled);
-    busy.value = false;
-  };
 
   return (
     <section class="panel">
@@ -61,15 +60,11 @@ export function LimitsForm({ onRead }: { onRead: () => void }) {
         <p>{strings.limits.stakeMax(formatMoney(current.terms.stakeMax))}</p>
       )}
       {current.pending?.needsConfirmation ? (
-        <WaitingLimits
-          limits={current}
-          from={current.pending.at}
-          onChange={(value) => (limits.value = value)}
-        />
+        <WaitingLimits limits={current} from={current.pending.at} onChange={reload} />
       ) : (
         current.pending && <p>{strings.limits.pending(formatTime(current.pending.at))}</p>
       )}
-      <form ref={form} onSubmit={(event) => void submit(event)}>
+      <form ref={form} onSubmit={onSubmit}>
         <div class="limits">
           {LIMIT_KINDS.map((kind) => (
             <fieldset key={kind} hidden={kind === "deposit" && rules.value?.payments === "none"}>
@@ -94,9 +89,9 @@ export function LimitsForm({ onRead }: { onRead: () => void }) {
           ))}
         </div>
         <p class="trouble" role="alert">
-          {trouble.value}
+          {doorProblemText(trouble)}
         </p>
-        <BusyButton type="submit" class="button" isBusy={busy.value}>
+        <BusyButton type="submit" class="button" isBusy={isBusy}>
           {strings.limits.save}
         </BusyButton>
       </form>
@@ -108,22 +103,17 @@ function textOf(limit: number | undefined): string {
   return limit === undefined ? "" : editableMoney(limit);
 }
 
-/** The limits as filled in, or null if a field holds no amount. */
-function readForm(form: FormData): LimitsWanted | null {
-  const kinds = LIMIT_KINDS.map((kind) => readWindows(form, kind));
-  const [deposit, stake, loss] = kinds;
-  if (!deposit || !stake || !loss) return null;
-  return { deposit, stake, loss };
-}
-
-function readWindows(form: FormData, kind: string): LimitWindows | null {
-  const windows: Partial<Record<(typeof LIMIT_WINDOWS)[number], number>> = {};
-  for (const window of LIMIT_WINDOWS) {
-    const text = formText(form, `${kind}.${window}`).trim();
-    if (text === "") continue;
-    const limit = parseMoney(text);
-    if (limit === null) return null;
-    windows[window] = limit;
-  }
-  return windows;
+/** The limits as filled in, or a sentence that names the first field without an amount. */
+function readForm(form: FormData): LimitsWanted | string {
+  const filled = { deposit: {}, stake: {}, loss: {} };
+  for (const kind of LIMIT_KINDS)
+    for (const window of LIMIT_WINDOWS) {
+      const text = formText(form, `${kind}.${window}`).trim();
+      if (text === "") continue;
+      const limit = parseMoney(text);
+      if (limit === null)
+        return `${strings.limits.kinds[kind]}, ${strings.limits.windows[window]}: ${badAmountText()}`;
+      Object.assign(filled[kind], { [window]: limit });
+    }
+  return filled;
 }

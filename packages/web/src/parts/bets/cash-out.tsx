@@ -1,13 +1,14 @@
 // Sells an open bet back to the house. The button shows the amount, and a second press sells at that amount.
 // In between, a slider chooses a part of the stake.
 import type { Answer, CashOutQuote, Fixture } from "@quorumbook/client";
-import { cashOuts, commands } from "../../page/client.ts";
+import { commands } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { isPool } from "../../betting/strategy.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import { type CashOutDesk, type CashOutState, isUndecided } from "../../stores/cash-outs.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { problemText, strings } from "../../strings/strings.ts";
+import { cashOuts } from "../../sync/sync-cash-outs.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useKeptFocus } from "../controls/use-kept-focus.ts";
@@ -107,13 +108,12 @@ function Step({ desk, id, state }: Pick<CashOutProps, "desk" | "id"> & { state: 
     case "offered":
       return (
         <>
-          {state.problem && <Trouble text={problemText(state.problem)} />}
           {keep}
           <Confirm price={state.price} onPress={() => void desk.sell(id)} />
         </>
       );
     case "selling":
-      return <span role="status">{state.isChecking ? words.checking : words.selling}</span>;
+      return <span role="status">{words.selling}</span>;
     case "moved":
       return (
         <>

@@ -19,7 +19,14 @@ export function DialogButtons(props: {
       >
         {props.action}
       </BusyButton>
-      <button type="button" class="button" onClick={props.onClose}>
+      <button
+        type="button"
+        class="button"
+        onClick={({ currentTarget }) => {
+          currentTarget.closest("dialog")?.dispatchEvent(new Event("cancel"));
+          props.onClose();
+        }}
+      >
         {strings.cancel}
       </button>
     </p>

@@ -1,12 +1,16 @@
 import type { ComponentChildren } from "preact";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
+import { writes } from "../../page/client.ts";
 
 const FOCUSABLE = ":is(a[href], button, input, select, textarea, summary):not(:disabled)";
 
-/** The browser's modal dialog. On closing, the focus returns to where it was. */
+/** The browser's modal dialog. On closing, the focus returns to where it was. Cancel stops the writes that it has begun. */
 export function Dialog(props: { title: string; onClose: () => void; children: ComponentChildren }) {
   const box = useRef<HTMLDialogElement>(null);
   const heading = useId();
+  const scope = useRef({ title: props.title, close: props.onClose }).current;
+  Object.assign(scope, { title: props.title, close: props.onClose });
+  useLayoutEffect(() => writes.enter(scope), []);
   // It opens before the next frame, so that a second press cannot reach the page behind it.
   useLayoutEffect(() => {
     const ancestors = ancestorsOf(document.activeElement);
@@ -15,7 +19,12 @@ export function Dialog(props: { title: string; onClose: () => void; children: Co
     return () => requestAnimationFrame(() => returnFocus(ancestors));
   }, []);
   return (
-    <dialog ref={box} aria-labelledby={heading} onClose={props.onClose}>
+    <dialog
+      ref={box}
+      aria-labelledby={heading}
+      onClose={props.onClose}
+      onCancel={({ target }) => target === box.current && writes.cancel(scope)}
+    >
       <h2 id={heading}>{props.title}</h2>
       {props.children}
     </dialog>

@@ -13,10 +13,10 @@ const { columns, customers: words } = strings;
 
 export function CreditButton({ userId, onChange }: { userId: string; onChange: () => void }) {
   if (!may(ROUTE)) return null;
-  const send = ({ form, reason, key }: ActionInput) => {
+  const send = ({ form, reason }: ActionInput) => {
     const amount = parseMoney(formText(form, "amount"));
     if (amount === null) return strings.notMoney(columns.amount);
-    return commands.call(ROUTE, { params: { id: userId }, body: { amount, reason } }, key);
+    return commands.call(ROUTE, { params: { id: userId }, body: { amount, reason } });
   };
   return (
     <ActionButton
@@ -37,10 +37,10 @@ export function CreditButton({ userId, onChange }: { userId: string; onChange: (
 export function ReverseCreditButton(props: { userId: string; row: Transaction; onChange: () => void }) {
   const { creditId, amount: credited } = props.row;
   if (creditId === undefined || credited < 0 || !may(REVERSE)) return null;
-  const send = ({ form, reason, key }: ActionInput) => {
+  const send = ({ form, reason }: ActionInput) => {
     const amount = parseMoney(formText(form, "amount"));
     if (amount === null) return strings.notMoney(columns.amount);
-    return commands.call(REVERSE, { params: { id: props.userId }, body: { creditId, amount, reason } }, key);
+    return commands.call(REVERSE, { params: { id: props.userId }, body: { creditId, amount, reason } });
   };
   return (
     <ActionButton

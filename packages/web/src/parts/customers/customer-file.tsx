@@ -109,7 +109,7 @@ function Money({ customer, onChange }: { customer: Customer; onChange: () => voi
               action={words.writeOffAmount(formatMoney(-balance))}
               hint={words.writeOffHint}
               isDangerous
-              send={({ reason, key }) => commands.writeOff(userId, reason, key)}
+              send={({ reason }) => commands.writeOff(userId, reason)}
               onDone={({ written }) => {
                 notices.show("good", words.writtenOff(formatMoney(written)));
                 onChange();

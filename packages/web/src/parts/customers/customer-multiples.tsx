@@ -94,12 +94,11 @@ function MultipleStory({ multiple, owner: { revision, onChange } }: { multiple: 
               hint={words.voidMultipleHint(formatMoney(cost))}
               isDangerous
               isPublic
-              send={({ reason, shown, force, key }) =>
-                commands.call(
-                  "POST /api/admin/multiples/:id/void",
-                  { params: { id }, body: { reason, ...shown, ...(force && { force }) } },
-                  key,
-                )
+              send={({ reason, shown, force }) =>
+                commands.call("POST /api/admin/multiples/:id/void", {
+                  params: { id },
+                  body: { reason, ...shown, ...(force && { force }) },
+                })
               }
               onDone={() => {
                 notices.show("good", words.multipleVoided(id));

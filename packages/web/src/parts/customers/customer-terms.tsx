@@ -127,7 +127,7 @@ export function termsIn(form: FormData): StakeTerms | string {
   return { ...(stakeMax !== null && { stakeMax }), ...(shareBp !== null && { shareBp }) };
 }
 
-function sendTerms(userId: string, { form, reason, key }: ActionInput) {
+function sendTerms(userId: string, { form, reason }: ActionInput) {
   const terms = termsIn(form);
-  return typeof terms === "string" ? terms : commands.setCustomerTerms(userId, terms, reason, key);
+  return typeof terms === "string" ? terms : commands.setCustomerTerms(userId, terms, reason);
 }

@@ -24,12 +24,11 @@ export function VoidSaleButton({ of, sold: { id, status, payout, cashOuts }, onD
       hint={words.voidSaleHint(price)}
       isDangerous
       isPublic
-      send={({ reason, shown, force, key }) =>
-        commands.call(
-          `POST /api/admin/${of}/:id/void-sale`,
-          { params: { id }, body: { reason, ...shown, ...(force && { force }) } },
-          key,
-        )
+      send={({ reason, shown, force }) =>
+        commands.call(`POST /api/admin/${of}/:id/void-sale`, {
+          params: { id },
+          body: { reason, ...shown, ...(force && { force }) },
+        })
       }
       onDone={() => {
         notices.show("good", words.saleVoided(price));

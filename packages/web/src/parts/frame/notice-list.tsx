@@ -1,10 +1,15 @@
-import { notices } from "../../page/client.ts";
+import { notices, session } from "../../page/client.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Icon } from "../graphics/icon.tsx";
+import { lazyPage } from "../controls/lazy-page.tsx";
+
+const WriteNotices = lazyPage(async () => (await import("../writes/write-notices.tsx")).WriteNotices, true);
 
 export function NoticeList() {
   return (
     <div class="notices" role="status" aria-live="polite">
+      {/* They load at the sign-in, because they are needed when the network is gone. */}
+      {(session.user.value ?? session.departure.value) && <WriteNotices />}
       {notices.list.value.map((notice) => (
         <div key={notice.id} class={`notice ${notice.tone}`}>
           <span>{notice.text}</span>

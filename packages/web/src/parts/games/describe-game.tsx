@@ -42,12 +42,11 @@ function DescribeDialog({ id, onClose }: { id: number; onClose: () => void }) {
       hint={add ? words.onlyAdding : words.untilFirstBet}
       reason="none"
       disabled={value === undefined}
-      send={({ form, key }) =>
-        commands.call(
-          "POST /api/games/:id/description",
-          { params: { id }, body: { text: formText(form, "description"), add } },
-          key,
-        )
+      send={({ form }) =>
+        commands.call("POST /api/games/:id/description", {
+          params: { id },
+          body: { text: formText(form, "description"), add },
+        })
       }
       onDone={() => descriptionChanges.value++}
       onClose={onClose}

@@ -67,13 +67,13 @@ function Question({ game, action, onClose }: { game: LiveGame; action: Action; o
       route={action === "void" ? "POST /api/games/:id/void" : undefined}
       hint={hasTimes ? words.timesHint : undefined}
       reason={hasTimes || action === "void" ? "required" : "optional"}
-      send={({ form, reason, key }) =>
+      send={({ form, reason }) =>
         hasTimes
-          ? commands.reschedule(
-              game.id,
-              { ...formTime(form, "startsAt"), ...formTime(form, "closesAt"), reason },
-              key,
-            )
+          ? commands.reschedule(game.id, {
+              ...formTime(form, "startsAt"),
+              ...formTime(form, "closesAt"),
+              reason,
+            })
           : commands.changeStatus(game.id, action, reason)
       }
       onDone={(changed) => {

@@ -93,7 +93,7 @@ function RuleFields({
   );
 }
 
-function sendRules({ pricing, confirmResults = "oneSource" }: Rules, { form, reason, key }: ActionInput) {
+function sendRules({ pricing, confirmResults = "oneSource" }: Rules, { form, reason }: ActionInput) {
   const amount = parseMoneyOrZero(formText(form, "welcome"));
   if (amount === null) return strings.notMoney(words.welcome);
   const shareBp = parsePercent(formText(form, "share"));
@@ -110,15 +110,12 @@ function sendRules({ pricing, confirmResults = "oneSource" }: Rules, { form, rea
   const confirmer = formText(form, "confirmResults") as typeof confirmResults;
   // One minor unit is the same as no least stake.
   const { stakeMin = 1, ...others } = wanted;
-  return commands.setRules(
-    {
-      welcome: { amount, stakeFirst: form.has("stakeFirst") },
-      shareBp,
-      saleCutBp,
-      ...(confirmer !== confirmResults && { confirmResults: confirmer }),
-      pricing: { ...others, ...(stakeMin > 1 && { stakeMin }) },
-      reason,
-    },
-    key,
-  );
+  return commands.setRules({
+    welcome: { amount, stakeFirst: form.has("stakeFirst") },
+    shareBp,
+    saleCutBp,
+    ...(confirmer !== confirmResults && { confirmResults: confirmer }),
+    pricing: { ...others, ...(stakeMin > 1 && { stakeMin }) },
+    reason,
+  });
 }

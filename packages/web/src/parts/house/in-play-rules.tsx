@@ -52,8 +52,8 @@ export function InPlayRules() {
   );
 }
 
-function sendLags({ form, reason, key }: ActionInput) {
-  if (!form.has("isOn")) return commands.setRules({ inPlay: null, reason }, key);
+function sendLags({ form, reason }: ActionInput) {
+  if (!form.has("isOn")) return commands.setRules({ inPlay: null, reason });
   const inPlay: { [Name in (typeof NAMES)[number]]?: number } = {};
   for (const name of NAMES) {
     const typed = formText(form, name).trim();
@@ -62,5 +62,5 @@ function sendLags({ form, reason, key }: ActionInput) {
     if (!(seconds >= 0 && seconds <= SECONDS_MAX)) return words.bad(SECONDS_MAX);
     inPlay[name] = Math.round(seconds * 1000);
   }
-  return commands.setRules({ inPlay, reason }, key);
+  return commands.setRules({ inPlay, reason });
 }

@@ -54,8 +54,8 @@ export function RiskRules() {
   );
 }
 
-function sendRisk({ form, reason, key }: ActionInput) {
-  if (!form.has("isOn")) return commands.setRules({ risk: null, reason }, key);
+function sendRisk({ form, reason }: ActionInput) {
+  if (!form.has("isOn")) return commands.setRules({ risk: null, reason });
   const risk: { [Name in (typeof NAMES)[number]]?: number } = {};
   for (const name of NAMES) {
     const typed = formText(form, name).trim();
@@ -64,5 +64,5 @@ function sendRisk({ form, reason, key }: ActionInput) {
     if (amount === null) return strings.notMoney(words.names[name]);
     risk[name] = amount;
   }
-  return commands.setRules({ risk, reason }, key);
+  return commands.setRules({ risk, reason });
 }

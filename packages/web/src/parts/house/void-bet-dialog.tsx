@@ -36,13 +36,14 @@ export function VoidBetDialog({ bet, onEnded, onClose }: VoidBetProps & { onClos
   const [typed, setTyped] = useState("");
   const odds = parseOdds(typed);
   const game = games.find(bet.gameId)?.peek();
-  const send = ({ reason, shown, force, key }: ActionInput) => {
+  const send = ({ reason, shown, force }: ActionInput) => {
     if (typed !== "" && odds === null) return strings.notOdds;
-    return commands.correctBet(
-      bet.id,
-      { reason, ...shown, ...(force && { force }), ...(odds !== null && { odds }) },
-      key,
-    );
+    return commands.correctBet(bet.id, {
+      reason,
+      ...shown,
+      ...(force && { force }),
+      ...(odds !== null && { odds }),
+    });
   };
   return (
     <ActionDialog

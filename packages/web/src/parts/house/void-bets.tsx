@@ -123,7 +123,7 @@ function voidBets(
   markets: readonly Game[],
   period: Period,
   { previewHash }: Partial<VoidedBets>,
-  { reason, shown, force, key }: ActionInput,
+  { reason, shown, force }: ActionInput,
 ): Promise<Answer<VoidedBets>> {
   const request = {
     ...period,
@@ -133,7 +133,7 @@ function voidBets(
     ...(previewHash && { previewHash }),
   };
   const { isMatch, id } = scopeOf(markets);
-  return isMatch ? commands.voidFixtureBets(id, request, key) : commands.voidBets(id, request, key);
+  return isMatch ? commands.voidFixtureBets(id, request) : commands.voidBets(id, request);
 }
 
 function announce(done: VoidedBets): void {

@@ -54,9 +54,9 @@ function WithdrawDialog({ game, onClose }: { game: Game; onClose: () => void }) 
             body: { ...terms, reason: words.withdrawOutcome, force: true },
           }),
   );
-  const withdraw = ({ reason, shown, force, key }: ActionInput) => {
+  const withdraw = ({ reason, shown, force }: ActionInput) => {
     const body = { ...terms, reason, ...shown, ...(force && { force }) };
-    return commands.call("POST /api/games/:id/withdraw", { params: { id }, query: {}, body }, key);
+    return commands.call("POST /api/games/:id/withdraw", { params: { id }, query: {}, body });
   };
   return (
     <ActionDialog

@@ -6,7 +6,7 @@ import type { Sent } from "../controls/use-submit.ts";
 export type Verb = keyof typeof inbox.verbs;
 
 /** @param text the payment's reference, or the reason for failing it */
-export type Decide = (text: string, key: string) => Sent<unknown>;
+export type Decide = (text: string) => Sent<unknown>;
 
 export interface Entry {
   /** An entry gets a new key when its content changes, so that neither figures nor a tick of the old one stay. */

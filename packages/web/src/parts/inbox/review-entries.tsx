@@ -33,12 +33,11 @@ export function failedDepositEntry(payment: Payment): Entry {
       action={words.deposit[choice]}
       route="POST /api/admin/payments/:id/decide-failure"
       hint={words.deposit[`${choice}Hint`]}
-      send={({ reason, key }) =>
-        commands.call(
-          "POST /api/admin/payments/:id/decide-failure",
-          { params: { id }, body: { takeBack: choice === "takeBack", reason } },
-          key,
-        )
+      send={({ reason }) =>
+        commands.call("POST /api/admin/payments/:id/decide-failure", {
+          params: { id },
+          body: { takeBack: choice === "takeBack", reason },
+        })
       }
       onDone={() => void readInbox()}
     />

@@ -22,7 +22,7 @@ export function AdoptRules({ isMain, onDone }: { readonly isMain: boolean; reado
       isWide
       isMain={isMain}
       disabled={chosen.length === 0}
-      send={({ key }) => commands.setRules(adoptionOf(chosen), key)}
+      send={() => commands.setRules(adoptionOf(chosen))}
       onDone={(changed) => {
         rules.value = changed;
         onDone();

@@ -98,7 +98,7 @@ export function MatchActions(props: {
           hint={words.callOffHint}
           reason="none"
           isDangerous
-          send={({ key }) => commands.recordFacts(id, { state: "abandoned" }, {}, key)}
+          send={() => commands.recordFacts(id, { state: "abandoned" }, {})}
           onDone={readAgain}
           onClose={close}
         />
@@ -118,10 +118,10 @@ export function MatchActions(props: {
 
 async function move(
   { id, ref, name, competition, participants }: Fixture,
-  { form, key }: ActionInput,
+  { form }: ActionInput,
 ): Promise<Answer<unknown> | string> {
   const { startsAt } = formTime(form, "startsAt");
-  if (startsAt === undefined) return await commands.recordFacts(id, { state: "postponed" }, {}, key);
+  if (startsAt === undefined) return await commands.recordFacts(id, { state: "postponed" }, {});
   if (Date.parse(startsAt) <= serverClock.now.peek()) return organiser.question.past;
   const answer = await commands.importFixtures([{ ref, name, competition, participants, startsAt }]);
   const item = answer.ok ? answer.value.items[0] : undefined;

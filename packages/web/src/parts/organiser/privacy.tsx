@@ -11,7 +11,7 @@ export function Privacy() {
   const isPrivate = rules.value?.membersOnly === true;
   const words = organiser.privacy[isPrivate ? "on" : "off"];
   const { isBusy, trouble, onSubmit } = useGuardedSubmit(
-    (_, key) => commands.setRules({ membersOnly: !isPrivate, reason: words.change }, key),
+    () => commands.setRules({ membersOnly: !isPrivate, reason: words.change }),
     (changed) => (rules.value = changed),
   );
   return (

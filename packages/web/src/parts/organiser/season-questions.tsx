@@ -8,7 +8,7 @@ import { Waiting } from "../staff/waiting.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
 import { QuestionDialog } from "./question-dialog.tsx";
-import { prepareSettling, settle } from "./settle.ts";
+import { settle } from "./settle.ts";
 
 const words = organiser.question;
 /** The page's idea of the server's time may be ahead by so much. */
@@ -84,7 +84,7 @@ function Question({ question, onChange }: { question: Fixture; onChange: () => v
           hint={words.withdrawHint}
           reason="none"
           isDangerous
-          send={({ key }) => commands.recordFacts(id, { state: "abandoned" }, {}, key)}
+          send={() => commands.recordFacts(id, { state: "abandoned" }, {})}
           onDone={() => {
             notices.show("good", words.withdrawn);
             onChange();
@@ -104,7 +104,7 @@ export function AnswerButton({ question, onChange }: { question: Fixture; onChan
       action={text}
       route="POST /api/fixtures/:id/facts"
       reason="none"
-      send={({ form, key }) => answer(question, Number(form.get("winner")), key)}
+      send={({ form }) => answer(question, Number(form.get("winner")))}
       onDone={() => {
         notices.show("good", words.answered);
         onChange();
@@ -129,7 +129,6 @@ export function AnswerButton({ question, onChange }: { question: Fixture; onChan
 async function answer(
   { id, ref, name, competition, participants, startsAt, state }: Fixture,
   winner: number,
-  key: string,
 ) {
   const now = serverClock.now.peek() - SKEW_MS;
   if (state !== "final" && Date.parse(startsAt) > now) {
@@ -139,6 +138,5 @@ async function answer(
     if (!ended.ok) return ended;
   }
   const reason = state === "final" ? organiser.matches.corrected : undefined;
-  const prepared = await prepareSettling(id, { order: [[winner]] }, key, reason);
-  return prepared.ok ? await settle(id, prepared.value) : prepared;
+  return await settle(id, { order: [[winner]] }, reason);
 }

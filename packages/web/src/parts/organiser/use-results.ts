@@ -1,5 +1,5 @@
 // The results that the organiser has typed, until the book has them.
-import { type Facts, type Fixture, leavesOutcomeOpen, newKey, type Problem } from "@quorumbook/client";
+import type { Facts, Fixture, Problem } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
 import { fixtures, notices, serverClock, tabStorage } from "../../page/client.ts";
 import { factsOf, saysSame, type TypedResult } from "../../club/typed-result.ts";
@@ -8,7 +8,7 @@ import { isPointsOnly, isRoundFirst } from "../../page/has-rounds.ts";
 import { hasResult } from "../desk/match-state.tsx";
 import { announceFiled, isFiled } from "../staff/requests.ts";
 import { recordStart } from "../live-desk/real-start.tsx";
-import { prepareSettling, settle, type Settling } from "./settle.ts";
+import { settle } from "./settle.ts";
 
 const words = organiser.results;
 
@@ -19,8 +19,6 @@ export interface Draft {
   readonly facts?: Facts;
   /** Why the last Save left the row unsaved. */
   readonly trouble?: Problem | string;
-  /** An attempt whose response was lost. */
-  readonly inDoubt?: Settling;
 }
 
 /** What this tab keeps of a draft across a reload. */
@@ -37,7 +35,7 @@ function basisOf({ name, startsAt, facts }: Fixture): string {
   return JSON.stringify([name, startsAt, facts]);
 }
 
-type Outcome = "saved" | "filed" | Pick<Draft, "trouble" | "inDoubt">;
+type Outcome = "saved" | "filed" | Pick<Draft, "trouble">;
 
 export function current(match: Fixture): Fixture {
   return fixtures.find(match.id) ?? match;
@@ -89,8 +87,8 @@ export function useResults(onSaved: (matches: readonly Fixture[]) => void) {
     const rows = chosen.map(({ trouble: _earlier, ...draft }) => ({ ...draft, match: current(draft.match) }));
     const done = { saved: [] as Fixture[], filed: [] as Fixture[] };
     // In turn, because each result changes what the next one does to an accumulator.
-    for (const { inDoubt, ...row } of rows) {
-      const outcome = await saveRow(row, inDoubt);
+    for (const row of rows) {
+      const outcome = await saveRow(row);
       if (typeof outcome === "string") done[outcome].push(row.match);
       put(row.match.id, typeof outcome === "string" ? undefined : { ...row, ...outcome });
     }
@@ -102,33 +100,22 @@ export function useResults(onSaved: (matches: readonly Fixture[]) => void) {
   return { drafts, isBusy, put, save };
 }
 
-async function saveRow(row: Draft, inDoubt: Settling | undefined): Promise<Outcome> {
-  const settling = inDoubt ?? (await prepareRow(row));
-  if (!("key" in settling)) return settling;
-  const answer = await settle(row.match.id, settling);
+async function saveRow({ match, typed, facts }: Draft): Promise<Outcome> {
+  const result = facts ?? factsOf(match, typed, !isPointsOnly.value);
+  if (typeof result === "string") return { trouble: words.incomplete[result] };
+  if (needsStart(match)) {
+    const start = Date.parse(typed.startsAt);
+    if (!(start <= serverClock.now.peek())) return { trouble: words.incomplete.startsAt };
+    const started = await recordStart(match.id, { startsAt: new Date(start).toISOString() });
+    if (!started.ok) return { trouble: isFiled(started.problem) ? words.startFiled : started.problem };
+  }
+  const reason = hasResult(match) ? organiser.matches.corrected : undefined;
+  const answer = await settle(match.id, result, reason);
   if (typeof answer === "string") return { trouble: answer };
   if (answer.ok) {
     fixtures.put(answer.value.fixture, answer.index);
     return "saved";
   }
   const { problem } = answer;
-  if (isFiled(problem)) return "filed";
-  // Only the book's own decision ends the doubt about an earlier attempt.
-  if (leavesOutcomeOpen(problem) || (inDoubt && problem.commandIndex === undefined))
-    return { trouble: leavesOutcomeOpen(problem) ? words.inDoubt : problem, inDoubt: settling };
-  return { trouble: words.refusals.get(problem.code) ?? problem };
-}
-
-async function prepareRow({ match, typed, facts }: Draft): Promise<Settling | { trouble: Problem | string }> {
-  const result = facts ?? factsOf(match, typed, !isPointsOnly.value);
-  if (typeof result === "string") return { trouble: words.incomplete[result] };
-  if (needsStart(match)) {
-    const start = Date.parse(typed.startsAt);
-    if (!(start <= serverClock.now.peek())) return { trouble: words.incomplete.startsAt };
-    const started = await recordStart(match.id, { startsAt: new Date(start).toISOString() }, newKey());
-    if (!started.ok) return { trouble: isFiled(started.problem) ? words.startFiled : started.problem };
-  }
-  const reason = hasResult(match) ? organiser.matches.corrected : undefined;
-  const prepared = await prepareSettling(match.id, result, newKey(), reason);
-  return prepared.ok ? prepared.value : { trouble: prepared.problem };
+  return isFiled(problem) ? "filed" : { trouble: words.refusals.get(problem.code) ?? problem };
 }

@@ -29,9 +29,9 @@ export function MissingResults() {
 
 function ProposalForm({ fixture, proposals, onSent }: Overdue & { onSent: () => void }) {
   const { isBusy, trouble, onSubmit } = useSubmit(
-    async (form, key) => {
+    async (form) => {
       const request = { params: { id: fixture.id }, body: { facts: factsIn(form) } };
-      const answer = await commands.call("PUT /api/fixtures/:id/proposal", request, key);
+      const answer = await commands.call("PUT /api/fixtures/:id/proposal", request);
       return !answer.ok && answer.problem.code === "result_not_overdue" ? words.tooLate : answer;
     },
     () => {

@@ -75,12 +75,8 @@ export function AfterRestore({ restore, hold }: RouteAnswer<"GET /api/admin/rest
               route="POST /api/admin/payments/reconcile"
               hint={words.acceptHint}
               isDangerous
-              send={({ reason, key }) =>
-                commands.call(
-                  "POST /api/admin/payments/reconcile",
-                  { query: {}, body: { accept: reason } },
-                  key,
-                )
+              send={({ reason }) =>
+                commands.call("POST /api/admin/payments/reconcile", { query: {}, body: { accept: reason } })
               }
               onDone={onDone}
             />

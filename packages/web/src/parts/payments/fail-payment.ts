@@ -8,9 +8,8 @@ import { commands } from "../../page/client.ts";
 export function failPayment(
   { id, kind, state }: Payment,
   fields: { readonly reason: string; readonly despiteClaim?: boolean },
-  key: string,
 ) {
   const isUnpaid = kind === "withdrawal" && state === "requested";
   const body = { ...fields, ...(isUnpaid && { onlyIfRequested: true }) };
-  return commands.call("POST /api/admin/payments/:id/fail", { params: { id }, body }, key);
+  return commands.call("POST /api/admin/payments/:id/fail", { params: { id }, body });
 }

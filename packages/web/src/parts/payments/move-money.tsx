@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { Payment } from "@quorumbook/client";
-import { breakUntil, limits, moveMoney, notices, paymentChanges } from "../../page/client.ts";
+import { account, breakUntil, commands, limits, NO_KEY, notices, paymentChanges } from "../../page/client.ts";
 import { formatMoney, parseMoney } from "../../text/money.ts";
 import { money } from "../../strings/money.ts";
 import { badAmountText, problemText, strings } from "../../strings/strings.ts";
@@ -27,12 +27,13 @@ export function MoveMoney() {
     isOffering.value = limits.value?.prompt === "firstLimit";
     if (isOffering.value) return;
     busy.value = true;
-    const moved = await moveMoney("deposit", amount);
+    const moved = await commands.deposit(amount, NO_KEY);
     busy.value = false;
-    trouble.value = "code" in moved ? problemText(moved) : "";
-    if ("code" in moved) return;
+    trouble.value = moved.ok ? "" : problemText(moved.problem);
+    if (!moved.ok) return;
+    account.apply(moved.value);
     text.value = "";
-    if (moved.payment !== undefined) return followRequest(moved.payment);
+    if (moved.value.payment !== undefined) return followRequest(moved.value.payment);
     notices.show("good", strings.account.deposited(formatMoney(amount)));
   };
 

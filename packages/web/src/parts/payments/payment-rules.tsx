@@ -99,7 +99,7 @@ export function PaymentRules() {
   );
 }
 
-async function sendRules(before: Rules, { form, reason, key }: ActionInput) {
+async function sendRules(before: Rules, { form, reason }: ActionInput) {
   const typed = formText(form, "allowance").trim();
   const [amount, everyDays] = [parseMoney(typed), Number(formText(form, "days"))];
   if (typed !== "" && amount === null) return strings.notMoney(words.allowance);
@@ -129,10 +129,10 @@ async function sendRules(before: Rules, { form, reason, key }: ActionInput) {
     ...(JSON.stringify(allowance) !== JSON.stringify(before.allowance ?? null) && { allowance }),
   };
   if (table !== (before.table ?? false)) {
-    const problem = await switchTable(table, reason, `${key}-table`);
+    const problem = await switchTable(table, reason);
     if (problem !== undefined) return problem;
   }
-  return await commands.setRules({ ...guarded, verifiedOnly: form.has("verifiedOnly"), reason }, key);
+  return await commands.setRules({ ...guarded, verifiedOnly: form.has("verifiedOnly"), reason });
 }
 
 function profitLimitsIn(form: FormData) {
@@ -146,8 +146,8 @@ function profitLimitsIn(form: FormData) {
  * The table needs the names that auth-server gives while its site has `showNames`. The two change together, and do not
  * wait with the other rules for a second admin.
  */
-async function switchTable(table: boolean, reason: string, key: string) {
-  const changed = await commands.setRules({ table, reason }, key);
+async function switchTable(table: boolean, reason: string) {
+  const changed = await commands.setRules({ table, reason });
   if (!changed.ok) return changed;
   const shown = await commands.doors.changeSite({ showNames: table });
   if (!shown.ok) return shown;

@@ -24,9 +24,7 @@ export function Verified({
         <ActionButton
           title={action}
           action={action}
-          send={({ reason, key }) =>
-            commands.setCustomerTerms(userId, { verified: !isVerified }, reason, key)
-          }
+          send={({ reason }) => commands.setCustomerTerms(userId, { verified: !isVerified }, reason)}
           onDone={onChange}
         />
       </May>

@@ -1,10 +1,11 @@
-import type { Answer } from "@quorumbook/client";
+import type { Answer, MoneyMoved } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, moveMoney, notices, paymentChanges, rules } from "../../page/client.ts";
+import { account, commands, NO_KEY, notices, paymentChanges, rules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { money } from "../../strings/money.ts";
 import { badAmountText, problemText, strings } from "../../strings/strings.ts";
 import { formatMoney, parseMoney } from "../../text/money.ts";
+import { IN_NOTICE } from "../../writes/write.ts";
 import { DialogButtons } from "../controls/dialog-buttons.tsx";
 import { Dialog } from "../controls/dialog.tsx";
 import { Field } from "../controls/field.tsx";
@@ -72,20 +73,22 @@ async function withdraw(form: FormData): Promise<Answer<unknown> | string> {
   if (typeof saved === "string" || !saved.ok) return saved;
   // The free part goes first, because a withdrawal under review uses up what is free.
   const first = Math.min(amount, Number(form.get("first") ?? amount));
-  const refusal = await request(first);
-  if (refusal !== undefined) return refusal;
-  const ofRest = first < amount ? await request(amount - first) : undefined;
+  const answer = await request(first);
+  if (!answer.ok || first === amount) return answer;
+  const ofRest = await request(amount - first);
   // The dialog closes all the same, or another press would ask for the first part again.
-  if (ofRest !== undefined) notices.show("bad", `${words.restFailed(formatMoney(amount - first))} ${ofRest}`);
-  return { ok: true, value: null, index: 0 };
+  if (!ofRest.ok && ofRest.problem !== IN_NOTICE)
+    notices.show("bad", `${words.restFailed(formatMoney(amount - first))} ${problemText(ofRest.problem)}`);
+  return answer;
 }
 
-/** @returns why it has failed, if it has */
-async function request(amount: number): Promise<string | undefined> {
-  const moved = await moveMoney("withdraw", amount);
-  if ("code" in moved) return problemText(moved);
+async function request(amount: number): Promise<Answer<MoneyMoved>> {
+  const answer = await commands.withdraw(amount, NO_KEY);
+  if (!answer.ok) return answer;
+  account.apply(answer.value);
   paymentChanges.value++;
-  if (moved.payment === undefined) notices.show("good", strings.account.withdrawn(formatMoney(amount)));
+  if (answer.value.payment === undefined)
+    notices.show("good", strings.account.withdrawn(formatMoney(amount)));
   else notices.show("plain", money.payments.withdrawalWaits(formatMoney(amount)));
-  return undefined;
+  return answer;
 }

@@ -34,12 +34,11 @@ export function Breaks({ userId, breaks, onDone }: Props & { readonly breaks: re
             action={words.lift}
             hint={words.liftHint}
             isDangerous
-            send={({ form, reason, key }) =>
-              commands.call(
-                "POST /api/admin/users/:id/lift-break",
-                { params: { id }, body: { by, until, ...formTime(form, "keepUntil"), reason } },
-                key,
-              )
+            send={({ form, reason }) =>
+              commands.call("POST /api/admin/users/:id/lift-break", {
+                params: { id },
+                body: { by, until, ...formTime(form, "keepUntil"), reason },
+              })
             }
             onDone={onDone}
           >
@@ -59,13 +58,12 @@ export function SetBreakButton({ userId: id, onDone }: Props) {
         action={words.setBreak}
         hint={words.setHint}
         isDangerous
-        send={({ form, reason, key }) => {
+        send={({ form, reason }) => {
           const { until = "" } = formTime(form, "until");
-          return commands.call(
-            "POST /api/admin/users/:id/break",
-            { params: { id }, body: { until, reason } },
-            key,
-          );
+          return commands.call("POST /api/admin/users/:id/break", {
+            params: { id },
+            body: { until, reason },
+          });
         }}
         onDone={onDone}
       >

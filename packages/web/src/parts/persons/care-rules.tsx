@@ -22,11 +22,11 @@ export function CareRules() {
           <ActionButton
             title={words.change}
             action={strings.save}
-            send={({ form, reason, key }) =>
-              commands.setRules(
-                { ...Object.fromEntries(NAMES.map((name) => [name, form.has(name)])), reason },
-                key,
-              )
+            send={({ form, reason }) =>
+              commands.setRules({
+                ...Object.fromEntries(NAMES.map((name) => [name, form.has(name)])),
+                reason,
+              })
             }
             onDone={(changed) => (rules.value = changed)}
           >

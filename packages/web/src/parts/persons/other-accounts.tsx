@@ -42,12 +42,8 @@ export function OtherAccounts({
               title={words.linkAccounts}
               action={words.link}
               hint={words.linkHint}
-              send={({ reason, key }) =>
-                commands.call(
-                  "POST /api/admin/users/:id/link",
-                  { params: { id }, body: { otherId, reason } },
-                  key,
-                )
+              send={({ reason }) =>
+                commands.call("POST /api/admin/users/:id/link", { params: { id }, body: { otherId, reason } })
               }
               onDone={onDone}
             />
@@ -66,13 +62,12 @@ export function PartButton({ userId: id, accounts, onDone }: Props) {
         action={words.part}
         hint={words.partHint}
         isDangerous
-        send={({ form, reason, key }) => {
+        send={({ form, reason }) => {
           const together = accounts.filter((each) => form.has(`with-${each}`));
-          return commands.call(
-            "POST /api/admin/users/:id/unlink",
-            { params: { id }, body: { together, reason } },
-            key,
-          );
+          return commands.call("POST /api/admin/users/:id/unlink", {
+            params: { id },
+            body: { together, reason },
+          });
         }}
         onDone={onDone}
       >

@@ -1,43 +1,46 @@
-// Gives the signed-in member an outbox with the browser's storage and network. It goes on sending on every page.
-import { computed, effect, signal, untracked } from "@preact/signals";
-import { type Fixture, newKey } from "@quorumbook/client";
-import { withLock } from "../../api/lock.ts";
-import { browserStorage, commands, http, session, untilConnected } from "../../page/client.ts";
-import { type Change, PickOutbox, type Tap } from "../../stores/pick-outbox.ts";
+// The member's picks and jokers, until a reading of the round shows them.
+import { computed, signal } from "@preact/signals";
+import type { RoundMatch } from "@quorumbook/client";
+import { pickSign } from "../../club/picks.ts";
+import { type Change, pickText, requestOf, type Tap, tapOf } from "../../club/taps.ts";
+import { ownWrites, session, writes } from "../../page/client.ts";
+import { words } from "../../strings/round.ts";
+import { isUnderWay, type Write } from "../../writes/write.ts";
 
-const STORED_AS = "quorumbook.taps";
-const SEND_AGAIN_MS = 3_000;
+const underWay = computed(() => ownWrites.value.filter((write) => write.basis && isUnderWay(write)));
+export const unsaved = computed(() => underWay.value.map(tapOf));
+export const isStuck = computed(() => underWay.value.some(({ state }) => state === "retrying"));
+/** Counts what has ended without this tab's success: in another tab, or by a refusal. */
+export const otherEnds = signal(0);
+/** The match with the joker that the member sees, by the id of its round. */
+export const shownJokers = new Map<string, string>();
 
-const userId = computed(() => session.user.value?.id);
+const saved = signal<readonly { readonly write: Write; readonly index: number }[]>([]);
 
-export const outbox = computed(() => {
-  const owner = userId.value;
-  return new PickOutbox({
-    // In a restored book the same ids may mean other matches.
-    storage: browserStorage.list<Tap>(`${STORED_AS}.${http.history.bookId}.${owner}`),
-    send,
-    exclusively: (work) => withLock(STORED_AS, work),
-    pause: () => untilConnected(SEND_AGAIN_MS),
-    isSignedIn: () => owner !== undefined && userId.peek() === owner,
-  });
+addEventListener("storage", ({ key, oldValue }) => {
+  if (key === "quorumbook.writes" && oldValue?.includes('"basis"')) otherEnds.value++;
+});
+writes.ended.subscribe((end) => {
+  if (!end?.write.basis) return;
+  if (end.write.state !== "done") otherEnds.value = otherEnds.peek() + 1;
+  else saved.value = [...saved.peek().filter(({ write }) => write.subject !== end.write.subject), end];
 });
 
-/** Counts what other tabs have done to the outbox. */
-export const tapsElsewhere = signal(0);
-
-addEventListener("storage", ({ key }) => key?.startsWith(STORED_AS) && tapsElsewhere.value++);
-effect(() => {
-  const [own] = [outbox.value, tapsElsewhere.value];
-  untracked(() => void own.resume());
-});
-
-export function save({ id, name }: Fixture, change: Change): void {
-  void outbox.peek().add({ ...change, key: newKey(), fixtureId: id, match: name });
+/** The taps that an answer from this log index does not show yet, oldest first. */
+export function tapsSince(index: number): Tap[] {
+  const newer = saved.value.filter((end) => end.index > index && end.write.userId === session.user.value?.id);
+  return [...newer.map(({ write }) => tapOf(write)), ...unsaved.value];
 }
 
-function send(tap: Tap) {
-  const params = { id: tap.fixtureId };
-  return "pick" in tap
-    ? commands.call("POST /api/fixtures/:id/pick", { params, body: tap.pick }, tap.key)
-    : commands.call("POST /api/fixtures/:id/joker", { params, body: { joker: tap.joker } }, tap.key);
+export function save({ fixture, pick }: RoundMatch, change: Change): void {
+  const request = requestOf({ ...change, fixtureId: fixture.id });
+  const seen = "pick" in change ? pickText(pick) : (shownJokers.get(change.roundId) ?? "");
+  // The tap that this one replaces may never have arrived.
+  const before = underWay.peek().find(({ subject }) => subject === request.subject)?.basis ?? [];
+  const what = "pick" in change ? pickSign(change.pick, fixture) : words.joker;
+  writes.send({
+    ...request,
+    name: `${fixture.name} ${what && `(${what})`}`,
+    basis: [...new Set([...before, seen])],
+  });
 }

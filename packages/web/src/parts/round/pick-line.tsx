@@ -11,7 +11,7 @@ import { isRoundFirst } from "../../page/has-rounds.ts";
 import { listMembers } from "../club/member-name.ts";
 import { Clock, Score, Team } from "../day/match-parts.tsx";
 import { Icon } from "../graphics/icon.tsx";
-import { outbox, save } from "./outbox.ts";
+import { save, unsaved } from "./outbox.ts";
 import { PickMark } from "./pick-mark.tsx";
 import { ScoreFields } from "./score-fields.tsx";
 import { usePickedMarket } from "./use-picked-market.ts";
@@ -28,7 +28,7 @@ export function PickLine({
 }: OfMatch & { game?: PointsGame | null; jokerOf?: string | undefined }) {
   const { fixture, joker } = match;
   const isOpen = takesPicks(match);
-  const isUnsaved = outbox.value.unsaved.value.some((tap) => tap.fixtureId === fixture.id && !tap.refusal);
+  const isUnsaved = unsaved.value.some((tap) => tap.fixtureId === fixture.id);
   // To add a half-time score, or the side that the score had sent through already, is no correction for a member.
   const corrected = fixture.replacedFacts?.findLast(
     ({ facts }) =>
@@ -48,7 +48,7 @@ export function PickLine({
           aria-label={`${words.joker}: ${fixture.name}`}
           aria-pressed={joker}
           disabled={jokerOf === undefined}
-          onClick={() => jokerOf && save(fixture, { joker: !joker, roundId: jokerOf })}
+          onClick={() => jokerOf && save(match, { joker: !joker, roundId: jokerOf })}
         >
           <Icon name="star" />
         </button>
@@ -114,7 +114,7 @@ function ResultButtons({ match }: OfMatch) {
           type="button"
           class="pick-button"
           aria-pressed={pick?.winner === winner}
-          onClick={() => save(fixture, { pick: changedPick(match, { winner }) })}
+          onClick={() => save(match, { pick: changedPick(match, { winner }) })}
         >
           <b>{pickSign({ winner }, fixture)}</b>{" "}
           <span class="visually-hidden">
@@ -130,14 +130,15 @@ function ResultButtons({ match }: OfMatch) {
   );
 }
 
-function AnswerList({ match: { fixture, options, pick } }: OfMatch) {
+function AnswerList({ match }: OfMatch) {
+  const { fixture, options, pick } = match;
   return (
     <select
       class={pick?.winner === undefined ? "pick-fields" : "pick-fields picked"}
       aria-label={fixture.name}
       value={pick?.winner ?? ""}
       onChange={({ currentTarget: { value } }) =>
-        save(fixture, { pick: value ? { winner: Number(value) } : {} })
+        save(match, { pick: value ? { winner: Number(value) } : {} })
       }
     >
       <option value="">{words.noPick}</option>
@@ -170,7 +171,7 @@ function Through({ match, points }: OfMatch & { points: number | undefined }) {
           class="pick-button cut"
           aria-pressed={pick?.through === through}
           disabled={!takesPicks(match)}
-          onClick={() => save(fixture, { pick: { ...pick, through } })}
+          onClick={() => save(match, { pick: { ...pick, through } })}
         >
           {result?.through === through && "✓ "}
           {shortNameOf(fixture, through - 1)}

@@ -9,7 +9,7 @@ import { words } from "../../strings/round.ts";
 import { MemberLink, roundName, Unread } from "../club/club-parts.tsx";
 import { readRows } from "../club/read-tables.ts";
 import { useAnswer } from "../controls/use-answer.ts";
-import { outbox } from "./outbox.ts";
+import { isStuck, unsaved } from "./outbox.ts";
 import { PickLine } from "./pick-line.tsx";
 import { PickMark } from "./pick-mark.tsx";
 import { useForm } from "./use-form.tsx";
@@ -19,16 +19,14 @@ const ROWS_FIRST = 50;
 
 /** The member's pick on one match or question, and everybody's once it has begun. */
 export function PicksOnMatch({ fixtureId }: { fixtureId: number }) {
-  const { sheet, refusal, problem } = useForm(fixtureId);
+  const { sheet, problem } = useForm(fixtureId);
   if (!sheet) return <Unread problem={problem} />;
   const { matches, moved, questions, season, canMoveJoker } = sheet;
   const match = [...matches, ...moved, ...questions].find(({ fixture }) => fixture.id === fixtureId);
   if (!match?.asks) return null;
   const round = matches.includes(match) ? sheet.round : null;
-  const { isStuck, unsaved } = outbox.value;
   return (
     <>
-      {refusal}
       <section class="card matches own-pick" data-testid="own-pick">
         <header class="spread">
           <h2>{words.yourPick}</h2>
@@ -38,7 +36,7 @@ export function PicksOnMatch({ fixtureId }: { fixtureId: number }) {
           <PickLine match={match} game={sheet.game} jokerOf={canMoveJoker ? round?.id : undefined} />
         </ul>
       </section>
-      {isStuck.value && unsaved.value.length > 0 && (
+      {isStuck.value && (
         <p class="note warn" role="status">
           {words.stuck(unsaved.value.length)}
         </p>

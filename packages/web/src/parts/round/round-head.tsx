@@ -5,13 +5,13 @@ import { club } from "../../strings/club.ts";
 import { words } from "../../strings/round.ts";
 import { roundName } from "../club/club-parts.tsx";
 import { Icon } from "../graphics/icon.tsx";
-import { outbox } from "./outbox.ts";
+import { isStuck, unsaved } from "./outbox.ts";
 import { RoundBand, type Step } from "./round-band.tsx";
 
 /** Says what is saved and what is missing. A pick counts as saved only when the book has confirmed it. */
 export function RoundHead({ sheet, round }: { sheet: RoundSheet; round: PointsRound }) {
   const { matches, previous, next, game, canMoveJoker } = sheet;
-  const waiting = outbox.value.unsaved.value.filter(({ refusal }) => !refusal);
+  const waiting = unsaved.value;
   const stepOf = (match: RoundMatch): Step => {
     if (waiting.some((tap) => "pick" in tap && tap.fixtureId === match.fixture.id)) return "waiting";
     return isPicked(match) ? "done" : takesPicks(match) ? "missing" : "missed";
@@ -20,7 +20,6 @@ export function RoundHead({ sheet, round }: { sheet: RoundSheet; round: PointsRo
   const count = (wanted: Step): number => steps.filter((step) => step === wanted).length;
   const hasJokerLeft =
     game?.joker && canMoveJoker && matches.some(takesPicks) && !matches.some(({ joker }) => joker);
-  const isStuck = waiting.length > 0 && outbox.value.isStuck.value;
   const { missingElsewhere = [], moved } = sheet;
   const elsewhere = missingElsewhere.reduce(
     (sum, { missing }) => sum + missing,
@@ -31,7 +30,7 @@ export function RoundHead({ sheet, round }: { sheet: RoundSheet; round: PointsRo
     steps.length === 0 && round.state === "coming" && words.opens(formatTime(round.opensAt)),
     count("missing") > 0 && words.missing(count("missing")),
     elsewhere > 0 && words.elsewhere(elsewhere),
-    waiting.length > 0 ? !isStuck && words.saving : hasJokerLeft && words.jokerLeft,
+    waiting.length > 0 ? !isStuck.value && words.saving : hasJokerLeft && words.jokerLeft,
   ];
   return (
     <RoundBand
@@ -51,7 +50,7 @@ export function RoundHead({ sheet, round }: { sheet: RoundSheet; round: PointsRo
       }
     >
       {parts.filter(Boolean).join(" · ")}{" "}
-      {isStuck && <b class="round-stuck">{words.stuck(waiting.length)}</b>}
+      {isStuck.value && <b class="round-stuck">{words.stuck(waiting.length)}</b>}
     </RoundBand>
   );
 }

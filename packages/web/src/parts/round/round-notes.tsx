@@ -1,10 +1,7 @@
-// What stands above a round: the taps that were refused, the picks that are out of sight, and the other rounds.
+// What stands above a round: the picks that are out of sight, and the other rounds.
 import type { RoundMatch, RoundSheet } from "@quorumbook/client";
-import { useEffect } from "preact/hooks";
 import { commands } from "../../page/client.ts";
-import { hasBegun, isInEffect, isPicked } from "../../club/picks.ts";
-import type { Tap } from "../../stores/pick-outbox.ts";
-import { problemText } from "../../strings/strings.ts";
+import { hasBegun, isPicked } from "../../club/picks.ts";
 import { club } from "../../strings/club.ts";
 import { words } from "../../strings/round.ts";
 import { type Round, roundName, winnersText } from "../club/club-parts.tsx";
@@ -12,27 +9,6 @@ import { useClubChanges } from "../club/use-club-changes.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { Icon } from "../graphics/icon.tsx";
 import type { IconName } from "../graphics/icons.ts";
-import { outbox } from "./outbox.ts";
-
-/** A refusal stays until the member has seen it, also over a reload. @param saved the matches as the book has them */
-export function Refused({ tap, saved }: { tap: Tap; saved: readonly RoundMatch[] }) {
-  const dismiss = (): void => outbox.peek().dismiss(tap.key);
-  const isSaved = saved.some((match) => isInEffect(tap, match));
-  useEffect(() => (isSaved ? dismiss() : undefined), [isSaved]);
-  if (isSaved || !tap.refusal) return null;
-  return (
-    <p class="note warn spread" role="alert">
-      <span>
-        <b>{tap.match}:</b>{" "}
-        {new Map(Object.entries(words.refusals)).get(tap.refusal.code) ??
-          `${words.notSaved}. ${problemText(tap.refusal)}`}
-      </span>
-      <button type="button" class="button small" onClick={dismiss}>
-        {club.visit.seen}
-      </button>
-    </p>
-  );
-}
 
 /** Leads to the open matches below the grid. It stays when all are picked, so that no button moves under a finger. */
 export function StillOpen({ matches, moved, questions }: RoundSheet) {

@@ -18,7 +18,7 @@ export function ScoreFields({ match }: { match: RoundMatch }) {
     const isHalf = (home === "") !== (away === "");
     setHalf(isHalf ? [home, away] : null);
     if (!isHalf)
-      save(fixture, { pick: changedPick(match, home ? { score: [Number(home), Number(away)] } : {}) });
+      save(match, { pick: changedPick(match, home ? { score: [Number(home), Number(away)] } : {}) });
     if (digits !== "" && SPORT[sportOf(fixture)].isLowScoring) focusNext(field);
   };
   return (

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { Answer } from "@quorumbook/client";
-import { commands } from "../../page/client.ts";
+import { writes } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { requestedLimits } from "../../input/limits-wanted.ts";
 import { parseMoney } from "../../text/money.ts";
@@ -10,6 +10,7 @@ import { readLimits } from "../../sync/sync-own.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { Dialog } from "../controls/dialog.tsx";
 import { Choice, Field } from "../controls/field.tsx";
+import { changeLimits } from "./change-limits.ts";
 import { confirmChoice } from "./confirm-choice.ts";
 
 const words = care.firstLimit;
@@ -18,9 +19,9 @@ const words = care.firstLimit;
 export function FirstLimit({ onAnswered, onClose }: { onAnswered: () => void; onClose: () => void }) {
   const trouble = useSignal("");
   const isBusy = useSignal(false);
-  const answerWith = async (sent: Promise<Answer<unknown>>): Promise<void> => {
+  const answerWith = async (send: () => Promise<Answer<unknown>>): Promise<void> => {
     isBusy.value = true;
-    const answer = await sent;
+    const answer = await writes.during(send);
     await readLimits();
     isBusy.value = false;
     if (answer.ok) onAnswered();
@@ -31,7 +32,7 @@ export function FirstLimit({ onAnswered, onClose }: { onAnswered: () => void; on
     const form = new FormData(event.currentTarget as HTMLFormElement);
     const amount = parseMoney(formText(form, "limit"));
     if (amount === null) trouble.value = badAmountText();
-    else void answerWith(limitDeposits(formText(form, "window"), amount));
+    else void answerWith(() => limitDeposits(formText(form, "window"), amount));
   };
   return (
     <Dialog title={words.title} onClose={onClose}>
@@ -50,7 +51,7 @@ export function FirstLimit({ onAnswered, onClose }: { onAnswered: () => void; on
             type="button"
             class="button"
             isBusy={isBusy.value}
-            onClick={() => void answerWith(confirmChoice("review"))}
+            onClick={() => void answerWith(() => confirmChoice("review"))}
           >
             {words.decline}
           </BusyButton>
@@ -60,10 +61,8 @@ export function FirstLimit({ onAnswered, onClose }: { onAnswered: () => void; on
   );
 }
 
-/** A request replaces all limits, so the others go along as they were last asked for. */
-async function limitDeposits(window: string, amount: number) {
-  const latest = await commands.limits();
-  if (!latest.ok) return latest;
-  const { deposit, stake, loss } = requestedLimits(latest.value);
-  return await commands.setLimits({ deposit: { ...deposit, [window]: amount }, stake, loss });
+function limitDeposits(window: string, amount: number) {
+  return changeLimits(words.title, (latest) => ({
+    deposit: { ...requestedLimits(latest).deposit, [window]: amount },
+  }));
 }

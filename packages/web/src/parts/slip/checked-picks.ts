@@ -36,16 +36,23 @@ export const checkedPicks = computed(() =>
     const follows = allowsSmallMoves.value;
     const pick = { id, entry, game, outcome, closed };
     if (isPool(game) || (follows && moves && ofStake === undefined))
-      return [{ ...pick, odds: outcome.odds ?? entry.odds, hasMoved: false }];
+      return [{ ...pick, odds: outcome.odds ?? entry.odds, hasMoved: hasFallen(pick) }];
     const now = [entry, ofStake ?? outcome.odds, accept, moves && !ofStake] as const;
     const movedTo = closed === null ? oddsToAgree(...now) : null;
     const odds = movedTo ?? oddsOnOffer(...now);
-    const hasMoved = movedTo !== null && !(follows && movedTo >= lowestAllowed(entry.odds));
-    return [
-      { ...pick, odds, hasMoved, ...(follows && (!moves || ofStake) && { minOdds: lowestAllowed(odds) }) },
-    ];
+    const hasMoved =
+      hasFallen(pick) || (movedTo !== null && !(follows && movedTo >= lowestAllowed(entry.odds)));
+    // The lowest odds do not follow a fall, unless the bettor accepts it.
+    const minOdds = lowestAllowed(hasMoved ? odds : Math.max(odds, entry.odds));
+    return [{ ...pick, odds, hasMoved, ...(follows && (!moves || ofStake) && { minOdds }) }];
   }),
 );
+
+/** Whether other people's bets have lowered the price by more than the bettor allows, in however many steps. */
+export function hasFallen({ entry, game, outcome, closed }: Omit<CheckedPick, "odds" | "hasMoved">): boolean {
+  if (closed !== null || acceptPolicy.value === "any" || isPool(game) || !stakeMovesOdds(game)) return false;
+  return outcome.odds !== null && outcome.odds < lowestAllowed(entry.chosenOdds ?? entry.odds);
+}
 
 function whyClosed(game: LiveGame, outcome: LiveOutcome): string | null {
   if (game.status !== "open") return statusText(game);

@@ -5,7 +5,7 @@ import { type StakeLimit, stakeLimit } from "../../betting/stake-limit.ts";
 import { isPool, stakeMovesOdds } from "../../betting/strategy.ts";
 import { hasOwnStake } from "../../stores/slip.ts";
 import { strings } from "../../strings/strings.ts";
-import { placeEntry } from "../../sync/sync-own.ts";
+import { placeEntry } from "../../sync/send-slip.ts";
 import { isolate } from "../../text/isolate.ts";
 import { formatOdds } from "../../text/odds.ts";
 import type { CheckedPick } from "./checked-picks.ts";
@@ -65,10 +65,10 @@ export function singlesPlan(picks: readonly CheckedPick[], isPricing: boolean): 
     prices: picks.map(priceOf),
     returns: [[isUpTo ? words.returnAtMost : returnsName, hasStakes && !isPricing ? amount : undefined]],
     place: () => {
-      for (const { id, odds, minOdds } of picks) {
+      for (const { id, odds, minOdds, outcome } of picks) {
         // Pressing the button accepts the odds that the slip shows.
-        slip.acceptOdds(id, odds);
-        placeEntry(id, minOdds);
+        slip.acceptOdds(id, odds, outcome.odds ?? undefined);
+        void placeEntry(id, minOdds);
       }
     },
   };

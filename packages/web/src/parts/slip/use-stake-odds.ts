@@ -7,7 +7,7 @@ import { isRoom } from "../../page/site.ts";
 import { isFinal } from "../controls/use-answer.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
-import { type CheckedPick, checkedPicks } from "./checked-picks.ts";
+import { type CheckedPick, checkedPicks, hasFallen } from "./checked-picks.ts";
 import { oddsOfStake, stakeOdds, stakeOf } from "./stake-odds.ts";
 
 const ASK_EVERY_MS = 500;
@@ -32,8 +32,7 @@ export function useStakeOdds(picks: readonly CheckedPick[]): boolean {
     if (number < requests.shown || question !== requests.question) return true;
     requests.shown = number;
     batch(() => {
-      for (const { id, odds } of answers)
-        if (odds !== null && needsNoPress(id, odds)) slip.acceptOdds(id, odds);
+      for (const { id, odds } of answers) if (odds !== null) takeFirstOdds(id, odds);
       stakeOdds.value = new Map(answers.map(({ id, stake, odds }) => [id, { stake, odds }]));
     });
     return answers.every(({ isDone }) => isDone);
@@ -50,10 +49,10 @@ async function ask({ id, game, outcome }: CheckedPick, stake: number) {
   return { id, stake, odds: answer.value.odds[game.outcomes.indexOf(outcome)] ?? null, isDone: true };
 }
 
-/** The first odds of a stake need no press of "Accept". Nor do later ones, down to the lowest that the slip has named. */
-function needsNoPress(id: string, odds: number): boolean {
+/** The first odds of a stake need no press of "Accept", unless the price has fallen since it was chosen. */
+function takeFirstOdds(id: string, odds: number): void {
   const pick = checkedPicks.peek().find((one) => one.id === id);
   // A refusal must stay in sight.
-  if (pick?.entry.state.type !== "editing") return false;
-  return !oddsOfStake(pick.entry) || (!pick.hasMoved && pick.minOdds !== undefined && odds >= pick.minOdds);
+  if (pick?.entry.state.type !== "editing" || oddsOfStake(pick.entry) || hasFallen(pick)) return;
+  slip.acceptOdds(id, odds, pick.entry.chosenOdds ?? pick.entry.odds);
 }

@@ -21,7 +21,6 @@ export interface ActionInput {
   readonly shown: { readonly publicReason?: string };
   /** The admin accepts that the house may lose more than the margin. */
   readonly force: boolean;
-  readonly key: string;
 }
 
 interface ActionProps<Value> {
@@ -53,10 +52,10 @@ export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () =>
   const [force, setForce] = useState(false);
   const needsApproval = useNeedsApproval(props.route);
   const { isBusy, trouble, onSubmit, clearTrouble } = useSubmit(
-    async (form, key) => {
+    async (form) => {
       const publicReason = formText(form, "publicReason").trim();
       const shown = publicReason === "" ? {} : { publicReason };
-      const answer = await props.send({ form, key, force, shown, reason: formText(form, "reason").trim() });
+      const answer = await props.send({ form, force, shown, reason: formText(form, "reason").trim() });
       if (typeof answer === "string" || answer.ok || !isFiled(answer.problem)) return answer;
       await announceFiled();
       onClose();

@@ -64,11 +64,11 @@ export function announceRefusal(problem: Problem): void {
 
 /** Sends a guarded form that is no dialog. A request that waits for approval is no trouble, and not done either. */
 export function useGuardedSubmit<Value>(
-  send: (form: FormData, key: string) => Sent<Value>,
+  send: (form: FormData) => Sent<Value>,
   onDone: (value: Value) => void,
 ) {
-  const { trouble, ...rest } = useSubmit(async (form, key) => {
-    const answer = await send(form, key);
+  const { trouble, ...rest } = useSubmit(async (form) => {
+    const answer = await send(form);
     if (typeof answer !== "string" && !answer.ok && isFiled(answer.problem)) await announceFiled();
     return answer;
   }, onDone);

@@ -3,13 +3,14 @@ import { useState } from "preact/hooks";
 import { notices } from "../../page/client.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { problemText, strings } from "../../strings/staff.ts";
+import { IN_NOTICE } from "../../writes/write.ts";
 import { Loading } from "../controls/loading.tsx";
 import { withdraw } from "./requests.ts";
 import { CopyField } from "./copy-field.tsx";
 
 /** Says what went wrong. An action that needs a second admin waits in the inbox, or else gets a link to send to one. */
 export function Trouble({ of: trouble }: { of: Problem | string | null }) {
-  if (trouble === null) return null;
+  if (trouble === null || trouble === IN_NOTICE) return null;
   const inboxId = typeof trouble === "string" ? undefined : trouble.facts["inboxId"];
   if (typeof inboxId === "number") return <Filed key={inboxId} id={inboxId} />;
   const approval =

@@ -56,11 +56,11 @@ export function Betting({ userId: id, days }: { userId: string; days: number }) 
 }
 
 function Terms({ customer, onChange }: { customer: Answer["customer"]; onChange: () => void }) {
-  const send = ({ form, reason, key }: ActionInput) => {
+  const send = ({ form, reason }: ActionInput) => {
     const terms = termsIn(form);
     if (typeof terms === "string") return terms;
     const request = { params: { id: customer.userId }, body: { ...terms, reason } };
-    return commands.call("PUT /api/admin/winners/:id/terms", request, key);
+    return commands.call("PUT /api/admin/winners/:id/terms", request);
   };
   return (
     <Panel

@@ -46,11 +46,6 @@ export const de: typeof en = {
     postponed: "Verschoben",
     off: "Abgesagt",
   },
-  refusals: {
-    pick_too_late: "Zu spät. Das Spiel hatte begonnen, als Ihre Änderung ankam.",
-    picks_not_open: "Nicht gespeichert. Dieses Spiel nimmt zurzeit keine Tipps an.",
-    joker_locked: "Zu spät. Ihr Joker bleibt auf einem Spiel, das begonnen hat.",
-  },
   how: {
     result: ({ cap }) =>
       `Tippen Sie auf Heimsieg (1), Unentschieden (X) oder Auswärtssieg (2). Ein richtiger Tipp bringt die angezeigten Punkte. Sie folgen der Quote, bis höchstens ${cap}.`,

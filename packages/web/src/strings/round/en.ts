@@ -45,11 +45,6 @@ export const en = {
     postponed: "Postponed",
     off: "Called off",
   },
-  refusals: {
-    pick_too_late: "Too late. The match had already started.",
-    picks_not_open: "Not saved. This match is not open for picks right now.",
-    joker_locked: "Too late. Your joker is locked once its match starts.",
-  },
   how: {
     result: ({ cap }: PointsGame) =>
       `Pick a home win (1), a draw (X) or an away win (2). A correct pick earns the points shown, which are based on the odds and capped at ${cap}.`,

@@ -46,11 +46,6 @@ export const es: typeof en = {
     postponed: "Aplazado",
     off: "Suspendido",
   },
-  refusals: {
-    pick_too_late: "Demasiado tarde. El partido ya había empezado cuando llegó tu cambio.",
-    picks_not_open: "Sin guardar. Este partido no admite pronósticos ahora.",
-    joker_locked: "Demasiado tarde. Tu comodín se queda en un partido que ya ha empezado.",
-  },
   how: {
     result: ({ cap }) =>
       `Elige victoria local (1), empate (X) o victoria visitante (2). Un acierto da los puntos de su botón, que siguen la cuota hasta un máximo de ${cap}.`,

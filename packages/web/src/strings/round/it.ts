@@ -46,11 +46,6 @@ export const it: typeof en = {
     postponed: "Rinviata",
     off: "Sospesa",
   },
-  refusals: {
-    pick_too_late: "Troppo tardi. La partita era già iniziata quando è arrivata la tua modifica.",
-    picks_not_open: "Non salvato. Al momento questa partita non accetta pronostici.",
-    joker_locked: "Troppo tardi. Il tuo jolly resta su una partita già iniziata.",
-  },
   how: {
     result: ({ cap }) =>
       `Scegli vittoria in casa (1), pareggio (X) o vittoria in trasferta (2). Un pronostico giusto dà i punti del suo pulsante, che seguono la quota fino a ${cap}.`,

@@ -1,0 +1,348 @@
+// Each kind of write over a network that fails: the book has it at most once, and the screen says what the book has.
+import type { RoundSheet } from "@quorumbook/client";
+import { assertNo } from "@quorumbook/test-support";
+import type { Locator, Page, Route } from "playwright-core";
+import { describe, expect, test } from "vitest";
+import { inAllLooks } from "./support/axe.ts";
+import { balanceOf, expectBalance } from "./support/balance.ts";
+import {
+  BLANK,
+  PASSWORD,
+  PHONE,
+  placeButton,
+  register,
+  signIn,
+  stakeField,
+  userOf,
+} from "./support/browser.ts";
+import { importMatches, inHours, matchOf } from "./support/matches.ts";
+import { type Call, callAs } from "./support/rest.ts";
+import { startSuite, type Suite } from "./support/suite.ts";
+
+/** A write that is ready for its last press. */
+interface Prepared {
+  readonly path: RegExp;
+  press(): Promise<unknown>;
+  /** How often the book has it. */
+  count(): Promise<number>;
+  /** What its form shows once it is done. */
+  readonly done: Locator;
+  /** Makes the book refuse it. Without this, the request is damaged on its way. */
+  spoil?(): Promise<unknown>;
+  readonly refusal: RegExp;
+}
+type Kind = (suite: Suite, page: Page) => Promise<Prepared>;
+
+const PICTURES = process.env["QUORUMBOOK_PICTURES"];
+const button = (within: Page | Locator, name: string | RegExp) =>
+  within.getByRole("button", { name, exact: true });
+const notice = (page: Page, state: string) => page.locator(`[data-testid=outcome][data-state=${state}]`);
+const inDoubt = (page: Page) => notice(page, "retrying").or(page.getByText("1 not saved yet"));
+const submit = (page: Page) => page.getByRole("dialog").locator("button[type=submit]").click();
+const itemsOf = async (call: Call, path: string) =>
+  (await call<{ items: { amount?: number }[] }>("GET", path)).items;
+let serial = 0;
+
+async function customer(suite: Suite, page: Page): Promise<Call> {
+  return suite.callAs(await register(page));
+}
+
+const KINDS = {
+  async "a bet"(suite, page) {
+    const [gameId, call] = [await suite.newGame(), await customer(suite, page)];
+    await page.goto(`/games/${gameId}`);
+    await page.getByTestId(`outcome-${gameId}-opt1`).click();
+    await stakeField(page).fill("6");
+    return {
+      path: /\/api\/bets$/,
+      press: () => placeButton(page).click(),
+      count: async () => (await itemsOf(call, "/api/bets")).length,
+      done: page.getByText(/Bet #\d+ placed/),
+      spoil: () => suite.call("POST", `/api/games/${gameId}/close`, {}),
+      refusal: /suspended or closed/,
+    };
+  },
+  async "a cash-out"(suite, page) {
+    const [gameId, call] = [await suite.newGame(), await customer(suite, page)];
+    await call("POST", "/api/bets", { gameId, outcome: "opt1", stake: 1_000, odds: 1.01, accept: "any" });
+    await page.goto("/bets");
+    await button(page, /^Cash out \d/).click();
+    return {
+      path: /\/cash-out$/,
+      press: () => button(page, /^Confirm/).click(),
+      count: async () => (await itemsOf(call, "/api/transactions")).length - 2,
+      done: page
+        .locator("[data-status=cashedOut]")
+        .or(page.getByText(/^Cashed out: /))
+        .first(),
+      spoil: () => suite.call("POST", `/api/games/${gameId}/close`, {}),
+      refusal: /suspended or closed|unavailable/,
+    };
+  },
+  async "a withdrawal"(suite, page) {
+    const call = await customer(suite, page);
+    await call("POST", "/api/deposits", { amount: 10_000 });
+    await page.goto("/account");
+    await page.getByLabel("Amount").fill("40");
+    await button(page, "Withdraw").click();
+    return {
+      path: /\/api\/withdrawals$/,
+      press: () => submit(page),
+      count: async () =>
+        (await itemsOf(call, "/api/transactions")).filter(({ amount }) => amount === -4_000).length,
+      done: page.getByText("40.00 withdrawn."),
+      spoil: () => call("POST", "/api/withdrawals", { amount: 7_000 }),
+      refusal: /Insufficient funds/,
+    };
+  },
+  async "a self-exclusion"(suite, page) {
+    const call = await customer(suite, page);
+    await page.goto("/account");
+    await button(page, "6 months").click();
+    await page.getByRole("dialog").getByRole("checkbox").check();
+    return {
+      path: /\/api\/limits$/,
+      press: () => submit(page),
+      count: async () => Number("excludedUntil" in (await call<object>("GET", "/api/limits"))),
+      done: page.locator("button:disabled", { hasText: "24 hours" }),
+      refusal: /Please check your details/,
+    };
+  },
+  async "a staff credit"(suite, page) {
+    const username = `credited-${++serial}`;
+    const { user } = await suite.call<{ user: { id: string } }>("POST", "/api/auth/register", {
+      username,
+      password: PASSWORD,
+    });
+    const call = suite.callAs(username);
+    const before = await balanceOf(call);
+    await signIn(page, suite.system.admin.username, suite.system.admin.password);
+    await page.goto(`/admin/customers/${user.id}`);
+    await button(page, "Add credit").click();
+    await page.getByRole("dialog").getByLabel("Amount").fill("25");
+    await page.getByRole("dialog").getByLabel("Reason").fill("Goodwill");
+    return {
+      path: /\/credit$/,
+      press: () => submit(page),
+      count: async () => ((await balanceOf(call)) - before) / 2_500,
+      done: page.locator(".notice.good"),
+      refusal: /amount|known field/i,
+    };
+  },
+} satisfies Record<string, Kind>;
+
+const pick: Kind = async (suite, page) => {
+  await suite.call("PUT", "/api/admin/rules", {
+    payments: "none",
+    table: true,
+    points: { pick: "result" },
+    reason: "A club",
+  });
+  const match = matchOf(`Home ${++serial}`, `Away ${serial}`, { round: "Matchday 1", startsAt: inHours(20) });
+  const [{ fixtureId }] = await importMatches(suite.call, [match]);
+  const username = `member-${serial}`;
+  await suite.call("POST", "/api/auth/register", { username, password: PASSWORD });
+  const own = async () =>
+    (await suite.callAs(username)<RoundSheet>("GET", "/api/round")).matches.find(
+      ({ fixture }) => fixture.id === fixtureId,
+    );
+  await expect.poll(async () => (await own())?.state).toBe("open");
+  await signIn(page, username, PASSWORD);
+  return {
+    path: /\/pick$/,
+    press: () => page.locator(`#pick-${fixtureId} button`).first().click(),
+    count: async () => Number((await own())?.pick?.winner === 1),
+    done: page.getByTestId("round-status").filter({ hasText: /^1 of \d+ saved/ }),
+    refusal: /This did not go through/,
+  };
+};
+
+const loseRequest = (route: Route) => route.abort();
+const loseResponse = (route: Route) => route.fetch().then(() => route.abort());
+
+/** Without a socket, only its own requests can tell the page anything. */
+async function prepare(suite: Suite, kind: Kind) {
+  const page = await suite.open(BLANK, PHONE);
+  await page.routeWebSocket(/./, (socket) => socket.close());
+  const write = await kind(suite, page);
+  let fault: ((route: Route) => Promise<unknown>) | undefined;
+  await page.route(write.path, (route) =>
+    fault && route.request().method() !== "GET" ? fault(route) : route.fallback(),
+  );
+  const expectCount = async (count: number): Promise<void> => {
+    const found = await write.count();
+    assertNo("lost or doubled write", () => expect(found).toBe(count));
+  };
+  return { ...write, page, expectCount, fail: (how: typeof fault) => void (fault = how) };
+}
+
+const CASES = {
+  async "the request is lost"({ page, press, fail, done, expectCount }) {
+    fail(loseRequest);
+    await press();
+    await inDoubt(page).waitFor();
+    await expectCount(0);
+    fail(undefined);
+    await done.waitFor();
+    await expectCount(1);
+  },
+  async "the response is lost"({ page, press, fail, done, expectCount }) {
+    fail(loseResponse);
+    await press();
+    await inDoubt(page).waitFor();
+    fail(undefined);
+    await done.waitFor();
+    await inDoubt(page).waitFor({ state: "detached" });
+    await expectCount(1);
+  },
+  async "it is refused"(write) {
+    write.fail(async (route) => {
+      await write.spoil?.();
+      await route.continue(write.spoil ? {} : { postData: '{"amount":"none"}' });
+    });
+    await write.press();
+    await write.page
+      .locator(".trouble, [data-state=refused]")
+      .filter({ hasText: write.refusal })
+      .first()
+      .waitFor();
+    await write.expectCount(0);
+  },
+  async "the session ends"({ page, press, fail, expectCount }) {
+    fail(loseRequest);
+    await press();
+    await inDoubt(page).waitFor();
+    await callAs(new URL(page.url()).origin, userOf(page))("POST", "/api/auth/logout-all");
+    await notice(page, "ended")
+      .getByText("We do not know yet whether your last request went through.")
+      .waitFor();
+    expect(await page.getByTestId("outcome").count()).toBe(1);
+    fail(undefined);
+    await picture(page, "ended");
+    // Tokens are revoked by the second of their issue.
+    await page.waitForTimeout(1_000);
+    await signIn(page, userOf(page).username, userOf(page).password);
+    await page.waitForResponse(/\/api\/requests\//);
+    await expectCount(0);
+    await button(notice(page, "unknown"), "Send again").click();
+    await notice(page, "done").waitFor();
+    await expectCount(1);
+  },
+  async "the page reloads"({ page, press, fail, expectCount }) {
+    fail(loseResponse);
+    await press();
+    await inDoubt(page).waitFor();
+    await page.reload();
+    fail(undefined);
+    await notice(page, "done").waitFor();
+    await expectCount(1);
+  },
+} satisfies Record<string, (write: Awaited<ReturnType<typeof prepare>>) => Promise<void>>;
+
+/** With `QUORUMBOOK_PICTURES`, leaves a picture in that folder. */
+async function picture(page: Page, name: string): Promise<void> {
+  if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/write-${name}.png` });
+}
+
+function testCases(suite: Suite, kinds: Record<string, Kind>): void {
+  for (const [name, kind] of Object.entries(kinds))
+    test.each(Object.entries(CASES))(`${name}: %s`, async (_, run) => await run(await prepare(suite, kind)));
+}
+
+describe("a book with money", () => {
+  const suite = startSuite({ nodes: 1 });
+  testCases(suite, KINDS);
+
+  test("a withdrawal that is cancelled in doubt is looked up, and a second one is asked about", async () => {
+    const { page, press, fail, expectCount } = await prepare(suite, KINDS["a withdrawal"]);
+    await page.route("**/api/requests/*", (route) => route.fulfill({ status: 404 }));
+    fail(loseResponse);
+    await press();
+    await inDoubt(page).waitFor();
+    await picture(page, "retrying");
+    await button(page, "Cancel").click();
+    await notice(page, "unknown").getByText("Withdrawal 40.00").waitFor();
+    fail(undefined);
+    await picture(page, "unknown");
+    expect(await inAllLooks(page)).toEqual([]);
+    await button(page, "Dismiss").click();
+    await button(page, "Withdraw").click();
+    await press();
+    const question = page.getByRole("dialog", { name: "Do this a second time?" });
+    await question.getByText("We do not know yet").waitFor();
+    await picture(page, "question");
+    await page.unroute("**/api/requests/*");
+    await question.getByText("This went through.").waitFor();
+    await expectCount(1);
+    await button(question, "Send as a second request").click();
+    await page.getByText("40.00 withdrawn.").waitFor();
+    await expectBalance(page, "120.00");
+  });
+
+  test("a slip comes back for its own user after an ended session, and for nobody else", async () => {
+    const { page } = await prepare(suite, KINDS["a bet"]);
+    const anna = userOf(page);
+    await suite.callAs(anna.username)("POST", "/api/auth/logout-all");
+    await notice(page, "ended").waitFor();
+    await register(page);
+    await page.goto("/");
+    await page.getByTestId("balance").waitFor();
+    expect(await page.evaluate(() => sessionStorage.getItem("quorumbook.picks"))).toBe("[]");
+    await page.goto("/account");
+    await button(page, "Sign out").click();
+    await signIn(page, anna.username, anna.password);
+    await page.getByText(/Home/).locator("visible=true").first().waitFor();
+    await expect.poll(() => page.evaluate(() => sessionStorage.getItem("quorumbook.stake"))).toBe("6");
+  });
+
+  test("a sign-out everywhere that fails locks the page, says so after a reload, and can be repeated", async () => {
+    const page = await suite.open(BLANK, PHONE);
+    await register(page);
+    const other = await suite.open(BLANK);
+    await signIn(other, userOf(page).username, PASSWORD);
+    await page.goto("/account");
+    await page.route("**/api/auth/logout-all", loseRequest);
+    await button(page, "Sign out everywhere").click();
+    await notice(page, "everywhere").waitFor();
+    await page.unrouteAll();
+    await page.reload();
+    await page.getByLabel("Username").waitFor();
+    await picture(page, "sign-out");
+    await button(notice(page, "everywhere"), "Try again").click();
+    await page.getByText("You are signed out.").waitFor();
+    await notice(other, "ended").waitFor();
+  });
+
+  test("the limits come after a failed reading, name a wrong field, and follow a refusal", async () => {
+    const page = await suite.open(BLANK, PHONE);
+    const call = await customer(suite, page);
+    await page.route("**/api/limits", loseRequest);
+    await page.goto("/account");
+    await page.getByRole("alert").getByText("No connection.").waitFor();
+    await page.unrouteAll();
+    await page.locator('[name="stake.week"]').fill("0");
+    await page.locator('[name="stake.week"]').press("Enter");
+    await page.getByText(/week: Enter an amount/i).waitFor();
+    await call("PUT", "/api/limits", { deposit: {}, stake: {}, loss: {}, excludedUntil: inHours(24) });
+    await page.getByLabel("Amount").fill("5");
+    await button(page, "Deposit").click();
+    await button(page, "Deposit").waitFor({ state: "detached" });
+  });
+
+  test("a bet that the page of 1.1.0 has left undecided is asked about", async () => {
+    const page = await suite.open(BLANK, PHONE);
+    const [gameId, call] = [await suite.newGame(), await customer(suite, page)];
+    const { id: userId } = await call<{ id: string }>("GET", "/api/auth/me");
+    const bet = { gameId, outcome: "opt1", stake: 600, odds: 1.01, accept: "any" };
+    const orders = JSON.stringify([{ key: "an-old-order", userId, sentAt: Date.now(), bet }]);
+    await page.evaluate((text) => sessionStorage.setItem("quorumbook.orders", text), orders);
+    await page.reload();
+    await button(notice(page, "unknown"), "Send again").click();
+    await notice(page, "done").getByText("Bet 6.00").waitFor();
+    await expectBalance(page, "94.00");
+  });
+});
+
+describe("a club", () => {
+  testCases(startSuite({ nodes: 1 }), { "a pick": pick });
+});

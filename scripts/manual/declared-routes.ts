@@ -43,7 +43,8 @@ const BOOK_SUBJECTS = {
   Bets: /^\/api\/(?:admin\/)?(?:bets|caps|full-outcomes)/,
   Changes: /\/changes/,
   Multiples: /\/multiples/,
-  "Balance and limits": /^\/api\/(?:account|balance|transactions|limits|deposits|withdrawals|rights|requests)/,
+  "Balance and limits":
+    /^\/api\/(?:account|balance|transactions|limits|deposits|withdrawals|rights|requests)/,
   Payments: /\/payments|\/payouts|\/payout-hold|\/reviews|\/restore/,
   "Fixtures and results": /\/fixtures|\/facts/,
   "Prices and models": /\/prices|\/model|\/live|\/control|\/limit$|\/odds-history|\/games\/\{id\}\/terms/,

@@ -16,7 +16,7 @@ const WAYS: readonly { readonly what: string; readonly pattern: RegExp; readonly
     pattern: /\b(?:new|extends)\s+(?:HttpClient|WritingClient|Writes|QuorumbookClient|XMLHttpRequest)\b/g,
     except: /^(?:page\/client|writes\/writing-client)\.ts$/,
   },
-  { what: "a bare attempt", pattern: /\.\s*attempt\s*\(/g, except: /^(?:page\/client|writes\/writes)\.ts$/ },
+  { what: "a bare attempt", pattern: /\bhttp\s*\.\s*attempt\b/g, except: /^page\/client\.ts$/ },
   { what: "a retry loop of its own", pattern: /\buntilDecided\b/g },
   { what: "a beacon", pattern: /\bsendBeacon\b/g },
   { what: "a bet over the socket", pattern: /\bstream\s*\.\s*placeBet\b/g },

@@ -39,6 +39,16 @@ export const ROOM_ROUTES = {
     access: "anyone",
     secondPerson: "own",
   },
+  "POST /api/auth/room/return": {
+    summary: "Sign a room's guest in again",
+    description:
+      "A guest has no password, so the device cookie from their join takes its place. It is refused while the guest is removed.",
+    body: Type.Object({ username: Type.String({ maxLength: 64 }) }, closed),
+    answer: SessionAnswer,
+    refusals: ["not_found", "invalid_credentials"],
+    access: "anyone",
+    secondPerson: "own",
+  },
   "POST /api/auth/room/host": {
     summary: "Sign in as a room's host",
     description:

@@ -7,8 +7,9 @@ import { openSession } from "../admission/open-session.ts";
 import { type Credentials, NO_PASSWORD, usernameKey } from "../contract/user.ts";
 import { logAudit } from "../http/audit-events.ts";
 import { byCaller } from "../http/authenticate.ts";
+import { readDeviceCookie } from "../http/cookies.ts";
 import type { App, Server } from "../http/fastify-types.ts";
-import { invalidField, ProblemError } from "../http/problem.ts";
+import { INVALID_CREDENTIALS, invalidField, ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
 import { serve } from "../http/serve.ts";
 import { readShownName } from "../names/read-shown-name.ts";
@@ -61,6 +62,20 @@ export function roomRoutes(app: App, services: Services): void {
       const user = await users.findCredentials(username);
       if (user?.role !== "bettor" || user.disabled || clock() - user.createdAt > RETRY_MS)
         throw notAdmitted("name_taken");
+      return await openSession(services, verified(user), request, reply);
+    },
+
+    "POST /api/auth/room/return": async (request, reply) => {
+      requireRoom(services);
+      const { username } = request.body;
+      // A password is the only way into an account that has one, and a guest who was made staff is no guest.
+      const account = { name: usernameKey(username), passwordHash: NO_PASSWORD };
+      const isOwn =
+        username.startsWith(GUEST_PREFIX) && devices.recognise(readDeviceCookie(request) ?? "", account);
+      const user = isOwn ? await users.findCredentials(username) : undefined;
+      if (user?.role !== "bettor" || user.disabled || user.passwordHash !== NO_PASSWORD)
+        throw new ProblemError(INVALID_CREDENTIALS);
+      logAudit(request, { action: "logged_in", userId: user.id, by: "a guest's device" });
       return await openSession(services, verified(user), request, reply);
     },
 

@@ -210,6 +210,7 @@ describe("the OpenAPI document", () => {
       "post /api/auth/reset/check 200 400 429",
       "post /api/auth/room/host 200 400 404",
       "post /api/auth/room/join 201 400 403 404 409",
+      "post /api/auth/room/return 200 400 401 404",
       "post /api/auth/terminal/claim 200 400 404 429",
       "post /api/auth/terminal/confirm 204 400 401 403 429 503",
       "post /api/auth/users/{id}/notes 201 400 401 403 404",

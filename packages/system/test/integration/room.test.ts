@@ -54,6 +54,29 @@ it("admits 200 guests of one address, and takes thirty bets at one signal", asyn
   expect(await enter("Twice")).toMatchObject({ code: "name_taken" });
   expect((await call(host, "GET /api/auth/users?q=ZOË+199")).items).toMatchObject([{ shownName: "Zoë 199" }]);
 
+  const post = (way: string, body: object, cookie = "") =>
+    testFetch(`${system.origin}/api/auth/room/${way}`, {
+      method: "POST",
+      headers: { "content-type": "application/json", cookie },
+      body: JSON.stringify(body),
+    });
+  const joined = await post("join", { invitation, shownName: "Back" });
+  const device = joined.headers
+    .getSetCookie()
+    .find((cookie) => cookie.includes("_device="))
+    ?.split(";")[0];
+  const { user: back } = JSON.parse(await joined.text());
+  const returning = async (username: string, cookie?: string) =>
+    (await post("return", { username }, cookie)).status;
+  await call(host, `PATCH /api/auth/users/${back.id}`, { disabled: true });
+  expect(await returning(back.username, device)).toBe(401);
+  await call(host, `PATCH /api/auth/users/${back.id}`, { disabled: false });
+  expect([await returning(back.username), await returning(guests[0].user.username, device)]).toEqual([
+    401, 401,
+  ]);
+  expect(await returning(back.username, device)).toBe(200);
+  await call(host, `PATCH /api/auth/users/${back.id}`, { disabled: true });
+
   const last = guests[199].accessToken;
   expect((await call(last, "POST /api/deposits", { amount: 100 })).code).toBe("payments_off");
   expect((await call(last, "POST /api/demo/playground/kill-leader", {})).status).toBe(403);

@@ -149,8 +149,8 @@ export class Session {
     return problem;
   }
 
-  /** Joins a room under a nickname, or signs its host in by their link. */
-  enterRoom(way: "join" | "host", body: object): Promise<Problem | null> {
+  /** Joins a room under a nickname, returns to it, or signs its host in by their link. */
+  enterRoom(way: "join" | "return" | "host", body: object): Promise<Problem | null> {
     return this.#signIn(`/api/auth/room/${way}`, body);
   }
 
@@ -210,8 +210,9 @@ export class Session {
       console.warn("sign-out did not reach the server", cause);
       return false;
     });
-    if (!isDone || generation === this.#generation)
-      this.depart(isDone ? { ...departure, how: "left" } : departure);
+    if (generation === this.#generation) this.depart(isDone ? { ...departure, how: "left" } : departure);
+    // A new sign-in has ended this browser's earlier session, but no other.
+    else if (!isDone && departure.how === "everywhere") this.depart(departure);
     else this.depart();
   }
 

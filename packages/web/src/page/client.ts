@@ -91,6 +91,8 @@ export const streamState = signal<StreamState>({ type: "connecting" });
 export const refreshes = signal(0);
 /** Counts the changes of payments that the page has seen. Lists of payments are read again with it. */
 export const paymentChanges = signal(0);
+/** The last game that the stream has reported as settled, corrected or void. */
+export const lastDecided = signal<{ readonly gameId: number; readonly index: number } | null>(null);
 
 const RENEWAL_ID = "quorumbook.renewal";
 const HAS_OWN_COOKIE = "quorumbook.own-cookie";

@@ -21,7 +21,10 @@ const TICKS = [
   /^(\w[.)] )?(?:\[[x✓✔]\] (?=.)|[✓✔✅☑☒]\uFE0F? ?(?=[^\uFE0F]))/iu,
   new RegExp(`(.) [([]${CORRECT}(?:[!.]?[)\\]](?: ?[-–—:] .*)?| ?[-–—:,] .*[)\\]])$`, "iu"),
   /^(?!\w[.)] ?[✓✔✅☑])(.*?\S) ?[✓✔✅☑]\uFE0F?(?: .*)?$/u,
-  new RegExp(`(.) (?:(?:<[-=<]+|←|⬅\\uFE0F?|👈) ?${CORRECT}?|(?:[-–—→]|->) ${CORRECT})[!.]?$`, "iu"),
+  new RegExp(
+    `(.) (?:(?:<[-=<]+|←|⬅\\uFE0F?|👈) ?(?:${CORRECT}|this(?: one)?)?|(?:[-–—→]|->) ${CORRECT})[!.]?$`,
+    "iu",
+  ),
 ];
 /** These mark an answer only if no other one has them. */
 const ODD_MARK = /^(.*[\p{L}\d]) (?:[⭐★]\uFE0F?|[([]X[)\]])$|^(\w[.)] )__(\p{Lu}.*)__$/u;

@@ -36,6 +36,14 @@ export function labelOf(answer: string): { readonly place: number; readonly text
   return label && letter ? { place: placeOf(letter), text: text.slice(label.length) } : undefined;
 }
 
+/** The screens give each answer its letter, so a list's own would show twice. */
+export function withoutLetters(answers: readonly string[]): readonly string[] {
+  const isLettered = answers.every((_, place) => answers.some((answer) => labelOf(answer)?.place === place));
+  const texts = answers.map((answer) => answer.replace(LABEL, ""));
+  const areDistinct = new Set(texts.map((text) => text.toLowerCase())).size === texts.length;
+  return isLettered && areDistinct ? texts : answers;
+}
+
 export function placeOf(letter: string): number {
   return letter.toLowerCase().charCodeAt(0) - "a".charCodeAt(0);
 }

@@ -5,7 +5,7 @@ import { computed, signal } from "@preact/signals";
 import type { Answer, Game, NewGame, Problem } from "@quorumbook/client";
 import { IN_NOTICE } from "../writes/write.ts";
 import { withoutMarks } from "./marks.ts";
-import { plain } from "./markup.ts";
+import { plain, withoutLetters } from "./markup.ts";
 import { oddMarkIn } from "./odd-marks.ts";
 import { readEarlierList } from "./read-earlier-list.ts";
 import { type Question, readQuestions } from "./read-questions.ts";
@@ -129,7 +129,7 @@ export class Quiz {
       id,
       seconds,
       key: this.#ports.newKey(),
-      game: { question, category: "real", outcomes: answers, pricing },
+      game: { question, category: "real", outcomes: withoutLetters(answers), pricing },
     };
   }
 
@@ -167,7 +167,7 @@ function questionsOf({ text, asked, isPreviewed }: Stored): QuizQuestion[] {
 }
 
 /**
- * A question stays asked if its answers were in another order then, or were read with their decoration. It takes the
+ * A question stays asked if its answers were in another order then, had a typo, or were read with their decoration. It takes the
  * game's order, because the correct answers are settled by their positions. Each game is taken out of `others` once.
  */
 function asAsked(question: QuizQuestion, others: { gameId: number; texts: string[] }[]): QuizQuestion {
@@ -182,6 +182,10 @@ function asAsked(question: QuizQuestion, others: { gameId: number; texts: string
     const shown = withoutMarks(answers, true).texts;
     const forms = [answers, shown, oddMarkIn(shown)?.texts ?? []];
     const places = question.answers.map((answer) => Math.max(...forms.map((form) => form.indexOf(answer))));
+    // One answer may have been corrected.
+    const changed = places.indexOf(-1);
+    if (changed >= 0 && places.length === answers.length)
+      places[changed] = answers.findIndex((_, place) => !places.includes(place));
     if (places.includes(-1)) continue;
     others.splice(at, 1);
     return { ...question, gameId, answers, correct: question.correct.map((place) => places[place]!) };

@@ -39,6 +39,8 @@ const SECONDS_MIN = 5;
 const SECONDS_MAX = 3_600;
 /** With fewer questions, the correct answer may always be the first by chance. */
 const PATTERN_MIN = 3;
+/** Two questions without a line between them read as one with at least so many answers. */
+const MERGED_MIN = 5;
 
 const GIFT = /\{\s*[=~][^{}=~]*[=~][^{}]*\}|^::[^:\n]+::[^\n{]*\{|[.?] ?\{(?:T|F|TRUE|FALSE)\}$/m;
 const JSON_FIELD = /"(?:question|correct_answer)" ?:/i;
@@ -52,7 +54,9 @@ export function readList(pasted: string): ReadList {
   const { drafts, notes, isSheet } = draftsOf(pasted);
   const checked = drafts.slice(0, QUESTIONS_MAX + 1).map((draft, at): ListEntry => {
     const read =
-      at < QUESTIONS_MAX ? check(draft, notes) : `A list can have at most ${QUESTIONS_MAX} questions.`;
+      at < QUESTIONS_MAX
+        ? check(withCountdown(draft), notes)
+        : `A list can have at most ${QUESTIONS_MAX} questions.`;
     return Object.assign({ line: draft.line }, typeof read === "string" ? { fault: read } : read);
   });
   const entries = withoutOddMarks(checked, notes);
@@ -163,6 +167,13 @@ function draftsOf(pasted: string): Reading & { readonly isSheet: boolean } {
   }
 }
 
+/** A countdown in a line of its own is no answer. */
+function withCountdown(draft: Draft): Draft {
+  const times = draft.answers.map((answer) => /^\[(\d+) ?s\]$/i.exec(answer)?.[1]);
+  const time = times.find(Boolean);
+  return time ? { ...draft, time, answers: draft.answers.filter((_, at) => !times[at]) } : draft;
+}
+
 function check(draft: Draft, notes: Note[]): Question | string {
   if (draft.fault !== undefined) return draft.fault;
   const heading = plain(draft.question);
@@ -177,6 +188,14 @@ function check(draft: Draft, notes: Note[]): Question | string {
   if (typeof solved === "string") return solved;
   const correct = solved.correct.map((at) => answers.indexOf(cells[at]!));
   if (correct.length === answers.length) return "Every answer is marked. Put * only before the correct one.";
+  const [, hint = ""] = /[.?!] ?[([]([^()[\]]+)[)\]]$/.exec(question) ?? [];
+  if (answers.some((answer) => isSame(labelOf(answer)?.text ?? answer, hint)))
+    return `“(${hint})” would give the solution away. Remove it, and put * before the correct answer.`;
+  if (correct.length > 1 && answers.length >= MERGED_MIN && draft.answerLines)
+    notes.push({
+      line: draft.line,
+      note: `${quoted(question)} has ${correct.length} correct answers. If these are several questions, put an empty line before each.`,
+    });
   if (!time) return { question, answers, correct };
   const seconds = Number(/^(\d+)(?:[.,]0+)? ?(?:s|secs?|seconds)?$/i.exec(time)?.[1]);
   return seconds >= SECONDS_MIN && seconds <= SECONDS_MAX

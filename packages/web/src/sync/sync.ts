@@ -22,6 +22,7 @@ import {
   games,
   http,
   isStranger,
+  lastDecided,
   multiples,
   readGame,
   refreshes,
@@ -190,6 +191,7 @@ function takePublic(message: PublicMessage | ShownMessage): void {
     return;
   }
   games.apply(message);
+  if (message.type === "gameSettled" || message.type === "gameVoided") lastDecided.value = message;
   // The node could not replay what the page has missed.
   if (message.type === "snapshot") refresh();
   if (message.type === "gameCreated") fixtures.addMarket(message.game);

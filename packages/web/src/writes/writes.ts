@@ -58,7 +58,7 @@ interface Caller {
 interface Question {
   /** The key of the earlier write. */
   readonly key: string;
-  answer(sendsAnother: boolean): void;
+  readonly answer: (sendsAnother: boolean) => void;
 }
 
 const NO_ANSWER = { ok: false, problem: IN_NOTICE } as const;

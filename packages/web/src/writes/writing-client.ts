@@ -19,7 +19,8 @@ export class WritingClient extends HttpClient {
     options: RequestOptions = {},
   ): Promise<Answer<Value>> {
     // `send` makes the keys, so that no form can lose one.
-    const { key: _dropped, ...rest } = options;
+    const rest = { ...options };
+    delete rest.key;
     return isWrite(method, path) ? this.#send({ ...rest, method, path }) : super.request(method, path, rest);
   }
 

@@ -1,6 +1,6 @@
 // Where each stake moves the odds, no bet is placed below the lowest odds that its slip has named.
 import { expect, test } from "vitest";
-import { BLANK, placeButton, register, stakeField } from "./support/browser.ts";
+import { BLANK, oddsOf, placeButton, register, stakeField } from "./support/browser.ts";
 import { startSuite, step } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
@@ -50,6 +50,27 @@ test("the slip follows small moves, and asks about large ones", { timeout: 600_0
     expect(promised - 10).toBeGreaterThan(0.95 * (shown - 10));
   });
 });
+
+test.each([true, false])(
+  "a fall in many small steps needs a press (stake typed first: %s)",
+  async (isTyped) => {
+    const gameId = await suite.newGame(["Yes", "No"]);
+    const [ann, other] = [await suite.open(BLANK), await suite.open(BLANK)];
+    await register(ann);
+    const asOther = suite.callAs(await register(other));
+    await ann.getByTestId(`outcome-${gameId}-opt1`).click();
+    if (isTyped) await stakeField(ann).fill("10");
+    const price = () => oddsOf(ann, gameId, "opt1");
+    for (let left = 10; left > 0; left--) {
+      const before = await price();
+      await asOther("POST", "/api/bets", { gameId, outcome: "opt1", stake: 900, odds: 1.01, accept: "any" });
+      await expect.poll(price).toBeLessThan(before);
+    }
+    if (!isTyped) await stakeField(ann).fill("10");
+    await ann.getByRole("button", { name: /^Accept .* and place bet/ }).click();
+    await ann.getByText(/Bet #\d+ placed/).waitFor();
+  },
+);
 
 test("a customer who turns small moves off accepts each fall with the press that places the bet", async () => {
   const gameId = await suite.newGame(["Draw", "No draw"], "Draw?", { pricing: { odds: [3.25, 1.35] } });

@@ -172,7 +172,37 @@ test("five phones play three games through a killed leader, and their balances m
 
   await press(host, "Manage the room");
   await look(host, "manage");
+  // The first question had the other answer. Nobody's phone shows that game any more.
+  await zoe.evaluate(() => {
+    history.pushState(null, "", "/games/3");
+    dispatchEvent(new PopStateEvent("popstate"));
+  });
+  const zoesScore = zoe.getByRole("region", { name: "Leaderboard" }).locator("[aria-current=true] .figure");
+  await press(host, "Correct an answer");
+  await press(host, "Correct: Will this talk end on time?");
+  const correction = host
+    .getByRole("dialog")
+    .filter({ has: host.getByRole("radio") })
+    .last();
+  await correction.getByRole("radio", { name: "Yes", exact: true }).check();
+  await correction.getByLabel("Reason").fill("The wrong answer was revealed");
+  const scoreBefore = await zoesScore.innerText();
+  await correction.locator("[type=submit]").click();
+  await expect.poll(() => zoesScore.innerText()).not.toBe(scoreBefore);
+  await look(host, "correct");
+  await press(host, "Back");
+  await zoe.getByRole("link", { name: /^Next game/ }).click();
+
+  const omarHad = await omar.getByTestId("balance").innerText();
   await press(host, "Remove Omar");
+  await look(host, "remove");
+  await press(host, "Remove");
+  await omar.getByText("You were signed out.").waitFor();
+  await press(host, "Let back in: Omar");
+  await press(host, "Let back in");
+  await omar.getByTestId("balance").getByText(omarHad).waitFor();
+  await press(host, "Remove Omar");
+  await press(host, "Remove");
   await press(host, "Close the room");
   await press(host, "Done");
   await host.getByText("The room is closed.").waitFor();

@@ -22,7 +22,7 @@ import { startSuite, type Suite } from "./support/suite.ts";
 /** A write that is ready for its last press. */
 interface Prepared {
   readonly path: RegExp;
-  press(): Promise<unknown>;
+  readonly press: () => Promise<unknown>;
   /** How often the book has it. */
   count(): Promise<number>;
   /** What its form shows once it is done. */
@@ -291,8 +291,9 @@ describe("a book with money", () => {
     await page.goto("/account");
     await button(page, "Sign out").click();
     await signIn(page, anna.username, anna.password);
-    await page.getByText(/Home/).locator("visible=true").first().waitFor();
-    await expect.poll(() => page.evaluate(() => sessionStorage.getItem("quorumbook.stake"))).toBe("6");
+    await page.goto("/");
+    await page.locator("[data-testid^=slip-][data-testid$=opt1]").waitFor({ state: "attached" });
+    expect(await page.locator(".stake input").inputValue()).toBe("6");
   });
 
   test("a sign-out everywhere that fails locks the page, says so after a reload, and can be repeated", async () => {

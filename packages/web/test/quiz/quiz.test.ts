@@ -1,5 +1,6 @@
 import type { Game, Problem } from "@quorumbook/client";
 import { expect, test } from "vitest";
+import { withoutLetters } from "../../src/quiz/markup.ts";
 import { Quiz, type QuizPorts } from "../../src/quiz/quiz.ts";
 import { readQuestions } from "../../src/quiz/read-questions.ts";
 import { IN_NOTICE } from "../../src/writes/write.ts";
@@ -66,6 +67,31 @@ test("an edited list keeps its progress, and a fresh room starts it again", asyn
   expect(page("none", "2").questions.map(({ gameId }) => gameId)).toEqual([undefined, undefined]);
   page().save(LIST, true);
   expect(page().next?.question).toBe("One?");
+});
+
+test("a question stays asked when a typo in one answer is corrected", async () => {
+  const { page } = newRoom();
+  page().save({ ...LIST, text: "Peru?|Quito|*Lmia" });
+  await page().openNext();
+  page().save({ ...LIST, text: "Peru?|Quito|*Lima" });
+  expect([page().next, page().questionOf(1)?.correct]).toEqual([undefined, [1]]);
+});
+
+test.each([
+  [
+    ["A) Quito", "B) Lima"],
+    ["Quito", "Lima"],
+  ],
+  [
+    ["J. Austen", "A. Christie"],
+    ["J. Austen", "A. Christie"],
+  ],
+  [
+    ["A) Same", "B) same"],
+    ["A) Same", "B) same"],
+  ],
+])("the answers %j open as %j", (answers, shown) => {
+  expect(withoutLetters(answers)).toEqual(shown);
 });
 
 test("an evening that began before its answers were mixed goes on, and pays by the order of its games", () => {

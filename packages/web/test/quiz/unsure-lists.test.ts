@@ -104,3 +104,23 @@ test("a lone letter in one question of several gets a note", () => {
   expect(entries[1]).toMatchObject({ answers: ["Java", "Rust", "B"] });
   expect(notes).toEqual([{ line: 8, note: expect.stringContaining("“Answer: B”") }]);
 });
+
+test("a solution behind its question is refused", () => {
+  expect(readQuestions("The sun is a star. (True)\nTrue\nFalse")).toMatchObject([
+    { fault: expect.stringContaining("“(True)” would give the solution away") },
+  ]);
+});
+
+test.each([
+  [`${RIVER}\nRhine\nDanube <- this one\nElbe`, {}],
+  [`${RIVER}\n[30s]\nRhine\n*Danube\nElbe`, { seconds: 30 }],
+])("the room sees only the answers of %j", (text, more) => {
+  expect(readQuestions(text)).toMatchObject([
+    { answers: ["Rhine", "Danube", "Elbe"], correct: [1], ...more },
+  ]);
+});
+
+test("questions that have run into one get a note", () => {
+  const { notes } = readList("Capital of Peru\n*Lima\nQuito\nCapital of Mali\n*Bamako\nDakar");
+  expect(notes).toMatchObject([{ line: 1, note: expect.stringContaining("several questions") }]);
+});

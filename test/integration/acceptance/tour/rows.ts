@@ -19,6 +19,7 @@ export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
   "GET /api/room": "system's integration/room.test.ts",
   "POST /api/room/refill": "system's integration/room.test.ts",
   "POST /api/auth/room/join": "system's integration/room.test.ts",
+  "POST /api/auth/room/return": "system's integration/room.test.ts",
   "POST /api/auth/room/host": "system's integration/room.test.ts",
   "GET /api/auth/room/code": "system's integration/room.test.ts",
   "PUT /api/auth/room/code": "system's integration/room.test.ts",

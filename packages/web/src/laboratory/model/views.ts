@@ -63,7 +63,10 @@ export function progressOf(world: World, key: number) {
   const hasHappened = (what: string) =>
     world.journal.notes.some((note) => note.key === key && note.what === what);
   return {
-    disks: world.machines.filter(({ disk }) => disk.log.some(({ order }) => order?.key === key)).length,
+    // A node that has dropped the entry is about to overwrite it on its disk, and its lane leaves it out.
+    disks: world.machines.filter(({ disk, process }) =>
+      [disk, process ?? disk].every(({ log }) => log.some(({ order }) => order?.key === key)),
+    ).length,
     disksNeeded: majority(world.machines.length),
     isCommitted: hasHappened("committed"),
     isApplied: hasHappened("applied"),

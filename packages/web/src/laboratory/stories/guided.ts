@@ -35,7 +35,7 @@ const wayOfABet: Story = {
       claim: (scene) => scene.agree(90, 1) && scene.counts(1, 0, 0),
     },
     {
-      says: "The followers learn that the entry is committed and apply it too. The same entries in the same order produce the same book, so all three show the same odds and balances.",
+      says: "Meanwhile the followers have learned that the entry is committed, and have applied it too. The same entries in the same order produce the same book, so all three show the same odds and balances.",
       until: (scene) => scene.ms >= 60,
       claim: (scene) => scene.agree(90, 1, 2, 3),
     },

@@ -82,7 +82,11 @@ function Confirmation({ kind, name, until, waitsForReturn, onClose }: Break & { 
   const words = strings.pause;
   const title = `${journeys.exclusion[kind]}: ${name}`;
   const { isBusy, trouble, onSubmit } = useSubmit(
-    () => changeLimits(title, () => ({ excludedUntil: until })).finally(readLimits),
+    async () => {
+      const answer = await changeLimits(title, () => ({ excludedUntil: until }));
+      if (answer.ok) await readLimits();
+      return answer;
+    },
     () => {
       onClose();
       // The top of the page says what happens now.

@@ -1,8 +1,6 @@
-import { effect } from "@preact/signals";
-import { useEffect, useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import type { Transaction } from "@quorumbook/client";
-import { throttleReads } from "../../api/throttle-reads.ts";
-import { account, bets, commands, games, multiples } from "../../page/client.ts";
+import { account, bets, commands, games, multiples, session } from "../../page/client.ts";
 import { matchName, pickName } from "../../matches/market-names.ts";
 import { formatMoney } from "../../text/money.ts";
 import { multipleName } from "../../betting/multiple-name.ts";
@@ -14,6 +12,8 @@ import { SoldBets } from "../../stores/sold-bets.ts";
 import { problemText, strings } from "../../strings/strings.ts";
 import { useOlderBets } from "../bets/use-older-bets.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
+import { isFinal } from "../controls/use-answer.ts";
+import { useReading } from "../controls/use-reading.ts";
 
 /** Few rows initially, so that the forms below stay within reach. */
 const ROWS_FIRST = 10;
@@ -44,26 +44,27 @@ export function Statement({ onRead }: { onRead: () => void }) {
     await ledger.readMore();
     setMost(most + ROWS_STEP);
   };
-  useEffect(() => {
-    const read = throttleReads(
-      () => ledger.readNewest().then(onRead),
-      () => Promise.resolve(),
-    );
-    return effect(() => {
-      void account.money.value;
-      read();
-    });
-  }, []);
+  const reading = useRef(Promise.resolve());
+  useReading(async () => {
+    await (reading.current = reading.current.then(() => ledger.readNewest()));
+    onRead();
+    return ledger.trouble.peek() === null;
+  }, [account.money.value]);
   useOlderBets();
 
   const known = new Map(bets.all.value.map((bet) => [bet.id, bet]));
-  const isCashOut = ({ cause, betId = 0, at }: Transaction): boolean => {
-    const bet = cause === "payout" ? known.get(betId) : undefined;
+  const isCashOut = ({ cause, betId = 0, multipleId, at }: Transaction): boolean => {
+    const bet = cause === "payout" ? (known.get(betId) ?? multipleOf(multipleId)) : undefined;
     return bet?.status === "cashedOut" || bet?.cashOuts?.some((part) => part.at === at) === true;
   };
   const names = new Map(bets.all.value.map((bet) => [bet.id, betName(bet)]));
   // A book without a welcome bonus opens each account with an entry of nothing.
   const rows = ledger.items.value.filter(({ cause, amount }) => cause !== "welcome" || amount !== 0);
+  // The page knows only the newest multiples.
+  const lacking = [...new Set(rows.slice(0, most).flatMap(({ multipleId }) => multipleId ?? []))].filter(
+    (id) => !multipleOf(id),
+  );
+  useReading(() => readMultiples(lacking), [rows.length, most]);
   const trouble = ledger.trouble.value;
   return (
     <section class="panel">
@@ -76,7 +77,9 @@ export function Statement({ onRead }: { onRead: () => void }) {
         </p>
       )}
       {rows.length === 0 ? (
-        <p class="quiet">{ledger.isLoaded.value ? strings.account.statementNone : strings.loading}</p>
+        !trouble && (
+          <p class="quiet">{ledger.isLoaded.value ? strings.account.statementNone : strings.loading}</p>
+        )
       ) : (
         <div class="scroll">
           <table class="plain stacked statement" data-testid="statement">
@@ -145,7 +148,25 @@ function betName({ gameId, outcome, label, question }: BetRecord): string {
   return label === undefined ? "" : `: ${label} (${question})`;
 }
 
+function multipleOf(id: number | undefined) {
+  return multiples.all.value.find((one) => one.id === id);
+}
+
+async function readMultiples(ids: readonly number[]): Promise<boolean> {
+  const user = session.user.peek();
+  for (const id of ids) {
+    const answer = await commands.multiple(id);
+    if (session.user.peek() !== user) break;
+    if (answer.ok) multiples.putAll([answer.value], answer.index);
+    else if (!isFinal(answer.problem)) return false;
+  }
+  return true;
+}
+
+/** `Double 7: Arsenal, Leeds` */
 function multipleText(id: number): string {
-  const multiple = multiples.all.value.find((one) => one.id === id);
-  return `${multiple ? multipleName(multiple) : strings.multiples.kinds.accumulator} ${id}`;
+  const multiple = multipleOf(id);
+  if (!multiple) return `${strings.multiples.kinds.accumulator} ${id}`;
+  const labels = multiple.legs.flatMap(({ picks }) => picks.map(({ label }) => label));
+  return `${multipleName(multiple)} ${id}: ${labels.join(", ")}`;
 }

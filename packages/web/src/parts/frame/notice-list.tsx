@@ -1,4 +1,4 @@
-import { notices, session } from "../../page/client.ts";
+import { notices, session, writes } from "../../page/client.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Icon } from "../graphics/icon.tsx";
 import { lazyPage } from "../controls/lazy-page.tsx";
@@ -6,10 +6,12 @@ import { lazyPage } from "../controls/lazy-page.tsx";
 const WriteNotices = lazyPage(async () => (await import("../writes/write-notices.tsx")).WriteNotices, true);
 
 export function NoticeList() {
+  const how = session.departure.value?.how;
+  const hasNews = how !== undefined && (how !== "left" || writes.log.all.value.length > 0);
   return (
     <div class="notices" role="status" aria-live="polite">
       {/* They load at the sign-in, because they are needed when the network is gone. */}
-      {(session.user.value ?? session.departure.value) && <WriteNotices />}
+      {(session.user.value !== null || hasNews) && <WriteNotices />}
       {notices.list.value.map((notice) => (
         <div key={notice.id} class={`notice ${notice.tone}`}>
           <span>{notice.text}</span>

@@ -1,8 +1,8 @@
 // A room's guests and leaderboard. The stream has neither, so they are read again at intervals and after each result.
 import { signal } from "@preact/signals";
 import type { RouteAnswer } from "@quorumbook/client";
-import { useEffect } from "preact/hooks";
-import { after, commands, keepReading } from "../../page/client.ts";
+import { useEffect, useRef } from "preact/hooks";
+import { after, commands, keepReading, lastDecided } from "../../page/client.ts";
 import type { LiveGame } from "../../stores/games.ts";
 
 /** `asOf` names the game and the result that the winners belong to. */
@@ -26,6 +26,10 @@ export function useRoomBoard(
   // The close of betting changes no rank, so hundreds of phones need not ask then.
   const end = game?.status === "settled" || game?.status === "voided" ? game.status : "";
   const asOf = `${game?.id} ${end} ${game?.winner}`;
+  // The correction of an earlier game changes the ranks too.
+  const corrected = useRef(0);
+  if (lastDecided.value && lastDecided.value.gameId < (game?.id ?? 0))
+    corrected.current = lastDecided.value.index;
   useEffect(() => {
     if (isPaused) return undefined;
     let isWanted = true;
@@ -44,6 +48,6 @@ export function useRoomBoard(
       cancel?.();
       stop();
     };
-  }, [asOf, isPaused]);
+  }, [asOf, isPaused, corrected.current]);
   return roomBoard.value?.asOf === asOf ? roomBoard.value : undefined;
 }

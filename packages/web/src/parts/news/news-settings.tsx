@@ -17,6 +17,7 @@ import { may } from "../../page/may.ts";
 import { site } from "../../page/site.ts";
 import { newsWords as words } from "../../strings/news.ts";
 import { problemText, strings } from "../../strings/strings.ts";
+import { FailedRead } from "../controls/failed-read.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { fromFragment } from "../sign-in/newcomer.tsx";
 import { doorProblemText } from "../sign-in/problem-text.ts";
@@ -75,8 +76,9 @@ async function readOwn() {
 }
 
 function Switches({ offered }: { offered: readonly Topic[] }) {
-  const { value } = useAnswer(readOwn, []);
-  if (!value?.pushKey || (offered.length === 0 && !value.mail && !value.here)) return null;
+  const { value, problem } = useAnswer(readOwn, []);
+  if (!value?.pushKey || (offered.length === 0 && !value.mail && !value.here))
+    return <FailedRead problem={problem} />;
   const { pushKey, canMail, mail, here } = value;
   const byPush: Send = async (wish) => {
     const subscription = value.subscription ?? (await subscribe(pushKey));

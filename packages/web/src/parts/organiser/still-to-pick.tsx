@@ -9,6 +9,7 @@ import { roundName } from "../club/club-parts.tsx";
 import { isRoundFirst } from "../../page/has-rounds.ts";
 import { useClubChanges } from "../club/use-club-changes.ts";
 import { copyText } from "../controls/copy-text.ts";
+import { FailedRead } from "../controls/failed-read.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { startText } from "../desk/match-state.tsx";
 import { Crest } from "../graphics/crest.tsx";
@@ -28,13 +29,13 @@ const NAMED_MAX = 50;
 export function StillToPick(props: { round: string; players: readonly Player[]; changes: number }) {
   const { players } = props;
   const ids = players.map(({ id }) => id);
-  const { value } = useAnswer(
+  const { value, problem } = useAnswer(
     () => readMissing(props.round, ids),
     [props.round, ids.join(), props.changes, useClubChanges()],
   );
   const [showsAll, setShowsAll] = useState(false);
   const [copies, setCopies] = useState(0);
-  if (!value?.round || !value.nextStartsAt) return null;
+  if (!value?.round || !value.nextStartsAt) return <FailedRead problem={problem} />;
   const { round, matches, items } = value;
   const late = players
     .map(({ id, shownName, username }) => ({

@@ -8,6 +8,7 @@ import { formatTimeExact } from "../../text/time.ts";
 import { problemText, strings } from "../../strings/strings.ts";
 import { money } from "../../strings/money.ts";
 import { Table } from "../controls/table.tsx";
+import { FailedRead } from "../controls/failed-read.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { WithdrawalSteps } from "../journeys/withdrawal-steps.tsx";
 import { CheckDestination } from "./destination.tsx";
@@ -20,12 +21,12 @@ export function OwnPayments() {
   const [wanted, setWanted] = useState(1);
   const readPage = (cursor: string | null) =>
     commands.call("GET /api/payments", { query: { limit: PAGE_SIZE, ...(cursor && { cursor }) } });
-  const { value: page } = useAnswer(
+  const { value: page, problem } = useAnswer(
     () => readPages(readPage, wanted),
     [wanted, paymentChanges.value, refreshes.value],
   );
   const { value: site } = useAnswer(() => commands.doors.site(), []);
-  if (!page || page.items.length === 0) return null;
+  if (!page || page.items.length === 0) return <FailedRead problem={problem} />;
   const { columns } = strings.account;
   const unpaid = rules.value?.payUrl ? [] : page.items.filter(waitsForMoney);
   const isOwed = page.items.some(({ kind, state }) => kind === "withdrawal" && state === "requested");

@@ -9,6 +9,7 @@ import { BusyButton } from "../controls/busy-button.tsx";
 import { Brand } from "../frame/brand.tsx";
 import { Conditions } from "../sign-in/newcomer.tsx";
 import { doorProblemText } from "../sign-in/problem-text.ts";
+import { askToReturn } from "./return-to-room.ts";
 
 const RETRY_PAUSES_MS = [1_000, 2_000, 4_000, 8_000];
 
@@ -23,6 +24,8 @@ export function JoinRoom({ scanned, wasSignedOut }: { scanned: string | null; wa
   const retryKey = useRef(newKey());
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => form.current?.querySelector("input")?.focus(), [needsCode]);
+
+  useEffect(askToReturn, []);
 
   const join = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();

@@ -29,7 +29,7 @@ export function WriteNotices() {
       !(write.basis && isUnderWay(write) && hasRoundInSight()),
   );
   return (
-    <div class={session.user.value ? "lasting-notices" : "lasting-notices of-guest"}>
+    <div class="lasting-notices">
       <SessionNotice />
       {shown.toReversed().map((write) => (
         <WriteNotice

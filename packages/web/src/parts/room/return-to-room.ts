@@ -1,0 +1,29 @@
+// A guest has no password. So the phone of one who was removed asks by itself whether the host has let them back in.
+import { browserStorage, http, session, wait } from "../../page/client.ts";
+
+const ASK_EVERY_MS = 3_000;
+/** Five minutes. After that, a reload asks again. */
+const ASKS_MAX = 100;
+
+const stored = browserStorage.list<{ bookId: string | undefined; username: string }>("quorumbook.room-guest");
+
+export function rememberGuest(): void {
+  stored.save([{ bookId: http.history.bookId, username: session.user.peek()?.username ?? "" }]);
+}
+
+/** @returns a function that ends the asking */
+export function askToReturn(): () => void {
+  let left = ASKS_MAX;
+  const ask = async (): Promise<void> => {
+    const [guest] = stored.load();
+    if (!guest) return;
+    for (; left > 0; left--) {
+      const hasLeft = (session.departure.peek()?.how ?? "ended") !== "ended";
+      const isWanted = !hasLeft && !document.hidden && guest.bookId === http.history.bookId;
+      if (isWanted && !(await session.enterRoom("return", { username: guest.username }))) return;
+      await wait(ASK_EVERY_MS);
+    }
+  };
+  void ask();
+  return () => (left = 0);
+}

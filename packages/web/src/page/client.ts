@@ -150,7 +150,7 @@ export const writes: Writes = new Writes(new WriteLog(browserStorage.list<Write>
   userId: () => session.user.peek()?.id ?? null,
   bookId: () => http.history.bookId,
   attempt: (request) => http.attempt(request),
-  lookUp: (key) => commands.call("GET /api/requests/:key", { params: { key } }),
+  lookUp: (key) => commands.call("GET /api/requests/:key", { params: { key }, query: {} }),
   checkBasis: (write) =>
     import("../club/taps.ts").then(
       (taps) => taps.checkBasis(write, commands),

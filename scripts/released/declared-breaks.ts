@@ -27,6 +27,10 @@ export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
         "GET /api/auth/email/confirm answer is gone",
         "GET /api/auth/email/confirm request is gone",
       ],
+      types: [
+        'client Commands (value)().call(argument 1) has lost "GET /api/auth/email/confirm"',
+        'client RouteName has lost "GET /api/auth/email/confirm"',
+      ],
     },
   },
 ];

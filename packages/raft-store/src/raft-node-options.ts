@@ -26,7 +26,6 @@ export interface RaftNodeOptions {
   readonly tuning: ResolvedTuning;
   /** See `RaftStoreOptions`. */
   readonly begin?: "majority" | "all" | undefined;
-  readonly newFormatsFromVersion?: number | undefined;
   readonly answer?: Answerer | undefined;
   readonly setAside?: NodeSetAside | undefined;
 }

@@ -55,15 +55,10 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   readonly machine: StateMachine<Command, Result>;
   /**
    * The machine versions that this program supports, inclusive. `initial` is the version of a new cluster, which its
-   * log then records. All default to 1. See `RaftStore.raiseMachineVersion`. In an upgrade from protocol 3, leave
-   * `initial` unchanged until all members run this program.
+   * log then records. All default to 1. See `RaftStore.raiseMachineVersion`.
    */
   readonly machineVersions?: { readonly min: number; readonly max: number; readonly initial?: number };
-  /**
-   * Keeps the way back to the release with protocol 3 open: a cluster that it began keeps its formats until the
-   * machine is raised to this version. Default: the formats change as soon as all members run this program. Until the
-   * formats change, you can start the old program again.
-   */
+  /** Has no effect, because a log always continues in the newest format. */
   readonly newFormatsFromVersion?: number;
   /** Sets a command aside if `apply` throws on it on every member. Without this option, such a command stops them all. */
   readonly setAside?: SetAsideOptions<Command, Result> | undefined;

@@ -192,7 +192,6 @@ export class RaftStore<Command, Result> {
         machineVersions,
         tuning,
         begin: options.begin,
-        newFormatsFromVersion: options.newFormatsFromVersion,
         answer: options.answer,
       });
       await node.start();

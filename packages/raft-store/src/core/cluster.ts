@@ -1,7 +1,7 @@
 // Raft assumes that a server keeps its disk. A cluster entry makes that checkable: it binds each voter's id to the
 // incarnation of its data directory, and a voter that returns with another directory counts toward no majority.
 //
-// The first cluster entry needs an answer from every member, so every member's program can read it. With
+// The first cluster entry needs an answer from every member, so that it binds them all. With
 // `beginsWithAll`, commands wait until every member has it on disk. Then no node counts the vote of a member that has
 // lost a command.
 import type { NodeId, UnixMillis } from "../units.ts";
@@ -72,11 +72,8 @@ export function recordSender(state: RaftState, from: NodeId, sender: Sender | un
 
 function firstEntry(state: RaftState): Cluster | undefined {
   if (state.options.incarnation === undefined) return undefined;
-  // The first release (0.1.0, commit a43b6c0) cannot read a cluster entry. A cluster that began with that release
-  // gets none while its operator may still want to go back.
-  if (state.keepsOldFormats && state.hasBegun) return undefined;
-  if (!everyFollower(state, ({ isAlive, sender }) => isAlive && sender?.isUpgraded === true))
-    return undefined;
+  if (!everyFollower(state, ({ isAlive, sender }) => isAlive && sender !== undefined)) return undefined;
+  // A log of the first release has commands, but no cluster entry yet.
   return bindVoters(state, { bound: new Map(), begun: state.hasBegun }, state.voters);
 }
 

@@ -15,8 +15,6 @@ export interface CoreOptions {
   readonly incarnation?: string;
   /** Whether a new cluster accepts commands only after all first members have connected. */
   readonly beginsWithAll?: boolean;
-  /** Whether a cluster of the first release gets no cluster entry until the input `upgradeFormats`. */
-  readonly keepsOldFormats?: boolean;
   readonly random: Random;
   /** Ticks without a leader before campaigning: drawn again from [electionTicks, 2 × electionTicks) (§5.2). */
   readonly electionTicks: number;

@@ -84,8 +84,6 @@ export type Input =
   | { readonly type: "appendVerdict"; readonly verdict: Verdict; readonly now: UnixMillis }
   /** Leadership is handed to `to`, or to the most caught-up voter; leader only (thesis §3.10). */
   | { readonly type: "transfer"; readonly to?: NodeId }
-  /** The operator has given up the way back to the first release. */
-  | { readonly type: "upgradeFormats" }
   /** Whether the disk is nearly full. */
   | { readonly type: "space"; readonly low: boolean }
   /** A member reports that it cannot apply an entry that stands (stranded-members.ts). */
@@ -98,8 +96,6 @@ export type Input =
 /** The process that sent a message, as identified by the transport. */
 export interface Sender {
   readonly incarnation: string;
-  /** Whether its program reads cluster entries and reports digests. The first release does neither. */
-  readonly isUpgraded: boolean;
 }
 
 export type MembershipChange =

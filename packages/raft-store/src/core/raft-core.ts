@@ -137,10 +137,6 @@ export class RaftCore {
     return commitRecordOf(this.#state);
   }
 
-  get keepsOldFormats(): boolean {
-    return this.#state.keepsOldFormats;
-  }
-
   /** The name of the cluster's history; empty if it has none, and undefined while this node does not know it. */
   get history(): string | undefined {
     const { configuration, hasBegun } = this.#state;
@@ -227,9 +223,6 @@ export class RaftCore {
         return undefined;
       case "message":
         this.#receive(input);
-        return undefined;
-      case "upgradeFormats":
-        state.keepsOldFormats = false;
         return undefined;
       case "propose":
         propose(state, input);

@@ -124,14 +124,11 @@ export class RaftState {
   uncommittedBytes = 0;
   /** The disk is nearly full (low-space.ts). */
   lowSpace = false;
-  /** See `CoreOptions`. */
-  keepsOldFormats: boolean;
   transfer: { readonly to: NodeId; readonly expiresAt: number; sent: boolean } | undefined;
 
   constructor(options: CoreOptions, recovered: RecoveredState) {
     this.options = options;
     this.patience = new ElectionPatience(options);
-    this.keepsOldFormats = options.keepsOldFormats === true;
     this.currentTerm = checkedTerm(recovered.hardState.currentTerm);
     this.votedFor = recovered.hardState.votedFor;
     this.log = new RaftLog(recovered.base, recovered.entries);

@@ -56,7 +56,7 @@ export function countDigest(state: RaftState, from: NodeId, report: StateDigest,
   const digests = reportsAt(state, index).set(from, digest.slice());
   const reported = voters.flatMap((voter) => digests.get(voter) ?? []);
   const agreeing = reported.filter((other) => sameDigest(other, digest)).length;
-  if (agreeing >= majority(voters.length) || (from === state.nodeId && hasOlderProgram(state))) {
+  if (agreeing >= majority(voters.length)) {
     state.digestedIndex = index;
     appendOwnEntry(state, "digest", encodeStateDigest(report), now);
   } else if (
@@ -77,12 +77,4 @@ function reportsAt({ digests }: RaftState, index: LogIndex): Map<NodeId, Uint8Ar
 
 function isSilent(state: RaftState, voter: NodeId): boolean {
   return state.progress.get(voter)?.recentlyActive === false || isStranded(state, voter);
-}
-
-/** The first release reports no digests. While a member runs it, the leader's digest is the reference. */
-function hasOlderProgram({ configuration, progress }: RaftState): boolean {
-  return (
-    configuration.cluster === undefined &&
-    [...progress.values()].some(({ sender }) => sender?.isUpgraded === false)
-  );
 }

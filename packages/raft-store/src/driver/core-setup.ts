@@ -14,7 +14,6 @@ export function coreOptionsOf(options: RaftNodeOptions): CoreOptions {
     bootstrap: data.bootstrap,
     incarnation: data.identity.incarnation,
     beginsWithAll: begin === "all",
-    keepsOldFormats: options.newFormatsFromVersion !== undefined,
     promisedTicksAtStart: Math.ceil(data.promisedMs / tuning.tickMs),
     machineVersionMax: machineVersions.max,
     machineVersionInitial: machineVersions.initial,

@@ -343,7 +343,13 @@ const found = {
   /** A promotion does not bind the new voter's incarnation. */
   "promotion-unbound": [["core/membership", "bindVoters(state, cluster, voters(next))", "cluster"]],
   /** The leader's digest is written, whatever the majority has. */
-  "leaders-digest-written": [["core/state-digest", "&& hasOlderProgram(state)", ""]],
+  "leaders-digest-written": [
+    [
+      "core/state-digest",
+      "if (agreeing >= majority(voters.length)",
+      "if (from === state.nodeId || agreeing >= majority(voters.length)",
+    ],
+  ],
   /** An election times out while its votes are being synced. */
   "slow-votes-not-awaited": [["core/tick", "if (awaitsSlowVotes) {", "if (false) {"]],
   /** A leader with a stalled disk resigns, although no other disk is faster. */

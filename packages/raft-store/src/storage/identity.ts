@@ -69,9 +69,7 @@ export async function writeIdentity(
   directory: string,
   identity: Identity,
 ): Promise<void> {
-  // A directory of the first release stays readable for that release.
-  const version = identity.firstList === undefined ? 3 : 4;
-  const text = JSON.stringify({ version, crc: crcOf(identity), identity }, undefined, 2);
+  const text = JSON.stringify({ version: 4, crc: crcOf(identity), identity }, undefined, 2);
   const temporary = `${directory}/${IDENTITY_NAME}.tmp`;
   const file = await fileSystem.open(temporary, "create");
   try {

@@ -50,8 +50,6 @@ export interface LogStorage {
    */
   open(): Promise<RecoveredLog>;
   append(writes: readonly LogWrite[]): Promise<void>;
-  /** The first release will not open this log again: later appends may use the newest format. */
-  upgradeFormat?(): void;
   /**
    * The log is idle, so the mark that confirms the last append may be written. The write is not awaited or synced. If
    * it fails, the next append rejects.

@@ -12,7 +12,6 @@ import {
   encodeSegmentHeader,
   SEGMENT_HEADER_BYTES,
   SEGMENT_VERSION,
-  SEGMENT_VERSION_WITHOUT_RUNS,
   type SegmentHeader,
   segmentName,
 } from "./segment.ts";
@@ -71,8 +70,6 @@ export class SegmentLog implements LogStorage {
   #mark: DurableMark | undefined;
   #terms = new TermHistory(LOG_START);
   #index = new SegmentIndex();
-  #version = SEGMENT_VERSION;
-  #upgrades = false;
   /** Nothing was appended since the last `restate`. */
   #isRestated = false;
   /** Written at the start of every segment, so that older segments can be removed. */
@@ -100,8 +97,6 @@ export class SegmentLog implements LogStorage {
     this.#hardState = { kind: "hard-state", hardState: recovered.hardState };
     this.#terms = recovery.contents.terms;
     this.#index = recovery.index;
-    const lastVersion = recovery.last?.header.version ?? SEGMENT_VERSION;
-    this.#version = Math.max(lastVersion, SEGMENT_VERSION_WITHOUT_RUNS);
 
     const current = await this.#startAfterRecovery(recovery, recovered);
     this.#current = current;
@@ -134,7 +129,7 @@ export class SegmentLog implements LogStorage {
     if (first !== undefined) {
       copied.push(first);
       const entries = contents.from(logIndex(first.after.index + 1));
-      if (entries.length > 0) copied.push({ kind: this.#recordKind, entries });
+      if (entries.length > 0) copied.push({ kind: "runs", entries });
     }
     const sequence = (segments.at(-1)?.sequence ?? 0) + 1;
     // The original of a copied record does not count: it may be in the kernel's cache only.
@@ -161,10 +156,8 @@ export class SegmentLog implements LogStorage {
   async append(writes: readonly LogWrite[]): Promise<void> {
     const start = this.#terms.last;
     this.#isRestated = false;
-    const isOutdated = this.#upgrades && this.#version < SEGMENT_VERSION;
-    if (isOutdated) this.#version = SEGMENT_VERSION;
     const records = writes.flatMap((write) => this.#recordsOf(write));
-    await this.#write(records, start, isOutdated);
+    await this.#write(records, start, false);
   }
 
   async restate(apart: boolean): Promise<void> {
@@ -220,10 +213,6 @@ export class SegmentLog implements LogStorage {
     if (current.end > this.#segmentBytes / 4) this.#spare.prepare();
   }
 
-  upgradeFormat(): void {
-    this.#upgrades = true;
-  }
-
   settle(): void {
     this.#mark?.settle();
   }
@@ -257,10 +246,6 @@ export class SegmentLog implements LogStorage {
     this.#mark = undefined;
   }
 
-  get #recordKind(): "entries" | "runs" {
-    return this.#version === SEGMENT_VERSION_WITHOUT_RUNS ? "entries" : "runs";
-  }
-
   #opened(): { readonly current: OpenSegment; readonly mark: DurableMark } {
     const current = this.#current;
     const mark = this.#mark;
@@ -284,7 +269,7 @@ export class SegmentLog implements LogStorage {
       records.push({ kind: "truncate", after: this.#terms.last });
     }
     for (const run of runsOf(entries)) this.#terms.push(run);
-    if (entries.length > 0) records.push({ kind: this.#recordKind, entries });
+    if (entries.length > 0) records.push({ kind: "runs", entries });
     return records;
   }
 
@@ -302,7 +287,7 @@ export class SegmentLog implements LogStorage {
     const file = await this.#spare.take();
     const fileBytes = Math.max(end, this.#segmentBytes);
     const header = encodeSegmentHeader({
-      version: this.#version,
+      version: SEGMENT_VERSION,
       sequence,
       salt,
       previousEnd,

@@ -29,9 +29,8 @@ import { StorageDamage } from "./storage-damage.ts";
  * | 52 | 4 | length of the file: it is never made shorter |
  * | 56 | 8 | 0 |
  *
- * Older versions have the same header. Version 3 has records of version 2, without runs: such a log keeps it until its
- * first cluster entry, because the first release may be started again. Version 2, with records of version 1, is read
- * but never written.
+ * Older versions have the same header, and are read but never written. Version 3 has records of version 2, without runs,
+ * and version 2 has records of version 1.
  */
 export interface SegmentHeader {
   readonly version: number;
@@ -47,8 +46,6 @@ export const SEGMENT_HEADER_BYTES = 64;
 const MAGIC = Buffer.from("QBRAFTLG", "latin1");
 /** The format version of a new log. */
 export const SEGMENT_VERSION = 4;
-/** The last version without runs. */
-export const SEGMENT_VERSION_WITHOUT_RUNS = 3;
 const OLDEST_VERSION = 2;
 
 export function segmentName(sequence: number): string {

@@ -1,9 +1,6 @@
 // Messages that ask how far a member's machine is. An AppendEntriesReply says only what its disk has.
 import type { LogIndex } from "../units.ts";
 
-/** Peers with an older protocol do not reply. */
-export const APPLIED_CHECK_FROM_VERSION = 6;
-
 /** Asks whether the receiver has applied the log up to `index`. */
 export interface AppliedCheck {
   readonly type: "AppliedCheck";

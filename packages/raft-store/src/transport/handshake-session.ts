@@ -5,7 +5,6 @@ import {
   decodeHandshake,
   encodeHandshake,
   type Handshake,
-  isUpgraded,
   type Party,
   PROTOCOL_VERSION,
   PROTOCOL_VERSION_MIN,
@@ -30,7 +29,7 @@ export interface Self {
 /** The result of a handshake message: an optional reply, and admission or refusal if the handshake is over. */
 export type HandshakeStep =
   | { readonly reply?: Uint8Array }
-  | { readonly reply?: Uint8Array; readonly admitted: NodeId; readonly version: number }
+  | { readonly reply?: Uint8Array; readonly admitted: NodeId }
   | { readonly reply?: Uint8Array; readonly refusal: string };
 
 export interface HandshakeSession {
@@ -52,12 +51,7 @@ export function listenerHandshake(
     if (handshake.type === "hello" && transcript === undefined) {
       const { clusterId, from, to } = handshake;
       const version = agreedVersion(handshake);
-      if (version === undefined) {
-        return refuse(
-          `protocol versions ${handshake.versionMin} to ${handshake.version}; ` +
-            `this node speaks ${PROTOCOL_VERSION_MIN} to ${PROTOCOL_VERSION}`,
-        );
-      }
+      if (version === undefined) return refuse(withoutCommonVersion(self.nodeId, handshake));
       if (clusterId !== self.clusterId)
         return refuse(`cluster ${clusterId}; this node belongs to cluster ${self.clusterId}`);
       if (to !== self.nodeId) return refuse(`a connection meant for ${to}; this node is ${self.nodeId}`);
@@ -78,12 +72,11 @@ export function listenerHandshake(
       if (!isProved(self, "dialer", handshake.proof, transcript)) {
         return refuse(`${transcript.dialer.nodeId} does not know the cluster's secret`);
       }
-      const refusal = await context.admit(identityOf(transcript.dialer, transcript.version));
+      const refusal = await context.admit(identityOf(transcript.dialer));
       if (refusal !== undefined) return refuse(refusal);
       return {
         reply: encodeHandshake({ type: "ready" }),
         admitted: nodeId(transcript.dialer.nodeId),
-        version: transcript.version,
       };
     }
     return refuse(`unexpected handshake message: ${handshake.type}`);
@@ -118,12 +111,11 @@ export function dialerHandshake(
       if (!isProved(self, "listener", handshake.proof, transcript)) {
         return { refusal: `${peer} does not know the cluster's secret` };
       }
-      const refusal = await admit(identityOf(handshake.from, handshake.version));
+      const refusal = await admit(identityOf(handshake.from));
       if (refusal !== undefined) return { refusal };
       return { reply: encodeHandshake({ type: "proof", proof: proofOf("dialer", self.secret, transcript) }) };
     }
-    if (handshake.type === "ready" && transcript !== undefined)
-      return { admitted: peer, version: transcript.version };
+    if (handshake.type === "ready" && transcript !== undefined) return { admitted: peer };
     return { refusal: `unexpected handshake message: ${handshake.type}` };
   });
   const { clusterId } = self;
@@ -174,9 +166,19 @@ function partyOf(self: Self): Party {
   };
 }
 
-/** The fields that the peer's proof covers. Earlier protocol versions cover fewer. */
-function identityOf(party: Party, version: number): PeerIdentity {
-  const { incarnation, epoch, ...others } = party;
-  const known = { nodeId: nodeId(party.nodeId), incarnation, epoch };
-  return isUpgraded(version) ? { ...others, ...known } : known;
+function identityOf(party: Party): PeerIdentity {
+  return { ...party, nodeId: nodeId(party.nodeId) };
+}
+
+/** Both nodes log this reason, so it names the one that is behind. */
+function withoutCommonVersion(
+  own: NodeId,
+  { from, version, versionMin }: Extract<Handshake, { type: "hello" }>,
+): string {
+  const older = version < PROTOCOL_VERSION_MIN ? from.nodeId : own;
+  return (
+    `${from.nodeId} speaks protocol versions ${versionMin} to ${version}, and ${own} speaks ` +
+    `${PROTOCOL_VERSION_MIN} to ${PROTOCOL_VERSION}. Stop ${older}, and start it on the same data with the newer ` +
+    "release. To upgrade without a stop, go through each major release in turn"
+  );
 }

@@ -38,7 +38,7 @@ export interface Party {
   readonly incarnation: string;
   /** Null on a joining node that has not reached the cluster yet. */
   readonly epoch: string | null;
-  /** From version 4 on; see `PeerIdentity`. */
+  /** See `PeerIdentity`. */
   readonly address?: string;
   readonly process?: string;
   readonly firstList?: string | undefined;
@@ -48,19 +48,10 @@ export interface Party {
  * Incremented when the frames or the messages change so that an older node could not read them. Two nodes use the
  * highest version that both support, which allows rolling upgrades. A new message type needs no new version, because
  * nodes ignore unknown messages.
- *
- * 4: runs of entries, cluster entries, promises for leases, reports of digests.
- * 5: leaderships in probes.
- * 6: every node replies to an AppliedCheck, so silence means that it is down.
  */
 export const PROTOCOL_VERSION = 6;
 /** The oldest version that this program still speaks. */
-export const PROTOCOL_VERSION_MIN = 3;
-
-/** Whether a connection of this version carries what version 4 added. */
-export function isUpgraded(version: number): boolean {
-  return version >= 4;
-}
+export const PROTOCOL_VERSION_MIN = 6;
 
 /** The highest version that both this node and the offer support, if any. */
 export function agreedVersion(offer: {
@@ -140,10 +131,8 @@ export function proofOf(side: "dialer" | "listener", secret: string, transcript:
     listener.epoch,
     listenerNonce,
   ];
-  if (isUpgraded(version)) {
-    for (const { address = "", process = "", firstList = "" } of [dialer, listener])
-      fields.push(address, process, firstList);
-  }
+  for (const { address = "", process = "", firstList = "" } of [dialer, listener])
+    fields.push(address, process, firstList);
   const text = JSON.stringify(fields);
   return createHmac("sha256", secret).update(text).digest("base64");
 }

@@ -1,7 +1,6 @@
 import { asBuffer } from "../encoding/bytes.ts";
 import type { AppendEntries, ForwardRejectedReason, Message, Proposal } from "../core/messages.ts";
 import { EntryRuns, runsOf } from "../core/run-list.ts";
-import { ENTRY_FIXED_BYTES } from "../encoding/entry-codec.ts";
 import { encodedRunBytes, RUN_FIXED_BYTES } from "../encoding/run-codec.ts";
 import { nodeId } from "../units.ts";
 import type {
@@ -13,7 +12,6 @@ import type {
 import type { AppliedCheck, AppliedCheckReply } from "./applied-messages.ts";
 import type { ClockReport } from "./clock-message.ts";
 import type { HaltReport } from "./halt-message.ts";
-import { isUpgraded, PROTOCOL_VERSION_MIN } from "./handshake.ts";
 import type { Answer, Question } from "./question-messages.ts";
 import { WireReader } from "./wire-reader.ts";
 import { WireWriter } from "./wire-writer.ts";
@@ -34,14 +32,12 @@ export type WireMessage =
   | Answer
   | HaltReport;
 
-/** The first byte of a message. Values are never reused. */
+/** The first byte of a message. Values are never reused, and 5 and 6 have been in use. */
 const TYPE = {
   PreVote: 1,
   PreVoteReply: 2,
   RequestVote: 3,
   RequestVoteReply: 4,
-  AppendEntries: 5,
-  AppendEntriesReply: 6,
   Forward: 7,
   ForwardRejected: 8,
   ReadIndex: 9,
@@ -52,6 +48,8 @@ const TYPE = {
   Administer: 14,
   AdministerReply: 15,
   ClockReport: 16,
+  AppendEntries: 17,
+  AppendEntriesReply: 18,
   DigestReport: 19,
   Question: 20,
   Answer: 21,
@@ -60,13 +58,8 @@ const TYPE = {
   AppliedCheckReply: 25,
 } as const satisfies Record<WireMessage["type"], number>;
 
-/** An AppendEntries with runs. */
-const APPEND_RUNS = 17;
-/** An AppendEntriesReply with `promisedMs`. Protocol 3 has a flag in its place, which names no time and so promises nothing. */
-const REPLY_WITH_PROMISE = 18;
-/** An AppendEntries with runs, and then leaderships. */
+/** An AppendEntries that ends with leaderships. */
 const APPEND_WITH_LEADERSHIPS = 23;
-const LEADERSHIPS_FROM_VERSION = 5;
 const LEADERSHIP_BYTES = 4 * 8;
 
 const REJECT_REASONS: readonly ForwardRejectedReason[] = ["overloaded", "transferring", "low-space"];
@@ -74,14 +67,11 @@ const REJECT_REASONS: readonly ForwardRejectedReason[] = ["overloaded", "transfe
 /**
  * A message as the chunks of a frame: a type byte, then the fields in the order of their declaration. Numbers are 8
  * bytes, booleans and closed sets 1, lists are led by a 4-byte count, bytes by a 4-byte length.
- *
- * @param version of the protocol that the receiver reads; by default the oldest supported
  */
-export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_MIN): Uint8Array[] {
-  if (message.type === "AppendEntries" && isUpgraded(version)) return [encodeRuns(message, version)];
+export function encodeMessage(message: WireMessage): Uint8Array[] {
+  if (message.type === "AppendEntries") return [encodeRuns(message)];
   const w = new WireWriter(sizeOf(message));
-  const promises = message.type === "AppendEntriesReply" && isUpgraded(version);
-  w.u8(promises ? REPLY_WITH_PROMISE : TYPE[message.type]);
+  w.u8(TYPE[message.type]);
   switch (message.type) {
     case "PreVote":
       w.u64s(message.term, message.lastLogIndex, message.lastLogTerm);
@@ -95,18 +85,11 @@ export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_M
       w.u64s(message.term, message.lastLogIndex, message.lastLogTerm);
       w.flag(message.transfer);
       break;
-    case "AppendEntries":
-      writeAppendHead(w, message);
-      w.u32(message.entries.length);
-      for (const entry of message.entries) w.entry(entry);
-      break;
     case "AppendEntriesReply":
       w.u64s(message.term);
       w.flag(message.success);
       w.u64s(message.round, message.matchIndex, message.rejectedIndex, message.hintIndex, message.hintTerm);
-      w.u64s(message.machineVersion);
-      if (promises) w.u64(message.promisedMs);
-      else w.flag(false);
+      w.u64s(message.machineVersion, message.promisedMs);
       w.flag(message.lowSpace);
       break;
     case "Forward":
@@ -151,11 +134,7 @@ export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_M
       break;
     case "AdministerReply":
       w.u64s(message.session, message.request);
-      w.u8(
-        OUTCOMES.indexOf(
-          message.outcome === "starting" && !isUpgraded(version) ? "in-progress" : message.outcome,
-        ),
-      );
+      w.u8(OUTCOMES.indexOf(message.outcome));
       w.u64s(message.index);
       break;
     case "AppliedCheck":
@@ -181,13 +160,13 @@ export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_M
   return [w.done()];
 }
 
-function encodeRuns(message: AppendEntries, version: number): Uint8Array {
-  const leaderships = version >= LEADERSHIPS_FROM_VERSION ? message.leaderships : undefined;
+function encodeRuns(message: AppendEntries): Uint8Array {
+  const { leaderships } = message;
   const otherBytes = FIXED_BYTES_MAX + (leaderships?.length ?? 0) * LEADERSHIP_BYTES;
   const runs = runsOf(message.entries);
   const w = new WireWriter(runs.reduce((size, run) => size + encodedRunBytes(run), otherBytes));
-  w.u8(leaderships === undefined ? APPEND_RUNS : APPEND_WITH_LEADERSHIPS);
-  writeAppendHead(w, message);
+  w.u8(leaderships === undefined ? TYPE.AppendEntries : APPEND_WITH_LEADERSHIPS);
+  w.u64s(message.term, message.prevLogIndex, message.prevLogTerm, message.leaderCommit, message.round);
   w.u32(runs.length);
   for (const run of runs) w.run(run);
   if (leaderships !== undefined) {
@@ -195,10 +174,6 @@ function encodeRuns(message: AppendEntries, version: number): Uint8Array {
     for (const { index, term, previousTerm, id } of leaderships) w.u64s(index, term, previousTerm, id);
   }
   return w.done();
-}
-
-function writeAppendHead(w: WireWriter, message: AppendEntries): void {
-  w.u64s(message.term, message.prevLogIndex, message.prevLogTerm, message.leaderCommit, message.round);
 }
 
 const ACK_STATES: readonly SnapshotAck["state"][] = ["receiving", "received", "failed"];
@@ -273,8 +248,6 @@ function readMessage(r: WireReader): WireMessage {
     case TYPE.RequestVoteReply:
       return { type: "RequestVoteReply", term: r.term(), granted: r.flag() };
     case TYPE.AppendEntries:
-      return { ...readAppendHead(r), entries: r.list(ENTRY_FIXED_BYTES, () => r.entry()) };
-    case APPEND_RUNS:
       return { ...readAppendHead(r), entries: new EntryRuns(r.list(RUN_FIXED_BYTES, () => r.run())) };
     case APPEND_WITH_LEADERSHIPS:
       return {
@@ -288,7 +261,6 @@ function readMessage(r: WireReader): WireMessage {
         })),
       };
     case TYPE.AppendEntriesReply:
-    case REPLY_WITH_PROMISE:
       return {
         type: "AppendEntriesReply",
         term: r.term(),
@@ -299,7 +271,7 @@ function readMessage(r: WireReader): WireMessage {
         hintIndex: r.index(),
         hintTerm: r.term(),
         machineVersion: r.u64(),
-        promisedMs: readPromise(r, type),
+        promisedMs: r.u64(),
         lowSpace: r.flag(),
       };
     case TYPE.Forward:
@@ -378,12 +350,6 @@ function readMessage(r: WireReader): WireMessage {
   }
 }
 
-function readPromise(r: WireReader, type: number): number {
-  if (type === REPLY_WITH_PROMISE) return r.u64();
-  r.flag();
-  return 0;
-}
-
 function readAppendHead(r: WireReader): Omit<AppendEntries, "entries"> {
   return {
     type: "AppendEntries",
@@ -401,9 +367,7 @@ const FIXED_BYTES_MAX = 96;
 
 function sizeOf(message: WireMessage): number {
   let size = FIXED_BYTES_MAX;
-  if (message.type === "AppendEntries") {
-    for (const { data } of message.entries) size += ENTRY_FIXED_BYTES + data.length;
-  } else if (message.type === "Forward") {
+  if (message.type === "Forward") {
     for (const { data } of message.proposals) size += PROPOSAL_FIXED_BYTES + data.length;
   } else if (message.type === "ForwardRejected") {
     size += message.seqs.length * 8;

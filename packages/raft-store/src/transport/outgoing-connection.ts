@@ -2,7 +2,6 @@ import type { Runtime, Timer } from "../runtime.ts";
 import type { NodeId } from "../units.ts";
 import { FramedSocket, FrameKind, HANDSHAKE_FRAME_BYTES_MAX } from "./framed-socket.ts";
 import { type HandshakeSession, dialerHandshake } from "./handshake-session.ts";
-import { PROTOCOL_VERSION_MIN } from "./handshake.ts";
 import type { TcpLink } from "./tcp-link.ts";
 import type { ResolvedTcpOptions } from "./tcp-options.ts";
 import { CLOSING, type TransportHandler } from "./transport.ts";
@@ -22,7 +21,6 @@ export class OutgoingConnection {
   readonly #handler: TransportHandler;
   #socket: FramedSocket | undefined;
   #ready = false;
-  #version = PROTOCOL_VERSION_MIN;
   #closed = false;
   #redialMs: number;
   #redial: Timer | undefined;
@@ -72,11 +70,6 @@ export class OutgoingConnection {
   /** Whether the handshake is complete and the connection is open. */
   get ready(): boolean {
     return this.#ready;
-  }
-
-  /** The protocol version of the last handshake. */
-  get version(): number {
-    return this.#version;
   }
 
   send(frame: readonly Uint8Array[]): boolean {
@@ -139,11 +132,10 @@ export class OutgoingConnection {
       this.#warn(step.refusal);
       socket.finish("refused");
     }
-    if ("admitted" in step) this.#onReady(step.version);
+    if ("admitted" in step) this.#onReady();
   }
 
-  #onReady(version: number): void {
-    this.#version = version;
+  #onReady(): void {
     this.#ready = true;
     this.#redialMs = this.#options.redialMsMin;
     this.#lastWarning = "";

@@ -1,4 +1,4 @@
-// Messages of `RaftStore.ask`. They need protocol 4.
+// Messages of `RaftStore.ask`.
 
 export interface Question {
   readonly type: "Question";

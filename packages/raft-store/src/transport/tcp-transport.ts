@@ -6,7 +6,6 @@ import type { Runtime, Timer } from "../runtime.ts";
 import type { NodeId } from "../units.ts";
 import { FramedSocket, FrameKind, HANDSHAKE_FRAME_BYTES_MAX } from "./framed-socket.ts";
 import { listenerHandshake } from "./handshake-session.ts";
-import { isUpgraded, PROTOCOL_VERSION_MIN } from "./handshake.ts";
 import { OutgoingConnection } from "./outgoing-connection.ts";
 import { TcpLink, type TlsCredentials } from "./tcp-link.ts";
 import {
@@ -137,10 +136,6 @@ export class TcpTransport implements Transport {
     return this.#outgoing.get(to)?.send(frame) ?? false;
   }
 
-  versionOf(peer: NodeId): number {
-    return this.#outgoing.get(peer)?.version ?? PROTOCOL_VERSION_MIN;
-  }
-
   async close(): Promise<void> {
     this.#handler = undefined;
     for (const timer of this.#graces) timer.cancel();
@@ -238,7 +233,7 @@ export class TcpTransport implements Transport {
       if ("refusal" in step) framed.finish("refused");
       if ("admitted" in step && caller !== undefined && this.#unauthenticated.has(framed)) {
         peer = step.admitted;
-        sender = { incarnation: caller.incarnation, isUpgraded: isUpgraded(step.version) };
+        sender = { incarnation: caller.incarnation };
         this.#slots.admit(origin);
         this.#onAdmitted({ identity: caller, socket: framed, dialled });
       }

@@ -8,7 +8,7 @@ export interface PeerIdentity {
   readonly incarnation: string;
   /** The history of the cluster that its data belong to (storage/identity.ts); absent means the first. */
   readonly epoch?: string | null;
-  /** The `host:port` that the peer advertises. Absent before protocol 4, like `process`. */
+  /** The `host:port` that the peer advertises. */
   readonly address?: string;
   /** Random at each process start. Two values at once reveal a cloned node. */
   readonly process?: string;
@@ -36,8 +36,6 @@ export interface Transport {
    * buffered bytes, the frame is dropped and the result is false. The chunks must not be changed afterwards.
    */
   send(to: NodeId, frame: readonly Uint8Array[]): boolean;
-  /** The version of the protocol that a frame to this peer may be written in. */
-  versionOf(peer: NodeId): number;
   /** Closes the listener and every connection; the handler is not called again. */
   close(): Promise<void>;
 }

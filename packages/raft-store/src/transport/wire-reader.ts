@@ -1,7 +1,6 @@
 import { asBuffer, readU32, readU64 } from "../encoding/bytes.ts";
 import type { Entry } from "../core/entry.ts";
 import type { Run } from "../core/run.ts";
-import { ENTRY_FIXED_BYTES, readEntry } from "../encoding/entry-codec.ts";
 import { encodedRunBytes, readRun } from "../encoding/run-codec.ts";
 import { logIndex, term } from "../units.ts";
 
@@ -76,12 +75,6 @@ export class WireReader {
     const items: T[] = [];
     for (let i = 0; i < count; i++) items.push(item());
     return items;
-  }
-
-  entry(): Entry {
-    const entry = readEntry(this.#from, this.#at);
-    this.#at += ENTRY_FIXED_BYTES + entry.data.length;
-    return entry;
   }
 
   run(): Run {

@@ -1,8 +1,6 @@
 import { writeU32, writeU64 } from "../encoding/bytes.ts";
 import { assertInvariant } from "../errors.ts";
-import type { Entry } from "../core/entry.ts";
 import type { Run } from "../core/run.ts";
-import { writeEntry } from "../encoding/entry-codec.ts";
 import { writeRun } from "../encoding/run-codec.ts";
 
 /** Writes the fields of a message one after another, into a buffer that is large enough. */
@@ -41,10 +39,6 @@ export class WireWriter {
     this.u32(value.length);
     this.#into.set(value, this.#at);
     this.#at += value.length;
-  }
-
-  entry(entry: Entry): void {
-    this.#at = writeEntry(this.#into, this.#at, entry);
   }
 
   run(run: Run): void {

@@ -22,7 +22,7 @@ test("a verdict is the seventh type of entry, and holds JSON", () => {
 
 test("a report is the message 22", () => {
   const message = { type: "HaltReport", data: Buffer.from("{}") } as const;
-  const bytes = Buffer.concat(encodeMessage(message, 4));
+  const bytes = Buffer.concat(encodeMessage(message));
   expect(bytes.toString("hex")).toBe("167b7d");
   expect(decodeMessage(bytes)).toMatchObject({ type: "HaltReport", data: { length: 2 } });
 });

@@ -34,8 +34,6 @@ export interface Host {
   release: number;
   /** The network loses its reports about failed entries. */
   losesReports?: boolean;
-  /** The newest protocol version that it speaks, if that is an older one. */
-  protocol?: number | undefined;
   runtime?: SimRuntime | undefined;
   /** The process, once it has opened its data. */
   up?: { readonly raft: RaftNode; readonly machine: BuggyMachine } | undefined;
@@ -95,8 +93,8 @@ export class World {
   }
 
   /** Starts a host that is not a member yet. */
-  startNewcomer(release = 1, protocol?: number): Host {
-    const host = Object.assign(this.#addHost(), { release, protocol });
+  startNewcomer(release = 1): Host {
+    const host = Object.assign(this.#addHost(), { release });
     this.start(host);
     return host;
   }
@@ -262,7 +260,7 @@ export class World {
     );
     const { incarnation, epoch, firstList } = data.identity;
     const identity = { nodeId: host.id, incarnation, epoch, firstList, address: addressOf(host) };
-    const transport = this.network.transport(identity, runtime, host.protocol);
+    const transport = this.network.transport(identity, runtime);
     const raft = new RaftNode({
       ...common,
       addresses: new Map(this.hosts.map((each) => [each.id, addressOf(each)])),

@@ -43,17 +43,17 @@ test("commands and operators wait until every first member has the bindings on d
   expect(group.commands("c")).toEqual(["command 2"]);
 });
 
-test("a log with commands waits for nobody, and gets no cluster entry while a member runs the previous release", () => {
+test("a log with commands waits for nobody, and gets no cluster entry while a member is away", () => {
   const group = groupFrom(
     { a: diskWith([1]), b: diskWith([1]), c: diskWith([1]) },
     { ...incarnations(), beginsWithAll: true },
   );
-  group.older.add("c");
+  group.isolate("c");
   group.elect("a");
   group.run(3);
   expect(group.propose("a", 1).proposals).toMatchObject([{ outcome: "sent" }]);
   expect(clusterOf(group)).toBeUndefined();
-  group.older.clear();
+  group.heal();
   group.run(3);
   expect(clusterOf(group)).toMatchObject({ begun: true });
 });

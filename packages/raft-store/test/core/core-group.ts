@@ -68,8 +68,6 @@ export class CoreGroup {
   loses: (mail: Mail) => boolean = () => false;
   /** Nodes with stalled disks. */
   readonly stalled = new Set<string>();
-  /** Nodes that run the previous release. */
-  readonly older = new Set<string>();
   /** Rewrites messages in transit, to imitate another program. */
   alters: (mail: Mail) => Mail = (mail) => mail;
   readonly #options: GroupOptions;
@@ -120,7 +118,7 @@ export class CoreGroup {
 
   receive(to: string, from: string, message: Message): Effects {
     const incarnation = this.#options.optionsOf?.(from).incarnation;
-    const sender = incarnation === undefined ? undefined : { incarnation, isUpgraded: !this.older.has(from) };
+    const sender = incarnation === undefined ? undefined : { incarnation };
     return this.step(to, { type: "message", from: nodeId(from), sender, message, now: unixMillis(1) });
   }
 

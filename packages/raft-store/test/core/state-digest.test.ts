@@ -46,13 +46,6 @@ test("two replicas that differ while the third is down stop the leader, and leav
   expect(isTied(group)).toBe(true);
 });
 
-test("the leader's digest is written while a member runs the previous release", () => {
-  const group = new CoreGroup({ optionsOf: (id) => ({ incarnation: id }) });
-  group.older.add("c");
-  group.elect("a");
-  expect(written(group, { a: 1 })).toEqual([1]);
-});
-
 test("a truncated digest entry is rejected", () => {
   expect(() => decodeStateDigest(encodeStateDigest(digest).subarray(0, 7))).toThrow("cannot be read");
 });

@@ -22,13 +22,7 @@ function append(more: Partial<AppendEntries> = {}): AppendEntries {
 
 test("an identical append to a second follower reuses the frame", () => {
   const frames = new FrameCache();
-  expect(frames.encode(append(), 4)).toBe(frames.encode(append({ entries: log.slice(0, 4) }), 4));
-});
-
-test("a follower on the old protocol gets entries, one on the new protocol gets runs", () => {
-  const frames = new FrameCache();
-  const [runs, old] = [4, 3].map((version) => Buffer.concat(frames.encode(append(), version)));
-  expect([runs?.[0], old?.[0]]).toEqual([17, 5]);
+  expect(frames.encode(append())).toBe(frames.encode(append({ entries: log.slice(0, 4) })));
 });
 
 test("appends that differ in any field get different frames", () => {
@@ -43,8 +37,8 @@ test("appends that differ in any field get different frames", () => {
   ];
   for (const other of others) {
     const frames = new FrameCache();
-    frames.encode(append(), 4);
-    const decoded = decodeMessage(Buffer.concat(frames.encode(append(other), 4))) as AppendEntries;
+    frames.encode(append());
+    const decoded = decodeMessage(Buffer.concat(frames.encode(append(other)))) as AppendEntries;
     const { entries: sent, ...rest } = append(other);
     expect(decoded).toMatchObject(rest);
     expect(plain(decoded.entries)).toEqual(plain(sent));

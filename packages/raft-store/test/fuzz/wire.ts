@@ -87,8 +87,6 @@ function fuzzStream(random: Random, tally: WireTally): void {
   }
 }
 
-const REPLY_BYTES_OF_PROTOCOL_3 = 60;
-
 /** A malformed message with a valid checksum, as from a buggy sender. It must be refused or round-trip exactly. */
 function fuzzForged(random: Random, tally: WireTally): void {
   const message = drawMessage(random);
@@ -106,18 +104,9 @@ function fuzzForged(random: Random, tally: WireTally): void {
     tally.undecodable += 1;
     return;
   }
-  // The lease flag of protocol 3 is read and dropped.
-  const said = Buffer.from(body);
-  if (decoded.type === "AppendEntriesReply" && said.length === REPLY_BYTES_OF_PROTOCOL_3)
-    said[said.length - 2] = 0;
   // Texts are the one thing that may be written in more than one way.
-  if (decoded.type !== "Administer") {
-    const written = [3, 4].map((version) => Buffer.concat(encodeMessage(decoded, version)));
-    assert.ok(
-      written.some((bytes) => bytes.equals(said)),
-      "the message does not round-trip",
-    );
-  }
+  if (decoded.type !== "Administer")
+    assert.ok(Buffer.concat(encodeMessage(decoded)).equals(body), "the message does not round-trip");
   tally.delivered += 1;
 }
 

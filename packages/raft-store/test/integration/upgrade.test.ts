@@ -1,26 +1,15 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, mkdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
-import { gunzipSync } from "node:zlib";
 import { assertNo, freeAddress, waitFor } from "@quorumbook/test-support";
 import { afterAll, expect, test } from "vitest";
+import { type Sample, unpackSample } from "../../../../scripts/released/samples/sample.ts";
+import { releasedLibrary } from "../../../../scripts/released/releases.ts";
 import { RaftStore, type StateMachine } from "../../src/index.ts";
 import { expectApplied, noteCrash } from "./safety-checks.ts";
 
 const directory = await mkdtemp(join(tmpdir(), "raft-store-"));
 afterAll(() => rm(directory, { recursive: true, force: true }));
-
-/** `RaftStore` of the release that spoke protocol 3. */
-async function releasedStore(): Promise<typeof RaftStore> {
-  const packed = await readFile(new URL("../upgrade/raft-store-protocol-3.js.gz", import.meta.url));
-  const path = join(directory, "released.mjs");
-  await writeFile(path, gunzipSync(packed));
-  const released = (await import(/* @vite-ignore */ pathToFileURL(path).href)) as {
-    RaftStore: typeof RaftStore;
-  };
-  return released.RaftStore;
-}
 
 /** Numbers, in the order in which they came; a repeated one counts once. */
 class Numbers implements StateMachine<number, number> {
@@ -48,7 +37,7 @@ const codec = {
 };
 
 test("a rolling upgrade from the previous release works under load, and can be rolled back midway", async () => {
-  const Released = await releasedStore();
+  const { RaftStore: Released } = await releasedLibrary<{ RaftStore: typeof RaftStore }>("raft-store");
   const ids = ["a", "b", "c"] as const;
   const members = Object.fromEntries(await Promise.all(ids.map(async (id) => [id, await freeAddress()])));
   const stores = new Map<string, RaftStore<number, number>>();
@@ -101,9 +90,6 @@ test("a rolling upgrade from the previous release works under load, and can be r
     const before = acknowledged.length;
     await replace(id, Store);
     await waitFor(() => acknowledged.length > before + 20);
-    if (id !== "b") continue;
-    await expect(stores.get("b")?.ask("c", Buffer.of(1))).rejects.toThrow("too old");
-    expect(stores.get("c")?.status().unknownMessages).toBe(0);
   }
   over.abort();
   await Promise.all(writers);
@@ -115,22 +101,13 @@ test("a rolling upgrade from the previous release works under load, and can be r
     first?.toSorted((x, y) => x - y),
     acknowledged.toSorted((x, y) => x - y),
   );
-  // The first cluster entry ends the upgrade: the log continues with runs, and there is no way back.
-  await expect.poll(() => segmentVersion(join(directory, "a"))).toBe(4);
   await Promise.all([...stores.values()].map((store) => store.close()));
-  await expect(start("a", Released)).rejects.toMatchObject({ code: "RAFT_STORAGE_CORRUPT" });
-  await start("a", RaftStore);
-  await stores.get("a")?.close();
 });
 
-test("a log that the released program began at version 2 keeps it, whatever `initial` is later", async () => {
+test("a log that the first release began at version 2 keeps it, whatever `initial` is later", async () => {
   const members = { old: await freeAddress(), joiner: await freeAddress() };
-  const open = (
-    Store: typeof RaftStore,
-    nodeId: string,
-    initial: number,
-  ): Promise<RaftStore<number, number>> =>
-    Store.open({
+  const open = (nodeId: string, initial: number): Promise<RaftStore<number, number>> =>
+    RaftStore.open({
       clusterId: "versioned",
       nodeId,
       dataDir: join(directory, nodeId),
@@ -141,22 +118,16 @@ test("a log that the released program began at version 2 keeps it, whatever `ini
       segmentBytes: 64 << 10,
       timeoutMs: 60_000,
     });
-  const released = await open(await releasedStore(), "old", 2);
-  await released.submit(1);
-  await released.close();
-  const upgraded = await open(RaftStore, "old", 2);
+  const sample = await readFile(new URL("../upgrade/first-release.json", import.meta.url), "utf8");
+  await mkdir(join(directory, "old"));
+  unpackSample(JSON.parse(sample) as Sample, join(directory, "old"));
+  const upgraded = await open("old", 2);
   await expect.poll(() => upgraded.status().snapshotIndex).toBeGreaterThan(0);
   await upgraded.close();
 
-  const [old, joiner] = [await open(RaftStore, "old", 1), await open(RaftStore, "joiner", 1)];
+  const [old, joiner] = [await open("old", 1), await open("joiner", 1)];
   await old.readBarrier();
   await joiner.appliedAtLeast(await old.addLearner("joiner", members.joiner));
   expect([old, joiner].map((store) => store.status().machineVersion)).toEqual([2, 2]);
   await Promise.all([old.close(), joiner.close()]);
 });
-
-/** The format of the newest segment. */
-async function segmentVersion(dataDir: string): Promise<number> {
-  const names = (await readdir(join(dataDir, "log"))).filter((name) => name.endsWith(".log")).toSorted();
-  return (await readFile(join(dataDir, "log", names.at(-1) ?? ""))).readUInt32LE(12);
-}

@@ -79,13 +79,12 @@ describe.each(SEEDS)("seed %i", (seed) => {
 });
 
 test.each([
-  ["a dead member goes first", "kill", undefined, [3, 2, 3]],
-  ["a member that is cut off goes first", "isolate", undefined, [3, 2, 3]],
-  ["a live member goes last", undefined, undefined, [3, 4, 3]],
-  ["a newcomer that is too old to be asked is promoted first", "kill", 5, [3, 4, 3]],
-] as const)("%s", async (_rule, fault, protocol, expected) => {
+  ["a dead member goes first", "kill", [3, 2, 3]],
+  ["a member that is cut off goes first", "isolate", [3, 2, 3]],
+  ["a live member goes last", undefined, [3, 4, 3]],
+] as const)("%s", async (_rule, fault, expected) => {
   const { world, leader, caller, old, sizes } = await cluster(1);
-  const newcomer = world.startNewcomer(2, protocol);
+  const newcomer = world.startNewcomer(2);
   if (fault !== undefined) world[fault](old);
   await world.settled(replace(caller, old, newcomer));
   await world.settled(replace(leader, old, newcomer));

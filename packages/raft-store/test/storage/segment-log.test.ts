@@ -295,7 +295,7 @@ describe.each([2, 3])("a segment of version %i, written before there were runs",
   }
   const WRITTEN = [...entries(1, 4), entry(5, { data: "anew" })];
 
-  test("is read, and the log continues in a format that the previous release reads", async () => {
+  test("is read, and the log continues in the newest format", async () => {
     const disk = await oldDisk();
     const log = logIn(disk);
     const found = await log.open();
@@ -303,7 +303,7 @@ describe.each([2, 3])("a segment of version %i, written before there were runs",
     expect(found.hardState).toEqual({ currentTerm: 1, votedFor: "a" });
     await log.append([{ entries: [entry(6)] }]);
     await log.close();
-    for (const path of disk.files.keys()) if (path.endsWith(".log")) expect(disk.bytes(path)[12]).toBe(3);
+    for (const path of disk.files.keys()) if (path.endsWith(".log")) expect(disk.bytes(path)[12]).toBe(4);
     expect(plain((await openIn(disk)).entries)).toEqual(plain([...WRITTEN, entry(6)]));
   });
 

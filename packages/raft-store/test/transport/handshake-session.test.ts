@@ -80,6 +80,16 @@ describe("two nodes in a handshake", () => {
   });
 
   test.each([
+    [3, 5, "a"],
+    [7, 8, "b"],
+  ])("refuse the versions %i to %i, and say that %s must be upgraded", async (versionMin, version, older) => {
+    const called = listenerHandshake(self("b"), { certifies: () => true, admit: async () => undefined });
+    const hello = decodeHandshake(dialerHandshake(self("a"), nodeId("b"), async () => undefined).hello);
+    const step = await called.receive(encodeHandshake({ ...hello, version, versionMin } as typeof hello));
+    expect(step).toMatchObject({ refusal: expect.stringContaining(`Stop ${older}, and start it`) as string });
+  });
+
+  test.each([
     ["another cluster's", self("a", { clusterId: "other" }), /cluster other/],
     ["a wrong secret's", self("a", { secret: "guess" }), /secret/],
     ["no id at all", self("a", { nodeId: "../.." as never }), /not a node id/],

@@ -4,11 +4,11 @@ import { decodeMessage, encodeMessage, type WireMessage } from "../../src/transp
 import { UnknownEntryError } from "../../src/encoding/entry-codec.ts";
 import { UnknownMessageError } from "../../src/transport/unknown-message-error.ts";
 import { logIndex, nodeId, term } from "../../src/units.ts";
-import { entry } from "../storage/fixtures.ts";
+import { entry, plain } from "../storage/fixtures.ts";
 
 const big = Number.MAX_SAFE_INTEGER;
 
-/** One of each, and the bytes that each is in version 3 of the protocol. */
+/** One of each, and the bytes that each is in version 6 of the protocol. */
 const MESSAGES: readonly (readonly [WireMessage, string])[] = [
   [
     { type: "PreVote", term: term(3), lastLogIndex: logIndex(9), lastLogTerm: term(2) },
@@ -30,9 +30,9 @@ const MESSAGES: readonly (readonly [WireMessage, string])[] = [
       round: 77,
       entries: [entry(7, { term: 3, data: "hi" }), entry(8, { term: 3, data: "", type: "noop" })],
     },
-    "05 0300000000000000 0600000000000000 0200000000000000 0500000000000000 4d00000000000000 02000000" +
-      "0700000000000000 0300000000000000 0768e5cf8b010000 bc9a785634120000 4600000000000000 01 02000000 6869" +
-      "0800000000000000 0300000000000000 0868e5cf8b010000 bc9a785634120000 5000000000000000 00 00000000",
+    "11 0300000000000000 0600000000000000 0200000000000000 0500000000000000 4d00000000000000 02000000" +
+      "0700000000000000 0300000000000000 0768e5cf8b010000 bc9a785634120000 4600000000000000 01 01000000 02000000 6869" +
+      "0800000000000000 0300000000000000 0868e5cf8b010000 bc9a785634120000 5000000000000000 00 01000000 00000000",
   ],
   [
     {
@@ -48,8 +48,8 @@ const MESSAGES: readonly (readonly [WireMessage, string])[] = [
       promisedMs: 0,
       lowSpace: false,
     },
-    "06 0300000000000000 00 4d00000000000000 0000000000000000 0600000000000000 0400000000000000 0100000000000000" +
-      "0200000000000000 00 00",
+    "12 0300000000000000 00 4d00000000000000 0000000000000000 0600000000000000 0400000000000000 0100000000000000" +
+      "0200000000000000 0000000000000000 00",
   ],
   [
     {
@@ -128,8 +128,10 @@ const MESSAGES: readonly (readonly [WireMessage, string])[] = [
 /** As plain values: data may be views of different kinds. */
 const comparable = (message: WireMessage): unknown =>
   JSON.parse(
-    JSON.stringify(message, (_key, value: unknown) =>
-      value instanceof Uint8Array ? [...value] : isBufferJson(value) ? value.data : value,
+    JSON.stringify(
+      "entries" in message ? { ...message, entries: plain(message.entries) } : message,
+      (_key, value: unknown) =>
+        value instanceof Uint8Array ? [...value] : isBufferJson(value) ? value.data : value,
     ),
   );
 
@@ -148,26 +150,21 @@ describe("the codec of messages", () => {
     },
   );
 
-  test("carries a promise from protocol 4 on; the flag of protocol 3 promises nothing", () => {
-    const [plain] = MESSAGES.find(([{ type }]) => type === "AppendEntriesReply") ?? [];
-    const reply = { ...plain, promisedMs: 445 } as WireMessage;
-    const bytes = Buffer.concat(encodeMessage(reply, 4));
+  test("carries a promise", () => {
+    const [usual] = MESSAGES.find(([{ type }]) => type === "AppendEntriesReply") ?? [];
+    const reply = { ...usual, promisedMs: 445 } as WireMessage;
+    const bytes = Buffer.concat(encodeMessage(reply));
     expect(bytes.toString("hex")).toMatch(/^1203.*bd0100000000000000$/);
     expect(decodeMessage(bytes)).toEqual(reply);
-    const older = Buffer.concat(encodeMessage(reply, 3));
-    expect(older.at(-2)).toBe(0);
-    older[older.length - 2] = 1;
-    expect(decodeMessage(older)).toEqual(plain);
   });
 
-  test("carries leaderships from protocol 5 on", () => {
-    const [plain] = MESSAGES.find(([{ type }]) => type === "AppendEntries")!;
+  test("carries leaderships", () => {
+    const [usual] = MESSAGES.find(([{ type }]) => type === "AppendEntries")!;
     const leaderships = [{ index: logIndex(7), term: term(3), previousTerm: term(2), id: 9 }];
-    const probe = { ...plain, leaderships } as WireMessage;
-    const bytes = Buffer.concat(encodeMessage(probe, 5));
+    const probe = { ...usual, leaderships } as WireMessage;
+    const bytes = Buffer.concat(encodeMessage(probe));
     expect(bytes.toString("hex")).toMatch(/^17.*01000000070{14}030{14}020{14}090{14}$/);
     expect(decodeMessage(bytes)).toMatchObject({ leaderships });
-    expect(encodeMessage(probe, 4)).toEqual(encodeMessage(plain, 4));
   });
 
   test("writes a DigestReport as these bytes, and reads it back", () => {
@@ -177,7 +174,7 @@ describe("the codec of messages", () => {
       index: logIndex(9),
       digest: Buffer.from("d"),
     } as const;
-    const bytes = Buffer.concat(encodeMessage(report, 4));
+    const bytes = Buffer.concat(encodeMessage(report));
     expect(bytes.toString("hex")).toBe("130300000000000000090000000000000064");
     expect(comparable(decodeMessage(bytes))).toEqual(comparable(report));
   });
@@ -187,7 +184,7 @@ describe("the codec of messages", () => {
     [{ type: "Answer", ok: true }, "15 0500000000000000 0800000000000000 01 64"],
   ] as const)("writes %o as these bytes, and reads it back", (kind, hex) => {
     const message = { ...kind, session: 5, request: 8, data: Buffer.from("d") };
-    const bytes = Buffer.concat(encodeMessage(message, 4));
+    const bytes = Buffer.concat(encodeMessage(message));
     expect(bytes.toString("hex")).toBe(hex.replaceAll(" ", ""));
     expect(comparable(decodeMessage(bytes))).toEqual(comparable(message));
   });

@@ -205,9 +205,9 @@ export class Administration {
     if (operation.type === "transfer") return this.#startTransfer(operation.to, answer);
     const check = operation.type === "promote" ? this.#host.checkLearner(operation.nodeId) : undefined;
     if (check === undefined) return this.#propose(operation, answer);
-    // The core makes all its own checks afterwards. They are the only ones for a learner that is too old to be asked.
+    // The core makes all its own checks afterwards.
     return void check.then((state) =>
-      state === "applied" || state === "too-old" ? this.#propose(operation, answer) : answer("not-caught-up"),
+      state === "applied" ? this.#propose(operation, answer) : answer("not-caught-up"),
     );
   }
 

@@ -3,11 +3,7 @@
 import { CAUGHT_UP_ENTRIES } from "../../core/membership.ts";
 import type { NodeStatus } from "../../raft-node-options.ts";
 import type { Scheduler } from "../../runtime.ts";
-import {
-  APPLIED_CHECK_FROM_VERSION,
-  type AppliedCheck,
-  type AppliedCheckReply,
-} from "../../transport/applied-messages.ts";
+import type { AppliedCheck, AppliedCheckReply } from "../../transport/applied-messages.ts";
 import type { LogIndex, NodeId } from "../../units.ts";
 
 /** Under load every member is a little behind, so it gets this long to reach the index. */
@@ -15,8 +11,7 @@ const APPLY_WAIT_MS = 1000;
 /** This leaves a second for the network, and is well within the default time-out of `promote`. */
 const REPLY_WAIT_MS = APPLY_WAIT_MS + 1000;
 
-/** A member is `too-old` if it is connected, but runs a release that cannot be asked. */
-export type AppliedState = "applied" | "behind" | "silent" | "too-old";
+export type AppliedState = "applied" | "behind" | "silent";
 
 interface AppliedChecksHost {
   readonly nodeId: NodeId;
@@ -24,8 +19,7 @@ interface AppliedChecksHost {
   readonly scheduler: Scheduler;
   status(): Pick<NodeStatus, "lastIndex" | "halt" | "fork">;
   appliedAtLeast(index: LogIndex, timeoutMs: number): Promise<void>;
-  /** The protocol version of the connection, or undefined if there is none. */
-  versionOf(member: NodeId): number | undefined;
+  isReachable(member: NodeId): boolean;
   send(to: NodeId, message: AppliedCheck | AppliedCheckReply): boolean;
 }
 
@@ -42,9 +36,7 @@ export class AppliedChecks {
   async check(member: NodeId, index: LogIndex): Promise<AppliedState> {
     const host = this.#host;
     if (member === host.nodeId) return (await this.#hasApplied(index)) ? "applied" : "behind";
-    const version = host.versionOf(member);
-    if (version === undefined) return "silent";
-    if (version < APPLIED_CHECK_FROM_VERSION) return "too-old";
+    if (!host.isReachable(member)) return "silent";
     return await new Promise((resolve) => {
       const request = ++this.#requests;
       const timer = host.scheduler.after(REPLY_WAIT_MS, () => end("silent"));

@@ -2,7 +2,6 @@ import type { Configuration, Member } from "../../core/configuration.ts";
 import type { RaftCore } from "../../core/raft-core.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import type { Identity } from "../../storage/identity.ts";
-import { isUpgraded } from "../../transport/handshake.ts";
 import type { PeerIdentity, Transport } from "../../transport/transport.ts";
 import type { NodeId } from "../../units.ts";
 import { Admission } from "./admission.ts";
@@ -61,10 +60,7 @@ export class PeerTracker {
 
   /** The first members that a new cluster waits for, as this node sees it. */
   get waitsFor(): NodeId[] {
-    const { core, transport } = this.#options;
-    return core.hasBegun
-      ? []
-      : this.others(({ nodeId }) => !this.isReachable(nodeId) || !isUpgraded(transport.versionOf(nodeId)));
+    return this.#options.core.hasBegun ? [] : this.others(({ nodeId }) => !this.isReachable(nodeId));
   }
 
   /** The ids of the other members that match the filter. */

@@ -126,8 +126,7 @@ async function nextChange(
         `Check its output, and call ${old === undefined ? "addMember" : "replaceMember"} again to continue, or removeMember("${newcomer}") to give up`,
     );
   // With a dead voter among four, the quorum would depend on the newcomer. A live one adds safety until the end.
-  // Only the promotion tests a newcomer that is too old to be asked, so nobody is removed before that.
-  return old !== undefined && (joining.voter || (isOldDown && state === "applied"))
+  return old !== undefined && (joining.voter || isOldDown)
     ? { type: "remove", nodeId: old }
     : { type: "promote", nodeId: newcomer };
 }

@@ -3,21 +3,15 @@ import { encodeMessage, type WireMessage } from "../../transport/message-codec.t
 
 /** Encodes messages as frames. An append that is identical for several followers, the usual case, is encoded once. */
 export class FrameCache {
-  #last:
-    | { readonly message: AppendEntries; readonly version: number; readonly frame: readonly Uint8Array[] }
-    | undefined;
+  #last: { readonly message: AppendEntries; readonly frame: readonly Uint8Array[] } | undefined;
 
-  /**
-   * Returns the cached frame if the append equals the previous one.
-   *
-   * @param version of the protocol that the receiver reads
-   */
-  encode(message: WireMessage, version: number): readonly Uint8Array[] {
-    if (message.type !== "AppendEntries") return encodeMessage(message, version);
+  /** Returns the cached frame if the append equals the previous one. */
+  encode(message: WireMessage): readonly Uint8Array[] {
+    if (message.type !== "AppendEntries") return encodeMessage(message);
     const last = this.#last;
-    if (last?.version === version && isSameAppend(last.message, message)) return last.frame;
-    const frame = encodeMessage(message, version);
-    this.#last = { message, version, frame };
+    if (last !== undefined && isSameAppend(last.message, message)) return last.frame;
+    const frame = encodeMessage(message);
+    this.#last = { message, frame };
     return frame;
   }
 

@@ -43,7 +43,7 @@ export class Questions {
       const timer = scheduler.after(timeoutMs, () => this.#fail(request, `${timeoutMs} ms have passed`));
       this.#waiting.set(request, { member, timer, resolve, reject });
       if (!send(member, { type: "Question", session, request, data }))
-        this.#fail(request, "it is not connected, or its program is too old");
+        this.#fail(request, "it is not connected");
     });
   }
 

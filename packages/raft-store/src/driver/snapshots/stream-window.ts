@@ -33,7 +33,7 @@ export class StreamWindow {
     this.#startRound(allWaited ? this.#chunks >> 1 : growth * this.#chunks);
   }
 
-  /** A chunk was lost or skipped. An older program takes one at a time. */
+  /** A chunk was lost or skipped. */
   lost(): void {
     this.#chunksMax = Math.max(1, this.#chunks >> 1);
     this.#startRound(1);

@@ -107,10 +107,10 @@ export interface Plan {
   readonly burstMax: number;
   readonly leaseReads: boolean;
   /**
-   * How the cluster starts. `all` and `majority` are the option `begin`. In an `upgrade`, some processes speak the previous
-   * protocol. With a `wrong-list`, one node has other first members until its list is corrected.
+   * How the cluster starts. `all` and `majority` are the option `begin`. With a `wrong-list`, one node has other first
+   * members until its list is corrected.
    */
-  readonly start: "all" | "majority" | "upgrade" | "wrong-list";
+  readonly start: "all" | "majority" | "wrong-list";
   /** After the faults are healed, these disks become slow, and the cluster must still serve. */
   readonly slowDisks?: "all" | "leader";
 }
@@ -165,6 +165,6 @@ export function drawPlan(random: Random): Plan {
     aimAtLeader: between(random, 0, 1),
     burstMax: pick(random, [1, 3, 12]),
     leaseReads: chance(random, 0.25),
-    start: pick(random, ["all", "all", "majority", "upgrade", "wrong-list"] as const),
+    start: pick(random, ["all", "all", "majority", "majority", "wrong-list"] as const),
   };
 }

@@ -1,7 +1,6 @@
 // The simulated network. Connections deliver frames in order until they break. Links delay, drop and cut, separately in
 // each direction.
 import type { Random } from "../../core/random.ts";
-import { isUpgraded, PROTOCOL_VERSION } from "../../transport/handshake.ts";
 import type { PeerIdentity, Transport, TransportHandler } from "../../transport/transport.ts";
 import type { NodeId } from "../../units.ts";
 import { between, chance } from "./chance.ts";
@@ -44,7 +43,6 @@ const LATE_MS_MAX = 10_000;
 interface Endpoint {
   readonly identity: PeerIdentity;
   readonly runtime: SimRuntime;
-  readonly version: number;
   readonly handler: TransportHandler;
   /** The peers that it dials, with their addresses. */
   peers: ReadonlyMap<NodeId, readonly string[]>;
@@ -77,8 +75,8 @@ export class SimNetwork {
     this.faults = { ...faults };
   }
 
-  /** Creates the transport of one process. @param version the highest protocol version that it supports */
-  transport(identity: PeerIdentity, runtime: SimRuntime, version = PROTOCOL_VERSION): Transport {
+  /** Creates the transport of one process. */
+  transport(identity: PeerIdentity, runtime: SimRuntime): Transport {
     let endpoint: Endpoint | undefined;
     let peers: ReadonlyMap<NodeId, readonly string[]> = new Map();
     const leave = async (): Promise<void> => {
@@ -87,7 +85,7 @@ export class SimNetwork {
     };
     return {
       start: async (handler) => {
-        endpoint = { identity, runtime, version, handler, peers };
+        endpoint = { identity, runtime, handler, peers };
         this.#endpoints.set(identity.nodeId, endpoint);
         this.#connectAll(endpoint);
       },
@@ -103,7 +101,7 @@ export class SimNetwork {
         return connection && otherEnd(connection, identity.nodeId).identity.address;
       },
       send: (to, frame) => endpoint !== undefined && this.#send(endpoint, to, frame),
-      versionOf: (peer) => Math.min(version, this.#endpoints.get(peer)?.version ?? version),
+
       close: leave,
     };
   }
@@ -197,8 +195,7 @@ export class SimNetwork {
     receiver.runtime.deliver(delayMs, () => {
       if ((!connection.open && !late) || this.#cut.has(`${from.identity.nodeId}>${to}`)) return;
       const { nodeId, incarnation } = from.identity;
-      const version = Math.min(from.version, receiver.version);
-      receiver.handler.onFrame(nodeId, bytes, { incarnation, isUpgraded: isUpgraded(version) });
+      receiver.handler.onFrame(nodeId, bytes, { incarnation });
     });
   }
 

@@ -6,7 +6,6 @@ import { seededRandom } from "../../core/random.ts";
 import { openDataDirectory } from "../../driver/disk/recover.ts";
 import { assertInvariant, RaftError } from "../../errors.ts";
 import { RaftNode } from "../../raft-node.ts";
-import { PROTOCOL_VERSION, PROTOCOL_VERSION_MIN } from "../../transport/handshake.ts";
 import type { NodeId } from "../../units.ts";
 import { AppendMachine, BatchAppendMachine, DIVERGED_MARK } from "./append-machine.ts";
 import { chance, derivedSeed, pick } from "./chance.ts";
@@ -219,10 +218,7 @@ export class SimNode {
       damage: () => this.#damage(),
       reached: (index, state) => observer.reached(nodeId, index, state),
     });
-    // The first cluster entry ends an upgrade: the first release cannot read it.
-    const isOld = plan.start === "upgrade" && !observer.cluster.isBound && chance(runtime.random, 0.5);
-    const version = isOld ? PROTOCOL_VERSION_MIN : PROTOCOL_VERSION;
-    const transport = network.transport({ nodeId, incarnation, epoch, firstList, address }, runtime, version);
+    const transport = network.transport({ nodeId, incarnation, epoch, firstList, address }, runtime);
     const raft = new RaftNode({
       nodeId,
       addresses,

@@ -1,20 +1,16 @@
+import { BOOK_VERSION } from "@quorumbook/betting-core";
 import { builtPackage } from "@quorumbook/test-support/programs";
 
-const FOLDER = "packages/node-server/src";
-
-/** The folder of a mock earlier release: the same programs, but they know books only up to version 2. */
+/**
+ * The folder of a mock earlier release: the same programs, but they lack the newest version of the book. The steps before
+ * the upgrade run on it, and they are meant to test today's code.
+ */
 export function earlierRelease(): string {
   return builtPackage([
     {
-      file: `${FOLDER}/replication/book-versions.ts`,
-      pattern: /max: BOOK_VERSION\b/.source,
-      replacement: "max: 2",
-    },
-    // A book with rules and without a version opens at 2.
-    {
-      file: `${FOLDER}/features/duties/leader-duties.ts`,
-      pattern: /(?<= rules,\s+)version,/.source,
-      replacement: "",
+      file: "packages/betting-core/src/kernel/base/versions.ts",
+      pattern: /(?<=export const BOOK_VERSION = )\d+/.source,
+      replacement: String(BOOK_VERSION - 1),
     },
   ]);
 }

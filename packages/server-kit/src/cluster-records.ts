@@ -10,10 +10,11 @@ export interface ClusterRecords {
   readonly turn: { readonly holder: string };
   /** Maps a setting to the digests of those of its passwords that a removed machine knows. */
   readonly leaked: Readonly<Record<string, readonly { readonly digest: string; readonly knownTo: string }[]>>;
-  /** The nodes write these three. */
+  /** The nodes write these four. */
   readonly store: StoreRecord;
   readonly stop: StopRecord;
   readonly accounts: AccountsRecord;
+  readonly upgrade: UpgradeRecord;
   readonly [member: `member/${string}`]: MemberReport;
 }
 
@@ -52,6 +53,22 @@ export interface StopRecord {
   /** It suspends nothing any more, and is reopening its markets. */
   readonly isEnding?: true;
 }
+
+/** The week before a book goes to the newest version. */
+export interface UpgradeRecord {
+  readonly version: number;
+  /** The record knows the log from this entry on. */
+  readonly since: number;
+  /** These members run a release with that version, and so do their auth servers. */
+  readonly ready: readonly string[];
+  /** It began at this entry, when all members were ready. */
+  readonly week?: { readonly index: number; readonly dueAt: number };
+  /** The cluster held these settings before the book's restore. */
+  readonly lostSettings?: readonly string[];
+}
+
+/** An auth server tells the nodes this number for its release. It equals betting-core's `BOOK_VERSION`. */
+export const BOOK_VERSION_OF_RELEASE = 9;
 
 /** What the book knows of the user database. */
 export interface AccountsRecord {

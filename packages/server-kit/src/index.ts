@@ -190,12 +190,14 @@ export {
   type AccountsPosition,
   type AccountsRecord,
   type AuditRowId,
+  BOOK_VERSION_OF_RELEASE,
   type ClusterRecords,
   type MemberReport,
   recordIn,
   type SealedValues,
   type StopRecord,
   type StoreRecord,
+  type UpgradeRecord,
 } from "./cluster-records.ts";
 export { visitPage } from "./visit-page.ts";
 export { allowOrigin, ORIGINS_FORM, parseOrigins, readOrigins } from "./other-origins.ts";

@@ -1,6 +1,6 @@
 // Compares the accounts with the book. Game nodes report its first customers, its guards, and whether it has ended, at a path
 // that the entry point hides.
-import { type ConditionOf, ConfigError, refusalOf } from "@quorumbook/server-kit";
+import { BOOK_VERSION_OF_RELEASE, type ConditionOf, ConfigError, refusalOf } from "@quorumbook/server-kit";
 import type { FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import type { AuthConfig } from "../config.ts";
@@ -38,7 +38,7 @@ const AskedUsers = Type.Object({ userIds: Type.Array(Type.String({ maxLength: 64
 const LIVES_ON_MS = 6_000;
 
 /** Nodes and probes need these while the server waits for the book. */
-const ALWAYS_SERVED = new Set(["/internal/book", "/healthz", "/metrics"]);
+const ALWAYS_SERVED = new Set(["/internal/book", "/internal/release", "/healthz", "/metrics"]);
 
 type AuthAction = "signIn" | "accounts" | "apiKey";
 type AuthCondition = ConditionOf<AuthAction>;
@@ -143,6 +143,10 @@ export class BookGuard {
       const detail = "The accounts have not yet been compared with the book. Try again.";
       throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 });
     });
+    // The book upgrades itself only once all auth servers run this release.
+    app.post("/internal/release", { schema: { hide: true } }, async () => ({
+      bookVersionMax: BOOK_VERSION_OF_RELEASE,
+    }));
     app.post("/internal/missing", { schema: { hide: true, body: AskedUsers } }, async ({ body }) => ({
       userIds: await this.#missingAmong(body.userIds),
     }));

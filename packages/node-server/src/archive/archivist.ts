@@ -126,10 +126,7 @@ export class Archivist {
   async #writeNext(): Promise<boolean> {
     const { log, book, files, policy, permissions } = this.#options;
     const source = book();
-    const draft =
-      policy === undefined || log.sharedFiles?.acceptsFiles === false
-        ? undefined
-        : source.archive.next(policy);
+    const draft = policy === undefined ? undefined : source.archive.next(policy);
     if (draft?.number !== this.#due?.number)
       this.#due = draft && { number: draft.number, since: performance.now() };
     const { nodeId, ready, role } = log.status();

@@ -11,6 +11,7 @@ export type PostToAuth = (
     | "check"
     | "book"
     | "members"
+    | "release"
     | "missing"
     | "disabled"
     | "staff"

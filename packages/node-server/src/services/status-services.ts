@@ -4,11 +4,20 @@ import type {
   FiguresReport,
   NodeAnswer,
   PeerReports,
+  UpgradeAnswer,
 } from "../features/cluster/schemas.ts";
+import type { Item } from "@quorumbook/server-kit";
 import type { RefusalCounts } from "../features/reports/refusal-counts.ts";
 import type { Machines } from "../machine/machines.ts";
 import type { Readiness } from "../replication/log/readiness.ts";
 import type { BookServices } from "./book-services.ts";
+
+interface Upgrade {
+  /** Whether an outdated book needs a person. */
+  readonly isHeldUp: boolean;
+  report(): UpgradeAnswer | undefined;
+  findings(): Item[];
+}
 
 export interface StatusServices extends BookServices {
   /** Returns this node's row of the cluster. */
@@ -28,6 +37,7 @@ export interface StatusServices extends BookServices {
     countRefusals(report: string): void;
   };
   readonly machines: Machines;
+  readonly upgrade: Upgrade;
   readonly steadyClock: { readonly isInDoubt: boolean } | undefined;
   /** Says which sums differed when this node last counted the money. */
   readonly moneyFault: () => string | undefined;

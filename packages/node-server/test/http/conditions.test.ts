@@ -16,6 +16,7 @@ const EXPECTED: Record<Condition, readonly Refused[]> = {
   aheadOfLeader: ["read", ...WRITES, "payout"],
   behindBackup: ["read", ...WRITES, "duties", "payout"],
   rebuilding: ["read", ...WRITES, "payout"],
+  outdated: ["read", ...WRITES, "payout"],
   restoreUnnoted: [...WRITES, "payout"],
   unreconciled: ["payout"],
   moneyDiffers: ["payout"],

@@ -24,8 +24,8 @@ import { MemoryPlace } from "./memory-place.ts";
 export async function nodesWithAllJobs(authUrl: string) {
   const [dataDir, place, clock] = [newFolder(), new MemoryPlace(), new SteadyClock()];
   await writeOrigin(dataDir, {});
-  const sharedFiles = { acceptsFiles: true, askedFor: () => [] };
-  const keeper = { mayCut: () => false };
+  const sharedFiles = { askedFor: () => [] };
+  const keeper = { forgotten: 0 };
   const sick = await createGameNode({
     async openLog(machine) {
       const watch = new StoreWatch(
@@ -179,6 +179,14 @@ export const NODE_FAULTS: JobFaults<Parts> = {
       vi.spyOn(book, "guards").mockReturnValue(weak);
     },
   },
+  "features/upgrade/book-upgrade.ts": {
+    upgrade({ machine }) {
+      vi.spyOn(machine, "version", "get").mockReturnValue(8);
+      vi.spyOn(machine.book, "clusterRecords").mockReturnValue([
+        { cluster: "memory", name: "upgrade", index: 1, text: "damaged" },
+      ]);
+    },
+  },
   "machine/settle-jumps.ts": {
     clock({ clock, machines }) {
       vi.spyOn(machines, "witnesses").mockImplementation(broken);
@@ -215,7 +223,7 @@ export const NODE_FAULTS: JobFaults<Parts> = {
     },
   },
   "replication/log/nats/store-watch.ts": {
-    "nats-snapshot": ({ keeper }) => vi.spyOn(keeper, "mayCut").mockImplementation(broken),
+    "nats-snapshot": ({ keeper }) => vi.spyOn(keeper, "forgotten", "get").mockImplementation(broken),
   },
   "replication/log/timely-snapshots.ts": {
     snapshots({ machine, log }) {

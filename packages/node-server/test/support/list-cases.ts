@@ -226,6 +226,10 @@ export const NODE_CASES = {
     async (day) => () => day.admin("POST", "/api/admin/bankroll", { amount: 100, reason }),
   ),
   "older-version": oldBook,
+  "outdated-book": inBook(/raise-version 8/, { version: 5 }, async (day) => async () => {
+    await day.admin("POST", "/api/cluster/version", { version: 8 });
+    await day.node.catchUp();
+  }),
   "money-differs": inBook(/If not, release the payouts/, { rules: CASHIER }, async (day) => {
     await day.node.get("/api/balance", ANN);
     await day.node.log.submit({ type: "stopPayouts", actor: SYSTEM, reason: "one node has miscounted" });

@@ -51,6 +51,12 @@ export const KINDS = {
     effect: "Customers can neither bet nor withdraw at this site.",
     manual: "operate/disaster-recovery.md#the-cluster-is-behind-its-backup",
   },
+  "outdated-book": {
+    level: "fault",
+    id: "members: outdated book",
+    effect: "Customers cannot bet at the machines that run this release.",
+    manual: "operate/upgrading.md#a-book-before-version-8",
+  },
   "history-forked": {
     level: "fault",
     id: "backup: fork",
@@ -579,8 +585,8 @@ export const KINDS = {
   "older-version": {
     level: "advice",
     id: "settings: version * is available",
-    effect: "Customers still get the behaviour of the older release.",
-    manual: "reference/book-versions.md",
+    effect: "Until then, customers get the rules of the present version.",
+    manual: "operate/upgrading.md#the-week-to-go-back",
   },
   "recommended-rules": {
     level: "advice",

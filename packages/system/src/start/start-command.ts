@@ -67,6 +67,7 @@ import { withHeld } from "../cluster-machine/settings/held-settings.ts";
 import { REVERTIBLE } from "../cluster-machine/settings/holdable.ts";
 import { withoutSecrets } from "../cluster-machine/settings/secret-parts.ts";
 import { noteStart } from "../data-folder/last-start.ts";
+import { announceUpgrade } from "./announce-upgrade.ts";
 import { awaitService } from "./await-service.ts";
 import { bannerOf } from "./banner.ts";
 import { noteFailure } from "./note-failure.ts";
@@ -445,6 +446,7 @@ async function runSystem(
         print(bannerOf(settings, folder, await outsideNotes(settings, env), isPlain(), adminLink));
       }
       demo?.playOneSeason();
+      await announceUpgrade(supervisor, say, stop);
     }
     if (!stop.aborted) await once(stop, "abort");
     say(stop.reason instanceof SignalReceived ? `stopping … (${stop.reason.message})` : "stopping …");

@@ -1,10 +1,11 @@
 // Compares the cluster's history with its backup: before a cluster serves, before a leader uploads, and while it runs.
 // decisions.ts has the rules. Unreachable storage proves nothing, so it never stops a bet.
-import { type KeyObject, randomBytes } from "node:crypto";
+import type { KeyObject } from "node:crypto";
 import { SYSTEM } from "@quorumbook/betting-core";
 import { type LogPosition, positionIn, SINCE } from "@quorumbook/betting-core/internal";
 import type { HistoryAlarm, NodeAnswer } from "../../features/cluster/schemas.ts";
 import type { Permissions } from "../../permissions/permissions.ts";
+import { newLeadershipId } from "../../replication/book-versions.ts";
 import type { BettingStateMachine } from "../../replication/book/betting-state-machine.ts";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
 import type { LogStatus, ReplicatedLog } from "../../replication/log/replicated-log.ts";
@@ -140,7 +141,7 @@ export class HistoryWatch {
   /** @param term 0 does not open the cluster for writes. @throws LogError */
   async beginLeadership(term = this.#options.log.status().term): Promise<void> {
     if (!this.#logsLeaderships) return;
-    this.#led = { id: randomBytes(8).toString("hex"), term };
+    this.#led = { id: newLeadershipId(this.#options.machine.book), term };
     await this.#options.log.submit({ type: "beginLeadership", actor: SYSTEM, ...this.#led }, REQUEST_WAIT_MS);
   }
 

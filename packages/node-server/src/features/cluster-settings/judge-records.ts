@@ -18,7 +18,8 @@ function judgeMove({ address }: { readonly address: string }): Item {
 
 function judgeSettings(records: readonly ClusterRecord[], clusterId: string): Item[] {
   const values = recordIn(records, "values");
-  if (values === undefined) return judgeRestore(recordIn(records, "store")?.lostSettings ?? []);
+  const lost = recordIn(records, "store")?.lostSettings ?? recordIn(records, "upgrade")?.lostSettings;
+  if (values === undefined) return judgeRestore(lost ?? []);
   if (records.some(({ cluster }) => cluster !== clusterId)) return judgeRestore(values.settings);
   const reports = Object.keys(values.keys).flatMap((id) => {
     const report = recordIn(records, `member/${id}`);

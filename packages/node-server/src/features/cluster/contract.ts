@@ -31,7 +31,7 @@ export const CLUSTER_ROUTES = {
       "every response that shows the cluster adds `bookVersion` and `archiveFiles`. Each node then has " +
       "`release`, `bookVersionMax`, `filesMissing`, `streamUncut`, `objectStore` and `backup`. While " +
       "they apply, it also has `ended`, `store`, `storeHold`, `signFailure`, `holdLiftedUntil`, `haltedAt`, " +
-      "`takeoverWaitedOut`, `fork`, `trial` and `customersWithoutUser`, and the cluster has `stream` and `accountsOnOneMachine`.",
+      "`takeoverWaitedOut`, `fork`, `trial` and `customersWithoutUser`, and the cluster has `upgrade`, `stream` and `accountsOnOneMachine`.",
     query: ReadQuery,
     answer: ClusterAnswer,
     access: "anyone",
@@ -74,7 +74,7 @@ export const CLUSTER_ROUTES = {
   "POST /api/cluster/version": {
     ...change,
     repeat: { is: "harmless", because: "the version never falls" },
-    summary: "Upgrades the book's version, if all members' releases support it",
+    summary: "Upgrades the book's version now, if all members' releases support it",
     description: `The current or an older version changes nothing. ${CHANGE}`,
     body: VersionBody,
     answer: ClusterAnswer,

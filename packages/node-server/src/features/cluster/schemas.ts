@@ -142,11 +142,24 @@ export const NodeAnswer = closed({
   ),
 });
 export type NodeAnswer = Type.Static<typeof NodeAnswer>;
+const UpgradeAnswer = closed(
+  {
+    version: Count,
+    dueAt: Type.Optional(
+      Type.Integer({ description: "In ms since 1970; absent until the week to go back has begun" }),
+    ),
+    waitsFor: Type.Array(Type.String(), { description: "The members that hold it up" }),
+    text: Type.String({ description: "The same in words" }),
+  },
+  { description: "The book's next upgrade of its version; absent at the newest version" },
+);
+export type UpgradeAnswer = Type.Static<typeof UpgradeAnswer>;
 export const ClusterAnswer = closed({
   nodeId: Type.String(),
   leader: orNull(Type.String()),
   term: Count,
   bookVersion: Type.Optional(Count),
+  upgrade: Type.Optional(UpgradeAnswer),
   archiveFiles: Type.Optional(
     Type.Integer({ description: "How many files the archive has; absent on NATS, whose servers keep them" }),
   ),

@@ -10,12 +10,12 @@ import {
   SYSTEM,
   unixMillis,
 } from "@quorumbook/betting-core";
-import { hasPendingRows, SINCE } from "@quorumbook/betting-core/internal";
+import { hasPendingRows, PREVIOUS_BOOK_VERSION } from "@quorumbook/betting-core/internal";
 import type { Job } from "@quorumbook/server-kit";
 import type { HistoryWatch } from "../../backup/history/history-watch.ts";
 import type { Permissions } from "../../permissions/permissions.ts";
 import { roundsToOpen } from "../points/open-rounds.ts";
-import { BOOK_VERSIONS } from "../../replication/book-versions.ts";
+import { BOOK_VERSIONS, isOutdated } from "../../replication/book-versions.ts";
 import { gapCommand, nameBookCommand, type RestoreNote } from "../../replication/book/restore-note.ts";
 import { LogError, type ReplicatedLog } from "../../replication/log/replicated-log.ts";
 
@@ -67,7 +67,7 @@ export async function performDuties(duties: Duties): Promise<boolean> {
   if (needsName(duties)) return permissions.allows("announce") && (await giveName(duties));
   if (!permissions.allows("duties")) return false;
   if (history?.needsLeadership === true) await history.beginLeadership();
-  if (!hasFailed(duties.book(), "putRecord")) await duties.recordFences?.();
+  if (!isOutdated(duties.book()) && !hasFailed(duties.book(), "putRecord")) await duties.recordFences?.();
   const hasTicked = await tick(duties);
   return (await sendPrices(duties)) || hasTicked;
 }
@@ -76,8 +76,11 @@ function needsName({ book, logVersion, bookId, gapFrom }: Duties): boolean {
   if (hasFailed(book(), "nameBook")) return false;
   if (gapCommand(book(), gapFrom?.()) !== undefined) return true;
   const { index, version, name } = book();
-  const takesName = index > 0 && Math.max(version, logVersion()) >= SINCE.claims;
-  return takesName && bookId !== undefined && (name === undefined || name.bookId !== bookId());
+  if (index === 0 || bookId === undefined) return false;
+  // The oldest books have no name, and get one with their upgrade.
+  return name === undefined
+    ? Math.max(version, logVersion()) >= PREVIOUS_BOOK_VERSION
+    : name.bookId !== bookId();
 }
 
 async function giveName(duties: Duties): Promise<boolean> {
@@ -131,7 +134,7 @@ async function tick(duties: Duties): Promise<boolean> {
           rules,
           version,
           ...(fund > 0 && { fund: minorUnits(fund) }),
-          ...(bookId !== undefined && version >= SINCE.claims && { bookId }),
+          ...(bookId !== undefined && { bookId }),
         }
       : { type: "expire", actor: SYSTEM },
     COMMIT_WAIT_MS,
@@ -145,11 +148,7 @@ async function tick(duties: Duties): Promise<boolean> {
 
 /** The book cannot draw random numbers, so the leader supplies the secret that keeps proofs private. */
 function needsSalt(book: Book): boolean {
-  return (
-    book.version >= SINCE.saltedHistory &&
-    book.history.saltedFrom === undefined &&
-    !hasFailed(book, "saltHistory")
-  );
+  return !isOutdated(book) && book.history.saltedFrom === undefined && !hasFailed(book, "saltHistory");
 }
 
 /** The book refuses a command that was set aside until its freeze is released, so sending it again would only fill the log. */
@@ -158,8 +157,8 @@ function hasFailed(book: Book, type: CommandType): boolean {
 }
 
 /**
- * A new book has the newest version. Its log follows once all members are there, and then keeps older programs out. An old
- * book is raised only by an operator, because there is no way back.
+ * A new book has the newest version. Its log follows once all members are there, and then keeps older programs out.
+ * `features/upgrade` raises an older book.
  */
 async function tryToRaise(log: ReplicatedLog, version: number): Promise<void> {
   try {

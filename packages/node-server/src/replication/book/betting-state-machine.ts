@@ -17,9 +17,10 @@ import {
   unixMillis,
   verifySnapshot,
 } from "@quorumbook/betting-core";
-import { encodeCommand, SINCE } from "@quorumbook/betting-core/internal";
+import { encodeCommand } from "@quorumbook/betting-core/internal";
 import { describeFailure, type SetAside } from "@quorumbook/raft-store";
 import { VERSION } from "../../version.ts";
+import { SETS_ASIDE_FROM } from "../book-versions.ts";
 import { namingEntry } from "../naming-entry.ts";
 import { timeSlices } from "./time-slices.ts";
 
@@ -215,7 +216,7 @@ export class BettingStateMachine {
 
   /** The error in the form in which raft-store reports it, for the other logs; undefined if the node must stop. */
   failureOf(error: unknown): SetAside | undefined {
-    if (this.version < SINCE.settingAside) return undefined;
+    if (this.version < SETS_ASIDE_FROM) return undefined;
     return describeFailure(error, { release: VERSION, subjectOf: (thrown) => this.subjectOf(thrown) });
   }
 

@@ -4,7 +4,7 @@
 // the book notes a restore, or when the node itself has found its entries in this log.
 import { isDeepStrictEqual } from "node:util";
 import { type Book, type ClusterRecord, SYSTEM } from "@quorumbook/betting-core";
-import { lastChangeUntil, SINCE } from "@quorumbook/betting-core/internal";
+import { lastChangeUntil } from "@quorumbook/betting-core/internal";
 import { REQUEST_WAIT_MS } from "./deadline.ts";
 import type { LogStatus, ReplicatedLog } from "./replicated-log.ts";
 
@@ -70,7 +70,7 @@ export function fenceRecorder(
   let refused: string | undefined;
   return async () => {
     const { nodeId, role, ready, fork } = log.status();
-    if (!ready || fork !== undefined || sources.machine.book.version < SINCE.clusterRecords) return;
+    if (!ready || fork !== undefined) return;
     const record = recordOf(sources);
     // A leader that has the entries can log a fence just before its first append lifts it. Only the process that was
     // fenced can tell that from a folder that was emptied or reverted too.

@@ -1,6 +1,5 @@
 // The replicated log on raft-store: entries durable on a majority, applied on every node.
 import { type Applied, type Command, decodeLogged } from "@quorumbook/betting-core";
-import { SINCE } from "@quorumbook/betting-core/internal";
 import {
   RaftError,
   type RaftErrorCode,
@@ -11,7 +10,7 @@ import {
 } from "@quorumbook/raft-store";
 import { VERSION } from "../../version.ts";
 import type { BettingStateMachine, LoggedCommand } from "../book/betting-state-machine.ts";
-import { BOOK_VERSIONS } from "../book-versions.ts";
+import { BOOK_VERSIONS, SETS_ASIDE_FROM } from "../book-versions.ts";
 import type { Backup, CommittedEntry, MemberChange } from "./log-administration.ts";
 import {
   type AnswerPeer,
@@ -115,7 +114,7 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     machine,
     setAside: {
       release: VERSION,
-      fromVersion: SINCE.settingAside,
+      fromVersion: SETS_ASIDE_FROM,
       // The book slows down what customers can make fail, and stays below this.
       perHourMax: 300,
       keepsVote: true,

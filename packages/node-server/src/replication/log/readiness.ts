@@ -11,7 +11,7 @@ export type Readiness =
   | "stopping"
   /** The node knows no leader that a majority follows. */
   | "cut-off"
-  /** The node cannot apply an entry, is fenced, or is behind its backup. It waits for a decision, or only stores and votes. */
+  /** The node cannot apply an entry, is fenced, is behind its backup, or cannot upgrade its book. It waits for a decision, or only stores and votes. */
   | "halted"
   /** The node has a leader, and does not keep up with it, or it rebuilds its book. */
   | "behind";
@@ -23,6 +23,8 @@ export interface ReadinessOptions {
   readonly log: ReplicatedLog;
   readonly permissions: Permissions;
   readonly hasTokenKeys: () => boolean;
+  /** Whether an outdated book needs a person. */
+  readonly isUpgradeHeldUp?: () => boolean;
   readonly onChange: (readiness: Readiness) => void;
 }
 
@@ -45,6 +47,7 @@ export class ReadinessWatch {
     const { ready, leader, halt } = log.status();
     const refusal = permissions.refusal("ready");
     if (halt !== undefined || refusal === "aheadOfLeader" || refusal === "behindBackup") return "halted";
+    if (refusal === "outdated" && this.#options.isUpgradeHeldUp?.() === true) return "halted";
     if (refusal === "rebuilding") return "behind";
     if (refusal !== undefined || !ready || !hasTokenKeys()) return "starting";
     // Before the first check, only the log's own status is known.

@@ -15,6 +15,8 @@ export interface LogMember {
   readonly matchIndex?: number;
   /** How long ago the member was last heard of, or how far it lags, in milliseconds; only a leader knows. */
   readonly lagMs?: number;
+  /** On NATS: the newest version of the book that its program can run. */
+  readonly bookVersionMax?: number;
 }
 
 export interface LogStatus {
@@ -111,8 +113,6 @@ export class LogError extends Error {
 
 /** Files that the log's servers keep for all nodes. */
 export interface SharedFiles {
-  /** False while nodes of an older release may run, which could not read them. */
-  readonly acceptsFiles: boolean;
   /** Whether the file is there with all its parts. Its bytes are not read. */
   has(name: string): Promise<boolean>;
   /** Maps the name of each file to the answer of `has`. */

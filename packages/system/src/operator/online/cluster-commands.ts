@@ -65,7 +65,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
     .repair(
       program
         .command("raise-version")
-        .description("upgrade the book's version, once all nodes run the new release")
+        .description("upgrade the book's version now, and give up the week to go back")
         .argument(
           "[version]",
           "it cannot be lowered again (default: the newest that a member knows)",

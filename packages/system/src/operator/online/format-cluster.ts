@@ -35,11 +35,9 @@ function tableOf(view: Cluster, addresses: ReadonlyMap<string, string>): string 
   return fittedTable([head, ...rows]);
 }
 
-function versionLines({ bookVersion, nodes }: Cluster): string[] {
+function versionLines({ bookVersion, upgrade }: Cluster): string[] {
   if (bookVersion === undefined) return [];
-  const known = Math.min(...nodes.map(({ bookVersionMax = 0 }) => bookVersionMax));
-  const advice = known > bookVersion ? `; all members know version ${known}: see raise-version` : "";
-  return [`the book is at version ${bookVersion}${advice}`];
+  return [upgrade?.text.replace(/^The/, "the").replace(/\.$/, "") ?? `the book is at version ${bookVersion}`];
 }
 
 function archiveLines({ nodes, archiveFiles = 0 }: Cluster): string[] {
@@ -97,9 +95,8 @@ function standingLines({ nodes }: Cluster): string[] {
   return [...new Set(lines)];
 }
 
-/** A node of an older release reports its progress, but neither its release nor its files. It counts as a copy. */
-function hasArchive({ reachable, filesMissing, release, appliedIndex }: Cluster["nodes"][number]): boolean {
-  return reachable && (filesMissing === 0 || (release === undefined && appliedIndex !== null));
+function hasArchive({ reachable, filesMissing }: Cluster["nodes"][number]): boolean {
+  return reachable && filesMissing === 0;
 }
 
 function shown(index: number | null): string {

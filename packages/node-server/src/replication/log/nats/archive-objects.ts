@@ -12,7 +12,6 @@ const ASK_MS = 5_000;
 export interface ArchiveObjectsHost {
   /** Undefined until the servers are connected. */
   readonly objects: () => BookObjects | undefined;
-  readonly acceptsFiles: () => boolean;
   readonly presence: Presence;
 }
 
@@ -23,10 +22,6 @@ export class ArchiveObjects implements SharedFiles {
 
   constructor(host: ArchiveObjectsHost) {
     this.#host = host;
-  }
-
-  get acceptsFiles(): boolean {
-    return this.#host.acceptsFiles();
   }
 
   async has(name: string): Promise<boolean> {

@@ -22,6 +22,7 @@ export function membersOf(
         nodeId: id,
         voter: true,
         reachable: sign !== undefined || (member !== undefined && roster.isHere(member, now - stamp)),
+        bookVersionMax: (sign ?? member)?.knows ?? 1,
         ...(leads && { matchIndex: Math.max(member?.appliedIndex ?? 0, sign?.appliedIndex ?? 0) }),
       };
     }),

@@ -34,7 +34,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { BOOK_VERSIONS } from "../../book-versions.ts";
 import { Deadline } from "../deadline.ts";
 import { type HeardSign, Presence, type Sign } from "./presence.ts";
-import { OBJECTS_FROM_VERSION, sendRestored } from "./shared-snapshots.ts";
+import { sendRestored } from "./shared-snapshots.ts";
 import { backupOf } from "./snapshot-backup.ts";
 import { removeIfDamaged, SnapshotKeeper } from "./snapshot-keeper.ts";
 import { SettingAside } from "./setting-aside.ts";
@@ -113,7 +113,6 @@ export class NatsLog implements ReplicatedLog {
   readonly jobs: readonly Job[];
   readonly sharedFiles: ArchiveObjects = new ArchiveObjects({
     objects: () => this.#stream?.objects,
-    acceptsFiles: () => this.#machine.logVersion >= OBJECTS_FROM_VERSION,
     presence: this.#presence,
   });
 
@@ -279,10 +278,7 @@ export class NatsLog implements ReplicatedLog {
 
   /** A node that is away does not count. If its program is too old, it stops at the raise when it returns. */
   async raiseVersion(version: number, timeoutMs: number): Promise<number> {
-    const { logVersion, book } = this.#machine;
-    // Release 0.1.0 opens books at version 2 without raising the log, and would stop at a raise.
-    if (version <= logVersion || (version <= book.version && version < OBJECTS_FROM_VERSION))
-      return this.#replica.index;
+    if (version <= this.#machine.logVersion) return this.#replica.index;
     const deadline = new Deadline(timeoutMs);
     await this.barrier(deadline.within(timeoutMs));
     const { roster } = this.#replica;
@@ -561,7 +557,7 @@ export class NatsLog implements ReplicatedLog {
   /** Whether this node's signs of life travel outside the stream. */
   get #isQuiet(): boolean {
     const isHeard = this.#presence.of(this.#options.nodeId, performance.now()) !== undefined;
-    return isHeard && this.#serves && this.#machine.logVersion >= OBJECTS_FROM_VERSION;
+    return isHeard && this.#serves;
   }
 
   /** The leader's last sign of life outside the stream, if it is fit to lead. */

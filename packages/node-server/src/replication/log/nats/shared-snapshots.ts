@@ -12,11 +12,6 @@ const MARKER = "history";
 /** Each chunk waits for the servers' disks, so a restore sends several files at once. */
 const FILES_AT_ONCE = 8;
 const PROGRESS_MS = 10_000;
-/**
- * From this version of the book on, no node of release 0.1.0 reads the stream. Those know neither the object store nor
- * signs of life outside the stream.
- */
-export const OBJECTS_FROM_VERSION = 3;
 
 /** The bucket may outlive a stream, so the name of each snapshot includes the stream's history. */
 function prefixOf(history: string): string {

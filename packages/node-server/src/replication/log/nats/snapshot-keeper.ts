@@ -7,7 +7,7 @@ import { LogError } from "../replicated-log.ts";
 import type { StreamVerdicts } from "./halt-watch.ts";
 import type { HighWaterMark } from "./high-water-mark.ts";
 import { Replica, type ReplicaState } from "./replica.ts";
-import { fetchSnapshot, OBJECTS_FROM_VERSION, sendSnapshot } from "./shared-snapshots.ts";
+import { fetchSnapshot, sendSnapshot } from "./shared-snapshots.ts";
 import type { BookStream } from "./stream.ts";
 import { StreamReverted } from "./stream-unusable.ts";
 
@@ -80,10 +80,6 @@ export class SnapshotKeeper {
   /** Whether the machine may have a received book that the replica does not describe yet. */
   get isLoading(): boolean {
     return this.#isLoading;
-  }
-
-  mayCut(stream: BookStream): boolean {
-    return stream.canBeCut && this.#host.machine.logVersion >= OBJECTS_FROM_VERSION;
   }
 
   /** Counts an applied message, and takes a snapshot if one is due. */
@@ -161,7 +157,7 @@ export class SnapshotKeeper {
     this.#own = own;
     const stream = this.#host.stream();
     // A failure only lets the stream grow, and the leader tries again later.
-    if (shares && stream !== undefined && this.mayCut(stream))
+    if (shares && stream !== undefined && stream.canBeCut)
       await this.#share(stream).catch((error: unknown) =>
         onWarning(`the stream is not cut behind the snapshot: ${String(error)}`),
       );
@@ -172,7 +168,7 @@ export class SnapshotKeeper {
     try {
       await this.#host.confirmHistory(stream);
       const position = await sendSnapshot(this.#host.folder, stream.objects, stream.identity.history ?? "");
-      if (this.mayCut(stream)) await stream.cutBefore(position ?? 0);
+      if (stream.canBeCut) await stream.cutBefore(position ?? 0);
       this.#cutFails = false;
       return this.#own.index;
     } catch (error) {

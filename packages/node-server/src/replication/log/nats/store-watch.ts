@@ -1,7 +1,7 @@
 // The cut stream is worth nothing without the snapshot in the object store. Every node checks that it is there. The leader
 // also reads it, replaces it if it is lost, repeats a cut that failed, and deletes abandoned uploads.
 import type { Job } from "@quorumbook/server-kit";
-import { isSound, markBucket, OBJECTS_FROM_VERSION, storedSnapshots } from "./shared-snapshots.ts";
+import { isSound, markBucket, storedSnapshots } from "./shared-snapshots.ts";
 import type { SnapshotHost, SnapshotKeeper } from "./snapshot-keeper.ts";
 import type { BookStream } from "./stream.ts";
 
@@ -66,13 +66,13 @@ export class StoreWatch {
 
   async #work(stream: BookStream, now: number): Promise<void> {
     const { machine, leads, isAsked, hasLoss, onWarning } = this.#host;
-    const usesStore = stream.isRestored || this.#keeper.mayCut(stream);
+    const usesStore = stream.isRestored || stream.canBeCut;
     // The stream and older snapshots may still have the rows that `forget` has deleted.
     const mustForget = this.#keeper.forgotten < machine.book.archive.forgotten;
     const isWanted = usesStore && leads() && now >= this.#dueAt.answer && (isAsked() || hasLoss());
     // A server that has lost its oldest file looks like a purge, except that no snapshot covers it.
     const isPurged = usesStore && stream.first > Math.max(1, this.#first);
-    const mustSweep = leads() && now >= this.#dueAt.sweep && machine.logVersion >= OBJECTS_FROM_VERSION;
+    const mustSweep = leads() && now >= this.#dueAt.sweep;
     if (!mustForget && !isWanted && !isPurged && !mustSweep && now < this.#dueAt.check) return;
     if (mustForget) await this.#keeper.take(false);
     if (usesStore) {
@@ -97,7 +97,7 @@ export class StoreWatch {
   async #repair(stream: BookStream, needsNew: boolean, first: number): Promise<void> {
     const began = performance.now();
     if (needsNew) await this.#keeper.take(false);
-    const isCutDue = this.#keeper.position > first && this.#keeper.mayCut(stream);
+    const isCutDue = this.#keeper.position > first && stream.canBeCut;
     if (!needsNew && !isCutDue) return;
     await this.#keeper.share(stream);
     this.#isMissing = this.#isDamaged = false;

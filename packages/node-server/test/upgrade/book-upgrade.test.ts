@@ -1,0 +1,225 @@
+// @module-tag feature
+// One node's view of the upgrade, on clocks that the test winds. test/integration/upgrade-week.test.ts has real programs.
+import { BOOK_VERSION, SYSTEM } from "@quorumbook/betting-core";
+import { PREVIOUS_BOOK_VERSION, UPGRADE_DELAY_MS as WEEK } from "@quorumbook/betting-core/internal";
+import { BOOK_VERSION_OF_RELEASE, CallError } from "@quorumbook/server-kit";
+import { describe, expect, onTestFinished, test } from "vitest";
+import type { NodeAnswer } from "../../src/features/cluster/schemas.ts";
+import { type AuthRelease, releaseOfAuth } from "../../src/features/upgrade/auth-releases.ts";
+import { BookUpgrade } from "../../src/features/upgrade/book-upgrade.ts";
+import { newLeadershipId } from "../../src/replication/book-versions.ts";
+import { expectProblem, startMemoryNode } from "../support/memory-node.ts";
+
+const MINUTE = 60_000;
+const DAY = 86_400_000;
+
+async function bookOf(version: number) {
+  const node = await startMemoryNode({ version });
+  onTestFinished(() => node.close());
+  const { machine, permissions } = node.node.services;
+  const { log } = node;
+  const world = { auth: "current" as AuthRelease, clusterId: "memory", peer: {} as Partial<NodeAnswer> };
+  const said: string[] = [];
+  let uptimeMs = 0;
+  const startProcess = () =>
+    new BookUpgrade({
+      machine,
+      log,
+      permissions,
+      clusterId: world.clusterId,
+      peerReports: () => new Map([["node2", { reachable: true, ...world.peer } as NodeAnswer]]),
+      authRelease: async () => world.auth,
+      wallMs: () => log.now(),
+      uptimeMs: () => uptimeMs,
+      say: (message) => said.push(message),
+    });
+  let upgrade = startProcess();
+  /** Lets time pass on both clocks, and lets the node do all that it then has to do. */
+  const pass = async (ms = 0) => {
+    node.advance(ms);
+    uptimeMs += ms;
+    for (let look = 0; look < 3; look++) {
+      await upgrade.job.run();
+      await node.catchUp();
+    }
+  };
+  return {
+    node,
+    world,
+    said,
+    pass,
+    version: () => machine.book.version,
+    upgrade: () => upgrade,
+    leftMs: () => (upgrade.report()?.dueAt ?? Number.NaN) - log.now(),
+    restart: () => void (upgrade = startProcess()),
+    lead: (id: string) => log.submit({ type: "beginLeadership", actor: SYSTEM, id, term: 1 }),
+    /** Adds a member, and returns the function that makes it respond. */
+    async addMember() {
+      await log.changeMembers({ type: "add-learner", nodeId: "node2", address: "node2:1" });
+      const status = log.status.bind(log);
+      return () => {
+        log.status = () => ({
+          ...status(),
+          members: status().members.map((member) => ({ ...member, reachable: true })),
+        });
+      };
+    },
+  };
+}
+
+describe("a book of the previous version", () => {
+  test("goes to the newest one after seven days, and not a millisecond earlier", async () => {
+    const book = await bookOf(PREVIOUS_BOOK_VERSION);
+    await book.pass();
+    expect(book.said).toEqual([expect.stringMatching(/goes to version 9 at 2026-11-29.12:00/)]);
+    await book.pass(WEEK - 1);
+    expect(book.version()).toBe(PREVIOUS_BOOK_VERSION);
+    await book.pass(1);
+    expect(book.version()).toBe(BOOK_VERSION);
+    expect(book.said.at(-1)).toBe("The book is now at version 9.");
+    expect([book.upgrade().report(), book.upgrade().findings()]).toEqual([undefined, []]);
+  });
+
+  test("logs nothing while it waits", async () => {
+    const book = await bookOf(PREVIOUS_BOOK_VERSION);
+    await book.pass();
+    const records = book.node.node.services.machine.book.clusterRecords();
+    for (let day = 0; day < 6; day++) await book.pass(DAY);
+    expect(book.node.node.services.machine.book.clusterRecords()).toEqual(records);
+  });
+
+  test("counts the days on which it was stopped", async () => {
+    const book = await bookOf(PREVIOUS_BOOK_VERSION);
+    await book.pass();
+    book.node.advance(WEEK);
+    book.restart();
+    await book.pass();
+    expect(book.version()).toBe(BOOK_VERSION);
+  });
+
+  test.each([2 * DAY, 400 * DAY])("keeps its whole week if the clock jumps by %i ms", async (jumpMs) => {
+    const book = await bookOf(PREVIOUS_BOOK_VERSION);
+    await book.pass();
+    await book.pass(DAY);
+    book.node.advance(jumpMs);
+    await book.pass();
+    expect(book.leftMs()).toBe(6 * DAY);
+    book.restart();
+    await book.pass();
+    await book.pass(6 * DAY - MINUTE);
+    expect(book.version()).toBe(PREVIOUS_BOOK_VERSION);
+    await book.pass(MINUTE);
+    expect(book.version()).toBe(BOOK_VERSION);
+  });
+
+  test("begins its week again after an older release has led it, but not after an election", async () => {
+    const book = await bookOf(PREVIOUS_BOOK_VERSION);
+    await book.pass();
+    await book.pass(6 * DAY);
+    await book.lead(newLeadershipId({ version: PREVIOUS_BOOK_VERSION }));
+    await book.pass();
+    expect(book.leftMs()).toBe(DAY);
+    await book.lead("5f0c1d2e3a4b6978");
+    book.node.advance(2 * DAY);
+    book.restart();
+    await book.pass();
+    expect([book.version(), book.leftMs()]).toEqual([PREVIOUS_BOOK_VERSION, WEEK]);
+  });
+
+  test("begins its week again in the cluster that a restore has made", async () => {
+    const book = await bookOf(PREVIOUS_BOOK_VERSION);
+    await book.pass();
+    book.node.advance(30 * DAY);
+    book.world.clusterId = "restored";
+    book.restart();
+    await book.pass();
+    expect([book.version(), book.leftMs()]).toEqual([PREVIOUS_BOOK_VERSION, WEEK]);
+  });
+
+  test("waits for the auth servers, and begins again if one goes back", async () => {
+    const book = await bookOf(PREVIOUS_BOOK_VERSION);
+    for (const auth of ["older", "unknown"] as const) {
+      book.world.auth = auth;
+      await book.pass(WEEK);
+      expect(book.upgrade().report()).toEqual({
+        version: BOOK_VERSION,
+        waitsFor: ["node1"],
+        text: expect.stringContaining("an auth server of node1"),
+      });
+    }
+    book.world.auth = "current";
+    await book.pass();
+    book.world.auth = "unknown";
+    await book.pass(DAY);
+    expect(book.leftMs()).toBe(6 * DAY);
+    book.world.auth = "older";
+    await book.pass(DAY);
+    book.world.auth = "current";
+    await book.pass(DAY);
+    expect(book.leftMs()).toBe(WEEK);
+  });
+
+  test("names a member that is absent at the end of the week, and goes on once it is removed", async () => {
+    const book = await bookOf(PREVIOUS_BOOK_VERSION);
+    await book.pass();
+    await book.addMember();
+    await book.pass(WEEK + DAY);
+    expect(book.version()).toBe(PREVIOUS_BOOK_VERSION);
+    expect(book.upgrade().findings()).toMatchObject([
+      { text: expect.stringContaining("node2 does not respond"), remedy: expect.stringContaining("remove") },
+    ]);
+    await book.node.log.changeMembers({ type: "remove", nodeId: "node2" });
+    await book.pass();
+    expect(book.version()).toBe(BOOK_VERSION);
+  });
+
+  test("has no week while a member runs an older release", async () => {
+    const book = await bookOf(PREVIOUS_BOOK_VERSION);
+    await book.pass();
+    (await book.addMember())();
+    book.world.peer = { bookVersionMax: PREVIOUS_BOOK_VERSION };
+    await book.pass(WEEK);
+    expect(book.upgrade().report()).toEqual({
+      version: BOOK_VERSION,
+      waitsFor: ["node2"],
+      text: expect.stringContaining("node2 runs an older release"),
+    });
+  });
+});
+
+describe("an older book", () => {
+  test.each([3, 5, 7])("of version %i serves nothing, goes to version 8, and has its week", async (from) => {
+    const book = await bookOf(from);
+    const { bookIndex } = await book.node.get("/api/games");
+    expectProblem(await book.node.get("/api/balance", { as: "ann" }), 503, "no_leader");
+    expect(book.node.node.services.machine.book.index).toBe(bookIndex);
+    await book.pass();
+    expect([book.version(), book.leftMs()]).toEqual([PREVIOUS_BOOK_VERSION, WEEK]);
+    expect((await book.node.get("/api/balance", { as: "ann" })).status).toBe(200);
+  });
+
+  test("stays as it is while a member is absent or older, and says what to do", async () => {
+    const book = await bookOf(5);
+    const respond = await book.addMember();
+    await book.pass();
+    await book.pass(MINUTE);
+    expect(book.said.at(-1)).toMatch(/version 5.*node2 does not respond.*members remove node2/);
+    respond();
+    book.world.peer = { bookVersionMax: PREVIOUS_BOOK_VERSION };
+    await book.pass(MINUTE);
+    expect(book.said.at(-1)).toMatch(/node2 runs an older release.*raise-version 8/);
+    expect(book.version()).toBe(5);
+    book.world.peer = { bookVersionMax: BOOK_VERSION };
+    await book.pass();
+    expect(book.version()).toBe(PREVIOUS_BOOK_VERSION);
+  });
+});
+
+test("an auth server names the newest version, and one without that route is older", async () => {
+  const current = async () => ({ bookVersionMax: BOOK_VERSION_OF_RELEASE });
+  const failing = (status: number) => () => Promise.reject(new CallError("it refuses", { status }));
+  expect(BOOK_VERSION_OF_RELEASE).toBe(BOOK_VERSION);
+  expect(await releaseOfAuth([current, current])).toBe("current");
+  expect(await releaseOfAuth([current, failing(503)])).toBe("unknown");
+  expect(await releaseOfAuth([failing(503), failing(404)])).toBe("older");
+});

@@ -5,7 +5,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { createBackupKey, encrypt } from "@quorumbook/server-kit";
+import { BOOK_VERSION_OF_RELEASE, createBackupKey, encrypt } from "@quorumbook/server-kit";
 import type { ClusterAnswer } from "../../../src/features/cluster/schemas.ts";
 import { createTokenIssuer, type TokenIssuer } from "../../support/token-issuer.ts";
 import {
@@ -189,6 +189,10 @@ export class TestCluster {
       // A continuous backup needs something in place of the accounts.
       if (url === "/internal/backup")
         response.setHeader("content-type", "application/octet-stream").end(accounts);
+      else if (url === "/internal/release")
+        response
+          .setHeader("content-type", "application/json")
+          .end(JSON.stringify({ bookVersionMax: BOOK_VERSION_OF_RELEASE }));
       else response.setHeader("content-type", "application/json").end(issuer.jwks);
     });
     keys.listen(0, "127.0.0.1");

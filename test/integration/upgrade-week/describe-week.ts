@@ -73,12 +73,12 @@ export function weekTests(members: () => Members): void {
     });
 
   async function expectWeekLeft(ms: number): Promise<void> {
-    const { bookVersion, upgrade } = await seen(
-      "the week runs",
-      ({ upgrade }) => upgrade?.dueAt !== undefined && upgrade.waitsFor.length === 0,
+    const { bookVersion } = await seen(
+      `the week has ${ms / DAY} days left`,
+      ({ upgrade }) =>
+        upgrade?.waitsFor.length === 0 && Math.abs((upgrade.dueAt ?? 0) - members().now() - ms) < DAY / 24,
     );
     expect(bookVersion).toBe(PREVIOUS_BOOK_VERSION);
-    expect(((upgrade?.dueAt ?? 0) - members().now()) / DAY).toBeCloseTo(ms / DAY, 1);
   }
 
   test("the week does not begin while a member runs the previous release, which is named", async () => {

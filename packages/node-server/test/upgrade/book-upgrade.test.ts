@@ -5,6 +5,7 @@ import { PREVIOUS_BOOK_VERSION, UPGRADE_DELAY_MS as WEEK } from "@quorumbook/bet
 import { BOOK_VERSION_OF_RELEASE, CallError } from "@quorumbook/server-kit";
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { NodeAnswer } from "../../src/features/cluster/schemas.ts";
+import { performDuties } from "../../src/features/duties/leader-duties.ts";
 import { type AuthRelease, releaseOfAuth } from "../../src/features/upgrade/auth-releases.ts";
 import { BookUpgrade } from "../../src/features/upgrade/book-upgrade.ts";
 import { newLeadershipId } from "../../src/replication/book-versions.ts";
@@ -151,7 +152,11 @@ describe("a book of the previous version", () => {
     await book.pass();
     book.world.auth = "unknown";
     await book.pass(DAY);
-    expect(book.leftMs()).toBe(6 * DAY);
+    // A restart of the auth server is no news, but an outage is.
+    expect(book.said.at(-1)).not.toContain("auth server");
+    await book.pass(MINUTE);
+    expect(book.said.at(-1)).toContain("auth server");
+    expect(book.leftMs()).toBe(6 * DAY - MINUTE);
     book.world.auth = "older";
     await book.pass(DAY);
     book.world.auth = "current";
@@ -196,6 +201,27 @@ describe("an older book", () => {
     await book.pass();
     expect([book.version(), book.leftMs()]).toEqual([PREVIOUS_BOOK_VERSION, WEEK]);
     expect((await book.node.get("/api/balance", { as: "ann" })).status).toBe(200);
+  });
+
+  test.each([
+    ["this release has restored", true, "suspended"],
+    ["ran on after an older release restored it", false, "open"],
+  ])("without a name that %s notes the restore: %s", async (_, bindsUnnamed, status) => {
+    const game = { question: "Who wins?", category: "real", outcomes: ["A", "B"], pricing: {} };
+    const past = [{ type: "createGame", actor: SYSTEM, ...game }];
+    const node = await startMemoryNode({ version: 3, past });
+    onTestFinished(() => node.close());
+    const { machine, permissions } = node.node.services;
+    const { log } = node;
+    const restoreNote = { index: machine.book.index, completeUntil: log.now(), bindsUnnamed };
+    node.advance(DAY);
+    await log.raiseVersion(PREVIOUS_BOOK_VERSION);
+    const bookId = "f".repeat(16);
+    const sources = { book: () => machine.book, logVersion: () => machine.logVersion, bookId: () => bookId };
+    while (await performDuties({ ...sources, permissions, log, restoreNote, rules: {}, bankroll: 0 }));
+    expect(machine.book.name?.bookId).toBe(bookId);
+    expect(machine.book.restores().length).toBe(bindsUnnamed ? 1 : 0);
+    expect((await node.get("/api/games")).body).toMatchObject({ items: [{ status }] });
   });
 
   test("stays as it is while a member is absent or older, and says what to do", async () => {

@@ -68,10 +68,6 @@ it("the list of what is dropped has the longest break of each source, and every 
   ]);
 });
 
-it("a restore says that a book before version 4 holds nothing", () => {
-  expect(afterRestoreLines({ book: createBook(), at: 0 }).at(-1)).toContain("holds no withdrawal");
-});
-
 it("a restore says that the emergency stop does not bind the restored cluster", () => {
   const linesOf = (cluster: string, more = {}, restoredId = "new") => {
     const text = JSON.stringify({

@@ -39,6 +39,7 @@ export class BookUpgrade {
   #outdatedSince: number | undefined;
   #auth: AuthRelease = "unknown";
   #said: string | undefined;
+  #waitsSince: number | undefined;
   readonly job: Job = {
     name: "upgrade",
     purpose: "upgrade the book's version",
@@ -159,9 +160,14 @@ export class BookUpgrade {
   }
 
   #sayNews(): void {
-    const { machine, say } = this.#options;
+    const { machine, say, uptimeMs } = this.#options;
     const report = this.report();
     const isOld = isOutdated(machine.book);
+    // Members and auth servers that are only restarting are no news.
+    const waits =
+      report !== undefined && !isOld && (report.dueAt === undefined || report.waitsFor.length > 0);
+    this.#waitsSince = waits ? (this.#waitsSince ?? uptimeMs()) : undefined;
+    if (this.#waitsSince !== undefined && uptimeMs() < this.#waitsSince + START_MS) return;
     let text = report?.text;
     if (report === undefined) say(`The book is now at version ${machine.version}.`, "info");
     else if (this.isHeldUp) text = `${report.text} ${this.findings()[0]?.remedy}`;

@@ -7,6 +7,7 @@ import { DROPPED_MAX } from "@quorumbook/betting-core/internal";
 import { readDisposable, writeDurably } from "@quorumbook/raft-store/platform";
 import { Type } from "typebox";
 import { compileGuard } from "../../contract/validation.ts";
+import { bookIdOf } from "./book-id.ts";
 
 const FILE = "restore-note.json";
 
@@ -16,6 +17,8 @@ export interface RestoreNote {
   /** The old book logged nothing more until this time. */
   readonly completeUntil?: number | undefined;
   readonly dropped?: readonly Dropped[] | undefined;
+  /** It also counts for a book without a name. Such a book may have run on for years beside a note that lacks this. */
+  readonly bindsUnnamed?: boolean | undefined;
 }
 
 const Whole = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
@@ -23,6 +26,7 @@ const Whole = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 const Note = Type.Object({
   index: Whole,
   completeUntil: Type.Optional(Whole),
+  bindsUnnamed: Type.Optional(Type.Boolean()),
   dropped: Type.Optional(
     Type.Array(
       Type.Object({
@@ -36,7 +40,7 @@ const Note = Type.Object({
 });
 
 export async function writeRestoreNote(dataDir: string, note: RestoreNote): Promise<void> {
-  await writeDurably(join(dataDir, FILE), JSON.stringify(note));
+  await writeDurably(join(dataDir, FILE), JSON.stringify({ ...note, bindsUnnamed: true }));
 }
 
 export async function readRestoreNote(
@@ -68,13 +72,16 @@ export function gapCommand(book: Book, gapFrom: number | undefined): NameBook | 
 }
 
 export function nameBookCommand({ name, at }: Book, bookId: string, found?: RestoreNote): NameBook {
+  // Only a second name notes a restore, so the oldest books first get one for the time before it.
+  const former = bookIdOf(`before ${bookId}`);
   // A note from before the book's present name belongs to an earlier restore.
-  const note = found !== undefined && found.index >= (name?.index ?? 0) ? found : undefined;
+  const isDue = found !== undefined && (found.index >= (name?.index ?? 0) || name?.bookId === former);
+  const note = isDue ? found : undefined;
   const { completeUntil = at, dropped = [] } = note ?? {};
   return {
     type: "nameBook",
     actor: SYSTEM,
-    bookId,
+    bookId: name === undefined && note?.bindsUnnamed === true ? former : bookId,
     completeUntil: unixMillis(completeUntil),
     dropped: dropped.slice(0, DROPPED_MAX),
     droppedCount: dropped.length,

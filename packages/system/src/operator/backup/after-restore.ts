@@ -27,12 +27,6 @@ export function afterRestoreLines({
       "this restore drops these; enter again what was right:",
       table(dropped.map((each) => [new Date(each.at).toISOString(), each.kind, each.subject, each.detail])),
     );
-  if (book.name === undefined)
-    return [
-      ...lines,
-      "this book is so old that it has no id, so it does not know of the restore: it suspends no market and holds no withdrawal. " +
-        "Keep customers and cashiers away, and follow the steps in docs/reference/book-versions.md#version-3",
-    ];
   lines.push("if that is more than a minute before it starts, its markets start suspended");
   return payments === "cashier"
     ? [

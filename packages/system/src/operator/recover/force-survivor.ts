@@ -15,11 +15,9 @@ export async function forceSurvivor(
   const forced = await recoverLostMajority({ ...survivor, acceptDataLoss: true });
   // Just after a rotation, the old book's heartbeat still has the retired key, so only its id finds it.
   await writeOrigin(survivor.dataDir, { ...origin, from: readWatched(survivor.dataDir)?.bookId });
-  if (forced.unconfirmedFrom !== undefined)
-    await writeRestoreNote(survivor.dataDir, {
-      index: forced.index,
-      completeUntil: forced.unconfirmedFrom - 1,
-    });
+  const { index, unconfirmedFrom } = forced;
+  const completeUntil = unconfirmedFrom === undefined ? undefined : unconfirmedFrom - 1;
+  await writeRestoreNote(survivor.dataDir, { index, completeUntil });
   return forced;
 }
 

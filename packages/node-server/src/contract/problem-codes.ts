@@ -306,7 +306,7 @@ export const PROBLEMS = {
     title: "The book's version is too old for this",
     cause: "The request needs a newer version of the book.",
     advice: "Upgrade all nodes, then run `quorumbook raise-version`.",
-    operator: "[Raise the version](docs/operate/upgrading.md#upgrade-the-books-version).",
+    operator: "[Raise the version](docs/operate/upgrading.md#the-week-to-go-back).",
   },
   margin_exceeded: {
     status: 409,

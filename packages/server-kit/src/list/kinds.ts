@@ -398,7 +398,7 @@ export const KINDS = {
     level: "work",
     id: "payments: gains wait",
     effect: "Gains beyond the limit cannot be staked or withdrawn.",
-    manual: "reference/book-versions.md#unusual-gains",
+    manual: "reference/withdrawal-checks.md#unusual-gains",
     screen: "inbox",
   },
   "failed-deposits": {

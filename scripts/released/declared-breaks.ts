@@ -33,4 +33,13 @@ export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
       ],
     },
   },
+  {
+    step: "Remove the option `newFormatsFromVersion` from `RaftStore.open`",
+    differences: {
+      types: [
+        "raft-store RaftStore (value).open(argument 1).newFormatsFromVersion is gone",
+        "raft-store RaftStoreOptions.newFormatsFromVersion is gone",
+      ],
+    },
+  },
 ];

@@ -22,7 +22,6 @@ const KINDS: Readonly<Record<string, string>> = {
     join: "boolean",
     begin: "string",
     machineVersions: "object",
-    newFormatsFromVersion: "number",
     wallClock: "function",
     codec: "object",
     answer: "function",

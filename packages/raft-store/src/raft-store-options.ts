@@ -58,8 +58,6 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
    * log then records. All default to 1. See `RaftStore.raiseMachineVersion`.
    */
   readonly machineVersions?: { readonly min: number; readonly max: number; readonly initial?: number };
-  /** Has no effect, because a log always continues in the newest format. */
-  readonly newFormatsFromVersion?: number;
   /** Sets a command aside if `apply` throws on it on every member. Without this option, such a command stops them all. */
   readonly setAside?: SetAsideOptions<Command, Result> | undefined;
   /** The clock for the entries' time stamps, in whole milliseconds since 1970. Default: `Date.now`. */

@@ -3,7 +3,6 @@
 // by shortening the week of the present release.
 import { join } from "node:path";
 import { UPGRADE_DELAY_MS } from "@quorumbook/betting-core/internal";
-import type { Cluster } from "@quorumbook/client";
 import { builtPackage } from "@quorumbook/test-support/programs";
 import { PREVIOUS_RELEASE, unpackRelease } from "@quorumbook/test-support/released";
 import { afterAll, beforeAll, describe, expect } from "vitest";
@@ -67,7 +66,7 @@ describe.skipIf(!hasNats)("three nodes of the previous release on NATS", { timeo
       bet: async (key) => (await post("/api/bets", "ann", key, bet)).bet.id,
       totalStaked: async () =>
         (await node(0).read(`/api/games/${gameId}?consistency=linearizable`)).body["totalStaked"] as number,
-      cluster: async (member) => (await node(member).cluster()) as Cluster,
+      cluster: (member) => node(member).cluster(),
     };
   }, 360_000);
 

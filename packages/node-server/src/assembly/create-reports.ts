@@ -26,7 +26,7 @@ interface Sources {
 export function createReports(
   { log, machine, gateway, permissions, archive, appliedAgoMs }: Replica,
   { peers, backup, store, history, succession, accountsWatch, connections }: Sources,
-): Pick<Services, "ownReport" | "peerReports" | "ownFigures" | "clusterFigures"> {
+): Pick<Services, "ownReport" | "peerReports" | "figures"> {
   const commits = new CommitTimes(() => performance.now());
   gateway.onCommitted = (ms) => commits.add(ms);
   const figuresNow = () =>
@@ -49,7 +49,6 @@ export function createReports(
       ...successionReport(succession, permissions, accountsWatch?.withoutUser ?? 0),
     }),
     peerReports: () => peers.reports,
-    ownFigures: figuresNow,
-    clusterFigures: () => clusterFigures(log.status(), figuresNow(), peers.figures),
+    figures: { own: figuresNow, ofCluster: () => clusterFigures(log.status(), figuresNow(), peers.figures) },
   };
 }

@@ -1,4 +1,5 @@
 // The book, and what a node observes of itself and of its peers.
+import type { Item, Job } from "@quorumbook/server-kit";
 import type {
   ClusterFiguresAnswer,
   FiguresReport,
@@ -6,13 +7,13 @@ import type {
   PeerReports,
   UpgradeAnswer,
 } from "../features/cluster/schemas.ts";
-import type { Item } from "@quorumbook/server-kit";
 import type { RefusalCounts } from "../features/reports/refusal-counts.ts";
 import type { Machines } from "../machine/machines.ts";
 import type { Readiness } from "../replication/log/readiness.ts";
 import type { BookServices } from "./book-services.ts";
 
 interface Upgrade {
+  readonly job: Job;
   /** Whether an outdated book needs a person. */
   readonly isHeldUp: boolean;
   report(): UpgradeAnswer | undefined;
@@ -24,10 +25,12 @@ export interface StatusServices extends BookServices {
   readonly ownReport: () => NodeAnswer;
   /** Returns the other nodes' last reports. */
   readonly peerReports: () => PeerReports;
-  /** Returns this node's figures, as it reports them to the others. */
-  readonly ownFigures: () => FiguresReport;
-  /** Returns the current figures of all nodes. */
-  readonly clusterFigures: () => ClusterFiguresAnswer;
+  readonly figures: {
+    /** Returns this node's figures, as it reports them to the others. */
+    own(): FiguresReport;
+    /** Returns the current figures of all nodes. */
+    ofCluster(): ClusterFiguresAnswer;
+  };
   /** Says whether this node may be sent requests, and if not, why. */
   readonly readiness: () => Readiness;
   readonly metrics: {

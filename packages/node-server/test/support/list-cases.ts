@@ -117,8 +117,11 @@ async function stoppedPage(protocol: string, server: Server) {
 
 const oldBook = inBook(
   /raise-version/,
-  { version: BOOK_VERSION - 1 },
-  async (day) => () => day.admin("POST", "/api/cluster/version", { version: BOOK_VERSION }),
+  { version: BOOK_VERSION - 1, postToAuth: async () => ({ bookVersionMax: BOOK_VERSION, userIds: [] }) },
+  async (day) => {
+    await day.node.node.services.upgrade.job.run(new AbortController().signal);
+    return () => day.admin("POST", "/api/cluster/version", { version: BOOK_VERSION });
+  },
 );
 
 export const NODE_CASES = {

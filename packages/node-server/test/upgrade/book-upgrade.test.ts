@@ -1,5 +1,5 @@
 // @module-tag feature
-// One node's view of the upgrade, on clocks that the test winds. test/integration/upgrade-week.test.ts has real programs.
+// One node's view of the upgrade, on clocks that the test winds. test/integration/upgrade-week has real programs.
 import { BOOK_VERSION, SYSTEM } from "@quorumbook/betting-core";
 import { PREVIOUS_BOOK_VERSION, UPGRADE_DELAY_MS as WEEK } from "@quorumbook/betting-core/internal";
 import { BOOK_VERSION_OF_RELEASE, CallError } from "@quorumbook/server-kit";
@@ -40,7 +40,7 @@ async function bookOf(version: number) {
     node.advance(ms);
     uptimeMs += ms;
     for (let look = 0; look < 3; look++) {
-      await upgrade.job.run();
+      await upgrade.job.run(new AbortController().signal);
       await node.catchUp();
     }
   };

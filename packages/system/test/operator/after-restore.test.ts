@@ -1,7 +1,7 @@
 // @module-tag feature
 import { createBook, encodeCommand } from "@quorumbook/betting-core";
 import { expect, it } from "vitest";
-import { afterRestoreLines, stopLines } from "../../src/operator/backup/after-restore.ts";
+import { stopLines } from "../../src/operator/backup/after-restore.ts";
 import { droppedFrom } from "../../src/operator/backup/dropped.ts";
 
 it("the list of what is dropped has the last of each result, exclusions first, and passes over what it cannot read", async () => {

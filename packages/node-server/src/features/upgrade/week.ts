@@ -23,7 +23,7 @@ export interface Sight {
   readonly time?: { readonly now: number; readonly leftMs: number | undefined } | undefined;
 }
 
-/** A record no longer counts once an older release has led the book, or a restore has begun a leadership of its own. */
+/** A record is void once an older release has led the book, or a restore has begun a leadership of its own. */
 export function isCurrent({ version, since }: UpgradeRecord, leaderships: History["leaderships"]): boolean {
   const foreign = leaderships.findLast(({ id }) => !isOwnLeadership(id));
   return version === BOOK_VERSION && since > (foreign?.after ?? 0);

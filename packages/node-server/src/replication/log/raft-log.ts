@@ -108,8 +108,6 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     clockSkewMsMax: CLOCK_SKEW_MS_MAX,
     wallClock: options.wallClock,
     machineVersions: BOOK_VERSIONS,
-    // A release that knows only version 1 can still open this data until the operator raises the book.
-    newFormatsFromVersion: 2,
     advertise: options.advertise,
     machine,
     setAside: {

@@ -3,7 +3,6 @@
 minio_home="${TMPDIR:-/tmp}/quorumbook-minio"
 mysql_home="${TMPDIR:-/tmp}/quorumbook-mysql"
 nats_home="${TMPDIR:-/tmp}/quorumbook-nats-server"
-npm_10_home="${TMPDIR:-/tmp}/quorumbook-npm-10"
 export PATH="$nats_home/usr/sbin:$PATH:/usr/sbin:$minio_home/bin"
 
 # Each is "command:Debian package". Galera comes with mariadb-server.
@@ -49,12 +48,8 @@ conda_install() {
   timeout 300 micromamba create -q -y -p "$1" -c conda-forge "$2"
 }
 
-# Node 20 and 22 come with npm 10, so most people set up with it. The PATH keeps its own npm.
-set_up_with_npm_10() {
-  local cli="$npm_10_home/node_modules/npm/bin/npm-cli.js"
-  [[ -e $cli ]] || twice npm install --prefix "$npm_10_home" --ignore-scripts --no-audit --no-fund --loglevel=error npm@10 || return
-  echo "The set-up uses npm $(node "$cli" --version)."
-  npm_execpath=$cli node scripts/bootstrap.mjs || return
+set_up() {
+  node scripts/bootstrap.mjs || return
   test -x node_modules/.bin/node
 }
 

@@ -2,7 +2,7 @@
 # Follows the README with each Node from conda-forge and the npm that comes with it, and with npm 12. Each toolchain gets
 # a fresh copy of this checkout, with its uncommitted changes. They share npm's cache and one tarball.
 #
-#   .ci/toolchains.sh            all of them: 20, 22, 24, newest and npm-12
+#   .ci/toolchains.sh            all of them: 20, 26, newest and npm-12
 #   .ci/toolchains.sh 20 npm-12  only these
 set -euo pipefail
 checkout=$(cd "$(dirname "$0")/.." && pwd)
@@ -99,7 +99,7 @@ mkdir "$work/source" && cd "$checkout"
 git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$work/source"
 cd "$work/source" && git init -q && git add -A && git -c user.name=ci -c user.email=ci@example.org commit -qm source
 
-(($# > 0)) || set -- 20 22 24 newest npm-12
+(($# > 0)) || set -- 20 26 newest npm-12
 for toolchain; do
   use "$toolchain"
   enter_clone
@@ -119,7 +119,7 @@ for toolchain; do
       has_pinned_node npm install
       installs git-address "git+file://$work/source"
       ;;
-    22)
+    26)
       npm test
       has_pinned_node npm test
       ;;

@@ -1,7 +1,7 @@
 // `auth`: the cost of a token check and of a login, and the delay that a flood of logins causes.
 //
 // Each run measures the machine's limit right after ours, so that noise affects both alike.
-import { createPublicKey, type JsonWebKey, type KeyObject, verify } from "node:crypto";
+import { createPublicKey, type KeyObject, verify, type webcrypto } from "node:crypto";
 import { createPasswordHasher } from "@quorumbook/auth-server";
 import { TokenVerifier } from "@quorumbook/node-server";
 import { createTokenIssuer } from "../packages/node-server/test/support/token-issuer.ts";
@@ -103,7 +103,7 @@ async function tokens(): Promise<Record<"cached" | "verified" | "bareVerified", 
 }
 
 function publicKeyOf(jwks: string): KeyObject {
-  const { keys } = JSON.parse(jwks) as { keys: JsonWebKey[] };
+  const { keys } = JSON.parse(jwks) as { keys: webcrypto.JsonWebKey[] };
   if (keys[0] === undefined) throw new Error("the issuer has no key");
   return createPublicKey({ key: keys[0], format: "jwk" });
 }

@@ -85,7 +85,7 @@ async function followUnderLoad(
 
 /** Places so many bets, settles their games, and waits until the list has the last result. */
 async function fill(leader: NodeProcess, bets: number, load: Load): Promise<void> {
-  for (let placed = 0; placed < bets; ) {
+  for (let placed = 0; placed < bets;) {
     const { acceptedPerSecond } = await loadOverHttp({ ...load, connections: 512, measureMs: 2_000 });
     placed += acceptedPerSecond * 2;
     process.stderr.write(`${Math.round(placed)} bets\n`);

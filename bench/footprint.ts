@@ -103,7 +103,7 @@ async function fill(book: Book, matches: number, members: number): Promise<Offer
   for (let at = 0; at < matches; at += 100)
     await book.call("fixtures", admin, { fixtures: all.slice(at, at + 100) });
   const games: number[] = [];
-  for (let cursor: string | null = ""; cursor !== null; ) {
+  for (let cursor: string | null = ""; cursor !== null;) {
     const page: { items: { gameIds: number[] }[]; nextCursor: string | null } = await book.call(
       `fixtures?limit=200${cursor && `&cursor=${cursor}`}`,
     );

@@ -196,7 +196,7 @@ function onPeer(peer: Peer, { games, connections }: Case): Promise<Tallied> {
 
 /** Places bets until the game has `count`. */
 async function hold(count: number, run: (what: Case, more: object) => Promise<Tallied>): Promise<void> {
-  for (let held = 0; held < count; ) {
+  for (let held = 0; held < count;) {
     const { acceptedPerSecond } = await run(HELD_CASE, {
       connections: HELD_CONNECTIONS,
       warmMs: 0,

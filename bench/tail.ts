@@ -117,7 +117,7 @@ async function phase(
   let longestTurnMs = 0;
   const over = new AbortController();
   const happening = happens().finally(() => over.abort());
-  for (let isOver = false; !isOver; ) {
+  for (let isOver = false; !isOver;) {
     if (performance.now() - began > PHASE_MS_MAX) throw new Error(`the phase ${name} does not end`);
     const window = await loadOverHttp({ ...load, measureMs: WINDOW_MS });
     windows.push(window);
@@ -163,7 +163,7 @@ function valueIn(metrics: string, name: string): number {
 
 async function hold(count: number, game: number, usual: Load): Promise<void> {
   const load = { ...usual, games: [game], ...RUSH, measureMs: sized(5_000, 2_000) };
-  for (let held = 0; held < count; ) {
+  for (let held = 0; held < count;) {
     const { acceptedPerSecond } = await loadOverHttp(load);
     if (acceptedPerSecond < 1) throw new Error("no bets are taken");
     held += (acceptedPerSecond * load.measureMs) / 1_000;

@@ -23,7 +23,7 @@ const { isParentGone, passSignalsOn, pinnedNode, raise, renameFileSync, runScrip
 const pinned = pinnedNode();
 endWithParent();
 if (isNewEnough(process.versions.node)) await import(pathToFileURL(main).href);
-else if (pinned === undefined) fail("Quorumbook needs Node 22.18 or newer: install it.");
+else if (pinned === undefined) fail("Quorumbook needs Node 26 or newer: install it.");
 else runOn(cachedNode() ?? fetchNode());
 
 /** npm run and npx start this through a shell that exits on SIGTERM without passing it on. */
@@ -40,10 +40,8 @@ function endWithParent() {
   if (survivesHangUp()) process.on("SIGHUP", () => clearInterval(watch));
 }
 
-/** node:sqlite and type stripping came with these versions. */
 function isNewEnough(version) {
-  const [major, minor] = version.split(".").map(Number);
-  return major > 22 || (major === 22 && minor >= 18);
+  return Number.parseInt(version, 10) >= 26;
 }
 
 function cachedNode() {
@@ -78,7 +76,7 @@ function fetchNode() {
   rmSync(fetched, { recursive: true, force: true });
   return (
     cachedNode() ??
-    fail("Quorumbook needs Node 22.18 or newer, and npm could not fetch it here: install it yourself.")
+    fail("Quorumbook needs Node 26 or newer, and npm could not fetch it here: install it yourself.")
   );
 }
 

@@ -148,7 +148,7 @@ function requireUsable() {
   const version = pinnedVersion();
   if (isNewEnough(version)) return;
   fail(
-    `Quorumbook runs on Node 22.18 or newer, which npm ci could not install here (node is ${version}): ` +
+    `Quorumbook runs on Node 26 or newer, which npm ci could not install here (node is ${version}): ` +
       "try again, or install it yourself.",
   );
 }
@@ -175,8 +175,7 @@ function nodeVersion(PATH) {
 }
 
 function isNewEnough(version) {
-  const [major, minor] = version.slice(1).split(".").map(Number);
-  return major > 22 || (major === 22 && minor >= 18);
+  return Number.parseInt(version.slice(1), 10) >= 26;
 }
 
 function buildWeb() {

@@ -32,7 +32,7 @@ const explainOldNode = (name) => ({
       /^import (\{.*\}) from ("node:(?:sqlite|zlib)");$/gm,
       (_line, names, builtIn) =>
         `if (!process.getBuiltinModule?.(${builtIn}))\n` +
-        `\tthrow new Error("Quorumbook's ${name} needs Node 22.18 or later, but this is Node " + process.versions.node + ".");\n` +
+        `\tthrow new Error("Quorumbook's ${name} needs Node 26 or later, but this is Node " + process.versions.node + ".");\n` +
         `const ${names.replaceAll(" as ", ": ")} = process.getBuiltinModule(${builtIn});`,
     ),
 });

@@ -32,7 +32,7 @@ jobs:
     timeout-minutes: 120
     # The steps install Debian's packages, and some create network namespaces and file systems.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size=6g
     strategy:
       fail-fast: false
@@ -89,7 +89,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - run: npm test
       - if: ${{ !cancelled() }}

@@ -26,7 +26,7 @@ export async function closeMonth(node: NodeProcess, at: number, betsMin: number)
   const summary = elapsed("summary_s");
   const count = async (list: string, filter = ""): Promise<number> => {
     process.stderr.write(`exporting the month's ${list}${filter}\n`);
-    for (let [rows, cursor] = [0, ""]; ; ) {
+    for (let [rows, cursor] = [0, ""]; ;) {
       const { items, nextCursor } = await read(
         `/${list}?timeZone=UTC&index=${index}&limit=2000${filter}${cursor}`,
       );

@@ -80,7 +80,7 @@ class Customers {
     // Each customer goes on until a bet that began after the kill has its answer.
     const betting = Promise.all(
       this.#tokens.map(async (token) => {
-        for (let began = 0; began < killedAt; ) {
+        for (let began = 0; began < killedAt;) {
           began = performance.now();
           const sentAt = await this.#bet(token);
           const now = performance.now();

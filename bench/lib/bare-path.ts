@@ -57,7 +57,7 @@ export function followBare(file: string): void {
       answer.writeDoubleLE(synced);
       socket.write(answer);
     });
-    socket.on("data", (bytes) => disk.write(bytes));
+    socket.on("data", (bytes: Buffer) => disk.write(bytes));
     socket.write("ready");
   });
   server.listen(0, "127.0.0.1", () => {
@@ -116,7 +116,7 @@ function dial(port: number, onSynced: (bytes: number) => void): Promise<Socket> 
     socket.setNoDelay(true);
     let pending: Buffer = Buffer.alloc(0);
     socket.once("data", () => {
-      socket.on("data", (bytes) => {
+      socket.on("data", (bytes: Buffer) => {
         pending = pending.length === 0 ? bytes : Buffer.concat([pending, bytes]);
         const whole = pending.length - (pending.length % 8);
         if (whole === 0) return;

@@ -82,7 +82,7 @@ export class EtcdConnection {
     this.#headers = putHeaders(authority);
     this.#message = putMessage(Buffer.from("bench"), new Uint8Array(valueBytes).fill(1));
     socket.setNoDelay(true);
-    socket.on("data", (bytes) => this.#onData(bytes));
+    socket.on("data", (bytes: Buffer) => this.#onData(bytes));
     socket.write(PREFACE);
     socket.write(
       frame(FRAME.settings, 0, 0, Buffer.from([0, SETTING_INITIAL_WINDOW, 0x7f, 0xff, 0xff, 0xff])),

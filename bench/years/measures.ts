@@ -56,7 +56,7 @@ async function oldestBetMs(node: NodeProcess, customer: string, betId: number): 
   const path = `/api/bets?to=${new Date(BEGINNING + 60_000).toISOString()}`;
   const began = performance.now();
   let oldest: number | undefined;
-  for (let cursor: unknown; cursor !== null; ) {
+  for (let cursor: unknown; cursor !== null;) {
     const { status, body } = await node.ask(
       "GET",
       cursor === undefined ? path : `${path}&cursor=${cursor as string}`,
@@ -117,7 +117,7 @@ async function placeBets(nodes: Nodes, count: number): Promise<void> {
     warmMs: 0,
     measureMs: 500,
   };
-  for (let placed = 0; placed < count; ) placed += (await loadOverSockets(load)).acceptedPerSecond / 2;
+  for (let placed = 0; placed < count;) placed += (await loadOverSockets(load)).acceptedPerSecond / 2;
 }
 
 async function recallRows({ first, nodes }: Nodes, game: number): Promise<Row[]> {

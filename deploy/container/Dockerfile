@@ -2,7 +2,7 @@
 #
 #   docker build -f deploy/container/Dockerfile -t quorumbook .
 
-FROM node:24-trixie-slim AS download
+FROM node:26-trixie-slim AS download
 WORKDIR /build
 COPY . .
 RUN mkdir /download \

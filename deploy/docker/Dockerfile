@@ -5,20 +5,20 @@
 #   docker build -f deploy/docker/Dockerfile --target cli         -t quorumbook/cli .
 
 # The package as npm would install it: bin/, dist/ and the licences.
-FROM node:24-trixie-slim AS build
+FROM node:26-trixie-slim AS build
 WORKDIR /build
 COPY . .
 RUN npm ci --ignore-scripts && node scripts/build-package.mjs
 
 # uWebSockets.js, from its author. Only the two binaries that run here are kept.
-FROM node:24-trixie-slim AS uws
+FROM node:26-trixie-slim AS uws
 WORKDIR /uws
 RUN apt-get update \
  && apt-get install -y --no-install-recommends ca-certificates git \
- && npm install --ignore-scripts --allow-git=root uNetworking/uWebSockets.js#v20.57.0 \
+ && npm install --ignore-scripts --allow-git=root uNetworking/uWebSockets.js#v20.67.0 \
  && find node_modules/uWebSockets.js -name '*.node' ! -name "uws_linux_*_$(node -p process.versions.modules).node" -delete
 
-FROM node:24-trixie-slim AS runtime
+FROM node:26-trixie-slim AS runtime
 ENV NODE_ENV=production
 WORKDIR /opt/quorumbook
 COPY --from=build /build/package.json /build/LICENSE ./

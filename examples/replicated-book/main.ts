@@ -48,7 +48,7 @@ const customers = ["ann", "bob", "cy", "dee", "eve", "flo"].map(async (customer,
     await sleep(20);
   }
 });
-for (let kills = 0; kills < Number(values.kills); ) {
+for (let kills = 0; kills < Number(values.kills);) {
   await sleep(300);
   const { leader } = await request<{ leader: string | null }>(ids, "/status");
   if (leader === null) continue;

@@ -116,7 +116,7 @@ describe("the set-up before a start", () => {
 
   it.each([
     ["vite", /left out vite/],
-    ["node", /Node 22\.18 or newer.*node is v20\.11\.0/],
+    ["node", /Node 26 or newer.*node is v20\.11\.0/],
   ])("rejects an install without %s, and tries again the next time", async (name, sentence) => {
     write("left-out", name);
     const first = await setUp();

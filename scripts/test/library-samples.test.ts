@@ -42,7 +42,7 @@ test.each([
     spawnSync(process.execPath, [...flags, join(folder, entry)], { encoding: "utf8" });
   expect(run().status).toBe(0);
   expect(run("--no-experimental-sqlite").stderr).toContain(
-    `needs Node 22.18 or later, but this is Node ${process.versions.node}`,
+    `needs Node 26 or later, but this is Node ${process.versions.node}`,
   );
 });
 

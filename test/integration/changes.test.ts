@@ -125,7 +125,7 @@ async function expectSameBook(
 ): Promise<void> {
   const [bets, users] = [[] as string[], new Set<string>([admin.user!.id])];
   let won = 0;
-  for (let cursor: string | null | undefined; cursor !== null; ) {
+  for (let cursor: string | null | undefined; cursor !== null;) {
     const page = await admin.commands.call("GET /api/admin/bets", {
       query: { limit: 200, consistency: "linearizable", ...(cursor && { cursor }) },
     });

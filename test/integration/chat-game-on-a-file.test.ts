@@ -56,7 +56,7 @@ async function playUntilKilled(
 test(`${KILLS} kills lose no acknowledged bet, and double none`, { timeout: 900_000 }, async () => {
   const file = join(newFolder(), "chat.book");
   const replies: string[] = [];
-  for (const [lines, delayMs] of fc.sample(fc.noBias(fc.tuple(fc.nat(12), fc.nat(8))), {
+  for (const [lines, delayMs] of await fc.sample(fc.noBias(fc.tuple(fc.nat(12), fc.nat(8))), {
     seed: 1,
     numRuns: KILLS,
   }))

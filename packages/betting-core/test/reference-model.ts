@@ -241,7 +241,7 @@ export class ReferenceModel {
       let high = this.#capIn(now, outcome);
       const pays = (stake: bigint): boolean => (stake * modelOffer(now, outcome, stake)) / SCALE >= owed;
       if (high < 1n || !pays(high)) return undefined;
-      for (let low = 1n; low < high; ) {
+      for (let low = 1n; low < high;) {
         const middle = (low + high) / 2n;
         if (pays(middle)) high = middle;
         else low = middle + 1n;

@@ -178,7 +178,7 @@ function reservesOf({ opening, results }: MarketLeft): bigint[] {
     return filled.every((reserve) => reserve > 0n) && product(filled) << 40n >= wanted;
   };
   let low = 0n;
-  for (let high = 10n * POOL_MAX; low < high; ) {
+  for (let high = 10n * POOL_MAX; low < high;) {
     const middle = (low + high) / 2n;
     if (isWhole(middle)) high = middle;
     else low = middle + 1n;

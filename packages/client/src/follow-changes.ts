@@ -49,7 +49,7 @@ export async function* followChanges(
 ): AsyncGenerator<ChangesPage, void, undefined> {
   const isStopped = (): boolean => signal?.aborted === true;
   let next = cursor;
-  for (let pause = PAUSE_MS; !isStopped(); ) {
+  for (let pause = PAUSE_MS; !isStopped();) {
     // `now` must become a cursor at once, or a repeat would skip what has come in between.
     const query = once ? "consistency=linearizable" : `wait=${next === "now" ? 0 : 4}`;
     const path = `/api/admin/changes?limit=1000&${query}${next === undefined ? "" : `&cursor=${encodeURIComponent(next)}`}`;

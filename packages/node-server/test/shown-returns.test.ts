@@ -80,7 +80,7 @@ function paidOnRest({
   return cashOuts.reduce((rest, { price }) => rest - price, payout!);
 }
 
-test("under every pricing, a single pays what was shown when betting stopped", () => {
+test("under every pricing, a single pays what was shown when betting stopped", async () => {
   const seen = new Set<string>();
   const steps = fc.array(
     fc.record({
@@ -124,11 +124,11 @@ test("under every pricing, a single pays what was shown when betting stopped", (
     if (bet.deduction && bet.cashOuts) seen.add("deducted and partly sold");
     if (game.pool && game.outcomes.some(({ withdrawn }) => withdrawn)) seen.add("withdrawn from a pool");
   });
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
   expect(seen).toEqual(new Set([...STRATEGIES, "deducted and partly sold", "withdrawn from a pool"]));
 });
 
-test("a slip of singles shows what its best result pays, as a bound if its picks cannot all win", () => {
+test("a slip of singles shows what its best result pays, as a bound if its picks cannot all win", async () => {
   const picks = fc.array(stakes, { minLength: 1, maxLength: 3 });
   const property = fc.property(terms, fc.array(stakes, { maxLength: 4 }), picks, (pricing, earlier, own) => {
     const desk = deskWithGame(pricing);
@@ -143,7 +143,7 @@ test("a slip of singles shows what its best result pays, as a bound if its picks
     });
     expect(shown).toEqual({ amount: Math.max(...payouts), isUpTo: own.length > 1 });
   });
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
 });
 
 test("singles on two markets of one match have only a bound, and those on two matches a sum", () => {
@@ -200,7 +200,7 @@ function decide(desk: Desk, gameId: number, fate: (typeof FATES)[number]): void 
   desk.answer("settleGame", { gameId, grades });
 }
 
-test("an open multiple of any kind pays what was shown, if its remaining picks win", () => {
+test("an open multiple of any kind pays what was shown, if its remaining picks win", async () => {
   const seen = new Set<string>();
   const orders = fc.record({
     kinds: fc.array(fc.constantFrom(...LEG_KINDS), { minLength: 2, maxLength: 4 }),
@@ -265,6 +265,6 @@ test("an open multiple of any kind pays what was shown, if its remaining picks w
       if (bet.cashOuts) seen.add("partly sold");
     },
   );
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
   expect(seen).toEqual(new Set([...FATES, ...LEG_KINDS, "eachWay", "partly sold"]));
 });

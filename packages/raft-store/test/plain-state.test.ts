@@ -5,7 +5,7 @@ import { decodeState, encodeState } from "../src/plain-state/state-codec.ts";
 
 const machineOf = <State extends object>(initial: State) => createMachine({ initial, apply: () => null });
 
-test("any plain state comes back as it was", () => {
+test("any plain state comes back as it was", async () => {
   const values = fc.anything({
     withBigInt: true,
     withDate: true,
@@ -14,7 +14,7 @@ test("any plain state comes back as it was", () => {
     withNullPrototype: true,
     maxDepth: 3,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(values, (value) => {
       const { state } = machineOf({ value });
       expect(state).toEqual({ value });

@@ -126,7 +126,7 @@ const FRAME_HEAD_LENGTH_MAX = 36;
  * @returns the rest, which begins the next frame; undefined if the text is damaged
  */
 export function readFrames(text: string, onAnswer: (answer: StreamedAnswer) => void): string | undefined {
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     FRAME_HEAD.lastIndex = at;
     const head = FRAME_HEAD.exec(text);
     if (head === null)

@@ -12,9 +12,9 @@ import {
 const bytesOf = (text: string) => Buffer.from(text).toString("latin1");
 const NO_HEADERS = STREAMED_HEADERS.map(() => null);
 
-it("frames are read as they were written, wherever the stream is split, and whatever their bodies say", () => {
+it("frames are read as they were written, wherever the stream is split, and whatever their bodies say", async () => {
   const body = fc.constantFrom("", "{}", "Łódź ⚽ 🏆", "\r\n\r\n", "2 201 0 0\n");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(body), fc.array(fc.integer({ min: 1, max: 40 })), (bodies, sizes) => {
       let stream = bodies
         .map((text, at) => answerFrame(at + 1, 201, ["a", "b"], at % 2 ? Buffer.from(text) : text))

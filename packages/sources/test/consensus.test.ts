@@ -48,7 +48,7 @@ test("prices of different lines are never mixed", () => {
   expect(consensusOf([low, high], NOW)).toEqual(high);
 });
 
-test("the order of the quotes does not matter, and no consensus allows a sure win", () => {
+test("the order of the quotes does not matter, and no consensus allows a sure win", async () => {
   const weight = fc.integer({ min: 20, max: 30 });
   const any = fc
     .tuple(fc.tuple(weight, weight, weight), fc.integer({ min: 98, max: 110 }))
@@ -56,7 +56,7 @@ test("the order of the quotes does not matter, and no consensus allows a sure wi
       const all = weights[0] + weights[1] + weights[2];
       return quote(weights.map((each) => (100 * all) / (each * sum)));
     });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(any, { minLength: 1, maxLength: 7 }), (quotes) => {
       const consensus = consensusOf(quotes, NOW)!;
       expect(consensusOf(quotes.toReversed(), NOW)).toEqual(consensus);

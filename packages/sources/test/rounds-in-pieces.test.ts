@@ -94,8 +94,8 @@ const leagues = fc
     ),
   );
 
-test("a league in pieces gets the rounds of one import", () => {
-  fc.assert(
+test("a league in pieces gets the rounds of one import", async () => {
+  await fc.assert(
     fc.property(leagues, fc.boolean(), (rows, isGrowing) => {
       const [whole, pieces] = [newBook({ numberRounds: true }), newBook({ numberRounds: true })];
       whole.send(rows);
@@ -153,8 +153,8 @@ const tournaments = fc.record({
   everyDays: fc.integer({ min: 1, max: 3 }),
 });
 
-test("a tournament in pieces gets the rounds of one import, also if only the first import has the choice", () => {
-  fc.assert(
+test("a tournament in pieces gets the rounds of one import, also if only the first import has the choice", async () => {
+  await fc.assert(
     fc.property(tournaments, ({ groups, isLabelled, winners, hasPlaceholders, keepsChoice, everyDays }) => {
       const rows = tournamentOf(groups, isLabelled, winners, Math.min(4, groups));
       const [whole, pieces] = [newBook({ tournamentRounds: true }), newBook({ tournamentRounds: true })];

@@ -29,12 +29,12 @@ test("a match that was moved to a Wednesday takes nothing of the next weekend al
   expect(rounds.map((round) => round.length)).toEqual([3, 1, 3]);
 });
 
-test("every match is in one round, which is shorter than a week, and in which no team plays twice", () => {
+test("every match is in one round, which is shorter than a week, and in which no team plays twice", async () => {
   const match = fc.record({
     at: fc.nat(30).map((day) => day * DAY),
     sides: fc.uniqueArray(fc.constantFrom(..."abcdefgh".split("")), { minLength: 2, maxLength: 2 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(match, { maxLength: 40 }), (matches) => {
       const rounds = splitIntoRounds(matches);
       expect(rounds.flat()).toEqual(matches.toSorted((one, other) => one.at - other.at));

@@ -98,7 +98,7 @@ export class Crowd {
 
 async function betsAt(host: string, visitor: Visitor): Promise<Bet[]> {
   const bets: Bet[] = [];
-  for (let cursor: string | null = ""; cursor !== null; ) {
+  for (let cursor: string | null = ""; cursor !== null;) {
     const path = `/api/bets?consistency=linearizable&limit=100${cursor && `&cursor=${cursor}`}`;
     const page: { items: Bet[]; nextCursor: string | null } = await visitor.json(host, path);
     bets.push(...page.items.map(({ id, stake }) => ({ id, stake })));

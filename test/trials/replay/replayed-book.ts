@@ -66,7 +66,7 @@ export class ReplayedBook {
 
   fixtures(): FixtureView[] {
     const all: FixtureView[] = [];
-    for (let cursor: number | null | undefined; cursor !== null; ) {
+    for (let cursor: number | null | undefined; cursor !== null;) {
       const page = this.state.fixtures({ limit: 200, ...(cursor !== undefined && { cursor }) });
       all.push(...page.items);
       cursor = page.nextCursor;

@@ -15,7 +15,7 @@ export async function followLibraries(machine: Machine): Promise<void> {
     return machine.run(`${node} main.mjs`);
   };
   assert.equal(await output("openBookmaker", "node"), "6100\n");
-  page.find(/needs Node 22\.18/);
+  page.find(/needs Node 26/);
   assert.equal(await output("RaftStore", `${CHECKOUT}/node_modules/.bin/node`), "1\n");
   page.end();
 }

@@ -1,5 +1,5 @@
 // Random bytes and keys come from the seed. Signatures, hashes and encryption are real.
-import crypto, { type KeyPairKeyObjectResult, type webcrypto } from "node:crypto";
+import crypto, { type KeyObject, type webcrypto } from "node:crypto";
 import { p256 } from "@noble/curves/nist.js";
 import { replace } from "./replace.ts";
 import { world } from "./world.ts";
@@ -24,7 +24,7 @@ const randomUUID = (): string =>
     .toString("hex")
     .replace(/(.{8})(.{4}).(...).(...)/, "$1-$2-4$3-8$4-");
 
-function generateKeyPairSync(kind: string): KeyPairKeyObjectResult {
+function generateKeyPairSync(kind: string): { publicKey: KeyObject; privateKey: KeyObject } {
   const prefix = KEY_PREFIXES[kind.toLowerCase()];
   if (prefix === undefined) throw new Error(`the world cannot make a key for ${kind}`);
   const key = Buffer.concat([Buffer.from(prefix, "hex"), bytesOf(32)]);

@@ -98,7 +98,7 @@ async function* pages(db: Kysely<Schema>, table: string, columns: readonly strin
     );
     return rows.map((row) => columns.map((column) => row[column] ?? null));
   };
-  for (let after = sql``; ; ) {
+  for (let after = sql``; ;) {
     const rows = await select(sql`${after} order by ${first} limit ${sql.lit(PAGE_ROWS)}`);
     const last = rows[PAGE_ROWS - 1]?.[0];
     if (last === undefined) return yield rows;

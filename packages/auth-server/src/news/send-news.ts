@@ -75,7 +75,7 @@ async function tellAll(
 ): Promise<void> {
   const { claims, readBulletin } = pass.services.news;
   const queue = workQueue({ concurrent: AT_ONCE, waiting: Number.POSITIVE_INFINITY });
-  for (let page = await claims.waiting(occasion, ""); page.length > 0 && !pass.signal.aborted; ) {
+  for (let page = await claims.waiting(occasion, ""); page.length > 0 && !pass.signal.aborted;) {
     // Bets, breaks and the round itself may have changed while the page before was sent.
     const now = await readBulletin?.({
       round: occasion.id,

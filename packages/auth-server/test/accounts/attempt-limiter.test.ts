@@ -27,9 +27,9 @@ describe("the attempt limiter", () => {
     expect(limiter.begin(["address a"])).toBeTypeOf("object");
   });
 
-  it("allows exactly the limit of failures in any minute", () => {
+  it("allows exactly the limit of failures in any minute", async () => {
     const step = fc.record({ pause: fc.integer({ min: 0, max: 25_000 }), wrong: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), fc.array(step, { maxLength: 60 }), (limit, steps) => {
         const clock = manualClock();
         const limiter = attemptLimiter(limit, clock);

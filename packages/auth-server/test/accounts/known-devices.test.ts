@@ -30,11 +30,11 @@ describe("a device cookie", () => {
     ).toBeUndefined();
   });
 
-  it("is invalid if one character changes", () => {
+  it("is invalid if one character changes", async () => {
     const devices = knownDevices(() => [SECRET], manualClock());
     const cookie = devices.issue(ALICE);
     const other = fc.constantFrom("A", "B", "x", "0", "9", "-", "_", ".");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat({ max: cookie.length - 2 }), other, (at, character) => {
         fc.pre(cookie[at] !== character);
         const forged = cookie.slice(0, at) + character + cookie.slice(at + 1);

@@ -9,7 +9,7 @@ export function allOf<Item>(
   limit: number = Number.POSITIVE_INFINITY,
 ): Item[] {
   const all: Item[] = [];
-  for (let cursor: number | null | undefined; cursor !== null && all.length < limit; ) {
+  for (let cursor: number | null | undefined; cursor !== null && all.length < limit;) {
     const page = pageAt({ limit: Math.min(200, limit - all.length), ...present("cursor", cursor) });
     all.push(...page.items);
     cursor = page.nextCursor;

@@ -151,7 +151,7 @@ describe("the house's statement", () => {
     const { book } = withLongAudit();
     const pagesFrom = (replica: typeof book, first?: number): string[][] => {
       const pages: string[][] = [];
-      for (let cursor: number | null | undefined = first; cursor !== null; ) {
+      for (let cursor: number | null | undefined = first; cursor !== null;) {
         const page: ReturnType<typeof book.houseStatement> = replica.houseStatement(
           cursor === undefined ? {} : { cursor },
         );

@@ -30,7 +30,7 @@ const CONFIG = { openingBankroll: 2_000_000, rules: {} };
 
 function all<Item>(page: (query: PageQuery) => Page<Item>): Item[] {
   const items: Item[] = [];
-  for (let cursor: number | null | undefined; cursor !== null; ) {
+  for (let cursor: number | null | undefined; cursor !== null;) {
     const next = page({ limit: 7, ...(cursor !== undefined && { cursor }) });
     items.push(...next.items);
     cursor = next.nextCursor;

@@ -21,7 +21,7 @@ const anyBet = fc.record({
 type Bet = typeof anyBet extends fc.Arbitrary<infer Value> ? Value : never;
 
 test("each bet counts once at odds that its bettor accepted, and all replicas agree on every cent", async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(anyBet, { maxLength: 8 }),
     fc.scheduler(),
     async (bets, scheduler) => {

@@ -44,7 +44,7 @@ test.each(["no lock", "a lock", "a lock that expires"])(
   async (lock) => {
     const warnings = collectWarnings();
     let compacted = 0;
-    const property = fc.asyncProperty(anyRun, fc.scheduler(), async (run, scheduler) => {
+    const property = fc.property(anyRun, fc.scheduler(), async (run, scheduler) => {
       const records: Records = [];
       const { books, tickets, shown } = await scheduler.waitFor(play(run, lock, records, scheduler));
       await scheduler.waitIdle();

@@ -166,7 +166,7 @@ test("where segments were deleted, one item says so, and all later money follows
   const archive = (): void => {
     desk.now += 40 * DAY;
     tick(desk);
-    for (let draft; (draft = desk.book.archive.next({ rows: 8 })) !== undefined; )
+    for (let draft; (draft = desk.book.archive.next({ rows: 8 })) !== undefined;)
       desk.apply(draft.stored({ hash: files.write(draft), node: "a", voters: ["a"] }));
   };
   const [early, late] = [open(desk), open(desk)];

@@ -87,10 +87,10 @@ function expectConvergence(lost: Site, living: Site) {
   }
 }
 
-test("after a rollback, restore or recovery, every consumer converges, and no id names two items", () => {
+test("after a rollback, restore or recovery, every consumer converges, and no id names two items", async () => {
   const steps = fc.array(fc.constantFrom<Step>("bet", "elect"), { maxLength: 9 });
   const how = fc.constantFrom("reverted", "reverted, then restored", "restored", "recovered");
-  fc.assert(
+  await fc.assert(
     fc.property(steps, steps, steps, how, (shared, gone, later, event) => {
       const [lost, living] = [new Site(["elect", ...shared]).play(gone, 2), new Site(["elect", ...shared])];
       const { now } = living.desk;

@@ -29,7 +29,7 @@ export class Follower {
   readonly #facts = new Map<number, string>();
 
   follow(book: Book, limit = 1_000): this {
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true; hasMore;) {
       const page = listChanges(book, this.position, limit);
       for (const item of page.items) this.#take(item);
       ({ next: this.position, hasMore } = page);

@@ -29,7 +29,7 @@ function reported(live: Fields<"setLive">, version = 4): Desk {
 function minutesOpen(desk: Desk): number[] {
   const from = desk.now;
   const minutes = [0, 0, 0];
-  for (lead(desk); desk.statuses().slice(0, 3).includes("open") && desk.now < from + 90 * MINUTE; ) {
+  for (lead(desk); desk.statuses().slice(0, 3).includes("open") && desk.now < from + 90 * MINUTE;) {
     const open = desk.statuses().map((status) => status === "open");
     lead(desk, MINUTE / 2);
     for (const place of minutes.keys()) if (open[place]) minutes[place] = (desk.now - from) / MINUTE;

@@ -40,7 +40,7 @@ const matches = fc.record({
   ),
 });
 
-test("a builder never pays more than the model's fair odds, less the cut", () => {
+test("a builder never pays more than the model's fair odds, less the cut", async () => {
   let priced = 0;
   const holds = fc.property(matches, ({ home, away, builderCutBp, hasModel, errors, builders }) => {
     const odds = priceMarkets({ home, away, closeness: 0.925 }, KINDS, { overroundBp: 500 }).map(
@@ -69,7 +69,7 @@ test("a builder never pays more than the model's fair odds, less the cut", () =>
     }
   });
   const numRuns = budget(8, 400, 1);
-  fc.assert(holds, { numRuns, seed: 39, endOnFailure: true });
+  await fc.assert(holds, { numRuns, seed: 39, endOnFailure: true });
   expect(priced).toBeGreaterThan(10 * numRuns);
 });
 

@@ -19,9 +19,9 @@ const OWN: ReadonlySet<Command["type"]> = new Set([
 
 test("each override that changed something leaves exactly one record, with actor, reason, before and after", {
   timeout: PATIENCE_MS,
-}, () => {
+}, async () => {
   const seen = new Map<string, number>();
-  fc.assert(
+  await fc.assert(
     fc.property(script, (life) => {
       let known = 0;
       let before = "";
@@ -95,7 +95,7 @@ function check(record: AuditView, command: Command): void {
 /** Newest first. */
 function recordsOf(book: Book): readonly AuditView[] {
   const records: AuditView[] = [];
-  for (let cursor: number | null | undefined; cursor !== null; ) {
+  for (let cursor: number | null | undefined; cursor !== null;) {
     const page = book.audit({ limit: 200, ...(cursor === undefined ? {} : { cursor }) });
     records.push(...page.items);
     cursor = page.nextCursor;

@@ -94,7 +94,7 @@ test("a book answers the same with prepared sums, without them, and after a rest
 }, async () => {
   const life = fc.array(step, { minLength: 30, maxLength: 90, size: "max" });
   await fc.assert(
-    fc.asyncProperty(life, PACE, limits, limits, fc.boolean(), async (steps, pace, some, others, pool) => {
+    fc.property(life, PACE, limits, limits, fc.boolean(), async (steps, pace, some, others, pool) => {
       const [entry = 0, tick = 0] = pace;
       const start = (book: Book, sums: BettorSumsLimits): Book => {
         paced(book, entry, tick);

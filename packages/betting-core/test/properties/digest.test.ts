@@ -7,8 +7,8 @@ import { budget, PATIENCE_MS } from "../support/budget.ts";
 
 test("the digest is the same whether it was read after every command, now and then, or never before", {
   timeout: PATIENCE_MS,
-}, () => {
-  fc.assert(
+}, async () => {
+  await fc.assert(
     fc.property(script, fc.integer({ min: 2, max: 20 }), (life, stride) => {
       const [never, always, sometimes] = [newBook(), newBook(), newBook()];
       let commands = 0;

@@ -8,9 +8,9 @@ import { budget, PATIENCE_MS } from "../support/budget.ts";
 
 test("the statement runs from zero to the house's balance, and each movement belongs to an entry", {
   timeout: PATIENCE_MS,
-}, () => {
+}, async () => {
   const causes = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(script, fc.integer({ min: 1, max: 7 }), (life, limit) => {
       const book = newBook();
       const houseAt = new Map<number, number>([[0, book.totals().house]]);
@@ -37,7 +37,7 @@ test("the statement runs from zero to the house's balance, and each movement bel
 
 function statementOf(book: Book, limit: number): HouseMovementView[] {
   const movements: HouseMovementView[] = [];
-  for (let cursor: number | null | undefined; cursor !== null; ) {
+  for (let cursor: number | null | undefined; cursor !== null;) {
     const page = book.houseStatement({ limit, ...(cursor === undefined ? {} : { cursor }) });
     movements.push(...page.items);
     cursor = page.nextCursor;

@@ -32,8 +32,8 @@ const OVERRIDES: ReadonlySet<string> = new Set(["voidBet", "withdrawOutcome"]);
 const NOBODY = userId("nobody-yet");
 
 describe("money (1)", () => {
-  test("balances, escrow and house add up to what came in, after every command", () => {
-    fc.assert(
+  test("balances, escrow and house add up to what came in, after every command", async () => {
+    await fc.assert(
       fc.property(script, (steps) => {
         run(steps, { after: checkConservation });
       }),
@@ -41,8 +41,8 @@ describe("money (1)", () => {
     );
   });
 
-  test("every sum, chain, price and digest can be recomputed from the rows", () => {
-    fc.assert(
+  test("every sum, chain, price and digest can be recomputed from the rows", async () => {
+    await fc.assert(
       fc.property(script, (steps) => {
         const book = newBook();
         run(steps, {}, book);
@@ -52,8 +52,8 @@ describe("money (1)", () => {
     );
   });
 
-  test("escrow is never negative and is empty after the result; only a resettle makes a balance negative (3)", () => {
-    fc.assert(
+  test("escrow is never negative and is empty after the result; only a resettle makes a balance negative (3)", async () => {
+    await fc.assert(
       fc.property(script, (steps) => {
         let resettled = false;
         run(steps, {
@@ -75,8 +75,8 @@ describe("money (1)", () => {
 });
 
 describe("exposure (2)", () => {
-  test("no outcome ever costs more than the margin", () => {
-    fc.assert(
+  test("no outcome ever costs more than the margin", async () => {
+    await fc.assert(
       fc.property(script, (steps) => {
         run(steps, {
           after: (book, { command }) => {
@@ -95,8 +95,8 @@ describe("exposure (2)", () => {
     );
   });
 
-  test("a stake at the cap passes the risk test, and one unit more does not", () => {
-    fc.assert(
+  test("a stake at the cap passes the risk test, and one unit more does not", async () => {
+    await fc.assert(
       fc.property(script, (steps) => {
         run(steps, {
           after: (book, { command }) => {
@@ -118,8 +118,8 @@ describe("exposure (2)", () => {
 });
 
 describe("odds", () => {
-  test("an accepted bet gets the odds shown just before it, never worse than it asked for (4)", () => {
-    fc.assert(
+  test("an accepted bet gets the odds shown just before it, never worse than it asked for (4)", async () => {
+    await fc.assert(
       fc.property(script, (steps) => {
         let before: GameView | undefined;
         run(steps, {
@@ -144,8 +144,8 @@ describe("odds", () => {
     );
   });
 
-  test("a bet never raises its own outcome's odds and never lowers another's (5)", () => {
-    fc.assert(
+  test("a bet never raises its own outcome's odds and never lowers another's (5)", async () => {
+    await fc.assert(
       fc.property(script, (steps) => {
         let before: GameView | undefined;
         run(steps, {
@@ -169,8 +169,8 @@ describe("odds", () => {
 });
 
 describe("commands", () => {
-  test("a refused command changes only the idempotency records and emits no event (6)", () => {
-    fc.assert(
+  test("a refused command changes only the idempotency records and emits no event (6)", async () => {
+    await fc.assert(
       fc.property(script, (steps) => {
         let before = newBook().digestParts();
         run(steps, {
@@ -188,9 +188,9 @@ describe("commands", () => {
     );
   });
 
-  test("repeating any remembered command at any later point gives the same outcome and no further effect (7)", () => {
+  test("repeating any remembered command at any later point gives the same outcome and no further effect (7)", async () => {
     let replays = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(script, fc.nat({ max: 1_000 }), (steps, which) => {
         const book = newBook();
         const first = new Map<string, Applied>();
@@ -223,8 +223,8 @@ describe("commands", () => {
     expect(replays).toBeGreaterThan(20);
   });
 
-  test("sequence numbers grow, and the last balance event has the current balance (8)", () => {
-    fc.assert(
+  test("sequence numbers grow, and the last balance event has the current balance (8)", async () => {
+    await fc.assert(
       fc.property(script, (steps) => {
         const told = new Map<UserId, { seq: number; balance: number; openStake: number }>();
         const book = newBook();
@@ -255,8 +255,8 @@ describe("commands", () => {
     );
   });
 
-  test("settling pays each winning bet once, and what leaves escrow for users is the sum of their payouts (9)", () => {
-    fc.assert(
+  test("settling pays each winning bet once, and what leaves escrow for users is the sum of their payouts (9)", async () => {
+    await fc.assert(
       fc.property(script, (steps) => {
         let before = newBook().totals();
         run(steps, {

@@ -49,9 +49,9 @@ const step = fc.record({
 
 test("no deposit or bet exceeds a limit, no higher limit applies early, and no exclusion ends early", {
   timeout: PATIENCE_MS,
-}, () => {
+}, async () => {
   const met = { limit_reached: 0, excluded: 0, accepted: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 10, maxLength: 60, size: "max" }), (steps) => {
       const bench = new Bench();
       bench.accept<"deposit">({ type: "deposit", actor: ALICE, amount: amount(1_000_000) });

@@ -23,7 +23,7 @@ test("lists of any length have the outcomes, events and digests of their command
   timeout: PATIENCE_MS,
 }, async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       script,
       fc.nat({ max: 60 }),
       fc.array(fc.integer({ min: 1, max: 70 }), { minLength: 1, maxLength: 9 }),

@@ -100,7 +100,7 @@ const STEP = fc.record({
 test("the kernel alone and the whole book give the same answers and events", async () => {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: BOOK_VERSION }),
       fc.array(STEP, { minLength: 80, maxLength: 120 }),
       async (version, steps) => {

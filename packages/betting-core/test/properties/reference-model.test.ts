@@ -17,7 +17,9 @@ const PACES = [
 ] as const;
 
 /** Fixed scripts that together reach every code listed below, however few random ones run. */
-const COVERING_SCRIPTS = [10, 22, 290, 363].flatMap((seed) => fc.sample(script, { seed, numRuns: 1 }));
+const COVERING_SCRIPTS = (
+  await Promise.all([10, 22, 290, 363].map((seed) => fc.sample(script, { seed, numRuns: 1 })))
+).flat();
 
 /** How often each answer occurred, at all paces. */
 const codes = new Map<string, number>();
@@ -27,8 +29,8 @@ test.each(PACES)(
   {
     timeout: PATIENCE_MS,
   },
-  (entryPace, tickPace) => {
-    fc.assert(
+  async (entryPace, tickPace) => {
+    await fc.assert(
       fc.property(script, (steps) => {
         const model = new ReferenceModel();
         const opening = minorUnits(1_000_000);

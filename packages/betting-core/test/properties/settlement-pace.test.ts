@@ -27,8 +27,8 @@ function bookOf(entry: number, tick: number): Book {
 
 test("a book that writes settlements in slices answers as one that writes them at once", {
   timeout: PATIENCE_MS,
-}, () => {
-  fc.assert(
+}, async () => {
+  await fc.assert(
     fc.property(script, PACE, (life, [entryPace = 0, tickPace = 0]) => {
       const book = bookOf(entryPace, tickPace);
       const atOnce = bookOf(Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
@@ -53,8 +53,8 @@ test("a book that writes settlements in slices answers as one that writes them a
 
 test("a user's events of a settlement never change later", {
   timeout: PATIENCE_MS,
-}, () => {
-  fc.assert(
+}, async () => {
+  await fc.assert(
     fc.property(script, PACE, (life, [entryPace = 0, tickPace = 0]) => {
       const told = new Map<UserId, ReturnType<Book["settledFor"]>>();
       const settlements: BetsSettled[] = [];
@@ -87,7 +87,7 @@ test("a book restored in the middle of a settlement continues like the original"
   timeout: PATIENCE_MS,
 }, async () => {
   await fc.assert(
-    fc.asyncProperty(script, PACE, async (life, [entryPace = 0, tickPace = 0]) => {
+    fc.property(script, PACE, async (life, [entryPace = 0, tickPace = 0]) => {
       const book = bookOf(entryPace, tickPace);
       const snapshots: { readonly taken: number; readonly snapshot: ReturnType<Book["snapshot"]> }[] = [];
       const history = run(

@@ -14,7 +14,7 @@ test("snapshot, encode, restore gives the same digest and the same answers to ev
   timeout: PATIENCE_MS,
 }, async () => {
   await fc.assert(
-    fc.asyncProperty(script, script, fc.boolean(), async (life, afterlife, isRaised) => {
+    fc.property(script, script, fc.boolean(), async (life, afterlife, isRaised) => {
       const book = isRaised ? inNumbers(newBook()) : newBook(version1Book);
       run(life, {}, book);
       const snapshot = book.snapshot();
@@ -46,7 +46,7 @@ test("later commands do not change a snapshot, even during its encoding (10)", {
   timeout: PATIENCE_MS,
 }, async () => {
   await fc.assert(
-    fc.asyncProperty(script, script, fc.nat({ max: 30 }), async (life, afterlife, early) => {
+    fc.property(script, script, fc.nat({ max: 30 }), async (life, afterlife, early) => {
       const book = early % 2 === 0 ? inNumbers(newBook()) : newBook(version1Book);
       run(life, {}, book);
       const before = picture(book);
@@ -76,7 +76,7 @@ test("a replay of the same commands, in one go or cut by a snapshot, gives the s
   timeout: PATIENCE_MS,
 }, async () => {
   await fc.assert(
-    fc.asyncProperty(script, fc.nat({ max: 80 }), async (life, cut) => {
+    fc.property(script, fc.nat({ max: 80 }), async (life, cut) => {
       const book = newBook();
       const history = run(life, {}, book);
       let replay: Book = newBook();

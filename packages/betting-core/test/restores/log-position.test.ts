@@ -23,9 +23,9 @@ function grown(log: readonly string[], site: string, elections: readonly boolean
   return longer;
 }
 
-test("comparing positions gives the same result as comparing whole logs", () => {
+test("comparing positions gives the same result as comparing whole logs", async () => {
   const steps = fc.array(fc.boolean(), { maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, steps, steps, (before, here, there) => {
       const image = grown([], "image", before);
       const [own, other] = [grown(image, "own", here), grown(image, "other", there)];

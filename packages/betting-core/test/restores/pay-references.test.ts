@@ -50,8 +50,8 @@ function damageOf(code: string): string[] {
     .filter((text) => text !== code);
 }
 
-test("the check alone catches every slip, swap of neighbours and cut", () => {
-  fc.assert(
+test("the check alone catches every slip, swap of neighbours and cut", async () => {
+  await fc.assert(
     fc.property(fc.bigInt(0n, 2n ** 80n - 1n), (number) => {
       const code = codeOf(number);
       expect([code.length, numbersIn(code), damageOf(code).flatMap(numbersIn)]).toEqual([18, [number], []]);
@@ -60,9 +60,9 @@ test("the check alone catches every slip, swap of neighbours and cut", () => {
   );
 });
 
-test("amid other words, a damaged reference never names another customer, also in a book that has lost its payment", () => {
+test("amid other words, a damaged reference never names another customer, also in a book that has lost its payment", async () => {
   const words = fc.stringMatching(/^[A-Z0-9 ]{0,6}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(1, Number(ANN)), fc.nat(19), words, words, (first, payer, before, after) => {
       const customers = Array.from({ length: 20 }, (_, at) => String(first + at));
       const bank = new Bank(...customers);

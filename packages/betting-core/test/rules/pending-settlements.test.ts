@@ -48,7 +48,7 @@ function betOn(betsPerEntry: number, betsPerTick: number, gift: number): Desk {
 
 function seen({ book, now }: Desk): object {
   const rows: object[] = [];
-  for (let cursor: number | null | undefined; cursor !== null; ) {
+  for (let cursor: number | null | undefined; cursor !== null;) {
     const page = book.transactions(ALICE, { limit: 2, ...(cursor !== undefined && { cursor }) });
     rows.push(...page.items);
     cursor = page.nextCursor;

@@ -37,7 +37,7 @@ class Meter {
   }
 
   steps<Result>(name: string, steps: Iterator<unknown, Result>): Result {
-    for (this.lap(); ; ) {
+    for (this.lap(); ;) {
       const step = steps.next();
       this.lap(name);
       if (step.done === true) return step.value;
@@ -101,7 +101,7 @@ async function live(customers: number, meter: Meter): Promise<Map<string, number
   const close = MonthClose.begin(book, { from, until: desk.now + 1 })!;
   meter.steps("close", close.count());
   const walk = new MonthBets(close);
-  for (let next: number | undefined = close.lastRow; next !== undefined; )
+  for (let next: number | undefined = close.lastRow; next !== undefined;)
     ({ next } = meter.steps("export", walk.page(next, 2_000, false)));
 
   const [bigDay] = results.days();

@@ -25,7 +25,7 @@ const upTo = (bits: number): fc.Arbitrary<number> =>
     fc.constantFrom(0, 2 ** bits - 1, 2 ** 31, 2 ** 32 - 1),
   );
 
-test("each field of a bet's row round-trips independently of the others", () => {
+test("each field of a bet's row round-trips independently of the others", async () => {
   const row = fc.record({
     account: upTo(32),
     game: upTo(32),
@@ -41,7 +41,7 @@ test("each field of a bet's row round-trips independently of the others", () => 
   });
   const hash = fc.integer();
   const request = fc.option(fc.record({ low: hash, high: hash, fingerprint: hash }), { nil: undefined });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(row, request), { maxLength: 9 }), (rows) => {
       const bets = new BetsTable(new Hasher(), () => expect.unreachable());
       for (const [fields, key] of rows) {
@@ -82,11 +82,11 @@ test("an index tells apart 42-bit values with equal lower bits", () => {
   expect(index.find(-5, { matches: () => true })).toBe(0);
 });
 
-test("marks know whether a number is marked, and how many marks come before it", () => {
+test("marks know whether a number is marked, and how many marks come before it", async () => {
   const steps = fc.array(fc.oneof(fc.integer({ min: 1, max: 40 }), fc.constantFrom(32_768, 70_000)), {
     maxLength: 80,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (gaps) => {
       const marks = new Marks();
       const marked: number[] = [];

@@ -59,7 +59,7 @@ function looksAtOdds({ bets }: BookState): number[] {
 }
 
 describe("the sums of a large game's bettors", () => {
-  test("match the bets at every step, through voids, cash-outs and settlement", () => {
+  test("match the bets at every step, through voids, cash-outs and settlement", async () => {
     const step = fc.record({
       user: fc.constantFrom(...USERS),
       outcome: fc.integer({ min: 1, max: 3 }),
@@ -84,7 +84,7 @@ describe("the sums of a large game's bettors", () => {
       }),
     });
     let ready = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(step, { maxLength: 25 }),
         after,

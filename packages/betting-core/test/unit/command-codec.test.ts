@@ -8,8 +8,8 @@ import { ALICE } from "../fixtures.ts";
 import { run, script } from "../scripts.ts";
 
 describe("encoding", () => {
-  test("every command round-trips, and its bytes are canonical", () => {
-    fc.assert(
+  test("every command round-trips, and its bytes are canonical", async () => {
+    await fc.assert(
       fc.property(script, (life) => {
         for (const { command } of run(life)) {
           const bytes = encodeCommand(command);
@@ -22,8 +22,8 @@ describe("encoding", () => {
     );
   });
 
-  test("any text round-trips, including lone surrogates", () => {
-    fc.assert(
+  test("any text round-trips, including lone surrogates", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary", minLength: 1, maxLength: 100 }), (reason) => {
         const text = `${reason}\ud83d`;
         const command: Command = {
@@ -39,8 +39,8 @@ describe("encoding", () => {
     );
   });
 
-  test("two commands have the same bytes only if they are the same", () => {
-    fc.assert(
+  test("two commands have the same bytes only if they are the same", async () => {
+    await fc.assert(
       fc.property(script, (life) => {
         const seen = new Map<string, string>();
         for (const { command } of run(life)) {
@@ -96,7 +96,7 @@ describe("decoding", () => {
     });
   });
 
-  test("throws only CodecError on garbage, and accepts only canonical bytes", () => {
+  test("throws only CodecError on garbage, and accepts only canonical bytes", async () => {
     const garbage = fc.oneof(
       fc.uint8Array({ maxLength: 60 }),
       fc
@@ -106,7 +106,7 @@ describe("decoding", () => {
         .tuple(fc.nat({ max: 14 }), fc.uint8Array({ maxLength: 40 }))
         .map(([type, rest]) => Uint8Array.of(1, type, 1, 97, 0, ...rest)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(garbage, (candidate) => {
         const code = codeOf(candidate);
         if (code === undefined) expect(encodeCommand(decodeCommand(candidate))).toEqual(candidate);

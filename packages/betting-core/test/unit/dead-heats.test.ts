@@ -17,39 +17,35 @@ test("the total equals the sum of the rounded payouts, also after bets have left
     sold: fc.boolean(),
   });
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(step, { maxLength: 25 }),
-      fc.integer({ min: 2, max: 4 }),
-      async (steps, sharers) => {
-        const bench = new Bench(paced(newestBook({ openingBankroll: minorUnits(100_000_000) }), 1_000));
-        const outcomes = ["North", "East", "South", "West"];
-        const id = bench.game({ outcomes, price: { margin: minorUnits(1_000_000) } });
-        for (const { outcome, stake, leaves, sold } of steps) {
-          bench.apply(bet({ outcome: `opt${outcome}`, stake: amount(stake) }));
-          if (leaves === null) continue;
-          if (sold)
-            bench.apply({
-              type: "cashOut",
-              actor: ALICE,
-              betId: betId(leaves),
-              price: minorUnits(1),
-              accept: "any",
-            });
-          else bench.apply({ type: "voidBet", actor: ADMIN, betId: betId(leaves), reason: "x", force: true });
-        }
-        checkBook(bench.book);
-        const winners = outcomes.slice(0, sharers).map((_, at) => `opt${at + 1}`);
-        const paid = betsOn(bench.book, id)
-          .filter(({ status, outcome }) => status === "open" && winners.includes(outcome))
-          .reduce((sum, { potentialPayout }) => sum + Math.floor(potentialPayout / sharers), 0);
-        expect(bench.book.settlePreview(id, { winners })?.paid).toBe(paid);
-        const copy = await restoreBook(bench.book.snapshot().encode());
-        expect(copy.settlePreview(id, { winners })?.paid).toBe(paid);
-        bench.accept({ type: "closeGame", actor: ADMIN, gameId: id });
-        expect(bench.accept({ type: "settleGame", actor: ADMIN, gameId: id, winners }).paid).toBe(paid);
-        checkBook(bench.book);
-      },
-    ),
+    fc.property(fc.array(step, { maxLength: 25 }), fc.integer({ min: 2, max: 4 }), async (steps, sharers) => {
+      const bench = new Bench(paced(newestBook({ openingBankroll: minorUnits(100_000_000) }), 1_000));
+      const outcomes = ["North", "East", "South", "West"];
+      const id = bench.game({ outcomes, price: { margin: minorUnits(1_000_000) } });
+      for (const { outcome, stake, leaves, sold } of steps) {
+        bench.apply(bet({ outcome: `opt${outcome}`, stake: amount(stake) }));
+        if (leaves === null) continue;
+        if (sold)
+          bench.apply({
+            type: "cashOut",
+            actor: ALICE,
+            betId: betId(leaves),
+            price: minorUnits(1),
+            accept: "any",
+          });
+        else bench.apply({ type: "voidBet", actor: ADMIN, betId: betId(leaves), reason: "x", force: true });
+      }
+      checkBook(bench.book);
+      const winners = outcomes.slice(0, sharers).map((_, at) => `opt${at + 1}`);
+      const paid = betsOn(bench.book, id)
+        .filter(({ status, outcome }) => status === "open" && winners.includes(outcome))
+        .reduce((sum, { potentialPayout }) => sum + Math.floor(potentialPayout / sharers), 0);
+      expect(bench.book.settlePreview(id, { winners })?.paid).toBe(paid);
+      const copy = await restoreBook(bench.book.snapshot().encode());
+      expect(copy.settlePreview(id, { winners })?.paid).toBe(paid);
+      bench.accept({ type: "closeGame", actor: ADMIN, gameId: id });
+      expect(bench.accept({ type: "settleGame", actor: ADMIN, gameId: id, winners }).paid).toBe(paid);
+      checkBook(bench.book);
+    }),
     { numRuns: 60 },
   );
 });

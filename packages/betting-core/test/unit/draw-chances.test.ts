@@ -70,8 +70,8 @@ test("outcomes follow the prior's probabilities, and one with probability 0 neve
   expect((counts.get("opt1") ?? 0) + (counts.get("opt3") ?? 0)).toBe(draws);
 });
 
-test("a number drawn is always below its bound", () => {
-  fc.assert(
+test("a number drawn is always below its bound", async () => {
+  await fc.assert(
     fc.property(
       fc.uint8Array({ minLength: 32, maxLength: 32 }),
       fc.integer({ min: 1, max: 2 ** 32 }),

@@ -7,11 +7,11 @@ import { HashIndex, type Match } from "../../src/kernel/base/columns/hash-index.
 import { Scatter } from "../../src/kernel/base/columns/scatter.ts";
 import { atOnce, eachOf, eachRow } from "../../src/kernel/base/steps.ts";
 
-test("finds exactly the values it holds, through collisions, removals, growth and bulk building", () => {
+test("finds exactly the values it holds, through collisions, removals, growth and bulk building", async () => {
   // Few different hashes: all in one shard, many with the same home, some of them at its end.
   const hash = fc.oneof(fc.integer({ min: 0, max: 6 }), fc.integer({ min: 0x3f_fff9, max: 0x3f_ffff }));
   const deed = fc.tuple(fc.constantFrom("insert" as const, "insert" as const, "remove" as const), hash);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(deed, { maxLength: 120, size: "max" }), (deeds) => {
       const index = new HashIndex();
       const model = new Map<number, number>();

@@ -19,8 +19,8 @@ const deed = fc.oneof(
 );
 
 describe("a packed column", () => {
-  test("returns the stored values, and later writes do not affect a snapshot", () => {
-    fc.assert(
+  test("returns the stored values, and later writes do not affect a snapshot", async () => {
+    await fc.assert(
       fc.property(fc.array(deed, { maxLength: 60 }), (deeds) => {
         const column = new IntegerColumn();
         const model = new Map<number, number>();

@@ -9,8 +9,8 @@ const value = fc.oneof(
 );
 const changes = fc.array(fc.tuple(value, value), { maxLength: 60, size: "max" });
 
-test("keyed rows hold what a map holds, and a frozen copy stays what it was", () => {
-  fc.assert(
+test("keyed rows hold what a map holds, and a frozen copy stays what it was", async () => {
+  await fc.assert(
     fc.property(changes, changes, (before, after) => {
       const [rows, sums] = [new KeyedRows(2), new Map<number, number>()];
       const moments = [before, after].map((steps) => {

@@ -46,7 +46,7 @@ function addedUp(state: BookState, account: number, kind: (typeof KINDS)[number]
 }
 
 describe("the usage of a limit", () => {
-  test("always equals the sum of the ledger rows in the window", () => {
+  test("always equals the sum of the ledger rows in the window", async () => {
     const step = fc.record({
       account: fc.integer({ min: 1, max: 2 }),
       cause: fc.constantFrom(...CAUSES),
@@ -54,7 +54,7 @@ describe("the usage of a limit", () => {
       wait: fc.constantFrom(0, 1, HOUR, 24 * HOUR - 1, 24 * HOUR, 100 * HOUR, 30 * 24 * HOUR),
       ask: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const state = bookWith(["ann", "bob"]);
         for (const { account, cause, amount, wait, ask } of steps) {

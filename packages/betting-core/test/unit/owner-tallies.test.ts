@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { amount, betId, gameId, minorUnits, userId } from "../../src/index.ts";
 import { ADMIN, Bench, bet, betsOn } from "../fixtures.ts";
 
-test("the users of a preview are those of the bets, however they were counted", () => {
+test("the users of a preview are those of the bets, however they were counted", async () => {
   const step = fc.record({
     user: fc.integer({ min: 0, max: 30 }),
     outcome: fc.integer({ min: 1, max: 3 }),
@@ -16,7 +16,7 @@ test("the users of a preview are those of the bets, however they were counted", 
     ask: fc.boolean(),
     voided: fc.option(fc.integer({ min: 1, max: 40 })),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(step, { maxLength: 40 }),
       fc.constantFrom("ratio/pre", "tote"),

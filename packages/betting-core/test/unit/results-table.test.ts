@@ -10,8 +10,8 @@ const step = fc.record({
   asks: fc.boolean(),
 });
 
-it("an account's total is the sum of its changes, whenever it was first asked for and however days were merged", () => {
-  fc.assert(
+it("an account's total is the sum of its changes, whenever it was first asked for and however days were merged", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 20 }), fc.boolean(), (steps, keepsDays) => {
       const table = new ResultsTable({ tag: 42, section: 22, digestPart: "bets" });
       for (const [at, { day, account, change, asks }] of steps.entries()) {

@@ -24,8 +24,8 @@ test("it agrees with the platform's at every length around a block's end, with a
   }
 });
 
-test("a pair of hashes is hashed as its 65 bytes would be, also into one of the two", () => {
-  fc.assert(
+test("a pair of hashes is hashed as its 65 bytes would be, also into one of the two", async () => {
+  await fc.assert(
     fc.property(hash(), hash(), fc.integer({ min: 0, max: 255 }), (left, right, prefix) => {
       const expected = platform(Uint8Array.from([prefix, ...left, ...right]));
       const into = wordsOf(right);
@@ -35,8 +35,8 @@ test("a pair of hashes is hashed as its 65 bytes would be, also into one of the 
   );
 });
 
-test("base64 and hex round-trip, in canonical form only", () => {
-  fc.assert(
+test("base64 and hex round-trip, in canonical form only", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       expect(toBase64(bytes)).toBe(Buffer.from(bytes).toString("base64"));
       expect(fromBase64(toBase64(bytes))).toEqual(bytes);

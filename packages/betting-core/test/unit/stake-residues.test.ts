@@ -4,9 +4,9 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { StakeResidues } from "../../src/kernel/large-games/stake-residues.ts";
 
-test("the sum of the shares is what the stakes give one by one", () => {
+test("the sum of the shares is what the stakes give one by one", async () => {
   const stake = fc.oneof(fc.integer({ min: 1, max: 300 }), fc.integer({ min: 1, max: 100_000_000 }));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(stake, { maxLength: 60 }),
       fc.integer({ min: 1, max: 90_000 }),

@@ -41,8 +41,8 @@ test("a tree is consistent with each of its prefixes, and a rewritten history is
   }
 });
 
-test("any flipped bit in a path, root or leaf is detected", () => {
-  fc.assert(
+test("any flipped bit in a path, root or leaf is detected", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 2, max: SIZE_MAX }), fc.nat(), fc.nat(), (size, pick, bit) => {
       const place = pick % size;
       const root = treeHash(leaves.slice(0, size));

@@ -242,7 +242,7 @@ test("a pool's total payout is the sum of its rounded payouts, also in a copy", 
     maxLength: 12,
   });
   await fc.assert(
-    fc.asyncProperty(stakes, async (bets) => {
+    fc.property(stakes, async (bets) => {
       const bench = new Bench();
       const game = bench.game({ price: { strategy: "tote", commissionBp: 700 } });
       placed(bench, game, "opt2", 333, BOB);

@@ -192,7 +192,7 @@ it("the plain reader and Node's server read all bytes alike", { timeout: 3_600_0
     return { requests: seen.requests.splice(0).toSorted(), received };
   };
   await fc.assert(
-    fc.asyncProperty(packets, async (sent) => {
+    fc.property(packets, async (sent) => {
       const [plain, node] = [await outcomeAt(ports[0], sent), await outcomeAt(ports[1], sent)];
       // After an ignored upgrade, Node's server drops a malformed head without its refusal. A new parser refuses it.
       if (node.requests.some((text) => text.includes('"h2c"')) && !REFUSAL.test(node.received))

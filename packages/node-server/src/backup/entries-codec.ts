@@ -41,7 +41,7 @@ export function decodeEntries(bytes: Buffer): CommittedEntry[] {
   const entries: CommittedEntry[] = [];
   const first = bytes.readDoubleLE(1);
   const { verdicts, headBytes } = verdictsIn(bytes);
-  for (let start = headBytes; start < bytes.length; ) {
+  for (let start = headBytes; start < bytes.length;) {
     const length = bytes.readUInt32LE(start + 9);
     const end = start + ENTRY_BYTES + length;
     const index = first + entries.length;

@@ -90,7 +90,7 @@ export class UwsExchange {
     response.cork(() => this.#writeHead(status, headers));
     let sent = 0;
     for await (const chunk of source) {
-      for (let rest = chunk; rest.byteLength > 0 && !this.#disconnected; ) {
+      for (let rest = chunk; rest.byteLength > 0 && !this.#disconnected;) {
         const from = response.getWriteOffset();
         let complete = true;
         response.cork(() => {

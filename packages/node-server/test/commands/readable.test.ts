@@ -120,9 +120,9 @@ describe("a command from a request", () => {
             }))
           : undefined,
     ],
-  ])("is read back by every replica as it was written: %s", (_what, bodies, command) => {
+  ])("is read back by every replica as it was written: %s", async (_what, bodies, command) => {
     let made = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(bodies, (body) => {
         const asked = command(json(body));
         if (asked === undefined) return;

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { oddsFromWire, oddsToWire } from "../../src/contract/odds.ts";
 
 describe("odds on the wire", () => {
-  it("become integers of 1/10 000 and round-trip", () => {
-    fc.assert(
+  it("become integers of 1/10 000 and round-trip", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 10_001, max: 10_000_000 }), (units) => {
         expect(oddsFromWire(oddsToWire(units))).toBe(units);
         expect(oddsFromWire(JSON.parse((units / 10_000).toFixed(4)))).toBe(units);
@@ -12,8 +12,8 @@ describe("odds on the wire", () => {
     );
   });
 
-  it("are refused with a fifth decimal, however small", () => {
-    fc.assert(
+  it("are refused with a fifth decimal, however small", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 10_001, max: 9_999_999 }),
         fc.integer({ min: 1, max: 9 }),

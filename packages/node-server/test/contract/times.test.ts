@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { timeFromWire, timeToWire } from "../../src/contract/times.ts";
 
 describe("times on the wire", () => {
-  it("round-trip", () => {
-    fc.assert(
+  it("round-trip", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 253_402_300_799_999 }), (millis) => {
         expect(timeFromWire(timeToWire(millis))).toBe(millis);
         expect(timeToWire(millis)).toBe(new Date(millis).toISOString());

@@ -21,7 +21,7 @@ afterAll(() => node.close());
 async function raw(...pieces: (string | Buffer)[]): Promise<string> {
   const socket = connect(port, "127.0.0.1");
   const heard: Buffer[] = [];
-  socket.on("data", (data) => heard.push(data));
+  socket.on("data", (data: Buffer) => heard.push(data));
   socket.on("error", (error) => heard.push(Buffer.from(String(error))));
   for (const piece of pieces) socket.write(piece);
   await once(socket, "close");

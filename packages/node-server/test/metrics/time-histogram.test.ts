@@ -14,7 +14,7 @@ describe("a histogram of tallies", () => {
     );
     const values = fc.array(fc.tuple(fc.constantFrom("well", "badly"), seconds), { maxLength: 50 });
     await fc.assert(
-      fc.asyncProperty(values, async (observed) => {
+      fc.property(values, async (observed) => {
         const [own, theirs] = [new Registry(), new Registry()];
         const histogram = new TimeHistogram({ ...options, registers: [own] });
         const model = new Histogram({ ...options, registers: [theirs] });

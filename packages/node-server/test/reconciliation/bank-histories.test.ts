@@ -111,7 +111,7 @@ test.each([
   ["across a restore", backups],
 ])("%s, a transfer is credited once or shown, and nothing else is credited", async (_, kept) => {
   const seen = { automatic: 0, byPerson: 0, agreeing: 0 };
-  const property = fc.asyncProperty(movements, steps, kept, async (made, taken, backup) => {
+  const property = fc.property(movements, steps, kept, async (made, taken, backup) => {
     const desk = new BankDesk();
     const issuer = backup === -1 ? new BankDesk() : desk;
     for (const id of [5, 6]) issuer.request("deposit", OWNERS[id]!, 2_000);

@@ -88,7 +88,7 @@ async function restoreAndReconcile({
 
 test("no withdrawal is paid twice, unless the file has no period or the bank books it later", async () => {
   const seen = { held: 0, resumed: 0, recovered: 0 };
-  const property = fc.asyncProperty(scenario, async (given) => {
+  const property = fc.property(scenario, async (given) => {
     const { desk, ledger, lost, hasLast, isIn, covers, lacksUntil, end } = await restoreAndReconcile(given);
     const lostPayouts = lost.filter(({ amount }) => amount < 0);
     if (given.format === "withoutPeriod") {

@@ -183,9 +183,9 @@ describe("the event feed", () => {
     expect(feed.lastPublicIndex).toBe(10);
   });
 
-  it("never gives less than everything above the index, whatever was dropped", () => {
+  it("never gives less than everything above the index, whatever was dropped", async () => {
     const users = fc.subarray(["ann", "bob", "eve"]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(users, { maxLength: 200 }), fc.integer({ min: 1, max: 20 }), (entries, max) => {
         const feed = new EventFeed({ publicMax: max, personalMax: max, settlementsMax: max });
         entries.forEach((of, at) => add(feed, entry(at + 1, of)));
@@ -205,8 +205,8 @@ describe("the event feed", () => {
     );
   });
 
-  it("returns the book's events, with the newest odds of each game and bets as placed", () => {
-    fc.assert(
+  it("returns the book's events, with the newest odds of each game and bets as placed", async () => {
+    await fc.assert(
       fc.property(
         fc.array(happenings, { maxLength: 100 }),
         fc.integer({ min: 1, max: 120 }),

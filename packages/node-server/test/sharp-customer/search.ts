@@ -177,7 +177,7 @@ class Search {
 
   *#newBets(): Generator<Omit<Ticket, "boughtAt">> {
     const { book } = this.#table.desk;
-    for (const last = book.totals().bets; this.#seen.bets < last; ) {
+    for (const last = book.totals().bets; this.#seen.bets < last;) {
       const { id, userId, gameId, outcome, odds, stake, question, label } = book.bet(
         betId(++this.#seen.bets),
       )!;

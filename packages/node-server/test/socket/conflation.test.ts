@@ -86,9 +86,9 @@ describe("conflation", () => {
     expect(indexes()).toEqual([1, 2, 3, 4]);
   });
 
-  it("keeps the order of the log, loses no game's newest odds, and sends no game more than 20 a second", () => {
+  it("keeps the order of the log, loses no game's newest odds, and sends no game more than 20 a second", async () => {
     const step = fc.record({ wait: fc.integer({ min: 0, max: 30 }), game: fc.integer({ min: 1, max: 4 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 300 }), (steps) => {
         const { clock, sent, conflation } = conflated();
         const newest = new Map<number, number>();

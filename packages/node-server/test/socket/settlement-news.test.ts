@@ -125,13 +125,13 @@ describe("the notification of a settlement", () => {
     expect(node.errors).toEqual([new Error("broken")]);
   });
 
-  it("gives everybody all that happened while connected, once and in order, whatever comes between", () => {
+  it("gives everybody all that happened while connected, once and in order, whatever comes between", async () => {
     const step = fc.record({
       deed: fc.constantFrom("settle", "settle", "other", "connect", "leave", "pass"),
       user: fc.constantFrom(...USERS),
       ms: fc.integer({ min: 1, max: 12 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), fc.integer({ min: 0, max: 7 }), (steps, cost) => {
         const node = new Node();
         node.cost = cost;

@@ -75,7 +75,7 @@ describe("a large answer", () => {
     expect(taken()).toBeLessThan(CHUNKS);
     const heard: Buffer[] = [];
     let bytes = 0;
-    socket.on("data", (data) => {
+    socket.on("data", (data: Buffer) => {
       heard.push(data);
       bytes += data.length;
     });

@@ -107,7 +107,7 @@ function appendProposals(
     return { accepted: [], refused: seqs, reason: "overloaded" };
   }
   const at = Math.max(now, state.log.lastAt ?? state.snapshot?.at ?? 0) as UnixMillis;
-  for (let from = 0; from < fresh.length; ) {
+  for (let from = 0; from < fresh.length;) {
     const to = endOfRun(fresh, from);
     const head = {
       index: (state.log.lastIndex + 1) as LogIndex,

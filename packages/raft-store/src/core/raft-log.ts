@@ -81,7 +81,7 @@ export class RaftLog implements LogView {
     const found: Run[] = [];
     let bytesLeft = bytesMax;
     const last = Math.min(through, this.lastIndex);
-    for (let index: number = from; index <= last; ) {
+    for (let index: number = from; index <= last;) {
       const run = this.runAt(index, last);
       const fitting = run.countWithin(bytesLeft);
       const count = found.length === 0 ? Math.max(1, fitting) : fitting;
@@ -115,7 +115,7 @@ export class RaftLog implements LogView {
   bytesOf(from: LogIndex, through: LogIndex): number {
     const offset = this.#packedThrough + 1;
     let bytes = from < offset ? this.#packed.bytesOf(from, Math.min(through, this.#packedThrough)) : 0;
-    for (let index = Math.max(from, offset); index <= through; ) {
+    for (let index = Math.max(from, offset); index <= through;) {
       const run = this.#unpackedRunAt(index);
       const next = Math.min(run.lastIndex, through) + 1;
       bytes += run.bytesOf(index - run.index, next - run.index);

@@ -58,7 +58,7 @@ export function runsBetween(
   through: number,
 ): Run[] {
   const runs: Run[] = [];
-  for (let index = from; index <= through; ) {
+  for (let index = from; index <= through;) {
     const run = source.runAt(index, through);
     runs.push(run);
     index += run.length;

@@ -24,7 +24,7 @@ export class BufferedWriter {
   /** The caller may reuse the parts on return. */
   async add(parts: readonly Uint8Array[]): Promise<void> {
     for (const part of parts) {
-      for (let from = 0; from < part.length; ) {
+      for (let from = 0; from < part.length;) {
         const taken = part.subarray(from, from + this.#buffer.length - this.#filled);
         this.#buffer.set(taken, this.#filled);
         this.#filled += taken.length;

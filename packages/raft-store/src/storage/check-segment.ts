@@ -35,7 +35,7 @@ export async function checkSegment(
     await readMore();
     const header = decodeSegmentHeader(bytes, path);
     requireLength(await file.size(), header, path);
-    for (let offset = SEGMENT_HEADER_BYTES; offset < end; ) {
+    for (let offset = SEGMENT_HEADER_BYTES; offset < end;) {
       const found = recordAt(bytes, { salt: header.salt, offset });
       if (found !== undefined) offset = aligned(offset + found.length);
       else if (!(await readMore())) throw corrupt(path, offset, "a record that was written here is damaged");

@@ -59,7 +59,7 @@ function headerIn(bytes: Buffer, path: string): SegmentHeader | undefined {
 }
 
 function readableEnd(bytes: Buffer, { salt }: SegmentHeader): number {
-  for (let offset = SEGMENT_HEADER_BYTES; ; ) {
+  for (let offset = SEGMENT_HEADER_BYTES; ;) {
     const record = recordAt(bytes, { salt, offset });
     if (record === undefined) return offset;
     offset = aligned(offset + record.length);

@@ -203,7 +203,7 @@ async function* chunksOf(file: File): AsyncIterable<Uint8Array> {
   const size = await file.size();
   let next: Promise<Uint8Array> | undefined;
   try {
-    for (let at = 0; at < size; ) {
+    for (let at = 0; at < size;) {
       const chunk = await (next ?? chunkAt(file, at, size));
       if (chunk.length === 0) return;
       at += chunk.length;

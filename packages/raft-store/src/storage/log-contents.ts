@@ -85,7 +85,7 @@ export class LogContents {
     if (after < this.base.index || after >= last) return undefined;
     const found: Run[] = [];
     let bytes = 0;
-    for (let index = after + 1; index <= last && bytes < bytesMax; ) {
+    for (let index = after + 1; index <= last && bytes < bytesMax;) {
       const run = this.#entries.runAt(index, last);
       const fitting = run.cut(0, Math.max(1, run.countWithin(bytesMax - bytes)));
       found.push(fitting);

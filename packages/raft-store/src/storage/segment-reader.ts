@@ -66,7 +66,7 @@ export class SegmentReader {
 /** Stops at the block's last entry. Later records were truncated, and a crash may have damaged them. */
 function entriesIn(bytes: Buffer, { salt, offset: start, last }: Block, path: string): EntryRuns {
   const runs: Run[] = [];
-  for (let at = 0; (runs.at(-1)?.lastIndex ?? 0) < last; ) {
+  for (let at = 0; (runs.at(-1)?.lastIndex ?? 0) < last;) {
     const offset = start + at;
     const found = recordAt(bytes, { salt, offset }, at);
     if (found === undefined) throw corrupt(path, offset, "a record that was written here is damaged");

@@ -121,7 +121,7 @@ function soundTail(
 ): { readonly records: LogRecord[]; readonly end: number; readonly isWhole: boolean } | undefined {
   const found: { offset: number; length: number }[] = [];
   let durable = Math.max(initialDurableEnd, markedEnd);
-  for (let offset = SEGMENT_HEADER_BYTES; offset < (sealedEnd ?? bytes.length); ) {
+  for (let offset = SEGMENT_HEADER_BYTES; offset < (sealedEnd ?? bytes.length);) {
     const record = recordAt(bytes, { salt, offset });
     if (record !== undefined) found.push({ offset, length: record.length });
     durable = Math.max(durable, record?.durable ?? 0);

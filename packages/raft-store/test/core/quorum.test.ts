@@ -6,10 +6,10 @@ test("a majority is more than half, and two majorities overlap (§5.2)", () => {
   expect([1, 2, 3, 4, 5].map(majority)).toEqual([1, 2, 2, 3, 3]);
 });
 
-test("the quorum value is the largest that a majority has reached, by definition", () => {
+test("the quorum value is the largest that a majority has reached, by definition", async () => {
   const byDefinition = (values: readonly number[]): number =>
     Math.max(0, ...values.filter((v) => values.filter((w) => w >= v).length * 2 > values.length));
-  assert(
+  await assert(
     property(array(nat(20), { minLength: 0, maxLength: 9 }), (values) => {
       expect(quorumValue(values)).toBe(byDefinition(values));
     }),

@@ -19,7 +19,7 @@ const FAULTS_PER_DISK = 40;
  */
 export async function fuzzFiles(seed: number, tries: number): Promise<Verdicts> {
   const verdicts = { recovered: 0, refused: 0 };
-  for (let i = 0; i < tries; ) {
+  for (let i = 0; i < tries;) {
     const made = seededRandom(derivedSeed(seed, i));
     const segmentBytes = 512 << below(made, 4);
     const disk = await drawDisk(made, segmentBytes);

@@ -158,7 +158,7 @@ function frameOf(message: WireMessage): Buffer {
 }
 
 function* inChunks(random: Random, bytes: Buffer): Generator<Buffer> {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const end = at + 1 + below(random, below(random, 2) === 0 ? 16 : 2000);
     yield bytes.subarray(at, end);
     at = end;

@@ -83,7 +83,7 @@ describe("reads for a lagging follower", () => {
       maxLength: 30,
     });
     await fc.assert(
-      fc.asyncProperty(steps, async (drawn) => {
+      fc.property(steps, async (drawn) => {
         const disk = new MemoryFileSystem();
         let log = await opened(disk, 2 * KIB);
         let base = { index: logIndex(0), term: term(0) };

@@ -12,10 +12,10 @@ describe("frames", () => {
     expect(frameOf(2, "raft").toString("hex")).toBe("0400000079140e500272616674");
   });
 
-  test("come out whole and in order, however the stream is cut", () => {
+  test("come out whole and in order, however the stream is cut", async () => {
     const bodies = ["", "a", "raft", "x".repeat(300)];
     const stream = Buffer.concat(bodies.map((body, i) => frameOf(i + 1, body)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(stream.length), { maxLength: 20 }), (cuts) => {
         const reader = new FrameReader(1000);
         const at = [0, ...cuts.sort((a, b) => a - b), stream.length];

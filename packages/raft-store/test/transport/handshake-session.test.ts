@@ -32,7 +32,7 @@ async function greet(
     admit,
   });
   const last: { dialer: HandshakeStep; listener: HandshakeStep } = { dialer: {}, listener: {} };
-  for (let next: Uint8Array | undefined = calling.hello; next !== undefined; ) {
+  for (let next: Uint8Array | undefined = calling.hello; next !== undefined;) {
     last.listener = await called.receive(next);
     if (last.listener.reply === undefined) break;
     last.dialer = await calling.receive(last.listener.reply);

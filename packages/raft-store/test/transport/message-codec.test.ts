@@ -200,8 +200,8 @@ describe("the codec of messages", () => {
     }
   });
 
-  test("answers any bytes with a message or an error, quickly and without much memory", () => {
-    fc.assert(
+  test("answers any bytes with a message or an error, quickly and without much memory", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), fc.integer({ min: 1, max: 21 }), (bytes, type) => {
         bytes[0] = type;
         try {

@@ -88,7 +88,7 @@ function* splitCells(lines: readonly Line[], delimiter: string): Generator<GridR
   // A quoted cell may have several lines, which a spreadsheet counts as one row.
   let [done, inCells] = [0, 0];
   const numberOf = (record: number): number => (lines[record + inCells]?.number ?? 0) - inCells;
-  for (let from = 0, size = PIECE_LINES; from < texts.length; ) {
+  for (let from = 0, size = PIECE_LINES; from < texts.length;) {
     let records: string[][];
     try {
       const piece = texts.slice(from, from + size).join("\n");

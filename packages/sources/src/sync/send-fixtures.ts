@@ -45,7 +45,7 @@ async function sendPart(
   send: (fixtures: readonly FixtureToImport[]) => Promise<{ readonly items: readonly ImportItem[] }>,
 ): Promise<ImportItem[]> {
   const items: ImportItem[] = [];
-  for (let rest = part; rest.length > 0; ) {
+  for (let rest = part; rest.length > 0;) {
     try {
       return [...items, ...(await send(rest)).items];
     } catch (error) {

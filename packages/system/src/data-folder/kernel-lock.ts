@@ -63,7 +63,7 @@ function create(file: string): bigint | undefined {
   return inodeOf(file);
 }
 
-/** Node 22 warns when SQLite is loaded, and most commands never get here. */
+/** SQLite is loaded late, because most commands never get here. */
 function open(file: string, readOnly: boolean): Database {
   const { DatabaseSync } = process.getBuiltinModule("node:sqlite");
   return new DatabaseSync(file, { readOnly });

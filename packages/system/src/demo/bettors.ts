@@ -137,7 +137,7 @@ export class Bettors {
   async check({ client, answered, checkedUpTo }: Bettor): Promise<void> {
     for (const kind of KINDS) {
       const inBook = new Set<number>();
-      for (let cursor: string | null = ""; cursor !== null; ) {
+      for (let cursor: string | null = ""; cursor !== null;) {
         const path: string = `/api/${kind}?limit=${PAGE}&consistency=linearizable${cursor && `&cursor=${cursor}`}`;
         const page = await this.#decide(() => client.http.get<Page<{ id: number }>>(path, { retries: 0 }));
         if (page.type !== "accepted") return;

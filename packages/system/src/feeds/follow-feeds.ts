@@ -109,7 +109,7 @@ async function follow(
     }
     if (once) return;
     // A timer cannot wait for a month.
-    for (const until = Date.now() + waitMs; Date.now() < until; ) {
+    for (const until = Date.now() + waitMs; Date.now() < until;) {
       await sleep(Math.min(DAY_MS, until - Date.now()), undefined, { signal });
     }
   }

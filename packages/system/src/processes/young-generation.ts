@@ -20,26 +20,22 @@ interface Host {
   /** Its other flags. */
   readonly flags?: readonly string[];
   readonly memoryBytes?: number;
-  readonly nodeVersion?: string;
 }
 
 /** The flags for a new process. There are none if the operator has chosen a size, or if V8 might take less by itself. */
 export function youngGenerationFlags(kind: keyof typeof SEMI_SPACE, host: Host): string[] {
-  const { env, flags = [], memoryBytes = memoryOfThisMachine(), nodeVersion = process.versions.node } = host;
+  const { env, flags = [], memoryBytes = memoryOfThisMachine() } = host;
   const isChosen = /--(?:(?:max|min)[-_]semi[-_]space|max[-_]heap)[-_]size/.test(
     `${env["NODE_OPTIONS"]} ${flags.join(" ")}`,
   );
   const size = SEMI_SPACE[kind];
-  return isChosen || size > leastDefault(memoryBytes / MIB, nodeVersion)
-    ? []
-    : [`--max-semi-space-size=${size}`];
+  return isChosen || size > leastDefault(memoryBytes / MIB) ? [] : [`--max-semi-space-size=${size}`];
 }
 
-/** V8 takes at least so much with this memory, as measured on Node 22, 24 and 26. */
-function leastDefault(memoryMiB: number, nodeVersion: string): number {
+/** V8 takes at least so much with this memory, as measured on Node 26. */
+function leastDefault(memoryMiB: number): number {
   if (memoryMiB <= 512) return 1;
-  const enoughMiB = Number.parseInt(nodeVersion, 10) < 24 ? 2048 : 1024;
-  return memoryMiB <= enoughMiB ? 4 : 16;
+  return memoryMiB <= 1024 ? 4 : 16;
 }
 
 /** Without a container's limit, Node reports 0 or a huge number. */

@@ -30,7 +30,7 @@ const command = () =>
 A first start prints the admin's password. Read it with: journalctl -u quorumbook`,
     );
 
-/** Under Node 20, bin/quorumbook.mjs fetches a newer one into `quorumbook/node-VERSION` in the user's cache folder. */
+/** Under an older Node, bin/quorumbook.mjs fetches a newer one into `quorumbook/node-VERSION` in the user's cache folder. */
 const IN_CACHE = /\/(?:\.cache|_npx|quorumbook\/node-[\d.]+\/node_modules)\//;
 
 /** @returns the exit code */
@@ -64,7 +64,7 @@ export function serviceCommand(
     process.stderr.write(
       `quorumbook: warning: this unit runs Node from a cache: ${process.execPath}\n` +
         "The service cannot start once that cache is cleared, or as a user who cannot read it. " +
-        "Install Node 22.18 or newer for all users, and print the unit again.\n",
+        "Install Node 26 or newer for all users, and print the unit again.\n",
     );
   }
   out(`[Unit]

@@ -102,7 +102,7 @@ async function newCluster() {
   }
   /** Returns once the machines write nothing more. */
   async function settle(...machines: readonly { readonly keeper: Keeper }[]): Promise<void> {
-    for (let before: unknown; before !== log.records; ) {
+    for (let before: unknown; before !== log.records;) {
       before = log.records;
       for (const { keeper } of machines) await keeper.step();
     }

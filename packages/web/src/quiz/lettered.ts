@@ -16,7 +16,7 @@ const TITLE_WORDS_MAX = 5;
 export function letteredRuns(lines: readonly Line[]): Run[] {
   const places = lines.map(({ text }) => labelOf(text)?.place);
   const runs: Run[] = [];
-  for (let from = places.indexOf(0); from >= 0; ) {
+  for (let from = places.indexOf(0); from >= 0;) {
     let last = from;
     for (let at = from + 1; at < lines.length && at <= last + 1 + GAP_MAX; at++) {
       const [place, { text }] = [places[at], lines[at]!];

@@ -7,9 +7,9 @@ import { formatOdds, ODDS_FORMATS } from "../../src/text/odds.ts";
 const potentialReturn = (stake: number, odds: number) =>
   singleReturn({ stake, odds } as Bet, undefined).amount;
 
-test("the return shown is the one the book will agree to, to the minor unit", () => {
+test("the return shown is the one the book will agree to, to the minor unit", async () => {
   expect(potentialReturn(1250, 2.95)).toBe(3687);
-  assert(
+  await assert(
     property(
       integer({ min: 1, max: 100_000_000_000 }),
       integer({ min: 10_001, max: 10_000_000 }),

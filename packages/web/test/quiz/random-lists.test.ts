@@ -183,7 +183,7 @@ function writeSheet(quiz: Quiz, { layout, separator }: { layout: string; separat
   return [header, ...rows].map((cells) => cells.map(quote).join(separator)).join("\n");
 }
 
-test("a quiz in any form, with any decoration, is read to the same questions and solutions, or refused", () => {
+test("a quiz in any form, with any decoration, is read to the same questions and solutions, or refused", async () => {
   const counts = { read: 0, refused: 0 };
   const property = fc.property(
     quizzes,
@@ -213,7 +213,7 @@ test("a quiz in any form, with any decoration, is read to the same questions and
       );
     },
   );
-  fc.assert(property, { seed: 1, numRuns: budget(1_000, 200_000, 150) });
+  await fc.assert(property, { seed: 1, numRuns: budget(1_000, 200_000, 150) });
   // Only a doubtful mark, or a solution such as "2" among the answers "2" and "3", is a reason to refuse.
   expect(counts.refused).toBeLessThan(counts.read / 8);
 });

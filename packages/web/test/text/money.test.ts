@@ -99,7 +99,7 @@ describe.each([
     expect(formatMoney(1234, { locale })).toBe(shown);
   });
 
-  test("every amount that the page shows can be pasted back", () => {
+  test("every amount that the page shows can be pasted back", async () => {
     currency.value = { code, exponent };
     const readers = constantFrom(
       "en-GB",
@@ -114,7 +114,7 @@ describe.each([
       "fa",
       "ja",
     );
-    assert(
+    await assert(
       property(
         integer({ min: 1, max: 100_000_000_000 }),
         integer({ min: 0, max: 10 }),

@@ -35,8 +35,8 @@ describe("odds as text", () => {
     expect(formatImplied(3)).toMatch(/^(33[.,]3\s?%|%\s?33,3)$/);
   });
 
-  test("the interface's decimal number gives back the integer that the book holds", () => {
-    assert(
+  test("the interface's decimal number gives back the integer that the book holds", async () => {
+    await assert(
       property(integer({ min: 10_001, max: 10_000_000 }), (units) => {
         expect(oddsToUnits(JSON.parse(JSON.stringify(units / 10_000)) as number)).toBe(units);
       }),
@@ -48,8 +48,8 @@ describe("odds as text", () => {
     expect([stepOdds(1.01, -1), stepOdds(1000, 1)]).toEqual([1.01, 1000]);
   });
 
-  test("a fraction never promises more than the decimal odds, to two places", () => {
-    assert(
+  test("a fraction never promises more than the decimal odds, to two places", async () => {
+    await assert(
       property(integer({ min: 10_001, max: 10_000_000 }), (units) => {
         const [over = 0, under = 0] = formatOdds(units / 10_000, "fractional")
           .split("/")

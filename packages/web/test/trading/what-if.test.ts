@@ -26,8 +26,8 @@ function positionsOf(market: PaperMarket): Position[] {
 const someBets = fc.array(fc.tuple(fc.nat(2), fc.integer({ min: 10, max: 2_000 })), { maxLength: 12 });
 
 describe("the outlook", () => {
-  it("of a bet equals the market after that bet", () => {
-    fc.assert(
+  it("of a bet equals the market after that bet", async () => {
+    await fc.assert(
       fc.property(someBets, fc.nat(2), fc.integer({ min: 10, max: 2_000 }), (bets, at, stake) => {
         const { market, positions } = lineWith(bets);
         const predicted = outlookOf(PRICING, positions, { type: "bet", key: `opt${at + 1}`, stake });
@@ -61,8 +61,8 @@ describe("the outlook", () => {
     );
   });
 
-  it("of voiding the last bet equals the market before it", () => {
-    fc.assert(
+  it("of voiding the last bet equals the market before it", async () => {
+    await fc.assert(
       fc.property(someBets, (bets) => {
         const { taken, positions } = lineWith(bets);
         const last = taken.at(-1);

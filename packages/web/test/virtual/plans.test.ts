@@ -7,8 +7,8 @@ const field = fc
   .chain((count) => fc.record({ count: fc.constant(count), winner: fc.nat(count - 1), seed: fc.nat() }));
 
 describe("a race", () => {
-  it("is won by the winner alone, whatever happens on the way, and nobody runs backwards", () => {
-    fc.assert(
+  it("is won by the winner alone, whatever happens on the way, and nobody runs backwards", async () => {
+    await fc.assert(
       fc.property(field, ({ count, winner, seed }) => {
         const ways = planRace(seed, count, winner);
         expect(ways).toHaveLength(count);

@@ -230,7 +230,7 @@ export class Operator {
       );
     });
     const payments: Booked[] = [];
-    for (let cursor: string | null = ""; cursor !== null; ) {
+    for (let cursor: string | null = ""; cursor !== null;) {
       const page = await read(`payments?limit=200&${cursor && `cursor=${cursor}&`}`);
       payments.push(...(page["items"] as Booked[]));
       cursor = page["nextCursor"] as string | null;

@@ -25,8 +25,8 @@ export class FileLink {
     }
     this.#thread = new Worker(new URL(PROGRAM, import.meta.url), {
       workerData: options,
-      // What the process preloads is not meant for this thread. Node 22 has warned of node:sqlite already.
-      env: { NODE_NO_WARNINGS: "1" },
+      // What the process preloads is not meant for this thread.
+      env: {},
       execArgv: IS_SOURCE ? ["--conditions=@quorumbook/source"] : [],
       resourceLimits: { maxYoungGenerationSizeMb: 1 },
     });

@@ -37,7 +37,7 @@ export function movementsSince(
 ): { readonly amounts: Map<string, number>; readonly bets: BetRow[] } {
   const amounts = new Map<string, number>();
   const changed = new Set<string>();
-  for (let page = { next: position, hasMore: true }; page.hasMore; ) {
+  for (let page = { next: position, hasMore: true }; page.hasMore;) {
     const { items } = (page = listChanges(book, page.next, 1000));
     for (const { content } of items) {
       const { type, money, bet, multiple } = content;

@@ -50,7 +50,7 @@ export function moreRoomAt(state: BookState, account: number, now: number): Unix
     return Math.min(...windows.flatMap((window) => KINDS.map((kind) => leftOf(kind, window))));
   };
   const wanted = Math.max(roomAt(from) + 1, state.rules?.stakeMin ?? 1, 1);
-  for (let at = from; parts.length > 0; ) {
+  for (let at = from; parts.length > 0;) {
     const loosensAt = pending !== undefined && pending.at > at ? pending.at : Infinity;
     at = Math.min(loosensAt, ...parts.map(({ next }) => next?.at ?? Infinity));
     if (at === Infinity) break;

@@ -47,7 +47,7 @@ export function visitMultiples(state: BookState): void {
 /** The games in the most urgent pass share the tick equally. What they leave goes to the next pass. @returns the sum paid */
 function visitByUrgency(state: BookState, share: number): number {
   const work: Work = { visitsLeft: share * VISITS_PER_TICK, paid: 0 };
-  for (let pass: number = PASS.correction; pass <= PASS.ended && work.visitsLeft > 0; ) {
+  for (let pass: number = PASS.correction; pass <= PASS.ended && work.visitsLeft > 0;) {
     const games = state.multiplesIndex.queuedIn(pass);
     if (games.length === 0) pass++;
     const turn = Math.max(TURN_MIN, work.visitsLeft / games.length);

@@ -56,7 +56,7 @@ export function legGroupsOf(state: BookState, game: number): LegGroup[] {
 
 /** Refreshes the games until little is left for the read itself, which does not pause. */
 export function* prepareLegSums(state: BookState, games: readonly number[]): Steps {
-  for (let steps = Number.POSITIVE_INFINITY; steps > FEW_STEPS; ) {
+  for (let steps = Number.POSITIVE_INFINITY; steps > FEW_STEPS;) {
     steps = 0;
     for (const game of games) {
       for (const pause of refreshLegSums(state, game)) {

@@ -21,7 +21,7 @@ export class StaleKeys {
   }
 
   sweep(requests: RequestsTable): void {
-    for (let left = SWEPT_KEYS_MAX * KEPT_WORDS; left > 0 && this.#rows.length > 0; ) {
+    for (let left = SWEPT_KEYS_MAX * KEPT_WORDS; left > 0 && this.#rows.length > 0;) {
       const rows = this.#rows.pop() as Int32Array;
       const end = Math.min(left, rows.length);
       requests.forgetBets((forget) => {

@@ -161,7 +161,7 @@ export class BetsTable {
     newest: number,
     visit: (bet: number, position: number, stake: number, odds: number) => void,
   ): void {
-    for (let bet = newest; bet !== 0; ) {
+    for (let bet = newest; bet !== 0;) {
       const words = this.wordsOf(bet);
       const row = this.placeOf(bet);
       visit(bet, positionIn(words, row), stakeIn(words, row), oddsIn(words, row));
@@ -173,7 +173,7 @@ export class BetsTable {
 
   /** Visits the bets that are not archived yet, oldest first, up to the bet `last`. */
   eachYoung(last: number, visit: RowVisitor, from: number = Math.max(1, this.first)): void {
-    for (let bet = from; bet <= last; ) {
+    for (let bet = from; bet <= last;) {
       const words = this.wordsOf(bet);
       for (let at = this.placeOf(bet); at < words.length && bet <= last; at += BET_WORDS)
         visit(bet++, words, at);

@@ -62,7 +62,7 @@ export class ImageDecoder {
 
   add(payload: Uint8Array): void {
     const view = new DataView(payload.buffer, payload.byteOffset, payload.length);
-    for (let at = 0; at < payload.length; ) {
+    for (let at = 0; at < payload.length;) {
       if (this.#filled === this.#bytes.length) {
         if (at + HEAD_BYTES > payload.length)
           throw new CodecError("CODEC_MALFORMED", "an item of an image is cut short");

@@ -143,7 +143,7 @@ export class PostgresWallet implements Wallet {
   async payOwed(): Promise<PaidAmounts> {
     if (!this.#isAttached) throw new WalletError("Open the book on this storage before you call payOwed.");
     let paid = 0;
-    for (let after = ""; ; ) {
+    for (let after = ""; ;) {
       const from = after;
       const page = await this.lock(() => this.session().payPage(from));
       if (page === undefined) break;

@@ -130,7 +130,7 @@ export class Stage {
 
   /** Moves all rows of that age to files, as far as they may leave. */
   archive(ageMs: number): void {
-    for (let draft; (draft = this.book.archive.next({ ageMs, rows: 32 })) !== undefined; ) {
+    for (let draft; (draft = this.book.archive.next({ ageMs, rows: 32 })) !== undefined;) {
       const stored = draft.stored({ hash: this.files.write(draft), node: "a", voters: ["a"] });
       if (answerOf(this.#log(stored)) !== "accepted") return;
     }

@@ -80,7 +80,7 @@ export async function audit(replicas: ReplicaSet, byHand: ReadonlySet<number>, d
 function answersOf(book: Book, now: number, limit: number) {
   const all = <Item>(read: (query: PageQuery) => Page<Item>): Item[] => {
     const pages = [read({ limit })];
-    for (let cursor; (cursor = pages.at(-1)!.nextCursor) !== null; ) pages.push(read({ limit, cursor }));
+    for (let cursor; (cursor = pages.at(-1)!.nextCursor) !== null;) pages.push(read({ limit, cursor }));
     return pages.flatMap(({ items }) => items);
   };
   const today = Math.floor(now / DAY);

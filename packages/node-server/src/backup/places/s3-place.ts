@@ -78,7 +78,7 @@ export class S3Place implements Place {
   /** It lists the uploads of the whole bucket, because MinIO takes no prefix here. */
   async sweep(before: number): Promise<void> {
     const Bucket = this.#bucket;
-    for (let after: object | undefined = {}; after !== undefined; ) {
+    for (let after: object | undefined = {}; after !== undefined;) {
       const asked: ListMultipartUploadsRequest = { Bucket, ...after };
       const page = await this.#ask((client) => client.listMultipartUploads(asked));
       for (const { Key = "", UploadId, Initiated } of page.Uploads ?? []) {

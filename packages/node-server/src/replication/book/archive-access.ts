@@ -51,7 +51,7 @@ export class ArchiveAccess {
    */
   async readAgain<Result>(failure: unknown, read: () => Result | Promise<Result>): Promise<Result> {
     const began = performance.now();
-    for (let error = failure; ; ) {
+    for (let error = failure; ;) {
       const { segment, block } = this.#lackedBy(error);
       if (performance.now() - began > BORROW_MS_MAX) throw problemOf(error);
       await this.#peers?.borrow(segment, block).catch((cause: unknown) => {

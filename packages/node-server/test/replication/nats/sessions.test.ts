@@ -14,9 +14,9 @@ it("drops a batch that its sender gave up before a later one", () => {
   expect(sessions.note("a", 1, 1)).toBe(false);
 });
 
-it("behaves the same after a snapshot", () => {
+it("behaves the same after a snapshot", async () => {
   const notes = array(record({ session: constantFrom("a", "b"), seq: nat(20), floor: nat(20) }));
-  assert(
+  await assert(
     property(notes, notes, (before, after) => {
       const sessions = new Sessions();
       for (const { session, seq, floor } of before) sessions.note(session, seq, floor);

@@ -34,7 +34,7 @@ export async function minimise(
     best = { change: milder, report };
     return true;
   };
-  for (let again = true; again; ) {
+  for (let again = true; again;) {
     again = false;
     for (const fault of best.report.failure?.faults ?? []) {
       if (await fails({ ...best.change, without: [...(best.change.without ?? []), fault] })) again = true;

@@ -275,7 +275,7 @@ export class SimDisk {
       return;
     }
     const last = pending.position + pending.bytes.length;
-    for (let from = pending.position; from < last; ) {
+    for (let from = pending.position; from < last;) {
       const to = Math.min(last, (Math.floor(from / SECTOR_BYTES) + 1) * SECTOR_BYTES);
       if (chance(this.#random, survival)) {
         const torn = chance(this.#random, this.faults.tearProbability);

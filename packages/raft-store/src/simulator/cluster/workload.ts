@@ -70,7 +70,7 @@ export class Workload {
   /** A fresh write and then a read at one node, each tried until it is done or the node is retired; for the end of a run. */
   async serveAt(node: SimNode): Promise<void> {
     for (const kind of ["write", "read"] as const) {
-      for (let done = false; !done && !node.beyondRepair; ) {
+      for (let done = false; !done && !node.beyondRepair;) {
         const { process } = node;
         const operation = this.#history.begin(kind, this.#newName());
         const answer: Answer =

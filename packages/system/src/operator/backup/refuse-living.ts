@@ -59,7 +59,7 @@ async function watchBook(
   const first = await read();
   const leftMs = silenceAfter(first) - (first.at === watched.signAt ? (watched.silentMs ?? 0) : 0);
   if (leftMs > 0) progress(`watching ${spanOf(leftMs)} for a heartbeat of the book …`);
-  for (const end = performance.now() + leftMs; performance.now() < end; ) {
+  for (const end = performance.now() + leftMs; performance.now() < end;) {
     await sleep(LOOK_MS);
     if ((await read()).at !== first.at) return "alive";
   }

@@ -50,7 +50,7 @@ async function showRisk({ desk, output }: Context, { limit }: { limit: number })
 async function scheduled(desk: Desk): Promise<ExposedFixture[]> {
   const all: ExposedFixture[] = [];
   for (const state of ["scheduled", "halfTime", "postponed"] as const) {
-    for (let cursor: string | null | undefined; cursor !== null; ) {
+    for (let cursor: string | null | undefined; cursor !== null;) {
       const filter = { state, ...(cursor !== undefined && { cursor }) };
       const page = await desk.ask((commands) => commands.exposedFixtures(filter));
       all.push(...page.items);

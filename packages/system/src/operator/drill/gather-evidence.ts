@@ -48,7 +48,7 @@ async function settle(admin: Commands, id: number, patiently: Ask): Promise<obje
 
 async function readBets({ client }: Bettor, patiently: Ask): Promise<Slip[]> {
   const slips: Slip[] = [];
-  for (let cursor: string | null = ""; cursor !== null; ) {
+  for (let cursor: string | null = ""; cursor !== null;) {
     const path: string = `/api/bets?limit=${PAGE}&consistency=linearizable${cursor && `&cursor=${cursor}`}`;
     const page = await patiently(() => client.http.get<Page<Bet>>(path));
     for (const { id, outcome, stake, odds } of page.items) slips.push({ id, outcome, stake, odds });

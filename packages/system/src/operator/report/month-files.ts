@@ -114,7 +114,7 @@ export async function whenCounted<Value extends Counted>(
   { desk, output }: Context,
   request: Request<Value>,
 ): Promise<Value> {
-  for (const said = new Set<string>(); ; ) {
+  for (const said = new Set<string>(); ;) {
     const answer = await desk.ask(request);
     if (answer.progress === 1) return answer;
     const note = answer.waits

@@ -10,7 +10,7 @@ export async function archiveAll(
   folder: ArchiveFolder,
   submit: (command: Command) => unknown,
 ): Promise<void> {
-  for (let draft; (draft = book().archive.next({ ageMs: 0, rows: 8 })) !== undefined; ) {
+  for (let draft; (draft = book().archive.next({ ageMs: 0, rows: 8 })) !== undefined;) {
     const blocks = [...draft.blocks()].filter((block) => block !== undefined);
     const hash = await folder.write(draft.number, Readable.from(blocks));
     await submit(draft.stored({ hash, node: "a", voters: ["a"] }));

@@ -124,7 +124,7 @@ function Dropped({ dropped, droppedCount }: Restore) {
 
 /** Resumes only what the restore has suspended. */
 async function resume(): Promise<Answer<unknown>> {
-  for (let cursor: string | null = null; ; ) {
+  for (let cursor: string | null = null; ;) {
     const page: Answer<Page<Game>> = await commands.games({ status: "suspended", cursor });
     if (!page.ok) return page;
     const own = page.value.items.filter(({ reason }) => reason === AFTER_RESTORE);

@@ -57,7 +57,7 @@ export async function walk(
   );
   const untilQuiet = async (): Promise<void> => {
     try {
-      for (let calm = 0; calm < 2; ) {
+      for (let calm = 0; calm < 2;) {
         // Each look costs the browser a frame, so there is none while a request is under way.
         await waitFor("the page's requests are answered", () => open.size === 0);
         calm = (await page.evaluate(isDrawn)) && open.size === 0 ? calm + 1 : 0;

@@ -181,7 +181,7 @@ function homesAbove(homes: number, shard: number): number {
 
 /** Copies the entries into a larger shard whose last place stays empty. */
 function grown(places: Uint32Array, shard: number): Uint32Array {
-  for (let homes = homesOf(places); ; ) {
+  for (let homes = homesOf(places); ;) {
     homes = homesAbove(homes, shard);
     const larger = emptyShard(homes);
     let next = 0;

@@ -270,7 +270,7 @@ function isOfAnother(
 /** The customer's credited deposits, newest first, back to those that were closed before that time. */
 async function depositsOf(userId: UserId, since: number, read: Read): Promise<PaymentView[]> {
   const all: PaymentView[] = [];
-  for (let place: { cursor?: number } = {}; ; ) {
+  for (let place: { cursor?: number } = {}; ;) {
     const { items, nextCursor } = await read((book) => book.payments({ userId, limit: 50, ...place }));
     all.push(...items.filter(({ kind, state }) => kind === "deposit" && state === "confirmed"));
     if (nextCursor === null || items.some(({ requestedAt }) => requestedAt < since - OPEN_MS_MAX)) return all;

@@ -292,7 +292,7 @@ function withoutOwnSpending(rows: StatementFile["rows"], amounts: Set<number>): 
 
 async function recentAmounts(read: Read): Promise<Set<number>> {
   const recent: PaymentView[] = [];
-  for (let place: { cursor?: number } = {}; recent.length < RECENT_PAYMENTS; ) {
+  for (let place: { cursor?: number } = {}; recent.length < RECENT_PAYMENTS;) {
     const { items, nextCursor } = await read((book) => book.payments({ limit: 200, ...place }));
     recent.push(...items);
     if (nextCursor === null) break;

@@ -92,7 +92,7 @@ export function decodeBatch(bytes: Uint8Array): Batch {
   const version = batch.readUInt8(MAGIC.length);
   if (version !== VERSION && version !== RAISING) throw new BatchVersionUnknown(version);
   const parts: Buffer[] = [];
-  for (let at = PREFIX_BYTES; at < batch.length; ) {
+  for (let at = PREFIX_BYTES; at < batch.length;) {
     const from = at + LENGTH_BYTES;
     const to = from <= batch.length ? from + batch.readUInt32LE(at) : Number.POSITIVE_INFINITY;
     if (to > batch.length) throw new BatchDamage("a batch of the stream is cut short");

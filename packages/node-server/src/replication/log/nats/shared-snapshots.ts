@@ -123,7 +123,7 @@ export async function sendRestored(
   };
   // The first file creates the bucket.
   await send(waiting.pop());
-  for (let toldAt = performance.now(); waiting.length > 0; ) {
+  for (let toldAt = performance.now(); waiting.length > 0;) {
     if (performance.now() - toldAt > PROGRESS_MS) {
       onProgress(
         `this node is not ready until the NATS servers have the archive: ${waiting.length} files remain`,

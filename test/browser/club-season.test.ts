@@ -245,7 +245,7 @@ test("four members play three rounds and begin a new season, and each message ar
     processes: { name: string; identity: { pid: number } }[];
   };
   process.kill(processes.find(({ name }) => name === "auth")!.identity.pid, "SIGKILL");
-  const { leader } = (await call("GET", "/api/cluster")) as { leader: string };
+  const { leader }: { leader: string } = await call("GET", "/api/cluster");
   await system.cluster("kill", leader);
   await expect.poll(() => call("GET", "/api/auth/news/club")).toMatchObject({ sending: "on" });
   await bet(ann, 2, 1, "30");

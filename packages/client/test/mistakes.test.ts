@@ -51,7 +51,7 @@ test.each<[string, unknown[], string]>([
   const fetch = failWith("ECONNREFUSED");
   const client = new QuorumbookClient({ url });
   const target = method === "call" ? client.commands : client;
-  const answer = (await Reflect.apply(Reflect.get(target, method), target, values)) as { problem?: object };
+  const answer: { problem?: object } = await Reflect.apply(Reflect.get(target, method), target, values);
   const problem = { code: "invalid_request", status: 400, detail: expect.stringContaining(words) };
   expect(answer.problem ?? answer).toMatchObject(problem);
   expect(fetch).not.toHaveBeenCalled();

@@ -38,7 +38,7 @@ export class ReplayedBook {
         const answer = await node.call(method, path, sent);
         return new Response(answer.text, {
           status: answer.status,
-          headers: answer.headers as Record<string, string>,
+          headers: answer.headers,
         });
       },
       token: () => node.token("admin", "admin"),

@@ -40,6 +40,7 @@ function preview(desk: Desk, startsAt: number): StartPreview {
 }
 
 /** Alice has 10.00 on the home side at 2.00 just before the real start and at it, and on the away side after it. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-assertion
 function withBets<Made extends Desk>(desk = fundedDesk() as Made): Made {
   for (const [at, outcome] of [
     [REAL - 1, 1],

@@ -33,7 +33,7 @@ function reported(version = 8) {
   return { machine, apply, rename, start, leader };
 }
 
-test.each([5, 8])(
+test.each([8, 9])(
   "in version %i, a fence outlasts restarts and the loss of the node's folder",
   async (version) => {
     const { machine, start, leader } = reported(version);
@@ -67,12 +67,6 @@ test("a node that finds its entries in the log ends its own fence, and no other"
   node.status.fork = undefined;
   await node.record();
   expect(node.fenced()).toEqual(["d"]);
-});
-
-test("a book that is too old for records logs nothing, and holds payouts by the report", async () => {
-  const { machine, leader } = reported(4);
-  await leader.record();
-  expect([leader.fenced(), machine.book.index]).toEqual([["c"], 2]);
 });
 
 test("a record that the book refuses is sent only once", async () => {

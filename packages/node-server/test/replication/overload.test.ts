@@ -1,4 +1,13 @@
-import { amount, type CommandOf, gameId, minorUnits, odds, SYSTEM, userId } from "@quorumbook/betting-core";
+import {
+  amount,
+  BOOK_VERSION,
+  type CommandOf,
+  gameId,
+  minorUnits,
+  odds,
+  SYSTEM,
+  userId,
+} from "@quorumbook/betting-core";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { BettingStateMachine } from "../../src/replication/book/betting-state-machine.ts";
 import { Admission, SLOW_MS, WAITING_AT_FIRST, WAITING_MAX } from "../../src/replication/log/admission.ts";
@@ -30,6 +39,7 @@ beforeEach(async () => {
     openingBankroll: minorUnits(1_000_000),
     welcomeBalance: minorUnits(10_000),
     refuseUnsafePricing: false,
+    version: BOOK_VERSION,
   });
   gateway = new CommandGateway(
     log,

@@ -43,7 +43,11 @@ function newBook(settings?: string | Buffer, running?: NodeJS.ProcessEnv) {
     });
     const written: NodeJS.ProcessEnv = {};
     loadEnvFile(written, file);
-    return { key: written[KEY], place: written["QUORUMBOOK_BACKUP_URL"], said: String(output.read()) };
+    return {
+      key: written[KEY],
+      place: written["QUORUMBOOK_BACKUP_URL"],
+      said: String(output.read(output.readableLength)),
+    };
   }
   const hold = (key: string) =>
     writeHeldFile(data, "values.json", JSON.stringify({ revision: 1, values: { [KEY]: key } }));

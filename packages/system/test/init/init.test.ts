@@ -93,7 +93,7 @@ describe("quorumbook init", () => {
       }),
     });
     expect(loaded(file)["QUORUMBOOK_SESSION_IDLE"]).toBe(isOn ? "1800" : undefined);
-    expect(String(output.read())).toMatch(
+    expect(String(output.read(output.readableLength))).toMatch(
       isOn ? /are on:\n.*24 hours/s : /With --recommended.*\n.*24 hours/s,
     );
   });
@@ -113,7 +113,7 @@ describe("quorumbook init", () => {
       const others = "--currency EUR --domain none --feeds none --backup none";
       await initCommand(`${words} ${others}`.split(" "), withoutBook(file), { input, output }, file);
       expect(loaded(file)["QUORUMBOOK_SECOND_PERSON"]).toBe(isOn ? "settle,void,bankroll" : undefined);
-      expect(String(output.read()).includes("create-admin")).toBe(isOn);
+      expect(String(output.read(output.readableLength)).includes("create-admin")).toBe(isOn);
     },
   );
 
@@ -183,7 +183,7 @@ describe("quorumbook init", () => {
     const [file, output] = [newFile(), new PassThrough()];
     const input = Object.assign(Readable.from([`A\nclub\n${typed}\nnone\n\n`]), { isTTY: true });
     await initCommand([], withoutBook(file), { input, output }, file);
-    const said = String(output.read());
+    const said = String(output.read(output.readableLength));
     for (const words of ["bookmaker", "cash-outs", "odds above 10", "prices are guessed"])
       expect(said.includes(words), words).toBe(does);
     expect(JSON.parse(loaded(file)["QUORUMBOOK_RULES"]!)).toMatchObject({ oddsLadder: true });
@@ -218,7 +218,7 @@ describe("quorumbook init", () => {
   const outputOfInit = async (words: string, file: string): Promise<string> => {
     const output = new PassThrough();
     await initCommand(words.split(" "), withoutBook(file), { input: Readable.from([]), output }, file);
-    return String(output.read());
+    return String(output.read(output.readableLength));
   };
 
   it("saves the file that --force replaces, with its permissions, and names the settings that it drops", async () => {

@@ -50,7 +50,12 @@ async function init(words: string[], typed?: string) {
   const [output, file] = [new PassThrough(), join(folder, "quorumbook.env")];
   const given = ["--name", "A", "--kind", "club", "--currency", "EUR", "--domain", "none", ...words];
   const end = await initCommand(given, env, { input, output }, file).catch((error: Error) => error.message);
-  return { end, requests, said: String(output.read()), written: readFileSync(file, "utf8") };
+  return {
+    end,
+    requests,
+    said: String(output.read(output.readableLength)),
+    written: readFileSync(file, "utf8"),
+  };
 }
 
 test("init lists the competitions of the page, asks for the key, and lets a person choose again after a failed trial", async () => {

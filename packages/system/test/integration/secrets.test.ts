@@ -234,6 +234,7 @@ describe("a cluster of four machines", () => {
     // Its node still has its connections to the others.
     const [read] = await Promise.all([
       thief.call("/records"),
+      // oxlint-disable-next-line unicorn/no-await-in-promise-methods
       thief.change({ type: "add-learner", nodeId: "planted", address: `127.0.0.1:${await freePort()}` }),
     ]);
     assertNo("wrongly granted access", () => expect(read).not.toHaveProperty("json"));

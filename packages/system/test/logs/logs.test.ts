@@ -27,7 +27,7 @@ async function logs(...words: string[]): Promise<string[]> {
   const [program, out] = [new Command(), new PassThrough({ encoding: "utf8" })];
   logsCommand(program, createShell({ QUORUMBOOK_DATA: data }, out, out));
   await program.parseAsync(["logs", ...words], { from: "user" });
-  return String(out.read()).trimEnd().split("\n");
+  return String(out.read(out.readableLength)).trimEnd().split("\n");
 }
 
 test("the logs of all programs read as one, in the order of time", async () => {

@@ -148,10 +148,9 @@ describe.skipIf(!hasNats)("NATS servers that lose data", { timeout: 450_000, con
     "one is damaged, and the others are replaced as check advises: seed %i",
     async (seed, context) => {
       const { servers, warnings, first, startNode, restart } = await openBook(context);
-      const [victim = 0, percent = 0] = await fc.sample(fc.integer({ min: 10, max: 90 }), {
+      const [victim = 0, percent = 0] = await fc.sample(fc.noBias(fc.integer({ min: 10, max: 90 })), {
         seed,
         numRuns: 2,
-        unbiased: true,
       });
       const damaged = servers.names[victim % 3]!;
       let second = await startNode("second");

@@ -10,6 +10,7 @@ import { namedPaths } from "./named-paths.ts";
 import { nodeServices } from "./node-services.ts";
 import { noDiary } from "./no-diary.ts";
 import { oneWayToWrite } from "./one-way-to-write.ts";
+import { oldVersions } from "./old-versions.ts";
 import type { Fault, ProjectFile, Rule } from "./project-file.ts";
 import { finishedTexts } from "./finished-texts.ts";
 import { selectedTests } from "./selected-tests.ts";
@@ -27,6 +28,7 @@ export const rules: readonly Rule[] = [
   nodeServices,
   featureTables,
   bannedCalls,
+  oldVersions,
   declaredJobs,
   twoKindsOfFile,
   deadFiles,

@@ -12,7 +12,7 @@ import type { Machines } from "../machine/machines.ts";
 import type { Readiness } from "../replication/log/readiness.ts";
 import type { BookServices } from "./book-services.ts";
 
-interface Upgrade {
+export interface UpgradeService {
   readonly job: Job;
   /** Whether an outdated book needs a person. */
   readonly isHeldUp: boolean;
@@ -40,7 +40,7 @@ export interface StatusServices extends BookServices {
     countRefusals(report: string): void;
   };
   readonly machines: Machines;
-  readonly upgrade: Upgrade;
+  readonly upgrade: UpgradeService;
   readonly steadyClock: { readonly isInDoubt: boolean } | undefined;
   /** Says which sums differed when this node last counted the money. */
   readonly moneyFault: () => string | undefined;

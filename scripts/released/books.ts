@@ -74,6 +74,20 @@ export function digestOf(book: Unplayed, library: Library): string {
   return hash.digest("hex").slice(0, 16);
 }
 
+/** Replays the first half of the log, and the rest on a book that is restored from the snapshot of that half. */
+export async function digestThroughSnapshot(
+  { config, log }: Unplayed,
+  library: Library & Pick<typeof Core, "restoreBook">,
+): Promise<string> {
+  const hash = createHash("sha256");
+  let book = library.createBook(config);
+  for (const [place, logged] of log.entries()) {
+    hash.update(stepOf(book, logged, library));
+    if (place === log.length >> 1) book = await library.restoreBook(book.snapshot().encode());
+  }
+  return hash.digest("hex").slice(0, 16);
+}
+
 /** Names the first entry at which today's book parts from the released one. */
 export function firstDifference(book: RecordedBook, released: Library, present: Library): string {
   const [before, now] = [[...steps(book, released)], [...steps(book, present)]];

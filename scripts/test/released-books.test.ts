@@ -6,7 +6,13 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import * as present from "@quorumbook/betting-core";
 import { budget, stride } from "@quorumbook/test-support/budget";
-import { booksNewIn, digestOf, firstDifference, type RecordedBook } from "../released/books.ts";
+import {
+  booksNewIn,
+  digestOf,
+  digestThroughSnapshot,
+  firstDifference,
+  type RecordedBook,
+} from "../released/books.ts";
 import { commandFields } from "../../packages/betting-core/test/support/command-fields.ts";
 import { goldenFiles } from "../released/golden-files.ts";
 import { releasedLibrary, releasesWith, storedText } from "../released/releases.ts";
@@ -25,6 +31,18 @@ function opensAbove(version: number, { log }: RecordedBook): boolean {
 const RELEASES = releasesWith("books.json.br");
 const versionOf = (release: string): number => JSON.parse(storedText(release, "commands.json")).version;
 
+const previous = await releasedLibrary<typeof present>(RELEASES.at(-1)!, "betting-core");
+
+/**
+ * A few tests gave `apply` a fraction of a millisecond, which it has always dropped. Their digests were stored through
+ * `applyAll`, which kept it and so made a book that no snapshot could hold. They must give what `apply` gave.
+ */
+function withWholeTimes(book: RecordedBook): RecordedBook {
+  if (book.log.every(([, at]) => Number.isInteger(at))) return book;
+  const log = book.log.map(([index, at, version, hex]) => [index, Math.floor(at), version, hex] as const);
+  return { ...book, digest: digestOf({ ...book, log }, previous) };
+}
+
 /** A release that keeps the book's version records most books again, and those are replayed only once. */
 function fewestNewBooks(release: string): number {
   const first = RELEASES.find((each) => versionOf(each) === versionOf(release));
@@ -34,20 +52,32 @@ function fewestNewBooks(release: string): number {
 describe.each(RELEASES)("release %s", (release) => {
   const stored = (file: string): unknown => JSON.parse(storedText(release, file));
   const { version, fields } = stored("commands.json") as { version: number; fields: string[] };
+  const books = (): RecordedBook[] =>
+    booksNewIn(release)
+      .filter((book) => !opensAbove(version, book))
+      .filter(({ log }, at) => log.length <= ENTRIES_MAX && at % stride(7) === 0)
+      .map(withWholeTimes);
 
   test("each recorded book gets the same answers, and has the same digest after each entry", async () => {
-    const all = booksNewIn(release).filter((book) => !opensAbove(version, book));
-    const books = all.filter(({ log }, at) => log.length <= ENTRIES_MAX && at % stride(7) === 0);
-    const changed = books.filter((book) => digestOf(book, present) !== book.digest);
+    const changed = books().filter((book) => digestOf(book, present) !== book.digest);
     if (changed.length > 0) {
       const released = await releasedLibrary<typeof present>("betting-core");
       const shortest = changed.toSorted((one, other) => one.log.length - other.log.length).slice(0, SHOWN);
       const differences = shortest.map((book) => firstDifference(book, released, present));
       expect.fail(
-        `${changed.length} of ${books.length} books replay differently.\n${differences.join("\n")}`,
+        `${changed.length} of ${books().length} books replay differently.\n${differences.join("\n")}`,
       );
     }
-    expect(books.length).toBeGreaterThan(fewestNewBooks(release) / stride(7));
+    expect(books().length).toBeGreaterThan(fewestNewBooks(release) / stride(7));
+  });
+
+  test("each recorded book goes on alike from a snapshot of its first half", async () => {
+    const changed: string[] = [];
+    for (const book of books()) {
+      const digest = await digestThroughSnapshot(book, present).catch(String);
+      if (digest !== book.digest) changed.push(`${book.name}: ${digest}`);
+    }
+    expect(changed).toEqual([]);
   });
 
   test("its versions of the book neither gain nor lose a command, a field or a word", async () => {

@@ -10,7 +10,7 @@ import { checkObject, mustBe } from "../kernel/base/arguments.ts";
 import type { ShapeFault } from "./shape-fault.ts";
 import { present } from "../kernel/base/present.ts";
 import { invalid, rejected, type RejectedOutcome } from "../kernel/base/rejected.ts";
-import { SYSTEM, trusted, type UnixMillis } from "../kernel/base/units.ts";
+import { SYSTEM, type UnixMillis } from "../kernel/base/units.ts";
 import { BOOK_VERSION, SINCE } from "../kernel/base/versions.ts";
 import type { PlaceBet } from "../kernel/bets/numbered-bet.ts";
 import { freeMoneyOf } from "../kernel/games/margin.ts";
@@ -24,10 +24,8 @@ export function applyGiven(state: BookState, given: Command, entry: Entry): Appl
   const unknown = typeMistake(given);
   if (unknown !== undefined) throw new TypeError(unknown);
   checkEntry(entry, state.index);
-  const { index, version = 1 } = entry;
+  const { index, at, version = 1 } = entry;
   const deciding = Math.max(state.version, version);
-  // A time may come from `performance.now()`, and no table has room for its fraction.
-  const at = trusted<UnixMillis>(Math.floor(entry.at));
   const { command, left, refused = left && overdraft(state, command) } = readMistakes(given, deciding);
   if (refused !== undefined) {
     beginEntry(state, index, at, version);

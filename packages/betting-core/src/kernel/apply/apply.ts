@@ -73,12 +73,15 @@ export function apply(
   return followUp(state, command, applied);
 }
 
-/** The book's time never goes back, although a new leader's clock may be behind. */
+/**
+ * Every entry passes here, whichever call has brought it. The book's time never goes back, although a new leader's clock
+ * may be behind. It is a whole number, because no table has room for the fraction that `performance.now()` gives.
+ */
 export function beginEntry(state: KernelState, index: LogIndex, at: UnixMillis, version: number): void {
   if (!(index > state.index)) throw new InvariantError(`entry ${index} comes after entry ${state.index}`);
   state.previousIndex = state.index;
   state.index = index;
-  state.at = trusted<UnixMillis>(Math.max(at, state.at));
+  state.at = trusted<UnixMillis>(Math.max(Math.floor(at), state.at));
   if (version > state.version) state.raise(version);
 }
 

@@ -34,7 +34,11 @@ export function entries(perMs = ENTRIES_PER_MS): (count?: number) => Entry {
 
 /** A book of the newest version whose users and games can take any number of the bets below. */
 export function bookWithGames(games: number, entry: () => Entry): Book {
-  const book = createBook({ openingBankroll: minorUnits(1e14), welcomeBalance: minorUnits(1e8) });
+  const book = createBook({
+    openingBankroll: minorUnits(1e14),
+    welcomeBalance: minorUnits(1e8),
+    version: BOOK_VERSION,
+  });
   for (let game = 1; game <= games; game++) {
     book.apply(
       {
@@ -45,7 +49,7 @@ export function bookWithGames(games: number, entry: () => Entry): Book {
         outcomes: ["Home", "Draw", "Away"],
         pricing: { ...DEFAULT_PRICING, margin: minorUnits(1e9) },
       },
-      { ...entry(), version: BOOK_VERSION },
+      entry(),
     );
   }
   return book;

@@ -87,7 +87,12 @@ export interface SeasonResult {
 }
 
 export function newBook(): Book {
-  return createBook({ openingBankroll: minorUnits(1_000_000_000), welcomeBalance: minorUnits(1_000_000) });
+  // A log is replayed by the rules that it was written for, so the version is a number.
+  return createBook({
+    openingBankroll: minorUnits(1_000_000_000),
+    welcomeBalance: minorUnits(1_000_000),
+    version: 9,
+  });
 }
 
 /** Applies a log. @param after called after each entry; may return another book to continue with */

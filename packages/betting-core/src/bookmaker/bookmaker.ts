@@ -1,9 +1,10 @@
 // The book with plain values, in one process. `plans/` builds the commands of each call, and this applies them at once.
 
-import type { CommandOf, CommandType } from "../all-features/commands.ts";
+import type { Command, CommandOf, CommandType } from "../all-features/commands.ts";
 import { decodeCommand, encodeCommand } from "../all-features/declared.ts";
-import type { Outcome } from "../all-features/outcomes.ts";
+import type { Applied, Outcome } from "../all-features/outcomes.ts";
 import type { Book } from "../book.ts";
+import type { Entry } from "../kernel/apply/apply.ts";
 import type { RejectedOutcome } from "../kernel/base/rejected.ts";
 import type { UnixMillis } from "../kernel/base/units.ts";
 import { BookClock, type ClockOptions } from "./book-clock.ts";
@@ -283,7 +284,8 @@ export class Bookmaker {
 
   /**
    * Switches the book to a newer version of the rules, by default the newest. Cash-out prices may change, and releases
-   * that lack this version cannot open the book afterwards.
+   * that lack this version cannot open the book afterwards. A book in a file, a storage or a cluster does that by itself
+   * after a week.
    *
    * @returns the book's version, which never goes down
    */
@@ -436,20 +438,26 @@ export class Bookmaker {
   }
 
   #execute(transaction: Transaction, at: UnixMillis): Executed {
-    if (this.#journal === undefined) return execute(this.#core, transaction, at);
-    this.#journal.beforeWrite?.();
+    const [book, journal] = [this.#core, this.#journal];
+    if (journal === undefined) return execute(book, transaction, at);
+    journal.beforeWrite?.();
     const entries: JournalEntry[] = [];
+    const apply = (command: Command, entry: Required<Entry>): Applied => {
+      // The book gets exactly what it will get when the journal is read again.
+      const bytes = encodeCommand(command);
+      const applied = book.apply(decodeCommand(bytes), entry);
+      entries.push({ ...entry, command: bytes });
+      return applied;
+    };
+    const { index } = book;
     try {
-      return execute(this.#core, transaction, at, (command, entry) => {
-        // The book gets exactly what it will get when the journal is read again.
-        const bytes = encodeCommand(command);
-        const applied = this.#core.apply(decodeCommand(bytes), entry);
-        entries.push({ ...entry, command: bytes });
-        return applied;
-      });
+      const executed = execute(book, transaction, at, apply);
+      const ofWeek = journal.week.afterWrite(book, index, true);
+      if (ofWeek === undefined) return executed;
+      return { ...executed, events: [...executed.events, ...execute(book, ofWeek, at, apply).events] };
     } finally {
       // A refusal is kept too, because its key must get the same answer again.
-      this.#journal.keep(entries);
+      journal.keep(entries);
     }
   }
 

@@ -39,6 +39,8 @@ export function ignoredOptions(book: Book, options: BookmakerOptions): string[] 
   compare("marketRiskCents", pricing.marginMax ?? pricing.margin, (wanted) =>
     setRules(`pricing: { marginMax: ${wanted} }`),
   );
-  compare("version", book.version, (wanted) => wanted > book.version && `upgrade(${wanted})`);
+  // A book reaches a higher version by itself.
+  if (options.version !== undefined && options.version < book.version)
+    compare("version", book.version, () => false);
   return warnings;
 }

@@ -5,6 +5,7 @@ import type { Book } from "../book.ts";
 import { restoreBook } from "../create-book.ts";
 import type { Entry } from "../kernel/apply/apply.ts";
 import { present } from "../kernel/base/present.ts";
+import type { UpgradeWeek } from "./upgrade-week.ts";
 
 /** An entry with the bytes of its command. */
 export interface JournalEntry extends Required<Pick<Entry, "index" | "at" | "version">> {
@@ -13,6 +14,7 @@ export interface JournalEntry extends Required<Pick<Entry, "index" | "at" | "ver
 
 /** Where a `Bookmaker` keeps its entries, so that it need not know about files. */
 export interface Journal {
+  readonly week: UpgradeWeek;
   /** Stores all of these entries or none. The book has already applied them. Without `stored`, they are durable on return. */
   keep(entries: readonly JournalEntry[]): void;
   /** Is called before the book applies a write. It may throw to prevent that. */

@@ -12,6 +12,8 @@ import { Bookmaker } from "./bookmaker.ts";
 import type { BookmakerOptions, LoadOptions } from "./plain-values.ts";
 import * as read from "./readers.ts";
 import { wallClock } from "./times.ts";
+import { execute } from "./transaction.ts";
+import { forgetWeek, type UpgradeWeek } from "./upgrade-week.ts";
 
 const BANKROLL_CENTS = 100_000_000;
 
@@ -124,7 +126,21 @@ export async function firstBook({
   from,
   ...options
 }: BookmakerOptions & { readonly from?: Uint8Array }): Promise<Bookmaker> {
-  return from === undefined ? openBookmaker(options) : await loadBookmaker(from);
+  if (from === undefined) return openBookmaker(options);
+  const restored = await loadBookmaker(from);
+  const ofWeek = forgetWeek(restored.core);
+  if (ofWeek !== undefined) execute(restored.core, ofWeek, restored.core.at);
+  return restored;
+}
+
+/** Makes the upgrade that is due when a book opens. A clock that the book doubts leaves it to a later write. */
+export function upgradeIfDue(bookmaker: Bookmaker, week: UpgradeWeek): void {
+  const version = week.dueVersion(bookmaker.core);
+  try {
+    if (version !== undefined) bookmaker.upgrade(version);
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+  }
 }
 
 function clock(value: unknown, name: string): () => unknown {

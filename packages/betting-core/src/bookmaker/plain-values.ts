@@ -19,7 +19,7 @@ export interface LoadOptions {
   readonly secret?: Uint32Array;
 }
 
-/** The options of a `Bookmaker`. Those about money and the version apply only to a new book. */
+/** The options of a `Bookmaker`. Those about money apply only to a new book. */
 export interface BookmakerOptions extends LoadOptions {
   /** The house's own money. The default is 100 000 000. A tenth of it pays for accumulators. Gifts, allowances and credits come from the rest. */
   readonly bankrollCents?: number;
@@ -31,7 +31,7 @@ export interface BookmakerOptions extends LoadOptions {
   readonly allowanceCents?: number;
   /** The house loses at most this much on one market, so it limits the stakes. The default is 200 000. */
   readonly marketRiskCents?: number;
-  /** The version of the rules, which the book keeps until `upgrade`. The default is the newest. */
+  /** A new book's version of the rules. Only `upgrade` takes a book beyond it. The default is the newest. */
   readonly version?: number;
 }
 

@@ -11,6 +11,13 @@ export function wallClock(): number {
   return Date.now();
 }
 
+declare const performance: { now(): number };
+
+/** Milliseconds that no setting of the wall clock can move. Node and every browser have them. */
+export function steadyClock(): number {
+  return performance.now();
+}
+
 export function dateOf(milliseconds: number): Date {
   return new Date(milliseconds);
 }

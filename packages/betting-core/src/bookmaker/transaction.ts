@@ -12,6 +12,9 @@ import { type LogIndex, SYSTEM, trusted, type UnixMillis } from "../kernel/base/
 
 export const TICK: Command = { type: "expire", actor: SYSTEM };
 
+/** The `version` of a transaction that upgrades no book. */
+export const KEEPS_VERSION = 1;
+
 /** Commands that are applied in order and at one log time, up to the first refusal. */
 export interface Transaction {
   /** The book is upgraded to this version if it is older. */

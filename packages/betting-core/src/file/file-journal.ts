@@ -2,10 +2,12 @@
 
 import type { Book } from "../book.ts";
 import { Compaction, type Contents, type Journal, type JournalEntry } from "../bookmaker/journal.ts";
+import type { UpgradeWeek } from "../bookmaker/upgrade-week.ts";
 import { BookFileError } from "./book-file-error.ts";
 import type { BookFile } from "./book-file.ts";
 
 export class FileJournal implements Journal {
+  readonly week: UpgradeWeek;
   readonly #file: BookFile;
   readonly #book: Book;
   #keptIndex: number;
@@ -13,7 +15,8 @@ export class FileJournal implements Journal {
   #isCompacting = false;
 
   /** @param book it has applied all of the contents */
-  constructor(file: BookFile, book: Book, contents: Contents) {
+  constructor(file: BookFile, book: Book, contents: Contents, week: UpgradeWeek) {
+    this.week = week;
     this.#file = file;
     this.#book = book;
     this.#keptIndex = book.index;

@@ -4,9 +4,10 @@ import { resolve } from "node:path";
 import { Bookmaker } from "../bookmaker/bookmaker.ts";
 import { ignoredOptions } from "../bookmaker/ignored-options.ts";
 import { replayed } from "../bookmaker/journal.ts";
-import { firstBook, optionReaders, readBackup } from "../bookmaker/open-bookmaker.ts";
+import { firstBook, optionReaders, readBackup, upgradeIfDue } from "../bookmaker/open-bookmaker.ts";
 import type { BookmakerOptions } from "../bookmaker/plain-values.ts";
 import * as read from "../bookmaker/readers.ts";
+import { UpgradeWeek } from "../bookmaker/upgrade-week.ts";
 import { BookFileError } from "./book-file-error.ts";
 import { BookFile } from "./book-file.ts";
 import { FileJournal } from "./file-journal.ts";
@@ -56,9 +57,11 @@ export async function openBookmaker(options: FileBookmakerOptions): Promise<File
     const book = await replayed(contents, secret);
     for (const warning of ignoredOptions(book, options))
       process.emitWarning(warning, { code: "OPTION_IGNORED" });
-    const journal = new FileJournal(file, book, contents);
+    const journal = new FileJournal(file, book, contents, new UpgradeWeek(clock));
     await journal.compactIfDue();
-    return Object.assign(new Bookmaker(book, clock, journal), { close: () => file?.close() });
+    const bookmaker = new Bookmaker(book, clock, journal);
+    upgradeIfDue(bookmaker, journal.week);
+    return Object.assign(bookmaker, { close: () => file?.close() });
   } catch (cause) {
     file?.close();
     if (cause instanceof BookFileError) throw cause;

@@ -153,7 +153,7 @@ describe.each(Object.entries(LOGS))("a book over %s", { timeout: 120_000 }, (kin
     expect((await book.bet({ ...ann, quote: fresh })).id).toBe(first.id);
   });
 
-  test("keeps its version and its prices until it is upgraded", async () => {
+  test("with the option version, keeps its rules and its prices until it is upgraded", async () => {
     const old = openBookmaker({ ...OPTIONS, version: 6 });
     const question = old.ask({ ...RAIN, odds: "moving" });
     const sale = {
@@ -161,12 +161,12 @@ describe.each(Object.entries(LOGS))("a book over %s", { timeout: 120_000 }, (kin
       bet: old.bet({ customer: "ann", question, pick: "Yes", stakeCents: 1000 }),
     };
     const open = await newLog();
-    const book = await open({ clock, from: await old.save() });
+    const book = await open({ clock, from: await old.save(), version: 6 });
     await book.deposit({ customer: "ann", amountCents: 1 });
     expect(await book.salePrice(sale)).toBe(944);
     expect([await book.upgrade(7), await book.salePrice(sale), await book.upgrade(6)]).toEqual([7, 931, 7]);
     await book.close();
-    const again = await open({ clock });
+    const again = await open({ clock, version: 7 });
     expect([await again.query((core) => core.version), await again.upgrade()]).toEqual([7, BOOK_VERSION]);
   });
 
@@ -240,7 +240,7 @@ describe.each(Object.entries(LOGS))("a book over %s", { timeout: 120_000 }, (kin
       };
       const book = await open(wanted);
       const distinct = new Set(warnings.splice(0));
-      expect(distinct.size).toBe(4);
+      expect(distinct.size).toBe(3);
       for (const warning of distinct) await follow(book, warning);
       await book.close();
       await open(wanted);

@@ -81,7 +81,7 @@ test("a read that turns out to write takes the lock before it changes the book",
   const match = older.offerMatch({ home: "Leeds", away: "Hull", odds: ODDS });
   const bet = older.bet({ customer: "ann", match, pick: "home", stakeCents: 1000 });
   const { storage, records, calls } = slowStorage();
-  const book = await openStoredBookmaker({ storage, shared: true, from: await older.save() });
+  const book = await openStoredBookmaker({ storage, shared: true, from: await older.save(), version: 4 });
   const { locks } = calls;
   // The price of a part upgrades this book.
   const order = { customer: "ann", bet, stakeCents: 500 };

@@ -51,6 +51,7 @@ export async function newCluster(size = 3) {
     at: number,
     options: Options = {},
     tuning: Partial<RaftStoreOptions<unknown, unknown>> = {},
+    library = { openReplicatedBookmaker },
   ) => {
     const node = {
       clusterId: "book",
@@ -60,7 +61,7 @@ export async function newCluster(size = 3) {
       timeoutMs: 60_000,
       segmentBytes: 1 << 20,
     };
-    return openReplicatedBookmaker({
+    return library.openReplicatedBookmaker({
       ...options,
       log: async (book) => (stores[at] = await RaftStore.open({ ...book, ...node, ...tuning })),
     });

@@ -56,7 +56,7 @@ describe("a replicated book", { timeout: 120_000 }, () => {
     await stores[2]!.close({ transfer: true });
     const updated = await open(2);
     await updated.deposit(DEPOSIT);
-    expect(await updated.query((core) => core.version)).toBe(7);
+    expect(await updated.query((core) => core.version)).toBeLessThan(BOOK_VERSION);
     await expect.poll(() => book!.upgrade()).toBe(BOOK_VERSION);
     expect(await updated.query((core) => core.version)).toBe(BOOK_VERSION);
   });

@@ -4,6 +4,7 @@ import { stateOf } from "../../all-features/state-of.ts";
 import type { Book } from "../../book.ts";
 import { createBook, restoreBook } from "../../create-book.ts";
 import { trusted, type UnixMillis } from "../../kernel/base/units.ts";
+import { PREVIOUS_BOOK_VERSION } from "../../kernel/base/versions.ts";
 import type { BookOptions } from "../../kernel/state.ts";
 import { verifySnapshot } from "../../verify-snapshot.ts";
 import { eventsOf } from "../events.ts";
@@ -23,6 +24,11 @@ export class BookMachine {
   book: Book;
   /** The book of the option `from`. It is too large for a log entry, so each node brings its own copy. */
   backup: Book | undefined;
+  /**
+   * The book's index after the newest write of an older program that this node has applied. Such a program names the
+   * book's version in every transaction. While the week before an upgrade runs, this one does not.
+   */
+  lastOlderWrite = 0;
   readonly #options: BookOptions;
 
   constructor(options: BookOptions, backup: Book | undefined) {
@@ -46,6 +52,7 @@ export class BookMachine {
     if (precondition !== undefined && stateOfSubject(book, precondition.subject) !== precondition.state)
       return undefined;
     const executed = execute(book, transaction, trusted<UnixMillis>(Math.max(at, book.at)));
+    if (transaction.version === PREVIOUS_BOOK_VERSION) this.lastOlderWrite = book.index;
     if (!listeners.isEmpty)
       listeners.tell(eventsOf(book, executed.events.flat(), book.at), Promise.resolve());
     return executed;

@@ -1,14 +1,17 @@
 // Serves the calls on one node. A write is built here, ordered by the log, and answered when this node applies it.
 
 import type { Book } from "../../book.ts";
+import { BOOK_VERSION, PREVIOUS_BOOK_VERSION } from "../../kernel/base/versions.ts";
 import { BookClock, type ClockOptions } from "../book-clock.ts";
 import { type Context, type Plan, resultOf, transactionOf } from "../plan.ts";
 import { seasonTick } from "../plans/play-money.ts";
 import { Refusal } from "../refusal.ts";
 import { BookStorageError } from "../storage/book-storage.ts";
-import type { Executed } from "../transaction.ts";
+import { type Executed, KEEPS_VERSION, type Transaction } from "../transaction.ts";
+import type { UpgradeWeek } from "../upgrade-week.ts";
+import { warn } from "../warn.ts";
 import type { BookMachine } from "./book-machine.ts";
-import { type LogEntry, stateOfSubject } from "./log-entry.ts";
+import { type LogEntry, type Precondition, stateOfSubject } from "./log-entry.ts";
 import type { ReplicatedLog } from "./replicated-log.ts";
 
 /** An attempt is skipped only if another call on the same match has succeeded, so this many mean overload. */
@@ -21,15 +24,18 @@ export class BookReplica {
   readonly #log: ReplicatedLog;
   readonly #machine: BookMachine;
   readonly #clock: ClockOptions;
+  readonly #week: UpgradeWeek;
   #nextBarrier: Promise<unknown> | undefined;
   /** Skipped calls are rebuilt one at a time, or they would collide again. */
   #rebuilding: Promise<unknown> = Promise.resolve();
   readonly #writes = new Set<Promise<unknown>>();
   #seasonTicks: Promise<void> | undefined;
+  #weekStep: Promise<void> | undefined;
   #isClosed = false;
   #failure: unknown;
 
-  constructor(log: ReplicatedLog, machine: BookMachine, clock: ClockOptions) {
+  constructor(log: ReplicatedLog, machine: BookMachine, clock: ClockOptions, week: UpgradeWeek) {
+    this.#week = week;
     this.#log = log;
     this.#machine = machine;
     this.#clock = clock;
@@ -80,6 +86,15 @@ export class BookReplica {
     });
   }
 
+  /** Upgrades the book if that is due, or records when it will be. After a failure, the next write tries again. */
+  followWeek(): Promise<void> {
+    // The log may be applying an entry at this moment. Concurrent calls share one step.
+    return (this.#weekStep ??= Promise.resolve()
+      .then(() => this.#sendWeekStep())
+      .catch(() => undefined)
+      .finally(() => (this.#weekStep = undefined)));
+  }
+
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.allSettled(this.#writes);
@@ -112,24 +127,54 @@ export class BookReplica {
     const { dependsOn: subject } = plan;
     const precondition =
       subject === undefined ? undefined : { subject, state: stateOfSubject(before.book, subject) };
-    const submit = (): Promise<unknown> =>
-      this.submit({ transaction, precondition }, (executed) => {
-        const { book } = this.#machine;
-        if (executed === undefined) return SKIPPED;
-        const result = resultOf(plan, { book, now: book.at, clock: before.clock }, executed);
-        if (seasonTick(book) === undefined) return result;
-        // The call is committed, so it succeeds even if a tick fails. The next write then sends the rest.
-        return this.#finishSeason().then(
-          () => result,
-          () => result,
-        );
-      });
-    const { version } = transaction;
-    if (version === before.book.version || version <= this.#log.status().machineVersion) return submit();
+    return this.#enter(transaction, precondition, (executed) => {
+      const { book } = this.#machine;
+      if (executed === undefined) return SKIPPED;
+      const result = resultOf(plan, { book, now: book.at, clock: before.clock }, executed);
+      if (seasonTick(book) === undefined && this.#nextWeekStep() === undefined) return result;
+      // The call is committed, so it succeeds even if a tick fails. The next write then sends the rest.
+      return Promise.allSettled([this.#finishSeason(), this.followWeek()]).then(() => result);
+    });
+  }
+
+  #enter(
+    given: Transaction,
+    precondition: Precondition | undefined,
+    read: (executed: Executed | undefined) => unknown,
+  ): Promise<unknown> {
+    const [{ book }, { version }] = [this.#machine, given];
+    const upgrades = version > book.version;
+    // This tells the entry from an older program's.
+    const transaction =
+      !upgrades && this.#week.isRunning(book) ? { ...given, version: KEEPS_VERSION } : given;
+    const submit = (): Promise<unknown> => this.submit({ transaction, precondition }, read);
+    if (!upgrades || version <= this.#log.status().machineVersion) return submit();
     // The log refuses this until every member supports the version.
     return this.#log
       .raiseMachineVersion(version)
       .then(submit, (error: Error) => Promise.reject(this.#storageError(error)));
+  }
+
+  #nextWeekStep(lastOlderWrite = this.#machine.lastOlderWrite): Transaction | undefined {
+    return this.#week.afterWrite(this.#machine.book, lastOlderWrite, false);
+  }
+
+  async #sendWeekStep(): Promise<void> {
+    const send = async (step: Transaction | undefined): Promise<unknown> =>
+      step && (await this.#enter(step, undefined, () => undefined));
+    const step = this.#nextWeekStep();
+    try {
+      await send(step);
+    } catch (error) {
+      const { code } = Object((error as Error).cause) as { readonly code?: string };
+      if (code !== "RAFT_VERSION_UNSUPPORTED" || step?.version !== BOOK_VERSION) throw error;
+      warn(
+        `The book cannot go to version ${BOOK_VERSION}, because a member runs an older release or is absent. It tries again in a week, or when you call upgrade().`,
+      );
+      return void (await send(this.#nextWeekStep(Number.POSITIVE_INFINITY)));
+    }
+    // The week begins once the book has the version of the previous release.
+    if (step?.version === PREVIOUS_BOOK_VERSION) await send(this.#nextWeekStep());
   }
 
   /** Concurrent calls share one series of ticks. */
@@ -141,7 +186,7 @@ export class BookReplica {
   async #sendSeasonTicks(): Promise<void> {
     try {
       for (let tick = seasonTick(this.#machine.book); tick; tick = seasonTick(this.#machine.book))
-        await this.submit({ transaction: tick, precondition: undefined }, () => undefined);
+        await this.#enter(tick, undefined, () => undefined);
     } finally {
       this.#seasonTicks = undefined;
     }

@@ -12,6 +12,7 @@ import type { BookmakerOptions } from "../plain-values.ts";
 import type { Context, Plan } from "../plan.ts";
 import { BookStorageError } from "../storage/book-storage.ts";
 import { asyncMethods, type StoredBookmaker } from "../storage/open-stored-bookmaker.ts";
+import { forgetWeek, UpgradeWeek } from "../upgrade-week.ts";
 import { warn } from "../warn.ts";
 import { BookMachine, fingerprintOf } from "./book-machine.ts";
 import { BookReplica } from "./book-replica.ts";
@@ -27,7 +28,7 @@ const OPENING_ATTEMPTS_MAX = 10;
 
 /**
  * Opens this node's replica of a `Bookmaker`, and resolves once it has reached a quorum and caught up. Every call works on every
- * node, and reads are linearizable. The amounts, `version` and `from` apply only to a new cluster.
+ * node, and reads are linearizable. The amounts and `from` apply only to a new cluster.
  *
  * @param options `log` opens the store: `(book) => RaftStore.open({ ...book, clusterId, nodeId, dataDir, members, begin: "all" })`.
  * `from` takes the bytes of `save`, and must be the same on all first members
@@ -61,7 +62,8 @@ export async function openReplicatedBookmaker(
   if (!isRecord(log) || typeof log.submitWith !== "function")
     throw wrong("The result of log", `a store, as from ${LOG_WANTED}`, log);
   const clock = { clock: () => log.now(), clockJumpMsMax: given.clockJumpMsMax };
-  const replica = new BookReplica(log, machine, clock);
+  const week = new UpgradeWeek({ ...clock, version: given.version });
+  const replica = new BookReplica(log, machine, clock, week);
   try {
     await untilReady(log);
     const commands = [openingCommand({ ...given, version: given.version ?? log.status().machineVersion })];
@@ -69,15 +71,19 @@ export async function openReplicatedBookmaker(
       transaction: { version: 1, ticksFirst: false, starts: undefined, commands },
       precondition: undefined,
     });
-    // From its snapshot on, this node restarts without `from`.
-    if (machine.book === machine.backup) await log.takeSnapshot();
-    else if (from !== undefined)
+    if (machine.book === machine.backup) {
+      const transaction = forgetWeek(machine.book);
+      if (transaction) await replica.submit({ transaction, precondition: undefined }, () => undefined);
+      // From its snapshot on, this node restarts without `from`.
+      await log.takeSnapshot();
+    } else if (from !== undefined)
       warn('The cluster has a book already, so the backup in "from" was not used.');
     machine.backup = undefined;
   } catch (cause) {
     await replica.close();
     throw new BookStorageError("storage_unreadable", "The log cannot be opened as a book", cause);
   }
+  if (week.dueVersion(machine.book, machine.lastOlderWrite) !== undefined) await replica.followWeek();
   for (const warning of ignoredOptions(machine.book, options)) warn(warning);
   log.once("fatal", (error) => warn("This node of the book has stopped. Restart its process.", error));
 

@@ -11,7 +11,7 @@ import type { BookmakerEvent } from "../events.ts";
 import { ignoredOptions } from "../ignored-options.ts";
 import { replayed } from "../journal.ts";
 import type { ListQuery } from "../list-query.ts";
-import { firstBook, optionReaders, readBackup } from "../open-bookmaker.ts";
+import { firstBook, optionReaders, readBackup, upgradeIfDue } from "../open-bookmaker.ts";
 import type {
   BookmakerOptions,
   DetailedResult,
@@ -29,6 +29,7 @@ import type {
   QuestionResult,
   SettledQuestion,
 } from "../question-values.ts";
+import { UpgradeWeek } from "../upgrade-week.ts";
 import {
   checkWalletCall,
   checkWalletOptions,
@@ -175,7 +176,9 @@ export async function openStoredBookmaker(
   const { storage, shared, ...ofNewBook } = options;
   const hasWallet = extensionOf(storage)?.wallet !== undefined;
   if (hasWallet) checkWalletOptions(options);
-  if (shared === true || hasWallet) return await openShared(new SharedLog(storage, secret), ofNewBook, clock);
+  const week = new UpgradeWeek(clock);
+  if (shared === true || hasWallet)
+    return await openShared(new SharedLog(storage, secret), ofNewBook, clock, week);
   const records = await readable(async () => [...(await storage.read())]);
   let contents = await readable(() => contentsOf(records));
   let number = records.at(-1)?.number ?? 0;
@@ -187,8 +190,9 @@ export async function openStoredBookmaker(
   } else if (options.from !== undefined) warn(BACKUP_UNUSED);
   const book = await readable(replayed.bind(undefined, contents, secret));
   for (const warning of ignoredOptions(book, options)) warn(warning);
-  const journal = new StorageJournal(storage, book, contents, number);
+  const journal = new StorageJournal(storage, book, contents, number, week);
   const bookmaker = new Bookmaker(book, clock, journal, journal.listeners);
+  await journal.answer(() => upgradeIfDue(bookmaker, week));
   return {
     ...asyncMethods((name, call) => {
       const isWrite = isWriting(name);
@@ -204,11 +208,15 @@ async function openShared(
   log: SharedLog,
   options: Parameters<typeof firstBook>[0],
   clock: ClockOptions,
+  week: UpgradeWeek,
 ): Promise<StoredBookmaker> {
   const { book, isNew } = await log.open(async () => (await firstBook(options)).core);
   if (!isNew && options.from !== undefined) warn(BACKUP_UNUSED);
   for (const warning of ignoredOptions(book, options)) warn(warning);
-  const shared = new SharedBook(log, clock);
+  const shared = new SharedBook(log, clock, week);
+  // An instance that cannot write, as on a standby, still reads. The next write upgrades the book then.
+  if (week.dueVersion(book) !== undefined)
+    await shared.call((bookmaker) => upgradeIfDue(bookmaker, week), true).catch(() => undefined);
   if (log.wallet !== undefined) return withWallet(shared, log);
   return {
     ...asyncMethods((name, call) => {

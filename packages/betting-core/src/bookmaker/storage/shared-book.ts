@@ -9,6 +9,7 @@ import type { ClockOptions } from "../book-clock.ts";
 import { Bookmaker } from "../bookmaker.ts";
 import type { Journal, JournalEntry } from "../journal.ts";
 import { hasUnfinishedPayouts } from "../transaction.ts";
+import type { UpgradeWeek } from "../upgrade-week.ts";
 import { endOfFeed, movementsSince, startOf } from "../wallet/movements.ts";
 import { Stakes } from "../wallet/stakes.ts";
 import type { Order } from "../wallet/wallet-calls.ts";
@@ -44,6 +45,7 @@ class Round implements Journal {
   /** The calls whose callers have no response yet. */
   readonly open: Set<Call>;
   readonly isLocked: boolean;
+  readonly week: UpgradeWeek;
   /** A call was about to write, although the round has no lock. */
   needsLock = false;
   hasFailed = false;
@@ -51,7 +53,8 @@ class Round implements Journal {
   acknowledge!: () => void;
   readonly #stored = new Promise<void>((resolve) => (this.acknowledge = resolve));
 
-  constructor(calls: readonly Call[]) {
+  constructor(calls: readonly Call[], week: UpgradeWeek) {
+    this.week = week;
     this.open = new Set(calls);
     this.isLocked = calls.some(({ isWrite }) => isWrite);
   }
@@ -76,12 +79,14 @@ class Round implements Journal {
 export class SharedBook {
   readonly #log: SharedLog;
   readonly #clock: ClockOptions;
+  readonly #week: UpgradeWeek;
   #queue: Call[] = [];
   #waiting = 0;
   #serving: Promise<void> | undefined;
   #isClosed = false;
 
-  constructor(log: SharedLog, clock: ClockOptions) {
+  constructor(log: SharedLog, clock: ClockOptions, week: UpgradeWeek) {
+    this.#week = week;
     this.#log = log;
     this.#clock = clock;
   }
@@ -112,12 +117,15 @@ export class SharedBook {
 
   async #serve(): Promise<void> {
     while (this.#queue.length > 0) {
-      const round = new Round(this.#queue.splice(0, roundLength(this.#queue)));
+      const round = new Round(this.#queue.splice(0, roundLength(this.#queue)), this.#week);
       await this.#play(round);
       let open = [...round.open];
       // Reads get a round of their own, or a stream of failing writes would keep them from their responses.
       if (round.hasFailed && open.some(({ isWrite }) => !isWrite)) {
-        const reads = new Round(open.filter(({ isWrite }) => !isWrite));
+        const reads = new Round(
+          open.filter(({ isWrite }) => !isWrite),
+          this.#week,
+        );
         open = open.filter(({ isWrite }) => isWrite);
         await this.#play(reads);
         open = [...open, ...reads.open];

@@ -8,6 +8,7 @@ import { Compaction, type Contents, type Journal, type JournalEntry } from "../j
 import { Listeners } from "../listeners.ts";
 import { BYTES_MAX } from "../record-sizes.ts";
 import { bytesOfSnapshot } from "../snapshot-bytes.ts";
+import type { UpgradeWeek } from "../upgrade-week.ts";
 import { WalletError } from "../wallet/wallet.ts";
 import { warn } from "../warn.ts";
 import { type BookStorage, BookStorageError } from "./book-storage.ts";
@@ -33,6 +34,7 @@ class Batch {
 
 export class StorageJournal implements Journal {
   readonly listeners: Listeners = new Listeners();
+  readonly week: UpgradeWeek;
   readonly #storage: BookStorage;
   readonly #book: Book;
   readonly #compaction: Compaction;
@@ -50,7 +52,8 @@ export class StorageJournal implements Journal {
   #failure: BookStorageError | WalletError | undefined;
 
   /** @param book it has applied all of the contents, which end with the record `number` */
-  constructor(storage: BookStorage, book: Book, contents: Contents, number: number) {
+  constructor(storage: BookStorage, book: Book, contents: Contents, number: number, week: UpgradeWeek) {
+    this.week = week;
     this.#storage = storage;
     this.#book = book;
     this.#compaction = new Compaction(contents);

@@ -42,4 +42,8 @@ export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
       ],
     },
   },
+  {
+    step: "Remove calls of `expect` on the low-level `Book`.",
+    differences: { types: ["betting-core Book.expect is gone"] },
+  },
 ];

@@ -160,7 +160,7 @@ export class QuorumbookClient {
     request: RouteRequest<Name>,
     options?: WriteOptions,
   ): Promise<Decision<Decided<Name>> & { readonly key: string }> {
-    const { key = newKey(), goOn = () => true, shouldRetry = goOn } = options ?? {};
+    const { key = newKey(), shouldRetry = () => true } = options ?? {};
     const isSafe = (problem: Problem): boolean => !WITHOUT_KEY.test(route) || !leavesOutcomeOpen(problem);
     let mayBeDone = options?.mayHaveHappened === true;
     const decision = await this.#once(() => this.commands.call(route, request, key), {
@@ -231,7 +231,7 @@ export class QuorumbookClient {
     options: DecisionOptions | undefined,
   ): Promise<Decision<Value>> {
     const key = newKey();
-    const { goOn = () => true, shouldRetry = goOn } = options ?? {};
+    const { shouldRetry = () => true } = options ?? {};
     const isHopeless = (): boolean => this.#isUnreached && !this.#hasKey;
     return untilDecided(
       () => send(key),

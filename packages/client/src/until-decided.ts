@@ -27,8 +27,6 @@ export interface DecisionOptions {
   readonly safeRetries?: number;
   /** Called after each pause, right before the repeat. Return false to stop. */
   readonly shouldRetry?: (problem: Problem) => boolean;
-  /** @deprecated Use `shouldRetry`. */
-  readonly goOn?: (problem: Problem) => boolean;
 }
 
 const SAFE_RETRIES = 8;
@@ -44,12 +42,7 @@ const PAUSE_MS_MAX = 5_000;
 export async function untilDecided<Value>(
   send: () => Promise<Answer<Value>>,
   ports: DecisionPorts,
-  {
-    mayHaveHappened = false,
-    safeRetries = SAFE_RETRIES,
-    goOn = () => true,
-    shouldRetry = goOn,
-  }: DecisionOptions = {},
+  { mayHaveHappened = false, safeRetries = SAFE_RETRIES, shouldRetry = () => true }: DecisionOptions = {},
 ): Promise<Decision<Value>> {
   let open = mayHaveHappened;
   let safeRefusals = 0;

@@ -74,8 +74,3 @@ test("the caller can stop it, and the outcome is undecided", async () => {
   expect(decision.type).toBe("undecided");
   expect(sent).toBe(3);
 });
-
-test("the deprecated option goOn still stops it", async () => {
-  const { decision } = await scripted([], { mayHaveHappened: true, goOn: () => false });
-  expect(decision.type).toBe("undecided");
-});

@@ -46,4 +46,8 @@ export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
     step: "Remove calls of `expect` on the low-level `Book`.",
     differences: { types: ["betting-core Book.expect is gone"] },
   },
+  {
+    step: "Rename the client's option `goOn` to `shouldRetry`.",
+    differences: { types: ["client DecisionOptions.goOn is gone", "client WriteOptions.goOn is gone"] },
+  },
 ];

@@ -31,7 +31,7 @@ function opensAbove(version: number, { log }: RecordedBook): boolean {
 const RELEASES = releasesWith("books.json.br");
 const versionOf = (release: string): number => JSON.parse(storedText(release, "commands.json")).version;
 
-const previous = await releasedLibrary<typeof present>(RELEASES.at(-1)!, "betting-core");
+const previous = await releasedLibrary<typeof present>("betting-core");
 
 /**
  * A few tests gave `apply` a fraction of a millisecond, which it has always dropped. Their digests were stored through

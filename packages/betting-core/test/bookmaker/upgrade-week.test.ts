@@ -9,7 +9,7 @@ import { NOON } from "./desk.ts";
 import { collectWarnings, LOGS, newCluster, type Records, storageIn } from "./logs.ts";
 
 const { BOOK_VERSION, openBookmaker } = present;
-const released = await releasedLibrary<typeof present>("1.1.0", "betting-core");
+const released = await releasedLibrary<typeof present>("betting-core");
 
 const versionOf = (book: present.StoredBookmaker) => book.query((core) => core.version);
 

@@ -32,6 +32,9 @@ x-node-environment: &node-environment
   QUORUMBOOK_ORIGIN: ${QUORUMBOOK_ORIGIN:-}
   QUORUMBOOK_RAFT_TLS_CA: /etc/quorumbook/tls/ca.crt
   QUORUMBOOK_RECEIPT_KEY: /etc/quorumbook/tls/receipts.key
+  # Only a new book takes these.
+  QUORUMBOOK_RULES: ${QUORUMBOOK_RULES:-}
+  QUORUMBOOK_BANKROLL: ${QUORUMBOOK_BANKROLL:-}
   # The leader writes the backup to S3.
   QUORUMBOOK_BACKUP_URL: ${QUORUMBOOK_BACKUP_URL:-}
   QUORUMBOOK_BACKUP_KEY: ${QUORUMBOOK_BACKUP_KEY:-}

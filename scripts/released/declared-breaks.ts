@@ -21,6 +21,10 @@ export interface DeclaredBreak {
 
 export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
   {
+    step: "Name the bankroll of a new book with a cashier",
+    differences: { usage: ["init writes an operator's settings: fails"] },
+  },
+  {
     step: "Do not call `GET /api/auth/email/confirm`",
     differences: {
       "auth-server": [

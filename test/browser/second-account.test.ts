@@ -1,4 +1,4 @@
-// An operator's book as `init --recommended` makes it: a customer on a break tries to come back under other names.
+// An operator's book as `init` makes it: a customer on a break tries to come back under other names.
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parseEnv } from "node:util";
@@ -20,7 +20,8 @@ import {
 import { callAs, expectDenied } from "../../packages/web/test/browser/support/rest.ts";
 import { startSystem } from "../../packages/web/test/browser/support/system.ts";
 
-const INIT = "init --kind operator --recommended --yes --name Bets --currency EUR --domain none --feeds none";
+const INIT =
+  "init --kind operator --admins 1 --bankroll 50000 --yes --name Bets --currency EUR --domain none --feeds none";
 const reason = "A test";
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last().click();
 

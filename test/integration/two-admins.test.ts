@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { testFetch } from "@quorumbook/test-support";
+import { bareCashier, testFetch } from "@quorumbook/test-support";
 import { startSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { QuorumbookClient } from "@quorumbook/client";
@@ -65,10 +65,10 @@ async function post(path: string, body: object, token?: string) {
 
 beforeAll(async () => {
   const settings = {
+    ...bareCashier(),
     QUORUMBOOK_SECOND_PERSON: "settle,void,bankroll",
     QUORUMBOOK_ADMIN_SECOND_FACTOR: "1",
     QUORUMBOOK_ORIGIN: PAGE,
-    QUORUMBOOK_RULES: '{"payments": "cashier", "welcome": {"amount": 0}}',
   };
   system = await startSystem(settings);
   system.forbidWarnings();

@@ -46,6 +46,8 @@ export interface AuthConfig extends WaysInConfig {
   readonly accessLifetime: number;
   /** Seconds until an unused session ends. */
   readonly sessionIdle: number;
+  /** It takes the place of `sessionIdle` in a book that has had a cashier. */
+  readonly realMoneySessionIdle?: number;
   /** Seconds until every session ends. */
   readonly sessionLifetime: number;
   /** Whether bettors stay signed in for a year, while the book has never had real money. */
@@ -117,7 +119,11 @@ export const VARIABLES: Variables = [
   ["QUORUMBOOK_ISSUER", "quorumbook", "`iss` of the tokens"],
   ["QUORUMBOOK_AUDIENCE", "quorumbook", "`aud` of the tokens"],
   SHARED_VARIABLES.accessTtl,
-  ["QUORUMBOOK_SESSION_IDLE", "2592000", "seconds after which an unused session ends, 60 or more"],
+  [
+    "QUORUMBOOK_SESSION_IDLE",
+    "2592000",
+    "seconds after which an unused session ends, 60 or more; if unset, 1800 in a book that has had a cashier",
+  ],
   ["QUORUMBOOK_SESSION_TTL", "2592000", "seconds after which a user must log in again, 60 or more"],
   [
     "QUORUMBOOK_LONG_SESSIONS",
@@ -210,6 +216,7 @@ export function readConfig(env: Environment): AuthConfig {
       ACCESS_LIFETIME_MAX,
     ),
     sessionIdle: readSessionSeconds(env, "QUORUMBOOK_SESSION_IDLE"),
+    ...(!env["QUORUMBOOK_SESSION_IDLE"] && { realMoneySessionIdle: 1_800 }),
     sessionLifetime: readSessionSeconds(env, "QUORUMBOOK_SESSION_TTL"),
     ...(readSwitch("QUORUMBOOK_LONG_SESSIONS", optional(env, "QUORUMBOOK_LONG_SESSIONS")) && {
       longSessions: true,
@@ -222,7 +229,7 @@ export function readConfig(env: Environment): AuthConfig {
       "QUORUMBOOK_ADMIN_SECOND_FACTOR",
       optional(env, "QUORUMBOOK_ADMIN_SECOND_FACTOR"),
     ),
-    adminsMayPromote: optional(env, "QUORUMBOOK_SECOND_PERSON") === "",
+    adminsMayPromote: ["", "none"].includes(optional(env, "QUORUMBOOK_SECOND_PERSON")),
     paymentsNeedTwo: /payments|bankroll/i.test(optional(env, "QUORUMBOOK_SECOND_PERSON")),
     caddyHost: optional(env, "QUORUMBOOK_CADDY_HOST") || undefined,
     hsts: readHsts(optional(env, "QUORUMBOOK_HSTS")),

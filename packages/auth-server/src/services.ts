@@ -107,6 +107,7 @@ export interface ServiceParts {
     | "audience"
     | "accessLifetime"
     | "sessionIdle"
+    | "realMoneySessionIdle"
     | "sessionLifetime"
     | "longSessions"
     | "adminsNeedSecondFactor"
@@ -164,7 +165,9 @@ export function createServices(parts: ServiceParts): Services {
       sqlRefreshTokenRepository(database),
       cookieSecrets,
       {
-        idle: config.sessionIdle,
+        get idle() {
+          return (guards.hasRealMoney ? config.realMoneySessionIdle : undefined) ?? config.sessionIdle;
+        },
         longest: config.sessionLifetime,
         renewals:
           config.rateLimit === 0 ? Number.POSITIVE_INFINITY : Math.ceil(RENEWALS_MAX * config.rateLimit),

@@ -32,6 +32,7 @@ describe("the configuration", () => {
       audience: "quorumbook",
       accessLifetime: 900,
       sessionIdle: 2_592_000,
+      realMoneySessionIdle: 1_800,
       sessionLifetime: 2_592_000,
       rateLimit: 1,
       adminsNeedSecondFactor: false,

@@ -2,7 +2,7 @@
 // touches `process.env`, so what a node depends on is on this page.
 import type { KeyObject } from "node:crypto";
 import { join } from "node:path";
-import type { ArchivePolicy, RetiredKey, RulesChange } from "@quorumbook/betting-core";
+import type { ArchivePolicy, RetiredKey } from "@quorumbook/betting-core";
 import {
   CLOCK_WAIT,
   ConfigError,
@@ -28,12 +28,12 @@ import { ARCHIVE_FOLDER } from "./segments/archive-folder.ts";
 import type { ArchiveSettings } from "./archive/node-archive.ts";
 import { BACKUP_VARIABLES, type BackupSettings, readBackupSettings } from "./backup/backup-settings.ts";
 import { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";
-import { readRules } from "./features/house/rules-change.ts";
+import { type Opening, readOpening } from "./features/house/opening.ts";
 import { originIn, receiptKeyFor, receiptKeyOf, retiredIn } from "./security/receipt-key.ts";
 import type { NatsSettings } from "./replication/log/nats/nats-settings.ts";
 
 /** The configuration of a game node. */
-export interface NodeConfig {
+export interface NodeConfig extends Opening {
   readonly nodeId: string;
   readonly host: string;
   /** REST and WebSocket share this port. With 0, the system chooses one. */
@@ -89,8 +89,6 @@ export interface NodeConfig {
   readonly fund: number;
   readonly payUrl: string | undefined;
   readonly isRoom?: boolean;
-  /** A new book has these rules instead of the default ones. */
-  readonly rules: RulesChange;
   /** This factor multiplies all rate limits; 0 switches them off. */
   readonly rateLimit: number;
   /** The pages of these other origins may use the API. */
@@ -233,9 +231,13 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_SECOND_PERSON",
     "",
-    "actions that need [two admins](docs/security/two-admins.md): any of `settle,void,bankroll,payments`; the book [keeps the strictest value](docs/operate/settings.md) of this and the next two",
+    "actions that need [two admins](docs/security/two-admins.md): any of `settle,void,bankroll,payments`, or `none`; a new book with a cashier takes all unless this is set; the book [keeps the strictest value](docs/operate/settings.md) of this and the next two",
   ],
-  ["QUORUMBOOK_ADMIN_SECOND_FACTOR", "0", "`1`: staff need a passkey, as on auth-server"],
+  [
+    "QUORUMBOOK_ADMIN_SECOND_FACTOR",
+    "0",
+    "`1`: staff need a passkey, as on auth-server; a new book with a cashier asks for one unless this is set to `0`",
+  ],
   [
     "QUORUMBOOK_SALE_GAIN_MAX",
     "",
@@ -275,6 +277,13 @@ export function readConfig(env: Environment): NodeConfig {
   if (nats === undefined && !peers.has(nodeId)) {
     throw new ConfigError("QUORUMBOOK_PEERS", `does not contain this node, ${nodeId}`);
   }
+  const guards = {
+    secondPerson: readSecondPerson(optional(env, "QUORUMBOOK_SECOND_PERSON")),
+    staffPasskeys: readSwitch(
+      "QUORUMBOOK_ADMIN_SECOND_FACTOR",
+      optional(env, "QUORUMBOOK_ADMIN_SECOND_FACTOR"),
+    ),
+  };
   return {
     nodeId,
     host: readHost("QUORUMBOOK_HOST", optional(env, "QUORUMBOOK_HOST")),
@@ -288,11 +297,7 @@ export function readConfig(env: Environment): NodeConfig {
     archive: readArchive(env),
     clusterId: required(env, "QUORUMBOOK_CLUSTER_ID"),
     ...readClusterSecrets(env, nats === undefined),
-    secondPerson: readSecondPerson(optional(env, "QUORUMBOOK_SECOND_PERSON")),
-    staffPasskeys: readSwitch(
-      "QUORUMBOOK_ADMIN_SECOND_FACTOR",
-      optional(env, "QUORUMBOOK_ADMIN_SECOND_FACTOR"),
-    ),
+    ...guards,
     saleGainMax: readSaleGainMax(optional(env, "QUORUMBOOK_SALE_GAIN_MAX")),
     receiptKey: readReceiptKey(env),
     ...readKeyHistory(optional(env, "QUORUMBOOK_RECEIPT_KEY")),
@@ -309,7 +314,7 @@ export function readConfig(env: Environment): NodeConfig {
     ...(readRoom(env) && { isRoom: true }),
     payUrl: readPayUrl(optional(env, "QUORUMBOOK_PAY_URL")),
     fund: readFund(optional(env, "QUORUMBOOK_FUND"), readBankroll(optional(env, "QUORUMBOOK_BANKROLL"))),
-    rules: readRules("QUORUMBOOK_RULES", optional(env, "QUORUMBOOK_RULES")),
+    ...readOpening(env, guards),
     connectionsPerAddress: readConnections(optional(env, "QUORUMBOOK_CONNECTIONS_PER_ADDRESS")),
     ownOrigins: ["QUORUMBOOK_ORIGIN", "QUORUMBOOK_OWN_PAGE"].flatMap(
       (name) => parseOrigins(optional(env, name)) ?? [],
@@ -385,6 +390,7 @@ function readSaleGainMax(value: string): number | undefined {
 }
 
 function readSecondPerson(value: string): GuardedAction[] {
+  if (value === "none") return [];
   return (value.match(/[^\s,]+/g) ?? []).map((action) => {
     if (GUARDED_ACTIONS.includes(action as GuardedAction)) return action as GuardedAction;
     throw new ConfigError(

@@ -14,7 +14,11 @@ export const SHARED_VARIABLES = {
     "raft-store",
     "what replicates the book: `raft-store`, or [NATS servers](docs/operate/nats.md) that run already, as `nats://host:port,…` or `tls://…`",
   ],
-  bankroll: ["QUORUMBOOK_BANKROLL", "100000000", "house money of a new book, in minor units"],
+  bankroll: [
+    "QUORUMBOOK_BANKROLL",
+    "100000000",
+    "house money of a new book, in minor units; required to open one with a cashier",
+  ],
   fund: [
     "QUORUMBOOK_FUND",
     "0",

@@ -7,7 +7,7 @@ export { leaderOf, type NodeStatus, readNodeStatuses } from "./control/node-stat
 export { allPorts, HOST, portIsFree, portsFrom } from "./config/ports.ts";
 export { isSystemError } from "./processes/process-identity.ts";
 export { youngGenerationFlags } from "./processes/young-generation.ts";
-export { OPERATOR_RULES, RECOMMENDED } from "./config/recommended.ts";
+export { RECOMMENDED } from "./config/recommended.ts";
 export { readDataDir } from "./config/settings.ts";
 export type { NodeReport } from "./supervisor/supervisor.ts";
 export { findNats, requireNats } from "./nats/find-nats.ts";

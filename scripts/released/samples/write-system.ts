@@ -94,7 +94,12 @@ async function club(site: Site): Promise<Samples> {
 }
 
 async function operator(site: Site): Promise<Samples> {
-  return { "init of an operator": await settingsOf(site, "--kind operator --currency JPY --domain none") };
+  return {
+    "init of an operator": await settingsOf(
+      site,
+      "--kind operator --currency JPY --domain none --bankroll 9000000",
+    ),
+  };
 }
 
 /** What it shows are the rules that `init` has set. */

@@ -3,10 +3,16 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseEnv } from "node:util";
+import { NO_SAFETY_RULES } from "@quorumbook/test-support";
 import { PASSWORD, type Site } from "./site.ts";
 import type { Uses } from "./use.ts";
 
-const RULES = { currency: { code: "GBP", exponent: 2 }, payments: "cashier", welcome: { amount: 0 } };
+const RULES = {
+  currency: { code: "GBP", exponent: 2 },
+  payments: "cashier",
+  welcome: { amount: 0 },
+  ...NO_SAFETY_RULES,
+};
 
 async function init(site: Site, folder: string, options: string): Promise<object> {
   await site.run(["init", ...options.split(" "), "--yes"], folder);
@@ -27,6 +33,8 @@ export const SETTINGS: Uses = {
       "QUORUMBOOK_SITE_NAME='Jürgen #1'",
       "QUORUMBOOK_DATA=./our data",
       "QUORUMBOOK_RATE_LIMIT=0",
+      "QUORUMBOOK_BANKROLL=100000000",
+      "QUORUMBOOK_ADMIN_SECOND_FACTOR=0",
       "QUORUMBOOK_FUND=5000000",
       "QUORUMBOOK_BACKUP_URL=",
       "QUORUMBOOK_OUR_OWN_NOTE=ask Kim",
@@ -34,6 +42,7 @@ export const SETTINGS: Uses = {
     ];
     site.write("quorumbook.env", `${lines.join("\r\n")}\r\n`);
     await site.start();
+    await site.run("guards --second-admin none --here --reason Alone".split(" "));
     const { currency, payments, welcome } = await site.call<typeof RULES>("GET /api/rules", site.admin);
     return { currency, payments, welcome };
   },

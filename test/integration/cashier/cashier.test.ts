@@ -4,7 +4,15 @@ import { startSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Payment, QuorumbookClient } from "@quorumbook/client";
 import { leaderOf } from "@quorumbook/system";
-import { assertDenied, assertNo, freePort, type Program, testFetch, waitFor } from "@quorumbook/test-support";
+import {
+  bareCashier,
+  assertDenied,
+  assertNo,
+  freePort,
+  type Program,
+  testFetch,
+  waitFor,
+} from "@quorumbook/test-support";
 import { runProgram } from "../../../packages/system/test/operator/support/run-program.ts";
 import { BadProvider, SECRET } from "./bad-provider.ts";
 import { startCashier } from "./start-cashier.ts";
@@ -100,7 +108,7 @@ async function killInTurns(): Promise<void> {
 
 beforeAll(async () => {
   const rules = { payments: "cashier", payoutsByClaim: true, welcome: { amount: 0 } };
-  const settings = { QUORUMBOOK_RATE_LIMIT: "0", QUORUMBOOK_RULES: JSON.stringify(rules) };
+  const settings = { QUORUMBOOK_RATE_LIMIT: "0", ...bareCashier(rules) };
   system = await startSystem(settings);
   const { username, password } = await system.createAdmin("treasurer");
   staff = new QuorumbookClient({ url: system.origin });

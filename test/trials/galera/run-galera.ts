@@ -92,7 +92,7 @@ export async function runGalera(
 
 /** @returns the id of an open game */
 async function startBook(network: Network, admin: Visitor): Promise<number> {
-  const init = `DATABASE_URL='${DATABASE_URL}' quorumbook init --cluster ${FIRST} --kind club --feeds none --backup /mnt/backup --yes`;
+  const init = `DATABASE_URL='${DATABASE_URL}' quorumbook init --cluster ${FIRST} --kind club --no-recommended --feeds none --backup /mnt/backup --yes`;
   for (const host of HOSTS) {
     const enter = host === FIRST ? init : `ssh ${FIRST} quorumbook join-token | quorumbook join`;
     await network.runOn(host, `${enter}\n${START} >>"$HOME.log" 2>&1 &`);

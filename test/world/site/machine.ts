@@ -26,7 +26,7 @@ const DAMAGE = /CODEC_\w+|RAFT_STORAGE_CORRUPT|FILE_DAMAGED| is damaged/;
 const STACK = /^quorumbook: \w*Error.*\n {4}at /m;
 /** The timeline does without stacks, and without what every start prints. */
 const ROUTINE =
-  /^quorumbook: (?:starting the|\w+ is ready|admin: |stopping …).*|^ {4}at .*|^With --recommended[^]*|(?<=Quorumbook is ready)[^]*/gm;
+  /^quorumbook: (?:starting the|\w+ is ready|admin: |stopping …).*|^ {4}at .*|^The book has these settings[^]*|(?<=Quorumbook is ready)[^]*/gm;
 
 export interface RunOptions {
   readonly input?: string;

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
+import { bareCashier } from "@quorumbook/test-support";
 import type { Payment, QuorumbookClient } from "@quorumbook/client";
 import { count } from "../counters.ts";
 import { Host } from "../runtime/host.ts";
@@ -95,11 +96,12 @@ export class Site {
       ...(hasDatabase && { DATABASE_URL: site.database.url() }),
       ...(hasFeed && { QUORUMBOOK_FEEDS: "openfootball:en.1", QUORUMBOOK_OPENFOOTBALL_URL: site.feed.url }),
       ...(isClub && { QUORUMBOOK_OPENFOOTBALL_URL: site.feed.url }),
+      ...(!isClub && bareCashier({ currency: { code: "EUR", exponent: 2 } })),
       ...settings,
     };
     site.nodesPerMachine = machines > 1 ? 1 : Number(all.QUORUMBOOK_NODES);
     const cluster = machines > 1 ? ` --cluster ${first.address}` : "";
-    const kind = isClub ? "club --feeds none" : "operator";
+    const kind = isClub ? "club --feeds none --no-recommended" : "operator --bankroll 1000000";
     await first.must(`init${cluster} --kind ${kind} --backup ${site.store.url} --yes`, { env: all });
     first.configure(all);
     Object.assign(site.safe, { key: first.read("backup.key"), settings: first.read("quorumbook.env") });

@@ -405,7 +405,7 @@ story("recover: neither a trial nor a room takes the real book's backup", async 
 });
 
 const IMAGE = { env: { QUORUMBOOK_NODES: "1", QUORUMBOOK_ADDRESS: "127.0.0.1" } };
-const INIT = "init --kind operator --yes";
+const INIT = "init --kind operator --bankroll 50000 --yes";
 
 /** A book with the environment of the image, as its Compose file runs it. */
 async function openContainer(): Promise<Site> {

@@ -13,6 +13,8 @@ export const ReportedGuards = Type.Object({
   secondPerson: Type.Array(Type.String({ maxLength: 32 }), { maxItems: 16 }),
   staffPasskeys: Type.Boolean(),
   revision: Type.Integer({ minimum: 0 }),
+  /** The book has had a cashier. A node of the previous release does not say. */
+  hasRealMoney: Type.Optional(Type.Boolean()),
 });
 type Reported = Type.Static<typeof ReportedGuards>;
 type Copy = Reported & { readonly bookId: string };
@@ -42,6 +44,10 @@ export class AccountGuards {
     return this.own.adminsNeedSecondFactor || this.#ofBook.staffPasskeys;
   }
 
+  get hasRealMoney(): boolean {
+    return this.#ofBook.hasRealMoney === true;
+  }
+
   /** False where some actions need two admins. */
   get adminsMayPromote(): boolean {
     return this.own.adminsMayPromote && this.#ofBook.secondPerson.length === 0;
@@ -66,8 +72,11 @@ export class AccountGuards {
   }
 
   /** Takes a node's report. @throws StoreError */
-  async note(bookId: string, { secondPerson, staffPasskeys, revision }: Reported): Promise<void> {
-    const reported = { bookId, secondPerson, staffPasskeys, revision };
+  async note(
+    bookId: string,
+    { secondPerson, staffPasskeys, revision, hasRealMoney }: Reported,
+  ): Promise<void> {
+    const reported = { bookId, secondPerson, staffPasskeys, revision, ...(hasRealMoney && { hasRealMoney }) };
     const stored = await this.reread();
     if (replaces(reported, this.#ofBook)) this.#ofBook = reported;
     if (!replaces(this.#ofBook, stored)) return;
@@ -83,5 +92,7 @@ export class AccountGuards {
 
 /** A node that lags reports an older revision. A restored book may have one too, but it has another id. */
 function replaces(next: Copy, known: Copy): boolean {
-  return next.revision > known.revision || (next.bookId !== known.bookId && known.revision > 0);
+  const [has, had] = [next.hasRealMoney === true, known.hasRealMoney === true];
+  if (next.bookId !== known.bookId && (known.revision > 0 || had)) return true;
+  return next.revision > known.revision || (next.revision === known.revision && has && !had);
 }

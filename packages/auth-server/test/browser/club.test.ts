@@ -63,9 +63,9 @@ test("a club opens with init and start, and its members get in by invitation, ma
     return (pattern: RegExp) => program.says(pattern);
   };
 
-  expect(await system.run(["init", "--name", "Friday <Kickers>", "--domain", origin, "--yes"])).toMatchObject(
-    { output: expect.stringContaining("Wrote") },
-  );
+  expect(
+    await system.run(["init", "--name", "Friday <Kickers>", "--domain", origin, "--game", "money", "--yes"]),
+  ).toMatchObject({ output: expect.stringContaining("Wrote") });
   const printed = quorumbook("start", "--host", "127.0.0.1");
   const authority = await printed(/Browsers must trust (\S+)/);
   const adminPassword = await printed(/password: (\S+)/);

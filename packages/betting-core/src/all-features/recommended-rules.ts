@@ -1,14 +1,20 @@
-// The rules that are recommended today. `init` gives them to a new book, and an older book is told which ones it lacks.
+// The rules that are recommended today. A new book has them by default, and an older one gets those that protect money.
 
 import { needsOf } from "../kernel/base/bytes/layout.ts";
-import { RULES, type RulesChange } from "./rules.ts";
+import { withFigures } from "./default-figures.ts";
+import { RULES, type Rules, type RulesChange } from "./rules.ts";
 
 type Name = keyof RulesChange;
+type Kind = "play" | "club" | "operator";
 
-interface Recommendation {
+const KINDS = { self: "play", none: "club", cashier: "operator" } as const;
+
+export interface Recommendation {
   /** The first of its rules. */
   readonly name: Name;
-  readonly kinds: readonly ("club" | "operator")[];
+  readonly kinds: readonly Kind[];
+  /** It follows a regulator or a taste, and protects no money. A book that exists does not get it by itself. */
+  readonly isPolicy?: true;
   readonly rules: RulesChange;
   /** One sentence, which `init` and the preview print. */
   readonly does: string;
@@ -36,13 +42,14 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
   },
   {
     name: "refuseImplausibleOdds",
-    kinds: ["club", "operator"],
+    kinds: ["play", "club", "operator"],
     rules: { refuseImplausibleOdds: true },
     does: "The book refuses odds that no bookmaker would offer, such as those with a misplaced point.",
     prevents: "keeps a typing error in the odds from being paid out.",
   },
   {
     name: "oddsLadder",
+    isPolicy: true,
     kinds: ["club", "operator"],
     rules: { oddsLadder: true },
     does: "The model's odds above 10 are rounded down to round steps, such as 13 or 67.",
@@ -89,6 +96,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
   },
   {
     name: "finalWithdrawals",
+    isPolicy: true,
     kinds: ["operator"],
     rules: { finalWithdrawals: true },
     does: "A customer cannot cancel a withdrawal. Staff can still decline one.",
@@ -97,6 +105,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
   },
   {
     name: "archiveEarly",
+    isPolicy: true,
     kinds: ["operator"],
     rules: { archiveEarly: true },
     does: "Once the book is large, decided singles leave memory after 2 days instead of 30.",
@@ -113,6 +122,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
   },
   {
     name: "verifiedOnly",
+    isPolicy: true,
     kinds: ["operator"],
     rules: { verifiedOnly: true },
     does: "A customer bets and pays only after you have marked them as verified.",
@@ -128,6 +138,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
   },
   {
     name: "confirmLoosening",
+    isPolicy: true,
     kinds: ["operator"],
     rules: { confirmLoosening: true, promptLimits: true, showNotices: true },
     does: "The page offers a first limit, asks before a limit rises or a self-exclusion ends, and shows the betting rules.",
@@ -135,27 +146,33 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
   },
 ];
 
-/** A rule that is on counts, whatever figures its owner has chosen. A book in which customers credit themselves needs none. */
+export function recommendedFor(payments: Rules["payments"] = "self"): Recommendation[] {
+  return RECOMMENDED_RULES.filter(({ kinds }) => kinds.includes(KINDS[payments]));
+}
+
+/** A rule that is on counts, whatever figures its owner has chosen. */
 export function lackingRules(inForce: Readonly<Partial<Record<Name, unknown>>>): LackingRule[] {
   const isOn = (name: string): boolean => {
     const value = inForce[name as Name];
     return Boolean(value) && value !== "oneSource";
   };
-  const suits = (kind: string): boolean => inForce.payments === (kind === "club" ? "none" : "cashier");
-  return RECOMMENDED_RULES.filter(
-    ({ kinds, rules }) => kinds.some(suits) && !Object.keys(rules).every(isOn),
-  ).map((one) => {
-    const { name, rules, does, replaces } = one;
-    return {
-      ...one,
-      since: needsOf(RULES.layouts[name]!, rules[name]),
-      ...(replaces !== undefined &&
-        isOn(replaces) && {
-          rules: { ...rules, [replaces]: false },
-          does: `${does} It replaces ${replaces}, which is turned off.`,
-        }),
-    };
-  });
+  const { payments, currency } = inForce as Partial<Rules>;
+  return recommendedFor(payments)
+    .filter(({ rules }) => !Object.keys(rules).every(isOn))
+    .map((one) => {
+      const { name, does, replaces } = one;
+      const rules = currency === undefined ? one.rules : withFigures(one.rules, currency);
+      return {
+        ...one,
+        rules,
+        since: needsOf(RULES.layouts[name]!, rules[name]),
+        ...(replaces !== undefined &&
+          isOn(replaces) && {
+            rules: { ...rules, [replaces]: false },
+            does: `${does} It replaces ${replaces}, which is turned off.`,
+          }),
+      };
+    });
 }
 
 /** The one change that adopts all of these, as the body of a request. */

@@ -26,10 +26,10 @@ test("an older book knows of its former cashier by a payment", () => {
 const lacking = (rules: object) => lackingRules({ payments: "cashier", ...rules });
 const namesOf = (rules: object) => lacking(rules).map(({ name }) => name);
 
-test("a club is offered only the rules about odds, and a book whose customers credit themselves nothing", () => {
+test("a club is offered only the rules about odds, and a book whose customers credit themselves only their check", () => {
   expect(["none", "self"].map((payments) => namesOf({ payments }))).toEqual([
     ["refuseImplausibleOdds", "oddsLadder"],
-    [],
+    ["refuseImplausibleOdds"],
   ]);
 });
 

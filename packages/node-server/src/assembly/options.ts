@@ -4,6 +4,7 @@ import type { RetiredKey, RulesChange } from "@quorumbook/betting-core";
 import type { ArchiveSettings } from "../archive/node-archive.ts";
 import type { BackupSettings } from "../backup/backup-settings.ts";
 import type { FetchAccounts } from "../backup/secrets.ts";
+import type { Opening } from "../features/house/opening.ts";
 import type { GuardSettings } from "../features/guards/node-guards.ts";
 import type { OwnMachine } from "../machine/machines.ts";
 import type { BettingStateMachine } from "../replication/book/betting-state-machine.ts";
@@ -14,7 +15,8 @@ import type { UwsModule } from "../uws/uws-module.ts";
 
 export interface GameNodeOptions<Log extends ReplicatedLog = ReplicatedLog>
   extends CredentialsOptions,
-    GuardSettings {
+    GuardSettings,
+    Omit<Opening, "rules"> {
   readonly openLog: (machine: BettingStateMachine, answer?: AnswerPeer) => Promise<Log>;
   /** Without an archive, the whole book stays in memory. */
   readonly archive?: ArchiveSettings | undefined;

@@ -69,7 +69,7 @@ export class AccountsWatch {
     const book = standing && this.#options.book();
     const isBehindBackup = this.#options.isBehindBackup?.();
     if (book !== undefined) {
-      const guards = book.guards();
+      const guards = { ...book.guards(), hasRealMoney: book.hadCashier() };
       const comparison = standing?.hasEnded === true ? undefined : this.#options.beginComparison?.();
       await this.#ask(
         {

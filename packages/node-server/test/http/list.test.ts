@@ -62,5 +62,5 @@ it("a club is not advised to adopt the rules for real money", () => {
   const names = lackingRules({ payments: "none" }).map(({ name }) => name);
   expect(names).toContain("refuseImplausibleOdds");
   expect(names).not.toContain("verifiedOnly");
-  expect(lackingRules({})).toEqual([]);
+  expect(lackingRules({ refuseImplausibleOdds: true })).toEqual([]);
 });

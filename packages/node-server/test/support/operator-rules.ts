@@ -1,14 +1,12 @@
 // The rules under which the lone admin and the sharp customer play.
 import { minorUnits, type RulesChange } from "@quorumbook/betting-core";
-import { OPERATOR_RULES, RECOMMENDED } from "@quorumbook/system";
+import { withKindDefaults } from "@quorumbook/betting-core/internal";
 
-/** What `init --kind operator` sets. */
+/** A book with a cashier whose admins have turned every safety rule off. */
 export const PLAIN_RULES: RulesChange = {
-  ...OPERATOR_RULES,
-  welcome: { amount: minorUnits(OPERATOR_RULES.welcome.amount), stakeFirst: true },
+  payments: "cashier",
+  welcome: { amount: minorUnits(0), stakeFirst: true },
 };
 
-/** What it sets with `--recommended`. */
-export const RECOMMENDED_RULES: RulesChange = RECOMMENDED.filter(({ kinds }) =>
-  kinds.includes("operator"),
-).reduce((all, { rules }) => Object.assign(all, rules), { ...PLAIN_RULES });
+/** What every new book with a cashier has. */
+export const RECOMMENDED_RULES: RulesChange = withKindDefaults({ payments: "cashier" });

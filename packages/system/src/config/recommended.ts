@@ -1,6 +1,6 @@
-// The settings that `init` turns on at a terminal, or with `--recommended`. Each is off in a book that does not name it.
+// The settings that `init` gives a club, unless it gets `--no-recommended`. The nodes give a real-money book its own.
 import type { RulesChange } from "@quorumbook/betting-core";
-import { RECOMMENDED_RULES } from "@quorumbook/betting-core/internal";
+import { recommendedFor } from "@quorumbook/betting-core/internal";
 
 export interface Habit {
   readonly kinds: readonly ("club" | "operator")[];
@@ -17,9 +17,6 @@ const TIME_ZONE =
   Intl.supportedValuesOf("timeZone").find(
     (zone) => zone === new Intl.DateTimeFormat().resolvedOptions().timeZone,
   ) ?? "UTC";
-
-/** `init` gives these to every operator's book, also without `--recommended`. */
-export const OPERATOR_RULES = { payments: "cashier", welcome: { amount: 0 } } as const;
 
 /** A book that exists keeps its nodes, so it does not get this one. */
 export const ONE_NODE: Habit = {
@@ -55,6 +52,24 @@ export const GAMES: Readonly<Record<"result" | "score" | "money", Habit>> = {
 
 const RULES_OF_BETS = ["refuseImplausibleOdds", "oddsLadder", "overroundBp"];
 
+const POLICY = recommendedFor("cashier").filter(({ isPolicy }) => isPolicy);
+
+/** A real-money book has these rules unless it names them. So leaving them out takes a line. */
+export const NO_POLICY: Habit = {
+  kinds: ["operator"],
+  rules: Object.fromEntries(POLICY.flatMap(({ rules }) => Object.keys(rules).map((name) => [name, false]))),
+  does: `These rules are off: ${POLICY.map(({ name }) => name).join(", ")}.`,
+};
+
+/** What the nodes give a new real-money book. */
+export function realMoneyInWords(hasPolicy: boolean): string[] {
+  return [
+    "A new account gets no gift, and staff need a passkey.",
+    "A session ends within 30 minutes once its page is closed.",
+    ...recommendedFor("cashier").flatMap(({ isPolicy, does }) => (isPolicy && !hasPolicy ? [] : does)),
+  ];
+}
+
 /** The sentences that `init` prints. A club that plays for points gets one for all the rules of bets. */
 export function habitsInWords(habits: readonly Habit[], game: Habit | undefined): string[] {
   if (!game?.rules?.points) return habits.map(({ does }) => does);
@@ -79,12 +94,7 @@ export const RECOMMENDED: readonly Habit[] = [
     variables: { QUORUMBOOK_WHOLE_ROUNDS: "1" },
     does: "In a points game, a feed brings a tournament's known matches at once, and a league's in whole rounds.",
   },
-  ...RECOMMENDED_RULES,
-  {
-    kinds: ["operator"],
-    variables: { QUORUMBOOK_SESSION_IDLE: "1800" },
-    does: "A session ends within 30 minutes once its page is closed.",
-  },
+  ...recommendedFor("none").map(({ rules, does }): Habit => ({ kinds: ["club"], rules, does })),
   {
     kinds: ["club"],
     rules: { overroundBp: 100, saleCutBp: 100, multiples: { builderCutBp: 100 } },

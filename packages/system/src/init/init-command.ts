@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { parseEnv } from "node:util";
 import { cleanText } from "@quorumbook/server-kit";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
@@ -25,11 +26,12 @@ import {
   habitsInWords,
   LONG_SESSIONS,
   ONE_NODE,
-  OPERATOR_RULES,
+  NO_POLICY,
+  realMoneyInWords,
   RECOMMENDED,
 } from "../config/recommended.ts";
 import { readDataDir } from "../config/settings.ts";
-import { adviceOnMoney, bankrollLines, decimalsOf } from "./bankroll.ts";
+import { answersIn } from "./kept-answers.ts";
 import {
   ADMINS,
   type Answers,
@@ -41,7 +43,8 @@ import {
   REACH,
   reachOf,
 } from "./questions.ts";
-import { replaceSettings } from "./replace-file.ts";
+import { replaceSettings, settingsToKeep } from "./replace-file.ts";
+import { fileOf } from "./settings-file.ts";
 
 const command = () =>
   ownCommand("init")
@@ -55,7 +58,7 @@ const command = () =>
     )
     .option(
       "--game <game>",
-      "what a club plays: score or result, for points, or money (money, or result with --recommended); a terminal offers score",
+      "what a club plays: score or result, for points, or money (result, or money with --no-recommended); a terminal offers score",
     )
     .option("--currency <code>", "such as EUR, GBP or JPY (EUR)")
     .option(
@@ -72,29 +75,27 @@ const command = () =>
     )
     .option(
       "--admins <count>",
-      "2: results and money wait for a second admin; a terminal asks an operator (1)",
+      "2: results and money wait for a second admin; 1: a sole owner decides alone (2 for an operator, 1 for a club)",
     )
     .option(
       "--bankroll <amount>",
-      "the money that the house has set aside for bets, such as 50000; a terminal asks an operator",
+      "the money that the house has set aside for bets, such as 50000; an operator needs it, and a terminal asks",
     )
     .option(
       "--cluster <address>",
       "make this machine, at this IP address or host name, the first of a cluster; see docs/operate/cluster.md; on a stopped member: give it this new address; in a container, QUORUMBOOK_ADDRESS takes the place of this option",
     )
     .option("--try", "ask those sources once, and say what they have today; a terminal offers that by itself")
+    .option("--recommended", "turn on what is recommended for that kind (the default)")
     .option(
-      "--recommended",
-      "turn on what is recommended for that kind; a terminal that asks does so by itself",
+      "--no-recommended",
+      "leave out a club's usual game and habits, or an operator's policies, such as verified customers; the rules that protect money stay",
     )
     .option("--yes", "take the default for each question that has no option")
     .option(
       "--force",
-      `replace an existing ${ENV_FILE}, and save the old one next to it; the backup key is kept`,
+      `change an existing ${ENV_FILE}, and save the old one next to it; what you do not repeat is kept`,
     );
-
-/** A club's member starts with this much, and may be lifted to it once a week. */
-const ALLOWANCE_MAJOR_UNITS = 100;
 
 interface Terminal {
   readonly input: NodeJS.ReadableStream & { readonly isTTY?: boolean };
@@ -114,67 +115,79 @@ export async function initCommand(
   // foundCluster takes out the one that counts.
   if (options.has("cluster")) throw new CommandError("--cluster names one address, which is this machine's");
   if (existsSync(file) && !options.has("force")) {
-    throw new CommandError(`${file} exists already. Edit it, or replace it with --force`);
+    throw new CommandError(`${file} exists already. Edit it, or change it with --force`);
   }
-  const named = gameOf(options.get("game"));
-  const { answers, keys } = await ask(options, env, terminal);
-  const game = named ?? gameOf(answers.game || undefined);
-  if (game !== undefined && answers.kind !== "club") throw new CommandError("--game is only for --kind club");
-  const dataDir = readDataDir(env);
+  gameOf(options.get("game"));
+  const old = settingsToKeep(file);
+  const kept = answersIn(old);
+  const dataDir = readDataDir(env["QUORUMBOOK_DATA"] ? env : old);
   const hasBook = existsSync(join(dataDir, "quorumbook.json"));
+  const needsBankroll = !hasBook && !env["QUORUMBOOK_BANKROLL"] && !old["QUORUMBOOK_BANKROLL"];
+  const { answers, keys } = await ask(options, env, terminal, { kept, hasBook, needsBankroll });
+  const isSameKind = answers.kind === kept.kind;
+  const game = gameOf(options.get("game") ?? (answers.game === kept.game ? undefined : answers.game));
+  if (game !== undefined && answers.kind !== "club") throw new CommandError("--game is only for --kind club");
+  const isNewOperator = answers.kind === "operator" && !hasBook;
+  if (isNewOperator && needsBankroll && answers.bankroll === "")
+    throw new CommandError(
+      "a book for real money measures its risk against its bankroll. Add --bankroll with the amount that the house has set aside, such as --bankroll 50000",
+    );
+  const isRecommended = options.has("recommended") || !(options.has("no-recommended") || isSameKind);
   const habits = RECOMMENDED.filter(
     (habit) =>
+      isRecommended &&
       habit.kinds.some((kind) => kind === answers.kind) &&
-      !(hasBook && (habit === ONE_NODE || habit === LONG_SESSIONS)) &&
-      !(game && habit === GAMES.result),
+      !((hasBook || old["QUORUMBOOK_NODES"]) && habit === ONE_NODE) &&
+      !(hasBook && habit === LONG_SESSIONS) &&
+      !((game || isSameKind) && habit === GAMES.result),
   );
+  const hasPolicy = !options.has("no-recommended");
+  if (isNewOperator && !hasPolicy) habits.push(NO_POLICY);
   const backup = await setUpBackup(answers.backup, env, file, book);
-  // A script must get the file that it always got.
-  const isTaken = options.has("recommended") || (terminal.input.isTTY === true && willAsk(options));
-  const database = isTaken && !hasBook ? databaseLines(env) : [];
-  const replaced = replaceSettings(
-    file,
-    fileOf(answers, keys, (isTaken ? habits : []).concat(game ?? []), [...backup.lines, ...database]),
-  );
+  const database = hasBook ? [] : databaseLines(env);
+  const others = { ...keys, ...parseEnv([...backup.lines, ...database].join("\n")) };
+  const text = fileOf({ answers, habits: habits.concat(game ?? []), others, old, hasBook });
+  const replaced = replaceSettings(file, text);
   const isContainer = readPlacement(env) !== undefined;
   terminal.output.write(
     `Wrote ${file}.${isContainer ? "" : ` Start the book with: ${typedCommand("start")}`}\n`,
   );
   for (const line of replaced) terminal.output.write(`${line}\n`);
-  if (env["DATABASE_URL"])
+  if (env["DATABASE_URL"] && env["DATABASE_URL"] !== old["DATABASE_URL"])
     terminal.output.write(
       database.length > 0
         ? `The accounts will be in the database of DATABASE_URL, which is saved in ${file}.\n`
         : `Warning: DATABASE_URL is set, but was not saved. Add it to ${file}, or a start without it keeps the accounts in SQLite.\n`,
     );
   if (game !== undefined) terminal.output.write(`${game.does}\n`);
-  if (habits.length > 0) {
-    const heading = isTaken
-      ? "These recommended settings are on:"
-      : "With --recommended, these would be on too:";
+  const inWords = [
+    ...(isNewOperator && !isSameKind ? realMoneyInWords(hasPolicy) : []),
+    ...habitsInWords(habits, game),
+  ];
+  if (inWords.length > 0)
     terminal.output.write(
-      [heading, ...habitsInWords(habits, game).map((does) => `  ${does}`), ""].join("\n"),
+      ["The book has these settings:", ...inWords.map((does) => `  ${does}`), ""].join("\n"),
     );
-  }
   for (const line of warningsOn(answers.feeds, answers.kind, keys, file)) terminal.output.write(`${line}\n`);
   for (const line of backup.advice) terminal.output.write(`${line}\n`);
-  if (isTaken && !hasBook && answers.backup === "" && !(isContainer && env["QUORUMBOOK_BACKUP_URL"]))
+  if (!hasBook && answers.backup === "" && !(isContainer && env["QUORUMBOOK_BACKUP_URL"]))
     terminal.output.write(`${NO_BACKUP}\n`);
   if (hasBook) {
     terminal.output.write(
       `The book in ${dataDir} keeps its currency and rules.${isContainer ? "" : " For a new book, start with --fresh, which moves this one aside."}\n`,
     );
   }
-  if (!hasBook && answers.kind === "operator") {
-    const lacks = {
-      bankroll: !(answers.bankroll || env["QUORUMBOOK_BANKROLL"]),
-      currency: !options.has("currency") && !willAsk(options),
-    };
-    for (const line of adviceOnMoney(answers.currency, file, lacks)) terminal.output.write(`${line}\n`);
-  }
+  if (isNewOperator && !options.has("currency") && kept.currency === undefined && !willAsk(options))
+    terminal.output.write(
+      `The currency is ${answers.currency}. For another, run this again before the first start, with --force, --currency and --bankroll.\n`,
+    );
+  if (hasBook && options.get("admins") === "1")
+    terminal.output.write(
+      `If the book requires two admins now, end that with: ${typedCommand("guards --second-admin none --reason TEXT")}\n`,
+    );
   if (answers.admins === "2")
     terminal.output.write(
-      `After the start, create the second admin with: ${typedCommand("create-admin NAME")}\n`,
+      `After the start, create the second admin with: ${typedCommand("create-admin NAME")}\n${isNewOperator ? "If you run the book alone, run this again before the first start, with --force --admins 1.\n" : ""}`,
     );
   if (answers.kind === "operator")
     terminal.output.write("Real money needs a licence. Read docs/start/operator.md first.\n");
@@ -197,7 +210,7 @@ function databaseLines(env: NodeJS.ProcessEnv): string[] {
 }
 
 function gameOf(typed: string | undefined): Habit | undefined {
-  if (typed === undefined) return undefined;
+  if (!typed) return undefined;
   if (typed === "result" || typed === "score" || typed === "money") return GAMES[typed];
   throw new CommandError(`--game must be result, score or money, not "${typed}"`);
 }
@@ -206,10 +219,18 @@ function willAsk(options: ReadonlyMap<string, string>): boolean {
   return !options.has("yes") && QUESTIONS.some(({ flag }) => !options.has(flag));
 }
 
+interface Known {
+  /** The answers that the old file stands for. */
+  readonly kept: Partial<Answers>;
+  readonly hasBook: boolean;
+  readonly needsBankroll: boolean;
+}
+
 async function ask(
   options: ReadonlyMap<string, string>,
   env: NodeJS.ProcessEnv,
   { input, output }: Terminal,
+  { kept, hasBook, needsBankroll }: Known,
 ) {
   const answers: Partial<Answers> = {};
   const wrong = ({ flag, form }: Question, typed: string) => `--${flag} must be ${form}, not "${typed}"`;
@@ -227,10 +248,12 @@ async function ask(
     const line = await lines?.next();
     return line?.done === false ? cleanText(line.value) : undefined;
   };
-  const answerTo = async (question: Question, fallback: string): Promise<string> => {
+  const answerTo = async (question: Question, usual: string, old = kept[question.flag]): Promise<string> => {
+    const fallback = old === undefined ? usual : old || "none";
     if (question.choices !== undefined) output.write(`${question.choices}\n`);
     for (;;) {
       const line = await prompt(fallback === "" ? question.text : `${question.text} [${fallback}]`);
+      if (!line && old !== undefined) return old;
       // The input has ended, so a question without a default stays unanswered.
       if (line === undefined && fallback === "") return "";
       const typed = (line ?? question.unanswered) || fallback;
@@ -249,11 +272,19 @@ async function ask(
       const answer = options.get("game") ?? (await answerTo(GAME, GAME.fallback(answers)));
       const isGame = Object.hasOwn(GAMES, answer);
       if (isGame) answers.game = answer;
-      if (answer !== "money") answers.currency ??= isGame ? "EUR" : answer;
+      if (answer !== "money") answers.currency ??= isGame ? (kept.currency ?? "EUR") : answer;
     }
     // Whoever gave a currency for the game expects the plain question. A container's ports are published from outside.
-    if (flag === "domain" && answers.domain === undefined && answers.game && readPlacement(env) === undefined)
-      Object.assign(answers, reachOf(await answerTo(REACH, REACH.fallback(answers))));
+    if (
+      flag === "domain" &&
+      answers.domain === undefined &&
+      answers.game &&
+      readPlacement(env) === undefined
+    ) {
+      const old = kept.domain === "" ? (kept.host ? "network" : "computer") : kept.domain;
+      const reach = await answerTo(REACH, REACH.fallback(answers), old);
+      Object.assign(answers, reach === old ? { domain: kept.domain } : reachOf(reach));
+    }
   };
   let keys: Keys | undefined = {};
   try {
@@ -274,48 +305,17 @@ async function ask(
         }
       } while (keys === undefined);
     }
-    answers.backup ??= isPerson ? await answerTo(BACKUP, BACKUP.fallback(answers)) : "";
-    const isOperator = isPerson && answers.kind === "operator";
-    answers.admins ??= isOperator ? await answerTo(ADMINS, ADMINS.fallback(answers)) : "1";
-    answers.bankroll ??= isOperator ? await answerTo(BANKROLL, "") : "";
+    answers.backup ??= isPerson ? await answerTo(BACKUP, BACKUP.fallback(answers)) : (kept.backup ?? "");
+    if (answers.kind === "operator" && !hasBook) {
+      const usual = ADMINS.fallback(answers);
+      answers.admins ??= isPerson ? await answerTo(ADMINS, usual) : (kept.admins ?? usual);
+      if (isPerson && needsBankroll) answers.bankroll ??= await answerTo(BANKROLL, "");
+    }
   } finally {
     reader?.close();
   }
-  return { answers: { game: "", host: "", ...answers } as Answers, keys };
-}
-
-function fileOf(
-  { name, kind, currency: code, domain, host, feeds, admins, bankroll }: Answers,
-  keys: Keys,
-  habits: readonly Habit[],
-  stores: readonly string[],
-): string {
-  const exponent = decimalsOf(code);
-  const amount = ALLOWANCE_MAJOR_UNITS * 10 ** exponent;
-  const rules =
-    kind === "club"
-      ? { payments: "none", table: true, welcome: { amount }, allowance: { amount, everyDays: 7 } }
-      : OPERATOR_RULES;
-  const recommended = Object.fromEntries(habits.flatMap((habit) => Object.entries(habit.rules ?? {})));
-  const doors =
-    kind === "club"
-      ? ["QUORUMBOOK_REGISTRATION=invited", "QUORUMBOOK_SHOW_NAMES=1"]
-      : ["QUORUMBOOK_ADMIN_SECOND_FACTOR=1"];
-  return [
-    "# The settings of this book. docs/reference/settings.md lists all. A variable of the environment wins over a line here.",
-    envLine("QUORUMBOOK_SITE_NAME", name),
-    ...(domain === "" ? [] : [envLine("QUORUMBOOK_DOMAIN", domain)]),
-    ...(host === "" ? [] : [envLine("QUORUMBOOK_BIND", host)]),
-    ...(feeds === "" ? [] : [envLine("QUORUMBOOK_FEEDS", feeds)]),
-    ...Object.entries(keys).map((line) => envLine(...line)),
-    ...stores,
-    ...doors,
-    ...(admins === "2" ? ["QUORUMBOOK_SECOND_PERSON=settle,void,bankroll"] : []),
-    ...habits.flatMap(({ variables = {} }) => Object.entries(variables).map((line) => envLine(...line))),
-    "",
-    "# Only a new book takes these. Afterwards an admin changes them on the page.",
-    ...bankrollLines(bankroll, code),
-    envLine("QUORUMBOOK_RULES", JSON.stringify({ currency: { code, exponent }, ...rules, ...recommended })),
-    "",
-  ].join("\n");
+  return {
+    answers: { game: "", host: kept.host ?? "", admins: "", bankroll: "", ...answers } as Answers,
+    keys,
+  };
 }

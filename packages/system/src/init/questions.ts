@@ -77,7 +77,6 @@ export const BACKUP: Question = {
   read: readBackupPlace,
 };
 
-/** It takes a second person, so `--recommended` cannot turn it on. */
 export const ADMINS: Question = {
   flag: "admins",
   text: "One admin alone can take all of a book's money. How many must agree on results and money, 1 or 2?",

@@ -3,6 +3,7 @@ import { chmodSync, existsSync, readdirSync, readFileSync, statSync } from "node
 import { basename, dirname, join } from "node:path";
 import { parseEnv } from "node:util";
 import { writeDurablySync } from "@quorumbook/raft-store/platform";
+import { isSetting } from "../config/env-file.ts";
 
 const SAVED = ".before-";
 
@@ -17,6 +18,15 @@ export function replaceSettings(file: string, text: string): string[] {
 /** Refuses nothing, because the old file may be replaced for a wrong line, or for being in UTF-16. */
 export function readOldSettings(file: string): NodeJS.Dict<string> {
   return existsSync(file) ? parseEnv(readFileSync(file, "utf8").replaceAll(/[\0\uFEFF\uFFFD]/g, "")) : {};
+}
+
+/** The old settings that the new file takes over. A `#` without quotes has cut its value short, so that one is dropped. */
+export function settingsToKeep(file: string): NodeJS.Dict<string> {
+  const text = existsSync(file) ? readFileSync(file, "utf8") : "";
+  const cut = new Set(text.match(/\w+(?==(?:[^\s'"`#][^\n#]*)?(?<!\s)#)/g));
+  return Object.fromEntries(
+    Object.entries(readOldSettings(file)).filter(([name]) => isSetting(name) && !cut.has(name)),
+  );
 }
 
 /** Returns the files that `replaceSettings` has saved, the newest first. */

@@ -37,7 +37,12 @@ export function parseOptions(
     const reason = cause.message.replaceAll(/^error: |\.$/g, "").replaceAll("\n", " ");
     throw new CommandError(`${reason}; see --help`, undefined, { cause });
   }
-  const given = command.options.filter((one) => command.getOptionValueSource(one.attributeName()) === "cli");
+  const given = command.options.filter(
+    (one) =>
+      command.getOptionValueSource(one.attributeName()) === "cli" &&
+      // --name and --no-name share their value.
+      one.negate === (command.getOptionValue(one.attributeName()) === false),
+  );
   return new Map(
     given.map((one) => [
       one.name(),

@@ -89,11 +89,15 @@ describe("the backup key of init", () => {
     });
   });
 
-  it.each([undefined, ""])("outlasts an init without a backup, with the answer %j", async (typed) => {
+  it.each([
+    [undefined, "/mnt/a"],
+    ["", "/mnt/a"],
+    ["none", undefined],
+  ])("outlasts an init with the answer %j, after which the backup goes to %j", async (typed, place) => {
     const { init, keyFile } = newBook();
     const { key } = await init("/mnt/a");
     rmSync(keyFile);
-    expect(await init(undefined, {}, typed)).toMatchObject({ key, place: undefined });
+    expect(await init(undefined, {}, typed)).toMatchObject({ key, place });
     expect(await init("/mnt/a")).toMatchObject({ key });
   });
 

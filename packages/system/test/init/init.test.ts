@@ -1,4 +1,4 @@
-import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
@@ -50,70 +50,62 @@ describe("quorumbook init", () => {
     });
   });
 
-  it("gives an operator a cashier, no gift and a second factor", async () => {
-    expect(await init(["--kind", "operator", "--yes"])).toMatchObject({
-      QUORUMBOOK_ADMIN_SECOND_FACTOR: "1",
-      rules: { payments: "cashier", welcome: { amount: 0 } },
-    });
-  });
-
+  const OPERATOR = "--kind operator --bankroll 900";
   const ALL = "--name A --currency EUR --domain none --feeds none";
   it.each([
-    ["--kind operator --yes", false, false],
-    ["--kind operator", false, false],
-    ["--kind operator --yes", true, false],
-    [`--kind operator ${ALL}`, true, false],
-    ["--kind operator", true, true],
-    ["--kind operator --yes --recommended", false, true],
-  ])("with %s and a terminal: %s, the recommended settings are on: %s", async (words, isTTY, isOn) => {
-    const [file, output] = [newFile(), new PassThrough()];
-    const input = Object.assign(Readable.from(["\n\n\n\n"]), { isTTY });
-    await initCommand(words.split(" "), withoutBook(file), { input, output }, file);
-    expect(JSON.parse(loaded(file)["QUORUMBOOK_RULES"]!)).toEqual({
+    ["--yes", false],
+    ["", false],
+    ["--yes", true],
+    [ALL, true],
+    ["", true],
+    ["--yes --recommended", false],
+  ])(
+    "with %j and a terminal: %s, it leaves an operator's rules and guards to the nodes",
+    async (words, isTTY) => {
+      const [file, output] = [newFile(), new PassThrough()];
+      const input = Object.assign(Readable.from(["\n\n\n\n"]), { isTTY });
+      await initCommand(`${OPERATOR} ${words}`.trim().split(" "), withoutBook(file), { input, output }, file);
+      expect(loaded(file)).toEqual({
+        QUORUMBOOK_SITE_NAME: words === ALL ? "A" : "Quorumbook",
+        QUORUMBOOK_NODES: "1",
+        QUORUMBOOK_BANKROLL: "90000",
+        QUORUMBOOK_FUND: "18000",
+        QUORUMBOOK_RULES: '{"payments":"cashier","currency":{"code":"EUR","exponent":2}}',
+      });
+      expect(String(output.read(output.readableLength))).toMatch(
+        /these settings:\n.*24 hours.*create-admin/s,
+      );
+    },
+  );
+
+  it("turns off only an operator's policies with --no-recommended", async () => {
+    expect((await init(`${OPERATOR} --yes --no-recommended`.split(" "))).rules).toEqual({
       currency: { code: "EUR", exponent: 2 },
       payments: "cashier",
-      welcome: { amount: 0 },
-      ...(isOn && {
-        refuseGuessedPrices: true,
-        refuseImplausibleOdds: true,
-        oddsLadder: true,
-        pendingMoney: true,
-        reviewProfit: {},
-        risk: {},
-        payoutsByClaim: true,
-        finalWithdrawals: true,
-        archiveEarly: true,
-        inPlay: {},
-        confirmResults: "twoSources",
-        verifiedOnly: true,
-        linkAccounts: true,
-        confirmLoosening: true,
-        promptLimits: true,
-        showNotices: true,
-      }),
+      oddsLadder: false,
+      finalWithdrawals: false,
+      archiveEarly: false,
+      verifiedOnly: false,
+      confirmLoosening: false,
+      promptLimits: false,
+      showNotices: false,
     });
-    expect(loaded(file)["QUORUMBOOK_SESSION_IDLE"]).toBe(isOn ? "1800" : undefined);
-    expect(String(output.read(output.readableLength))).toMatch(
-      isOn ? /are on:\n.*24 hours/s : /With --recommended.*\n.*24 hours/s,
-    );
   });
 
   it.each([
-    ["--kind operator", true, "", true],
-    ["--kind operator", true, "three\n1", false],
-    ["--kind operator", false, "2", false],
-    ["--kind operator --yes --recommended", true, "", false],
-    ["--kind operator --yes --admins 2", false, "", true],
-    ["--kind club", true, "", false],
+    [OPERATOR, true, "", undefined],
+    [OPERATOR, true, "three\n1", "none"],
+    [`${OPERATOR} --yes --admins 1`, false, "", "none"],
+    ["--kind club", true, "", undefined],
+    ["--kind club --yes --admins 2", false, "", "settle,void,bankroll"],
   ])(
-    "with %s, a terminal: %s and the answer %j, it takes two admins: %s",
-    async (words, isTTY, typed, isOn) => {
+    "with %s, a terminal: %s and the answer %j, the second admin is set to %j",
+    async (words, isTTY, typed, setting) => {
       const [file, output] = [newFile(), new PassThrough()];
       const input = Object.assign(Readable.from([`Name\n${typed}\n`]), { isTTY });
       const others = "--currency EUR --domain none --feeds none --backup none";
       await initCommand(`${words} ${others}`.split(" "), withoutBook(file), { input, output }, file);
-      expect(loaded(file)["QUORUMBOOK_SECOND_PERSON"]).toBe(isOn ? "settle,void,bankroll" : undefined);
-      expect(String(output.read(output.readableLength)).includes("create-admin")).toBe(isOn);
+      expect(loaded(file)["QUORUMBOOK_SECOND_PERSON"]).toBe(setting);
     },
   );
 
@@ -121,7 +113,6 @@ describe("quorumbook init", () => {
     ["--currency EUR", true, "\nplenty\n0\n50,000.00", ["5000000", "1000000"]],
     ["--currency JPY", true, "7.000.001", ["7000001", "1400000"]],
     ["--currency EUR --bankroll 900", false, "", ["90000", "18000"]],
-    ["--currency EUR", false, "900", [undefined, "20000000"]],
   ])(
     "with %s, a terminal: %s and the answers %j, bankroll and fund are %j",
     async (words, isTTY, typed, money) => {
@@ -139,7 +130,8 @@ describe("quorumbook init", () => {
   );
 
   it.each([
-    ["--yes", undefined],
+    ["--yes", { pick: "result", cap: 4 }],
+    ["--yes --no-recommended", undefined],
     ["--yes --recommended", { pick: "result", cap: 4 }],
     ["--yes --recommended --game money", undefined],
     ["--yes --game score", { pick: "score" }],
@@ -191,7 +183,7 @@ describe("quorumbook init", () => {
 
   it("opens no script's book to the network, and gives long sessions only to a recommended club", async () => {
     expect(await init(["--recommended"])).not.toHaveProperty("QUORUMBOOK_BIND");
-    for (const words of ["--yes", "--yes --recommended --kind operator"])
+    for (const words of ["--yes --no-recommended", `--yes ${OPERATOR}`])
       expect(await init(words.split(" "))).not.toHaveProperty("QUORUMBOOK_LONG_SESSIONS");
   });
 
@@ -221,9 +213,9 @@ describe("quorumbook init", () => {
     return String(output.read(output.readableLength));
   };
 
-  it("saves the file that --force replaces, with its permissions, and names the settings that it drops", async () => {
+  it("saves the file that --force replaces, with its permissions, and names a setting that it cannot keep", async () => {
     const file = newFile();
-    const old = "QUORUMBOOK_SITE_NAME=A\nDATABASE_URL=mysql://book:hush@db/book\n";
+    const old = "QUORUMBOOK_SITE_NAME=A\nDATABASE_URL=mysql://book:hush#1@db/book\n";
     writeFileSync(file, old);
     chmodSync(file, 0o640);
     const { mode } = statSync(file);
@@ -234,14 +226,35 @@ describe("quorumbook init", () => {
     expect(said).not.toContain("hush");
   });
 
-  it("prints the lines for an operator's bankroll and currency, unless they were named", async () => {
+  it("stops a script that names no bankroll for real money, and writes nothing", async () => {
     const file = newFile();
-    const said = await outputOfInit("--kind operator --yes", file);
-    expect(said).toContain("\n  QUORUMBOOK_BANKROLL=5000000\n  QUORUMBOOK_FUND=1000000\n");
-    expect(readFileSync(file, "utf8")).toContain(/^ +("currency":.*)$/m.exec(said)![1]);
-    expect(await outputOfInit("--kind operator --yes --currency JPY --bankroll 9", newFile())).not.toContain(
-      "first start",
-    );
+    await expect(init(["--kind", "operator", "--yes"], "", file)).rejects.toThrow(/Add --bankroll/);
+    expect(existsSync(file)).toBe(false);
+  });
+
+  it.each([
+    `${OPERATOR} --admins 1 --no-recommended --currency JPY --domain bets.example --feeds openfootball:de.1`,
+    "--kind club --game score --currency GBP --feeds none --admins 2",
+    "--kind club --no-recommended",
+  ])("after %s, --force keeps all that is not repeated", async (words) => {
+    const file = newFile();
+    await init([...words.split(" "), "--yes", "--backup", join(file, "..", "far")], "", file);
+    writeFileSync(file, "QUORUMBOOK_SMTP_URL='smtp://a:b#c@mail'\nQUORUMBOOK_BIND=10.0.0.7\n", { flag: "a" });
+    const before = loaded(file);
+    expect(before).toHaveProperty("QUORUMBOOK_BACKUP_URL");
+    await init(["--force", "--yes", "--name", "B"], "", file);
+    expect(loaded(file)).toEqual({ ...before, QUORUMBOOK_SITE_NAME: "B" });
+    const input = Object.assign(Readable.from(["C\n\n\n\n\n\n"]), { isTTY: true });
+    const feeds = ["--feeds", "none"];
+    await initCommand(["--force", ...feeds], withoutBook(file), { input, output: new PassThrough() }, file);
+    expect(loaded(file)).toEqual({ ...before, QUORUMBOOK_SITE_NAME: "C", QUORUMBOOK_FEEDS: undefined });
+  });
+
+  it("drops a club's habits when --force makes it an operator's book", async () => {
+    const file = newFile();
+    await init(["--yes", "--feeds", "none"], "", file);
+    const words = `${OPERATOR} --yes`.split(" ");
+    expect(await init([...words, "--force"], "", file)).toEqual(await init(words));
   });
 });
 
@@ -290,19 +303,16 @@ it("the address of an ACME authority cannot add lines to Caddy's configuration",
     expect(() => readSettings({ QUORUMBOOK_ACME_URL: url }), url).toThrow(/QUORUMBOOK_ACME_URL is/);
 });
 
-it.each([
-  ["--yes --recommended", true, /which is saved in/],
-  ["--yes", false, /Warning: DATABASE_URL .* SQLite/],
-])("init %s saves DATABASE_URL: %s, and says so", async (words, isSaved, said) => {
+it("init saves DATABASE_URL, and says so", async () => {
   const [file, output, url] = [newFile(), new PassThrough(), "mysql://book:secret@db.example/book"];
   await initCommand(
-    words.split(" "),
+    ["--yes"],
     { ...withoutBook(file), DATABASE_URL: url },
     { input: Readable.from([]), output },
     file,
   );
-  expect(loaded(file)["DATABASE_URL"]).toBe(isSaved ? url : undefined);
-  expect((await output.end().toArray()).join("")).toMatch(said);
+  expect(loaded(file)["DATABASE_URL"]).toBe(url);
+  expect((await output.end().toArray()).join("")).toMatch(/which is saved in/);
 });
 
 it("QUORUMBOOK_BIND gives way to --host, to a domain and to the demonstration", () => {

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { QuorumbookClient } from "@quorumbook/client";
-import { freePort, testFetch, waitFor } from "@quorumbook/test-support";
+import { bareCashier, freePort, testFetch, waitFor } from "@quorumbook/test-support";
 import { startSystem, type System } from "@quorumbook/test-support/system";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { type DrillReport, runDrill } from "../../src/operator/drill/run-drill.ts";
@@ -130,7 +130,7 @@ test("it refuses a book that has a cashier, or has had one", async () => {
   const real = await startSystem({
     ...system.env,
     QUORUMBOOK_NODES: "1",
-    QUORUMBOOK_RULES: '{"payments":"cashier"}',
+    ...bareCashier(),
   });
   const drill = () => real.run(["drill", "--url", real.origin, "--yes", "--seconds", "1"]);
   expect(await drill()).toMatchObject({ code: 1, err: expect.stringContaining('payments: "cashier"') });

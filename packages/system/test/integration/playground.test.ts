@@ -17,7 +17,7 @@ it("a book that init set up has no playground, even without its settings and wit
     expect(await admin.login("chief", PASSWORD)).toBeNull();
     return admin;
   };
-  await system.command(["init", "--yes", "--feeds", "none"]);
+  await system.command(["init", "--yes", "--no-recommended", "--feeds", "none"]);
   const body = { payments: "self", table: false, reason: "A test" } as const;
   expect(await (await start()).write("PUT /api/admin/rules", { body })).toMatchObject({ type: "accepted" });
   await system.stop();

@@ -1,6 +1,6 @@
 // The pictures of the guides for staff, taken of a small book with a cashier and two admins.
 import { setTimeout as wait } from "node:timers/promises";
-import { Clock } from "@quorumbook/test-support";
+import { bareCashier, Clock } from "@quorumbook/test-support";
 import type { Browser, Page } from "playwright-core";
 import { BLANK, openPage, PASSWORD, signIn } from "../browser/support/browser.ts";
 import { HOUR_MS, importMatches, inHours, matchOf, noonZone } from "../browser/support/matches.ts";
@@ -19,7 +19,7 @@ const WIDTH = 1280;
 const SETTINGS = {
   QUORUMBOOK_SECOND_PERSON: "settle",
   QUORUMBOOK_ACCESS_TTL: "900",
-  QUORUMBOOK_RULES: JSON.stringify({ payments: "cashier", welcome: { amount: 0 } }),
+  ...bareCashier(),
 };
 
 export async function takeStaffPictures(browser: Browser, take: Take): Promise<void> {

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { BookCopy, placeOf } from "@quorumbook/node-server/operations";
 import { createBackupKey } from "@quorumbook/server-kit";
 import { CommandError, until } from "@quorumbook/system/command";
-import { SafetyViolation, testFetch } from "@quorumbook/test-support";
+import { bareCashier, SafetyViolation, testFetch } from "@quorumbook/test-support";
 import { BEFORE_FIRE_MS, Decisions, DECISIONS_USERS } from "../decisions.ts";
 import { PASSWORD } from "../site.ts";
 import { type Booked, faultsIn, RETURNED, wrongPayoutsIn } from "./judge.ts";
@@ -57,7 +57,7 @@ export class Operator {
       QUORUMBOOK_ADMIN: `admin:${PASSWORD}`,
       QUORUMBOOK_BACKUP_URL: join(plan.home, "backups"),
       QUORUMBOOK_RATE_LIMIT: "0",
-      QUORUMBOOK_RULES: JSON.stringify(RULES),
+      ...bareCashier(RULES),
     };
   }
 

@@ -5,7 +5,7 @@ import { Desk, type Fields, reason } from "../../contract/desk.ts";
 
 export type Rules = Omit<Fields<"setRules">, "reason">;
 
-/** Those of `init --kind operator --recommended` that decide about a bet or a cash-out. */
+/** Those of `init --kind operator` that decide about a bet or a cash-out. */
 export const RECOMMENDED: Rules = {
   payments: "cashier",
   welcome: { amount: 0, stakeFirst: true },

@@ -6,7 +6,6 @@ import {
   type CommandType,
   DEFAULT_WELCOME_BALANCE,
   minorUnits,
-  type RulesChange,
   SYSTEM,
   unixMillis,
 } from "@quorumbook/betting-core";
@@ -14,6 +13,7 @@ import { hasPendingRows, PREVIOUS_BOOK_VERSION } from "@quorumbook/betting-core/
 import type { Job } from "@quorumbook/server-kit";
 import type { HistoryWatch } from "../../backup/history/history-watch.ts";
 import type { Permissions } from "../../permissions/permissions.ts";
+import type { Opening } from "../house/opening.ts";
 import { roundsToOpen } from "../points/open-rounds.ts";
 import { BOOK_VERSIONS, isOutdated } from "../../replication/book-versions.ts";
 import { gapCommand, nameBookCommand, type RestoreNote } from "../../replication/book/restore-note.ts";
@@ -31,7 +31,7 @@ const COMMIT_WAIT_MS = 4_000;
 /** The model prices this many fixtures in one turn. Each keeps requests waiting for about two milliseconds. */
 const PRICED_PER_TURN = 4;
 
-export interface Duties {
+export interface Duties extends Opening {
   readonly log: ReplicatedLog;
   /** The book at this moment. */
   readonly book: () => Book;
@@ -45,8 +45,8 @@ export interface Duties {
   readonly restoreNote?: RestoreNote | undefined;
   /** Returns the time of a mark that an operator has lifted. */
   readonly gapFrom?: () => number | undefined;
-  /** The rules that a new book opens with. */
-  readonly rules: RulesChange;
+  /** Tells auth-server of a new book's guards, before anybody signs in. */
+  readonly reportGuards?: () => Promise<unknown>;
   /** House money of a new book, in minor units. */
   readonly bankroll: number;
   /** The part of the bankroll that starts in the fund of multiples. */
@@ -58,7 +58,7 @@ export interface Duties {
  * Does what is due now, if this node leads. An idle book gets no entry, so an idle cluster's log does not grow.
  *
  * @returns whether a command was logged
- * @throws LogError if the log takes none now
+ * @throws LogError if the log takes none now, and ConfigError if the settings cannot open a new book
  */
 export async function performDuties(duties: Duties): Promise<boolean> {
   const { history, permissions } = duties;
@@ -114,6 +114,7 @@ async function tick(duties: Duties): Promise<boolean> {
   // A node can lead before it has replayed its log. Only a book that is still empty behind a barrier is new.
   if (book().index === 0) await log.barrier(COMMIT_WAIT_MS);
   const isNew = book().index === 0;
+  if (isNew && duties.openingFault !== undefined) throw duties.openingFault;
   const version = isNew ? BOOK_VERSIONS.max : book().version;
   if (logVersion() < version) await tryToRaise(log, version);
   // The book follows a raised log with its next command. Fixtures and rules should not have to wait for one.
@@ -140,10 +141,22 @@ async function tick(duties: Duties): Promise<boolean> {
     COMMIT_WAIT_MS,
   );
   if (needsSalt(book())) {
+    // The salt completes an opening, so the next leader repeats this step if it was cut short.
+    if (book().version === BOOK_VERSIONS.max) await giveGuards(duties);
     const secret = randomBytes(32).toString("hex");
     await log.submit({ type: "saltHistory", actor: SYSTEM, secret }, COMMIT_WAIT_MS);
   }
   return true;
+}
+
+async function giveGuards({ log, book, cashierGuards, reportGuards }: Duties): Promise<void> {
+  if (cashierGuards === undefined || book().rules().payments !== "cashier") return;
+  const reason = "A new book for real money";
+  await log.submit(
+    { type: "setGuards", actor: SYSTEM, ...cashierGuards, mayWeaken: false, reason },
+    COMMIT_WAIT_MS,
+  );
+  void reportGuards?.();
 }
 
 /** The book cannot draw random numbers, so the leader supplies the secret that keeps proofs private. */

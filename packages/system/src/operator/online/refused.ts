@@ -58,7 +58,7 @@ function adviceFor(code: string, detail: string, { approval, role, scope }: Prob
   if (code === "unauthenticated" && !detail.startsWith("This key ended"))
     return "Run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.";
   if (code === "forbidden" && role === "bettor" && scope === undefined)
-    return `Where staff need a passkey, add one on your account page, and run: ${typedCommand("login")}`;
+    return `Where staff need a passkey, add one on your account page, and run: ${typedCommand("login")}\nPasskeys need HTTPS with a domain, or localhost. To do without them, run on the server: ${typedCommand("guards --passkeys off --here --reason TEXT")}`;
   if (code === "already_settled" && !detail.includes("/resettle"))
     return "To correct the result, add --reason.";
   return "";

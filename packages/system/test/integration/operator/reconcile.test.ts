@@ -2,7 +2,7 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { testFetch } from "@quorumbook/test-support";
+import { bareCashier, testFetch } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { portsFrom } from "../../../src/config/ports.ts";
 import { newSite, PASSWORD } from "../../operator/support/new-site.ts";
@@ -22,7 +22,7 @@ test("a restore to a time names what it drops, and the book waits for its compar
   };
   const old = await newSite(home, "old", {
     ...settings,
-    QUORUMBOOK_RULES: JSON.stringify({ payments: "cashier", welcome: { amount: 0 } }),
+    ...bareCashier(),
     QUORUMBOOK_BACKUP_KEY: made!.publicKey,
     QUORUMBOOK_BACKUP_URL: source[0]!,
   });

@@ -1,0 +1,37 @@
+// What a node opens a new book with: its settings, and for all that they leave out, the defaults of the book's kind.
+import type { RulesChange } from "@quorumbook/betting-core";
+import { REAL_MONEY_GUARDS, type StaffGuards, withKindDefaults } from "@quorumbook/betting-core/internal";
+import { ConfigError, type Environment } from "@quorumbook/server-kit";
+import { readRules } from "./rules-change.ts";
+
+export interface Opening {
+  /** A new book has these rules instead of the default ones. */
+  readonly rules: RulesChange;
+  /** A book gets these together with its first cashier. */
+  readonly cashierGuards?: StaffGuards | undefined;
+  /** Why these settings can open no book. A book that exists does not need them. */
+  readonly openingFault?: ConfigError | undefined;
+}
+
+/** @param own the guards that the settings name. @throws ConfigError for wrong rules */
+export function readOpening(env: Environment, own: StaffGuards): Opening {
+  const {
+    holdSaleGains: _replaced,
+    reviewGains: _alsoReplaced,
+    ...named
+  } = readRules("QUORUMBOOK_RULES", env["QUORUMBOOK_RULES"] ?? "");
+  const lacksBankroll = named.payments === "cashier" && !env["QUORUMBOOK_BANKROLL"];
+  return {
+    rules: withKindDefaults(named),
+    cashierGuards: {
+      secondPerson: (env["QUORUMBOOK_SECOND_PERSON"] ? own : REAL_MONEY_GUARDS).secondPerson,
+      staffPasskeys: (env["QUORUMBOOK_ADMIN_SECOND_FACTOR"] ? own : REAL_MONEY_GUARDS).staffPasskeys,
+    },
+    ...(lacksBankroll && {
+      openingFault: new ConfigError(
+        "QUORUMBOOK_BANKROLL",
+        "is required to open a book with a cashier. Set it to the money that the house has set aside for bets, in minor units, such as 5000000 for 50 000.00. If this book should exist already, restore it instead",
+      ),
+    }),
+  };
+}

@@ -1,0 +1,90 @@
+// Turns the answers of `init` into the file of settings. The rules of a real-money book are not in it: the nodes add them.
+import { envLine } from "../config/env-file.ts";
+import { GAMES, type Habit, RECOMMENDED } from "../config/recommended.ts";
+import { bankrollSettings, decimalsOf } from "./bankroll.ts";
+import { answersIn, rulesIn, type Settings } from "./kept-answers.ts";
+import type { Answers } from "./questions.ts";
+
+/** A club's member starts with this much, and may be lifted to it once a week. */
+const ALLOWANCE_MAJOR_UNITS = 100;
+const CLUB_DOORS = { QUORUMBOOK_REGISTRATION: "invited", QUORUMBOOK_SHOW_NAMES: "1" };
+const OF_A_CLUB = [
+  CLUB_DOORS,
+  ...RECOMMENDED.filter(({ kinds }) => !kinds.includes("operator")).map(({ variables = {} }) => variables),
+].flatMap(Object.keys);
+const OF_A_NEW_BOOK = new Set(["QUORUMBOOK_BANKROLL", "QUORUMBOOK_FUND", "QUORUMBOOK_RULES"]);
+
+interface Choices {
+  readonly answers: Answers;
+  readonly habits: readonly Habit[];
+  /** The keys of sources, and the settings of the backup and the database. */
+  readonly others: Settings;
+  /** The settings of the file that is replaced. */
+  readonly old: Settings;
+  readonly hasBook: boolean;
+}
+
+export function fileOf(choices: Choices): string {
+  const lines = Object.entries(settingsOf(choices)).flatMap(([name, value]) =>
+    value ? [{ isForNewBook: OF_A_NEW_BOOK.has(name), text: envLine(name, value) }] : [],
+  );
+  return [
+    "# The settings of this book. docs/reference/settings.md lists all. A variable of the environment wins over a line here.",
+    ...lines.flatMap(({ isForNewBook, text }) => (isForNewBook ? [] : text)),
+    "",
+    "# Only a new book takes these. Afterwards an admin changes them on the page.",
+    ...lines.flatMap(({ isForNewBook, text }) => (isForNewBook ? text : [])),
+    "",
+  ].join("\n");
+}
+
+/** An empty value stands for no line. */
+function settingsOf({ answers, habits, others, old, hasBook }: Choices): Settings {
+  const { name, kind, currency, domain, host, feeds, admins, bankroll } = answers;
+  const before = answersIn(old);
+  const isSameKind = kind === before.kind;
+  const wasClub = before.kind === "club" && !isSameKind;
+  return {
+    ...(kind === "club" && !isSameKind && CLUB_DOORS),
+    ...Object.fromEntries(
+      Object.entries(old).filter(([setting]) => !(wasClub && OF_A_CLUB.includes(setting))),
+    ),
+    QUORUMBOOK_SITE_NAME: name,
+    QUORUMBOOK_DOMAIN: domain,
+    QUORUMBOOK_BIND: host,
+    QUORUMBOOK_FEEDS: feeds,
+    QUORUMBOOK_BACKUP_URL: "",
+    QUORUMBOOK_BACKUP_KEY: "",
+    ...others,
+    ...(admins !== "" && admins !== before.admins && { QUORUMBOOK_SECOND_PERSON: guardOf(answers, hasBook) }),
+    ...Object.fromEntries(habits.flatMap(({ variables = {} }) => Object.entries(variables))),
+    ...((bankroll !== "" || (kind === "club" && !isSameKind && !old["QUORUMBOOK_BANKROLL"])) &&
+      bankrollSettings(bankroll, currency)),
+    QUORUMBOOK_RULES: JSON.stringify(rulesOf(answers, habits, isSameKind ? old : undefined)),
+  };
+}
+
+/** A new real-money book takes two admins by itself, and any other book one. */
+function guardOf({ kind, admins }: Answers, hasBook: boolean): string {
+  if (kind === "operator" && !hasBook) return admins === "1" ? "none" : "";
+  return admins === "2" ? "settle,void,bankroll" : "";
+}
+
+function rulesOf({ kind, currency: code }: Answers, habits: readonly Habit[], old?: Settings): object {
+  const exponent = decimalsOf(code);
+  const amount = ALLOWANCE_MAJOR_UNITS * 10 ** exponent;
+  const kept = old && rulesIn(old);
+  const isNewCurrency = code !== kept?.currency?.code;
+  const ofKind =
+    kind === "club"
+      ? { payments: "none", table: true, welcome: { amount }, allowance: { amount, everyDays: 7 } }
+      : { payments: "cashier" };
+  const hasOtherUnits = isNewCurrency && kept?.currency?.code && decimalsOf(kept.currency.code) !== exponent;
+  return {
+    ...(kept ?? ofKind),
+    ...(isNewCurrency && { currency: { code, exponent } }),
+    ...(hasOtherUnits && ofKind),
+    ...(habits.includes(GAMES.money) && { points: undefined, sideBets: undefined }),
+    ...Object.fromEntries(habits.flatMap(({ rules = {} }) => Object.entries(rules))),
+  };
+}

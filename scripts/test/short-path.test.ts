@@ -12,7 +12,7 @@ test("install, a cluster, upgrading and troubleshooting name at most twelve comm
   const pages = ["install", "cluster", "upgrading", "troubleshooting"].map(
     (name) =>
       // Few operators move a book, or need the notes for older releases.
-      read(`operate/${name}`).split(/\n## (?:Move a book|Coming from )/)[0],
+      read(`operate/${name}`).split(/\n## (?:Move a book|A book before version)/)[0],
   );
   const named = new Set(
     captured(pages.join(""), /(?:quorumbook |`(?!quorumbook))([a-z-]+)(?=[\s`])/g).filter((word) =>

@@ -170,7 +170,7 @@ export function takePersonal(message: PersonalMessage): void {
       slip.waiting(message.requestId, Date.parse(message.decideAt));
       break;
     case "betRejected":
-      writes.decide(message.requestId, {
+      writes.hear(message.requestId, {
         ok: false,
         problem: { code: message.code, detail: message.detail, status: 0, facts: { ...message } },
       });
@@ -205,7 +205,7 @@ export function takePersonal(message: PersonalMessage): void {
 function confirm(message: { requestId?: string; index: number }, bet: Bet | Multiple): void {
   if (message.requestId === undefined) return;
   slip.placed(message.requestId, bet);
-  writes.decide(message.requestId, { ok: true, value: message, index: message.index });
+  writes.hear(message.requestId, { ok: true, value: message, index: message.index });
 }
 
 /** The stores keep only what is newest, so news may reach them late. But it must not reach the next user's. */

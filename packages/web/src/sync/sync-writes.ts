@@ -18,6 +18,7 @@ export const slipAway = tabStorage.list<Away>("quorumbook.slipAway");
 export function followWrites(readLimits: () => unknown): void {
   addEventListener("storage", ({ key }) => key === "quorumbook.writes" && writes.log.refresh());
   router.path.subscribe(() => writes.leave());
+  router.isSheetOpen.subscribe((isOpen) => isOpen || writes.leave());
   session.onEnded = (userId) => {
     const entries = slip.entries.peek().filter(({ state }) => state.type !== "placed");
     slipAway.save([{ userId, entries, stakeText: slip.stakeText.peek() }]);
@@ -43,9 +44,7 @@ export function resumeWrites(userId: string): () => void {
   }
   writes.resume();
   const open = computed(() =>
-    ownWrites.value
-      .flatMap((write) => (isDecided(write) || write.state === "sending" ? [] : write.key + write.state))
-      .join(),
+    ownWrites.value.flatMap((write) => (isDecided(write) ? [] : write.key + write.state)).join(),
   );
   const stops = [
     effect(() => {

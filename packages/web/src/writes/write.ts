@@ -20,6 +20,8 @@ export interface Write extends Pick<WriteRequest, "method" | "path" | "body" | "
   /** When it was first sent, and until when it may be sent by itself, in local milliseconds. */
   readonly sentAt: number;
   readonly until: number;
+  /** When a tab last sent it. The other tabs tell by this whether that one is still open. */
+  readonly triedAt?: number;
   /** Whether it can be sent again without its form. Only then is the body stored. */
   readonly canRepeat: boolean;
   /** Whether the book records its outcome under its key. */

@@ -68,6 +68,10 @@ const PAUSE_MS_MAX = 5_000;
 const SAFE_RETRIES = 6;
 /** A pick that goes out later than this is first compared with the book's. */
 const FRESH_MS = 2_000;
+/** Longer than any attempt and its pause. After that, the tab that was sending a write has been closed. */
+const ABANDONED_MS = 40_000;
+/** After this time, nobody takes a new write for another try of one whose notice they have closed. */
+const FORGOTTEN_MS = 24 * 3_600_000;
 
 export class Writes {
   readonly log: WriteLog;
@@ -115,6 +119,11 @@ export class Writes {
     return canRepeat && hasKey && bookId === this.#ports.bookId();
   }
 
+  /** Whether the page keeps asking the book about it. */
+  isFollowed({ canLookUp, sentAt }: Write): boolean {
+    return canLookUp && this.#ports.now() - sentAt < KEY_LASTS_MS;
+  }
+
   resend(key: string): void {
     const write = this.log.find(key);
     if (write?.state !== "unknown" || write.userId !== this.#ports.userId()) return;
@@ -131,7 +140,9 @@ export class Writes {
       if (isUnderWay(write) && !this.#running.has(write.key)) {
         this.log.change(write.key, { state: this.canResend(write) ? "retrying" : "unknown" });
         this.#start(write, write, true);
-      }
+      } else if (write.state === "done" && write.bookId !== this.#ports.bookId())
+        // The book was restored since, perhaps from a time before this write.
+        this.log.change(write.key, { state: "unknown" });
   }
 
   /** Sends these no more. An attempt that is on its way may still decide them. */
@@ -142,27 +153,32 @@ export class Writes {
   /** The user has seen the notice. A write that may still be found is kept, so that it is not made twice. */
   dismiss(key: string): void {
     const write = this.log.find(key);
-    const isOpen = write?.state === "unknown" && write.canLookUp && !this.#isOld(write);
-    if (isOpen) this.log.change(key, { isHidden: true });
+    if (write?.state === "unknown" && this.isFollowed(write)) this.log.change(key, { isHidden: true });
     else this.log.remove((other) => other.key === key);
   }
 
   /** Asks the book about the user's unknown outcomes. @returns whether nothing is left to wait for */
   async lookUp(): Promise<boolean> {
-    this.stop(({ key, until }) => !this.#running.has(key) && this.#ports.now() > until);
+    this.stop((write) => this.#isAbandoned(write));
     let isFinished = true;
     for (const write of this.#own().filter((own) => !isDecided(own))) {
       const isAsked = write.state === "unknown" && write.canLookUp;
       const outcome = isAsked ? await this.#outcomeOf(write.key) : undefined;
       if (outcome) this.decide(write.key, outcome);
       // A request can arrive late, so a key that the book does not know decides nothing.
-      else if (isUnderWay(write) || (isAsked && (outcome === undefined || !this.#isOld(write))))
+      else if (isUnderWay(write) || (isAsked && (outcome === undefined || this.isFollowed(write))))
         isFinished = false;
+      else if (write.isHidden && this.#ports.now() - write.sentAt > FORGOTTEN_MS) this.dismiss(write.key);
     }
     return isFinished;
   }
 
-  /** Ends a write with its response, or with what the personal stream says of it. */
+  /** Takes an outcome from the personal stream. Every tab gets it, but only one has the write's form. */
+  hear(key: string, answer: Answer<unknown>): void {
+    if (this.#running.has(key) || this.log.find(key)?.state !== "sending") this.decide(key, answer);
+  }
+
+  /** Ends a write with its outcome. */
   decide(key: string, answer: Answer<unknown>): void {
     const before = this.log.find(key);
     const caller = this.#callers.get(key);
@@ -172,11 +188,14 @@ export class Writes {
         state: problem ? "refused" : "done",
         problem: problem && storable(problem),
         isHidden: false,
+        bookId: this.#ports.bookId(),
       } as const;
       const isUnseen = caller?.hasLeft === true || before.state !== "sending" || before.basis !== undefined;
+      // Its notice is all that the user still sees of it, and must not just vanish.
+      const hasOnlyNotice = caller?.hasLeft === true && before.state !== "sending" && !before.basis;
       batch(() => {
         if (!problem) this.#outdate(before);
-        if (!caller || (problem && isUnseen)) this.log.change(key, end);
+        if (!caller || hasOnlyNotice || (problem && isUnseen)) this.log.change(key, end);
         else this.log.remove((other) => other.key === key);
         this.ended.value = {
           write: { ...before, ...end },
@@ -310,6 +329,7 @@ export class Writes {
       if (!write || !isUnderWay(write) || write.userId !== this.#ports.userId()) break;
       const now = this.#ports.now();
       if (now > write.until || (!this.#callers.has(key) && !this.canResend(write))) break;
+      if (!write.basis) this.log.change(key, { triedAt: now });
       const found = write.basis && now - write.sentAt > FRESH_MS ? await this.#ports.checkBasis(write) : null;
       if (!found && !isUnderWay(this.log.find(key))) break;
       const answer = found ?? (await this.#ports.attempt({ ...request, retries: 0, ...(hasKey && { key }) }));
@@ -372,8 +392,10 @@ export class Writes {
     }
   }
 
-  #isOld({ sentAt }: Write): boolean {
-    return this.#ports.now() - sentAt >= KEY_LASTS_MS;
+  /** Picks wait for each other, so only their deadline shows it. */
+  #isAbandoned({ key, until, basis, triedAt = until }: Write): boolean {
+    const end = basis ? until : Math.min(until, triedAt + ABANDONED_MS);
+    return !this.#running.has(key) && this.#ports.now() > end;
   }
 
   #own(): Write[] {

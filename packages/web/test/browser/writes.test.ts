@@ -62,6 +62,24 @@ const KINDS = {
       refusal: /suspended or closed/,
     };
   },
+  async "an accumulator"(suite, page) {
+    await suite.call("POST", "/api/admin/multiples/fund", { amount: 100_000, reason: "For accumulators" });
+    const matches = [++serial, ++serial].map((at) => matchOf(`Home ${at}`, `Away ${at}`));
+    const gameIds = (await importMatches(suite.call, matches)).map(({ gameIds: [id] }) => id);
+    const call = await customer(suite, page);
+    await page.goto("/");
+    for (const id of gameIds) await page.getByTestId(`outcome-${id}-opt1`).tap();
+    await page.getByTestId("folded-slip").tap();
+    await stakeField(page).fill("6");
+    return {
+      path: /\/api\/multiples$/,
+      press: () => placeButton(page).click(),
+      count: async () => (await itemsOf(call, "/api/multiples")).length,
+      done: page.getByText(/6.00 returns (up to )?\d/).first(),
+      spoil: () => suite.call("POST", `/api/games/${gameIds[0]}/close`, {}),
+      refusal: /suspended or closed/,
+    };
+  },
   async "a cash-out"(suite, page) {
     const [gameId, call] = [await suite.newGame(), await customer(suite, page)];
     await call("POST", "/api/bets", { gameId, outcome: "opt1", stake: 1_000, odds: 1.01, accept: "any" });
@@ -277,6 +295,70 @@ describe("a book with money", () => {
     await button(question, "Send as a second request").click();
     await page.getByText("40.00 withdrawn.").waitFor();
     await expectBalance(page, "120.00");
+  });
+
+  test("a bet that arrives after its slip was folded says so in its notice", async () => {
+    const { page, press, fail, expectCount } = await prepare(suite, KINDS["a bet"]);
+    fail(loseRequest);
+    await press();
+    await inDoubt(page).waitFor();
+    await page.goBack();
+    fail(undefined);
+    await notice(page, "done").getByText("Bet 6.00").waitFor();
+    await expectCount(1);
+  });
+
+  test("notices that the network has kept from loading are fetched again", async () => {
+    const { page, press, fail } = await prepare(suite, KINDS["a withdrawal"]);
+    fail(loseResponse);
+    await press();
+    await inDoubt(page).waitFor();
+    await page.route("**/assets/write-notices-*.js", loseRequest, { times: 1 });
+    const lost = page.waitForEvent("requestfailed", (request) => request.url().includes("write-notices-"));
+    await page.goto("/bets");
+    await lost;
+    fail(undefined);
+    await notice(page, "done").getByText("Withdrawal 40.00").waitFor();
+  });
+
+  test("the notices of many successes are closed together, and a refusal stays", async () => {
+    const page = await suite.open(BLANK, PHONE);
+    const { id: userId } = await (await customer(suite, page))<{ id: string }>("GET", "/api/auth/me");
+    await page.evaluate((userId) => {
+      const bookId = sessionStorage.getItem("quorumbook.book");
+      const problem = { code: "betting_closed", facts: {} };
+      const writes = Array.from({ length: 30 }, (_, at) => ({
+        ...{ key: `key-${at}`, method: "POST", path: "/api/bets", userId, bookId, sentAt: Date.now() },
+        ...(at === 0 ? { state: "refused", problem } : { state: "done" }),
+      }));
+      localStorage.setItem("quorumbook.writes", JSON.stringify(writes));
+    }, userId);
+    await page.reload();
+    await button(page, "Dismiss the 29 that went through").waitFor();
+    await picture(page, "many");
+    await button(page, "Dismiss the 29 that went through").click();
+    await expect.poll(() => page.getByTestId("outcome").count()).toBe(1);
+    await notice(page, "refused").waitFor();
+  });
+
+  test("without a connection the balance stays in sight, and a game that cannot be read says so", async () => {
+    const page = await suite.open(BLANK, PHONE);
+    await page.routeWebSocket(/./, (socket) => socket.close());
+    const gameId = await suite.newGame();
+    await suite.call("POST", `/api/games/${gameId}/void`, { reason: "Off the list" });
+    await register(page);
+    await page.route(`**/api/games/${gameId}*`, loseRequest);
+    await page.goto(`/games/${gameId}`);
+    await page.getByRole("alert").getByText("No connection.").waitFor();
+    await page.unrouteAll();
+    await page.getByRole("heading", { level: 1 }).waitFor();
+    await page.route("**/api/**", loseRequest);
+    await page.getByText(/No connection since \d/).waitFor();
+    const [bar, balance] = await Promise.all(
+      ["connection", "balance"].map((id) => page.getByTestId(id).boundingBox()),
+    );
+    await picture(page, "offline");
+    expect(bar!.x + bar!.width).toBeLessThan(balance!.x);
   });
 
   test("a slip comes back for its own user after an ended session, and for nobody else", async () => {

@@ -9,6 +9,7 @@ const refusal = (code: string, more = {}) =>
   ({ ok: false, problem: { code, status: 409, detail: "", facts: {}, ...more } }) as const;
 const LOST = refusal("network_failed");
 const WITHDRAWAL = { method: "POST", path: "/api/withdrawals", body: { amount: 4_000 } };
+const BET = { method: "POST", path: "/api/bets", body: { stake: 100 } };
 const PASSWORD = { method: "PUT", path: "/api/auth/password", body: { newPassword: "a fine secret" } };
 const PICK = { method: "POST", path: "/api/fixtures/1/pick", body: { winner: 1 }, basis: [""] };
 
@@ -78,7 +79,7 @@ function newWorld() {
 describe.each([
   WITHDRAWAL,
   PICK,
-  { method: "POST", path: "/api/bets", body: { stake: 100 } },
+  BET,
   { method: "POST", path: "/api/bets/1/cash-out", body: { price: 90 } },
   { method: "PUT", path: "/api/limits", body: {} },
   { method: "POST", path: "/api/admin/users/7/credit", body: { amount: 1 } },
@@ -268,6 +269,70 @@ test("an earlier state cannot be sent over a later one", async () => {
   writes.questions.value[0]?.answer(true);
   await answer;
   expect(writes.canResend(writes.log.find(key)!)).toBe(false);
+});
+
+test("a notice that is all the user still sees of a write tells of its success too", async () => {
+  const { world, load, pass, states } = newWorld();
+  const writes = load();
+  world.network = "loses requests";
+  const { answer } = writes.send(BET);
+  await pass();
+  writes.leave();
+  world.network = "up";
+  await pass();
+  expect([(await answer).ok, states()]).toEqual([true, ["done"]]);
+});
+
+test("a bet leaves no notice when another tab hears of it first", async () => {
+  const { load, states } = newWorld();
+  const [sender, other] = [load(), load()];
+  const { key, answer } = sender.send(BET);
+  other.hear(key, { ok: true, value: key, index: 1 });
+  expect([(await answer).ok, states()]).toEqual([true, []]);
+});
+
+test.each([
+  ["loses requests", "unknown"],
+  ["loses responses", "done"],
+] as const)("on a network that %s, the bet of a closed tab ends as %s in another", async (network, state) => {
+  const { world, load, pass, states } = newWorld();
+  world.network = network;
+  load().send(BET);
+  await pass(60_000);
+  const other = load();
+  world.network = "up";
+  await other.lookUp();
+  expect(states()).toEqual(["retrying"]);
+  await pass(60_000);
+  await other.lookUp();
+  expect(states()).toEqual([state]);
+});
+
+test.each([
+  [true, "done"],
+  [false, "unknown"],
+])("after a restore, a success is looked up again (restored with it: %s)", async (hasIt, state) => {
+  const { world, load, states, inDoubt } = newWorld();
+  await (await inDoubt("loses responses")).writes.lookUp();
+  expect(states()).toEqual(["done"]);
+  Object.assign(world, { bookId: "restored", done: hasIt ? world.done : [] });
+  const writes = load();
+  writes.resume();
+  await writes.lookUp();
+  load().resume();
+  expect(states()).toEqual([state]);
+});
+
+test("a write whose notice was closed is followed for an hour, and forgotten after a day", async () => {
+  const { pass, states, inDoubt } = newWorld();
+  const { writes, key } = await inDoubt("loses requests");
+  writes.dismiss(key);
+  await pass(KEY_LASTS_MS);
+  await writes.lookUp();
+  expect([writes.isFollowed(writes.log.find(key)!), states()]).toEqual([false, ["unknown"]]);
+  await pass(24 * 3_600_000);
+  await writes.lookUp();
+  expect(states()).toEqual([]);
 });
 
 test("a preview is no write", () => {

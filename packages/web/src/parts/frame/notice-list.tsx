@@ -3,7 +3,12 @@ import { strings } from "../../strings/first-load.ts";
 import { Icon } from "../graphics/icon.tsx";
 import { lazyPage } from "../controls/lazy-page.tsx";
 
-const WriteNotices = lazyPage(async () => (await import("../writes/write-notices.tsx")).WriteNotices, true);
+// Without this part a write could end in silence. So a failure to load it is shown and mended, like that of a page.
+const WriteNotices = lazyPage(
+  async () => (await import("../writes/write-notices.tsx")).WriteNotices,
+  false,
+  () => <></>,
+);
 
 export function NoticeList() {
   const how = session.departure.value?.how;

@@ -1,6 +1,6 @@
 // A write and its outcome in words.
 import type { Problem } from "@quorumbook/client";
-import { rules } from "../../page/client.ts";
+import { rules, writes } from "../../page/client.ts";
 import { problemText, strings } from "../../strings/strings.ts";
 import { writeWords as words } from "../../strings/writes.ts";
 import { formatMoney } from "../../text/money.ts";
@@ -46,14 +46,17 @@ function actionOf(method: string, path: string): string {
   return (verb + word.replaceAll("-", " ")).replace(/^./, (first) => first.toUpperCase());
 }
 
-export function outcomeOf({ state, path, problem, canLookUp }: Write, canResend: boolean): string {
+export function outcomeOf(write: Write, canResend: boolean): string {
+  const { state, path, problem } = write;
   if (state === "done")
     return PAYMENTS.test(path) && rules.value?.payments === "cashier" ? words.requested : words.done;
   const reason = problem && reasonOf(problem);
   if (state === "refused") return `${words.refused} ${reason}`;
   if (state !== "unknown") return words.retrying;
   const advice = adviceOn(path) ?? (canResend ? words.canResend : words.checkFirst);
-  return [words.unknown, canLookUp && words.checking, reason ?? advice].filter(Boolean).join(" ");
+  return [words.unknown, writes.isFollowed(write) && words.checking, reason ?? advice]
+    .filter(Boolean)
+    .join(" ");
 }
 
 /** A secret that was replaced cannot be looked up. */

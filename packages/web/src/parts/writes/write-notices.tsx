@@ -13,6 +13,8 @@ import { LastingNotice } from "./lasting-notice.tsx";
 import { SessionNotice } from "./session-notice.tsx";
 
 const TONES = { sending: "open", retrying: "open", unknown: "open", done: "good", refused: "bad" };
+/** A round of picks can leave ten notices. */
+const CLOSE_ALL_FROM = 3;
 
 export function WriteNotices() {
   // Amounts cannot be shown before the currency is known.
@@ -28,9 +30,20 @@ export function WriteNotices() {
       write.key !== question?.key &&
       !(write.basis && isUnderWay(write) && hasRoundInSight()),
   );
+  // A refusal has to be read.
+  const done = shown.filter(({ state }) => state === "done");
   return (
     <div class="lasting-notices">
       <SessionNotice />
+      {done.length >= CLOSE_ALL_FROM && (
+        <button
+          type="button"
+          class="button small"
+          onClick={() => done.forEach(({ key }) => writes.dismiss(key))}
+        >
+          {words.dismissDone(done.length)}
+        </button>
+      )}
       {shown.toReversed().map((write) => (
         <WriteNotice
           key={write.key}

@@ -26,6 +26,7 @@ export const de: typeof en = {
   codesUnknown: "Ihre alten Wiederherstellungscodes gelten möglicherweise nicht mehr. Erstellen Sie neue.",
   done: "Dies wurde ausgeführt.",
   requested: "Ihre Anfrage ist eingegangen. Den Stand sehen Sie in Ihrem Konto.",
+  dismissDone: (count: number) => `Die ${count} ausgeführten schließen`,
   refused: "Dies wurde nicht ausgeführt.",
   reasons: {
     cancelled: "Sie haben vor dem Senden abgebrochen.",

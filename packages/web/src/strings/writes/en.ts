@@ -23,6 +23,7 @@ export const en = {
   codesUnknown: "Your old recovery codes may no longer work. Create new ones.",
   done: "This went through.",
   requested: "We have received your request. Your account page shows its progress.",
+  dismissDone: (count: number) => `Dismiss the ${count} that went through`,
   refused: "This did not go through.",
   reasons: {
     cancelled: "You cancelled it before it was sent.",

@@ -25,6 +25,7 @@ export const es: typeof en = {
   codesUnknown: "Puede que tus códigos de recuperación anteriores ya no sirvan. Crea unos nuevos.",
   done: "Se ha realizado.",
   requested: "Hemos recibido tu solicitud. Puedes seguirla en tu cuenta.",
+  dismissDone: (count: number) => `Cerrar las ${count} completadas`,
   refused: "No se ha realizado.",
   reasons: {
     cancelled: "Lo cancelaste antes de que se enviara.",

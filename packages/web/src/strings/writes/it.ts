@@ -26,6 +26,7 @@ export const it: typeof en = {
   codesUnknown: "I vecchi codici di recupero potrebbero non valere più. Creane di nuovi.",
   done: "La richiesta è stata eseguita.",
   requested: "Abbiamo ricevuto la tua richiesta. Puoi seguirla nel tuo conto.",
+  dismissDone: (count: number) => `Chiudi le ${count} riuscite`,
   refused: "La richiesta non è stata eseguita.",
   reasons: {
     cancelled: "L'hai annullata prima dell'invio.",

@@ -1,9 +1,10 @@
 // How the last session has ended. Anybody at the device can read it, so it says nothing about what a request was.
 import { useState } from "preact/hooks";
-import { notices, session, writes } from "../../page/client.ts";
+import { http, notices, refreshes, session, writes } from "../../page/client.ts";
 import { isRoom } from "../../page/site.ts";
 import { strings } from "../../strings/strings.ts";
 import { writeWords } from "../../strings/writes.ts";
+import type { Write } from "../../writes/write.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { adviceOn } from "./describe-write.ts";
 import { LastingNotice } from "./lasting-notice.tsx";
@@ -17,9 +18,10 @@ export function SessionNotice() {
   const { userId, how } = session.departure.value;
   if (state.type === "user" && state.user.id !== userId) return null;
   const left = state.type === "guest" ? writes.log.all.value.filter((write) => write.userId === userId) : [];
-  const outcomes = (["unknown", "refused", "done"] as const).filter((each) =>
-    left.some((write) => write.state === each),
-  );
+  // A restore may have lost a write that was done.
+  const isRestored = (write: Write): boolean => refreshes.value > 0 && write.bookId !== http.history.bookId;
+  const states = left.map((write) => (write.state === "done" && isRestored(write) ? "unknown" : write.state));
+  const outcomes = (["unknown", "refused", "done"] as const).filter((each) => states.includes(each));
   const hasFailed = how === "here" || how === "everywhere";
   const password = left.find(({ path, state }) => state === "unknown" && path.endsWith("/password"));
   // A room's own form says that its guest is signed out.

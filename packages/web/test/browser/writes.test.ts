@@ -327,8 +327,10 @@ describe("a book with money", () => {
     await page.evaluate((userId) => {
       const bookId = sessionStorage.getItem("quorumbook.book");
       const problem = { code: "betting_closed", facts: {} };
+      const bet = { method: "POST", path: "/api/bets", userId, bookId, sentAt: Date.now() };
       const writes = Array.from({ length: 30 }, (_, at) => ({
-        ...{ key: `key-${at}`, method: "POST", path: "/api/bets", userId, bookId, sentAt: Date.now() },
+        ...bet,
+        key: `key-${at}`,
         ...(at === 0 ? { state: "refused", problem } : { state: "done" }),
       }));
       localStorage.setItem("quorumbook.writes", JSON.stringify(writes));

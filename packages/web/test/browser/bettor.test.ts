@@ -111,10 +111,10 @@ describe("a bettor", () => {
     await other.goto("/account");
     await balance(other).getByText("100.00").waitFor();
     await other.getByRole("button", { name: "Sign out", exact: true }).click();
-    await anna.getByRole("link", { name: "Sign in" }).waitFor();
+    await anna.getByRole("link", { name: "Sign in", exact: true }).waitFor();
     expect(await balance(anna).count()).toBe(0);
     await anna.reload();
-    await anna.getByRole("link", { name: "Sign in" }).waitFor();
+    await anna.getByRole("link", { name: "Sign in", exact: true }).waitFor();
   });
 
   test("is signed out when another person signs in in another tab, who stays signed in", async () => {

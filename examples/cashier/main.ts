@@ -102,8 +102,6 @@ async function payOut(payment: Payment): Promise<void> {
     const claimed = await book.claim(payment.id);
     // After a restore, this number may be that of another payment.
     if (claimed.lastingId !== payment.lastingId) return;
-    // Decide here whether you pay such a customer. Staff disable an account whose password has leaked.
-    if (claimed.customerDisabled) console.error(`Withdrawal ${claimed.id} goes to a disabled customer.`);
     payout = await provider.payOut(claimed);
   }
   handedOver.add(payment.lastingId);

@@ -1,6 +1,6 @@
 // What only a first look at the product gets: a sign-in link, and a clock that may jump ahead.
 import { QuorumbookClient } from "@quorumbook/client";
-import { assertDenied, Program, testFetch } from "@quorumbook/test-support";
+import { FIRST_CASHIER, NO_GUARDS, assertDenied, Program, testFetch } from "@quorumbook/test-support";
 import { newSystem } from "@quorumbook/test-support/system";
 import { describe, expect, test } from "vitest";
 import { VirtualDevice } from "../../packages/auth-server/test/virtual-device.ts";
@@ -9,7 +9,7 @@ const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
 
 async function startInTerminal(settings: Record<string, string> = {}) {
-  const system = await newSystem({ settings: { QUORUMBOOK_NODES: "1", ...settings } });
+  const system = await newSystem({ settings: { QUORUMBOOK_NODES: "1", ...NO_GUARDS, ...settings } });
   const clock = system.falseClock();
   const command = `exec ${system.quorumbook.map((word) => `"${word}"`).join(" ")} start`;
   const terminal = new Program(["script", "-qefc", command, "/dev/null"], {
@@ -30,7 +30,7 @@ async function startInTerminal(settings: Record<string, string> = {}) {
 }
 
 async function setPayments(admin: QuorumbookClient, payments: "self" | "none" | "cashier"): Promise<void> {
-  const body = { payments, reason: "Another kind of book" };
+  const body = { ...(payments === "cashier" && FIRST_CASHIER), payments, reason: "Another kind of book" };
   expect(await admin.write("PUT /api/admin/rules", { body })).toMatchObject({ type: "accepted" });
 }
 
@@ -99,7 +99,12 @@ describe("the sign-in link", () => {
 describe("after a virtual machine's sleep", () => {
   async function startBook(words: readonly string[], settings: Record<string, string> = {}) {
     const system = await newSystem({
-      settings: { QUORUMBOOK_NODES: "1", QUORUMBOOK_ADMIN: "chief:a fine long password", ...settings },
+      settings: {
+        QUORUMBOOK_NODES: "1",
+        QUORUMBOOK_ADMIN: "chief:a fine long password",
+        ...NO_GUARDS,
+        ...settings,
+      },
     });
     const clock = system.falseClock();
     // Without `timedatectl`, nothing confirms the new time.
@@ -127,7 +132,6 @@ describe("after a virtual machine's sleep", () => {
     await sleepUntil(7);
     await expect.poll(bet).toMatchObject({ ok: true });
     await setPayments(admin, "cashier");
-    await setPayments(admin, "self");
     await sleepUntil(8);
     await expectGuard();
   });

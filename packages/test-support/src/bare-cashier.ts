@@ -20,6 +20,9 @@ export const NO_SAFETY_RULES = {
 
 export const NO_GUARDS = { QUORUMBOOK_SECOND_PERSON: "none", QUORUMBOOK_ADMIN_SECOND_FACTOR: "0" } as const;
 
+/** The change of the rules that gives an unused book such a cashier. Its servers need `NO_GUARDS`. */
+export const FIRST_CASHIER = { ...NO_SAFETY_RULES, payments: "cashier", bankroll: 100_000_000 } as const;
+
 /** The settings of a new book that has a cashier, and only these other rules. */
 export function bareCashier(rules: object = {}): Record<string, string> {
   return {

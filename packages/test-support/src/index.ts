@@ -17,4 +17,5 @@ export {
 export { WAIT_MS, waitFor } from "./kit/wait-for.ts";
 export { type S3Server, startS3 } from "./s3-server.ts";
 export { statusesAfterBody } from "./write-then-read.ts";
-export { bareCashier, NO_GUARDS, NO_SAFETY_RULES } from "./bare-cashier.ts";
+export { bareCashier, FIRST_CASHIER, NO_GUARDS, NO_SAFETY_RULES } from "./bare-cashier.ts";
+export { confirmed } from "./confirmed.ts";

@@ -32,7 +32,7 @@ async function fixturesOf(site: Site, competition: string): Promise<FixtureDetai
 /** Imports a file. A model's prices and markets may change with the book's version, so only the file's own count. */
 function offers(competition: string, name: string, content: string | Uint8Array, ...options: string[]) {
   return async (site: Site) => {
-    await site.run(["import", site.write(name, content), "--no-model", ...options]);
+    await site.run(["import", site.write(name, content), "--no-model", "--sport", "football", ...options]);
     return (await fixturesOf(site, competition)).map(({ participants, startsAt, games }) => ({
       participants,
       start: startsAt.replace(SOON, "DAY"),
@@ -166,7 +166,9 @@ export const MATCH_FILES: Uses = {
       "ref,competition,home,away,startsAt,type,odds",
       `delta-1,Delta,Oak,Elm,${SOON} 15:00+01:00,1x2,2.05 3.5 3.9`,
     );
-    const fields = fieldsOf(await json(site, "import", site.write("delta.csv", sheet), "--update-prices"));
+    const fields = fieldsOf(
+      await json(site, "import", site.write("delta.csv", sheet), "--update-prices", "--sport", "football"),
+    );
     return { fields, odds: (await fixturesOf(site, "Delta"))[0]?.games[0]?.outcomes.map(({ odds }) => odds) };
   },
 };

@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { until } from "@quorumbook/system/command";
-import { forgetIndexes, Program, testFetch } from "@quorumbook/test-support";
+import { confirmed, forgetIndexes, Program, testFetch } from "@quorumbook/test-support";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
 
 export const PASSWORD = "seven ducks cross the road";
@@ -59,7 +59,7 @@ export class Site {
   async run(words: readonly string[], subfolder?: string): Promise<string> {
     const printed = await this.shortcut?.(words, this);
     if (printed !== undefined) return printed;
-    const run = this.launch(words, subfolder);
+    const run = this.launch(confirmed(words), subfolder);
     const code = await run.ended;
     if (code !== 0) throw new Error(`quorumbook ${words.join(" ")} ended with ${code}:\n${run.output}`);
     return run.out;

@@ -4,6 +4,7 @@ import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs
 import { createServer } from "node:net";
 import { dirname } from "node:path";
 import { text as textOf } from "node:stream/consumers";
+import { confirmed } from "@quorumbook/test-support";
 import type { Cluster } from "@quorumbook/client";
 import { makeFolderSync, syncFolderSync } from "@quorumbook/raft-store/platform";
 import { BrokenLaw } from "../laws.ts";
@@ -137,7 +138,7 @@ export class Machine extends Host {
 
   /** Runs a command to its end. */
   async run(words: string, options?: RunOptions): Promise<Run> {
-    const run = this.launch(words, options);
+    const run = this.launch(confirmed(words.split(" ")).join(" "), options);
     await run.ended;
     return run;
   }

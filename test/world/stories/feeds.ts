@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { FIRST_CASHIER, NO_GUARDS } from "@quorumbook/test-support";
 import { STORED_WITHIN_SECONDS } from "../laws.ts";
 import { burn, restore } from "../site/disasters.ts";
 import { cut } from "../site/partition.ts";
@@ -108,7 +109,9 @@ story(
 story(
   "a competition that is chosen on the page moves with the leader, and stops with real money",
   async () => {
-    const site = await Site.open({ isClub: true });
+    // A club with an allowance could not get a cashier.
+    const settings = { ...NO_GUARDS, QUORUMBOOK_RULES: '{"payments":"none"}' };
+    const site = await Site.open({ isClub: true, settings });
     const [first, second] = site.three;
     const { commands } = await site.admin();
     const follow = (id: string) => commands.call("POST /api/auth/competitions", { body: { follow: id } });
@@ -119,9 +122,7 @@ story(
     await within(3 * TURN_SECONDS, "the leader follows it", () => isAskedBy(first));
     await site.makeLeader(second);
     await within(3 * TURN_SECONDS, "the next leader follows it", () => isAskedBy(second));
-    valueOf(
-      await commands.setRules({ payments: "cashier", table: false, allowance: null, reason: "Real money" }),
-    );
+    valueOf(await commands.setRules({ ...FIRST_CASHIER, reason: "Real money" }));
     await within(3 * TURN_SECONDS, "the check says why it has stopped", async () =>
       assert.match((await first.run("check")).output, /has stopped because this book takes real money/),
     );

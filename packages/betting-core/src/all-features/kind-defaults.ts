@@ -5,7 +5,7 @@ import { trusted } from "../kernel/base/units.ts";
 import { DEFAULT_RULES } from "../kernel/pricing/default-pricing.ts";
 import { withFigures } from "./default-figures.ts";
 import { recommendedFor } from "./recommended-rules.ts";
-import type { RulesChange } from "./rules.ts";
+import type { Rules, RulesChange } from "./rules.ts";
 
 /** A book of play money opens with so many minor units. Nobody has paid them in, so real money needs a figure of its own. */
 export const PLAY_BANKROLL = 100_000_000;
@@ -33,4 +33,11 @@ export function withKindDefaults<Named extends RulesChange>(
     } as Named,
     currency ?? DEFAULT_RULES.currency,
   );
+}
+
+/** A book that gets its first cashier keeps the values that it has, except for what it gave away. */
+export function firstCashierRules(before: Rules, named: RulesChange): RulesChange {
+  const { currency, welcome: _gift, ...kept } = before;
+  const change = Object.fromEntries(Object.entries(named).filter(([, one]) => one !== undefined));
+  return withKindDefaults({ ...kept, ...change, allowance: null }, currency);
 }

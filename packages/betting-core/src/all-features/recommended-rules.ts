@@ -22,6 +22,8 @@ export interface Recommendation {
   readonly prevents: string;
   /** What a book that already has customers must be ready for. */
   readonly caution?: string;
+  /** What staff must do once a book has got it by itself. */
+  readonly duty?: string;
   /** An older switch, which is turned off when this is adopted. */
   readonly replaces?: Name;
 }
@@ -39,6 +41,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     does: "The book refuses prices that were guessed from results.",
     prevents: "keeps customers from beating prices that are only guesses.",
     caution: "Matches whose prices are guessed stop taking bets until they get real ones.",
+    duty: "Give real prices to the matches that it has suspended.",
   },
   {
     name: "refuseImplausibleOdds",
@@ -70,12 +73,14 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     prevents: "keeps winnings from rigged prices or results from leaving unseen.",
     caution:
       "Today's balances will count as paid in, so settle any doubts about them first. From then on, somebody must look at the inbox every day.",
+    duty: "Look at the inbox every day.",
     replaces: "reviewGains",
   },
   {
     name: "risk",
     kinds: ["operator"],
     rules: { risk: {} },
+    duty: "Check its amounts under House.",
     does: "A match has one limit and each person a part of it. An old price takes less than a fresh one.",
     prevents: "keeps one customer or one match from using up the limits of many markets.",
   },
@@ -83,6 +88,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     name: "inPlay",
     kinds: ["operator"],
     rules: { inPlay: {} },
+    duty: "If your feed is faster, enter its lag on the desk.",
     does: "A bet in play waits until a goal or red card would have arrived: 90 seconds, or 10 in a match that a trader has taken over.",
     prevents: "keeps spectators from betting on a goal that the book has not heard of yet.",
   },
@@ -93,6 +99,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     does: "A cashier's program gets a withdrawal only by claiming it.",
     prevents: "keeps a withdrawal from being paid twice.",
     caution: "A cashier's program that makes no claims gets no more withdrawals.",
+    duty: "Update a program that makes no claims, and pay its withdrawals from the inbox until then. For those that already waited, ask the provider first.",
   },
   {
     name: "finalWithdrawals",
@@ -119,6 +126,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     does: "A feed's result pays once a second source or a person has confirmed it.",
     prevents: "keeps one feed's wrong result from being paid out.",
     caution: "With only one feed, a person must confirm every result.",
+    duty: "With only one feed, confirm each result in the inbox.",
   },
   {
     name: "verifiedOnly",

@@ -1,23 +1,32 @@
 // Changes the rules of the book. Some features follow a change at once.
 
 import { followGuessRules } from "../features/fixtures/guess-sweeps.ts";
+import { guardedActions } from "../features/guards/set-guards.ts";
 import { rememberCashier } from "../features/payments/had-cashier.ts";
 import { followRiskRule } from "../features/risk/risk-sweeps.ts";
 import type { Changed } from "../kernel/apply/answers.ts";
 import type { Body } from "../kernel/apply/declaration.ts";
-import { fieldsOf, type Layout, reason } from "../kernel/base/bytes/layout.ts";
+import { added, fieldsOf, flag, type Layout, number, optional, reason } from "../kernel/base/bytes/layout.ts";
 import { invalid } from "../kernel/base/rejected.ts";
 import type { Envelope } from "../kernel/base/values.ts";
+import { SINCE } from "../kernel/base/versions.ts";
 import { rulesOf } from "../kernel/house/rules.ts";
 import type { AuditFacts } from "../kernel/views.ts";
 import type { BookState } from "./book-state.ts";
+import { type FirstCashier, isFirstCashier, kindFault, takeFirstCashier } from "./change-of-kind.ts";
 import type { Declaration } from "./declared.ts";
+import { firstCashierRules } from "./kind-defaults.ts";
 import { type Rules, RULES, type RulesChange, rulesFault, type RulesView, rulesView } from "./rules.ts";
 
 /** Replaces the rules that it names, for what comes later. */
 export interface SetRules extends Envelope, Omit<RulesChange, "currency"> {
   readonly type: "setRules";
   readonly reason: string;
+  /**
+   * With this, the book refuses a change that would mix play money and real money, and a first cashier brings the defaults
+   * of a real-money book, with these guards. A server always sends it; from version 9 on.
+   */
+  readonly kind?: FirstCashier;
 }
 
 const FOLLOW_A_CHANGE: readonly ((state: BookState, before: Rules, after: Rules) => void)[] = [
@@ -41,7 +50,16 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
     pricing: pricing!,
     reason,
     ...laterRules,
+    kind: added(
+      SINCE.kinds,
+      fieldsOf<FirstCashier>({
+        secondPerson: guardedActions,
+        staffPasskeys: flag,
+        bankroll: optional(number),
+      }),
+    ),
   }) as Layout<unknown> as Layout<Body<SetRules>>,
+  request: ({ kind: _kind, ...request }) => request,
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
@@ -49,10 +67,14 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
   subjects: "book",
 
   decide(state, command) {
-    const wrong = rulesFault(command);
+    const { kind } = command;
+    const wrong = rulesFault(command) ?? (kind && kindFault(state, command, kind.bankroll));
     if (wrong !== undefined) return invalid(wrong.path, wrong.message);
     const before = rulesOf(state);
-    const after = RULES.changed(before, command, state.version);
+    const isFirst = kind !== undefined && isFirstCashier(state, command);
+    if (isFirst) takeFirstCashier(state, kind, command);
+    const change = isFirst ? firstCashierRules(before, command) : command;
+    const after = RULES.changed(before, change, state.version);
     const changed = JSON.stringify(before) !== JSON.stringify(after);
     if (changed) {
       state.adoptRules(after);

@@ -1,4 +1,5 @@
 // The book, and the installation that it runs in: its settings, its records and its auth server.
+import type { StaffGuards } from "@quorumbook/betting-core/internal";
 import type { Jobs } from "@quorumbook/server-kit";
 import type { DaybookKeeper } from "../features/business/daybook-keeper.ts";
 import type { NodeGuards } from "../features/guards/node-guards.ts";
@@ -15,6 +16,8 @@ export interface SiteServices extends BookServices {
   /** The folder of the built web page. */
   readonly webRoot: string | undefined;
   readonly guards: NodeGuards;
+  /** A book gets these together with its first cashier. */
+  readonly cashierGuards?: StaffGuards | undefined;
   readonly notary: Notary;
   readonly daybook: DaybookKeeper;
   readonly jobs: Jobs;

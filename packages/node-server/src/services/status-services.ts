@@ -16,6 +16,8 @@ export interface UpgradeService {
   readonly job: Job;
   /** Whether an outdated book needs a person. */
   readonly isHeldUp: boolean;
+  notice(dismissed?: readonly string[]): string[];
+  prepareRaise(version: number): Promise<void>;
   report(): UpgradeAnswer | undefined;
   findings(): Item[];
 }

@@ -1,3 +1,4 @@
+import { FIRST_CASHIER } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { monthTimes } from "../../src/features/months/month-times.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
@@ -18,7 +19,7 @@ beforeAll(async () => {
   node = await startMemoryNode();
   day = new MatchDay(node);
   await day.pass(Date.parse("2077-08-31T23:30:00+02:00") - node.log.now());
-  const rules = { timeZone: "Europe/Rome", payments: "cashier", welcome: { amount: 0, stakeFirst: false } };
+  const rules = { ...FIRST_CASHIER, timeZone: "Europe/Rome", welcome: { amount: 0, stakeFirst: false } };
   await day.admin("PUT", "/api/admin/rules", { ...rules, reason: "A test" });
   await node.get("/api/balance", { as: "ann" });
   await day.admin("POST", "/api/admin/payments", {

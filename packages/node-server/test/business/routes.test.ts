@@ -1,3 +1,4 @@
+import { FIRST_CASHIER } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { count } from "../../src/features/business/count.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
@@ -15,7 +16,7 @@ beforeAll(async () => {
   await day.pass(49 * HOUR);
   await day.bet("cy", result);
   const changes = [
-    ["PUT", "rules", { verifiedOnly: true, payments: "cashier" }],
+    ["PUT", "rules", { ...FIRST_CASHIER, verifiedOnly: true }],
     ["PUT", "users/ann/terms", { verified: true }],
     ["PUT", "users/cy/terms", { verified: true, stakeMax: 100 }],
     ["POST", "payments", { userId: "fay", kind: "chargeback", amount: 900_000, reference: "back" }],

@@ -1,4 +1,5 @@
 // What a newcomer's first game needs of a node: the odds of a stake, the house's draw, and the keys of the outcomes.
+import { FIRST_CASHIER } from "@quorumbook/test-support";
 import { gameId } from "@quorumbook/betting-core";
 import { movingPricing } from "@quorumbook/betting-core/internal";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -94,8 +95,8 @@ describe("the house's draw", () => {
     const other = await startMemoryNode();
     onTestFinished(() => other.close());
     const statuses = [];
-    for (const payments of ["none", "cashier", "self"]) {
-      await other.call("PUT", "/api/admin/rules", { ...admin, body: { payments, reason: "A change" } });
+    for (const change of [{ payments: "none" }, FIRST_CASHIER, { payments: "none" }]) {
+      await other.call("PUT", "/api/admin/rules", { ...admin, body: { ...change, reason: "A change" } });
       const id = await other.openGame(["Red", "Black"], { category: "virtual" });
       const { body } = await other.post(`/api/games/${id}/draw`, {}, admin);
       statuses.push(body["code"] ?? body["status"]);

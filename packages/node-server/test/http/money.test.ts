@@ -1,5 +1,6 @@
 // @module-tag feature
 // Payments, the club's routes, limits of markets and reasons, as they are on the wire.
+import { SYSTEM } from "@quorumbook/betting-core";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { expectProblem, freshKey, type MemoryNodeOptions, startMemoryNode } from "../support/memory-node.ts";
@@ -77,13 +78,16 @@ describe("with a cashier", () => {
   });
 
   it("a repeat finds its first answer after the rule has changed", async () => {
-    const { node, day } = await open({});
+    const { node } = await open({});
+    // Only the previous release takes these changes.
+    const change = (payments: "cashier" | "self") =>
+      node.log.submit({ type: "setRules", actor: SYSTEM, payments, reason });
     const [before, after] = [ann(), ann()];
     const moved = await node.post("/api/deposits", { amount: 7 }, before);
-    await day.admin("PUT", "/api/admin/rules", { payments: "cashier", reason });
+    await change("cashier");
     const requested = await node.post("/api/deposits", { amount: 7 }, after);
     expect((await node.post("/api/deposits", { amount: 7 }, before)).body).toEqual(moved.body);
-    await day.admin("PUT", "/api/admin/rules", { payments: "self", reason });
+    await change("self");
     expect((await node.post("/api/deposits", { amount: 7 }, after)).body).toEqual(requested.body);
     expectProblem(await node.post("/api/deposits", { amount: 8 }, after), 409, "idempotency_conflict");
   });

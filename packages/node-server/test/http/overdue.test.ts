@@ -1,5 +1,6 @@
 // @module-tag feature
 // A club whose source is late.
+import { FIRST_CASHIER } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { expectProblem, startMemoryNode } from "../support/memory-node.ts";
@@ -28,7 +29,7 @@ it("members propose an overdue result, the organiser is told, and only recorded 
   });
   await day.admin("POST", `${match.path}/facts`, { facts });
   expect(await listed()).toHaveLength(1);
-  await day.admin("PUT", "/api/admin/rules", { payments: "cashier", reason: "A test" });
+  await day.admin("PUT", "/api/admin/rules", { ...FIRST_CASHIER, reason: "A test" });
   expect(await listed()).toEqual([]);
   expectProblem(await propose(), 409, "not_play_money");
 });

@@ -54,14 +54,14 @@ test.each<[string, (node: Node, lastingId: string) => Promise<unknown>]>([
   expect((await admin("users/bob")).body["payBack"]).toBe(2_000);
 });
 
-test("a disabled customer's withdrawal says so wherever a payer sees it, also while auth-server is away", async () => {
+test("staff see that a withdrawal's owner is disabled, and a program does not get it, also while auth-server is away", async () => {
   const disabled: string[] = [];
   const { admin, cashier } = await cashierNode({ listedUsers: { disabled } });
   const marks = async () =>
     [
-      ((await cashier("payouts")).body["items"] as object[])[0],
-      ((await cashier("payments?state=requested")).body["items"] as object[])[0],
-      (await cashier("payments/3")).body,
+      ((await admin("payouts")).body["items"] as object[])[0],
+      ((await admin("payments?state=requested")).body["items"] as object[])[0],
+      (await admin("payments/3")).body,
       ((await admin("inbox")).body["payments"] as object[])[0],
     ].map((payment) => (payment as { customerDisabled?: true }).customerDisabled ?? false);
   expect(await marks()).toEqual([false, false, false, false]);
@@ -71,12 +71,12 @@ test("a disabled customer's withdrawal says so wherever a payer sees it, also wh
   disabled.length = 0;
   expect(await marks()).toEqual([false, false, false, false]);
   disabled.push("ann");
-  expect((await cashier("payments/3/claim", {})).body["payment"]).toMatchObject({ customerDisabled: true });
+  expect((await cashier("payments/3/claim", {})).body["code"]).toBe("review_required");
 
   const asked = vi.spyOn(disabled, "map").mockImplementation(() => {
     throw new Error("auth-server is away");
   });
-  for (let read = 0; read < 2; read++)
-    expect((await cashier("payouts")).body["items"]).toMatchObject([{ customerDisabled: true }]);
+  expect((await admin("payouts")).body["items"]).toMatchObject([{ customerDisabled: true }]);
+  expect((await cashier("payouts")).body["items"]).toEqual([]);
   expect(asked).toHaveBeenCalledTimes(1);
 });

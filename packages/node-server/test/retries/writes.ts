@@ -1,7 +1,7 @@
 // For each write of the contracts: a request that changes the book, and a later write to the same thing. Where a route
 // needs two admins only for some requests, this is one of those.
 import { hash, randomBytes } from "node:crypto";
-import { BOOK_VERSION } from "@quorumbook/betting-core";
+import { SYSTEM, BOOK_VERSION } from "@quorumbook/betting-core";
 import { expect } from "vitest";
 import { roundsToOpen } from "../../src/features/points/open-rounds.ts";
 import { injectFault } from "../support/inject-fault.ts";
@@ -412,7 +412,14 @@ const HOUSE: Record<string, Case> = {
       return [`POST /api/bets/${bet.id}/cash-out`, SALE, user];
     };
     const user = await s.customer();
-    await s.must("PUT /api/admin/rules", { pendingMoney: true, reviewGains: true, reason });
+    // Only the previous release can turn this rule on.
+    await s.node.log.submit({
+      type: "setRules",
+      actor: SYSTEM,
+      pendingMoney: true,
+      reviewGains: true,
+      reason,
+    });
     await s.must(...(await gain(user)));
     return [["POST /api/admin/gains/approve", { userIds: [user], upTo: s.book.index }], () => gain(user)];
   },

@@ -1,4 +1,5 @@
 // @module-tag feature
+import { FIRST_CASHIER } from "@quorumbook/test-support";
 import { afterAll, expect, it } from "vitest";
 import type { Route } from "../../src/contract/route.ts";
 import { ROUTE_LIST } from "../../src/features/route-list.ts";
@@ -94,7 +95,7 @@ it("the rights name the routes that always need a second admin", async () => {
 it("an admin approves each write of a cashier, also where their own would need nobody", async () => {
   const cass = { as: "cass", role: "cashier" };
   await node.get("/api/balance", { as: "ann" });
-  await node.call("PUT", "/api/admin/rules", { as: "admin", body: { payments: "cashier", reason: "r" } });
+  await node.call("PUT", "/api/admin/rules", { as: "admin", body: { ...FIRST_CASHIER, reason: "r" } });
   const payment = { userId: "ann", kind: "deposit", amount: 700, reference: "till 1" };
   const asked = await node.post("/api/admin/payments", payment, cass);
   expect(asked.body["code"]).toBe("second_person_required");

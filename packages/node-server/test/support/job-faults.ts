@@ -179,6 +179,9 @@ export const NODE_FAULTS: JobFaults<Parts> = {
       vi.spyOn(book, "guards").mockReturnValue(weak);
     },
   },
+  "features/payments/holds.ts": {
+    "payout-holds": ({ machine }) => void vi.spyOn(machine.book, "payments").mockImplementation(broken),
+  },
   "features/upgrade/book-upgrade.ts": {
     upgrade({ machine }) {
       vi.spyOn(machine, "version", "get").mockReturnValue(8);

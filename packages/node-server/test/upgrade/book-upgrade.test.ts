@@ -24,6 +24,7 @@ async function bookOf(version: number) {
   let uptimeMs = 0;
   const startProcess = () =>
     new BookUpgrade({
+      gateway: node.node.services.gateway,
       machine,
       log,
       permissions,
@@ -142,7 +143,7 @@ describe("a book of the previous version", () => {
     for (const auth of ["older", "unknown"] as const) {
       book.world.auth = auth;
       await book.pass(WEEK);
-      expect(book.upgrade().report()).toEqual({
+      expect({ ...book.upgrade().report(), newRules: undefined }).toEqual({
         version: BOOK_VERSION,
         waitsFor: ["node1"],
         text: expect.stringContaining("an auth server of node1"),

@@ -17,13 +17,12 @@ interface Request {
   readonly dataDir: string;
   readonly action: NodeAction;
   readonly targets: readonly string[];
-  readonly warn: (text: string) => void;
 }
 
 /** Checks all names before any server is touched. @throws CommandError if one is unknown, or on another machine */
 export async function chooseTargets(
   control: ControlClient,
-  { dataDir, action, targets, warn }: Request,
+  { dataDir, action, targets }: Request,
 ): Promise<Target[]> {
   const { nodes, processes, peers } = await control.report();
   const servers: readonly Target[] = [...nodes, ...processes.filter(({ name }) => name.startsWith("nats"))];
@@ -54,7 +53,7 @@ export async function chooseTargets(
     const inFolder = servers.find(({ name }) => name === target);
     const other = otherMember({ ...peers, ...Object.fromEntries(known) }, id);
     if (other !== undefined)
-      await confirmOwnNode(other, inFolder?.nodeId, { command: `cluster ${action}`, verb: action, warn });
+      await confirmOwnNode(other, inFolder?.nodeId, { command: `cluster ${action}`, verb: action });
     if (inFolder !== undefined) return inFolder;
     const ids = servers.map(({ name, nodeId = name }) => nodeId).join(", ");
     throw new CommandError(`there is no node ${id}; ${machine ? "this machine has" : "there are"} ${ids}`);

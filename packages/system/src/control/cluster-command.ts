@@ -95,7 +95,7 @@ export async function clusterCommand(
     return 0;
   }
   if (targets.length === 0) throw new CommandError(`${verb} which node? Give its id, "leader" or "all"`);
-  const chosen = await chooseTargets(control, { dataDir, action, targets, warn: say });
+  const chosen = await chooseTargets(control, { dataDir, action, targets });
   const message = withTypedCommands((await actOn(control, action, chosen)).join("\n"));
   if (options.has("json")) {
     const nodeIds = chosen.map(({ name, nodeId = name }) => nodeId);

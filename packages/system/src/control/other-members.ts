@@ -20,12 +20,11 @@ interface Request {
   /** The command without the member's id, such as `cluster kill`. */
   readonly command: string;
   readonly verb: string;
-  readonly warn: (text: string) => void;
 }
 
 /**
  * The user has named another member. Returns only if that is also the name of a folder here, and they mean its node.
- * A script cannot be asked, so it gets that node, with a warning.
+ * A script must name that node by its id.
  *
  * @param ownId the node in the folder of that name, if there is one
  * @throws CommandError that says where to go
@@ -33,12 +32,12 @@ interface Request {
 export async function confirmOwnNode(
   { nodeId, host }: OtherMember,
   ownId: string | undefined,
-  { command, verb, warn }: Request,
+  { command, verb }: Request,
 ): Promise<void> {
   const way = `${nodeId} runs on the machine ${host}. In the book's folder there, run: quorumbook ${command} ${nodeId}`;
   if (ownId !== undefined && !canAsk())
-    return warn(
-      `Warning: here, ${nodeId} is the folder of ${ownId}, so this command takes ${ownId}.\nThe member ${way}`,
+    throw new CommandError(
+      `nothing was done here, because ${way}\nFor this machine's own node, run: quorumbook ${command} ${ownId}`,
     );
   const question = `${nodeId} is the member on ${host}, but also the folder of this machine's ${ownId}. Do you want to ${verb} ${ownId}?`;
   if (ownId === undefined || !(await askYesOrNo(question)))

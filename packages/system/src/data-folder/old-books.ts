@@ -19,14 +19,31 @@ export function isPrunable(copy: string): boolean {
   }
 }
 
-/** @param latest it stays even if the clock has gone back. @returns the deleted folders */
-export function pruneCopies(dataDir: string, latest: string): string[] {
+/**
+ * @param latest it stays even if the clock has gone back
+ * @param isPlayMoney asks the book in a copy, because a book can get a cashier after its start
+ * @returns the deleted folders
+ */
+export async function pruneCopies(
+  dataDir: string,
+  latest: string,
+  isPlayMoney: (copy: string) => Promise<boolean>,
+): Promise<string[]> {
+  // Without that file, a copy is never deleted.
+  const keep = (copy: string): void => rmSync(join(copy, UNUSED_COPY));
+  if (isPrunable(latest) && !(await isPlayMoney(latest))) keep(latest);
   const others = readdirSync(dataDir)
     .filter((name) => name.startsWith(COPY_PREFIX))
     .map((name) => join(dataDir, name))
     .filter((copy) => copy !== latest && isPrunable(copy))
     .toSorted();
-  const pruned = others.slice(0, Number(isPrunable(latest)) - PLAY_COPIES_KEPT);
-  for (const copy of pruned) rmSync(copy, { recursive: true, force: true, maxRetries: 3 });
+  const pruned: string[] = [];
+  // An earlier release has moved its copies aside without asking.
+  for (const copy of others.slice(0, Number(isPrunable(latest)) - PLAY_COPIES_KEPT)) {
+    if (await isPlayMoney(copy)) {
+      rmSync(copy, { recursive: true, force: true, maxRetries: 3 });
+      pruned.push(copy);
+    } else keep(copy);
+  }
   return pruned;
 }

@@ -47,7 +47,7 @@ export function logsCommand(program: Command, shell: Shell): void {
       const folder = join(dataDir, "logs");
       const ids = idsByFolder(dataDir);
       const wanted: string[] = [];
-      for (const part of parts) wanted.push(await logOf(part, dataDir, ids, output.progress));
+      for (const part of parts) wanted.push(await logOf(part, dataDir, ids));
       const levels = LEVELS.slice(LEVELS.indexOf(options.level ?? "debug"));
       const readers = new Map<string, LogReader>();
       const printNewest = (count: number): number => {
@@ -86,15 +86,10 @@ function idsByFolder(dataDir: string): ReadonlyMap<string, string> {
 }
 
 /** @returns the name of the log that the user means @throws CommandError for a member elsewhere */
-async function logOf(
-  part: string,
-  dataDir: string,
-  ids: ReadonlyMap<string, string>,
-  warn: (line: string) => void,
-): Promise<string> {
+async function logOf(part: string, dataDir: string, ids: ReadonlyMap<string, string>): Promise<string> {
   const other = otherMember(unlessDamaged(() => readMachine(dataDir))?.peers ?? {}, part);
   if (other === undefined) return [...ids].find(([, id]) => id === part)?.[0] ?? part;
-  await confirmOwnNode(other, ids.get(part), { command: "logs", verb: "read the log of", warn });
+  await confirmOwnNode(other, ids.get(part), { command: "logs", verb: "read the log of" });
   return part;
 }
 

@@ -24,7 +24,9 @@ export async function announceUpgrade(supervisor: Supervisor, say: Say, stop: Ab
     SETTLE_MS,
     POLL_MS,
   );
-  if (upgrade !== undefined && !stop.aborted) say(upgrade.text);
+  if (upgrade === undefined || stop.aborted) return;
+  if (upgrade.newRules !== undefined) say(upgrade.newRules.join("\n  "));
+  say(upgrade.text);
 }
 
 async function clusterOf(supervisor: Supervisor): Promise<Cluster | undefined> {

@@ -1,5 +1,4 @@
 // A system that other machines can reach: its address, and what its owner must know.
-import type { Guards } from "@quorumbook/betting-core";
 import { once } from "node:events";
 import { connect, createServer, type Server } from "node:net";
 import { networkInterfaces } from "node:os";
@@ -34,22 +33,16 @@ export function networkOrigins(
   return names.map((name) => `http://${name.includes(":") ? `[${name}]` : name}:${port}`);
 }
 
-async function staffNeedPasskeys(dataDir: string, env: NodeJS.ProcessEnv): Promise<boolean> {
-  if (env["QUORUMBOOK_ADMIN_SECOND_FACTOR"] === "1") return true;
-  if (!env["QUORUMBOOK_RULES"]?.includes('"cashier"')) return false;
-  const { askHere } = await import("../operator/desk/ask-here.ts");
-  const { GUARDS_PATH } = await import("@quorumbook/node-server/operations");
-  const here = { ...env, QUORUMBOOK_DATA: dataDir };
-  // A member that waits for the others cannot say, and the page tells staff in any case.
-  const guards = await askHere<Guards>(here, GUARDS_PATH, undefined, "unknown").catch(() => undefined);
-  return guards?.staffPasskeys === true;
-}
-
 /** Lines for the banner. */
-export async function outsideNotes(settings: Settings, env: NodeJS.ProcessEnv): Promise<string[]> {
+export async function outsideNotes(
+  settings: Settings,
+  env: NodeJS.ProcessEnv,
+  isFirstStart = false,
+): Promise<string[]> {
   const { domain, acmeUrl, host, port, dataDir } = settings;
   const notes: string[] = [];
-  if (await staffNeedPasskeys(dataDir, env)) {
+  const isNewOperator = isFirstStart && env["QUORUMBOOK_RULES"]?.includes('"cashier"') === true;
+  if ((env["QUORUMBOOK_ADMIN_SECOND_FACTOR"] || (isNewOperator ? "1" : "0")) === "1") {
     // Browsers refuse passkeys under an IP address.
     notes.push(
       `Staff have their rights only with a passkey. Add one at ${domain?.origin ?? `http://localhost:${port}`}/account`,

@@ -325,7 +325,8 @@ async function runSystem(
   const copy = folder.begin({ isPlain: !isSetUp(env) });
   if (copy !== undefined) {
     const { describeOldBook } = await import("./describe-old-book.ts");
-    say(await describeOldBook(copy, pruneCopies(folder.path, copy), env));
+    const { isPlayMoney } = await import("./is-play-money.ts");
+    say(await describeOldBook(copy, await pruneCopies(folder.path, copy, isPlayMoney), env));
   }
   await installSecrets(folder, readHeld(folder.path).values);
   if (env["DATABASE_URL"] && existsSync(keptDatabaseFile(folder.path)))
@@ -424,6 +425,7 @@ async function runSystem(
       if (isWrongSetting) await until(() => stop.aborted || keeper.hasCaughtUp || !mayLearn(), CATCH_UP_MS);
       if (!again.signal.aborted) throw error;
     });
+    const isFirstStart = !folder.marker.adminMade;
     const admin =
       stop.aborted || isRoom(env) ? undefined : await ensureAdmin(settings, folder, supervisor, stop);
     if (!stop.aborted) await servers.startFeeds();
@@ -443,7 +445,9 @@ async function runSystem(
           isPlain() ? link.issue(to) : await club?.issue(to, addressOf(settings));
         // Any other output than a terminal may be a log.
         const adminLink = admin && process.stdout.isTTY ? await linkFor(admin) : undefined;
-        print(bannerOf(settings, folder, await outsideNotes(settings, env), isPlain(), adminLink));
+        print(
+          bannerOf(settings, folder, await outsideNotes(settings, env, isFirstStart), isPlain(), adminLink),
+        );
       }
       demo?.playOneSeason();
       await announceUpgrade(supervisor, say, stop);

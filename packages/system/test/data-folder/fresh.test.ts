@@ -60,21 +60,33 @@ it("recover finishes an interrupted --fresh, and says that the old files are the
   expect(text).not.toContain("Delete them");
 });
 
-it("only unused copies of plain books and rooms are pruned, and the latest three of them stay", () => {
+it("only unused copies of plain books and rooms are pruned, and the latest three of them stay", async () => {
   vi.useFakeTimers({ toFake: ["Date"] });
   onTestFinished(() => void vi.useRealTimers());
   const path = newFolder();
   mkdirSync(join(path, "aside-2020"));
-  for (const bet of ["real", "used", "plain 1", "room 1", "plain 2", "room 2", "real 2", "plain 3", "last"]) {
+  for (const bet of [
+    "real",
+    "used",
+    "plain with a cashier",
+    "plain 1",
+    "room 1",
+    "plain 2",
+    "room 2",
+    "real 2",
+    "plain 3",
+    "last",
+  ]) {
     vi.advanceTimersByTime(1_000);
     const copy = start(path, bet, { isPlain: /plain|used/.test(bet), isRoom: bet.startsWith("room") });
     if (copy !== undefined && betsIn(copy) === "used") start(copy, "", { fresh: false, isPlain: true });
-    if (copy !== undefined) pruneCopies(path, copy);
+    if (copy !== undefined) await pruneCopies(path, copy, async (one) => !betsIn(one).includes("cashier"));
   }
   const copies = readdirSync(path).filter((name) => name.startsWith(COPY_PREFIX));
   expect(copies.map((name) => betsIn(join(path, name)))).toEqual([
     "real",
     "used",
+    "plain with a cashier",
     "plain 2",
     "room 2",
     "real 2",

@@ -140,7 +140,7 @@ test("it refuses a book that has a cashier, or has had one", async () => {
   if (!rules.ok) throw new Error(rules.problem.detail);
   const settable = { ...rules.value, version: undefined, currency: undefined };
   const changed = await chief.write("PUT /api/admin/rules", {
-    body: { ...settable, payments: "self", reason: "A test" },
+    body: { ...settable, payments: "none", reason: "A test" },
   });
   expect(changed.type, JSON.stringify(changed)).toBe("accepted");
   expect(await drill()).toMatchObject({ code: 1, err: expect.stringContaining("has had a cashier") });

@@ -1,4 +1,5 @@
 // What `approve` and `customer reference` report, over a desk that only gives responses.
+import { confirmed } from "@quorumbook/test-support";
 import { Command } from "commander";
 import { expect, it } from "vitest";
 import { approveCommand } from "../../src/operator/desk/approve-command.ts";
@@ -15,7 +16,7 @@ async function run(commands: object, words: string[]) {
   const program = new Command();
   approveCommand(program, onDesk);
   personCommands((name) => program.command(name).argument("<name>"), onDesk);
-  const code = await program.parseAsync(words, { from: "user" }).then(() => 0, exitCodeOf);
+  const code = await program.parseAsync(confirmed(words), { from: "user" }).then(() => 0, exitCodeOf);
   return { code, text };
 }
 

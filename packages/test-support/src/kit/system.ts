@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { confirmed } from "../confirmed.ts";
 import { type AdminCredentials, ControlClient, type NodeStatus } from "@quorumbook/system";
 import { projectRoot } from "@quorumbook/system/command";
 import { builtProgram } from "../built-programs.ts";
@@ -136,12 +137,12 @@ export class System {
 
   /** Runs `quorumbook …` to its end. */
   run(words: readonly string[], options: CommandOptions = {}): Promise<Ended> {
-    return runToEnd([...this.quorumbook, ...words], this.#with(options));
+    return runToEnd([...this.quorumbook, ...confirmed(words)], this.#with(options));
   }
 
   /** The same for a command that must succeed. @returns its standard output */
   command(words: readonly string[], options: CommandOptions = {}): Promise<string> {
-    return outputOf([...this.quorumbook, ...words], this.#with(options));
+    return outputOf([...this.quorumbook, ...confirmed(words)], this.#with(options));
   }
 
   /** `quorumbook cluster …` */

@@ -51,6 +51,17 @@ export const cashier = {
     person: "Claimed by staff",
     restore: "May have been sent to the provider before the restore",
   },
+  claimedBy: (name: string) => `Claimed by ${name}`,
+  awaitsClaim: "Not claimed yet by staff or a payment integration",
+  onHold: "On hold",
+  holds: {
+    upgrade:
+      "Your payment integration may have sent this before the upgrade. Check with the provider, then confirm or release it.",
+    disabled: "The account was disabled. Make sure the customer asked for this before you release it.",
+    playMoney:
+      "This customer has had play money. Check their whole balance before you release it: later withdrawals are not held.",
+    gift: "This customer has made no deposit, so the money comes from the welcome gift. Release or decline it.",
+  },
   claim: "Claim",
   doNotPay: "Do not pay: under review.",
   underReview: "Under review.",
@@ -210,8 +221,11 @@ export const cashier = {
   rules: {
     title: "Payments and club",
     change: "Edit payment and club settings",
-    hint: "Changing these settings does not reset balances. To switch to real money, start a new book.",
+    hint: "Changing these settings does not reset balances. Once anyone has had play money, real money needs a new book.",
     payments: "Payment mode",
+    bankroll: "Bankroll",
+    bankrollHint:
+      "The money you have set aside to pay winners. A cashier also turns on all safety rules, passkeys for staff and approval by a second admin.",
     modes: {
       self: "Instant self-service (for testing)",
       cashier: "A cashier confirms each payment",

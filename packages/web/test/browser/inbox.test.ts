@@ -1,7 +1,7 @@
 // A match day with a feed and two admins, in which nobody copies a link or types a score.
 import { type Fixture, type Page as Listed, type Payment, QuorumbookClient } from "@quorumbook/client";
 import { Feed, type Match as Row, SERVICES } from "@quorumbook/sources";
-import { assertNo } from "@quorumbook/test-support";
+import { FIRST_CASHIER, NO_GUARDS, assertNo } from "@quorumbook/test-support";
 import type { Page } from "playwright-core";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
@@ -13,7 +13,10 @@ import { type Call, callAs, expectDenied } from "./support/rest.ts";
 import { countInSight } from "./support/sight.ts";
 import { startSuite, step } from "./support/suite.ts";
 
-const suite = startSuite({ nodes: 1, settings: async () => ({ QUORUMBOOK_SECOND_PERSON: "settle,void" }) });
+const suite = startSuite({
+  nodes: 1,
+  settings: async () => ({ ...NO_GUARDS, QUORUMBOOK_SECOND_PERSON: "settle,void" }),
+});
 const { call } = suite;
 const TOWNS =
   "Ayr Bath Cork Derby Elgin Fleet Goole Hull Ilford Jarrow Keswick Leeds Luton Neath Oban Perth Rhyl Stoke Truro York";
@@ -311,8 +314,9 @@ test("the bets at a disallowed goal are voided from a phone", async () => {
 test("twenty payments fit one screen, and a cashier and an admin decide them without a mouse", async () => {
   const asBob = callAs(suite.system.origin, { ...suite.system.admin, username: "bob" });
   await bob.goto(BLANK);
-  await tom("POST", "/api/deposits", { amount: 5_000 });
-  await call("PUT", "/api/admin/rules", { payments: "cashier", reason: "Real money" }, asBob);
+  await call("PUT", "/api/admin/rules", { ...FIRST_CASHIER, reason: "Real money" }, asBob);
+  const { userId } = await tom<{ userId: string }>("GET", "/api/balance");
+  await call("POST", "/api/admin/payments", { userId, kind: "deposit", amount: 5_000, reference: "tom" });
   await suite.system.createAdmin("carl", "cashier");
   for (const username of ["payer-a", "payer-b", "payer-c", "payer-d"]) {
     await call("POST", "/api/auth/register", { username, password: PASSWORD });

@@ -1,15 +1,15 @@
 // The list of what needs a person, on Today.
+import { bareCashier } from "@quorumbook/test-support";
 import { expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
 import { PHONE } from "./support/browser.ts";
 import { resize } from "./support/resize.ts";
 import { startSuite } from "./support/suite.ts";
 
-const suite = startSuite({ nodes: 1 });
+const suite = startSuite({ nodes: 1, settings: async () => bareCashier() });
 
 test("on a phone, an admin sees a fault first, adopts rules after a preview, and dismisses advice", async () => {
   const { admin, call } = suite;
-  await call("PUT", "/api/admin/rules", { payments: "cashier", reason: "A test" });
   await call("PUT", "/api/feeds/league", { error: "the source answers 429" });
   await resize(admin, PHONE.viewport);
   await admin.goto("/admin/today");
@@ -25,7 +25,7 @@ test("on a phone, an admin sees a fault first, adopts rules after a preview, and
   await list.getByText("reviewProfit").waitFor({ state: "detached" });
   const rules = await call("GET", "/api/rules");
   expect(rules).toMatchObject({ pendingMoney: true, reviewProfit: expect.any(Object) });
-  expect(rules).not.toHaveProperty("verifiedOnly");
+  expect(rules).toMatchObject({ verifiedOnly: false });
 
   const backup = list.locator(".list-item", { hasText: "There is no continuous backup." });
   expect(await backup.locator(".badge").textContent()).toBe("Risk");

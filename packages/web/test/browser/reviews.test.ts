@@ -1,5 +1,6 @@
 // Money on its way in and out, with a person as the cashier and two admins who review a profit.
 import { writeFileSync } from "node:fs";
+import { bareCashier } from "@quorumbook/test-support";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { shrinkPng } from "../screenshots/shrink-png.ts";
@@ -9,7 +10,10 @@ import { BLANK, PASSWORD, PHONE, signIn } from "./support/browser.ts";
 import { importMatches, inHours, matchOf } from "./support/matches.ts";
 import { startSuite, step } from "./support/suite.ts";
 
-const suite = startSuite({ nodes: 1, settings: async () => ({ QUORUMBOOK_SECOND_PERSON: "void" }) });
+const suite = startSuite({
+  nodes: 1,
+  settings: async () => ({ ...bareCashier(), QUORUMBOOK_SECOND_PERSON: "void" }),
+});
 const { call } = suite;
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last().click();
 const textOf = (page: Page, testId: string) =>

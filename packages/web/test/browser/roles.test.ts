@@ -1,4 +1,5 @@
 // Each role visits every page of the staff and presses everything, in a book of one admin and in one of two.
+import { FIRST_CASHIER, NO_GUARDS } from "@quorumbook/test-support";
 import { beforeAll, describe, expect, test } from "vitest";
 import { BLANK, DESKTOP, PASSWORD, signIn } from "./support/browser.ts";
 import { importMatches, inHours, matchOf } from "./support/matches.ts";
@@ -59,8 +60,9 @@ async function fill({ system, call: alone, callAs }: Suite): Promise<string[]> {
     [1, 0],
   ])
     await call("PUT", `/api/fixtures/${live.fixtureId}/live`, { phase: "firstHalf", minute: 5, score });
-  await ann("POST", "/api/deposits", { amount: 10_000 });
-  await call("PUT", "/api/admin/rules", { payments: "cashier", reason });
+  await call("PUT", "/api/admin/rules", { ...FIRST_CASHIER, reason });
+  const { payment } = await ann<{ payment: { id: number } }>("POST", "/api/deposits", { amount: 10_000 });
+  await call("POST", `/api/admin/payments/${payment.id}/confirm`, { reference: "bank-1" });
   await ann("POST", "/api/deposits", { amount: 2_000 });
   await ann("POST", "/api/withdrawals", { amount: 1_000 });
   await call("PUT", "/api/admin/rules", { verifiedOnly: true, reason });
@@ -76,12 +78,16 @@ async function fill({ system, call: alone, callAs }: Suite): Promise<string[]> {
 }
 
 describe.each([
-  { book: "one admin", secondPerson: "" },
+  { book: "one admin", secondPerson: "none" },
   { book: "two admins", secondPerson: "settle,void,bankroll" },
 ])("in a book of $book", ({ secondPerson }) => {
   const suite = startSuite({
     nodes: 1,
-    settings: async () => ({ QUORUMBOOK_SECOND_PERSON: secondPerson, QUORUMBOOK_ACCESS_TTL: "900" }),
+    settings: async () => ({
+      ...NO_GUARDS,
+      QUORUMBOOK_SECOND_PERSON: secondPerson,
+      QUORUMBOOK_ACCESS_TTL: "900",
+    }),
   });
   let paths: string[];
   beforeAll(async () => {

@@ -1,5 +1,6 @@
 // @module-tag journey
 // What the console shows beyond a statement's rows. With `QUORUMBOOK_PICTURES`, it leaves pictures in that folder.
+import { bareCashier } from "@quorumbook/test-support";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
@@ -7,7 +8,7 @@ import { PASSWORD, PHONE } from "./support/browser.ts";
 import { resize } from "./support/resize.ts";
 import { startSuite } from "./support/suite.ts";
 
-const suite = startSuite({ nodes: 1 });
+const suite = startSuite({ nodes: 1, settings: async () => bareCashier() });
 const { call } = suite;
 const reason = "A test";
 const textOf = (page: Page, testId: string) => expect.poll(() => page.getByTestId(testId).textContent());

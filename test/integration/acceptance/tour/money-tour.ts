@@ -1,4 +1,4 @@
-// The routes and messages of docs/guides/payments.md. The tour's book keeps its rules for everything else.
+// The routes and messages of docs/guides/payments.md. A book of play money gets no cashier, so those have a book of their own.
 
 import { assertNo } from "@quorumbook/test-support";
 import { expect } from "vitest";
@@ -16,7 +16,7 @@ interface Booked {
   readonly balance: number;
 }
 
-export async function tourMoney({
+export async function tourCashier({
   admin,
   bettor,
   name,
@@ -24,78 +24,80 @@ export async function tourMoney({
   bettorToken,
   adminToken,
   logBook,
-}: Stop): Promise<void> {
+}: Omit<Stop, "leader" | "anyone" | "operator">): Promise<void> {
   await using own = await Socket.open(node.wsPort);
   await using cashier = await Socket.open(node.wsPort);
   await own.ask({ type: "authenticate", token: bettorToken }, "authenticated");
   await cashier.ask({ type: "authenticate", token: adminToken }, "authenticated");
+  const deposit = () => bettor.post<Booked>("/api/deposits", { amount: 100 }, { key: newKey() });
+  const asked = await deposit();
+  expect(asked.status).toBe(202);
+  const { id, userId } = asked.body.payment;
+  expect((await bettor.get(`/api/payments/${id}`)).body).toEqual(asked.body.payment);
+  expect((await bettor.get("/api/payments")).body).toMatchObject({ items: [{ id }] });
+  expect((await admin.get(`/api/admin/payments?state=requested&userId=${userId}`)).body).toMatchObject({
+    items: [{ id }],
+  });
+  expect((await admin.get(`/api/admin/payments/${id}`)).body).toMatchObject(asked.body.payment);
+  expect((await bettor.post<Booked>(`/api/payments/${id}/cancel`, {})).body.payment.state).toBe("cancelled");
+  const confirmed = await admin.post<Booked>(`/api/admin/payments/${id}/confirm`, { reference: name });
+  expect(confirmed.status).toBe(200);
+  assertNo("lost or doubled write", () => expect(confirmed.body.balance).toBe(asked.body.balance + 100));
+  expectRefusal(await admin.post(`/api/admin/payments/${id}/fail`, { reason }), 409, "payment_closed");
+  expectRefusal(await bettor.get("/api/payments/999999"), 404, "payment_not_found");
+  const chargeback = { userId, kind: "chargeback", amount: 100, reference: name };
+  expectRefusal(await admin.post("/api/admin/payments", chargeback), 409, "reference_used");
+  expect((await admin.post("/api/admin/payments", { ...chargeback, reference: `${name}-back` })).status).toBe(
+    201,
+  );
+  const second = (await deposit()).body.payment.id;
+  expect((await admin.post(`/api/admin/payments/${second}/fail`, { reason })).status).toBe(200);
+  for (const socket of [own, cashier]) {
+    await socket.settle();
+    const changes = socket.all("paymentChanged");
+    if (socket === own) assertNo("gap in a stream", () => expect(changes).toHaveLength(6));
+    else expect(changes).toHaveLength(6);
+    for (const message of changes) expectForm(message, messages[message.type]!);
+  }
+  logBook.heard.add("paymentChanged");
+
+  await admin.post("/api/admin/payments", { userId, kind: "deposit", amount: 1, reference: `${name}-in` });
+  const out = (await bettor.post<Booked>("/api/withdrawals", { amount: 1 }, { key: newKey() })).body.payment
+    .id;
+  const { payment } = (
+    await admin.post<{ payment: { lastingId: string } }>(`/api/admin/payments/${out}/claim`, {})
+  ).body;
+  expect((await admin.get("/api/admin/payouts")).body).toMatchObject({ items: [payment], hold: null });
+  expect((await admin.post(`/api/admin/payments/${out}/release`, { reason })).status).toBe(200);
+  const sent = {
+    lastingId: payment.lastingId,
+    userId,
+    kind: "withdrawal",
+    amount: 1,
+    reference: `${name}-out`,
+    status: "pending",
+  };
+  expect((await admin.post("/api/admin/payments/report", sent)).body).toMatchObject({ changed: true });
+  expectRefusal(
+    await admin.post("/api/admin/payments/report", { ...sent, amount: 2 }),
+    409,
+    "payment_differs",
+  );
+  expectRefusal(await admin.post(`/api/admin/payments/${out}/fail`, { reason }), 409, "payment_claimed");
+  const statement = `reference,type,amount\n${name}-out,payout,0.01\n`;
+  expect((await admin.post("/api/admin/payments/reconcile", { statement })).body).toMatchObject({
+    differences: [{ verdict: "confirmed", paymentId: out }],
+  });
+  expect((await admin.get("/api/admin/restore")).body).toEqual({ restore: null, hold: null });
+}
+
+/** The book keeps its rules for the rest of the tour. */
+export async function tourMoney({ admin, bettor, name }: Stop): Promise<void> {
   const setRules = async (rules: object) =>
     expect((await admin.put("/api/admin/rules", { ...rules, reason })).status).toBe(200);
-  const deposit = () => bettor.post<Booked>("/api/deposits", { amount: 100 }, { key: newKey() });
+  const deposit = () => bettor.post("/api/deposits", { amount: 100 }, { key: newKey() });
+  const { userId } = (await bettor.get<{ userId: string }>("/api/balance")).body;
   try {
-    await setRules({ payments: "cashier" });
-    const asked = await deposit();
-    expect(asked.status).toBe(202);
-    const { id, userId } = asked.body.payment;
-    expect((await bettor.get(`/api/payments/${id}`)).body).toEqual(asked.body.payment);
-    expect((await bettor.get("/api/payments")).body).toMatchObject({ items: [{ id }] });
-    expect((await admin.get(`/api/admin/payments?state=requested&userId=${userId}`)).body).toMatchObject({
-      items: [{ id }],
-    });
-    expect((await admin.get(`/api/admin/payments/${id}`)).body).toMatchObject(asked.body.payment);
-    expect((await bettor.post<Booked>(`/api/payments/${id}/cancel`, {})).body.payment.state).toBe(
-      "cancelled",
-    );
-    const confirmed = await admin.post<Booked>(`/api/admin/payments/${id}/confirm`, { reference: name });
-    expect(confirmed.status).toBe(200);
-    assertNo("lost or doubled write", () => expect(confirmed.body.balance).toBe(asked.body.balance + 100));
-    expectRefusal(await admin.post(`/api/admin/payments/${id}/fail`, { reason }), 409, "payment_closed");
-    expectRefusal(await bettor.get("/api/payments/999999"), 404, "payment_not_found");
-    const chargeback = { userId, kind: "chargeback", amount: 100, reference: name };
-    expectRefusal(await admin.post("/api/admin/payments", chargeback), 409, "reference_used");
-    expect(
-      (await admin.post("/api/admin/payments", { ...chargeback, reference: `${name}-back` })).status,
-    ).toBe(201);
-    const second = (await deposit()).body.payment.id;
-    expect((await admin.post(`/api/admin/payments/${second}/fail`, { reason })).status).toBe(200);
-    for (const socket of [own, cashier]) {
-      await socket.settle();
-      const changes = socket.all("paymentChanged");
-      if (socket === own) assertNo("gap in a stream", () => expect(changes).toHaveLength(6));
-      else expect(changes).toHaveLength(6);
-      for (const message of changes) expectForm(message, messages[message.type]!);
-    }
-    logBook.heard.add("paymentChanged");
-
-    await admin.post("/api/admin/payments", { userId, kind: "deposit", amount: 1, reference: `${name}-in` });
-    const out = (await bettor.post<Booked>("/api/withdrawals", { amount: 1 }, { key: newKey() })).body.payment
-      .id;
-    const { payment } = (
-      await admin.post<{ payment: { lastingId: string } }>(`/api/admin/payments/${out}/claim`, {})
-    ).body;
-    expect((await admin.get("/api/admin/payouts")).body).toMatchObject({ items: [payment], hold: null });
-    expect((await admin.post(`/api/admin/payments/${out}/release`, { reason })).status).toBe(200);
-    const sent = {
-      lastingId: payment.lastingId,
-      userId,
-      kind: "withdrawal",
-      amount: 1,
-      reference: `${name}-out`,
-      status: "pending",
-    };
-    expect((await admin.post("/api/admin/payments/report", sent)).body).toMatchObject({ changed: true });
-    expectRefusal(
-      await admin.post("/api/admin/payments/report", { ...sent, amount: 2 }),
-      409,
-      "payment_differs",
-    );
-    expectRefusal(await admin.post(`/api/admin/payments/${out}/fail`, { reason }), 409, "payment_claimed");
-    const statement = `reference,type,amount\n${name}-out,payout,0.01\n`;
-    expect((await admin.post("/api/admin/payments/reconcile", { statement })).body).toMatchObject({
-      differences: [{ verdict: "confirmed", paymentId: out }],
-    });
-    expect((await admin.get("/api/admin/restore")).body).toEqual({ restore: null, hold: null });
-
     await setRules({ payments: "none", table: true, allowance: { amount: 1, everyDays: 1 } });
     expectRefusal(await deposit(), 403, "payments_off");
     expect((await bettor.get("/api/allowance")).body).toEqual({

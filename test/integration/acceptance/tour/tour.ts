@@ -2,18 +2,20 @@
 // in depth.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { bareCashier } from "@quorumbook/test-support";
 import { type NodeStatus } from "@quorumbook/system";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { writeExamples } from "../support/examples.ts";
 import { expectStatus, Http } from "../support/http.ts";
-import { PASSWORD, type Person, personOf, type Session, type World } from "../support/people.ts";
+import { PASSWORD, type Person, personOf, type Session, World } from "../support/people.ts";
+import { startVariant, WITH_ADMIN } from "../support/system.ts";
 import { messages } from "../suites/sockets.ts";
 import { tourAuth } from "./auth-tour.ts";
 import { Coverage } from "./coverage.ts";
 import { tourFeeds } from "./feeds-tour.ts";
 import { tourMarkets } from "./markets-tour.ts";
 import { tourTeams } from "./teams-tour.ts";
-import { tourMoney } from "./money-tour.ts";
+import { tourCashier, tourMoney } from "./money-tour.ts";
 import { tourMultiples } from "./multiples-tour.ts";
 import { onlookersAt } from "./onlookers.ts";
 import { tourPersons } from "./persons-tour.ts";
@@ -89,6 +91,22 @@ export function tourSuite(world: () => World): void {
         await Promise.all(waits);
       });
     }
+
+    it("of a book with a cashier is as described", { timeout: 90_000 }, async () => {
+      const system = await startVariant({ ...WITH_ADMIN, ...bareCashier(), QUORUMBOOK_NODES: "1" });
+      const own = await World.of(system);
+      const [node] = await system.status();
+      const [anyone, bettor] = [new Http(node!.httpPort, undefined, logBook), await own.bettor()];
+      await tourCashier({
+        name: TOWNS[0]!,
+        node: node!,
+        bettor: anyone.as(bettor.token),
+        bettorToken: bettor.token,
+        admin: anyone.as(own.admin.token),
+        adminToken: own.admin.token,
+        logBook,
+      });
+    });
 
     it("has no row that the tour missed", async () => {
       const routesAt = async (path: string): Promise<string[]> => {

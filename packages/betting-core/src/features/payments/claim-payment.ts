@@ -6,12 +6,15 @@ import type { BookState } from "../../all-features/book-state.ts";
 import type { Declaration } from "../../all-features/declared.ts";
 import type { Changed } from "../../kernel/apply/answers.ts";
 import type { Decided } from "../../kernel/apply/declaration.ts";
-import { fieldsOf, number, optional, reason } from "../../kernel/base/bytes/layout.ts";
+import { added, fieldsOf, number, optional, reason, userId as user } from "../../kernel/base/bytes/layout.ts";
 import { present } from "../../kernel/base/present.ts";
 import { invalid } from "../../kernel/base/rejected.ts";
 import type { Rejection } from "../../kernel/base/rejections.ts";
+import type { UserId } from "../../kernel/base/units.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { moneyOfPerson } from "../purses/person-money.ts";
+import { isColleagues } from "./claim-holders.ts";
 import { closedAgain } from "./close-payment.ts";
 import { isUnderReview } from "./open-reviews.ts";
 import { storePayment } from "./payment-steps.ts";
@@ -36,6 +39,10 @@ export interface ClaimPayment extends Envelope {
   readonly paymentId: number;
   readonly by: Claimant;
   readonly providerReference?: string;
+  /** The person or key that asks. Another holder gets no leave to send until a release; from version 9 on. */
+  readonly holder?: UserId;
+  /** The claim of this holder passes to the new one, because its key has ended. */
+  readonly formerHolder?: UserId;
 }
 
 /** A person has made sure that the provider lacks the withdrawal. It ends a claim of a person or of a restore. */
@@ -56,14 +63,21 @@ export const claimPayment: Declaration<ClaimPayment, PaymentClaimed> = {
   type: "claimPayment",
   since: 4,
   actor: "any",
-  body: fieldsOf({ paymentId: number, by: claimant, providerReference: optional(providerReference) }),
+  body: fieldsOf({
+    paymentId: number,
+    by: claimant,
+    providerReference: optional(providerReference),
+    holder: added(SINCE.claimHolders, user),
+    formerHolder: added(SINCE.claimHolders, user),
+  }),
+  request: ({ holder: _holder, formerHolder: _former, ...request }) => request,
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
   houseCause: null,
   subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
-  decide(state, { type, actor, paymentId, by, providerReference: reference }) {
+  decide(state, { type, actor, paymentId, by, providerReference: reference, holder, formerHolder }) {
     const payment = waitingWithdrawal(state, paymentId);
     if ("code" in payment) return payment;
     const { claim } = payment;
@@ -73,8 +87,15 @@ export const claimPayment: Declaration<ClaimPayment, PaymentClaimed> = {
         : referenceRefusal(state, claim, reference);
     if (refusal !== undefined) return refusal;
     const kept = claim?.by === "restore" ? undefined : claim;
-    if (kept !== undefined && kept.reference === reference) return 0;
-    const next = { by: kept?.by ?? by, at: kept?.at ?? state.at, ...present("reference", reference) };
+    const changesHands = reference === undefined && isColleagues(kept?.holder, holder);
+    if (changesHands && kept?.holder !== formerHolder) return CLAIMED;
+    if (kept !== undefined && kept.reference === reference && !changesHands) return 0;
+    const next = {
+      by: kept?.by ?? by,
+      at: kept?.at ?? state.at,
+      ...present("reference", reference),
+      ...present("holder", kept === undefined || changesHands ? holder : kept.holder),
+    };
     storePayment(state, paymentId, { ...payment, claim: next });
     const userId = state.accounts.nameOf(payment.account);
     state.note(type, {

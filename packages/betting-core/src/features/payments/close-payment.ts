@@ -4,11 +4,13 @@ import type { BookState } from "../../all-features/book-state.ts";
 import type { Declaration } from "../../all-features/declared.ts";
 import type { TickWork } from "../../kernel/apply/expire.ts";
 import { nextDue, workOnNextDue } from "../../kernel/apply/failed-work.ts";
-import { added, fieldsOf, flag, label, number } from "../../kernel/base/bytes/layout.ts";
+import { added, fieldsOf, flag, label, number, userId } from "../../kernel/base/bytes/layout.ts";
 import type { Rejection, RejectionCode } from "../../kernel/base/rejections.ts";
+import type { UserId } from "../../kernel/base/units.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import { isResting } from "../freezes/failing-often.ts";
+import { mayBePaidByColleague } from "./claim-holders.ts";
 import { isUnderReview } from "./open-reviews.ts";
 import { notePayment, takeStep } from "./payment-steps.ts";
 import { type PaymentBooked, paymentBooked } from "./payment-view.ts";
@@ -44,6 +46,8 @@ export interface FailPayment extends Envelope {
   readonly by?: Claimant;
   /** The provider has said that it will not pay, so the claim does not count. */
   readonly despiteClaim?: boolean;
+  /** The person who asks. A colleague's claim counts as another's; from version 9 on. */
+  readonly holder?: UserId;
 }
 
 export const cancelPayment: Declaration<CancelPayment, PaymentBooked, false> = {
@@ -78,8 +82,9 @@ export const failPayment: Declaration<FailPayment, PaymentBooked> = {
     onlyIfRequested: added(SINCE.approvedEffects, flag),
     by: added(SINCE.claims, claimant),
     despiteClaim: added(SINCE.claims, flag),
+    holder: added(SINCE.claimHolders, userId),
   }),
-  request: ({ by: _by, ...request }) => request,
+  request: ({ by: _by, holder: _holder, ...request }) => request,
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
@@ -123,10 +128,14 @@ function mayCancel({ rules }: BookState, payment: PaymentRecord): boolean {
   return rules?.finalWithdrawals !== true && isUnderReview(payment) && payment.claim === undefined;
 }
 
-function isClaimedByOther(payment: PaymentRecord, { by = "person", despiteClaim }: FailPayment): boolean {
+function isClaimedByOther(
+  payment: PaymentRecord,
+  { by = "person", despiteClaim, holder }: FailPayment,
+): boolean {
   const { claim } = payment;
   const waits = lastStepOf(payment).state === "requested";
-  return waits && claim !== undefined && despiteClaim !== true && !isClaimOf(claim, by);
+  if (!waits || claim === undefined || despiteClaim === true) return false;
+  return !isClaimOf(claim, by) || (by === "person" && mayBePaidByColleague(claim.holder, holder));
 }
 
 export function isClosedForGood({ at }: BookState, payment: PaymentRecord): boolean {

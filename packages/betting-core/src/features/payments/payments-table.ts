@@ -46,6 +46,8 @@ export interface Claim {
   readonly by: Claimant | "restore";
   readonly at: UnixMillis;
   readonly reference?: string;
+  /** The person or key that it belongs to, if its command named one. */
+  readonly holder?: string;
 }
 
 export function isClaimOf({ by }: Claim, asker: Claimant): boolean {

@@ -248,6 +248,13 @@ export const SINCE = {
   pacedMerge: 8,
   /** No rule changes. The book records the position of the user database, and every restore of that sets a baseline. */
   witnessedAccounts: 8,
+
+  /** A change of the rules can ask to be held to the book's kind, so that play money and real money never meet. */
+  kinds: 9,
+  /** A claim can name the person or key that it belongs to. */
+  claimHolders: 9,
+  /** With a cashier, `refuseImplausibleOdds` refuses every sure win. */
+  noSureWins: 9,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

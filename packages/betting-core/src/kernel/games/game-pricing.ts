@@ -7,7 +7,8 @@ import type { Pricing } from "../base/values.ts";
 import { rulesOf } from "../house/rules.ts";
 import { isArbitrage } from "../pricing/arbitrage.ts";
 import { filledPricing } from "../pricing/filled-pricing.ts";
-import { implausibleOdds } from "../pricing/implausible-odds.ts";
+import { SINCE } from "../base/versions.ts";
+import { implausibleOdds, refusesSureWins } from "../pricing/implausible-odds.ts";
 import { fault } from "../pricing/parameters.ts";
 import { ARBITRAGE_MESSAGE } from "../pricing/quoted.ts";
 import { strategyNamed } from "../pricing/strategies.ts";
@@ -85,10 +86,11 @@ function unsafeText({ marginMax, example }: UnsafePricing): string {
 
 /** `odds` are those of the outcomes that were not withdrawn. */
 export function implausibleFault(
-  { rules }: KernelState,
+  { rules, version }: KernelState,
   odds: readonly number[],
   places: number,
 ): RejectionOf<"invalid_request"> | undefined {
-  const wrong = rules?.refuseImplausibleOdds === true ? implausibleOdds(odds, places) : undefined;
+  if (rules?.refuseImplausibleOdds !== true) return undefined;
+  const wrong = implausibleOdds(odds, places, version >= SINCE.noSureWins && refusesSureWins(rules));
   return wrong && invalid("odds", `have chances that ${wrong.text}`);
 }

@@ -12,12 +12,25 @@ export interface Implausible {
   readonly text: string;
 }
 
+/** Play money may have boosted odds. */
+export function refusesSureWins(rules: {
+  readonly payments?: string;
+  readonly refuseImplausibleOdds?: boolean;
+}): boolean {
+  return rules.payments === "cashier" && rules.refuseImplausibleOdds === true;
+}
+
 /** `odds` are in ten-thousandths, with 0 for one that is not offered. Only a whole market can be judged. */
-export function implausibleOdds(odds: readonly number[], places: number): Implausible | undefined {
+export function implausibleOdds(
+  odds: readonly number[],
+  places: number,
+  refusesSureWin = false,
+): Implausible | undefined {
   if (odds.length < 2 || odds.includes(0)) return undefined;
   const sum = odds.reduce((total, price) => total + ODDS_SCALE / price, 0) / places;
   const sumsTo = `sum to ${Math.round(sum * 1000) / 10} %`;
-  if (sum < CHANCES_MIN - ROUNDING) return { code: "sure_win", text: `${sumsTo}: a sure win for bettors` };
+  if (sum < (refusesSureWin ? 1 : CHANCES_MIN) - ROUNDING)
+    return { code: "sure_win", text: `${sumsTo}: a sure win for bettors` };
   return sum > CHANCES_MAX + ROUNDING
     ? { code: "odds_too_low", text: `${sumsTo}, and may be 200 % at most` }
     : undefined;

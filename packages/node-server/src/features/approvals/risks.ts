@@ -5,10 +5,11 @@ import {
   gameId,
   type GameView,
   loosensTerms,
+  type RulesChange,
   type UnixMillis,
   type UserId,
 } from "@quorumbook/betting-core";
-import { loosensProfitLimits } from "@quorumbook/betting-core/internal";
+import { loosensProfitLimits, withFigures } from "@quorumbook/betting-core/internal";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { GUARDED_ACTIONS, type GuardedAction, type RequestOf } from "../../contract/route.ts";
@@ -57,8 +58,10 @@ export const RISKS: RisksByRoute = {
     payments: PAYMENT_RULES.some((rule) => rule in body) && "The rules of payments change.",
     settle: "confirmResults" in body && "Who confirms results changes.",
     bankroll: "The rules change.",
-    ...(loosensProfitLimits(book.rules(), body) &&
-      underEveryWord("More profit could leave without a review.")),
+    ...(loosensProfitLimits(
+      book.rules(),
+      withFigures(body as Pick<RulesChange, "reviewProfit" | "payments">, book.rules().currency),
+    ) && underEveryWord("More profit could leave without a review.")),
     ...("linkAccounts" in body &&
       !body.linkAccounts &&
       book.rules().linkAccounts === true &&

@@ -150,6 +150,11 @@ const UpgradeAnswer = closed(
     ),
     waitsFor: Type.Array(Type.String(), { description: "The members that hold it up" }),
     text: Type.String({ description: "The same in words" }),
+    newRules: Type.Optional(
+      Type.Array(Type.String(), {
+        description: "Sentences on the rules that the book has turned on by itself",
+      }),
+    ),
   },
   { description: "The book's next upgrade of its version; absent at the newest version" },
 );

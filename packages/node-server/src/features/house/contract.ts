@@ -20,6 +20,9 @@ export const HOUSE_ROUTES = {
       "its `currency`, which cannot change later. By default, the currency is XXX with 2 decimals, " +
       "`shareBp` is 10000, `saleCutBp` 400 and `timeZone` UTC. The `welcome` gift is 10000, with " +
       "`stakeFirst`. The switches are off, and there is no `stakeMin`, `overroundBp` or `allowance`. " +
+      "A book with a cashier has other defaults, which it also gets with its first cashier. A book that has had play money " +
+      "cannot get a cashier, and one that has had a cashier gets neither `self` nor an `allowance`. " +
+      "`holdSaleGains` and `reviewGains` can only be turned off. " +
       "docs/reference/pricing.md has the defaults of `pricing`.",
     body: RulesBody,
     answer: RulesAnswer,

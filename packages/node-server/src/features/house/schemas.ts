@@ -170,7 +170,16 @@ const ruleFields = {
     }),
   ),
 };
-export const RulesBody = closed({ ...ruleFields, reason: Text });
+export const RulesBody = closed({
+  ...ruleFields,
+  bankroll: Type.Optional(
+    Type.With(Amount, {
+      description:
+        "With a book's first cashier: the money that the house has set aside. It replaces the bankroll",
+    }),
+  ),
+  reason: Text,
+});
 /** The value of `QUORUMBOOK_RULES`. It may be a copy of `GET /api/rules`. */
 export const NewRules = closed({
   version: Type.Optional(Type.Integer({ description: "Ignored: a new book has the newest version" })),

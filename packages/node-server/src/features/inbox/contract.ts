@@ -47,6 +47,11 @@ const InboxAnswer = closed({
   ),
   freezes: Type.Optional(Type.Array(FreezeAnswer, { description: "Absent if nothing is frozen" })),
   emergencyStop: Type.Optional(closed({ since: Time }, { description: "Present while that stop stands" })),
+  newRules: Type.Optional(
+    Type.Array(Type.String(), {
+      description: "Sentences on the rules that an upgrade has turned on, and what staff must now do",
+    }),
+  ),
   lateBets: Type.Array(
     closed({
       fixtureId: Id,

@@ -156,7 +156,8 @@ export const PAYMENT_ROUTES = {
       "payouts are held, during a review, while the owner is in debt, under another's claim, and once the provider's " +
       "reference is known. With `providerReference`, it only notes that the provider has the withdrawal. " +
       "The state stays `requested`. The claim's `by` is `cashier` for all keys, and `person` for all " +
-      "admins and users with the role `cashier`. A restore claims each unclaimed withdrawal that waits, as " +
+      "admins and users with the role `cashier`. A claim belongs to the person or key that made it, and only a key " +
+      "whose predecessor has ended takes one over. A withdrawal with `heldFor` needs a release first. A restore claims each unclaimed withdrawal that waits, as " +
       "`restore`, and only a cashier's key may take that claim over. With two admins, the role " +
       "`cashier` needs an approval for a claim, and an admin only to add a reference during a review.",
     params: IdParams,
@@ -169,7 +170,7 @@ export const PAYMENT_ROUTES = {
     ...cashierWrite,
     scopes: [],
     staff: [],
-    summary: "Releases the claim of a restore or a person, because the provider lacks the withdrawal",
+    summary: "Releases a hold, or the claim of a restore or a person, so that the withdrawal can be sent",
     description: "A claim of a cashier's key, or one with the provider's reference, gets `payment_claimed`.",
     params: IdParams,
     body: closed({ reason: Text }),

@@ -1,7 +1,8 @@
 // Staff disable an account whose password has leaked, so whoever pays its withdrawal must know. Only auth-server does.
 import type { PaymentView } from "@quorumbook/betting-core";
-import type { PostToAuth } from "../../security/auth-link.ts";
+import { causeOfHolder, type HoldCause, payoutHoldsOf } from "@quorumbook/betting-core/internal";
 import { disabledAmong } from "../../security/listed-users.ts";
+import type { SiteServices } from "../../services/site-services.ts";
 import { cashierPaymentAnswer } from "./answers.ts";
 import { isWaitingWithdrawal } from "./payout-hold.ts";
 import type { PaymentAnswer } from "./schemas.ts";
@@ -11,20 +12,40 @@ const PAUSE_MS = 5_000;
 const KNOWN_MAX = 10_000;
 
 export class DisabledPayees {
-  readonly #post: PostToAuth;
+  readonly #services: Pick<SiteServices, "machine" | "postToAuth">;
   /** What auth-server has said last about each of them. */
   readonly #known = new Set<string>();
   #failedAt = -Infinity;
 
-  constructor(post: PostToAuth) {
-    this.#post = post;
+  constructor(services: Pick<SiteServices, "machine" | "postToAuth">) {
+    this.#services = services;
+  }
+
+  has(userId: string): boolean {
+    return this.#known.has(userId);
+  }
+
+  /** The hold that a withdrawal is under, or is about to be put under. */
+  holdOf({ id, userId, claim }: PaymentView): HoldCause | undefined {
+    const holds = payoutHoldsOf(this.#services.machine.book);
+    if ((claim?.by ?? "restore") === "restore") return holds.due(id, this.has(userId));
+    return claim?.reference === undefined ? causeOfHolder(holds.holder(id)) : undefined;
   }
 
   /** A payment as a cashier sees it. */
-  readonly answer = (payment: PaymentView): PaymentAnswer => ({
-    ...cashierPaymentAnswer(payment),
-    ...(isWaitingWithdrawal(payment) && this.#known.has(payment.userId) && { customerDisabled: true }),
-  });
+  readonly answer = (payment: PaymentView): PaymentAnswer => {
+    const answer = cashierPaymentAnswer(payment);
+    if (!isWaitingWithdrawal(payment)) return answer;
+    const heldFor = this.holdOf(payment);
+    const holder =
+      payment.claim?.by === "person" && payoutHoldsOf(this.#services.machine.book).holder(payment.id);
+    return {
+      ...answer,
+      ...(this.has(payment.userId) && { customerDisabled: true }),
+      ...(heldFor !== undefined && { heldFor }),
+      ...(holder && causeOfHolder(holder) === undefined && { claimedBy: holder }),
+    };
+  };
 
   /** Asks about the owners of the waiting withdrawals, and then continues. Without any, it stays synchronous. */
   after<Result>(
@@ -38,9 +59,14 @@ export class DisabledPayees {
     return this.#ask([...payees]).then(proceed);
   }
 
+  async isDisabled(userId: string): Promise<boolean> {
+    if (performance.now() - this.#failedAt >= PAUSE_MS) await this.#ask([userId]);
+    return this.has(userId);
+  }
+
   async #ask(payees: readonly string[]): Promise<void> {
     try {
-      const disabled = new Set<string>(await disabledAmong(this.#post, payees));
+      const disabled = new Set<string>(await disabledAmong(this.#services.postToAuth, payees));
       if (this.#known.size > KNOWN_MAX) this.#known.clear();
       for (const userId of payees)
         if (disabled.has(userId)) this.#known.add(userId);

@@ -61,6 +61,16 @@ export const PaymentAnswer = closed({
         "It may be absent while auth-server does not respond",
     }),
   ),
+  heldFor: Type.Optional(
+    Type.Enum(["upgrade", "disabled", "playMoney", "gift"], {
+      description:
+        "For cashiers: an admin must release this withdrawal first. A program may have sent it before claims were required, " +
+        "or its owner was disabled, has held play money, or has only had the welcome gift",
+    }),
+  ),
+  claimedBy: Type.Optional(
+    Type.With(UserId, { description: "For cashiers: the person whose claim it is under" }),
+  ),
   failedReference: Type.Optional(
     Type.String({
       description: "For cashiers: the provider has reported this as failed, after the deposit was credited",

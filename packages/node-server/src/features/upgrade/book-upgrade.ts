@@ -5,10 +5,12 @@ import { type Item, itemOf, type Job, recordIn, type UpgradeRecord } from "@quor
 import type { Permissions } from "../../permissions/permissions.ts";
 import { isOutdated } from "../../replication/book-versions.ts";
 import type { BettingStateMachine } from "../../replication/book/betting-state-machine.ts";
+import type { CommandGateway } from "../../replication/book/command-gateway.ts";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
 import { LogError, type LogMember, type ReplicatedLog } from "../../replication/log/replicated-log.ts";
 import type { PeerReports, UpgradeAnswer } from "../cluster/schemas.ts";
 import type { AuthRelease } from "./auth-releases.ts";
+import { RuleAdoption } from "./rule-adoption.ts";
 import { listed, type Obstacle, outdatedRemedy, outdatedText, weekText } from "./upgrade-words.ts";
 import { Countdown, isCurrent, nextWeek } from "./week.ts";
 
@@ -21,6 +23,7 @@ const START_MS = 10_000;
 
 export interface UpgradeOptions {
   readonly machine: BettingStateMachine;
+  readonly gateway: CommandGateway;
   readonly log: ReplicatedLog;
   readonly permissions: Permissions;
   readonly clusterId: string;
@@ -36,6 +39,7 @@ export interface UpgradeOptions {
 export class BookUpgrade {
   readonly #options: UpgradeOptions;
   readonly #countdown: Countdown;
+  readonly #adoption: RuleAdoption;
   #outdatedSince: number | undefined;
   #auth: AuthRelease = "unknown";
   #said: string | undefined;
@@ -59,6 +63,7 @@ export class BookUpgrade {
 
   constructor(options: UpgradeOptions) {
     this.#options = options;
+    this.#adoption = new RuleAdoption(options);
     this.#countdown = new Countdown(options.uptimeMs);
   }
 
@@ -77,14 +82,33 @@ export class BookUpgrade {
       const version = PREVIOUS_BOOK_VERSION;
       return { version, waitsFor, text: outdatedText(from, version, listed(obstacles)) };
     }
+    const newRules = this.#adoption.notice();
     const dueAt = this.#stored().record?.week?.dueAt;
     const text = weekText(from, BOOK_VERSION, dueAt, listed(obstacles));
-    return { version: BOOK_VERSION, ...(dueAt !== undefined && { dueAt }), waitsFor, text };
+    return {
+      version: BOOK_VERSION,
+      ...(dueAt !== undefined && { dueAt }),
+      waitsFor,
+      text,
+      ...(newRules.length > 0 && { newRules }),
+    };
+  }
+
+  /** The rules that the book has got by itself, until staff dismiss the advice that lists them too. */
+  notice(dismissed: readonly string[] = []): string[] {
+    const { id } = itemOf("older-version", "", "", BOOK_VERSION);
+    return dismissed.includes(id) ? [] : this.#adoption.notice();
+  }
+
+  /** Call it before a raise by hand. */
+  async prepareRaise(version: number): Promise<void> {
+    const { book } = this.#options.machine;
+    if (version === BOOK_VERSION && book.version === PREVIOUS_BOOK_VERSION) await this.#adoption.finish();
   }
 
   findings(): Item[] {
     const { machine, log, permissions } = this.#options;
-    const { text, version, dueAt, waitsFor } = this.report() ?? {};
+    const { text, version, dueAt, waitsFor, newRules } = this.report() ?? {};
     if (text === undefined || version === undefined) return [];
     if (isOutdated(machine.book)) {
       const condition = permissions.refusal("duties");
@@ -97,7 +121,7 @@ export class BookUpgrade {
     const remedy = isHeldUp
       ? "Start every node and auth server with this release, and remove the members that are lost."
       : "If you will not go back, you can upgrade it now with quorumbook raise-version.";
-    return [itemOf("older-version", text, remedy, version)];
+    return [{ ...itemOf("older-version", text, remedy, version), ...(newRules && { details: newRules }) }];
   }
 
   /** @returns whether to look again soon */
@@ -109,7 +133,10 @@ export class BookUpgrade {
     const isOld = isOutdated(machine.book);
     this.#outdatedSince = isOld ? (this.#outdatedSince ?? uptimeMs()) : undefined;
     if (isOld) await this.#raise(PREVIOUS_BOOK_VERSION, "duties");
-    else if (machine.version < BOOK_VERSION) await this.#keepWeek();
+    else if (machine.version < BOOK_VERSION) {
+      if (!(await this.#adoption.look())) return true;
+      await this.#keepWeek();
+    }
     this.#sayNews();
     return isOld && !this.isHeldUp;
   }
@@ -155,8 +182,9 @@ export class BookUpgrade {
   async #raise(version: number, action: "duties" | "jobs"): Promise<void> {
     const { machine, log, permissions } = this.#options;
     if (log.status().role !== "leader" || machine.logVersion >= version) return;
-    if (permissions.allows(action) && this.#obstacles().length === 0)
-      await log.raiseVersion(version, REQUEST_WAIT_MS).catch(unlessLogRefuses);
+    if (!permissions.allows(action) || this.#obstacles().length > 0) return;
+    await this.prepareRaise(version);
+    await log.raiseVersion(version, REQUEST_WAIT_MS).catch(unlessLogRefuses);
   }
 
   #sayNews(): void {

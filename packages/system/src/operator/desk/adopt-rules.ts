@@ -35,9 +35,6 @@ export async function adoptRules(
     ...(chosen.length > 1 ? [`To adopt only some, name them: ${typedCommand("rules adopt NAME NAME")}`] : []),
   ].join("\n");
   if (!(await confirm(output, options, { json: change, words }))) return;
-  // Some of these rules stop customers, so nobody adopts them without having been asked.
-  if (options.yes !== true && !process.stdin.isTTY)
-    throw new CommandError("nothing was changed. To adopt these rules, add --yes");
   const adopted = await desk.ask((commands, key) => commands.setRules(change, key));
   output.answer(adopted, `The book has adopted ${namesOf(chosen)}.`);
 }

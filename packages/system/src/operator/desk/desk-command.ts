@@ -43,7 +43,7 @@ export const PUBLIC_REASON = ["--public-reason <text>", "what the customers see 
 export function withPreview(command: Command): Command {
   return command
     .option("--dry-run", "show the preview and change nothing")
-    .option("-y, --yes", "do not ask after the preview (only a terminal is asked)");
+    .option("-y, --yes", "do not ask after the preview; a script needs this");
 }
 
 export function withApproval(command: Command): Command {
@@ -55,7 +55,7 @@ export function withApproval(command: Command): Command {
 }
 
 /**
- * Shows a preview. In a dry run it is the answer. Otherwise a person at a terminal has to confirm it.
+ * Shows a preview. In a dry run it is the answer. Otherwise a person has to confirm it, or a script with `--yes`.
  *
  * @returns whether to continue
  */
@@ -70,7 +70,8 @@ export async function confirm(
     return false;
   }
   output.progress(preview.words);
-  if (yes || !process.stdin.isTTY) return true;
+  if (yes) return true;
+  if (!process.stdin.isTTY) throw new CommandError("nothing was changed. To go ahead, add --yes");
   if (await askYesOrNo(question)) return true;
   throw new CommandError(CANCELLED);
 }

@@ -16,6 +16,13 @@ const HEADER = [
   "note",
   "pay reference",
 ];
+const HOLDS = {
+  upgrade: "a program may have sent it before the upgrade",
+  disabled: "the account was disabled",
+  playMoney: "the customer has had play money",
+  gift: "the customer has made no deposit",
+} as const;
+
 const CLAIMS = {
   cashier: "with the provider",
   person: "claimed by a person",
@@ -66,9 +73,10 @@ export async function paymentsWords(desk: Desk, payments: readonly ShownPayment[
   return table([[...HEADER, ...last], ...rows]);
 }
 
-function noteOf({ breach, underReview, state, claim, lastingId, reason }: Payment): string {
+function noteOf({ breach, underReview, state, claim, lastingId, reason, heldFor }: Payment): string {
   if (breach !== undefined) return `PAY BACK: ${breach}`;
   if (underReview) return "UNDER REVIEW: see the inbox";
+  if (heldFor !== undefined) return `ON HOLD until released: ${HOLDS[heldFor]}`;
   if (state !== "requested" || !claim) return reason ?? "";
   return `${CLAIMS[claim.by]}, as ${lastingId}`;
 }

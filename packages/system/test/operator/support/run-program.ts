@@ -1,3 +1,4 @@
+import { confirmed } from "@quorumbook/test-support";
 import { CommanderError } from "commander";
 import { Writable } from "node:stream";
 import { createProgram } from "../../../src/operator/program.ts";
@@ -20,7 +21,7 @@ export async function runProgram(
   const out = new Collected();
   let error: unknown;
   try {
-    await createProgram(env, out, err).parseAsync(words, { from: "user" });
+    await createProgram(env, out, err).parseAsync(confirmed(words), { from: "user" });
   } catch (thrown) {
     if (!(thrown instanceof CommanderError && thrown.exitCode === 0)) error = thrown;
   }

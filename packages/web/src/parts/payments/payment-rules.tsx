@@ -1,5 +1,6 @@
 import { filledProfitLimits } from "@quorumbook/betting-core/internal";
 import type { Rules } from "@quorumbook/client";
+import { useState } from "preact/hooks";
 import { commands, rules as knownRules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
@@ -24,9 +25,9 @@ export function PaymentRules() {
   const { payoutsByClaim = false, pendingMoney = false, reviewGains = false } = rules;
   const { reviewProfit, finalWithdrawals = false } = rules;
   const ofWithdrawals: [string, string][] = [
-    pendingMoney
-      ? [words.pendingMoney, words.yes]
-      : [words.holdSaleGains, holdSaleGains ? words.yes : words.no],
+    holdSaleGains && !pendingMoney
+      ? [words.holdSaleGains, words.yes]
+      : [words.pendingMoney, pendingMoney ? words.yes : words.no],
     [
       words.reviewProfit,
       reviewProfit
@@ -48,7 +49,7 @@ export function PaymentRules() {
           send={(entered) => sendRules(rules, entered)}
           onDone={(changed) => (knownRules.value = changed)}
         >
-          <Choice name="payments" label={words.payments} choices={words.modes} initial={payments} />
+          <PaymentMode rules={rules} />
           <Checkbox name="verifiedOnly" label={words.verifiedOnly} initial={verifiedOnly} />
           <Checkbox name="pendingMoney" label={words.pendingMoney} initial={pendingMoney} />
           {reviewGains && <Checkbox name="reviewGains" label={words.reviewGains} initial={reviewGains} />}
@@ -62,7 +63,9 @@ export function PaymentRules() {
               initial={editableMoney(filledProfitLimits(reviewProfit ?? {})[name])}
             />
           ))}
-          <Checkbox name="holdSaleGains" label={words.holdSaleGains} initial={holdSaleGains} />
+          {holdSaleGains && (
+            <Checkbox name="holdSaleGains" label={words.holdSaleGains} initial={holdSaleGains} />
+          )}
           <Checkbox name="payoutsByClaim" label={words.payoutsByClaim} initial={payoutsByClaim} />
           <Checkbox name="finalWithdrawals" label={words.finalWithdrawals} initial={finalWithdrawals} />
           <Checkbox name="table" label={words.table} initial={table} />
@@ -99,6 +102,37 @@ export function PaymentRules() {
   );
 }
 
+/** A first cashier needs the house's real bankroll. */
+function PaymentMode({ rules }: { rules: Rules }) {
+  const { payments = "self" } = rules;
+  const [chosen, choose] = useState<string>(payments);
+  return (
+    <div
+      style={{ display: "contents" }}
+      onChange={({ target }) =>
+        target instanceof HTMLElement &&
+        target.matches("[name=payments]") &&
+        choose((target as HTMLSelectElement).value)
+      }
+    >
+      <Choice name="payments" label={words.payments} choices={words.modes} initial={payments} />
+      {isFirstCashier(rules, chosen) && (
+        <Field
+          name="bankroll"
+          label={words.bankroll}
+          hint={words.bankrollHint}
+          inputMode="decimal"
+          required
+        />
+      )}
+    </div>
+  );
+}
+
+function isFirstCashier({ payments, hadCashier }: Rules, chosen: string): boolean {
+  return chosen === "cashier" && payments !== "cashier" && hadCashier !== true;
+}
+
 async function sendRules(before: Rules, { form, reason }: ActionInput) {
   const typed = formText(form, "allowance").trim();
   const [amount, everyDays] = [parseMoney(typed), Number(formText(form, "days"))];
@@ -107,6 +141,8 @@ async function sendRules(before: Rules, { form, reason }: ActionInput) {
     return words.badDays;
   const payments = formText(form, "payments") as keyof typeof words.modes;
   const allowance = amount === null ? null : { amount, everyDays };
+  const bankroll = isFirstCashier(before, payments) ? parseMoney(formText(form, "bankroll")) : undefined;
+  if (bankroll === null) return strings.notMoney(words.bankroll);
   const table = form.has("table");
   const holdSaleGains = form.has("holdSaleGains");
   const pendingMoney = form.has("pendingMoney");
@@ -132,7 +168,11 @@ async function sendRules(before: Rules, { form, reason }: ActionInput) {
     const problem = await switchTable(table, reason);
     if (problem !== undefined) return problem;
   }
-  return await commands.setRules({ ...guarded, verifiedOnly: form.has("verifiedOnly"), reason });
+  const verifiedOnly = form.has("verifiedOnly");
+  // An untouched box must not turn off what a first cashier turns on.
+  const others =
+    bankroll === undefined ? { verifiedOnly } : { bankroll, ...(verifiedOnly && { verifiedOnly }) };
+  return await commands.setRules({ ...guarded, ...others, reason });
 }
 
 function profitLimitsIn(form: FormData) {

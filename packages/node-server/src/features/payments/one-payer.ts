@@ -1,0 +1,109 @@
+// A withdrawal has one payer. The book sees to that from version 9 on, and these checks also cover older claims.
+import type { Claimant, PaymentView, UserId } from "@quorumbook/betting-core";
+import {
+  causeOfHolder,
+  isColleagues,
+  isRetry,
+  mayBePaidByColleague,
+  payoutHoldsOf,
+  SINCE,
+} from "@quorumbook/betting-core/internal";
+import { ProblemError } from "../../contract/problem-codes.ts";
+import type { Call } from "../../http/serve.ts";
+import type { AccessServices } from "../../services/access-services.ts";
+import type { BookServices } from "../../services/book-services.ts";
+import type { DisabledPayees } from "./disabled-payees.ts";
+import { heldRefusal, placeHold } from "./holds.ts";
+
+const KEY = "key:";
+
+export function claimantOf({ reply }: Call): Claimant {
+  return reply.request.identity?.scope === "cashier" ? "cashier" : "person";
+}
+
+function holderIn(call: Call): UserId {
+  return claimantOf(call) === "cashier"
+    ? (`${KEY}${call.reply.request.identity?.keyId}` as UserId)
+    : call.actor;
+}
+
+/** The fields by which a command says who asks. */
+export function payerFields({ machine }: BookServices, call: Call) {
+  return {
+    by: claimantOf(call),
+    ...(machine.book.version >= SINCE.claimHolders && { holder: holderIn(call) }),
+  };
+}
+
+/** Claims a withdrawal in order to send it. @throws ProblemError unless the caller is its one payer */
+export async function claimToSend(
+  services: AccessServices,
+  payees: DisabledPayees,
+  call: Call,
+  paymentId: number,
+): Promise<PaymentView> {
+  const { machine, gateway, programKeys } = services;
+  const holds = () => payoutHoldsOf(machine.book);
+  // A node that lags may not have the withdrawal yet.
+  await gateway.barrier(call.deadline);
+  const waiting = machine.book.payment(paymentId);
+  await payees.after([waiting], () => undefined);
+  // A person who claims sees that the customer is disabled, and decides.
+  const isDisabled = claimantOf(call) === "cashier" && waiting !== undefined && payees.has(waiting.userId);
+  const holder = holds().holder(paymentId);
+  const cause = causeOfHolder(holder) ?? holds().due(paymentId, isDisabled);
+  if (cause !== undefined) throw heldRefusal(cause);
+  // The successor of a key that has ended takes its claims over, because a program asks the provider before it sends.
+  const isOrphan =
+    claimantOf(call) === "cashier" &&
+    holder?.startsWith(KEY) === true &&
+    holder !== holderIn(call) &&
+    !(await programKeys.isValidNow(holder.slice(KEY.length)));
+  const { payment } = await call.submit("claimPayment", {
+    paymentId,
+    ...payerFields(services, call),
+    ...(isOrphan && { formerHolder: holder as UserId }),
+  });
+  // Of two claims at the same moment, an older book accepts both, and its audit log names the first.
+  if (isColleagues(holds().holder(paymentId), holderIn(call))) throw colleaguesClaim();
+  return payment;
+}
+
+/** @throws ProblemError `payment_claimed` if a colleague may be paying the withdrawal */
+export async function refuseFailUnderColleague(
+  services: BookServices,
+  call: Call,
+  paymentId: number,
+): Promise<void> {
+  if (claimantOf(call) === "cashier") return;
+  await services.gateway.barrier(call.deadline);
+  if (mayBePaidByColleague(payoutHoldsOf(services.machine.book).holder(paymentId), call.actor))
+    throw colleaguesClaim();
+}
+
+/** An admin may release a withdrawal before its hold is placed. The book records only the end of a claim, so it gets one. */
+export async function release(
+  services: BookServices,
+  payees: DisabledPayees,
+  call: Call,
+  fields: { readonly paymentId: number; readonly reason: string },
+): Promise<PaymentView> {
+  const { machine, gateway } = services;
+  const { paymentId } = fields;
+  await gateway.barrier(call.deadline);
+  const waiting = machine.book.payment(paymentId);
+  if (
+    waiting?.claim === undefined &&
+    !isRetry(machine.book, { type: "releasePayment", ...call.asker, ...fields })
+  ) {
+    const cause = await payees.after([waiting], () => waiting && payees.holdOf(waiting));
+    if (cause !== undefined) await placeHold(services, paymentId, cause);
+  }
+  return (await call.submit("releasePayment", fields)).payment;
+}
+
+function colleaguesClaim(): ProblemError {
+  const detail =
+    "Somebody else has claimed this withdrawal, and may be paying it. An admin must release that claim first.";
+  return new ProblemError({ code: "payment_claimed", detail });
+}

@@ -1,6 +1,7 @@
+import { zipSync } from "fflate";
 import { expect, test } from "vitest";
 import { isCamt, readCamt } from "../src/statements/camt.ts";
-import { camt, entry } from "./statement-files.ts";
+import { balance, camt, camtWith, entry, page, period, statementBody } from "./statement-files.ts";
 
 const at = (path: string, text: string) =>
   path.split("/").reduceRight((inner, name) => `<${name}>${inner}</${name}>`, text);
@@ -69,4 +70,67 @@ test.each([
 test("deep nesting is refused, and a table that mentions the format is not taken for it", () => {
   expect(() => readCamt(camt("<a>".repeat(1_000) + "</a>".repeat(1_000)))).toThrow(/deep|nest/);
   expect([camt(), "Text\nBkToCstmrStmt"].map(isCamt)).toEqual([true, false]);
+});
+
+const on = (day: number, amount: number) => entry(0, amount, "a").replace("D0", `2027-03-0${day}`);
+const opens = (day: number, amount: number, code = "OPBD") => balance(code, `2027-03-0${day}`, amount);
+const closes = (day: number, amount: number, code = "CLBD") => opens(day, amount, code);
+const interim = (text: string) => text.replace("</Tp>", "<SubTp><Cd>INTM</Cd></SubTp></Tp>");
+const WHOLE_DAY = [opens(2, 1), closes(2, 4)];
+
+test.each([
+  ["pages", [camt(page(1, false), ...WHOLE_DAY, on(2, 5)), camt(page(2, true), ...WHOLE_DAY, on(2, -2))]],
+  ["pages", [1, 2, 3].map((number) => camtWith(page(number, number === 3, "MsgPgntn"), on(2, number)))],
+  [
+    "balances",
+    [camt(opens(2, 1), closes(2, 6, "ITBD"), on(2, 5)), camt(opens(2, 6, "ITBD"), closes(2, 4), on(2, -2))],
+  ],
+  [
+    "balances",
+    [
+      camt(opens(2, 1), interim(closes(2, 6)), on(2, 5)),
+      camt(interim(opens(2, 6, "PRCD")), closes(2, 4), on(2, -2)),
+    ],
+  ],
+])("the %s of each page of statement %# show that it is only a part", (incomplete, pages) => {
+  expect(readCamt(...pages).incomplete).toBeUndefined();
+  for (const left of pages)
+    expect(readCamt(...pages.filter((one) => one !== left)).incomplete).toBe(incomplete);
+});
+
+test("the booked entries must lead from one balance to the other, to the cent", () => {
+  const pending = entry(0, 9, "a", { status: "PDNG" });
+  const [whole, short] = [-0.3, -0.31].map((closing) =>
+    readCamt(camt(opens(2, 0), closes(2, closing), on(2, -0.1), on(2, -0.2), pending)),
+  );
+  expect([whole!.incomplete, short!.incomplete]).toEqual([undefined, "balances"]);
+});
+
+test("without balances, a missing day shows that a statement is missing", () => {
+  const days = (...all: number[]) =>
+    readCamt(...all.map((day) => camt(period(`2027-03-0${day}T00:00:00`, `2027-03-0${day}T23:59:59`))));
+  expect([days(1, 2).incomplete, days(1, 3).incomplete]).toEqual([undefined, "balances"]);
+});
+
+test("a previous closing balance with the statement's own date begins that day", () => {
+  expect(readCamt(camt(opens(2, 0, "PRCD"), closes(2, 0))).period).toMatchObject({ from: "2027-03-02" });
+  expect(readCamt(camt(opens(2, 0, "PRCD"), closes(4, 5), on(2, 5))).period).toMatchObject({
+    from: "2027-03-02",
+  });
+});
+
+test("a ZIP of daily files is one statement, whatever else is in it", async () => {
+  const day = (number: number) =>
+    Buffer.from(camt(opens(number, 5 * number), closes(number, 5 * number + 5), on(number, 5)));
+  const files = { "b/1.xml": day(1), "a/2.XML": day(2), "a/2 (1).xml": day(2), "3.xml": day(3) };
+  const others = { "__MACOSX/._3.xml": new Uint8Array([0, 255]), "3.pdf": Buffer.from("%PDF-") };
+  const { statement, ...rest } = await statementBody(zipSync({ ...files, ...others }));
+  expect([statement!.match(/booked/g)!.length, rest]).toEqual([
+    3,
+    { period: expect.objectContaining({ from: "2027-03-01", until: "2027-03-03" }) },
+  ]);
+  expect(await statementBody(zipSync({ "1.xml": day(1), "3.xml": day(3) }))).toMatchObject({
+    incomplete: "balances",
+  });
+  await expect(statementBody(zipSync(others))).rejects.toThrow("Unpack it");
 });

@@ -2,7 +2,15 @@
 export { enterStatement, statementBody } from "../src/statements/send-statement.ts";
 
 export function camt(...entries: string[]): string {
-  return `<?xml version="1.0"?>\n<Document><BkToCstmrStmt><Stmt>${entries.join("\n")}</Stmt></BkToCstmrStmt></Document>`;
+  return camtWith("<CreDtTm>2099-01-01T00:00:00</CreDtTm>", ...entries);
+}
+
+export function camtWith(header: string, ...entries: string[]): string {
+  return `<?xml version="1.0"?>\n<Document><BkToCstmrStmt><GrpHdr>${header}</GrpHdr><Stmt>${entries.join("\n")}</Stmt></BkToCstmrStmt></Document>`;
+}
+
+export function page(number: number, isLast: boolean, name = "StmtPgntn"): string {
+  return `<${name}><PgNb>${number}</PgNb><LastPgInd>${isLast}</LastPgInd></${name}>`;
 }
 
 /** What a statement says before its entries. */
@@ -12,7 +20,7 @@ export function period(from: string, until: string, createdAt?: string): string 
 }
 
 export function balance(code: string, date: string, amount = 0): string {
-  return `<Bal><Tp><CdOrPrtry><Cd>${code}</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">${amount}</Amt><CdtDbtInd>CRDT</CdtDbtInd><Dt><Dt>${date}</Dt></Dt></Bal>`;
+  return `<Bal><Tp><CdOrPrtry><Cd>${code}</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">${Math.abs(amount)}</Amt><CdtDbtInd>${amount < 0 ? "DBIT" : "CRDT"}</CdtDbtInd><Dt><Dt>${date}</Dt></Dt></Bal>`;
 }
 
 export function entry(

@@ -38,7 +38,10 @@ async function desk(statement: string | Uint8Array, isRestored = true) {
       stdin.mockRestore(),
     );
   }
-  return { reconcile, balances, write };
+  const lacksUntil = new Date(
+    node.node.services.machine.book.restores().at(-1)?.lacksUntil ?? 0,
+  ).toISOString();
+  return { reconcile, balances, write, period: ["--period", `2020-01-01..${lacksUntil}`] };
 }
 
 it("a terminal shows the effect first, and money moves only after a yes", async () => {
@@ -62,7 +65,7 @@ it("a person who cannot say that a file reaches far enough enters its rows, and 
   const { reconcile, balances } = await desk(`id,amount,text\nin-2,50.00,\nin-4,20.00,${OLD}-4\n`);
   const { err, out, error } = await reconcile([], "", "y");
   expect(err).toMatch(
-    /has no dates[^]*Nothing in the statement shows that it reaches[^]*Withdrawals will stay on hold/,
+    /has no dates[^]*Nothing in the statement shows that it covers[^]*Withdrawals will stay on hold/,
   );
   expect([out, error, balances()]).toEqual([
     expect.stringContaining("Withdrawals wait"),
@@ -78,13 +81,26 @@ it("a statement that ends too early exits with 3, and says which one is needed",
   expect([await reconcile([]), balances()]).toMatchObject([
     {
       out: expect.stringMatching(
-        /up to 2026-11-22T00:00[^]*book a payout after[^]*runs from 20[^]*Withdrawals wait/,
+        /2026-11-22T00:00:00.000Z at most[^]*book a payout after[^]*runs from 20[^]*Withdrawals wait/,
       ),
       error: { exitCode: 3, message: expect.stringContaining("covers the lost time") },
     },
     [7_000, 7_000],
   ]);
   expect((await reconcile(["--accept", "Cannot wait"])).out).toContain("Withdrawals are not on hold");
+});
+
+it("a script keeps the hold with a file that shows no period, until it states one", async () => {
+  const { reconcile, period } = await desk("id,amount\nin-2,50.00\n");
+  expect(await reconcile(["--yes"])).toMatchObject({
+    out: expect.stringContaining("Withdrawals wait"),
+    error: { exitCode: 3, message: expect.stringMatching(/--period.*--accept/) },
+  });
+  expect((await reconcile(["--period", "2020-01-01"])).err).toContain("Must be two dates");
+  expect(await reconcile(period)).toMatchObject({
+    out: expect.stringContaining("not on hold"),
+    error: undefined,
+  });
 });
 
 it("a confirmed deposit without a row is named, and does not change the exit code", async () => {
@@ -96,7 +112,7 @@ it("a confirmed deposit without a row is named, and does not change the exit cod
 });
 
 it("a script is not asked, and names the columns of a workbook in either order", async () => {
-  const { reconcile, balances } = await desk(
+  const { reconcile, balances, period } = await desk(
     workbook([
       ["Statement of November"],
       ["Nr", "Total, in all", "Route", "Text"],
@@ -114,7 +130,7 @@ it("a script is not asked, and names the columns of a workbook in either order",
     { error: { exitCode: 3, message: expect.stringContaining('--column "Route=MEANING"') } },
     [7_000, 5_000],
   ]);
-  expect(await reconcile([...named, "--column", "#3=ignore", "--json"])).toMatchObject({
+  expect(await reconcile([...named, "--column", "#3=ignore", ...period, "--json"])).toMatchObject({
     error: undefined,
     err: "",
     json: [{ agreeing: 1, hold: null }],
@@ -140,14 +156,14 @@ it("a second equal transfer of one day exits with 3, until a file of the whole d
   assertNo("lost or doubled write", () => expect(balances()).toEqual([7_000, 9_000]));
 });
 
-it("a script may rerun a file with the usual titles, and gets the further checks on request", async () => {
+it("a possible repeat in a file with the usual titles exits with 3 too", async () => {
   const { reconcile, balances, write } = await desk("", false);
   await write("Date,Reference,Amount\n2020-08-14,Maksu @4,20.00\n");
   expect([(await reconcile(["--bank"])).out, balances()]).toEqual([
     expect.stringContaining("MAKSU (reference)"),
     [7_000, 5_000],
   ]);
-  for (let run = 0; run < 2; run++) expect((await reconcile([])).error).toBeUndefined();
-  for (const { error } of [await reconcile([], "y"), await reconcile(["--remembered"])])
+  for (const flags of [[], ["--overlaps"]]) expect((await reconcile(flags)).error).toBeUndefined();
+  for (const { error } of [await reconcile([]), await reconcile([], "y"), await reconcile(["--remembered"])])
     expect(error).toMatchObject({ exitCode: 3, message: expect.stringContaining("--overlaps") });
 });

@@ -21,7 +21,11 @@ it("a customer cannot withdraw again what a lost payout is still bringing them",
     { ...pending, reference: "po-6", lastingId: `${OLD}-6`, userId: "bob" },
   );
   expect((await node.post("/api/withdrawals", { amount: 5_000 }, { as: "bob" })).status).toBe(202);
-  const compared = await admin("payments/reconcile", { statement: "id,type,amount\nin-2,deposit,50.00" });
+  const { lacksUntil } = (await admin("restore")).body["restore"] as { lacksUntil: string };
+  const compared = await admin("payments/reconcile", {
+    statement: "id,type,amount\nin-2,deposit,50.00",
+    period: { until: lacksUntil },
+  });
   expect(compared.body["hold"]).toBeNull();
 
   const env = {

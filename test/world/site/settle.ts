@@ -115,7 +115,10 @@ async function unfreeze({ first }: Site): Promise<void> {
 
 async function reconcile({ first, provider }: Site): Promise<void> {
   first.write("statement.csv", provider.statement);
-  const { output } = await first.run("reconcile statement.csv");
+  // The provider's ledger is whole up to now, by any machine's clock.
+  const [, until = "2020-01-02"] =
+    /lacks the time from \S+ to (\S+Z)/.exec((await first.run("reconcile")).output) ?? [];
+  const { output } = await first.run(`reconcile statement.csv --period 2020-01-01..${until}`);
   // A survivor of `recover` may have given a lost payment's number to another one. This follows docs/guides/statements.md.
   const clashes = /(tx_\d+) +(\w+) +([\d.]+) +(id:\d+) +(\d+) +NEEDS A PERSON: The book has (?:it|another)/g;
   for (const [, reference, kind, amount, customer, payment] of output.matchAll(clashes)) {

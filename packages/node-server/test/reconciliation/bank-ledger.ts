@@ -1,5 +1,5 @@
 // What a bank has really booked, and its statements in each format.
-import { balance, camt, period } from "../../../sources/test/statement-files.ts";
+import { balance, camtWith, page, period } from "../../../sources/test/statement-files.ts";
 import { DAY } from "./bank-desk.ts";
 
 export const HOUR = 3_600_000;
@@ -19,6 +19,10 @@ export interface Days {
   readonly first: number;
   readonly last: number;
   readonly hours: number;
+  /** The time of the export. By default, the last day is over. */
+  readonly at?: number;
+  /** The file is the first of two pages, and has at most so many rows. */
+  readonly pageRows?: number;
 }
 
 export const startOf = ({ first, hours }: Days) => first * DAY - hours * HOUR;
@@ -45,20 +49,35 @@ const strict = (rows: Row[]) => [
   "",
 ];
 
+const camt = (days: Days, ...parts: string[]) =>
+  camtWith(
+    `<CreDtTm>${new Date((days.at ?? endOf(days)) + days.hours * HOUR).toISOString().slice(0, -1)}${offset(days)}</CreDtTm>`,
+    ...parts,
+  );
+const pageLine = ({ pageRows }: Days) => (pageRows === undefined ? [] : ["Page 1 of 2"]);
+
 export const FORMATS = {
   camt: (rows: Row[], days: Days) =>
     camt(
+      days,
+      days.pageRows === undefined ? "" : page(1, false),
       period(`${date(days.first)}T00:00:00${offset(days)}`, `${date(days.last)}T23:59:59.999${offset(days)}`),
       ...entries(rows),
     ),
   camtBalances: (rows: Row[], days: Days) =>
     camt(
+      days,
       balance("PRCD", date(days.first - 1)),
-      balance("CLBD", date(days.last) + offset(days)),
+      balance(
+        days.pageRows === undefined ? "CLBD" : "ITBD",
+        date(days.last) + offset(days),
+        rows.reduce((sum, { amount }) => sum + amount, 0) / 100,
+      ),
       ...entries(rows),
     ),
   bank: (rows: Row[], days: Days) =>
     [
+      ...pageLine(days),
       `Zeitraum:;${dotted(days.first)} - ${dotted(days.last)} UTC${offset(days)}`,
       "Buchungstag;Vorgang;Verwendungszweck;Umsatz;Transaction ID",
       ...rows.map(({ id, day, payReference, amount }) =>
@@ -68,6 +87,7 @@ export const FORMATS = {
     ].join("\n"),
   provider: (rows: Row[], days: Days) =>
     [
+      ...pageLine(days),
       `From,${date(days.first)}`,
       `To,${date(days.last)}`,
       `Time zone,UTC${offset(days)}`,
@@ -79,8 +99,8 @@ export type Format = keyof typeof FORMATS;
 
 export function statementOf(format: Format, ledger: readonly Booking[], days: Days): string {
   const rows = ledger
-    .filter(({ at }) => startOf(days) <= at && at < endOf(days))
+    .filter(({ at }) => startOf(days) <= at && at < Math.min(endOf(days), days.at ?? Infinity))
     .map((booking) => ({ ...booking, day: Math.floor((booking.at + days.hours * HOUR) / DAY) }))
     .sort((one, other) => one.at - other.at);
-  return FORMATS[format](rows, days);
+  return FORMATS[format](rows.slice(0, days.pageRows), days);
 }

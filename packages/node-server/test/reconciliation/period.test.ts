@@ -71,19 +71,26 @@ test.each([
   "Start date;End date\n2027-03-01;2027-03-04",
   "Interest fixed 2027-01-01 to 2027-12-31\nPeriod: 2027-03-01 – 2027-03-04",
 ])("the lines %j above a table state its period", async (above) => {
-  expect(await periodOf(`${above}\n${TABLE}`)).toBe("03-01 00:00 to 03-05 00:00");
+  expect(await periodOf(`${above}\n${TABLE}`)).toBe("03-01 00:00 to 03-04 00:00");
 });
 
 test.each([
-  ["Period: 2027-03-01 - 2027-03-04\nTime zone;America/New_York", "03-01 05:00 to 03-05 05:00"],
+  ["Period: 2027-03-01 - 2027-03-04\nTime zone;America/New_York", "03-01 05:00 to 03-04 05:00"],
   ["Period: 2027-03-01 00:00 - 2027-03-04 6:30 pm (UTC+2)", "02-28 22:00 to 03-04 16:30"],
   ["Datei erstellt am: 04.03.2027 09:15\nZeitraum;01.03.2027 - 04.03.2027", "03-01 00:00 to 03-04 09:15"],
+  // The last day may have been exported in its morning.
+  ["Period: 2027-03-01 00:00 - 2027-03-04 23:59:59", "03-01 00:00 to 03-04 00:00"],
+  ["Period: 2027-03-01 00:00 - 2027-03-05 00:00", "03-01 00:00 to 03-04 00:00"],
+  ["Period: 2027-03-01 - 2027-03-10", "03-01 00:00 to 03-10 00:00"],
+  ["Created: 2027-03-05\nPeriod: 2027-03-01 - 2027-03-04", "03-01 00:00 to 03-05 00:00"],
+  // A period begins no later than its rows.
+  ["Period: 2027-03-03 - 2027-03-04", "03-02 00:00 to 03-04 00:00"],
   // Nothing says when a period that is still running was exported.
   ["Period: 2027-03-01 - 2027-03-31", "03-01 00:00 to 03-02 00:00"],
   ["Period: February 2027", "02-01 00:00 to 03-01 00:00"],
   // The first row stands in for a start that is shortened.
-  ["Zeitraum: 01.03. - 04.03.2027", "03-02 00:00 to 03-05 00:00"],
-  ["Period: 1 Mar to 4 Mar 2027", "03-02 00:00 to 03-05 00:00"],
+  ["Zeitraum: 01.03. - 04.03.2027", "03-02 00:00 to 03-04 00:00"],
+  ["Period: 1 Mar to 4 Mar 2027", "03-02 00:00 to 03-04 00:00"],
   ["Card valid until;2027-03-04", "03-02 00:00 to 03-02 00:00 by rows"],
 ])("the lines %j give %s", async (above, expected) => {
   expect(await periodOf(`${above}\n${TABLE}`)).toBe(expected);
@@ -100,9 +107,45 @@ test.each(["01/02/2027 - 01/03/2027", "02/01/2027 - 03/01/2027"])(
   "the rows show that %s is a month, and not three days of January",
   async (dates) => {
     const file = `Period: ${dates}\n${TABLE.replace("03-02", "02-20")}`;
-    expect(await periodOf(file)).toBe("02-01 00:00 to 03-02 00:00");
+    expect(await periodOf(file)).toBe("02-01 00:00 to 03-01 00:00");
   },
 );
+
+test("if the rows fit both orders of day and month, the later end is not certain", async () => {
+  const file = (row: string) => `Period: 03/02/2027 - 03/03/2027\nDate;Reference;Amount\n${row};in-2;50.00\n`;
+  expect(await periodOf(file("03/03/2027"))).toBe("03-02 00:00 to 03-03 00:00");
+  const ambiguous = "Period: 03/01/2027 - 03/02/2027\nDate;Reference;Amount\n03/01/2027;in-2;50.00\n";
+  expect(await periodOf(ambiguous)).toBe("03-01 00:00 to 03-01 00:00");
+});
+
+test("a table's pages or its running balance show that rows are missing", async () => {
+  const rows = [
+    "a;10,00;10,00",
+    "b;-25,00;-15,00",
+    "c;1.040,00;1.025,00",
+    "d;7,00;1.032,00",
+    "e;3,00;1.035,00",
+  ];
+  const incompleteIn = async (lines: string[], above = "") =>
+    (await new BankDesk().run(`${above}Reference;Amount;Balance\n${lines.join("\n")}\n`)).incomplete;
+  expect(await incompleteIn(rows, "Page 1 of 1\n")).toBeUndefined();
+  expect(await incompleteIn(rows.toReversed())).toBeUndefined();
+  expect(await incompleteIn(rows.toSpliced(2, 1))).toBe("balances");
+  expect(await incompleteIn(rows, "Page 1 of 2\n")).toBe("pages");
+});
+
+test.each([
+  [{ period: undefined }, "unknown"],
+  [{ period: undefined, statement: "date,id,amount\n2026-11-01,in-2,50.00\n" }, "unknown"],
+  [{ period: { from: "2026-11-01", until: "2026-11-22" } }, "unknown"],
+  [{ incomplete: "pages" }, "short"],
+])("the request %j keeps the hold", async (more, coverage) => {
+  const { reconcile } = await restored();
+  expect(await reconcile("id,amount\nin-2,50.00\n", more)).toMatchObject({
+    coverage,
+    hold: expect.any(String),
+  });
+});
 
 test("a statement that begins too late is told the first day in its own zone, and that day ends the hold", async () => {
   const desk = new BankDesk();
@@ -125,7 +168,7 @@ test("a statement that begins too late is told the first day in its own zone, an
 
 test("days without a zone are those of the book", async () => {
   const file = `Period: 2027-03-01 - 2027-03-04\n${TABLE}`;
-  expect(await periodOf(file, "Asia/Tokyo")).toBe("02-28 15:00 to 03-04 15:00");
+  expect(await periodOf(file, "Asia/Tokyo")).toBe("02-28 15:00 to 03-03 15:00");
 });
 
 test("a statement ends the hold only if it covers the lost time to the millisecond, and the audit log says how far", async () => {
@@ -150,18 +193,17 @@ test("a statement ends the hold only if it covers the lost time to the milliseco
   expect(await reconcile(file, { period: { until: "soon" } })).toMatchObject({ code: "invalid_request" });
   expect(await reconcile(file, { period: covering })).toMatchObject({ coverage: "whole", hold: null });
   expect(node.node.services.machine.book.audit().items[0]!.reason).toBe(
-    `The book agrees with 2 rows of the statement (compared up to ${lacksUntil})`,
+    `The book agrees with 2 rows of the statement (compared up to ${lacksUntil}, by the period that the operator has stated)`,
   );
 });
 
 test.each([
   [
     { accept: "Cannot wait", period: { until: "2026-01-01" } },
-    "Cannot wait (compared up to 2026-01-02T00:00:00.000Z, which does not",
+    "Cannot wait (the risk was accepted; compared up to 2026-01-02T00:00:00.000Z",
   ],
-  [{}, "compared up to an unknown time"],
-  [{ statement: "date,id,amount\n2026-11-01,in-2,50.00\n" }, "does not show whether it covers the lost time"],
-  [{ accept: "No bank", statement: undefined }, "No bank (no statement was compared)"],
+  [{ accept: "Cannot wait", period: undefined }, "the risk was accepted; compared up to an unknown time"],
+  [{ accept: "No bank", statement: undefined }, "No bank (the risk was accepted; no statement was compared)"],
 ])("the request %j ends the hold too, and the audit log says what it rests on", async (more, reason) => {
   const { reconcile, node } = await restored();
   expect((await reconcile("id,amount\nin-2,50.00\n", more))["hold"]).toBeNull();

@@ -1,5 +1,5 @@
 // @module-tag feature
-// A book is restored to a random point, and reconciled with a statement of a random period.
+// A book is restored to a random point, and reconciled with a statement of a random period, exported at any time of day.
 import { budget } from "@quorumbook/test-support/budget";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -21,6 +21,9 @@ const scenario = fc.record({
   zone: fc.constantFrom(-8, 0, 1, 10),
   daysBefore: fc.integer({ min: -1, max: 6 }),
   daysAfter: fc.integer({ min: -3, max: 2 }),
+  /** Counted from the start of the last day. */
+  exportHour: upTo(48),
+  pageRows: fc.option(fc.integer({ min: 1, max: 8 }), { freq: 2, nil: undefined }),
 });
 type Scenario = typeof scenario extends fc.Arbitrary<infer Value> ? Value : never;
 
@@ -46,6 +49,8 @@ async function restoreAndReconcile({
   zone,
   daysBefore,
   daysAfter,
+  exportHour,
+  pageRows,
 }: Scenario) {
   const [old, desk] = [new BankDesk(), new BankDesk()];
   for (const each of [old, desk]) for (const actor of USERS) each.accept("openAccount", { actor });
@@ -63,17 +68,31 @@ async function restoreAndReconcile({
 
   const dayOf = (at: number) => Math.floor((at + zone * HOUR) / DAY);
   const last = dayOf(lacksUntil) + daysAfter;
-  const days = { first: Math.min(last, dayOf(lacksFrom) - daysBefore), last, hours: zone };
-  desk.now = Math.max(desk.now, endOf(days)) + HOUR;
-  const isIn = ({ at }: Booking) => startOf(days) <= at && at < endOf(days);
-  // A bank's own layout is only recognised by its rows.
+  const lastDay = startOf({ first: last, last, hours: zone });
+  const exportedAt = lastDay + exportHour * HOUR;
+  const days = {
+    first: Math.min(last, dayOf(lacksFrom) - daysBefore),
+    last,
+    hours: zone,
+    at: exportedAt,
+    ...(pageRows && { pageRows }),
+  };
+  const end = Math.min(endOf(days), exportedAt);
+  desk.now = Math.max(desk.now, endOf(days), exportedAt) + HOUR;
+  const isIn = ({ at }: Booking) => startOf(days) <= at && at < end;
+  // A bank's own layout is only recognised by its rows. A file without a zone has the book's, which is UTC.
   fc.pre(format !== "bank" || ledger.some(isIn));
+  fc.pre(format !== "withoutPeriod" || zone === 0);
   const text = statementOf(format, ledger, days);
   const compared = await desk.run(text, format === "bank" ? await desk.yesTo(text) : {});
   const reason = reasonToEndHold(compared.file, compared, {});
   if (reason !== undefined)
     desk.accept("closeRestore", { restore: desk.book.restores().at(-1)!.index, reason });
-  const covers = startOf(days) <= lacksFrom && endOf(days) > lacksUntil;
+  const covers = startOf(days) <= lacksFrom && end >= lacksUntil && pageRows === undefined;
+  const showsIt =
+    covers &&
+    format !== "withoutPeriod" &&
+    (format.startsWith("camt") ? end > lacksUntil : lastDay >= lacksUntil);
   return {
     desk,
     ledger,
@@ -81,24 +100,21 @@ async function restoreAndReconcile({
     hasLast: isIn(kept.at(-1)!),
     isIn,
     covers,
+    showsIt,
     lacksUntil,
-    end: endOf(days),
   };
 }
 
-test("no withdrawal is paid twice, unless the file has no period or the bank books it later", async () => {
+test("no withdrawal is paid twice, unless the bank books it later", async () => {
   const seen = { held: 0, resumed: 0, recovered: 0 };
   const property = fc.property(scenario, async (given) => {
-    const { desk, ledger, lost, hasLast, isIn, covers, lacksUntil, end } = await restoreAndReconcile(given);
+    const { desk, ledger, lost, hasLast, isIn, covers, showsIt, lacksUntil } =
+      await restoreAndReconcile(given);
     const lostPayouts = lost.filter(({ amount }) => amount < 0);
-    if (given.format === "withoutPeriod") {
-      expect(desk.book.holdsPayouts).toBe(!hasLast);
-      return;
-    }
     // A person enters a lost payout that a bank's own layout shows.
     const needsPerson = given.format !== "provider" && lostPayouts.some(isIn);
-    if (covers && hasLast && !needsPerson) expect(desk.book.holdsPayouts).toBe(false);
-    if (!covers) expect(desk.book.holdsPayouts).toBe(true);
+    if (showsIt && hasLast && !needsPerson) expect(desk.book.holdsPayouts).toBe(false);
+    if (!covers && given.format !== "withoutPeriod") expect(desk.book.holdsPayouts).toBe(true);
     seen.held += Number(!covers && hasLast && lostPayouts.length > 0);
     seen.resumed += Number(!desk.book.holdsPayouts);
     seen.recovered += Number(!desk.book.holdsPayouts && lostPayouts.some(isIn));
@@ -107,10 +123,11 @@ test("no withdrawal is paid twice, unless the file has no period or the bank boo
       const amount = desk.balance(userId);
       const again = { userId, kind: "withdrawal", amount, reference: `again-${userId}` } as const;
       const paid = amount > 0 && desk.answer("enterPayment", again) === "accepted" ? amount : 0;
-      const known = ledger.filter((each) => each.userId === userId && each.at < Math.max(end, lacksUntil));
-      expect(paid).toBeLessThanOrEqual(known.reduce((sum, each) => sum + each.amount, 0));
+      const own = ledger.filter((each) => each.userId === userId);
+      const isBookedLater = own.some((each) => each.amount < 0 && each.at >= lacksUntil);
+      if (!isBookedLater) expect(paid).toBeLessThanOrEqual(own.reduce((sum, each) => sum + each.amount, 0));
     }
   });
-  await fc.assert(property, { seed: 1, numRuns: budget(600, 20_000) });
+  await fc.assert(property, { seed: 1, numRuns: budget(1_000, 20_000) });
   expect(Math.min(...Object.values(seen)), JSON.stringify(seen)).toBeGreaterThan(0);
 });

@@ -10,8 +10,13 @@ type Compared = Static<typeof ReconcileAnswer>;
 
 export async function restored(options: Parameters<typeof cashierNode>[0] = {}) {
   const made = await cashierNode({ isRestored: true, ...options });
+  const restore = made.node.node.services.machine.book.restores().at(-1);
+  /** The admin states that each statement covers the lost time, unless a test gives another `period`. */
+  const stated = restore && {
+    period: { from: "2020-01-01", until: new Date(restore.lacksUntil).toISOString() },
+  };
   const reconcile = async (statement: string, more = {}, query = "") =>
-    (await made.admin(`payments/reconcile${query}`, { statement, ...more })).body;
+    (await made.admin(`payments/reconcile${query}`, { statement, ...stated, ...more })).body;
   const balances = () => ["ann", "bob"].map((user) => made.balanceOf(user) ?? 0);
   const preview = async (statement: string, more = {}) =>
     (await reconcile(statement, more, "?dryRun=true")) as Compared;

@@ -2,7 +2,14 @@
 import { checkCells, InputError } from "@quorumbook/server-kit/text";
 import { decode, Parser } from "saxen";
 import { checkDepth } from "../files/limits.ts";
-import { type CamtHeading, camtPeriod, type StatedPeriod } from "./camt-period.ts";
+import {
+  type Balance,
+  type CamtHeading,
+  camtPeriod,
+  lacksPage,
+  type Page,
+  type Reach,
+} from "./camt-period.ts";
 
 /** The node recognises the table by its first title. */
 const HEADER = [
@@ -32,12 +39,29 @@ export function isCamt(text: string): boolean {
   return /^\s*<.*BkToCstmrStmt/s.test(text.slice(0, 4_000));
 }
 
-/** @throws InputError */
-export function readCamt(xml: string): { rows: string[][]; period: StatedPeriod | undefined } {
-  const rows = [HEADER];
-  const headings: CamtHeading[] = [];
+/** What has been read of the files so far. */
+interface Found {
+  readonly rows: string[][];
+  readonly headings: CamtHeading[];
+  /** A bank may number its messages as well as its statements. */
+  readonly messagePages: Page[];
+  entries: number;
+}
+
+/** Several files count as one statement. @throws InputError */
+export function readCamt(...files: readonly string[]): Reach & { rows: string[][] } {
+  const found: Found = { rows: [HEADER], headings: [], messagePages: [], entries: 0 };
+  for (const xml of files) readFile(xml, found);
+  const { rows, headings, messagePages } = found;
+  const statementPages = headings.flatMap(({ page }) => page ?? []);
+  const isPart = lacksPage(messagePages) || lacksPage(statementPages);
+  return { rows, ...camtPeriod(headings), ...(isPart && { incomplete: "pages" }) };
+}
+
+function readFile(xml: string, found: Found): void {
   const path: Element[] = [];
-  let [elements, entries] = [0, 0];
+  let elements = 0;
+  let booked: Booked = NOTHING_BOOKED;
   const parser = new Parser();
   const addText = (text: string): void => {
     if (path.length > 0) path.at(-1)!.text += text;
@@ -53,30 +77,67 @@ export function readCamt(xml: string): { rows: string[][]; period: StatedPeriod 
   parser.on("cdata", addText);
   parser.on("closeTag", () => {
     const element = path.pop()!;
-    if (element.name === "Ntry") for (const row of rowsOf(element, ++entries)) rows.push(row);
-    else if (element.name === "Stmt") headings.push(headingOf(element, path.at(-1)));
-    else path.at(-1)?.children.push(element);
+    if (element.name === "MsgPgntn") found.messagePages.push(pageOf(element));
+    if (element.name === "Ntry") {
+      for (const row of rowsOf(element, ++found.entries)) found.rows.push(row);
+      booked = withEntry(booked, element);
+    } else if (element.name === "Stmt") {
+      found.headings.push(headingOf(booked, element, path.at(-1)));
+      booked = NOTHING_BOOKED;
+    } else path.at(-1)?.children.push(element);
   });
   try {
     parser.parse(xml.trim());
-    if (path.length === 0) return { rows, period: camtPeriod(headings) };
+    if (path.length === 0) return;
   } catch (error) {
     if (error instanceof InputError) throw error;
   }
-  throw new InputError(`the CAMT.053 file is damaged or cut off after ${entries} entries. Export it again`);
+  throw new InputError(
+    `the CAMT.053 file is damaged or cut off after ${found.entries} entries. Export it again`,
+  );
 }
 
-function headingOf(statement: Element, message = statement): CamtHeading {
-  const balances = find(statement, "Bal").map((balance) => {
-    const amount = Number(textOf(balance, "Amt")) * (textOf(balance, "CdtDbtInd") === "DBIT" ? -1 : 1);
-    return [textOf(balance, "Tp/CdOrPrtry/Cd"), { amount, date: textOf(balance, "Dt") }] as const;
+type Booked = Pick<CamtHeading, "change" | "firstDay">;
+const NOTHING_BOOKED: Booked = { change: 0, firstDay: "" };
+
+function withEntry({ change, firstDay }: Booked, entry: Element): Booked {
+  if (textOf(entry, "Sts") !== "BOOK") return { change, firstDay };
+  const day = textOf(entry, "BookgDt").slice(0, 10);
+  return {
+    change: change + signedAmountOf(entry),
+    firstDay: day && (!firstDay || day < firstDay) ? day : firstDay,
+  };
+}
+
+/** In hundred-thousandths, the standard's smallest unit, so that sums are exact. */
+function signedAmountOf(element: Element): number {
+  return (
+    Math.round(Number(textOf(element, "Amt")) * 1e5) * (textOf(element, "CdtDbtInd") === "DBIT" ? -1 : 1)
+  );
+}
+
+function pageOf(pagination: Element): Page {
+  const isLast = !/^(false|0)$/i.test(textOf(pagination, "LastPgInd"));
+  return { number: Number(textOf(pagination, "PgNb")) || 1, isLast };
+}
+
+function headingOf(booked: Booked, statement: Element, message = statement): CamtHeading {
+  const balances = find(statement, "Bal").map((balance): Balance => {
+    const code = textOf(balance, "Tp/CdOrPrtry/Cd");
+    const isInterim = code === "ITBD" || textOf(balance, "Tp/SubTp") === "INTM";
+    return { code, isInterim, amount: signedAmountOf(balance), date: textOf(balance, "Dt") };
   });
+  const [page] = find(statement, "StmtPgntn").map(pageOf);
+  const [messagePage] = find(message, "GrpHdr/MsgPgntn").map(pageOf);
   return {
     account: `${textOf(statement, "Acct/Id")} ${textOf(statement, "Acct/Ccy")}`,
     from: textOf(statement, "FrToDt/FrDtTm"),
     until: textOf(statement, "FrToDt/ToDtTm"),
     createdAt: textOf(statement, "CreDtTm") || textOf(message, "GrpHdr/CreDtTm"),
-    balances: new Map(balances),
+    balances,
+    page,
+    pageNumber: (page ?? messagePage)?.number ?? 1,
+    ...booked,
   };
 }
 

@@ -1,6 +1,7 @@
 // Brings a statement's file to the book, for the command line and the console.
 import type { RouteAnswer, RouteRequest } from "@quorumbook/client";
 import { InputError, refuseOtherStatement } from "@quorumbook/server-kit/text";
+import { isWorkbook } from "../files/file-text.ts";
 import { csvLine, tableAsText } from "../files/table-as-text.ts";
 
 type Body = RouteRequest<"POST /api/admin/payments/reconcile">["body"];
@@ -11,17 +12,22 @@ const REQUEST_BYTES_MAX = 1_000_000;
 /** A longer statement is entered in several requests, to show progress. */
 const ROWS_A_REQUEST = 2_000;
 
-/** The request's fields for a CSV file, a workbook or a CAMT.053 file. @throws InputError */
+/** The request's fields for a CSV file, a workbook, a CAMT.053 file or a ZIP of those. @throws InputError */
 export async function statementBody(
   file: Uint8Array,
-): Promise<Pick<Body, "statement" | "encoding" | "limit" | "period">> {
-  const read = await tableAsText(file);
+): Promise<Pick<Body, "statement" | "encoding" | "limit" | "period" | "incomplete">> {
+  const zipped = isWorkbook(file) ? await (await import("./camt-zip.ts")).camtFilesIn(file) : [];
+  const read = zipped[0] ?? (await tableAsText(file));
   const { isCamt, readCamt } = await import("./camt.ts");
-  const camt = isCamt(read) ? readCamt(read) : undefined;
+  const camt = isCamt(read) ? readCamt(read, ...zipped.slice(1)) : undefined;
   const text = camt ? `${camt.rows.map(csvLine).join("\n")}\n` : read;
   refuseOtherStatement(text);
   const limit = text.split("\n", ROWS_A_REQUEST + 1).length > ROWS_A_REQUEST && { limit: ROWS_A_REQUEST };
-  const fields = { ...limit, ...(camt?.period && { period: camt.period }) };
+  const fields = {
+    ...limit,
+    ...(camt?.period && { period: camt.period }),
+    ...(camt?.incomplete && { incomplete: camt.incomplete }),
+  };
   if (new Blob([JSON.stringify(text)]).size <= REQUEST_BYTES_MAX) return { statement: text, ...fields };
   const { gzipSync, strFromU8, strToU8 } = await import("fflate");
   // Without a time, a second admin's request has the same bytes as the first one's.

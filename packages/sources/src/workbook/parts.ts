@@ -1,56 +1,21 @@
 // A workbook is a zip archive of XML parts (ECMA-376).
-import { checkCells, InputError } from "@quorumbook/server-kit/text";
-import { Unzip, UnzipInflate, unzipSync } from "fflate";
+import { InputError } from "@quorumbook/server-kit/text";
 import { decode, Parser } from "saxen";
-import { checkDepth, checkSize } from "../files/limits.ts";
-
-const PARTS_MAX = 2000;
-/** Deflate packs at most a thousand bytes into one, so one step unpacks to 8 MB at most. */
-const STEP_BYTES = 8192;
+import { checkDepth } from "../files/limits.ts";
+import { namesInZip, unpackXml } from "../files/zip.ts";
 
 /** The XML parts by their names, in small letters. @throws InputError, or any Error if the archive is damaged */
 export function unpackParts(bytes: Uint8Array): Map<string, string> {
-  const names: string[] = [];
-  unzipSync(bytes, {
-    filter({ name }) {
-      if (names.push(name) > PARTS_MAX) throw new InputError(`the archive has more than ${PARTS_MAX} parts`);
-      return false;
-    },
-  });
+  const names = namesInZip(bytes);
   if (names.includes("content.xml"))
     throw new InputError("this is an OpenDocument file. Save it as .xlsx or CSV");
   if (!names.includes("xl/workbook.xml"))
     throw new InputError(
       "this is a zip archive, but not an .xlsx workbook. Unpack it, and use the files in it one at a time",
     );
-  const parts = new Map<string, string>();
-  const wanted = new Set(names.filter((name) => /^xl\/.*\.(xml|rels)$/i.test(name)));
-  let [unpacked, elements] = [0, 0];
-  const archive = new Unzip((part) => {
-    if (!wanted.delete(part.name)) return;
-    const decoder = new TextDecoder();
-    const name = part.name.toLowerCase();
-    part.ondata = (error, piece, isLast) => {
-      if (error) throw error;
-      // The sizes that an archive states may be false, so the bytes are counted as they come.
-      checkSize((unpacked += piece.length), "the workbook unpacks to");
-      checkCells((elements += elementsIn(piece)), "elements of XML");
-      parts.set(name, (parts.get(name) ?? "") + decoder.decode(piece, { stream: !isLast }));
-    };
-    part.start();
-  });
-  archive.register(UnzipInflate);
-  for (let at = 0; at < bytes.length; at += STEP_BYTES)
-    archive.push(bytes.subarray(at, at + STEP_BYTES), at + STEP_BYTES >= bytes.length);
-  return parts;
-}
-
-/** The time of a walk follows the number of elements, and empty ones take four bytes each. */
-function elementsIn(bytes: Uint8Array): number {
-  const [opening, slash] = [0x3c, 0x2f];
-  let count = 0;
-  for (let at = 0; at < bytes.length; at++) if (bytes[at] === opening && bytes[at + 1] !== slash) count++;
-  return count;
+  const wanted = names.filter((name) => /^xl\/.*\.(xml|rels)$/i.test(name));
+  const parts = [...unpackXml(bytes, wanted, "the workbook")];
+  return new Map(parts.map(([name, part]) => [name.toLowerCase(), new TextDecoder().decode(part)]));
 }
 
 export interface XmlVisitor {

@@ -108,7 +108,9 @@ export const cashier = {
     later: "The bank may book a payout after the statement ends.",
     lostLater:
       "If that payout was lost in the restore, the customer could withdraw the money again, so reconcile the next statements too.",
-    question: (until: string) => `This statement includes all payments up to ${until}`,
+    incomplete: "This file is only a part of its statement.",
+    question: (from: string, until: string) =>
+      `This statement includes all payments from ${from} up to ${until}`,
     questionHint: "This could not be checked. Withdrawals stay on hold unless you confirm it.",
   },
   unexplained: {

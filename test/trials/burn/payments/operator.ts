@@ -169,13 +169,14 @@ export class Operator {
     const returned = this.#comeBack(old, tokens);
     returned.catch(() => undefined);
     const file = join(home, `statement-${seed}.csv`);
+    const period = `2020-01-01..${new Date().toISOString()}`;
     await writeFile(file, this.#provider.statement());
     if (payouts() !== whileHeld)
       throw new SafetyViolation(
         "lost or doubled write",
         `seed ${seed}: a withdrawal was sent before the comparison`,
       );
-    const { differences, restore } = await site.run<Compared>(["reconcile", file], {
+    const { differences, restore } = await site.run<Compared>(["reconcile", file, "--period", period], {
       QUORUMBOOK_TOKEN: this.#admin,
     });
     if (!isCashierFirst) await this.#startCashier(site);

@@ -48,7 +48,7 @@ export const STATEMENT_ROUTES = {
       "is not understood, nothing is entered and `warning` names it: answer with `meanings`. `columns` gives " +
       "the same answers the other way round. `file.skipped` counts the rows that move no customer's money, " +
       "such as fees. docs/guides/statements.md says how a statement is read. " +
-      "After a restore, a statement whose period does not cover the lost time enters its rows, but withdrawals stay on hold, and `warning` says why. " +
+      "After a restore, a statement enters its rows, but withdrawals stay on hold unless `coverage` is `whole` or `accept` is given. " +
       "The role `cashier` may use it on ordinary days. The comparison after a restore, and `accept`, need an admin.",
     query: DryRunQuery,
     body: ReconcileBody,

@@ -67,8 +67,18 @@ const GivenPeriod = closed({
   from: Type.Optional(Written),
   until: Written,
   createdAt: Type.Optional(Written),
+  byCaller: Type.Optional(
+    Type.Boolean({
+      description: "For a table that was made from a CAMT.053 file: this period is not the file's own",
+    }),
+  ),
 });
 export type GivenPeriod = Type.Static<typeof GivenPeriod>;
+
+const Incomplete = Type.Enum(["pages", "balances"], {
+  description: "What shows that the file lacks a part of its statement. Such a file covers no time",
+});
+export type Incomplete = Type.Static<typeof Incomplete>;
 
 const Title = Type.Optional(Type.String({ minLength: 1, maxLength: 100 }));
 export const ReconcileBody = closed({
@@ -119,10 +129,12 @@ export const ReconcileBody = closed({
   period: Type.Optional(
     Type.With(GivenPeriod, {
       description:
-        "The period of a statement whose text does not state it, and when it was exported. Each is a date such as 2027-08-14, " +
-        "which counts as a whole day, or a time such as 2027-08-14T18:00:00+02:00. Without an offset, it is in the book's time zone",
+        "The caller states that the statement has every payment of this period, and the audit log says so. Each value is a time such as " +
+        "2027-08-14T18:00:00+02:00, or a date. A last date is certain only up to its start, unless `createdAt`, the time of the export, " +
+        "shows more. Without an offset, a value is in the book's time zone",
     }),
   ),
+  incomplete: Type.Optional(Incomplete),
   accept: Type.Optional(Text),
   keepHeld: Type.Optional(Type.Boolean({ description: "More of the statement is to come" })),
 });
@@ -168,8 +180,8 @@ export type RowKind = Type.Static<typeof RowKind>;
 
 const Coverage = Type.Enum(["whole", "short", "unknown"], {
   description:
-    "After a restore: how much of the lost time the statement covers. A `short` one keeps the hold. " +
-    "If it is `unknown`, ask a person, and send `keepHeld` unless they are sure",
+    "After a restore: how much of the lost time the statement covers. Only a `whole` one ends the hold. " +
+    "If it is `unknown`, send a later statement, or state its `period`",
 });
 export type Coverage = Type.Static<typeof Coverage>;
 
@@ -218,6 +230,7 @@ export const ReconcileAnswer = closed({
     ),
   ),
   coverage: Type.Optional(Coverage),
+  incomplete: Type.Optional(Incomplete),
   unexplained: Type.Optional(
     Type.Array(Unexplained, {
       description:

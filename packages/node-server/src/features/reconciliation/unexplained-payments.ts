@@ -114,7 +114,7 @@ function reasonFor(payment: PaymentView, { period, restores, ownForms, forms }: 
     (steps.length > 1 ? requestedAt : requestedAt - BOOKING_DAYS_MAX * DAY_MS);
   // Many banks end a day at 23:59:59.
   const isDue = dayIn(period, decidedAt!) + BOOKING_DAYS_MAX < dayIn(period, period.until + 1_000);
-  if (earliest < period.from) return "bookedEarlier";
+  if (earliest < (period.statedFrom ?? period.from)) return "bookedEarlier";
   return isDue ? "missing" : "bookedLater";
 }
 

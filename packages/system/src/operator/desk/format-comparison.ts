@@ -75,13 +75,13 @@ export function comparisonLines(desk: Desk, compared: Compared, isPreview: boole
   ];
 }
 
-function periodLines({ period, coverage }: Compared): string[] {
+function periodLines({ period, coverage, incomplete }: Compared): string[] {
   const risk =
     "If the restore has lost it, its customer can withdraw that money again, so reconcile the next statements too.";
   return [
-    reachOf(period),
+    incomplete ? `The file's ${incomplete} show that it is only a part of its statement.` : reachOf(period),
     ...(coverage === "unknown"
-      ? ["Nothing in the statement shows that it reaches the end of the lost time."]
+      ? ["Nothing in the statement shows that it covers all of the lost time."]
       : []),
     `A bank may book a payout after the statement ends.${coverage === undefined ? "" : ` ${risk}`}`,
   ];

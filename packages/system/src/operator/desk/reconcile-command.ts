@@ -23,7 +23,7 @@ type Body = RouteRequest<"POST /api/admin/payments/reconcile">["body"];
 type Restore = RouteAnswer<"GET /api/admin/restore">;
 type Meaning = NonNullable<Body["meanings"]>[string];
 
-interface Options extends Pick<Body, "units" | "accept" | "keepHeld">, BankOptions {
+interface Options extends Pick<Body, "units" | "accept" | "keepHeld" | "period">, BankOptions {
   readonly credit?: number;
   readonly overlaps?: true;
   readonly column?: Pick<Body, "columns" | "meanings">;
@@ -56,7 +56,8 @@ It also lists the payments that the book confirmed within the statement's period
 the exit code.
 
 After a restore it needs an admin, and also enters what the book has lost. Withdrawals then resume if nothing needs a person and
-the statement's period covers the lost time, or with --accept. If the file does not show how far it reaches, a terminal asks.
+the statement covers the lost time, or with --accept. A last date without a time counts only up to the start of that day. If the
+file does not show how far it reaches, a terminal asks, and a script exits with 3 unless it states that with --period.
 Without a statement, it shows which time the book lacks, and changes nothing.
 
 In a bank's CSV or CAMT.053 file it looks for pay references. A terminal asks once which kinds of row are booked money that
@@ -79,7 +80,7 @@ export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell)
       )
       .argument(
         "[statement]",
-        "a CSV, CAMT.053 or .xlsx file, as the bank or provider exports it",
+        "a CSV, CAMT.053 or .xlsx file, or a ZIP of CAMT.053 files, as the bank or provider exports it",
         shell.readPath,
       )
       .option("--column <title=meaning>", "what a column holds", readColumn)
@@ -100,6 +101,11 @@ export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell)
       .addOption(
         new Option("--units <units>", "whether amounts are euros or cents").choices(["major", "minor"]),
       )
+      .option(
+        "--period <from..until>",
+        "state that the file has every payment of this time: 2027-08-01..2027-08-14T18:00+02:00",
+        readPeriod,
+      )
       .option("--accept <reason>", "resume withdrawals, although differences remain or there is no statement")
       .addOption(
         new Option("--keep-held", "keep withdrawals on hold, because another file follows").conflicts(
@@ -109,6 +115,13 @@ export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell)
       .addHelpText("after", HELP),
     reconcile,
   );
+}
+
+function readPeriod(text: string): Options["period"] {
+  const [from, until, ...more] = text.split("..").map((part) => part.trim());
+  if (!from || !until || more.length > 0)
+    throw new InvalidArgumentError("Must be two dates or times, such as 2027-08-01..2027-08-14T18:00+02:00.");
+  return { from, until, byCaller: true };
 }
 
 function readColumn(text: string, earlier: Options["column"] = {}): Options["column"] {
@@ -125,9 +138,9 @@ function readColumn(text: string, earlier: Options["column"] = {}): Options["col
 
 async function reconcile(context: Context, file: string | undefined, options: Options): Promise<void> {
   const { desk, output } = context;
-  if (file === undefined && (options.credit ?? options.forget) !== undefined)
-    throw new CommandError("--credit and --forget need the statement's file");
-  const { column, units, accept, keepHeld, dryRun, yes } = options;
+  if (file === undefined && (options.credit ?? options.forget ?? options.period) !== undefined)
+    throw new CommandError("--credit, --forget and --period need the statement's file");
+  const { column, units, accept, keepHeld, period, dryRun, yes } = options;
   if (file === undefined && accept === undefined) {
     const shown = await desk.ask((commands) => commands.call("GET /api/admin/restore", { query: {} }));
     return output.answer(shown, restoreLines(desk, shown).join("\n"));
@@ -136,6 +149,7 @@ async function reconcile(context: Context, file: string | undefined, options: Op
     ...(file !== undefined && (await statementIn(file))),
     ...column,
     ...(units && { units }),
+    ...(period && { period }),
     ...(accept !== undefined && { accept }),
     ...(keepHeld && { keepHeld }),
   };
@@ -148,12 +162,12 @@ async function reconcile(context: Context, file: string | undefined, options: Op
     const preview = await send(body);
     let lines = comparisonLines(desk, preview, true);
     let staysHeld = keepHeld === true || (isInDoubt(preview) && accept === undefined);
-    const isReachOpen = preview.restore?.comparedAt === null && preview.coverage !== "whole";
-    if (!staysHeld && accept === undefined && isReachOpen) {
+    if (!staysHeld && accept === undefined && preview.coverage === "unknown" && preview.restore) {
+      const { lacksFrom: from, lacksUntil: until } = preview.restore;
       output.progress(lines.join("\n"));
       lines = [];
-      staysHeld = !(await askYesOrNo(`Does it have all payments up to ${preview.restore?.lacksUntil}?`));
-      if (staysHeld) body = { ...body, keepHeld: true };
+      staysHeld = !(await askYesOrNo(`Does it have all payments from ${from} up to ${until}?`));
+      body = { ...body, ...(staysHeld ? { keepHeld: true } : { period: { from, until, byCaller: true } }) };
     }
     const hold = staysHeld ? "Withdrawals will stay on hold." : "Withdrawals will resume.";
     if (preview.restore?.comparedAt === null) lines.push(hold);
@@ -178,6 +192,12 @@ async function reconcile(context: Context, file: string | undefined, options: Op
   ];
   output.answer(done, lines.join("\n"));
   if (accept !== undefined) return;
+  if (!isInDoubt(done) && done.coverage === "unknown" && !keepHeld)
+    throw new CommandError(
+      `withdrawals stay on hold. Run this again with a statement whose period includes the day after ${done.restore?.lacksUntil}. ` +
+        "If you know that this one has all payments up to then, state its period with --period FROM..UNTIL. To continue anyway, add --accept REASON",
+      exitCodes.incomplete,
+    );
   if (!isInDoubt(done)) return isAfterRestore ? undefined : checkOverlap(done, options);
   if ((done.file?.kinds?.length ?? 0) > 0 && !body.incoming?.length)
     throw new CommandError(
@@ -209,13 +229,12 @@ function senderOf(desk: Desk) {
   };
 }
 
-/** Only the caller knows whether a row without an id is a repeated one. A released script may rerun a file, and still gets 0. */
+/** Only the caller knows whether a row without an id is a repeated one. */
 function checkOverlap(
-  { assumed, file }: RouteAnswer<"POST /api/admin/payments/reconcile">,
-  { overlaps, bank, remembered, yes }: Options,
+  { assumed }: RouteAnswer<"POST /api/admin/payments/reconcile">,
+  { overlaps }: Options,
 ): void {
-  const isChecked = file?.kinds !== undefined || (bank ?? remembered ?? (process.stdin.isTTY && !yes));
-  if (assumed === undefined || overlaps || !isChecked) return;
+  if (assumed === undefined || overlaps) return;
   throw new CommandError(
     "the rows that count as credited already may be further transfers. Export whole days, including those of the earlier credits, and add --overlaps",
     exitCodes.incomplete,

@@ -109,10 +109,12 @@ test("a restore to a time names what it drops, and the book waits for its compar
   await writeFile(statement, Buffer.from("504b03040000", "hex"));
   expect((await run("reconcile", statement)).error).toMatchObject({
     exitCode: 1,
-    message: expect.stringContaining("the workbook is damaged"),
+    message: expect.stringContaining("is damaged"),
   });
   await writeFile(statement, rows.join("\n"));
-  expect(await run("reconcile", statement)).toMatchObject({
+  expect(
+    await run("reconcile", statement, "--period", `2020-01-01..${new Date().toISOString()}`),
+  ).toMatchObject({
     out: expect.stringContaining("Withdrawals are not on hold."),
     error: undefined,
   });

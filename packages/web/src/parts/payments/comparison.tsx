@@ -86,7 +86,7 @@ export function Comparison({ of, isPreview = false }: { of: Compared; isPreview?
   );
 }
 
-function ComparedPeriod({ of: { file, period, coverage } }: { of: Compared }) {
+function ComparedPeriod({ of: { file, period, coverage, incomplete } }: { of: Compared }) {
   if (file === undefined) return null;
   const { compared, ofRows, none, later, lostLater } = cashier.period;
   const sentences = [
@@ -98,6 +98,7 @@ function ComparedPeriod({ of: { file, period, coverage } }: { of: Compared }) {
         )
       : none,
     period?.isStated === false && ofRows,
+    incomplete && cashier.period.incomplete,
     later,
     coverage && lostLater,
   ];

@@ -52,6 +52,8 @@ export function StatementDialog(props: {
   const isInDoubt = warning !== null || entered < differences.length;
   const mustAsk = restore?.comparedAt === null && (coverage ?? "unknown") === "unknown" && !isPart;
   const keepHeld = isPart || (mustAsk && !reaches);
+  const stated = mustAsk &&
+    reaches && { period: { from: restore.lacksFrom, until: restore.lacksUntil, byCaller: true } };
   const staysHeld = keepHeld || isInDoubt;
   return (
     <ActionDialog
@@ -63,7 +65,7 @@ export function StatementDialog(props: {
       isWide
       disabled={preview === null || (staysHeld && entered === 0)}
       send={() =>
-        sendStatement({ ...preview?.body, ...(keepHeld && { keepHeld }) }, (...counts) =>
+        sendStatement({ ...preview?.body, ...stated, ...(keepHeld && { keepHeld }) }, (...counts) =>
           setProgress(cashier.bank.progress(...counts)),
         )
       }
@@ -78,7 +80,7 @@ export function StatementDialog(props: {
         <span>{words.file}</span>
         <input
           type="file"
-          accept=".csv,.tsv,.txt,.xlsx,.xml"
+          accept=".csv,.tsv,.txt,.xlsx,.xml,.zip"
           onChange={(event) => void pick(event.currentTarget.files?.[0])}
         />
       </label>
@@ -108,7 +110,12 @@ export function StatementDialog(props: {
               checked={reaches}
               onInput={(event) => setReaches(event.currentTarget.checked)}
             />
-            <span>{cashier.period.question(formatTimeExact(restore.lacksUntil))}</span>
+            <span>
+              {cashier.period.question(
+                formatTimeExact(restore.lacksFrom),
+                formatTimeExact(restore.lacksUntil),
+              )}
+            </span>
           </label>
           <p class="quiet">{cashier.period.questionHint}</p>
         </div>

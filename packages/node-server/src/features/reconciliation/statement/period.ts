@@ -8,6 +8,7 @@ import { daysOf, placeOfDates } from "./transfer.ts";
 import { endOf, startOf, timesIn } from "./written-times.ts";
 
 const UTC: Zone = () => 0;
+const MINUTE_MS = 60_000;
 
 export interface Table {
   readonly titles: readonly string[];
@@ -17,9 +18,12 @@ export interface Table {
 
 export interface Period {
   readonly isStated: boolean;
+  /** Whether the caller has stated it, and not the file. */
+  readonly isOfCaller: boolean;
+  /** It begins no later than its first row. */
   readonly from: number;
-  /** Whether the file says that it begins at `from`. Otherwise its first row does. */
-  readonly isFromStated: boolean;
+  /** Where it is said to begin. An earlier row may only be backdated. */
+  readonly statedFrom: number | undefined;
   /** It certainly reaches this far. */
   readonly until: number;
   /** It may reach this far, because its last day was not over when it was exported, or its last row has no time. */
@@ -39,23 +43,64 @@ export function periodOf(
   bookZone: string | undefined,
   now: number,
 ): Period | undefined {
-  const stated = given === undefined ? likeliest(table, now) : givenPeriod(given);
+  const readings = given === undefined ? periodsAbove(table.above) : [givenPeriod(given)];
+  const stated = likeliest(readings, table, now);
   const zone = stated?.zone ?? readZone(bookZone ?? "") ?? UTC;
   const rows = spanOfRows(table, zone, now);
-  if (stated === undefined) return rows && { ...rows, isStated: false, isFromStated: false, zone };
+  if (stated === undefined)
+    return rows && { ...rows, isStated: false, isOfCaller: false, statedFrom: undefined, zone };
   const { createdAt } = stated;
   const end = endOf(stated.until, zone);
-  const untilAtMost = Math.min(end, now, createdAt ? endOf(createdAt, zone) : now);
-  const from = Math.min(stated.from ? startOf(stated.from, zone) : (rows?.from ?? end), untilAtMost);
-  // A period that is not over yet says nothing about the time of the export.
-  const exportedAt = createdAt ? startOf(createdAt, zone) : end <= now ? end : from;
-  const until = Math.min(untilAtMost, Math.max(from, exportedAt, rows?.until ?? from));
-  return { isStated: true, from, isFromStated: stated.from !== undefined, until, untilAtMost, zone };
+  const lastRow = rows !== undefined && rows.until > end ? rows.untilAtMost : end;
+  const untilAtMost = Math.min(lastRow, now, createdAt ? endOf(createdAt, zone) : now);
+  const statedFrom = stated.from && Math.min(startOf(stated.from, zone), untilAtMost);
+  const from = Math.min(statedFrom ?? end, rows?.from ?? end, untilAtMost);
+  const exportedAt = earliestExport(stated, given !== undefined, zone, now) ?? from;
+  const otherEnds = readings
+    .filter((one) => one.until.wall !== stated.until.wall && fitsRows(one, table))
+    .map(({ until }) => startOf(until, zone));
+  const reach = Math.min(end, ...otherEnds, Math.max(exportedAt, rows?.until ?? from));
+  const until = Math.min(untilAtMost, Math.max(from, reach));
+  return { isStated: true, isOfCaller: given?.byCaller === true, from, statedFrom, until, untilAtMost, zone };
+}
+
+/**
+ * A bank also writes "up to 14 August", or "up to 23:59", on a file that is exported on that day's morning.
+ *
+ * @param isExact whether an end at midnight can be believed
+ * @returns undefined if the last day has not begun, so that the period says nothing about the export
+ */
+function earliestExport(
+  { until, createdAt }: StatedPeriod,
+  isExact: boolean,
+  zone: Zone,
+  now: number,
+): number | undefined {
+  if (createdAt) return startOf(createdAt, zone);
+  const end = endOf(until, zone);
+  const isMidnight = (until.wall + MINUTE_MS) % DAY_MS <= MINUTE_MS;
+  if (until.hasTime && (isExact || !isMidnight) && end <= now) return end;
+  const lastDay = Math.floor((until.wall - Number(until.hasTime)) / DAY_MS);
+  const start = startOf({ ...until, wall: lastDay * DAY_MS }, zone);
+  return start <= now ? start : undefined;
+}
+
+/** Whether the period has all rows, if their days and months are in its order. */
+function fitsRows({ from, until, isMonthFirst }: StatedPeriod, { body }: Table): boolean {
+  const place = placeOfDates(body);
+  return [...new Set(body.map(({ cells }) => cells[place] ?? ""))].every((cell) => {
+    const [time] = timesIn(cell, isMonthFirst);
+    if (time === undefined) return timesIn(cell, !isMonthFirst).length === 0;
+    return (from?.wall ?? 0) < time.wall + DAY_MS && time.wall < until.wall + DAY_MS;
+  });
 }
 
 /** Where day and month could be swapped, the period with more of the rows wins, then the shorter one, and then the more recent one. */
-function likeliest({ above, body }: Table, now: number): StatedPeriod | undefined {
-  const readings = periodsAbove(above);
+function likeliest(
+  readings: readonly StatedPeriod[],
+  { body }: Table,
+  now: number,
+): StatedPeriod | undefined {
   if (readings.length < 2) return readings[0];
   const dayOf = daysOf(body, now);
   const days = body.flatMap((row) => dayOf(row).day ?? []);

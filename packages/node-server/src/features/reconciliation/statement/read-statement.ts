@@ -12,7 +12,7 @@ import {
   someOf,
 } from "@quorumbook/server-kit";
 import type { Movement } from "../movement.ts";
-import type { RowKind, StatementColumn } from "../schemas.ts";
+import type { Incomplete, RowKind, StatementColumn } from "../schemas.ts";
 import { conventionsOf } from "./conventions.ts";
 import { type Answers, type Header, headerOf, isHeader, PARTS } from "./header.ts";
 import { cellOf, type Chosen, chooseColumns, lineOf } from "./lines.ts";
@@ -65,6 +65,7 @@ export interface StatementFile {
   /** The lines of the file, and the time that they cover. */
   readonly table?: Table;
   readonly period?: Period | undefined;
+  readonly incomplete?: Incomplete | undefined;
 }
 
 /** A table in which no header was found. It can be read once a person has named the reference and the amount. */

@@ -28,6 +28,8 @@ export interface StatedPeriod {
   readonly createdAt: WrittenTime | undefined;
   /** The zone that the file names for times without one. */
   readonly zone: Zone | undefined;
+  /** How a date such as 01/02/2027 was read. */
+  readonly isMonthFirst: boolean;
 }
 
 /** @throws InputError */
@@ -38,7 +40,7 @@ export function givenPeriod(given: GivenPeriod): StatedPeriod {
       throw new InputError(`"${text}" in its period is not a date such as 2027-08-14`);
     return time;
   });
-  return { from, until: until!, createdAt, zone: until!.zone ?? from?.zone };
+  return { from, until: until!, createdAt, zone: until!.zone ?? from?.zone, isMonthFirst: false };
 }
 
 /** @returns a reading for each order of day and month in which the lines state a period */
@@ -96,5 +98,6 @@ function periodIn(lines: readonly string[], isMonthFirst: boolean): StatedPeriod
     until,
     createdAt: labelled(CREATED, from && from.wall - (from.wall % DAY_MS)),
     zone: until.zone ?? from?.zone ?? named,
+    isMonthFirst,
   };
 }

@@ -28,6 +28,7 @@ export { copyAccounts } from "./backup/copy-accounts.ts";
 export { SiteEndedError } from "./storage/ended/site-ended-error.ts";
 export {
   acceptLostAccounts,
+  areFeedsStopped,
   beginRollCall,
   checkAccounts,
   createAdmin,

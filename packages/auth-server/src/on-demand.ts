@@ -43,3 +43,6 @@ function onDemand<Given extends unknown[], Result>(
 ): (...given: Given) => Promise<Result> {
   return async (...given) => await (await load())(...given);
 }
+export const areFeedsStopped = onDemand(
+  async () => (await import("./backup/end-feed-keys.ts")).areFeedsStopped,
+);

@@ -21,7 +21,7 @@ export { committedEntryOf } from "./replication/log/committed-entry.ts";
 export type { CommittedEntry } from "./replication/log/log-administration.ts";
 export { isNatsFolder, seedNatsFolder } from "./replication/log/nats/data-folder.ts";
 export { backupOfNatsFolder } from "./replication/log/nats/snapshot-backup.ts";
-export { type RestoreNote, writeRestoreNote } from "./replication/book/restore-note.ts";
+export { type Closed, type RestoreNote, writeRestoreNote } from "./replication/book/restore-note.ts";
 export { isEmptyBook } from "./backup/store/empty-book.ts";
 export { leaveNote } from "./backup/store/leave-note.ts";
 export { presentSign, readWatched, STORE_WAIT_MS } from "./backup/succession/lookout.ts";
@@ -62,3 +62,4 @@ export {
 } from "./security/receipt-key.ts";
 export { type FailureHead, readFailureFile, writeFailureFile } from "./failures/failure-file.ts";
 export { keptFailurePath, keptFailures } from "./failures/kept-failures.ts";
+export { type BackupHead, HEAD_HEADER, peekBackup, UNENCRYPTED_HEADER } from "./backup/download.ts";

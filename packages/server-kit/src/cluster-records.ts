@@ -52,6 +52,8 @@ export interface StopRecord {
   readonly games: readonly number[];
   /** It suspends nothing any more, and is reopening its markets. */
   readonly isEnding?: true;
+  /** The cluster held these settings before the restore through which the stop has lasted. */
+  readonly lostSettings?: readonly string[];
 }
 
 /** The week before a book goes to the newest version. */

@@ -67,6 +67,8 @@ export interface FeedsOrders extends StoredChoice {
   readonly admin: string | null;
   /** The feeds' account is disabled, or is no admin. */
   readonly isBlocked: boolean;
+  /** A person has revoked the feeds' newest key. */
+  readonly isStopped: boolean;
   /** What has ended the key that the launcher asked about. It is `blocked` if its account was blocked then, or later. */
   readonly keyEnd: "revoked" | "blocked" | null;
 }

@@ -56,7 +56,8 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   "backup file": system(async (site) => {
     // The backups of the first release have neither accounts nor keys, so its operator kept the folder `auth`.
     const hasKey = existsSync(join(site.folder, "backup.key"));
-    await site.run(["restore", "book.backup", "--no-start", ...(hasKey ? ["--key", "backup.key"] : [])]);
+    const flags = hasKey ? ["--key", "backup.key"] : ["--accept-gaps"];
+    await site.run(["restore", "book.backup", "--no-start", "--without-settings", ...flags]);
     if (!hasKey) cpSync(join(site.folder, "auth"), join(site.folder, "data/auth"), { recursive: true });
     await startRestored(site);
   }),

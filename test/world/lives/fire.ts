@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { STORED_WITHIN_SECONDS } from "../laws.ts";
 import { note, world } from "../runtime/world.ts";
-import { burn, expectSound, restore } from "../site/disasters.ts";
+import { stopAndRevoke } from "../site/closed.ts";
+import { burn, expectSound, restore, restoreStopped } from "../site/disasters.ts";
 import { letBurntReturn } from "../site/returns.ts";
 import { throwOn } from "../site/throw-on.ts";
 import { pass, within } from "../wait.ts";
@@ -10,9 +11,11 @@ import { setClockBack } from "./clocks.ts";
 import { spoil } from "./faults.ts";
 import type { Scene } from "./scene.ts";
 
+const QUIET = "a fire on a quiet day";
+
 /** What goes on when the fire breaks out. Each returns the time until which the store had to keep up. */
 export const FIRES: Readonly<Record<string, (scene: Scene) => Promise<number>>> = {
-  "a fire on a quiet day": async () => world.now,
+  [QUIET]: async () => world.now,
   async "a fire while the store is away"({ site: { ann, store }, dice }) {
     const storedUntil = world.now;
     spoil("store", store.volume, dice.pick(["hangs", "fails"]));
@@ -39,6 +42,9 @@ export async function endInFire(scene: Scene): Promise<void> {
   if (dice.chance(0.5)) await setClockBack(scene);
   await pass(STORED_WITHIN_SECONDS);
   const [name, begin] = dice.pick(Object.entries(FIRES));
+  // The other fires need bets.
+  const isStopped = name === QUIET && dice.chance(0.7);
+  if (isStopped) await stopAndRevoke(site);
   note("fault", name);
   const burnt = site.machines;
   await burn(site, await begin(scene));
@@ -49,6 +55,6 @@ export async function endInFire(scene: Scene): Promise<void> {
     site.database.empty();
   }
   await expectSound(site);
-  await restore(site);
+  await (isStopped ? restoreStopped(site) : restore(site));
   if (dice.chance(0.6)) await letBurntReturn(site, burnt);
 }

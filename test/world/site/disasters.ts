@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { demand, STORED_WITHIN_SECONDS } from "../laws.ts";
 import { after, note, world } from "../runtime/world.ts";
 import { pass, within } from "../wait.ts";
+import { expectStoppedAndResume } from "./closed.ts";
 import type { Machine } from "./machine.ts";
 import type { Site } from "./site.ts";
 
@@ -40,13 +41,26 @@ export function newHeir(site: Site, settings = site.safe.settings): Machine {
 
 /** Restores the book on a new machine, and leads the customers there. */
 export async function restore(site: Site, ...flags: string[]): Promise<Machine> {
+  const heir = await restoreOnly(site, ...flags);
+  await goOnAt(site, heir);
+  return heir;
+}
+
+/** The same for a book that `stopAndRevoke` has stopped. */
+export async function restoreStopped(site: Site, ...flags: string[]): Promise<Machine> {
+  const heir = await restoreOnly(site, ...flags);
+  site.machines = [heir];
+  await resumeAt(site, heir, () => expectStoppedAndResume(site, heir));
+  return heir;
+}
+
+async function restoreOnly(site: Site, ...flags: string[]): Promise<Machine> {
   const heir = newHeir(site);
   site.books.noteRestore(heir);
   const starting = heir.tryStart(["restore", site.store.url, "--key backup.key", ...flags].join(" "));
   // It prints its result before it starts the servers.
   heir.server?.child.stdout.once("data", () => site.accounts?.expectAt(heir));
   demand("restorable", await starting, `it ends with:\n${heir.server?.output}`);
-  await goOnAt(site, heir);
   return heir;
 }
 
@@ -125,12 +139,13 @@ async function goOnAt(site: Site, machine: Machine): Promise<void> {
 }
 
 /** What follows once the book has a new id. */
-export async function resumeAt(site: Site, machine: Machine): Promise<void> {
+export async function resumeAt(site: Site, machine: Machine, first?: () => Promise<void>): Promise<void> {
   // The lease began a little before the machine said that it is ready.
   after(
     (world.limits.leaseMs ?? 60_000) - 5_000,
     site.provider.expectNoPayouts("the old book may still pay"),
   );
+  await first?.();
   await within(60, "the markets resume", () => machine.must("resume --after-restore"), "back in service");
   await Promise.all(site.customers.map((customer) => customer.comeBack()));
 }

@@ -211,7 +211,8 @@ story(
     await first.must("keys end 1");
     await pass(STORED_WITHIN_SECONDS);
     await first.stop();
-    assert.match(await first.must("backup book.backup --data data/node1"), /is from an earlier backup/);
+    first.remove("data/auth");
+    await first.refuses("backup book.backup --data data/node1", 3, /is from an earlier backup/);
     await first.refuses("verify book.backup --key backup.key", 65, /lack a revocation/);
     for (const more of ["--trial --no-start --data other", "--accounts --overwrite-accounts"])
       await first.refuses(

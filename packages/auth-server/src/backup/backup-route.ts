@@ -14,7 +14,9 @@ import type { BookGuard } from "./book-guard.ts";
 import { copyAccounts, tagOfAccounts } from "./copy-accounts.ts";
 import { copyChanges, lookForChanges } from "./copy-changes.ts";
 
-export type BackupConfig = Partial<Pick<AuthConfig, "dataDir" | "databaseUrl" | "keysSecret" | "backupKeys">>;
+export type BackupConfig = Partial<
+  Pick<AuthConfig, "dataDir" | "databaseUrl" | "keysSecret" | "backupKeys" | "registration">
+>;
 
 /** The continuous backup, and one by hand. */
 const COPIES_MAX = 2;
@@ -30,7 +32,7 @@ const ChangesQuery = Type.Object({
 
 export function backupRoutes(
   app: Server,
-  { dataDir, databaseUrl, keysSecret, backupKeys = [] }: BackupConfig,
+  { dataDir, databaseUrl, keysSecret, registration, backupKeys = [] }: BackupConfig,
   database: SqlDatabase,
   guard?: BookGuard,
 ): void {
@@ -51,7 +53,7 @@ export function backupRoutes(
     if (running === COPIES_MAX)
       throw new ProblemError({ code: "overloaded", detail: "Other backups are running.", retryAfter: 5 });
     running += 1;
-    const store = { dataDir, databaseUrl, keysSecret };
+    const store = { dataDir, databaseUrl, keysSecret, registration };
     // Batch and tag come first, so the copy has every change that they stand for.
     const describe = async () => [await sealBatch(database, Date.now()), await tagOfAccounts(store)] as const;
     const [upTo, tag] = await describe().finally(() => (running -= 1));

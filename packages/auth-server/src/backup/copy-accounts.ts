@@ -15,7 +15,9 @@ import { SharedKeys } from "../tokens/shared-keys.ts";
 import { COPY_FORMAT, type Line, type Row, textOf } from "./lines.ts";
 import { through } from "./through.ts";
 
-type Store = Pick<AuthConfig, "dataDir" | "databaseUrl" | "keysSecret">;
+type Store = Pick<AuthConfig, "dataDir" | "databaseUrl" | "keysSecret"> & {
+  readonly registration?: string | undefined;
+};
 
 const PAGE_ROWS = 1_000;
 
@@ -33,7 +35,7 @@ export function copyAccounts(store: Store, more: readonly (keyof Schema)[] = [])
 
 /** An ETag that changes with everything in a copy, except for the counters. */
 export async function tagOfAccounts(store: Store): Promise<string> {
-  const hash = createHash("sha256");
+  const hash = createHash("sha256").update(store.registration ?? "");
   let counters: readonly number[] = [];
   for await (const some of lines(store)) {
     for (const line of some) {
@@ -62,7 +64,7 @@ async function* lines(store: Store, more: readonly string[] = []): AsyncGenerato
       .setAccessMode("read only")
       .execute();
     try {
-      yield* linesIn(view, files, more);
+      yield* linesIn(view, files, more, store);
     } finally {
       await view.rollback().execute();
     }
@@ -75,8 +77,9 @@ async function* linesIn(
   db: Kysely<Schema>,
   files: readonly Line[],
   more: readonly string[],
+  { registration }: Store,
 ): AsyncGenerator<readonly Line[]> {
-  yield [{ format: COPY_FORMAT, at: Date.now(), upTo: await lastBatchIn(db) }, ...files];
+  yield [{ format: COPY_FORMAT, at: Date.now(), upTo: await lastBatchIn(db), registration }, ...files];
   for (const { name: table, columns: described } of await db.introspection.getTables()) {
     if (keyColumnOf(table) === undefined && !more.includes(table)) continue;
     const columns = described.map(({ name }) => name);

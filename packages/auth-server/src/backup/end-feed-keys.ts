@@ -1,3 +1,4 @@
+import { sqlCompetitions } from "../competitions/competitions.ts";
 import type { AuthConfig } from "../config.ts";
 import { openDatabase } from "../storage/open-database.ts";
 import { sqlKeyRepository } from "../storage/sql-key-repository.ts";
@@ -29,6 +30,16 @@ export async function endFeedKeys(
     for (const { id } of keys.filter(({ ended_at }) => ended_at === null))
       await sqlKeyRepository(database).end(id, { actor: undefined, at: wallClock() });
     return keys.find(({ role, disabled }) => role === "admin" && disabled === 0)?.username;
+  } finally {
+    await database.close();
+  }
+}
+
+/** Whether a person has stopped the built-in feeds by revoking their key. */
+export async function areFeedsStopped(store: Pick<AuthConfig, "dataDir" | "databaseUrl">): Promise<boolean> {
+  const database = await openDatabase(store);
+  try {
+    return await sqlCompetitions(database).areStopped();
   } finally {
     await database.close();
   }

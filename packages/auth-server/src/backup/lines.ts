@@ -6,7 +6,13 @@ export type Row = readonly (string | number | null)[];
 
 export type Line =
   /** It has all changes up to this batch of the journal. Copies of releases up to 0.3.0 name none. */
-  | { readonly format: number; readonly at: number; readonly upTo?: number | undefined }
+  | {
+      readonly format: number;
+      readonly at: number;
+      readonly upTo?: number | undefined;
+      /** Who could open an account. Copies of releases up to 1.1.0 do not say. */
+      readonly registration?: string | undefined;
+    }
   | { readonly file: string; readonly base64: string }
   | { readonly table: string; readonly columns: readonly string[] }
   | Row;

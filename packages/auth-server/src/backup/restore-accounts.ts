@@ -58,8 +58,9 @@ export async function findAuditRows(
 /** Reads only the first line of a copy. */
 export async function headOfAccounts(
   copy: AsyncIterable<Uint8Array>,
-): Promise<Pick<CopiedAccounts, "at" | "upTo">> {
-  for await (const line of linesOf<Line>(copy)) if ("format" in line) return { at: line.at, upTo: line.upTo };
+): Promise<Pick<CopiedAccounts, "at" | "upTo"> & { readonly registration?: string | undefined }> {
+  for await (const line of linesOf<Line>(copy))
+    if ("format" in line) return { at: line.at, upTo: line.upTo, registration: line.registration };
   return { at: 0, upTo: undefined };
 }
 

@@ -36,6 +36,8 @@ export interface Competitions {
   accounts(): Promise<FeedAccount[]>;
   /** Null if the feeds have no such key, or it has not been ended. */
   endOfKey(keyHash: string): Promise<KeyEnd>;
+  /** A person has revoked the feeds' newest key, and nobody has blocked their account since. They then get no other. */
+  areStopped(): Promise<boolean>;
 }
 
 const CHOICE = `${COMPETITION_ROWS}choice`;
@@ -86,17 +88,37 @@ export function sqlCompetitions(database: SqlDatabase): Competitions {
       }),
 
     endOfKey: (keyHash) => guarded(database, () => endOfNewestKey(queries, keyHash)),
+
+    areStopped: () =>
+      guarded(database, async () => {
+        const key = await newestKey(queries);
+        if (key === undefined || (await endOfNewestKey(queries)) !== "revoked") return false;
+        // A restore and a new leader end the key too, but as nobody.
+        const byPerson = await queries
+          .selectFrom("user_audit")
+          .select("id")
+          .where("user_id", "=", key.user_id)
+          .where("action", "=", "key_ended")
+          .where("at", "=", key.ended_at!)
+          .where("actor", "is not", null)
+          .executeTakeFirst();
+        return byPerson !== undefined;
+      }),
   };
 }
 
-async function endOfNewestKey(queries: Kysely<Schema>, keyHash?: string): Promise<KeyEnd> {
+function newestKey(queries: Kysely<Schema>, keyHash?: string) {
   const all = queries
     .selectFrom("program_keys")
     .select(["user_id", "ended_at"])
     .where((eb) => eb("name", "=", OWN_FEEDS_KEY).and("scope", "=", "feed"))
     .orderBy("id", "desc")
     .limit(sql.lit(1));
-  const key = await (keyHash === undefined ? all : all.where("key_hash", "=", keyHash)).executeTakeFirst();
+  return (keyHash === undefined ? all : all.where("key_hash", "=", keyHash)).executeTakeFirst();
+}
+
+async function endOfNewestKey(queries: Kysely<Schema>, keyHash?: string): Promise<KeyEnd> {
+  const key = await newestKey(queries, keyHash);
   if (key === undefined || key.ended_at === null) return null;
   const block = await queries
     .selectFrom("user_audit")

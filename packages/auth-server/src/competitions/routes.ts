@@ -99,6 +99,7 @@ export function feedsOrdersRoute(app: Server, services: Services): void {
       admin: account?.username ?? null,
       isBlocked: account?.isBlocked === true,
       keyEnd,
+      isStopped: await competitions.areStopped(),
     };
   });
 }

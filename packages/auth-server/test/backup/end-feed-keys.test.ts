@@ -4,7 +4,7 @@ import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
 import { newFolder } from "@quorumbook/test-support";
 import { assert, expect, it, onTestFinished } from "vitest";
 import { sqlCompetitions } from "../../src/competitions/competitions.ts";
-import { endFeedKeys, makeKey } from "../../src/index.ts";
+import { areFeedsStopped, endFeedKeys, makeKey } from "../../src/index.ts";
 import { openDatabase } from "../../src/storage/open-database.ts";
 import { sqlKeyRepository } from "../../src/storage/sql-key-repository.ts";
 import { hashKey } from "../../src/tokens/program-key.ts";
@@ -80,4 +80,17 @@ it("tells a key that was revoked from one that a block has ended", async () => {
   await users.update(feeds, { disabled: true }, by(5));
   await users.update(feeds, { disabled: false }, by(6));
   expect(await second.read()).toEqual(["blocked", false]);
+});
+
+it("counts the feeds as stopped only after a person's revocation, until their account was blocked", async () => {
+  const { store, database, users, adminWithKey } = await openAccounts();
+  const [ann, feeds] = [await adminWithKey("ann"), await adminWithKey("bob", OWN_FEEDS_KEY)];
+  await endFeedKeys(store, OWN_FEEDS_KEY);
+  expect(await areFeedsStopped(store)).toBe(false);
+  const { id } = await makeKey(store, { name: OWN_FEEDS_KEY, scope: "feed", admin: "bob" });
+  await sqlKeyRepository(database).end(Number(id), { actor: ann, at: START });
+  await endFeedKeys(store, OWN_FEEDS_KEY);
+  expect(await areFeedsStopped(store)).toBe(true);
+  await users.update(feeds, { disabled: true }, { actor: ann, at: unixMillis(START + 1) });
+  expect(await areFeedsStopped(store)).toBe(false);
 });

@@ -34,6 +34,7 @@ export function startBackgroundWork(
       book: () => machine.book,
       logVersion: () => machine.logVersion,
       bookId: () => services.bookId,
+      clusterId: services.clusterId,
       history,
       recordFences: fenceRecorder(log, services),
       get restoreNote() {

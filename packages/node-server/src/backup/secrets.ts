@@ -58,14 +58,14 @@ export interface Expected {
 export class Secrets {
   /** The keys were replaced, and this node has not stored them since. */
   areKeysUnsent = false;
-  readonly #publicKeys: readonly string[];
+  readonly publicKeys: readonly string[];
   readonly #keys: () => BookKeys;
   readonly #accountsUrl: URL;
   readonly #fetchAccounts: FetchAccounts | undefined;
 
   /** @param auth any address of auth-server */
   constructor(publicKeys: readonly string[], keys: () => BookKeys, auth: URL, fetchAccounts?: FetchAccounts) {
-    this.#publicKeys = publicKeys;
+    this.publicKeys = publicKeys;
     this.#keys = keys;
     this.#accountsUrl = new URL("/internal/backup", auth);
     this.#fetchAccounts = fetchAccounts;
@@ -78,9 +78,7 @@ export class Secrets {
 
   /** Returns undefined if this node has no backup key. */
   keys(): AsyncIterable<Uint8Array> | undefined {
-    return this.#publicKeys.length === 0
-      ? undefined
-      : encrypt([Buffer.from(this.keysText)], this.#publicKeys);
+    return this.publicKeys.length === 0 ? undefined : encrypt([Buffer.from(this.keysText)], this.publicKeys);
   }
 
   /** auth-server encrypts the accounts itself. The result is undefined if it has no backup key. */

@@ -19,6 +19,9 @@ const KEY_DAYS = 729;
 /** A start renews a key that has less left, so a system may run for a year without one. */
 const RENEWED_WITHIN_MS = 365 * 86_400_000;
 
+const STOPPED =
+  "feeds: they rest, because their key was revoked. To resume them, disable their account and enable it again";
+
 export class FeedsProcess {
   readonly #words: readonly string[];
   readonly #env: Readonly<Record<string, string>>;
@@ -56,11 +59,9 @@ export class FeedsProcess {
 
   async start(url: string, dataDir: string, auth: AuthCommand, say: (line: string) => void): Promise<void> {
     const logFile = join(dataDir, "logs", "feeds.log");
-    const env = {
-      ...this.#env,
-      QUORUMBOOK_URL: url,
-      QUORUMBOOK_TOKEN: await keyOf(keyFileIn(dataDir), auth),
-    };
+    const key = await keyOf(keyFileIn(dataDir), auth);
+    if (key === undefined) return say(STOPPED);
+    const env = { ...this.#env, QUORUMBOOK_URL: url, QUORUMBOOK_TOKEN: key };
     if (this.#isTogether) {
       const { runFeeds } = await import("./run-feeds.ts");
       const refused = (message: string) => say(`feeds has an invalid setting: ${message}`);
@@ -82,11 +83,17 @@ export class FeedsProcess {
   }
 }
 
-/** The key acts for an account of its own, so that the audit log shows what the feeds did. Nobody has its password. */
-async function keyOf(file: string, auth: AuthCommand): Promise<string> {
+/**
+ * The key acts for an account of its own, so that the audit log shows what the feeds did. Nobody has its password.
+ *
+ * @returns undefined if the feeds need a new key, and a person has revoked their last one
+ */
+async function keyOf(file: string, auth: AuthCommand): Promise<string | undefined> {
   const stored = readStoredKey(file);
   if (stored !== undefined && Date.parse(stored.expiresAt) > Date.now() + RENEWED_WITHIN_MS)
     return stored.key;
+  const { areFeedsStopped, readStoreConfig } = await import("@quorumbook/auth-server");
+  if (await areFeedsStopped(readStoreConfig(auth.env))) return undefined;
   const admin =
     stored?.admin ?? (await createAdmin(auth, `feeds.${randomBytes(2).toString("hex")}`)).username;
   const words = [

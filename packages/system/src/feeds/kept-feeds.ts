@@ -87,7 +87,7 @@ export class KeptFeeds {
     if (!hasSetting && chosen.length > 0 && this.#hasMoney === undefined) return;
     const choice = hasSetting ? undefined : { chosen: hasMoney ? [] : chosen, keys };
     const isWanted = choice === undefined || choice.chosen.length > 0;
-    const state = JSON.stringify([choice, isBlocked]);
+    const state = JSON.stringify([choice, isBlocked, orders?.isStopped === true && key === ""]);
     // A machine that has just become the leader may have replaced the key meanwhile.
     const isSameKey = () => storedKeyIn(dataDir) === key;
     const needsKey = () => orders?.keyEnd === "blocked" && !isBlocked && isSameKey();

@@ -19,6 +19,7 @@ async function run(hasSetting: boolean, ...all: Orders[]): Promise<string[]> {
     hasRealMoney: false,
     admin: "feeds.1",
     isBlocked: false,
+    isStopped: false,
     keyEnd: null,
   };
   let orders = all[0];

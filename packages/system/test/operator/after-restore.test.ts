@@ -1,7 +1,7 @@
 // @module-tag feature
 import { createBook, encodeCommand } from "@quorumbook/betting-core";
 import { expect, it } from "vitest";
-import { stopLines } from "../../src/operator/backup/after-restore.ts";
+import { ClosedLater } from "../../src/operator/backup/closed-later.ts";
 import { droppedFrom } from "../../src/operator/backup/dropped.ts";
 
 it("the list of what is dropped has the last of each result, exclusions first, and passes over what it cannot read", async () => {
@@ -68,24 +68,28 @@ it("the list of what is dropped has the longest break of each source, and every 
   ]);
 });
 
-it("a restore says that the emergency stop does not bind the restored cluster", () => {
-  const linesOf = (cluster: string, more = {}, restoredId = "new") => {
-    const text = JSON.stringify({
-      at: 60_000,
-      index: 1,
-      reasons: ["Fire"],
-      fixtures: [],
-      games: [],
-      ...more,
-    });
-    const book = { clusterRecords: () => [{ cluster, name: "stop", index: 2, text }] } as never;
-    return stopLines({ book, clusterId: "lost" }, restoredId);
+it("a restore to a time keeps only a stop and a privacy that stand at the backup's end", () => {
+  const stop = { at: 60_000, index: 1, reasons: ["Fire"], fixtures: [4], games: [] };
+  const put = (ifIndex: number, record?: object) => ({
+    type: "putRecord",
+    name: "stop",
+    ifIndex,
+    text: record ? JSON.stringify(record) : "",
+  });
+  const closedAfter = (...commands: object[]) => {
+    const later = new ClosedLater(createBook());
+    for (const [at, command] of commands.entries()) later.take(command as never, at + 1);
+    return later.closed;
   };
-  expect(linesOf("lost")).toEqual([
-    expect.stringMatching(/stop of 1970-01-01 00:01 UTC does not come back.*suspend --all --here$/),
+  const kept = { stop: { at: 60_000, reasons: ["Fire"] } };
+  expect(closedAfter(put(0, stop))).toEqual(kept);
+  expect(closedAfter(put(0, stop), put(1, { ...stop, isEnding: true }))).toEqual({});
+  expect(closedAfter(put(0, stop), put(1), put(0, stop))).toEqual(kept);
+  // A second pull has overtaken this end.
+  expect(closedAfter(put(0, stop), put(1, stop), put(1))).toEqual(kept);
+  const [closes, opens] = [true, false].map((membersOnly) => ({ type: "setRules", membersOnly }));
+  expect([closedAfter(closes!, { type: "setRules" }), closedAfter(closes!, opens!)]).toEqual([
+    { membersOnly: true },
+    {},
   ]);
-  expect(linesOf("lost", { isEnding: true })).toEqual([]);
-  expect(linesOf("lost", {}, "lost")).toEqual([]);
-  expect(linesOf("restored earlier")).toEqual([]);
-  expect(stopLines({ book: createBook(), clusterId: "lost" })).toEqual([]);
 });

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { backupOfState } from "../../../raft-store/test/support/backup-of-state.ts";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { createBackupKey } from "@quorumbook/server-kit";
 import { writeBackup } from "../../src/operator/backup/write-backup.ts";
 
 /** A frame with its length and checksum. */
@@ -21,9 +22,14 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-const write = (accounts: string) =>
-  writeBackup(backupOfState({ index: 1, at: 1, version: 3 }, Readable.from([Buffer.of(1)])), file, (draft) =>
-    writeFile(`${draft}.accounts.age`, accounts),
+const write = (accounts: string, publicKeys: string[] = [], index = 1) =>
+  writeBackup(
+    { data: backupOfState({ index, at: 1, version: 3 }, Readable.from([Buffer.of(1)])), publicKeys },
+    file,
+    async (draft) => {
+      await writeFile(`${draft}.accounts.age`, accounts);
+      return {};
+    },
   );
 
 test("the accounts of an empty database do not replace the only good copy", async () => {
@@ -33,7 +39,7 @@ test("the accounts of an empty database do not replace the only good copy", asyn
   expect(await readFile(earlierAccounts, "utf8")).toBe("ann, ben, dora");
   expect(await readFile(`${file}.accounts.age`, "utf8")).toBe("admin");
   await write("admin");
-  expect(await readdir(folder)).toHaveLength(3);
+  expect(await readdir(folder)).toHaveLength(4);
 });
 
 test.each([
@@ -48,4 +54,18 @@ test.each([
 test("a backup replaces a file that restores nothing", async () => {
   await writeFile(file, Buffer.alloc(100));
   expect(await write("ann")).toMatchObject({ index: 1 });
+});
+
+test("an encrypted backup replaces neither a later one nor an unknown one, and leaves no unencrypted accounts", async () => {
+  const keys = [(await createBackupKey()).publicKey];
+  await writeFile(`${file}.accounts`, "ann");
+  await write("ann", keys, 2);
+  expect((await readdir(folder)).sort()).toEqual([
+    "book.backup",
+    "book.backup.accounts.age",
+    "book.backup.parts.json",
+  ]);
+  await expect(write("ann", keys, 1)).rejects.toThrow("a later backup");
+  await rm(`${file}.parts.json`);
+  await expect(write("ann", keys, 3)).rejects.toThrow("does not say of which book");
 });

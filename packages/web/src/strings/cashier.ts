@@ -172,6 +172,7 @@ export const cashier = {
     acceptHint:
       "Withdrawals will resume even if records are still missing. If the record of a payout was lost in the restore, the customer could withdraw that money again.",
     resume: "Resume these markets",
+    stopped: "The emergency stop is still on. Markets stay suspended until you end it.",
     resumeHint:
       "Enter the results and prices for the missing period first. Customers may already know the results.",
     compared: (agreeing: number, differing: number) =>

@@ -34,7 +34,10 @@ export function loggedStore({
       if (read() === last) {
         // This write drops the records from before a restore, and the check still names their settings.
         const foreign = machine.book.clusterRecords().filter(({ cluster }) => cluster !== clusterId);
-        const text = JSON.stringify({ lostSettings: recordIn(foreign, "values")?.settings, ...next });
+        const lostSettings =
+          recordIn(foreign, "values")?.settings ??
+          (last ? undefined : recordIn(machine.book.clusterRecords(), "stop")?.lostSettings);
+        const text = JSON.stringify({ lostSettings, ...next });
         const write = { cluster: clusterId, name: "store", ifIndex: known?.index ?? 0, text };
         const { outcome } = await gateway.submit<"putRecord">({ type: "putRecord", actor: SYSTEM, ...write });
         if (outcome.status === "accepted" && outcome.changed) return;

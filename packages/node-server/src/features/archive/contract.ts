@@ -14,6 +14,7 @@ export const ARCHIVE_ROUTES = {
   },
   "GET /api/cluster/archive/:id": {
     summary: "The file of one segment",
+    description: "With a backup key, it is encrypted like `GET /api/cluster/backup`.",
     params: IdParams,
     query: ReadQuery,
     answer: null,

@@ -18,7 +18,10 @@ function judgeMove({ address }: { readonly address: string }): Item {
 
 function judgeSettings(records: readonly ClusterRecord[], clusterId: string): Item[] {
   const values = recordIn(records, "values");
-  const lost = recordIn(records, "store")?.lostSettings ?? recordIn(records, "upgrade")?.lostSettings;
+  const lost =
+    recordIn(records, "store")?.lostSettings ??
+    recordIn(records, "upgrade")?.lostSettings ??
+    recordIn(records, "stop")?.lostSettings;
   if (values === undefined) return judgeRestore(lost ?? []);
   if (records.some(({ cluster }) => cluster !== clusterId)) return judgeRestore(values.settings);
   const reports = Object.keys(values.keys).flatMap((id) => {

@@ -16,7 +16,13 @@ import type { Permissions } from "../../permissions/permissions.ts";
 import type { Opening } from "../house/opening.ts";
 import { roundsToOpen } from "../points/open-rounds.ts";
 import { BOOK_VERSIONS, isOutdated } from "../../replication/book-versions.ts";
-import { gapCommand, nameBookCommand, type RestoreNote } from "../../replication/book/restore-note.ts";
+import { keepClosedCommands } from "../../replication/book/keep-closed.ts";
+import {
+  dueNote,
+  gapCommand,
+  nameBookCommand,
+  type RestoreNote,
+} from "../../replication/book/restore-note.ts";
 import { LogError, type ReplicatedLog } from "../../replication/log/replicated-log.ts";
 
 /** A game is closed or a waiting bet decided at most this late. Bets are refused from `closesAt` on in any case. */
@@ -38,6 +44,8 @@ export interface Duties extends Opening {
   readonly logVersion: () => number;
   /** The `Book-Id`, once the log knows it. Without this function, the book gets no name. */
   readonly bookId?: () => string | undefined;
+  /** Without it, a restored book takes no emergency stop over. */
+  readonly clusterId?: string;
   readonly history?: Pick<HistoryWatch, "advanceStart" | "needsLeadership" | "beginLeadership">;
   /** Followers call it too, because only a node itself knows that its fence has ended. */
   readonly recordFences?: () => Promise<void>;
@@ -84,14 +92,16 @@ function needsName({ book, logVersion, bookId, gapFrom }: Duties): boolean {
 }
 
 async function giveName(duties: Duties): Promise<boolean> {
-  const { log, book, bookId, gapFrom, restoreNote } = duties;
+  const { log, book, bookId, clusterId, gapFrom, restoreNote } = duties;
   // The name may be in the part of the log that this node has not replayed yet.
   if (log.status().role !== "leader") return false;
   await log.barrier(COMMIT_WAIT_MS);
   const id = bookId?.();
   if (id === undefined || !needsName(duties)) return false;
   const command = gapCommand(book(), gapFrom?.()) ?? nameBookCommand(book(), id, restoreNote);
-  await log.submit(command, COMMIT_WAIT_MS);
+  const { closed } = dueNote(book(), id, restoreNote) ?? {};
+  const kept = clusterId === undefined ? [] : keepClosedCommands(book(), clusterId, closed);
+  for (const one of [...kept, command]) await log.submit(one, COMMIT_WAIT_MS);
   return true;
 }
 

@@ -26,6 +26,7 @@ const restoreFields = {
       statementFrom: Time,
       comparedAt: orNull(Time),
       suspended: Count,
+      isStopped: Type.Optional(Type.Boolean({ description: "The emergency stop stands, so resume nothing" })),
       dropped: Type.Array(
         closed({
           kind: Type.Enum(["exclusion", "limits", "result"]),

@@ -5,11 +5,18 @@ import { join } from "node:path";
 import { type Book, type Dropped, type NameBook, SYSTEM, unixMillis } from "@quorumbook/betting-core";
 import { DROPPED_MAX } from "@quorumbook/betting-core/internal";
 import { readDisposable, writeDurably } from "@quorumbook/raft-store/platform";
+import type { StopRecord } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { compileGuard } from "../../contract/validation.ts";
 import { bookIdOf } from "./book-id.ts";
 
 const FILE = "restore-note.json";
+
+/** What staff had closed by the backup's end, although the restored entries end earlier. */
+export interface Closed {
+  readonly stop?: Pick<StopRecord, "at" | "reasons">;
+  readonly membersOnly?: boolean;
+}
 
 export interface RestoreNote {
   /** The last entry that was restored. */
@@ -17,6 +24,7 @@ export interface RestoreNote {
   /** The old book logged nothing more until this time. */
   readonly completeUntil?: number | undefined;
   readonly dropped?: readonly Dropped[] | undefined;
+  readonly closed?: Closed | undefined;
   /** It also counts for a book without a name. Such a book may have run on for years beside a note that lacks this. */
   readonly bindsUnnamed?: boolean | undefined;
 }
@@ -27,6 +35,14 @@ const Note = Type.Object({
   index: Whole,
   completeUntil: Type.Optional(Whole),
   bindsUnnamed: Type.Optional(Type.Boolean()),
+  closed: Type.Optional(
+    Type.Object({
+      stop: Type.Optional(
+        Type.Object({ at: Whole, reasons: Type.Array(Type.String({ maxLength: 1_000 }), { maxItems: 8 }) }),
+      ),
+      membersOnly: Type.Optional(Type.Boolean()),
+    }),
+  ),
   dropped: Type.Optional(
     Type.Array(
       Type.Object({
@@ -71,17 +87,30 @@ export function gapCommand(book: Book, gapFrom: number | undefined): NameBook | 
   return nameBookCommand(book, name, { index: book.index, completeUntil });
 }
 
-export function nameBookCommand({ name, at }: Book, bookId: string, found?: RestoreNote): NameBook {
-  // Only a second name notes a restore, so the oldest books first get one for the time before it.
-  const former = bookIdOf(`before ${bookId}`);
-  // A note from before the book's present name belongs to an earlier restore.
-  const isDue = found !== undefined && (found.index >= (name?.index ?? 0) || name?.bookId === former);
-  const note = isDue ? found : undefined;
+/** A note from before the book's present name belongs to an earlier restore. */
+export function dueNote(
+  { name }: Book,
+  bookId: string,
+  found: RestoreNote | undefined,
+): RestoreNote | undefined {
+  return found && (found.index >= (name?.index ?? 0) || name?.bookId === formerId(bookId))
+    ? found
+    : undefined;
+}
+
+/** Only a second name notes a restore, so the oldest books first get one for the time before it. */
+function formerId(bookId: string): string {
+  return bookIdOf(`before ${bookId}`);
+}
+
+export function nameBookCommand(book: Book, bookId: string, found?: RestoreNote): NameBook {
+  const { name, at } = book;
+  const note = dueNote(book, bookId, found);
   const { completeUntil = at, dropped = [] } = note ?? {};
   return {
     type: "nameBook",
     actor: SYSTEM,
-    bookId: name === undefined && note?.bindsUnnamed === true ? former : bookId,
+    bookId: name === undefined && note?.bindsUnnamed === true ? formerId(bookId) : bookId,
     completeUntil: unixMillis(completeUntil),
     dropped: dropped.slice(0, DROPPED_MAX),
     droppedCount: dropped.length,

@@ -1,6 +1,6 @@
 // Copies what is sound of an archive, and names the rest. Old history must not stand in the way of present money.
 import { ArchiveError, type Book, type Segment } from "@quorumbook/betting-core";
-import type { ArchiveFolder } from "@quorumbook/node-server/archive";
+import type { ArchiveFolder, SegmentName } from "@quorumbook/node-server/archive";
 import { counter } from "../lib/counter.ts";
 import { checkFiles } from "./check-files.ts";
 import { neededSegments } from "./needed-segments.ts";
@@ -50,8 +50,11 @@ export async function copyArchive(
   };
 }
 
-export function fromFolder(source: ArchiveFolder): FileSource {
-  return async (segment, target) => {
+export function fromFolder(source: ArchiveFolder) {
+  return async (
+    segment: SegmentName,
+    target: Pick<ArchiveFolder, "receive">,
+  ): Promise<string | undefined> => {
     try {
       await target.receive(segment, source.pieces(segment));
       return undefined;

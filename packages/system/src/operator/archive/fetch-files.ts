@@ -1,10 +1,10 @@
 // Copies the archive's files from a running cluster.
 import { setTimeout as pause } from "node:timers/promises";
+import type { SegmentName } from "@quorumbook/node-server/archive";
 import type { Archive } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import type { Connection } from "../online/connection.ts";
 import { Refused } from "../online/refused.ts";
-import type { FileSource } from "./copy-archive.ts";
 
 const PAUSE_MS = 500;
 /** A node may have to fetch a file before it sends it. */
@@ -19,14 +19,18 @@ export interface Patience {
 /** A node that lacks a file asks all members for it. So after a few such answers, nobody has it. */
 const UNAVAILABLE_MAX = 3;
 
+interface Receiver {
+  receive(segment: SegmentName, pieces: AsyncIterable<Uint8Array>): Promise<void>;
+}
+
 /** @param index an entry at which the book had the segments */
-export function fromCluster(api: Connection, index: number, patience: Patience): FileSource {
-  return (segment, target) => {
+export function fromCluster(api: Connection, index: number, patience: Patience, headers = {}) {
+  return (segment: SegmentName, target: Receiver): Promise<string | undefined> => {
     let unavailable = 0;
     return patiently(`segment ${segment.number} of the archive`, patience, async () => {
       const path = `/api/cluster/archive/${segment.number}`;
       const response = await api
-        .download(path, index, AbortSignal.timeout(FILE_MS))
+        .download(path, index, AbortSignal.timeout(FILE_MS), headers)
         .catch((error: unknown) => {
           const isLacking = error instanceof Refused && error.code === "archive_unavailable";
           if (isLacking && (++unavailable === UNAVAILABLE_MAX || patience.waitMs === 0)) return undefined;
@@ -46,13 +50,10 @@ export function fromCluster(api: Connection, index: number, patience: Patience):
   };
 }
 
-export function hasArchive(api: Connection, minIndex: number, patience: Patience): Promise<boolean> {
-  return patiently("the archive's list", patience, async () => {
-    const { forgotten, segments } = await api.ask((_, http) =>
-      http.get<Archive>("/api/cluster/archive", { minIndex, retries: 0 }),
-    );
-    return forgotten + segments.length > 0;
-  });
+export function listArchive(api: Connection, minIndex: number, patience: Patience): Promise<Archive> {
+  return patiently("the archive's list", patience, () =>
+    api.ask((_, http) => http.get<Archive>("/api/cluster/archive", { minIndex, retries: 0 })),
+  );
 }
 
 /** Repeats a read after a failure that can pass: a busy or lost node, or a copy that was cut short. */

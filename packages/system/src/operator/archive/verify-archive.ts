@@ -15,18 +15,17 @@ export async function verifyArchive(
   book: Book,
   folder: ArchiveFolder,
   progress: (line: string) => void,
+  place = folder.path,
 ): Promise<VerifiedArchive> {
   const segments = neededSegments(book);
   const { missing, damaged } = await checkFiles(folder, segments, progress);
   const lines = damaged.map(({ what }) => what);
   if (missing.length > 0)
-    lines.push(
-      `${folder.path} lacks ${missing.length} of ${segments.length} segments: ${numbersOf(missing)}`,
-    );
+    lines.push(`${place} lacks ${missing.length} of ${segments.length} segments: ${numbersOf(missing)}`);
   if (lines.length > 0) lines.push("the archived rows were not checked against the book");
   else if (segments.length > 0) {
     checkArchive(book);
-    lines.push(`the archive is consistent: segments ${numbersOf(segments)} in ${folder.path}`);
+    lines.push(`the archive is consistent: segments ${numbersOf(segments)} in ${place}`);
   }
   const json = {
     segments: segments.length,

@@ -9,9 +9,9 @@ import type { Restorable } from "./restorable.ts";
 /** Any node may be the first leader, so each gets the note. */
 export function noteRestore(
   dataDir: string,
-  { index, at, completeUntil = at, dropped }: Restorable,
+  { index, at, completeUntil = at, dropped, closed }: Restorable,
 ): Promise<void> {
-  return writeRestoreNote(dataDir, { index, completeUntil, dropped });
+  return writeRestoreNote(dataDir, { index, completeUntil, dropped, closed });
 }
 
 export function afterRestoreLines({
@@ -36,20 +36,20 @@ export function afterRestoreLines({
     : [...lines, "once it runs, this shows what is left to do: quorumbook reconcile"];
 }
 
-/**
- * The emergency stop is a record of its cluster, so it does not bind a cluster with another id.
- *
- * @param restoredId the id of the restored cluster, if it is known yet
- */
-export function stopLines(
-  { book, clusterId }: Pick<Restorable, "book" | "clusterId">,
-  restoredId?: string,
-): string[] {
-  const own = book.clusterRecords().filter(({ cluster }) => cluster === clusterId);
-  const stop = recordIn(own, "stop");
-  if (stop === undefined || stop.isEnding === true || restoredId === clusterId) return [];
+/** What stays stopped or closed, and what does not. */
+export function closedLines({ book, closed = {} }: Pick<Restorable, "book" | "closed">): string[] {
+  const logged = recordIn(book.clusterRecords(), "stop");
+  const stop = closed.stop ?? (logged?.isEnding === true ? undefined : logged);
   return [
-    `the emergency stop of ${minuteOf(stop.at)} does not come back, so new markets take bets. Once the book runs, you can stop them with: quorumbook suspend --all --here`,
+    ...(stop
+      ? [
+          `the emergency stop of ${minuteOf(stop.at)} still stands. Once its reason is gone, end it with: quorumbook resume --all`,
+        ]
+      : []),
+    ...(closed.membersOnly && book.rules().membersOnly !== true
+      ? ["the book stays private, as it was at the backup's end"]
+      : []),
+    "whatever staff have stopped, revoked or closed after the backup's end is lost: do that again",
   ];
 }
 

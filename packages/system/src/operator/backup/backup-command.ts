@@ -1,18 +1,19 @@
 // `quorumbook backup`: one backup of a running cluster, or of a stopped node's folder.
-import { createReadStream, existsSync } from "node:fs";
-import { rm } from "node:fs/promises";
-import { writeDurably } from "@quorumbook/raft-store/platform";
+import { createReadStream } from "node:fs";
+import { dirname } from "node:path";
 import { type Command, Option } from "commander";
-import type { Book } from "@quorumbook/betting-core";
-import { backupOfNatsFolder } from "@quorumbook/node-server/operations";
+import { type BackupHead, backupOfNatsFolder } from "@quorumbook/node-server/operations";
 import { verifyDataDir } from "@quorumbook/raft-store";
-import { checkEncrypted } from "@quorumbook/server-kit";
+import { readBackupKeys } from "@quorumbook/server-kit";
+import type { Book } from "@quorumbook/betting-core";
+import { isSetUp } from "../../config/plain-start.ts";
+import { readDataDir } from "../../config/settings.ts";
+import { readMarker } from "../../data-folder/data-folder.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { type CopiedArchive, copyArchive, fromFolder } from "../archive/copy-archive.ts";
-import { fromCluster, hasArchive } from "../archive/fetch-files.ts";
-import { archiveBeside, archiveIn, numbersOf } from "../archive/needed-segments.ts";
-import type { Output } from "../lib/output.ts";
+import { fromCluster, listArchive } from "../archive/fetch-files.ts";
+import { archiveBeside, archiveIn, neededSegments, numbersOf } from "../archive/needed-segments.ts";
 import { readCount } from "../lib/readers.ts";
 import { loadBackup, replayFolder } from "../offline/load-book.ts";
 import type { Connection } from "../online/connection.ts";
@@ -22,7 +23,11 @@ import { takeSnapshot } from "../online/take-snapshot.ts";
 import type { Shell } from "../shell.ts";
 import { type WrittenBackup, writeBackup } from "./write-backup.ts";
 import { refuseNatsFolder } from "../offline/refuse-nats-folder.ts";
-import { secretBeside } from "./backup-file.ts";
+import { keyWords } from "./backup-key.ts";
+import { findSecret } from "./backup-parts.ts";
+import { copyEncrypted } from "./encrypted-archive.ts";
+import { isHere } from "./local-secrets.ts";
+import { type SavedSecrets, saveSecrets } from "./save-secrets.ts";
 
 interface Options {
   readonly latest?: true;
@@ -31,20 +36,26 @@ interface Options {
   readonly index?: number;
 }
 
-interface Added {
+interface Job {
+  readonly file: string;
+  readonly options: Options;
+  readonly env: Shell["env"];
+  /** Those of this command's settings. A node encrypts to its own. */
+  readonly publicKeys: readonly string[];
+  readonly progress: (line: string) => void;
+}
+
+interface Added extends SavedSecrets {
   /** Undefined if the book has archived nothing. */
   readonly archive: CopiedArchive | undefined;
-  /** The encrypted files next to the backup. */
-  readonly secrets?: readonly string[];
-  /** Why the accounts could not be fetched. */
-  readonly failure?: string;
+  readonly isPlain?: true;
 }
 
 export function backupCommand(program: Command, shell: Shell): void {
   shell
     .online(program.command("backup"))
     .description("save book, archive, accounts and keys to a file and next to it")
-    .argument("<file>", "created only when the backup is complete and verified", shell.readPath)
+    .argument("<file>", "created only when the backup is complete", shell.readPath)
     .option("--latest", "use a node's latest snapshot instead of a new one")
     .option(
       "--wait <seconds>",
@@ -61,30 +72,43 @@ export function backupCommand(program: Command, shell: Shell): void {
     .addHelpText(
       "after",
       "\nThe archive's files go to the folder archive beside it. Only those that are not there yet are copied." +
-        "\nAccounts and keys go to FILE.accounts.age and FILE.keys.age, if the servers have QUORUMBOOK_BACKUP_KEY." +
-        `\nIf no node has one of them, the backup is kept without it, and the command exits with ${exitCodes.incomplete}.`,
+        "\nAccounts and keys go to FILE.accounts and FILE.keys, and FILE.parts.json lists what the backup has." +
+        "\nWith QUORUMBOOK_BACKUP_KEY, all but that list is encrypted, and those two names end in .age." +
+        "\nWithout that key, the accounts can be saved only on the book's own machine." +
+        `\nIf a part cannot be saved, the backup is kept without it, and the command exits with ${exitCodes.incomplete}.`,
     )
     .action(async (file: string, options: Options, command: Command) => {
       const context = shell.of(command);
       const { output } = context;
       if (options.index !== undefined && options.data === undefined)
         throw new CommandError("--index needs --data");
+      const job = {
+        file,
+        options,
+        env: shell.env,
+        publicKeys: readBackupKeys(shell.env),
+        progress: output.progress,
+      };
       const { added, ...written } = await (options.data === undefined
-        ? backUpCluster(context.api, file, options, output)
-        : backUpFolder(options.data, file, options, output));
-      const { archive } = added;
+        ? backUpCluster(context.api, job)
+        : backUpFolder(options.data, job));
+      const { archive, secrets } = added;
       const lines = [`${file}: everything up to entry ${written.index}, ${written.bytes} bytes`];
       if (archive)
         lines.push(
           `it needs ${archive.segments} files in ${archive.folder}; ${archive.copied} were copied now`,
         );
-      if (added.secrets?.length === 2) lines.push(`accounts and keys are in ${added.secrets.join(" and ")}`);
-      else if (added.failure === undefined && options.data === undefined)
+      if (secrets.length > 0)
         lines.push(
-          "it has no accounts: give auth-server and the nodes QUORUMBOOK_BACKUP_KEY (see backup-key)",
+          `its ${secrets.length === 2 ? "accounts and keys are" : "other part is"} in ${secrets.join(" and ")}`,
         );
-      const accounts = secretBeside(file, "accounts");
-      if (existsSync(accounts) && added.secrets?.includes(accounts) !== true)
+      lines.push(
+        written.keys
+          ? `it is encrypted: verify and restore need --key with ${keyWords(written.keys)}`
+          : "it is not encrypted, so protect it as well as the book itself. To encrypt backups, see quorumbook backup-key",
+      );
+      const accounts = findSecret(file, "accounts");
+      if (accounts !== undefined && !secrets.includes(accounts))
         lines.push(`${accounts} is from an earlier backup, and lacks every change to the accounts since`);
       if (written.earlierAccounts !== undefined)
         lines.push(
@@ -96,6 +120,11 @@ export function backupCommand(program: Command, shell: Shell): void {
           `the backup was kept, but without new accounts: ${added.failure}`,
           exitCodes.incomplete,
         );
+      if (written.keys === undefined && secrets.some((path) => path.endsWith(".age")))
+        throw new CommandError(
+          "the backup was kept, but its book is not encrypted: its node has no backup key, or runs release 1.1.0. Give this command QUORUMBOOK_BACKUP_KEY too",
+          exitCodes.incomplete,
+        );
       if (archive?.gaps === undefined) return;
       throw new CommandError(
         `the backup was kept, but lacks segments ${numbersOf(archive.gaps)} of the archive. Balances and open bets are complete`,
@@ -104,77 +133,66 @@ export function backupCommand(program: Command, shell: Shell): void {
     });
 }
 
-async function backUpCluster(
-  api: Connection,
-  file: string,
-  { latest, wait }: Options,
-  { progress }: Output,
-): Promise<WrittenBackup<Added>> {
-  const patience = { waitMs: wait * 1000, progress };
-  const { data } = await (latest
+async function backUpCluster(api: Connection, job: Job): Promise<WrittenBackup<Added>> {
+  const { file, options, publicKeys, progress } = job;
+  const patience = { waitMs: options.wait * 1000, progress };
+  const sent = await (options.latest
     ? openBackup(api, 0)
     : backupOf(api, await takeSnapshot(api, patience.waitMs, progress)));
-  return await writeBackup(data, file, async (draft, index) => {
-    const secrets = await fetchSecrets(api, draft, file);
+  return await writeBackup({ ...sent, publicKeys }, file, async (draft, head) => {
+    const secrets = await addSecrets(job, draft, head, readDataDir(job.env), api);
+    const { forgotten, segments } = await listArchive(api, head.index, patience);
     // A book without an archive can be too large to load here.
-    if (!(await hasArchive(api, index, patience))) return { archive: undefined, ...secrets };
-    const folder = archiveBeside(file);
+    if (forgotten + segments.length === 0) return { archive: undefined, ...secrets };
+    const [folder, source] = [archiveBeside(file), fromCluster(api, head.index, patience)];
+    if (head.keys.length > 0)
+      return {
+        archive: await copyEncrypted(segments, source, folder, { endings: head.keys, publicKeys }, progress),
+        ...secrets,
+      };
     // Only the backup knows what it needs: the cluster may have forgotten segments since.
     const { book } = await loadBackup(createReadStream(draft), folder);
-    return {
-      archive: await copyArchive(book, fromCluster(api, book.index, patience), folder, progress),
-      ...secrets,
-    };
+    return { archive: await copyArchive(book, source, folder, progress), ...secrets };
   });
 }
 
-/** They are fetched after the book, so that every customer of the book is in them. */
-async function fetchSecrets(
-  api: Connection,
+async function addSecrets(
+  { file, env, publicKeys }: Job,
   draft: string,
-  file: string,
-): Promise<Pick<Added, "secrets" | "failure">> {
-  const secrets: string[] = [];
-  for (const part of ["keys", "accounts"] as const) {
-    try {
-      const { body: data } = await api.download(`/api/cluster/backup/${part}`, 0);
-      // Servers without a backup key send nothing.
-      if (data === undefined) continue;
-      await writeDurably(secretBeside(draft, part), checkEncrypted(data, `the ${part}`));
-      secrets.push(secretBeside(file, part));
-    } catch (error) {
-      // The book matters most while auth-server is down.
-      await rm(secretBeside(draft, part), { force: true });
-      // Nodes without a backup key promise no accounts.
-      if (part === "accounts" && secrets.length === 0) break;
-      return { secrets, failure: (error as Error).message };
-    }
-  }
-  return { secrets };
+  head: BackupHead,
+  dataDir: string,
+  api?: Connection,
+): Promise<Omit<Added, "archive">> {
+  const local = { dataDir, clusterId: head.clusterId, env };
+  const saved = await saveSecrets({ api, local, publicKeys, isEncrypted: head.keys.length > 0 }, draft, file);
+  const isPlain =
+    isHere(local) && readMarker(dataDir)?.isPlain === true && !isSetUp(env) && !env["QUORUMBOOK_BACKUP_URL"];
+  return { ...saved, ...(isPlain && { isPlain }) };
 }
 
-async function backUpFolder(
-  dataDir: string,
-  file: string,
-  { index }: Options,
-  { progress }: Output,
-): Promise<WrittenBackup<Added>> {
-  const withArchive = async (book: Book): Promise<Added> => ({
-    archive:
-      book.archive.segments.length === 0
-        ? undefined
-        : await copyArchive(book, fromFolder(archiveIn(dataDir)), archiveBeside(file), progress),
-  });
+async function backUpFolder(dataDir: string, job: Job): Promise<WrittenBackup<Added>> {
+  const { file, publicKeys, progress } = job;
+  const { index } = job.options;
+  const write = (data: AsyncIterable<Uint8Array>, book: Book) =>
+    writeBackup({ data, publicKeys }, file, async (draft, head) => {
+      const secrets = await addSecrets(job, draft, head, dirname(dataDir));
+      if (book.archive.segments.length === 0) return { archive: undefined, ...secrets };
+      const [folder, source] = [archiveBeside(file), fromFolder(archiveIn(dataDir))];
+      const archive = await (publicKeys.length === 0
+        ? copyArchive(book, source, folder, progress)
+        : copyEncrypted(neededSegments(book), source, folder, { endings: head.keys, publicKeys }, progress));
+      return { archive, ...secrets };
+    });
   const saved = await backupOfNatsFolder(dataDir);
   if (saved !== undefined) {
     const isWanted =
       index === undefined
         ? saved.index >= (saved.appliedIndex ?? Number.POSITIVE_INFINITY)
         : saved.index === index;
-    if (isWanted)
-      return await writeBackup(saved.data, file, async (draft) =>
-        withArchive((await loadBackup(createReadStream(draft), archiveIn(dataDir))).book),
-      );
+    if (isWanted) {
+      const { book } = await loadBackup(saved.data, archiveIn(dataDir));
+      return await write((await backupOfNatsFolder(dataDir))!.data, book);
+    }
     await saved.data[Symbol.asyncIterator]().return?.();
     throw new CommandError(
       `not_on_nats: ${dataDir} has only the snapshot of entry ${saved.index}, and its node had applied ${saved.appliedIndex ?? "an unknown number of"} entries. ` +
@@ -189,5 +207,5 @@ async function backUpFolder(
     const why = replay.index > index ? "its snapshot is of" : "its log ends at";
     throw new CommandError(`${dataDir} cannot give the book at entry ${index}: ${why} entry ${replay.index}`);
   }
-  return await writeBackup(replay.backup(identity), file, () => withArchive(replay.book));
+  return await write(replay.backup(identity), replay.book);
 }

@@ -62,6 +62,58 @@ export async function openerOf(file: string): Promise<Opener> {
   };
 }
 
+const AGE_START = "age-encryption.org/";
+
+/** Looks at the first bytes. `data` still has all of them. */
+export async function sniff(
+  source: AsyncIterable<Uint8Array>,
+): Promise<{ readonly isEncrypted: boolean; readonly data: AsyncIterable<Uint8Array> }> {
+  const pieces = source[Symbol.asyncIterator]();
+  let start = Buffer.alloc(0);
+  while (start.length < AGE_START.length) {
+    const piece = await pieces.next();
+    if (piece.done === true) break;
+    start = Buffer.concat([start, piece.value]);
+  }
+  async function* data(): AsyncGenerator<Uint8Array> {
+    try {
+      yield start;
+      yield* { [Symbol.asyncIterator]: () => pieces };
+    } finally {
+      await pieces.return?.();
+    }
+  }
+  return { isEncrypted: start.toString("latin1", 0, AGE_START.length) === AGE_START, data: data() };
+}
+
+export function keyWords(endings: readonly string[] = []): string {
+  return endings.length === 0
+    ? "the book's private backup key"
+    : `the private key whose public half ends in ${endings.join(" or ")}`;
+}
+
+/** @param endings of the keys that open it, if they are known */
+export async function* openIfEncrypted(
+  name: string,
+  source: AsyncIterable<Uint8Array>,
+  open: Opener | undefined,
+  endings?: readonly string[],
+): AsyncGenerator<Uint8Array> {
+  const { isEncrypted, data } = await sniff(source);
+  if (!isEncrypted) return yield* data;
+  if (open === undefined) {
+    for await (const _ of data) break;
+    throw new CommandError(`${name} is encrypted: name ${keyWords(endings)} with --key FILE`);
+  }
+  try {
+    yield* open(name, data);
+  } catch (error) {
+    if (!isForOtherKey(error) || endings === undefined) throw error;
+    const { message, cause } = error as Error;
+    throw new CommandError(`${message}. It needs ${keyWords(endings)}`, exitCodes.damaged, { cause });
+  }
+}
+
 /** Returns the keys that can warrant a mark. Servers take no other kind than X25519. */
 export async function offSiteKeysIn(file: string): Promise<OffSiteKey[]> {
   const keys = (await readPrivateKeys(file)).filter((key) => key.startsWith("AGE-SECRET-KEY-1"));

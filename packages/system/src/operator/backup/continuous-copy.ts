@@ -21,8 +21,9 @@ import { neededSegments } from "../archive/needed-segments.ts";
 import { Replay } from "../offline/replay.ts";
 import { isDamage, NOT_FOR_KEY, type Opener } from "./backup-key.ts";
 import { type Claims, claimsOf, compareArchive, compareBatches, compareBook } from "./claims.ts";
+import { ClosedLater } from "./closed-later.ts";
 import { droppedFrom } from "./dropped.ts";
-import { type Gap, keyAdvice, refuseGaps, type Shortfalls, timeOf } from "./gaps.ts";
+import { type Gap, keyAdvice, noAccounts, refuseGaps, type Shortfalls, timeOf } from "./gaps.ts";
 import { keysOf } from "./line-of-books.ts";
 import { ObjectReader } from "./object-reader.ts";
 import type { Restorable, RestorableAccounts, RestorableKeys } from "./restorable.ts";
@@ -105,6 +106,12 @@ export class ContinuousCopy {
     const ofArchive = compareArchive(claims, due, new Map(failed));
     const archiveAt = ofArchive.lags.length > 0 ? sign?.completeAt.archive : undefined;
     const { isEmptied, ...ofAccounts } = await this.#accounts(target, claims, witness.result());
+    const later = new ClosedLater(book);
+    // Entries behind a hole are left out too.
+    const dropped =
+      (target.index ?? target.time) === undefined && typeof ending !== "object"
+        ? undefined
+        : await droppedFrom(book, this.#later(replay), (...entry) => later.take(...entry));
     return {
       ...names,
       index,
@@ -121,9 +128,8 @@ export class ContinuousCopy {
         this.#copy.view === undefined && sign !== undefined && sign.index <= index
           ? Math.max(at, sign.at)
           : undefined,
-      ...((target.index ?? target.time) !== undefined && {
-        dropped: await droppedFrom(book, this.#later(replay)),
-      }),
+      ...(dropped && { dropped }),
+      closed: later.closed,
       life: {
         // Release 0.2.0 writes no sign of life, but copies the accounts for as long as it runs.
         completeAt: sign
@@ -194,6 +200,8 @@ export class ContinuousCopy {
         ...shortAccounts("there is no copy of the accounts, but the backup calls them complete"),
         toGoOn,
       };
+    if (witness.firstCustomer !== undefined)
+      gap ??= noAccounts("the backup has customers, but no copy of the accounts");
     return { accounts: undefined, isEmptied, gaps: gap === undefined ? [] : [gap], lags: [] };
   }
 

@@ -23,11 +23,16 @@ interface Found extends Omit<Dropped, "at"> {
 }
 
 /** Of each kind, it keeps the last one for each subject, and of breaks the longest. @param book the restored one */
-export async function droppedFrom(book: Book, later: AsyncIterable<CommittedEntry>): Promise<Dropped[]> {
+export async function droppedFrom(
+  book: Book,
+  later: AsyncIterable<CommittedEntry>,
+  onCommand?: (command: Command, index: number) => void,
+): Promise<Dropped[]> {
   const last = new Map<string, Dropped>();
   const ends = new Map<string, number>();
-  for await (const { at, command: bytes } of later) {
+  for await (const { at, index, command: bytes } of later) {
     const command = bytes && commandIn(bytes);
+    if (command) onCommand?.(command, index);
     for (const { kind, subject, detail, which = "", until = 0 } of command
       ? foundIn(book, command, at)
       : []) {

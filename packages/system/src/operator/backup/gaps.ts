@@ -21,6 +21,17 @@ export interface Shortfalls {
   readonly lags: readonly Shortfall[];
 }
 
+const WITHOUT_ACCOUNTS = "continue without accounts";
+
+export function noAccounts(why: string): Gap {
+  return {
+    part: "accounts",
+    text: `${why}, so nobody could sign in`,
+    toGoOn: WITHOUT_ACCOUNTS,
+    isHole: false,
+  };
+}
+
 const UNDONE = [
   "Older accounts undo decisions: revoked API keys and passkeys work again, and so do old passwords, roles and payout destinations. Disabled and erased users are back, and new customers cannot sign in.",
   'Repeat those decisions from the lines "audit: …" of the old auth server\'s log. Without that log, revoke every key in quorumbook keys list, and ask your staff what they have changed. See docs/operate/disaster-recovery.md#reconcile-what-was-lost',
@@ -64,7 +75,10 @@ export function keyAdvice(all: readonly Shortfall[]): string[] {
 }
 
 function adviceOn(all: readonly Shortfall[]): string[] {
-  return [...keyAdvice(all), ...(all.some(({ part }) => part === "accounts") ? UNDONE : [])];
+  const areOlder = all.some(
+    (one) => one.part === "accounts" && !("toGoOn" in one && one.toGoOn === WITHOUT_ACCOUNTS),
+  );
+  return [...keyAdvice(all), ...(areOlder ? UNDONE : [])];
 }
 
 export function timeOf(at: number): string {

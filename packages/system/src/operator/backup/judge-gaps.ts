@@ -26,7 +26,8 @@ export async function judgeGaps(
   if (state.life === undefined) {
     const { missing, damaged } = await checkFiles(state.archive, neededSegments(state.book), () => undefined);
     const numbers = [...missing, ...damaged.map(({ segment }) => segment)].map(({ number }) => number);
-    if (numbers.length > 0) gaps.push(archiveGap(numbers, `missing from ${state.archive.path}, or corrupt`));
+    if (numbers.length > 0)
+      gaps.push(archiveGap(numbers, `missing from ${state.archivePlace ?? state.archive.path}, or corrupt`));
   }
   refuseGaps(gaps);
 }

@@ -6,6 +6,7 @@ import { type Command, Option } from "commander";
 import { ArchiveFolder } from "@quorumbook/node-server/archive";
 import { type Place, PlaceError, placeOf } from "@quorumbook/node-server/operations";
 import { CommandError } from "../../lib/command-error.ts";
+import { archiveBeside } from "../archive/needed-segments.ts";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { accountsBeside, keysBeside, openBackupFile } from "./backup-file.ts";
@@ -13,6 +14,7 @@ import { openerOf } from "./backup-key.ts";
 import { chooseBook } from "./choose-book.ts";
 import { chooseHistory } from "./choose-history.ts";
 import { ContinuousCopy } from "./continuous-copy.ts";
+import { hasEncryptedFiles } from "./encrypted-archive.ts";
 import type { Restorable, RestorableAccounts, RestorableKeys } from "./restorable.ts";
 import { readInstant, type Target } from "./target.ts";
 import { undoIfInterrupted } from "./undo-if-interrupted.ts";
@@ -67,7 +69,7 @@ export interface Source {
   accounts(): Promise<RestorableAccounts>;
 }
 
-/** @param workIn where the archive of a continuous backup is kept for as long as `use` runs */
+/** @param workIn where a decrypted archive is kept for as long as `use` runs */
 export async function useSource<Result>(
   source: string,
   options: SourceOptions,
@@ -86,11 +88,15 @@ export async function useSource<Result>(
       throw new CommandError(
         "a backup file has one state: --index, --time and --accounts-time need a continuous backup",
       );
-    return await use({
-      keys: async () => ({ keys: await keysBeside(source, open), gaps: [] }),
-      state: () => openBackupFile(source, open),
-      accounts: () => accountsBeside(source, open),
-    });
+    const useFile = (archive?: ArchiveFolder) =>
+      use({
+        keys: async () => ({ keys: await keysBeside(source, open), gaps: [] }),
+        state: () => openBackupFile(source, open, archive && { archive, progress }),
+        accounts: () => accountsBeside(source, open),
+      });
+    return await (open && hasEncryptedFiles(archiveBeside(source))
+      ? withWorkFolder(workIn, useFile)
+      : useFile());
   }
   if (open === undefined)
     throw new CommandError("a continuous backup is encrypted: name its private key with --key FILE");
@@ -100,13 +106,9 @@ export async function useSource<Result>(
   progress(`reading book ${book.id} …`);
   const choose = () => namingAddress(source, chooseHistory(book, options.history?.toLowerCase()));
   const chosen = await choose();
-  await mkdir(workIn, { recursive: true });
-  const work = await mkdtemp(join(workIn, ".quorumbook-restore-"));
-  const remove = (): void => rmSync(work, { recursive: true, force: true, maxRetries: 3 });
-  const archive = new ArchiveFolder(join(work, "archive"));
-  const copy = new ContinuousCopy(chosen, open, archive, progress);
-  return await undoIfInterrupted(remove, () =>
-    use({
+  return await withWorkFolder(workIn, (archive) => {
+    const copy = new ContinuousCopy(chosen, open, archive, progress);
+    return use({
       place,
       bookId: book.id,
       keys: () => copy.keys(),
@@ -116,8 +118,18 @@ export async function useSource<Result>(
           options,
         ),
       accounts: () => copy.accountsAt(options),
-    }),
-  ).finally(remove);
+    });
+  });
+}
+
+async function withWorkFolder<Result>(
+  workIn: string,
+  use: (archive: ArchiveFolder) => Promise<Result>,
+): Promise<Result> {
+  await mkdir(workIn, { recursive: true });
+  const work = await mkdtemp(join(workIn, ".quorumbook-restore-"));
+  const remove = (): void => rmSync(work, { recursive: true, force: true, maxRetries: 3 });
+  return await undoIfInterrupted(remove, () => use(new ArchiveFolder(join(work, "archive")))).finally(remove);
 }
 
 function isUrl(text: string): boolean {

@@ -1,6 +1,6 @@
 import type { CopiedAccounts } from "@quorumbook/auth-server";
 import type { Book, Dropped } from "@quorumbook/betting-core";
-import type { BookKeys } from "@quorumbook/node-server/operations";
+import type { BookKeys, Closed } from "@quorumbook/node-server/operations";
 import type { ArchiveFolder } from "@quorumbook/node-server/archive";
 import type { Shortfalls } from "./gaps.ts";
 
@@ -28,10 +28,13 @@ export interface Restorable extends RestorableAccounts, RestorableKeys {
   bytes(): AsyncIterable<Uint8Array>;
   /** The files of the archive that the backup has. */
   readonly archive: ArchiveFolder;
+  /** Where the backup keeps them, if `archive` has decrypted copies. */
+  readonly archivePlace?: string;
   /** The old book had logged nothing more by this time, as far as the backup shows. */
   readonly completeUntil?: number | undefined;
   /** A restore to a time or an entry leaves these out. */
   readonly dropped?: readonly Dropped[];
+  readonly closed?: Closed;
   /** Only a continuous backup has this. */
   readonly life?: {
     /** The backup last had the whole book and all accounts at this time. */

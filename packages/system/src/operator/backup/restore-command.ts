@@ -8,28 +8,27 @@ import { type Command, Option } from "commander";
 import { beginRollCall, hasUsers, readStoreConfig, restoreAccounts } from "@quorumbook/auth-server";
 import { type Origin, type Place, placeOf, receiptKeyOf } from "@quorumbook/node-server/operations";
 import { readTrial } from "@quorumbook/server-kit";
-import { askYesOrNo, canAsk } from "../../lib/ask.ts";
+import { askYesOrNo } from "../../lib/ask.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { RECEIPT_KEY_FILE } from "../../data-folder/data-folder.ts";
 import { adviseOn } from "../../data-folder/this-book.ts";
 import { programs } from "../../processes/programs.ts";
-import { DEFAULT_NODES, readSettings, type Settings } from "../../config/settings.ts";
-import { ENV_FILE } from "../../config/env-file.ts";
-import { isSetUp } from "../../config/plain-start.ts";
+import { readSettings, type Settings } from "../../config/settings.ts";
 import { asTrial } from "../../config/trial.ts";
 import { storeOf } from "../accounts/account-commands.ts";
 import type { CopiedArchive } from "../archive/copy-archive.ts";
 import type { Output } from "../lib/output.ts";
 import { readMembers } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
-import { afterRestoreLines, gapLines, NEWS_HELD, stopLines } from "./after-restore.ts";
-import { secretBeside } from "./backup-file.ts";
-import { offSiteKeysIn, openerOf } from "./backup-key.ts";
+import { afterRestoreLines, closedLines, gapLines, NEWS_HELD } from "./after-restore.ts";
+import { keyWords, offSiteKeysIn, openerOf } from "./backup-key.ts";
+import { partsOf, secretBeside } from "./backup-parts.ts";
 import { type Gap, keyAdvice, refuseGaps, shortfallLines, textsOf, withoutAccounts } from "./gaps.ts";
 import { lineOf } from "./line-of-books.ts";
 import { describeAccounts } from "./describe-accounts.ts";
 import { judgeGaps } from "./judge-gaps.ts";
+import { confirmOtherSettings, refuseOpenDoor } from "./lost-settings.ts";
 import { restoreNewerAccounts } from "./older-database.ts";
 import { isContinuous, type Source, type SourceOptions, useSource, withSource } from "./open-source.ts";
 import { refuseMoved } from "./refuse-moved.ts";
@@ -50,6 +49,7 @@ interface Options extends SourceOptions {
   readonly replace?: true;
   readonly ignoreMove?: true;
   readonly overwriteAccounts?: true;
+  readonly withoutSettings?: true;
 }
 
 interface Job {
@@ -66,7 +66,7 @@ run it for one node, and start that node first.
 With --time or --index, the accounts are still the newest, unless you add --accounts-time.
 Without --book, it takes the book that replaced the others at the address, or the one that ran at --time.
 If the backup lacks something that it claims to have, the restore lists every such gap, changes nothing, and exits with 65.
---accept-gaps continues without those entries, changes of accounts, archive files or keys.
+--accept-gaps continues without those entries, accounts, archive files or keys.
 A broken download continues where it stopped, and unresponsive storage is retried for at least a minute.
 A restored book fences the old one at its QUORUMBOOK_BACKUP_URL. docs/operate/disaster-recovery.md has the procedures.`;
 
@@ -87,6 +87,7 @@ export function restoreCommand(program: Command, shell: Shell): void {
     .addOption(
       new Option("--replace", "fence the old cluster although it is still running").conflicts("trial"),
     )
+    .option("--without-settings", "do not ask: restore although the old book's settings are not here")
     .option("--ignore-move", "continue although the backup has moved away from this address")
     .addOption(
       new Option(
@@ -202,7 +203,9 @@ async function restoreAndStart(job: Job): Promise<void> {
   adviseOn({ ...env, QUORUMBOOK_URL: undefined });
   requireEmpty(dataDir);
   if (options.key === undefined && existsSync(secretBeside(source, "accounts")))
-    throw new CommandError("the backup's accounts are encrypted: name the private key with --key FILE");
+    throw new CommandError(
+      `the backup is encrypted: name ${keyWords(partsOf(source)?.keys)} with --key FILE`,
+    );
   await confirmOtherSettings(job, settings);
   const { json, state, lines } = await restoreWhole({ ...job, env }, settings, {
     mayOverwrite: () => mayOverwrite(job),
@@ -213,31 +216,6 @@ async function restoreAndStart(job: Job): Promise<void> {
   if (!options.start) return;
   const { startCommand } = await import("../../start/start-command.ts");
   process.exitCode = await startCommand(options.nats ? ["--nats"] : [], env, programs);
-}
-
-/** A backup has no settings. Without the old ones, a private club would come back open to everybody. */
-async function confirmOtherSettings(
-  { source, options, env, output }: Job,
-  { nodes }: Settings,
-): Promise<void> {
-  if (options.trial || env["QUORUMBOOK_BACKUP_URL"] || (!isContinuous(source) && isSetUp(env))) return;
-  output.progress(
-    [
-      "Warning: the old book's settings seem to be missing here, and a backup does not have them. With the present ones:",
-      ...(env["QUORUMBOOK_REGISTRATION"]
-        ? []
-        : ["  - Anybody can sign up, even if the book was by invitation only."]),
-      "  - The book has no continuous backup.",
-      ...(options.replace
-        ? []
-        : ["  - The old book is not fenced. If it still runs, both take bets, and can pay the same money."]),
-      ...(nodes === undefined ? [`  - The book runs ${DEFAULT_NODES} nodes.`] : []),
-      ...(isSetUp(env) ? [] : ["  - Its name, domain, mail server and feeds are not restored."]),
-      `To get the same book back, put its ${ENV_FILE} into this folder before you restore.`,
-    ].join("\n"),
-  );
-  if (canAsk() && !(await askYesOrNo("Restore without those settings?")))
-    throw new CommandError("nothing was restored");
 }
 
 interface AccountChoices {
@@ -271,6 +249,7 @@ export async function restoreWhole(
     const usesAccounts =
       state.accounts === stored.accounts && (!hasSurvived || options.overwriteAccounts === true);
     await judgeGaps(state, { ...options, usesAccounts, accepted: choices.accepted });
+    if (options.trial !== true) await refuseOpenDoor(stored, env);
     const offer: string[] = [];
     const { clusterId, archive, accounts } = await restoreSystem(state, settings, {
       env,
@@ -310,7 +289,7 @@ export async function restoreWhole(
         ...(summary?.lines ?? [otherwise, ...offer]),
         ...shortfallLines(missing),
         NEWS_HELD,
-        ...stopLines(state, clusterId),
+        ...closedLines(state),
         ...afterRestoreLines(state),
       ],
     };
@@ -339,8 +318,7 @@ async function restoreMember(
         : `${dataDir} is ${nodeId} of cluster ${log.clusterId}, with ${wordsOf(state)}; epoch ${raft.epoch}, which must be the same on every member`,
       ...gapLines(archive),
     ];
-    const stop = stopLines(state, "history" in log ? undefined : log.clusterId);
-    lines.push(...shortfallLines(state), NEWS_HELD, ...stop, ...afterRestoreLines(state));
+    lines.push(...shortfallLines(state), NEWS_HELD, ...closedLines(state), ...afterRestoreLines(state));
     if (state.keys !== undefined) {
       const file = join(dataDir, RECEIPT_KEY_FILE);
       await writeDurably(file, state.keys.receiptKey);
@@ -365,7 +343,7 @@ async function restoreOnlyAccounts(job: Job): Promise<void> {
       throw new CommandError([gap.text, ...keyAdvice([gap])].join("\n"), exitCodes.damaged);
     if (copy === undefined)
       throw new CommandError(
-        options.key === undefined
+        options.key === undefined && existsSync(secretBeside(source, "accounts"))
           ? "name the private key with --key FILE"
           : "the backup has no such accounts",
       );

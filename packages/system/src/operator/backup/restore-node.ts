@@ -44,7 +44,7 @@ export async function restoreNode(
     if (archive.gaps === undefined || acceptsGaps)
       return { archive, ...(raft && { epoch: raft.epoch, term: raft.term }) };
     throw new CommandError(
-      `${state.archive.path} lacks segments that the backup needs: ${numbersOf(archive.gaps)}. Each is missing or is damaged. Copy ` +
+      `${state.archivePlace ?? state.archive.path} lacks segments that the backup needs: ${numbersOf(archive.gaps)}. Each is missing or is damaged. Copy ` +
         "them from another backup or a node. Balances and open bets are complete: to restore them now, add --accept-gaps",
       exitCodes.damaged,
     );

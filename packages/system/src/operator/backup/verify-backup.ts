@@ -37,13 +37,20 @@ interface Fault {
 export async function verifyBackup(state: Restorable, demands: Demands, output: Output): Promise<void> {
   const { clusterId, nodeId, index, at, book } = state;
   checkBook(book);
-  const { json: archive, lines } = await verifyArchive(book, state.archive, output.progress);
+  const { json: archive, lines } = await verifyArchive(
+    book,
+    state.archive,
+    output.progress,
+    state.archivePlace,
+  );
   const copied = state.copied ?? (state.accounts && (await checkAccounts(state.accounts())));
   const accounts = copied && describeAccounts(copied, book);
   const [firstCustomer] = book.userIds();
   const isEmptied =
     state.life?.isEmptied === true ||
-    (copied === undefined ? state.life !== undefined : haveLost(copied, firstCustomer));
+    (copied === undefined
+      ? state.life !== undefined || state.gaps.some(({ part, isHole }) => part === "accounts" && !isHole)
+      : haveLost(copied, firstCustomer));
   // The operator has named a time before the oldest copy.
   const [tooEarly] =
     demands.hasAccountsTime && copied === undefined && demands.acceptsGaps !== true
@@ -57,7 +64,7 @@ export async function verifyBackup(state: Restorable, demands: Demands, output: 
   const faults = [
     !gaps.every(hasOwnFault) && shortness(gaps, state.life !== undefined),
     lacksSegments && state.life === undefined && LACKS_SEGMENTS,
-    isEmptied && LACKS_ACCOUNTS,
+    isEmptied && (state.life === undefined && copied === undefined ? FILE_LACKS_ACCOUNTS : LACKS_ACCOUNTS),
     staleness(state, demands),
   ].filter((fault) => fault !== false);
   const [first] = faults;
@@ -84,7 +91,7 @@ export async function verifyBackup(state: Restorable, demands: Demands, output: 
       ...(completeAt === undefined ? [] : [`the backup was last complete at ${completeAt}`]),
       ...lines,
       ...(accounts?.lines ?? [
-        demands.hasKey ? "it has no accounts" : "accounts were not checked: add --key",
+        demands.hasKey || isEmptied ? "it has no accounts" : "accounts were not checked: add --key",
       ]),
       ...shortfallLines(state),
     ].join("\n"),
@@ -112,6 +119,13 @@ const LACKS_ACCOUNTS: Fault = {
   word: "incomplete",
   message:
     "the newest copy of the accounts is missing, or was emptied. Check auth-server's database and its QUORUMBOOK_BACKUP_KEY",
+  code: exitCodes.incomplete,
+};
+
+const FILE_LACKS_ACCOUNTS: Fault = {
+  word: "incomplete",
+  message:
+    "the backup has no accounts. Put their file next to it, or make a new backup, which says how to include them",
   code: exitCodes.incomplete,
 };
 

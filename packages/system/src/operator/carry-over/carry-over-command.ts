@@ -12,11 +12,10 @@ import { isContinuous, namingAddress, sourceReader, useSource } from "../backup/
 import type { Restorable } from "../backup/restorable.ts";
 import { confirm, type Context, contextOf, type PreviewOptions } from "../desk/desk-command.ts";
 import type { Desk } from "../desk/desk.ts";
-import { loadBackup } from "../offline/load-book.ts";
-import { backupOf } from "../online/backup-of.ts";
+import { openerOf } from "../backup/backup-key.ts";
+import { readRunningBook } from "../online/read-book.ts";
 import type { Connection } from "../online/connection.ts";
 import { Refused } from "../online/refused.ts";
-import { takeSnapshot } from "../online/take-snapshot.ts";
 import type { Shell } from "../shell.ts";
 import { compareBooks, hasOtherMoney, type OwnAction, partingOf, type Restriction } from "./compare-books.ts";
 import { lackingLines, limitsWords, restrictionWords, revocationWords, timeOf } from "./difference-words.ts";
@@ -67,9 +66,14 @@ export function carryOverCommand(program: Command, shell: Shell): void {
           if (ended.gaps.some(({ isHole }) => isHole)) refuseGaps(ended.gaps);
           for (const text of textsOf(ended))
             output.progress(`Warning: the fenced site's backup is incomplete: ${text}`);
-          const { data } = await backupOf(api, await takeSnapshot(api, SNAPSHOT_MS, output.progress));
+          const patience = { waitMs: SNAPSHOT_MS, progress: output.progress };
           // Only its memory is asked, so it needs no archive of its own.
-          const { book: living } = await loadBackup(data, ended.archive);
+          const { book: living } = await readRunningBook(
+            api,
+            ended.archive,
+            patience,
+            await openerOf(options.key),
+          );
           await carryOver(context, ended, living, options);
         },
       );

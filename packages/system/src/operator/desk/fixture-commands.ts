@@ -13,7 +13,7 @@ import { withFileFlags } from "./input-file.ts";
 import { liveCommands } from "./live-commands.ts";
 import { readOrder, readScore, readState, readTime, readWinner } from "./typed-values.ts";
 import { formatFixtures, formatGames } from "./words.ts";
-import { resumeAfterRestore } from "./reconcile-command.ts";
+import { resumeAfterRestore } from "./resume-after-restore.ts";
 import { teamCommands } from "./team-commands.ts";
 
 const FORMATS = `The format is found by the content: a sheet (CSV or .xlsx), iCalendar, a file of football-data.co.uk,

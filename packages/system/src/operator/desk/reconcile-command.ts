@@ -1,7 +1,6 @@
 // `quorumbook reconcile`: the step between a restore and a book that pays again.
 import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
-import { AFTER_RESTORE } from "@quorumbook/betting-core/internal";
 import type { RouteAnswer, RouteRequest } from "@quorumbook/client";
 import { enterStatement, FILE_BYTES_MAX, InputError, statementBody } from "@quorumbook/sources";
 import { type Command, InvalidArgumentError, Option } from "commander";
@@ -297,21 +296,4 @@ function restoreLines(desk: Desk, { restore, hold, coverage }: Restore & { cover
   if (comparedAt === null && hold !== null && coverage !== "short")
     lines.push(`Export the provider's statement from ${statementFrom.slice(0, 10)} until now.`);
   return [...lines, payouts];
-}
-
-/** A match or game that a person had suspended before stays suspended. */
-export async function resumeAfterRestore({ desk, output }: Pick<Context, "desk" | "output">): Promise<void> {
-  const suspended = await desk.list((commands, cursor) => commands.games({ status: "suspended", cursor }));
-  const own = suspended.filter(({ reason }) => reason === AFTER_RESTORE);
-  const fixtures = [...new Set(own.flatMap(({ fixtureId }) => fixtureId ?? []))];
-  const games = own.filter(({ fixtureId }) => !fixtureId).map(({ id }) => id);
-  for (const id of fixtures)
-    await desk.ask((commands, key) =>
-      commands.call("POST /api/fixtures/:id/resume", { params: { id }, body: {} }, key),
-    );
-  for (const id of games)
-    await desk.ask((commands, key) =>
-      commands.call("POST /api/games/:id/resume", { params: { id }, body: {} }, key),
-    );
-  output.answer({ fixtures, games }, `Resumed fixtures: ${fixtures.length}. Resumed games: ${games.length}.`);
 }

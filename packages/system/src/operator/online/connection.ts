@@ -113,8 +113,17 @@ export class Connection {
    * @param minIndex the entry that the answering node must have applied
    * @param signal without one, the download has no time limit
    */
-  async download(path: string, minIndex: number, signal: AbortSignal | null = null): Promise<Download> {
-    const headers = { authorization: `Bearer ${await this.signIn()}`, "book-min-index": String(minIndex) };
+  async download(
+    path: string,
+    minIndex: number,
+    signal: AbortSignal | null = null,
+    more = {},
+  ): Promise<Download> {
+    const headers = {
+      ...more,
+      authorization: `Bearer ${await this.signIn()}`,
+      "book-min-index": String(minIndex),
+    };
     const response = await this.fetch(path, { headers, signal }).catch((cause: unknown) => {
       throw failureOf(networkProblem(cause));
     });

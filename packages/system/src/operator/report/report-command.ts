@@ -1,6 +1,5 @@
 // `quorumbook report`. It reads a copy of the book in this process, so that no node spends time on the sums.
 import { randomUUID } from "node:crypto";
-import { createReadStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,12 +10,12 @@ import { ArchiveFolder } from "@quorumbook/node-server/archive";
 import { type Cell, writeTable } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { copyArchive } from "../archive/copy-archive.ts";
-import { fromCluster } from "../archive/fetch-files.ts";
-import { archiveBeside, recordsFrom } from "../archive/needed-segments.ts";
+import { recordsFrom } from "../archive/needed-segments.ts";
+import { loadBackupFile } from "../backup/backup-file.ts";
+import { openerOf } from "../backup/backup-key.ts";
 import { readCount } from "../lib/readers.ts";
-import { loadBackup, replayFolder } from "../offline/load-book.ts";
-import { backupOf } from "../online/backup-of.ts";
-import { takeSnapshot } from "../online/take-snapshot.ts";
+import { replayFolder } from "../offline/load-book.ts";
+import { readRunningBook } from "../online/read-book.ts";
 import type { Shell } from "../shell.ts";
 import { PAYMENT_FIGURES, paymentRows } from "./payments.ts";
 import { LOCALE, ownLocale, readTimeZone, zoneUsed } from "./report-options.ts";
@@ -67,6 +66,7 @@ interface Options extends Omit<ReportQuery, "by" | "index"> {
   readonly index?: number;
   readonly locale?: string;
   readonly backup?: string;
+  readonly key?: string;
   readonly data?: string;
   readonly archive?: string;
   readonly out?: string;
@@ -86,6 +86,11 @@ export function reportCommand(program: Command, shell: Shell): void {
     .option(...LOCALE)
     .addOption(new Option("--out <file>", "write the CSV to a file").argParser(shell.readPath))
     .option("--backup <file>", "read a backup instead of the running cluster", shell.readPath)
+    .option(
+      "--key <file>",
+      "the private backup key, if the book or its backup comes encrypted",
+      shell.readPath,
+    )
     .addOption(
       new Option("--data <folder>", "read a stopped node's data")
         .argParser(shell.readPath)
@@ -121,7 +126,7 @@ export function reportCommand(program: Command, shell: Shell): void {
 
 /** Opens the book with its archive, for as long as `use` runs. */
 async function withBook<Result>(
-  { data, backup, archive, index }: Options,
+  { data, backup, key, archive, index }: Options,
   context: ReturnType<Shell["of"]>,
   use: (book: Book, lastEntry?: number) => Result,
 ): Promise<Result> {
@@ -131,27 +136,21 @@ async function withBook<Result>(
     const replay = await replayFolder(data, named, index);
     return use(replay.book, replay.index);
   }
-  if (backup !== undefined)
-    return use((await loadBackup(createReadStream(backup), named ?? archiveBeside(backup))).book);
-  if (named !== undefined) return use(await download(context, named));
+  const { progress } = context.output;
+  const open = key === undefined ? undefined : await openerOf(key);
   // It is made with its first file, and only its owner can read it.
   const temporary = new ArchiveFolder(join(tmpdir(), `quorumbook-report-${randomUUID()}`));
   try {
-    return use(await download(context, temporary));
+    if (backup !== undefined)
+      return use((await loadBackupFile(backup, open, { archive: temporary, progress }, named)).book);
+    progress("Fetching a snapshot of the book …");
+    const folder = named ?? temporary;
+    const { book, files } = await readRunningBook(context.api, folder, { waitMs: WAIT_MS, progress }, open);
+    await copyArchive(book, files, folder, progress);
+    return use(book);
   } finally {
     await rm(temporary.path, { recursive: true, force: true });
   }
-}
-
-async function download(
-  { api, output: { progress } }: ReturnType<Shell["of"]>,
-  folder: ArchiveFolder,
-): Promise<Book> {
-  progress("Fetching a snapshot of the book …");
-  const { data } = await backupOf(api, await takeSnapshot(api, WAIT_MS, progress));
-  const { book } = await loadBackup(data, folder);
-  await copyArchive(book, fromCluster(api, book.index, { waitMs: WAIT_MS, progress }), folder, progress);
-  return book;
 }
 
 function reportOf(

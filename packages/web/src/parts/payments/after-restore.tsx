@@ -57,6 +57,7 @@ export function AfterRestore({ restore, hold }: RouteAnswer<"GET /api/admin/rest
       )}
       {restore.inDoubtCount > 0 && <p>{words.inDoubt(restore.inDoubtCount)}</p>}
       {restore.suspended > 0 && <p>{words.suspended(restore.suspended)}</p>}
+      {restore.isStopped && <p class="caution">{words.stopped}</p>}
       {/* A cashier may compare on ordinary days, but this comparison is for those who may report lost payments. */}
       <May call="POST /api/admin/payments/report">
         <span class="button-row">
@@ -81,7 +82,7 @@ export function AfterRestore({ restore, hold }: RouteAnswer<"GET /api/admin/rest
               onDone={onDone}
             />
           )}
-          {restore.suspended > 0 && (
+          {restore.suspended > 0 && !restore.isStopped && (
             <ActionButton
               title={words.resume}
               action={words.resume}
@@ -127,8 +128,11 @@ async function resume(): Promise<Answer<unknown>> {
   for (let cursor: string | null = null; ;) {
     const page: Answer<Page<Game>> = await commands.games({ status: "suspended", cursor });
     if (!page.ok) return page;
-    const own = page.value.items.filter(({ reason }) => reason === AFTER_RESTORE);
-    for (const { id, fixtureId } of new Map(own.map((game) => [game.fixtureId ?? -game.id, game])).values()) {
+    const byOwner = new Map(page.value.items.map((game) => [game.fixtureId ?? -game.id, game]));
+    for (const { id, fixtureId, reason } of byOwner.values()) {
+      const fixture = fixtureId ? await commands.fixture(fixtureId) : undefined;
+      if (fixture?.ok === false) return fixture;
+      if ((fixture ? fixture.value.suspension?.reason : reason) !== AFTER_RESTORE) continue;
       const resumed = await (fixtureId
         ? commands.call("POST /api/fixtures/:id/resume", { params: { id: fixtureId }, body: {} })
         : commands.call("POST /api/games/:id/resume", { params: { id }, body: {} }));

@@ -35,6 +35,7 @@ x-node-environment: &node-environment
   # Only a new book takes these.
   QUORUMBOOK_RULES: ${QUORUMBOOK_RULES:-}
   QUORUMBOOK_BANKROLL: ${QUORUMBOOK_BANKROLL:-}
+  QUORUMBOOK_NO_BACKUP: ${QUORUMBOOK_NO_BACKUP:-}
   # The leader writes the backup to S3.
   QUORUMBOOK_BACKUP_URL: ${QUORUMBOOK_BACKUP_URL:-}
   QUORUMBOOK_BACKUP_KEY: ${QUORUMBOOK_BACKUP_KEY:-}

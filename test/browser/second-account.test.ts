@@ -21,7 +21,7 @@ import { callAs, expectDenied } from "../../packages/web/test/browser/support/re
 import { startSystem } from "../../packages/web/test/browser/support/system.ts";
 
 const INIT =
-  "init --kind operator --admins 1 --bankroll 50000 --yes --name Bets --currency EUR --domain none --feeds none";
+  "init --kind operator --admins 1 --bankroll 50000 --backup none --yes --name Bets --currency EUR --domain none --feeds none";
 const reason = "A test";
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last().click();
 

@@ -275,6 +275,7 @@ test.skipIf(postgres === undefined)(
       "--data",
       "restored",
       "--no-start",
+      "--without-settings",
     ]);
     await system.start([], { QUORUMBOOK_DATA: join(system.folder, "restored") });
     // A client's first request finds the new book, and a write from before it would be refused.

@@ -28,6 +28,7 @@ export function bareCashier(rules: object = {}): Record<string, string> {
   return {
     ...NO_GUARDS,
     QUORUMBOOK_BANKROLL: "100000000",
+    QUORUMBOOK_NO_BACKUP: "1",
     QUORUMBOOK_SESSION_IDLE: "2592000",
     QUORUMBOOK_RULES: JSON.stringify({ ...NO_SAFETY_RULES, payments: "cashier", ...rules }),
   };

@@ -97,7 +97,7 @@ async function operator(site: Site): Promise<Samples> {
   return {
     "init of an operator": await settingsOf(
       site,
-      "--kind operator --currency JPY --domain none --bankroll 9000000",
+      "--kind operator --currency JPY --domain none --bankroll 9000000 --backup none",
     ),
   };
 }

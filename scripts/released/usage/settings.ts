@@ -37,6 +37,7 @@ export const SETTINGS: Uses = {
       "QUORUMBOOK_ADMIN_SECOND_FACTOR=0",
       "QUORUMBOOK_FUND=5000000",
       "QUORUMBOOK_BACKUP_URL=",
+      "QUORUMBOOK_NO_BACKUP=1",
       "QUORUMBOOK_OUR_OWN_NOTE=ask Kim",
       `QUORUMBOOK_RULES='${JSON.stringify(RULES, null, 2)}'`,
     ];

@@ -117,8 +117,9 @@ async function startRestored(site: Site): Promise<void> {
 async function settings(sample: Sample): Promise<void> {
   const site = await siteWith(sample);
   site.env["QUORUMBOOK_NODES"] = "1";
-  // These files open a new book, which needs a bankroll if it has a cashier.
+  // These files open a new book, which needs a bankroll and a decision about its backup if it has a cashier.
   site.env["QUORUMBOOK_BANKROLL"] = "100000000";
+  site.env["QUORUMBOOK_NO_BACKUP"] = "1";
   await site.start();
   expect(await site.call("GET /api/rules", site.admin)).toMatchObject(sample.shown as object);
 }

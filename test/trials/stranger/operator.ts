@@ -10,8 +10,6 @@ const AS_BOB = "XDG_CONFIG_HOME=~/bob";
 export async function followOperator(machine: Machine): Promise<void> {
   const page = machine.page("docs/start/operator.md");
   await machine.enter("sportsbook");
-  // The page sets the backup up last.
-  machine.expectWarnings(/one node and no backup/);
   await machine.finish(answering(machine, page.next("quorumbook init"), []));
   const book = await start(machine, page.next("quorumbook start"));
   await expectHttps(machine, book, "bets.example");

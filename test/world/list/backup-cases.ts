@@ -5,6 +5,7 @@ import { spoil } from "../lives/faults.ts";
 import { HOME } from "../runtime/host.ts";
 import { burn, newHeir, restore } from "../site/disasters.ts";
 import { ACCEPT_LOSS, claimAt, copyOf, requestWithdrawal, imageAll } from "../site/rollbacks.ts";
+import type { Machine } from "../site/machine.ts";
 import type { Site } from "../site/site.ts";
 import { valueOf } from "../site/visits.ts";
 import { Store } from "../stand-ins/store.ts";
@@ -126,20 +127,19 @@ export const BACKUP_CASES = {
       return spoil("store", site.store.volume, "hangs");
     },
   },
+  "money-unsaved": {
+    says: /backup-key backup.key.*QUORUMBOOK_NO_BACKUP=1/,
+    cause: ({ first }) => dropBackup(first, ""),
+  },
   "no-backup": {
     says: /backup-key backup.key/,
     async cause({ first }) {
-      first.remove("backup.key");
-      first.write("quorumbook.env", first.read("quorumbook.env").replaceAll(/^QUORUMBOOK_BACKUP.*/gm, ""));
-      await restartWith(first);
+      const mend = await dropBackup(first, "QUORUMBOOK_NO_BACKUP=1\n");
       assert.match(
         await first.must("check"),
         /^No problem was found\..*\nBut this book has no continuous backup/m,
       );
-      return async (command) => {
-        first.write("quorumbook.env", first.read("quorumbook.env") + (await first.must(command)));
-        await restartWith(first, { QUORUMBOOK_BACKUP_URL: new Store().url });
-      };
+      return mend;
     },
   },
   "backup-on-own-disk": {
@@ -234,3 +234,16 @@ export const BACKUP_CASES = {
     },
   },
 } satisfies Record<string, Case>;
+
+async function dropBackup(machine: Machine, instead: string) {
+  machine.remove("backup.key");
+  machine.write(
+    "quorumbook.env",
+    machine.read("quorumbook.env").replaceAll(/^QUORUMBOOK_BACKUP.*/gm, "") + instead,
+  );
+  await restartWith(machine);
+  return async (command: string): Promise<void> => {
+    machine.write("quorumbook.env", machine.read("quorumbook.env") + (await machine.must(command)));
+    await restartWith(machine, { QUORUMBOOK_BACKUP_URL: new Store().url });
+  };
+}

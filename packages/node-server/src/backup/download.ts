@@ -3,8 +3,8 @@ import { readBackup } from "@quorumbook/raft-store";
 
 /** Comes with an encrypted snapshot, and has its `BackupHead` as JSON. */
 export const HEAD_HEADER = "book-backup";
-/** A report sends this, because it reads the book instead of storing it. */
-export const UNENCRYPTED_HEADER = "book-unencrypted";
+/** A report sends this as `Book-Details`, because it reads the book instead of storing it. */
+export const UNENCRYPTED = "unencrypted";
 
 /** What may be known of a backup without its key. */
 export interface BackupHead {

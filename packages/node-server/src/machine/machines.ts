@@ -45,6 +45,7 @@ const MachineReport = Type.Object({
   /** Of its certificate and of the authority's, the one that ends first. */
   certificate: Type.Optional(Type.Object({ from: Type.Number(), until: Type.Number() })),
   hasBackup: Type.Boolean(),
+  declinesBackup: Type.Optional(Type.Boolean()),
   hasBackupOnOwnDisk: Type.Optional(Type.Boolean()),
   /** It has the settings of a machine of a cluster. */
   isInCluster: Type.Optional(Type.Boolean()),
@@ -76,6 +77,7 @@ export interface MachinesOptions {
   readonly gateway: Pick<CommandGateway, "rehearse">;
   readonly urls: () => ReadonlyMap<string, URL>;
   readonly hasBackup: boolean;
+  readonly declinesBackup?: boolean;
   readonly hasBackupOnOwnDisk?: () => boolean;
   readonly postToAuth: PostToAuth;
   readonly jobs: Pick<Jobs, "findings">;
@@ -183,6 +185,7 @@ export class Machines {
       freeBytes,
       ...(certificate && { certificate }),
       hasBackup,
+      ...(this.#options.declinesBackup === true && { declinesBackup: true }),
       ...(hasBackupOnOwnDisk?.() === true && { hasBackupOnOwnDisk: true }),
       ...(own?.isInCluster === true && { isInCluster: true }),
       ...(own?.misspelt && { misspelt: sentItems(own.misspelt).findings }),

@@ -522,6 +522,12 @@ export const KINDS = {
     manual: "operate/settings.md#keep-a-copy-for-a-restore",
     isAdvice: true,
   },
+  "money-unsaved": {
+    level: "fault",
+    id: "backup: none for real money",
+    effect: "If the disks are lost, so are all balances, and an older copy pays withdrawals again.",
+    manual: "operate/backup.md#back-up-continuously",
+  },
   "page-unreached": {
     level: "note",
     id: "certificate: out of reach",

@@ -71,7 +71,7 @@ const command = () =>
     )
     .option(
       "--backup <place>",
-      "where the continuous backup goes: a folder on another disk, or s3://bucket/prefix (none)",
+      "where the continuous backup goes: a folder on another disk, or s3://bucket/prefix; an operator needs it, or must type none (none)",
     )
     .option(
       "--admins <count>",
@@ -132,6 +132,11 @@ export async function initCommand(
     throw new CommandError(
       "a book for real money measures its risk against its bankroll. Add --bankroll with the amount that the house has set aside, such as --bankroll 50000",
     );
+  if (isNewOperator && answers.backup === "" && !decidesBackup(env))
+    throw new CommandError(
+      "a book for real money needs a backup. Add --backup with a folder on another disk, or s3://bucket/prefix. To do without one, add --backup none",
+    );
+  const place = answers.backup === "none" ? "" : answers.backup;
   const isRecommended = options.has("recommended") || !(options.has("no-recommended") || isSameKind);
   const habits = RECOMMENDED.filter(
     (habit) =>
@@ -143,7 +148,7 @@ export async function initCommand(
   );
   const hasPolicy = !options.has("no-recommended");
   if (isNewOperator && !hasPolicy) habits.push(NO_POLICY);
-  const backup = await setUpBackup(answers.backup, env, file, book);
+  const backup = await setUpBackup(place, env, file, book);
   const database = hasBook ? [] : databaseLines(env);
   const others = { ...keys, ...parseEnv([...backup.lines, ...database].join("\n")) };
   const text = fileOf({ answers, habits: habits.concat(game ?? []), others, old, hasBook });
@@ -170,7 +175,7 @@ export async function initCommand(
     );
   for (const line of warningsOn(answers.feeds, answers.kind, keys, file)) terminal.output.write(`${line}\n`);
   for (const line of backup.advice) terminal.output.write(`${line}\n`);
-  if (!hasBook && answers.backup === "" && !(isContainer && env["QUORUMBOOK_BACKUP_URL"]))
+  if (!hasBook && place === "" && !(isContainer && env["QUORUMBOOK_BACKUP_URL"]))
     terminal.output.write(`${NO_BACKUP}\n`);
   if (hasBook) {
     terminal.output.write(
@@ -199,6 +204,10 @@ export async function initCommand(
   )
     throw new CommandError(`a source does not work. Fix ${file}, or run init again with --force`);
   return exitCodes.ok;
+}
+
+function decidesBackup(env: NodeJS.ProcessEnv): boolean {
+  return Boolean(env["QUORUMBOOK_BACKUP_URL"]) || env["QUORUMBOOK_NO_BACKUP"] === "1";
 }
 
 function databaseLines(env: NodeJS.ProcessEnv): string[] {
@@ -305,7 +314,11 @@ async function ask(
         }
       } while (keys === undefined);
     }
-    answers.backup ??= isPerson ? await answerTo(BACKUP, BACKUP.fallback(answers)) : (kept.backup ?? "");
+    const mustType = answers.kind === "operator" && !hasBook && !decidesBackup(env);
+    const backup = mustType
+      ? { ...BACKUP, read: (typed: string) => BACKUP.read(typed) || undefined }
+      : BACKUP;
+    answers.backup ??= isPerson ? await answerTo(backup, BACKUP.fallback(answers)) : (kept.backup ?? "");
     if (answers.kind === "operator" && !hasBook) {
       const usual = ADMINS.fallback(answers);
       answers.admins ??= isPerson ? await answerTo(ADMINS, usual) : (kept.admins ?? usual);

@@ -32,7 +32,7 @@ export function answersIn(old: Settings): Partial<Answers> {
     domain: old["QUORUMBOOK_DOMAIN"] ?? none,
     host: old["QUORUMBOOK_BIND"] ?? none,
     feeds: old["QUORUMBOOK_FEEDS"] ?? none,
-    backup: old["QUORUMBOOK_BACKUP_URL"] || undefined,
+    backup: old["QUORUMBOOK_BACKUP_URL"] || (old["QUORUMBOOK_NO_BACKUP"] === "1" ? "none" : undefined),
     admins: secondPerson && (secondPerson === "none" ? "1" : "2"),
   };
   return Object.fromEntries(Object.entries(answers).filter(([, answer]) => answer !== undefined));

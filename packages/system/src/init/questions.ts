@@ -73,8 +73,9 @@ export const BACKUP: Question = {
   flag: "backup",
   text: BACKUP_QUESTION,
   form: BACKUP_FORM,
-  fallback: () => "none",
-  read: readBackupPlace,
+  // A book for real money goes without a backup only if somebody types that.
+  fallback: ({ kind }) => (kind === "operator" ? "" : "none"),
+  read: (typed) => (typed !== "" && readBackupPlace(typed) === "" ? "none" : readBackupPlace(typed)),
 };
 
 export const ADMINS: Question = {

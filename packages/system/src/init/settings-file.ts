@@ -55,6 +55,7 @@ function settingsOf({ answers, habits, others, old, hasBook }: Choices): Setting
     QUORUMBOOK_FEEDS: feeds,
     QUORUMBOOK_BACKUP_URL: "",
     QUORUMBOOK_BACKUP_KEY: "",
+    QUORUMBOOK_NO_BACKUP: kind === "operator" && answers.backup === "none" ? "1" : "",
     ...others,
     ...(admins !== "" && admins !== before.admins && { QUORUMBOOK_SECOND_PERSON: guardOf(answers, hasBook) }),
     ...Object.fromEntries(habits.flatMap(({ variables = {} }) => Object.entries(variables))),

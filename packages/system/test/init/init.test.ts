@@ -50,7 +50,7 @@ describe("quorumbook init", () => {
     });
   });
 
-  const OPERATOR = "--kind operator --bankroll 900";
+  const OPERATOR = "--kind operator --bankroll 900 --backup none";
   const ALL = "--name A --currency EUR --domain none --feeds none";
   it.each([
     ["--yes", false],
@@ -68,6 +68,7 @@ describe("quorumbook init", () => {
       expect(loaded(file)).toEqual({
         QUORUMBOOK_SITE_NAME: words === ALL ? "A" : "Quorumbook",
         QUORUMBOOK_NODES: "1",
+        QUORUMBOOK_NO_BACKUP: "1",
         QUORUMBOOK_BANKROLL: "90000",
         QUORUMBOOK_FUND: "18000",
         QUORUMBOOK_RULES: '{"payments":"cashier","currency":{"code":"EUR","exponent":2}}',
@@ -224,6 +225,27 @@ describe("quorumbook init", () => {
     expect([readFileSync(copy, "utf8"), statSync(copy).mode]).toEqual([old, mode]);
     expect(said).toContain("settings of the old one: DATABASE_URL.");
     expect(said).not.toContain("hush");
+  });
+
+  it("writes real money without a backup only if somebody types that", async () => {
+    const file = newFile();
+    const words = "--kind operator --bankroll 900 --admins 1 --currency EUR --domain none --feeds none".split(
+      " ",
+    );
+    await expect(init([...words, "--yes"], "", file)).rejects.toThrow(/Add --backup.*--backup none/);
+    const atTerminal = (typed: string) => {
+      const input = Object.assign(Readable.from([typed]), { isTTY: true });
+      return initCommand(words, withoutBook(file), { input, output: new PassThrough() }, file);
+    };
+    await expect(atTerminal("Name\n\n\n")).rejects.toThrow(/Add --backup/);
+    await atTerminal("Name\n\nnone\n");
+    expect(loaded(file)["QUORUMBOOK_NO_BACKUP"]).toBe("1");
+    const place = `${file}-backup`;
+    for (const more of [["--backup", place], []]) await init(["--force", "--yes", ...more], "", file);
+    expect([loaded(file)["QUORUMBOOK_NO_BACKUP"], loaded(file)["QUORUMBOOK_BACKUP_URL"]]).toEqual([
+      undefined,
+      place,
+    ]);
   });
 
   it("stops a script that names no bankroll for real money, and writes nothing", async () => {

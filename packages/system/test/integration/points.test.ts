@@ -67,7 +67,7 @@ it("picks outlive a killed leader, the erasure of another member and a restore",
   await club.stop();
 
   const heir = await newSystem({ settings: { ...settings, QUORUMBOOK_NODES: "1" } });
-  await heir.command(["restore", file, "--key", key, "--no-start"]);
+  await heir.command(["restore", file, "--key", key, "--no-start", "--without-settings"]);
   await heir.start();
   const organiser = await signIn(heir, "login", "chief");
   for (const id of IDS) {

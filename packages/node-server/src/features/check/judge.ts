@@ -200,17 +200,22 @@ function ofBackup({ cluster: { leader, nodes }, machines, hasRealMoney }: Observ
       ),
     ];
   const lacking = [...machines].filter(([, { hasBackup }]) => !hasBackup).map(([nodeId]) => nodeId);
-  if (lacking.length === machines.size)
+  if (lacking.length === machines.size) {
+    const remedy =
+      "On a server, run quorumbook backup-key backup.key, and keep that file away from the servers. Put the line that it prints, and QUORUMBOOK_BACKUP_URL with a folder on another disk or s3://bucket/prefix, into quorumbook.env on each machine. Then restart them one by one.";
+    const note = itemOf("no-backup", "There is no continuous backup.", remedy);
+    if (hasRealMoney !== true) return [note];
+    if (machines.size === 0 || machines.values().some(({ declinesBackup }) => declinesBackup))
+      return [{ ...note, risksMoney: true }];
+    const instead = "If you do without one on purpose, set QUORUMBOOK_NO_BACKUP=1 instead.";
     return [
-      {
-        ...itemOf(
-          "no-backup",
-          "There is no continuous backup.",
-          "On a server, run quorumbook backup-key backup.key, and keep that file away from the servers. Put the line that it prints, and QUORUMBOOK_BACKUP_URL with a folder on another disk or s3://bucket/prefix, into quorumbook.env on each machine. Then restart them one by one.",
-        ),
-        ...(hasRealMoney === true && { risksMoney: true }),
-      },
+      itemOf(
+        "money-unsaved",
+        "This book takes real money, and has no continuous backup.",
+        `${remedy} ${instead}`,
+      ),
     ];
+  }
   const { ageMs, failing = false, unsafeMs } = nodes.find(({ nodeId }) => nodeId === leader)?.backup ?? {};
   const old = Object.entries(ageMs ?? {})
     .filter(([part, ms]) => ms > (part === "archive" ? ARCHIVE_AGE_MS_MAX : BACKUP_AGE_MS_MAX))

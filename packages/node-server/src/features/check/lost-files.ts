@@ -19,7 +19,7 @@ export function withLostFiles(
   const lost = itemOf(
     "files-lost",
     `No node has these files of the archive: ${someOf(unobtainable, NAMED_MAX)}.`,
-    "Copy them from a backup into the folder archive of any node, which finds them within a minute. To get them out of a continuous backup, run quorumbook restore BACKUP_URL --key FILE --data copy --trial --no-start, and look in copy/node1/archive.",
+    "Copy them from a backup into the folder archive of any node, which finds them within a minute. To get them out of a continuous or encrypted backup, run quorumbook restore BACKUP_URL --key FILE --data copy --trial --no-start, and look in copy/node1/archive.",
   );
   return [...items.filter(({ kind }) => kind !== "files-missing"), lost];
 }

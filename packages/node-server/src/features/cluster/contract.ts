@@ -133,7 +133,7 @@ export const CLUSTER_ROUTES = {
     description:
       "The node takes a new snapshot. With `Book-Min-Index`, it may send any that includes that index. " +
       "With a backup key, it is encrypted to that key with age. For a report, an admin can ask for it unencrypted with " +
-      "`Book-Unencrypted: 1`, unless the book is a game for points, whose picks are hidden.",
+      "`Book-Details: unencrypted`, unless the book is a game for points, whose picks are hidden.",
   },
   "GET /api/cluster/backup/accounts": {
     ...download,

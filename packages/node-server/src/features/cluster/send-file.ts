@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import { encrypt } from "@quorumbook/server-kit";
-import { UNENCRYPTED_HEADER } from "../../backup/download.ts";
+import { UNENCRYPTED } from "../../backup/download.ts";
 import type { RouteReply } from "../../http/route-request.ts";
 import type { BackupServices } from "../../services/backup-services.ts";
 
@@ -9,7 +9,7 @@ export function keysOfDownload(
   { secrets, machine }: BackupServices,
   { request }: RouteReply,
 ): readonly string[] {
-  const isForReport = request.headers[UNENCRYPTED_HEADER] !== undefined && request.identity?.role === "admin";
+  const isForReport = request.headers["book-details"] === UNENCRYPTED && request.identity?.role === "admin";
   return isForReport && machine.book.rules().points === undefined ? [] : secrets.publicKeys;
 }
 

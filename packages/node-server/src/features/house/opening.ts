@@ -1,7 +1,8 @@
 // What a node opens a new book with: its settings, and for all that they leave out, the defaults of the book's kind.
 import type { RulesChange } from "@quorumbook/betting-core";
 import { REAL_MONEY_GUARDS, type StaffGuards, withKindDefaults } from "@quorumbook/betting-core/internal";
-import { ConfigError, type Environment } from "@quorumbook/server-kit";
+import { ConfigError, type Environment, readTrial } from "@quorumbook/server-kit";
+import { declinesBackup } from "../../backup/backup-settings.ts";
 import { readRules } from "./rules-change.ts";
 
 export interface Opening {
@@ -21,12 +22,20 @@ export function readOpening(env: Environment, own: StaffGuards): Opening {
     ...named
   } = readRules("QUORUMBOOK_RULES", env["QUORUMBOOK_RULES"] ?? "");
   const lacksBankroll = named.payments === "cashier" && !env["QUORUMBOOK_BANKROLL"];
+  const lacksBackup =
+    named.payments === "cashier" && !env["QUORUMBOOK_BACKUP_URL"] && !declinesBackup(env) && !readTrial(env);
   return {
     rules: withKindDefaults(named),
     cashierGuards: {
       secondPerson: (env["QUORUMBOOK_SECOND_PERSON"] ? own : REAL_MONEY_GUARDS).secondPerson,
       staffPasskeys: (env["QUORUMBOOK_ADMIN_SECOND_FACTOR"] ? own : REAL_MONEY_GUARDS).staffPasskeys,
     },
+    ...(lacksBackup && {
+      openingFault: new ConfigError(
+        "QUORUMBOOK_BACKUP_URL",
+        "is required to open a book with a cashier, because a lost disk would lose every balance. docs/operate/backup.md sets it up. To do without a backup, set QUORUMBOOK_NO_BACKUP=1. If this book should exist already, restore it instead",
+      ),
+    }),
     ...(lacksBankroll && {
       openingFault: new ConfigError(
         "QUORUMBOOK_BANKROLL",

@@ -133,7 +133,7 @@ export class Connection {
 
   async fetch(path: string, init: RequestInit, url: URL = this.url): Promise<Response> {
     const headers = new Headers(init.headers);
-    headers.set("book-details", "1");
+    if (!headers.has("book-details")) headers.set("book-details", "1");
     const { signal = AbortSignal.timeout(ANSWER_MS) } = init;
     try {
       return await fetch(addressOf(url, path), { ...init, headers, signal });

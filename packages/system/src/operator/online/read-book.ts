@@ -1,7 +1,7 @@
 // Loads the running book into this process, for a report or a comparison.
 import type { Book } from "@quorumbook/betting-core";
 import type { ArchiveFolder } from "@quorumbook/node-server/archive";
-import { UNENCRYPTED_HEADER } from "@quorumbook/node-server/operations";
+import { UNENCRYPTED } from "@quorumbook/node-server/operations";
 import type { FileSource } from "../archive/copy-archive.ts";
 import { fromCluster, type Patience } from "../archive/fetch-files.ts";
 import { type Opener, openIfEncrypted } from "../backup/backup-key.ts";
@@ -10,7 +10,7 @@ import { backupOf } from "./backup-of.ts";
 import type { Connection } from "./connection.ts";
 import { takeSnapshot } from "./take-snapshot.ts";
 
-const HEADERS = { [UNENCRYPTED_HEADER]: "1" };
+const HEADERS = { "book-details": UNENCRYPTED };
 
 /**
  * @param open for what the nodes send only encrypted

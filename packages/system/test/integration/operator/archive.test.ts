@@ -29,6 +29,12 @@ let forgotten: number;
 /** A complete backup. */
 let original: string;
 
+/** The stand-in for the cluster has none, and that is its backups' only fault. */
+const NO_ACCOUNTS = {
+  exitCode: exitCodes.incomplete,
+  message: expect.stringMatching(/^the backup (was kept, but without new|has no) accounts/),
+};
+
 beforeAll(async () => {
   root = await mkdtemp(join(tmpdir(), "quorumbook-archive-"));
   served = new ArchiveFolder(join(root, "served"));
@@ -53,7 +59,7 @@ beforeAll(async () => {
   await store.close();
   original = await newFile();
   const { run, service } = await openCluster();
-  expect((await run("backup", original)).error).toBeUndefined();
+  expect((await run("backup", original)).error).toMatchObject(NO_ACCOUNTS);
   service.close();
 });
 
@@ -141,7 +147,7 @@ describe("quorumbook backup", () => {
       { archive: { segments: segments.length, copied: 2 } },
     ]);
     expect(fetched()).toEqual([fileRoute(2), fileRoute(0)]);
-    expect((await runProgram(["verify", "--backup", file])).error).toBeUndefined();
+    expect((await runProgram(["verify", "--backup", file])).error).toMatchObject(NO_ACCOUNTS);
   });
 
   it("asks again for a file that is unavailable or arrives damaged", async () => {
@@ -150,9 +156,9 @@ describe("quorumbook backup", () => {
     });
     const file = await newFile();
     const { err, error } = await run("backup", file);
-    expect(error).toBeUndefined();
+    expect(error).toMatchObject(NO_ACCOUNTS);
     expect(err).toContain("archive_unavailable");
-    expect((await runProgram(["verify", "--backup", file])).error).toBeUndefined();
+    expect((await runProgram(["verify", "--backup", file])).error).toMatchObject(NO_ACCOUNTS);
   });
 
   it("keeps a backup without a file that no node has, and says so", async () => {

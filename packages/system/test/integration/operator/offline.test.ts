@@ -171,9 +171,9 @@ describe("quorumbook backup", () => {
     const { out, error } = await runProgram(["backup", file, "--url", service.url], {
       QUORUMBOOK_TOKEN: "x.y.z",
     });
-    expect(error).toBeUndefined();
+    expect(error).toMatchObject({ exitCode: 3, message: expect.stringContaining("QUORUMBOOK_BACKUP_KEY") });
     expect(out).toContain(`${file}: everything up to entry 16, ${bytes.length} bytes`);
-    expect(await readdir(kept)).toEqual(["book.backup"]);
+    expect(await readdir(kept)).toEqual(["book.backup", "book.backup.parts.json"]);
   });
 });
 

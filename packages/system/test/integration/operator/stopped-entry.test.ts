@@ -74,7 +74,9 @@ test("verify and report stop before it", async () => {
 
 test("a backup up to the entry before it gives a book that runs", async () => {
   const file = join(root, "new-folder", "book.backup");
-  expect((await runProgram(["backup", file, "--data", data, "--index", `${last}`])).error).toBeUndefined();
+  expect((await runProgram(["backup", file, "--data", data, "--index", `${last}`])).error).toMatchObject({
+    message: expect.stringContaining("kept, but without new accounts"),
+  });
   const address = await freeAddress();
   const target = join(root, "b");
   const restored = await runProgram([

@@ -36,7 +36,11 @@ beforeAll(async () => {
   const { username, password } = await system.createAdmin("keeper");
   admin = new QuorumbookClient({ url: system.origin });
   await admin.login(username, password);
-  env = { QUORUMBOOK_URL: system.origin, QUORUMBOOK_TOKEN: (await admin.session.token()) ?? "" };
+  env = {
+    QUORUMBOOK_DATA: system.dataDir,
+    QUORUMBOOK_URL: system.origin,
+    QUORUMBOOK_TOKEN: (await admin.session.token()) ?? "",
+  };
   bettor = new QuorumbookClient({ url: system.origin });
   await bettor.register("bettor-1", "a long phrase for old bets");
   valueOf(

@@ -164,7 +164,8 @@ it("one approval settles the whole day, and no other file", async () => {
   const balance = (await run("ann", "customer show carol --json")).balance;
   assertStillNo("lost or doubled write", () => expect(balance).toBe(10_000));
   expect(await run("ann", "report")).toContain("30.00");
-  await run("ann", `backup ${join(folder, "day.backup")}`);
+  const atServer = { ...envOf("ann"), QUORUMBOOK_DATA: system.dataDir };
+  expect((await runProgram(["backup", join(folder, "day.backup")], atServer)).error).toBeUndefined();
 });
 
 it("a node joins, and only the server takes an admin out", async () => {

@@ -4,7 +4,7 @@ import { type FileOptions, readSourceFile } from "../src/index.ts";
 import { readOdds } from "../src/text/odds.ts";
 import { madeRef, nameKey, refOfId } from "../src/text/names.ts";
 import { workbook } from "./workbook.ts";
-import { camt, statementBody } from "./statement-files.ts";
+import { statementBody } from "./statement-files.ts";
 
 const LONDON = { zone: "Europe/London" };
 const CLEAN =
@@ -200,8 +200,8 @@ test("refs fit the book, stay the same from release to release, and tell matches
   expect(nameKey("Brighton & Hove Albion FC")).toBe(nameKey("brighton and hove albion"));
 });
 
-test("a zipped statement is refused with the advice to unpack it, and none about fixtures", async () => {
-  await expect(statementBody(zipSync({ "camt053.xml": strToU8(camt()) }))).rejects.toThrow(
+test("a zipped table is refused with the advice to unpack it, and none about fixtures", async () => {
+  await expect(statementBody(zipSync({ "statement.csv": strToU8("id,amount") }))).rejects.toThrow(
     /^this is a zip archive.* Unpack it[^.]*$/,
   );
 });

@@ -69,7 +69,7 @@ it("a person who cannot say that a file reaches far enough enters its rows, and 
   );
   expect([out, error, balances()]).toEqual([
     expect.stringContaining("Withdrawals wait"),
-    undefined,
+    expect.objectContaining({ exitCode: 3 }),
     [7_000, 7_000],
   ]);
 });

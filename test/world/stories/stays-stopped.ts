@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { STORED_WITHIN_SECONDS } from "../laws.ts";
-import { world } from "../runtime/world.ts";
 import { expectFeedsStopped, FEEDS_START_SECONDS, stopAndRevoke } from "../site/closed.ts";
 import { burn, newHeir, restoreStopped } from "../site/disasters.ts";
 import { Site } from "../site/site.ts";
@@ -21,12 +20,12 @@ story("stays stopped: the stop and a revoked feed outlast an election, a fire an
 
 story("stays stopped: a restore to a time before the stop keeps it", async () => {
   const site = await Site.open({ machines: 1, hasDatabase: false });
-  await pass(STORED_WITHIN_SECONDS);
-  const before = new Date(world.now).toISOString();
+  await site.ann.bet();
+  const before = Math.max(...site.customers.map(({ newestIndex }) => newestIndex));
   await pass(70);
   await stopAndRevoke(site);
   await burn(site, 0);
-  const heir = await restoreStopped(site, `--time ${before}`);
+  const heir = await restoreStopped(site, `--index ${before}`);
   assert.match(heir.server!.output, /emergency stop of .* still stands[^]*after the backup's end is lost/);
   assert.equal(await site.ann.bet(), "accepted");
 });

@@ -114,8 +114,8 @@ describe("quorumbook verify", () => {
 
   it("checks a backup", async () => {
     const { json, error } = await runProgram(["verify", "--backup", join(folder, "book.backup"), "--json"]);
-    expect(error).toBeUndefined();
-    expect(json).toMatchObject([{ sound: true, clusterId: "old", nodeId: "a" }]);
+    expect(error).toMatchObject({ exitCode: 3, message: expect.stringContaining("has no accounts") });
+    expect(json).toMatchObject([{ sound: false, clusterId: "old", nodeId: "a" }]);
   });
 
   it("names file and offset of a flipped bit, with an exit code of its own", async () => {

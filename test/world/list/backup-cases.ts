@@ -239,7 +239,7 @@ async function dropBackup(machine: Machine, instead: string) {
   machine.remove("backup.key");
   machine.write(
     "quorumbook.env",
-    machine.read("quorumbook.env").replaceAll(/^QUORUMBOOK_BACKUP.*/gm, "") + instead,
+    machine.read("quorumbook.env").replaceAll(/^QUORUMBOOK_(NO_)?BACKUP.*/gm, "") + instead,
   );
   await restartWith(machine);
   return async (command: string): Promise<void> => {

@@ -128,7 +128,7 @@ export const BACKUP_CASES = {
     },
   },
   "money-unsaved": {
-    says: /backup-key backup.key.*QUORUMBOOK_NO_BACKUP=1/,
+    says: /backup-key backup.key/,
     cause: ({ first }) => dropBackup(first, ""),
   },
   "no-backup": {

@@ -63,7 +63,7 @@ story("a backup file takes over a rotated database, once no old machine uses it"
     await site.first.must(words);
   const heir = newHeir(site, withoutBackup(site));
   heir.configure({ QUORUMBOOK_KEYS_SECRET: "a secret that the old cluster has never had" });
-  assert.equal(await heir.tryStart(`restore ${file} --key backup.key`), false);
+  assert.equal(await heir.tryStart(`restore ${file} --key backup.key --without-settings`), false);
   assert.match(heir.server?.output ?? "", STILL_USED);
   await expectService(site);
   await burn(site);
@@ -87,7 +87,7 @@ story(
     const mirror = site.store.mirror();
     for (const settings of [withoutBackup(site), site.safe.settings.replace(site.store.url, mirror.url)]) {
       const heir = newHeir(site, settings);
-      assert.equal(await heir.tryStart(`restore ${mirror.url} --key backup.key`), false);
+      assert.equal(await heir.tryStart(`restore ${mirror.url} --key backup.key --without-settings`), false);
       assert.match(heir.server?.output ?? "", STILL_USED);
       assert.equal(heir.server?.code, 78);
     }
@@ -109,7 +109,7 @@ for (const machines of [1, 2])
       const mirror = site.store.mirror();
       site.store.volume.state = "hangs";
       const heir = newHeir(site, site.safe.settings.replace(site.store.url, mirror.url));
-      await heir.refuses(`restore ${mirror.url} --key backup.key`, 78, STILL_USED);
+      await heir.refuses(`restore ${mirror.url} --key backup.key --without-settings`, 78, STILL_USED);
       await site.audit();
       await burn(site);
       await heir.start();
@@ -133,7 +133,7 @@ story(
     const mirror = site.store.mirror();
     site.first.cutPower();
     const heir = newHeir(site, site.safe.settings.replace(site.store.url, mirror.url));
-    await heir.start(`restore ${mirror.url} --key backup.key`);
+    await heir.start(`restore ${mirror.url} --key backup.key --without-settings`);
     await signIn(heir.url, "ann");
   },
 );

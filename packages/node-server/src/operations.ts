@@ -62,4 +62,4 @@ export {
 } from "./security/receipt-key.ts";
 export { type FailureHead, readFailureFile, writeFailureFile } from "./failures/failure-file.ts";
 export { keptFailurePath, keptFailures } from "./failures/kept-failures.ts";
-export { type BackupHead, HEAD_HEADER, peekBackup, UNENCRYPTED } from "./backup/download.ts";
+export { type BackupHead, HEAD_HEADER, peekBackup, UNENCRYPTED } from "./replication/log/backup-download.ts";

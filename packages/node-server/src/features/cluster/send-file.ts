@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import { encrypt } from "@quorumbook/server-kit";
-import { UNENCRYPTED } from "../../backup/download.ts";
+import { UNENCRYPTED } from "../../replication/log/backup-download.ts";
 import type { RouteReply } from "../../http/route-request.ts";
 import type { BackupServices } from "../../services/backup-services.ts";
 

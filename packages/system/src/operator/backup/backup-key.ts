@@ -67,7 +67,11 @@ const AGE_START = "age-encryption.org/";
 /** Looks at the first bytes. `data` still has all of them. */
 export async function sniff(
   source: AsyncIterable<Uint8Array>,
-): Promise<{ readonly isEncrypted: boolean; readonly data: AsyncIterable<Uint8Array> }> {
+): Promise<{
+  readonly isEncrypted: boolean;
+  readonly data: AsyncIterable<Uint8Array>;
+  readonly close: () => unknown;
+}> {
   const pieces = source[Symbol.asyncIterator]();
   let start = Buffer.alloc(0);
   while (start.length < AGE_START.length) {
@@ -83,7 +87,11 @@ export async function sniff(
       await pieces.return?.();
     }
   }
-  return { isEncrypted: start.toString("latin1", 0, AGE_START.length) === AGE_START, data: data() };
+  return {
+    isEncrypted: start.toString("latin1", 0, AGE_START.length) === AGE_START,
+    data: data(),
+    close: () => pieces.return?.(),
+  };
 }
 
 export function keyWords(endings: readonly string[] = []): string {
@@ -99,10 +107,10 @@ export async function* openIfEncrypted(
   open: Opener | undefined,
   endings?: readonly string[],
 ): AsyncGenerator<Uint8Array> {
-  const { isEncrypted, data } = await sniff(source);
+  const { isEncrypted, data, close } = await sniff(source);
   if (!isEncrypted) return yield* data;
   if (open === undefined) {
-    for await (const _ of data) break;
+    await close();
     throw new CommandError(`${name} is encrypted: name ${keyWords(endings)} with --key FILE`);
   }
   try {

@@ -32,8 +32,11 @@ export async function copyEncrypted(
 ): Promise<CopiedArchive> {
   const pathOf = (segment: SegmentName): string => join(folder.path, encryptedNameOf(segment, endings));
   const receive: ArchiveFolder["receive"] = async (segment, pieces) => {
-    const { isEncrypted, data } = await sniff(pieces);
-    if (!isEncrypted && publicKeys.length === 0) throw new Error("a node has sent it unencrypted");
+    const { isEncrypted, data, close } = await sniff(pieces);
+    if (!isEncrypted && publicKeys.length === 0) {
+      await close();
+      throw new Error("a node has sent it unencrypted");
+    }
     await makeFolder(folder.path);
     await writeDurably(
       pathOf(segment),

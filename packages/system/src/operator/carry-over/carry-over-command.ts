@@ -13,7 +13,7 @@ import type { Restorable } from "../backup/restorable.ts";
 import { confirm, type Context, contextOf, type PreviewOptions } from "../desk/desk-command.ts";
 import type { Desk } from "../desk/desk.ts";
 import { openerOf } from "../backup/backup-key.ts";
-import { readRunningBook } from "../online/read-book.ts";
+import { readRunningBook } from "../backup/read-running-book.ts";
 import type { Connection } from "../online/connection.ts";
 import { Refused } from "../online/refused.ts";
 import type { Shell } from "../shell.ts";

@@ -15,7 +15,7 @@ import { loadBackupFile } from "../backup/backup-file.ts";
 import { openerOf } from "../backup/backup-key.ts";
 import { readCount } from "../lib/readers.ts";
 import { replayFolder } from "../offline/load-book.ts";
-import { readRunningBook } from "../online/read-book.ts";
+import { readRunningBook } from "../backup/read-running-book.ts";
 import type { Shell } from "../shell.ts";
 import { PAYMENT_FIGURES, paymentRows } from "./payments.ts";
 import { LOCALE, ownLocale, readTimeZone, zoneUsed } from "./report-options.ts";

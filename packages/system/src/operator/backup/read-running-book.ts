@@ -4,11 +4,11 @@ import type { ArchiveFolder } from "@quorumbook/node-server/archive";
 import { UNENCRYPTED } from "@quorumbook/node-server/operations";
 import type { FileSource } from "../archive/copy-archive.ts";
 import { fromCluster, type Patience } from "../archive/fetch-files.ts";
-import { type Opener, openIfEncrypted } from "../backup/backup-key.ts";
+import { type Opener, openIfEncrypted } from "./backup-key.ts";
 import { loadBackup } from "../offline/load-book.ts";
-import { backupOf } from "./backup-of.ts";
-import type { Connection } from "./connection.ts";
-import { takeSnapshot } from "./take-snapshot.ts";
+import { backupOf } from "../online/backup-of.ts";
+import type { Connection } from "../online/connection.ts";
+import { takeSnapshot } from "../online/take-snapshot.ts";
 
 const HEADERS = { "book-details": UNENCRYPTED };
 

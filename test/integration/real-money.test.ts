@@ -16,6 +16,7 @@ import { PASSWORD, Site } from "../../scripts/released/usage/site.ts";
 const VARIABLES = {
   QUORUMBOOK_RULES: '{"currency":{"code":"EUR","exponent":2},"payments":"cashier"}',
   QUORUMBOOK_BANKROLL: "5000000",
+  QUORUMBOOK_NO_BACKUP: "1",
 };
 const PROTECTION = {
   refuseGuessedPrices: true,
@@ -88,7 +89,9 @@ test.each<[string, () => NodeJS.Dict<string> | Promise<NodeJS.Dict<string>>]>([
     ],
   ),
 ])("a book that is made %s protects its money", async (_, settings) => {
-  const own = Object.entries(await settings()).filter(([name]) => /RULES|BANKROLL|SECOND_/.test(name));
+  const own = Object.entries(await settings()).filter(([name]) =>
+    /RULES|BANKROLL|NO_BACKUP|SECOND_/.test(name),
+  );
   const opening = readConfig({ ...NODE, ...Object.fromEntries(own) });
   expect([opening.openingFault, opening.cashierGuards]).toEqual([undefined, GUARDS]);
   const node = await startMemoryNode({ rules: opening.rules });
@@ -114,7 +117,7 @@ test("a book opens only with a bankroll, gets its guards, and restarts without i
   });
   expect(login.headers.get("set-cookie")).toMatch(/Max-Age=1(?:800|79\d)\b/i);
   await site.stop();
-  site.env["QUORUMBOOK_BANKROLL"] = "";
+  Object.assign(site.env, { QUORUMBOOK_BANKROLL: "", QUORUMBOOK_NO_BACKUP: "" });
   await site.start();
 });
 

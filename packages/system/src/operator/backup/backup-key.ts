@@ -65,9 +65,7 @@ export async function openerOf(file: string): Promise<Opener> {
 const AGE_START = "age-encryption.org/";
 
 /** Looks at the first bytes. `data` still has all of them. */
-export async function sniff(
-  source: AsyncIterable<Uint8Array>,
-): Promise<{
+export async function sniff(source: AsyncIterable<Uint8Array>): Promise<{
   readonly isEncrypted: boolean;
   readonly data: AsyncIterable<Uint8Array>;
   readonly close: () => unknown;

@@ -49,7 +49,8 @@ const PARTS = ["reference", "amount", "credit", "debit", "type", "status", "cust
 
 const HELP = `
 It confirms the payments that a statement shows beyond doubt. At a terminal it shows a preview first, and asks. If a row needs
-a person, it exits with 3: decide that row, and run it again. docs/guides/statements.md has the rules.
+a person, it exits with 3: decide that row, and run it again. A script confirms those payments without --yes, and
+needs that flag only with --credit. docs/guides/statements.md has the rules.
 
 It also lists the payments that the book confirmed within the statement's period, and that no row explains. Those do not change
 the exit code.

@@ -149,7 +149,7 @@ it("a second equal transfer of one day exits with 3, until a file of the whole d
   expect([await exitCode("--incoming", kind!), await exitCode("--remembered", "--overlaps")]).toEqual([3, 0]);
   await write(header + row + row);
   expect(await exitCode("--remembered", "--overlaps")).toBe(3);
-  for (let run = 0; run < 2; run++) expect(await exitCode("--remembered", "--credit", "3")).toBe(0);
+  for (let run = 0; run < 2; run++) expect(await exitCode("--remembered", "--credit", "3", "--yes")).toBe(0);
   expect([await exitCode("--remembered", "--overlaps"), await exitCode("--forget", "--overlaps")]).toEqual([
     0, 3,
   ]);

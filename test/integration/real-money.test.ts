@@ -6,7 +6,7 @@ import { parseEnv } from "node:util";
 import { recommendedFor } from "@quorumbook/betting-core/internal";
 import type { Payment, Rules } from "@quorumbook/client";
 import { readConfig } from "@quorumbook/node-server";
-import { assertNo, FIRST_CASHIER, newFolder, NO_GUARDS, outputOf } from "@quorumbook/test-support";
+import { testFetch, assertNo, FIRST_CASHIER, newFolder, NO_GUARDS, outputOf } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { PREVIOUS_RELEASE, unpackRelease } from "@quorumbook/test-support/released";
 import { expect, onTestFinished, test } from "vitest";
@@ -110,7 +110,7 @@ test("a book opens only with a bankroll, gets its guards, and restarts without i
   Object.assign(site.env, VARIABLES);
   await site.start();
   expect(JSON.parse(await site.run(["guards", "--here", "--json"]))).toMatchObject(GUARDS);
-  const login = await fetch(`http://127.0.0.1:${site.port}/api/auth/login`, {
+  const login = await testFetch(`http://127.0.0.1:${site.port}/api/auth/login`, {
     method: "POST",
     headers: { "content-type": "application/json" },
     body: JSON.stringify({ username: "chief", password: PASSWORD }),
@@ -196,7 +196,7 @@ test("start --fresh deletes an old book of play money, but never one that has ha
   await site.start();
   await site.call("PUT /api/admin/rules", site.admin, { ...FIRST_CASHIER, reason: "Real money" });
   const said: string[] = [];
-  for (const _book of ["with a cashier", "of play money"]) {
+  for (let book = 1; book <= 2; book++) {
     await site.stop();
     said.push((await site.start("--fresh")).output);
   }

@@ -37,7 +37,8 @@ export function withKindDefaults<Named extends RulesChange>(
 
 /** A book that gets its first cashier keeps the values that it has, except for what it gave away. */
 export function firstCashierRules(before: Rules, named: RulesChange): RulesChange {
-  const { currency, welcome: _gift, ...kept } = before;
-  const change = Object.fromEntries(Object.entries(named).filter(([, one]) => one !== undefined));
-  return withKindDefaults({ ...kept, ...change, allowance: null }, currency);
+  const kept = Object.entries(before).filter(([name]) => name !== "currency" && name !== "welcome");
+  const given = Object.entries(named).filter(([, one]) => one !== undefined);
+  const change: RulesChange = Object.fromEntries([...kept, ...given]);
+  return withKindDefaults({ ...change, allowance: null }, before.currency);
 }

@@ -88,7 +88,7 @@ it("an unused book's first cashier needs a bankroll, and brings the defaults tha
     key: "first-cashier",
     body: { ...TO_CASHIER, risk: null, reason: "Real money" },
   };
-  for (const _attempt of ["first", "retry"])
+  for (let attempt = 1; attempt <= 2; attempt++)
     expect((await book.node.call("PUT", "/api/admin/rules", request)).status).toBe(200);
   const { book: state } = book.services.machine;
   expect(lackingRules(state.rules()).map(({ name }) => name)).toEqual(["risk", "linkAccounts"]);

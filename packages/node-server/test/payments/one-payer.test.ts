@@ -14,7 +14,7 @@ describe.each([8, 9])("at version %i", (version) => {
     const id = await book.withdraw("ann", 300);
     const people = ["admin", "deputy"] as const;
     const answers = await Promise.all(people.map((who) => book.decide(who, "claim", id)));
-    expect(answers.toSorted()).toEqual(["ok", "payment_claimed"]);
+    expect(new Set(answers)).toEqual(new Set(["ok", "payment_claimed"]));
     const [first, second] = answers[0] === "ok" ? people : (["deputy", "admin"] as const);
     expect(await book.inbox()).toMatchObject({ payments: [{ id, claimedBy: first }] });
     expect(await book.decide(first, "claim", id)).toBe("ok");

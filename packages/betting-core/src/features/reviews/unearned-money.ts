@@ -42,8 +42,8 @@ export function livesOnGift(state: BookState, account: number, own: OwnPayments,
 function movesOf({ kind, steps }: PaymentRecord): { readonly at: number; readonly gain: number }[] {
   return steps.flatMap(({ state, at, amount }, place) => {
     if (kind !== "withdrawal")
-      return state === "confirmed" ? { at, gain: kind === "deposit" ? amount : -amount } : [];
-    if (place === 0) return { at, gain: -amount };
+      return state === "confirmed" ? { at, gain: kind === "deposit" ? amount : 0 - amount } : [];
+    if (place === 0) return { at, gain: 0 - amount };
     return state === "confirmed" ? [] : { at, gain: amount };
   });
 }

@@ -5,6 +5,9 @@ import { ConfigError, type Environment, readTrial } from "@quorumbook/server-kit
 import { declinesBackup } from "../../backup/backup-settings.ts";
 import { readRules } from "./rules-change.ts";
 
+/** A file from an earlier `init` may name these rules, which no new book gets. */
+const REPLACED: readonly string[] = ["holdSaleGains", "reviewGains"];
+
 export interface Opening {
   /** A new book has these rules instead of the default ones. */
   readonly rules: RulesChange;
@@ -16,11 +19,8 @@ export interface Opening {
 
 /** @param own the guards that the settings name. @throws ConfigError for wrong rules */
 export function readOpening(env: Environment, own: StaffGuards): Opening {
-  const {
-    holdSaleGains: _replaced,
-    reviewGains: _alsoReplaced,
-    ...named
-  } = readRules("QUORUMBOOK_RULES", env["QUORUMBOOK_RULES"] ?? "");
+  const given = Object.entries(readRules("QUORUMBOOK_RULES", env["QUORUMBOOK_RULES"] ?? ""));
+  const named: RulesChange = Object.fromEntries(given.filter(([name]) => !REPLACED.includes(name)));
   const lacksBankroll = named.payments === "cashier" && !env["QUORUMBOOK_BANKROLL"];
   const lacksBackup =
     named.payments === "cashier" && !env["QUORUMBOOK_BACKUP_URL"] && !declinesBackup(env) && !readTrial(env);

@@ -41,10 +41,10 @@ export async function trySickMachines(ward: Ward): Promise<void> {
   await whileCut(host, [HUB], () => expectService(ward, host, "its way to the database"));
   await expectRecovery(ward);
   await lead();
-  await network.runOn(host, "quorumbook cluster kill node1");
+  await network.runOn(host, "quorumbook cluster kill all");
   await expectService(ward, host, "its node");
   await eventually("an alert", () => expectAlerts(folder, leader, ["QuorumbookMemberSilent"]));
-  await network.runOn(host, "quorumbook cluster restart node1");
+  await network.runOn(host, "quorumbook cluster restart all");
   await expectRecovery(ward);
   await tryBalancer(ward);
   await expectRecovery(ward);

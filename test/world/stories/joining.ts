@@ -97,10 +97,10 @@ story(
     const site = await Site.open();
     const [first, , third] = site.three;
     const replace = `--replace ${third.nodeId}`;
-    await third.must("cluster kill node1");
+    await third.must(`cluster kill ${third.nodeId}`);
     third.remove("data/node1");
     third.does(() => mkdirSync("data/node1"));
-    assert.match((await third.run("cluster restart node1")).output, /its files are missing/);
+    assert.match((await third.run(`cluster restart ${third.nodeId}`)).output, /its files are missing/);
     await third.stop();
     await third.refuses("start", 65, new RegExp(`join ${replace}`));
     await third.refuses(

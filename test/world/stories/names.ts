@@ -23,8 +23,8 @@ mainStory("a node has one name, and a command for a member elsewhere says where 
     new RegExp(`"part":"node1".*"nodeId":"${second.nodeId}"`),
   );
 
-  const { output } = await second.run("cluster kill node1");
-  assert.match(output, way(first, "cluster kill"));
+  await second.refuses("cluster kill node1", 1, way(first, "cluster kill"));
+  const { output } = await second.run(`cluster kill ${second.nodeId}`);
   assert.match(output, new RegExp(`${second.nodeId} was killed.*cluster restart ${second.nodeId}`));
   await second.refuses(`cluster restart ${third.nodeId}`, 1, way(third, "cluster restart"));
   await second.refuses("cluster kill leader", 1, /does not know the leader/);

@@ -28,7 +28,7 @@ mainStory("a machine without its database or its node serves its customers withi
   const [, second, third] = site.three;
   await pass(2);
   await expectServiceDespite(site, second, () => cut([second], [site.database]));
-  await expectServiceDespite(site, third, () => third.must("cluster kill node1"));
+  await expectServiceDespite(site, third, () => third.must(`cluster kill ${third.nodeId}`));
   await site.audit();
 });
 

@@ -116,3 +116,10 @@ it.each([
     expect(withKindDefaults(named).reviewProfit).toEqual({ personMax, weekMax: 7 });
   },
 );
+
+it("an admin who may be alone is told how to get a second one, or to do without", async () => {
+  const book = await cashierBook({ rules: { payments: "cashier" }, secondPerson: ["bankroll"] });
+  expect((await book.setRules({ risk: null })).body["detail"]).toMatch(
+    /create-admin NAME.*--second-admin none/,
+  );
+});

@@ -12,7 +12,15 @@ import { CopyField } from "./copy-field.tsx";
 export function Trouble({ of: trouble }: { of: Problem | string | null }) {
   if (trouble === null || trouble === IN_NOTICE) return null;
   const inboxId = typeof trouble === "string" ? undefined : trouble.facts["inboxId"];
-  if (typeof inboxId === "number") return <Filed key={inboxId} id={inboxId} />;
+  if (typeof inboxId === "number" && typeof trouble !== "string") {
+    const ifAlone = /If there is no other admin.*/.exec(trouble.detail)?.[0];
+    return (
+      <>
+        <Filed key={inboxId} id={inboxId} />
+        {ifAlone !== undefined && <p class="quiet">{ifAlone}</p>}
+      </>
+    );
+  }
   const approval =
     typeof trouble === "string" ? undefined : (trouble.facts["wholeApproval"] ?? trouble.facts["approval"]);
   return (

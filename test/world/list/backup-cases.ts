@@ -6,6 +6,7 @@ import { HOME } from "../runtime/host.ts";
 import { burn, newHeir, restore } from "../site/disasters.ts";
 import { ACCEPT_LOSS, claimAt, copyOf, requestWithdrawal, imageAll } from "../site/rollbacks.ts";
 import type { Machine } from "../site/machine.ts";
+import { lostPeriod } from "../site/settle.ts";
 import type { Site } from "../site/site.ts";
 import { valueOf } from "../site/visits.ts";
 import { Store } from "../stand-ins/store.ts";
@@ -178,7 +179,8 @@ export const BACKUP_CASES = {
     async cause(site) {
       await restoreAfterFire(site);
       site.first.write("statement.csv", site.provider.statement);
-      return (command) => site.first.must(command.replace("FILE", "statement.csv"));
+      const period = await lostPeriod(site.first);
+      return (command) => site.first.must(command.replace("FILE", `statement.csv ${period}`));
     },
   },
   "suspended-by-restore": {

@@ -113,12 +113,16 @@ async function unfreeze({ first }: Site): Promise<void> {
     await first.run(`unfreeze ${number} --reason mended`);
 }
 
+/** The provider's statement has no dates, so the operator states that it covers the lost time. */
+export async function lostPeriod(machine: Site["first"]): Promise<string> {
+  const { output } = await machine.run("reconcile");
+  const [, until = "2020-01-02"] = /lacks the time from \S+ to (\S+Z)/.exec(output) ?? [];
+  return `--period 2020-01-01..${until}`;
+}
+
 async function reconcile({ first, provider }: Site): Promise<void> {
   first.write("statement.csv", provider.statement);
-  // The provider's ledger is whole up to now, by any machine's clock.
-  const [, until = "2020-01-02"] =
-    /lacks the time from \S+ to (\S+Z)/.exec((await first.run("reconcile")).output) ?? [];
-  const { output } = await first.run(`reconcile statement.csv --period 2020-01-01..${until}`);
+  const { output } = await first.run(`reconcile statement.csv ${await lostPeriod(first)}`);
   // A survivor of `recover` may have given a lost payment's number to another one. This follows docs/guides/statements.md.
   const clashes = /(tx_\d+) +(\w+) +([\d.]+) +(id:\d+) +(\d+) +NEEDS A PERSON: The book has (?:it|another)/g;
   for (const [, reference, kind, amount, customer, payment] of output.matchAll(clashes)) {

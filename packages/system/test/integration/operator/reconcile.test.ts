@@ -74,7 +74,14 @@ test("a restore to a time names what it drops, and the book waits for its compar
   const dropped = new RegExp(
     `exclusion +id:${userId} +until ${excludedUntil}\n.*limits .* deposit 7.00 a week\n.*result +game 1 +winner opt2`,
   );
-  const restored = await next.run("restore", ...source, "--index", String(index), "--no-start");
+  const restored = await next.run(
+    "restore",
+    ...source,
+    "--index",
+    String(index),
+    "--no-start",
+    "--without-settings",
+  );
   expect(restored.text).toMatch(dropped);
   expect(restored.text).toContain("withdrawals wait until");
   // The test does not wait for a minute to pass.

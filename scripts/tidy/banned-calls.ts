@@ -16,10 +16,10 @@ interface Ban {
 
 /**
  * Where the same inputs must give the same outputs, on every machine and in every replay. One file of the book's front
- * door reads the clock, and its storage for PostgreSQL has timeouts.
+ * door reads the clock, another makes keys, and its storage for PostgreSQL has timeouts.
  */
 const PURE =
-  /^packages\/(betting-core\/src(?!\/bookmaker\/times\.ts|\/postgres\/)|raft-store\/src\/(core|driver|simulator\/cluster)|web\/src\/laboratory\/model)\//;
+  /^packages\/(betting-core\/src(?!\/bookmaker\/(?:times|own-keys)\.ts|\/postgres\/)|raft-store\/src\/(core|driver|simulator\/cluster)|web\/src\/laboratory\/model)\//;
 
 const impure: readonly Ban[] = [
   ban(

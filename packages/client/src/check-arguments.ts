@@ -102,6 +102,18 @@ export function amountProblem(method: string, amount: unknown): Problem | undefi
   );
 }
 
+const WRITE_OPTIONS = ["key", "mayHaveHappened", "safeRetries", "shouldRetry"];
+
+/** A key under another name would be left out, and the retry would be a second write. */
+export function writeOptionsProblem(options: unknown): Problem | undefined {
+  if (typeof options === "string")
+    return invalid("The options of a write must be an object. Give a key as { key }.");
+  const unknown = isRecord(options) && Object.keys(options).find((name) => !WRITE_OPTIONS.includes(name));
+  return unknown
+    ? invalid(`A write has no option ${shown(unknown)}. It takes ${WRITE_OPTIONS.join(", ")}.`)
+    : undefined;
+}
+
 /** Returns the handlers that are set. `isGuest ? null : handler` and `isSignedIn && handler` set none. */
 export function checkedHandlers<Handlers extends object>(handlers: Handlers, games: unknown): Handlers {
   if (!isRecord(handlers))
@@ -133,10 +145,11 @@ export function callProblem(route: unknown, given: unknown): Problem | undefined
       return invalid(`${route} needs { params: { ${name} } }.`);
   }
   const [stray] = Object.keys(request).filter((name) => !["params", "query", "body"].includes(name));
-  // The route may need none of its fields, so the server decides.
-  if (stray !== undefined && params === undefined && query === undefined && body === undefined)
-    console.warn(
-      `${route} ignores ${stray}. Put it into { ${route.startsWith("GET") ? "query" : "body"}: { … } }.`,
+  if (stray !== undefined)
+    return invalid(
+      /key$/i.test(stray)
+        ? `The request has no field ${shown(stray)}. Give an idempotency key in the third argument.`
+        : `The request has no field ${shown(stray)}. Put it into { ${route.startsWith("GET") ? "query" : "body"}: { … } }.`,
     );
   return undefined;
 }
@@ -154,7 +167,7 @@ function mustBe(name: string, wanted: string, value: unknown): string {
   return `${name} must be ${wanted}, not ${shown(value)}.`;
 }
 
-function shown(value: unknown): string {
+export function shown(value: unknown): string {
   if (typeof value === "string") return JSON.stringify(value.slice(0, 60));
   if (typeof value === "function") return "a function";
   if (typeof value !== "object" || value === null) return String(value);

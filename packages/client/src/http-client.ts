@@ -176,6 +176,7 @@ export class HttpClient {
     if (options.hedge === true) headers["book-hedge"] = "1";
     if (options.details === true) headers["book-details"] = "1";
     const init: RequestInit = { method, headers, credentials: "same-origin" };
+    if (method !== "GET") init.redirect = "manual";
     if (options.body !== undefined) {
       headers["content-type"] = "application/json";
       init.body = JSON.stringify(options.body);

@@ -41,6 +41,7 @@ export {
   openSocket,
   QuorumbookClient,
   type QuorumbookClientOptions,
+  type KeyedDecision,
   type WriteOptions,
 } from "./quorumbook-client.ts";
 export type * from "./types.ts";

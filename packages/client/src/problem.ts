@@ -2,7 +2,7 @@
 import type { ProblemCode } from "@quorumbook/node-server/contract";
 
 export interface Problem {
-  /** Stable and machine-readable: one of docs/reference/errors.md, or one of the four of this file. */
+  /** Stable and machine-readable: one of docs/reference/errors.md, or one of the five of this file. */
   readonly code: string;
   /** HTTP status, 0 if no answer came. */
   readonly status: number;
@@ -23,6 +23,8 @@ export interface Problem {
 export const NETWORK_FAILED = "network_failed";
 /** A proxy or another program in between answered. */
 export const NOT_UNDERSTOOD = "not_understood";
+/** A write was redirected, and not sent on. */
+export const REDIRECTED = "redirected";
 /** There was no connection to send on, so nothing was sent. */
 export const NOT_CONNECTED = "not_connected";
 /** A bet in play is not decided before `facts.decideAt`. A repeat with the same key gets the decision. */
@@ -62,6 +64,13 @@ export function factNumber(problem: Problem, name: string): number | null {
 /** Reads the body as a problem. A body that is not problem+json came from a proxy. */
 export async function readProblem(response: Response): Promise<Problem> {
   const { status, statusText, headers } = response;
+  const location = status >= 300 && status < 400 ? headers.get("location") : null;
+  if (location !== null || response.type === "opaqueredirect") {
+    const where =
+      location === null ? "another address" : (URL.parse(location, response.url)?.href ?? location);
+    const detail = `The server redirects this request to ${where}, so it was not carried out. Give the client the new address as its url.`;
+    return { code: REDIRECTED, status, detail, facts: {} };
+  }
   const fromHeaders = {
     ...numberOf(headers, "retry-after", "retryAfter"),
     ...numberOf(headers, "book-index", "index"),

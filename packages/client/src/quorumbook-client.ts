@@ -7,10 +7,12 @@ import {
   checkedUrl,
   credentialsProblem,
   orderProblem,
+  writeOptionsProblem,
 } from "./check-arguments.ts";
 import { Commands } from "./commands.ts";
 import { EventStream, type EventStreamHandlers, type Socket } from "./event-stream.ts";
 import { ExplainingClient } from "./explaining-client.ts";
+import { fetchWrite } from "./fetch-write.ts";
 import { type ChangesOptions, followChanges } from "./follow-changes.ts";
 import type { Answer, HttpClient } from "./http-client.ts";
 import { newKey } from "./new-key.ts";
@@ -51,11 +53,14 @@ export interface FollowHandlers extends Partial<EventStreamHandlers> {
   onUnreachable?(problem: Problem): void;
 }
 
-/** The options of `write`. */
+/** The options of `write` and of its short forms. */
 export interface WriteOptions extends DecisionOptions {
   /** The idempotency key. Give your own, of 8 to 64 URL-safe characters, to repeat the write after your program restarts. */
   readonly key?: string;
 }
+
+/** A decision, with the idempotency key under which the write was sent. */
+export type KeyedDecision<Value> = Decision<Value> & { readonly key: string };
 
 /** A bet that still waits is no decision. */
 type Decided<Name extends RouteName> = Exclude<
@@ -97,7 +102,8 @@ export class QuorumbookClient {
     const fetchFrom = async (path: string, init: RequestInit): Promise<Response> => {
       const address = addressOf(url, path);
       try {
-        const response = await fetch(address, { signal: timeLimit(timeoutMs), ...init });
+        const send = (init.method ?? "GET") === "GET" ? fetch : fetchWrite;
+        const response = await send(address, { signal: timeLimit(timeoutMs), ...init });
         this.#isUnreached = false;
         return response;
       } catch (cause) {
@@ -159,21 +165,25 @@ export class QuorumbookClient {
     route: Name,
     request: RouteRequest<Name>,
     options?: WriteOptions,
-  ): Promise<Decision<Decided<Name>> & { readonly key: string }> {
-    const { key = newKey(), shouldRetry = () => true } = options ?? {};
+  ): Promise<KeyedDecision<Decided<Name>>> {
+    const { shouldRetry = () => true } = options ?? {};
     const isSafe = (problem: Problem): boolean => !WITHOUT_KEY.test(route) || !leavesOutcomeOpen(problem);
     let mayBeDone = options?.mayHaveHappened === true;
-    const decision = await this.#once(() => this.commands.call(route, request, key), {
-      ...options,
-      shouldRetry: (problem) => {
-        mayBeDone ||= leavesOutcomeOpen(problem) && !wasUnsent(problem);
-        return isSafe(problem) && shouldRetry(problem);
+    const decision = await this.#once(
+      writeOptionsProblem(options),
+      (key) => this.commands.call(route, request, key),
+      {
+        ...options,
+        shouldRetry: (problem) => {
+          mayBeDone ||= leavesOutcomeOpen(problem) && !wasUnsent(problem);
+          return isSafe(problem) && shouldRetry(problem);
+        },
       },
-    });
+    );
     // The earlier attempt may be the reason for this refusal.
     if (decision.type === "refused" && mayBeDone && KEY_IGNORED.test(route))
-      return { ...decision, type: "undecided", key };
-    return { ...(decision as Decision<Decided<Name>>), key };
+      return { ...decision, type: "undecided" };
+    return decision as KeyedDecision<Decided<Name>>;
   }
 
   /**
@@ -185,29 +195,27 @@ export class QuorumbookClient {
    * const decision = await client.placeBet({ gameId: 1, outcome: "opt1", stake: 1000, odds: 1.5, accept: "better" });
    * console.log(decision.type === "accepted" ? decision.value.bet : decision.problem.detail);
    */
-  placeBet(bet: BetOrder, options?: DecisionOptions): Promise<Decision<BetPlaced>> {
+  placeBet(bet: BetOrder, options?: WriteOptions): Promise<KeyedDecision<BetPlaced>> {
     const problem = orderProblem("placeBet", bet, "gameId, outcome, stake, odds, accept");
-    return problem ? refused(problem) : this.#once((key) => this.commands.placeBet(bet, key), options);
+    return this.#once(problem, (key) => this.commands.placeBet(bet, key), options);
   }
 
   /** Places a multiple once, however often it has to be sent. */
-  placeMultiple(multiple: MultipleRequest, options?: DecisionOptions): Promise<Decision<MultipleBooked>> {
+  placeMultiple(multiple: MultipleRequest, options?: WriteOptions): Promise<KeyedDecision<MultipleBooked>> {
     const problem = orderProblem("placeMultiple", multiple, "legs, stake, accept");
-    return problem
-      ? refused(problem)
-      : this.#once((key) => this.commands.placeMultiple(multiple, key), options);
+    return this.#once(problem, (key) => this.commands.placeMultiple(multiple, key), options);
   }
 
   /** Pays in once, however often it has to be sent. */
-  deposit(amount: number, options?: DecisionOptions): Promise<Decision<MoneyMoved>> {
+  deposit(amount: number, options?: WriteOptions): Promise<KeyedDecision<MoneyMoved>> {
     const problem = amountProblem("deposit", amount);
-    return problem ? refused(problem) : this.#once((key) => this.commands.deposit(amount, key), options);
+    return this.#once(problem, (key) => this.commands.deposit(amount, key), options);
   }
 
   /** Pays out once, however often it has to be sent. */
-  withdraw(amount: number, options?: DecisionOptions): Promise<Decision<MoneyMoved>> {
+  withdraw(amount: number, options?: WriteOptions): Promise<KeyedDecision<MoneyMoved>> {
     const problem = amountProblem("withdraw", amount);
-    return problem ? refused(problem) : this.#once((key) => this.commands.withdraw(amount, key), options);
+    return this.#once(problem, (key) => this.commands.withdraw(amount, key), options);
   }
 
   /**
@@ -226,18 +234,21 @@ export class QuorumbookClient {
   }
 
   /** A guest who has never reached the address would wait for ever, only to be refused. So they are told at once. */
-  #once<Value>(
+  async #once<Value>(
+    mistake: Problem | undefined,
     send: (key: string) => Promise<Answer<Value>>,
-    options: DecisionOptions | undefined,
-  ): Promise<Decision<Value>> {
-    const key = newKey();
-    const { shouldRetry = () => true } = options ?? {};
+    options: WriteOptions | undefined,
+  ): Promise<KeyedDecision<Value>> {
+    const { key = newKey(), shouldRetry = () => true } = options ?? {};
+    const problem = mistake ?? writeOptionsProblem(options);
+    if (problem !== undefined) return { type: "refused", problem, key };
     const isHopeless = (): boolean => this.#isUnreached && !this.#hasKey;
-    return untilDecided(
+    const decision = await untilDecided(
       () => send(key),
       { wait, random: Math.random },
-      { ...options, shouldRetry: (problem) => shouldRetry(problem) && !isHopeless() },
+      { ...options, shouldRetry: (failure) => shouldRetry(failure) && !isHopeless() },
     );
+    return { ...decision, key };
   }
 
   /**
@@ -297,8 +308,4 @@ function watchedSocket(url: string, handlers: FollowHandlers): Socket {
 
 function socketAddress(url: string): string {
   return addressOf(url, "/ws").href.replace(/^http/, "ws");
-}
-
-function refused(problem: Problem): Promise<Decision<never>> {
-  return Promise.resolve({ type: "refused", problem });
 }

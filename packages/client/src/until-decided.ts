@@ -1,7 +1,7 @@
 // Repeats a write with one idempotency key until it is decided. A repeat returns the first outcome or does the write,
 // never both.
 import { type Answer, retryPause } from "./http-client.ts";
-import { type Problem, isSafeToRetry, leavesOutcomeOpen } from "./problem.ts";
+import { type Problem, isSafeToRetry, leavesOutcomeOpen, REDIRECTED } from "./problem.ts";
 
 export type Decision<Value> =
   | {
@@ -56,7 +56,7 @@ export async function untilDecided<Value>(
     open ||= leavesOutcomeOpen(problem);
     // A safe refusal covers only this attempt. An earlier one without an answer may still take effect.
     const didNothing = isSafeToRetry(problem) || problem.code === "rate_limited";
-    const cannotAsk = problem.code === "unauthenticated" || problem.code === "history_changed";
+    const cannotAsk = ["unauthenticated", "history_changed", REDIRECTED].includes(problem.code);
     if (cannotAsk && open) return { type: "undecided", problem };
     if (!leavesOutcomeOpen(problem) && !didNothing) return { type: "refused", problem };
     if (!open && ++safeRefusals > safeRetries) return { type: "refused", problem };

@@ -65,11 +65,12 @@ test.each<[unknown, unknown, string]>([
   expect(() => new QuorumbookClient({ url }).follow(handlers as never, games as never)).toThrow(words);
 });
 
-test("a field outside the body gets a warning", async () => {
-  failWith("ECONNREFUSED");
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
-  await new QuorumbookClient({ url }).commands.call("POST /api/deposits", { amount: 5 } as never);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining("ignores amount. Put it into { body")]]);
+test("a field outside the body is refused", async () => {
+  expect(
+    await new QuorumbookClient({ url }).commands.call("POST /api/deposits", { amount: 5 } as never),
+  ).toMatchObject({
+    problem: { code: "invalid_request", detail: expect.stringContaining('"amount". Put it into { body') },
+  });
 });
 
 test.each([

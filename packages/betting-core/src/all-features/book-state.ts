@@ -38,6 +38,7 @@ import { type Pricer, PRICERS, WATCH, WatchTable } from "../features/pricers/pri
 import { LockedGifts } from "../features/purses/locked-gifts.ts";
 import { PENDING, PendingTable } from "../features/purses/pending-table.ts";
 import { PURSES, PursesTable } from "../features/purses/purses-table.ts";
+import { QuestionKeysTable } from "../features/question-keys/question-keys-table.ts";
 import { BookNamesTable } from "../features/restores/book-names-table.ts";
 import { LeadershipsTable } from "../features/restores/leaderships-table.ts";
 import { ResultsTable } from "../features/results/results-table.ts";
@@ -182,6 +183,7 @@ export class BookState extends KernelState {
   readonly daySums = new DaySums(this.hasher);
   readonly waiting = new WaitingTable(this.hasher);
   readonly descriptions = new RecordTable<readonly DescriptionPart[]>(this.hasher, DESCRIPTIONS);
+  readonly questionKeys = new QuestionKeysTable(this.hasher);
   readonly credits = new ArchivedTable(this.hasher, this.files, CREDITS);
 
   // These follow from the tables, so no digest has them. Only those of `indexesOf` are ever stored.
@@ -253,6 +255,7 @@ export class BookState extends KernelState {
       this.descriptions,
       this.leaderships,
       this.credits,
+      this.questionKeys,
     ];
   }
 

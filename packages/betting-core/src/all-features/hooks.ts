@@ -13,6 +13,7 @@ import { awaitsStop } from "../features/fixtures/holds.ts";
 import { changeMarketStatus, fixtureRefusalAgain } from "../features/fixtures/hooks.ts";
 import { beginRaiseSweep } from "../features/fixtures/raise-sweep.ts";
 import { owedToCorrections } from "../features/multiples/queued-corrections.ts";
+import { findQuestionKey, keepQuestionKey } from "../features/question-keys/question-keys.ts";
 import { holdBackFrozen } from "../features/set-aside/freeze-for.ts";
 import { repeatOfSetAside } from "../features/set-aside/frozen-subjects.ts";
 import { addToHistory, startNamedReceipts } from "../features/history/hooks.ts";
@@ -81,7 +82,7 @@ export const HOOKS: Hooks<BookState, Command> = {
 
   formOfGame: [outrightForm],
   refuseGame: [refuseDraw],
-  gameOpened: [openDraw],
+  gameOpened: [openDraw, keepQuestionKey],
   suspendsGame: [awaitsStop],
   changeStatus: [changeMarketStatus],
   gameClosing: [noteClosing],
@@ -91,6 +92,7 @@ export const HOOKS: Hooks<BookState, Command> = {
   gameGraded: [queueLegs, followGradeInRisk],
 
   turnAway: [repeatOfSetAside, refuseArchived],
+  findRequest: [findQuestionKey],
   holdBack: [holdBackFrozen],
   commandTaken: [addToHistory],
   answerWaiting: [waitingOutcome],

@@ -241,12 +241,21 @@ export class Bookmaker {
   }
 
   /** Returns the stakes on a question. After a result it needs a `reason`, and takes the payouts back. */
-  callOff(order: { readonly question: QuestionName; readonly reason?: string }): Question;
+  callOff(order: {
+    readonly question: QuestionName;
+    readonly reason?: string;
+    readonly undoCorrection?: number;
+  }): Question;
   /**
    * Returns the stakes on a match that is not played. A combined bet goes on without it. After a result it needs a `reason`.
    * If a side has retired, name the `winner`, so that the bets on the winner are paid.
    */
-  callOff(order: { readonly match: MatchName; readonly winner?: string; readonly reason?: string }): Match;
+  callOff(order: {
+    readonly match: MatchName;
+    readonly winner?: string;
+    readonly reason?: string;
+    readonly undoCorrection?: number;
+  }): Match;
   callOff(order: object): Match | Question {
     return this.#run(plans.callOff, order);
   }

@@ -8,7 +8,12 @@ import { SPORT } from "../markets/sport.ts";
 import { isSame, quoted } from "./matches.ts";
 import type { DetailedResult } from "./plain-values.ts";
 
-type Told = { readonly [Field in Exclude<keyof DetailedResult, "match" | "reason">]: DetailedResult[Field] };
+type Told = {
+  readonly [Field in Exclude<
+    keyof DetailedResult,
+    "match" | "reason" | "undoCorrection"
+  >]: DetailedResult[Field];
+};
 
 export function finalFacts(
   fixture: FixtureView,

@@ -23,7 +23,9 @@ import type { GameView } from "../kernel/views.ts";
 import { kindFault, placesOf } from "../markets/market-kind.ts";
 import { outcomeNames } from "../markets/market-names.ts";
 import { SPORT, SPORTS } from "../markets/sport.ts";
+import { isRetry, useOfKey } from "../queries/use-of-key.ts";
 import type { BookClock } from "./book-clock.ts";
+import { isOwnKey } from "./own-keys.ts";
 import type { Match, MatchOffer } from "./plain-values.ts";
 import { Refusal } from "./refusal.ts";
 import { dateOf, moment, NO_START } from "./times.ts";
@@ -63,7 +65,7 @@ export function offerCommand(
   });
   const participants = [home, away];
   checkSides(home, away);
-  const id = givenId ?? (key === undefined ? undefined : idOfKey(key));
+  const id = givenId ?? (key === undefined || isOwnKey(key) ? undefined : idOfKey(key));
   const known = id === undefined ? undefined : book.fixture(id);
   if (known !== undefined && known.participants.some((side, at) => side !== participants[at]))
     throw new RangeError(
@@ -102,7 +104,7 @@ export function offerCommand(
   const command: PutFixture = {
     type: "putFixture",
     actor: SYSTEM,
-    ...present("key", givenId && key),
+    ...present("key", isOwnKey(key) ? key : givenId && key),
     ...present("sport", givenSport),
     ref: id ?? freeId(book),
     competition: competition ?? known?.competition ?? "Matches",
@@ -114,6 +116,10 @@ export function offerCommand(
     ],
     updatePrices: true,
   };
+  // The id that the first attempt took is not free any more.
+  if (id === undefined && useOfKey(book, command)?.status === "accepted")
+    for (let number = Number(command.ref.slice("match-".length)); number > 0; number--)
+      if (isRetry(book, { ...command, ref: `match-${number}` })) return { ref: `match-${number}` };
   return { ref: command.ref, command };
 }
 

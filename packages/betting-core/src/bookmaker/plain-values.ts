@@ -84,7 +84,7 @@ export interface CustomerOrder {
   readonly customer: string;
   /**
    * Makes a repeat safe: a second call with this key does nothing more, and repeats a refusal. It has 1 to 64 characters.
-   * It lasts for ever, but only a day for a combined bet or its sale, and an hour after a refusal.
+   * It lasts as long as the book, but only an hour after a refusal.
    */
   readonly key?: string;
 }
@@ -134,6 +134,8 @@ export interface MatchResult {
   readonly halfTime?: Score;
   /** Only a correction of an earlier result needs one. */
   readonly reason?: string;
+  /** To go back to a result that was replaced, give the number of the latest correction. The refusal names it. */
+  readonly undoCorrection?: number;
 }
 
 /** How a match ended, where one score does not tell it all. Give at least one of `score`, `sets` and `winner`. */
@@ -147,8 +149,14 @@ export interface DetailedResult extends Omit<MatchResult, "score"> {
   readonly winner?: string;
 }
 
+/** The result of a write. */
+export interface Written {
+  /** The call had no key, and counted as the retry of an identical one that had failed with `write_failed`. */
+  readonly isRetry?: true;
+}
+
 /** A match as it is now. */
-export interface Match {
+export interface Match extends Written {
   readonly id: string;
   readonly home: string;
   readonly away: string;
@@ -196,7 +204,7 @@ export interface MatchMarket {
 }
 
 /** A single or combined bet as it is now. It is a copy: `findBet` shows what has become of it. */
-export interface Ticket {
+export interface Ticket extends Written {
   /** Such as `single-1` or `multiple-1`. */
   readonly id: string;
   readonly customer: string;
@@ -235,7 +243,7 @@ export interface Ticket {
 }
 
 /** A customer's money. */
-export interface CustomerAccount {
+export interface CustomerAccount extends Written {
   readonly customer: string;
   readonly balanceCents: number;
   /** What the customer can stake now: their balance, or the welcome gift that a newcomer gets with their first bet. */

@@ -1,6 +1,6 @@
 // What `Bookmaker` takes and gives for questions and for the leaderboard.
 
-import type { CustomerOrder, Payout, SingleOrder } from "./plain-values.ts";
+import type { CustomerOrder, Payout, SingleOrder, Written } from "./plain-values.ts";
 
 /** A question to bet on. */
 export interface QuestionOffer {
@@ -22,7 +22,7 @@ export interface QuestionOffer {
   readonly chances?: readonly number[];
   /** Betting closes then: a date, or a text such as `2030-05-01T15:00Z`. */
   readonly closesAt?: Date | string;
-  /** Makes a repeat safe: for a day, a second call with this key returns the first question. */
+  /** Makes a repeat safe: a second call with this key returns the first question. */
   readonly key?: string;
 }
 
@@ -46,10 +46,12 @@ export interface QuestionResult {
   readonly answer: string | readonly string[];
   /** Only a correction of an earlier result needs one. */
   readonly reason?: string;
+  /** To go back to a result that was replaced, give the number of the latest correction. The refusal names it. */
+  readonly undoCorrection?: number;
 }
 
 /** A question as it is now. */
-export interface Question {
+export interface Question extends Written {
   /** Such as `question-1`. */
   readonly id: string;
   readonly text: string;

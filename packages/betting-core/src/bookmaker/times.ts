@@ -18,6 +18,12 @@ export function steadyClock(): number {
   return performance.now();
 }
 
+declare function setTimeout(callback: () => void, ms: number): unknown;
+
+export function pause(ms: number): Promise<void> {
+  return new Promise((resolve) => void setTimeout(resolve, ms));
+}
+
 export function dateOf(milliseconds: number): Date {
   return new Date(milliseconds);
 }

@@ -15,6 +15,8 @@ import type { CreateGame } from "./games/create-game.ts";
 import type { GameRecord } from "./games/game-record.ts";
 import type { GameForm } from "./games/market-kind.ts";
 import type { Opening } from "./house/open-book.ts";
+import type { RequestHash } from "./keys/hash-request.ts";
+import type { RequestRecord } from "./keys/requests-table.ts";
 import type { Grade } from "./settlement/grade.ts";
 import type { PendingSettlement } from "./settlement/pending-settlements.ts";
 import type { OwedRow } from "./settlement/settlement.ts";
@@ -117,6 +119,8 @@ interface EntryHooks<State, Command> {
   readonly holdBack: Hook<State, [command: Command], AnyApplied | undefined>;
   /** A command that is a leaf of the history was accepted, or waits. */
   readonly commandTaken: Hook<State, [command: Command, reference: number]>;
+  /** Finds the record of a key that has left the table of requests. */
+  readonly findRequest: Hook<State, [command: Command, request: RequestHash], RequestRecord | undefined>;
   /** Makes the answer to the request of that entry, while it waits. */
   readonly answerWaiting: Hook<State, [index: number], AnyOutcome | undefined>;
   /** Rebuilds the details of a refusal for a repeat. */
@@ -182,6 +186,7 @@ export const NO_HOOKS: Hooks = {
   hashPreview: [],
   gameGraded: [],
   turnAway: [],
+  findRequest: [],
   holdBack: [],
   commandTaken: [],
   answerWaiting: [],

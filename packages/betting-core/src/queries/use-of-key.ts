@@ -26,11 +26,11 @@ export interface KeyUse {
  */
 export function useOfKey(book: Book, { actor, key }: Envelope, at: number = book.at): KeyUse | undefined {
   if (key === undefined) return undefined;
-  const { hasher, requests, accounts, bets, multiples } = stateOf.get(book)!;
+  const { hasher, requests, accounts, bets, ledger, multiples } = stateOf.get(book)!;
   const { low, high } = hashRequest(hasher, actor, key, 0);
   const slot = requests.find(low, high, 0, at);
   if (slot === 0) return undefined;
-  const { kind, result, reference } = requests.recordOf(slot);
+  const { kind, result, reference, expires } = requests.recordOf(slot);
   const type = COMMANDS.typeAt(kind)!;
   if (result === RESULT.waiting) return { type, status: "waiting" };
   if (result !== RESULT.accepted)
@@ -40,12 +40,10 @@ export function useOfKey(book: Book, { actor, key }: Envelope, at: number = book
   // A refusal must not depend on reading the archive.
   if (type === "placeBet" && reference >= bets.first && bets.account.get(reference) === account)
     return { type, status: "accepted", betId: trusted(reference) };
-  if (
-    type === "placeMultiple" &&
-    !multiples.isArchived(reference) &&
-    multiples.read(reference)?.account === account
-  )
-    return { type, status: "accepted", multipleId: reference };
+  if (type !== "placeMultiple") return { type, status: "accepted" };
+  const multipleId = expires ? reference : ledger.reference.get(reference);
+  if (!multiples.isArchived(multipleId) && multiples.read(multipleId)?.account === account)
+    return { type, status: "accepted", multipleId };
   return { type, status: "accepted" };
 }
 

@@ -43,6 +43,30 @@ test("final multiples leave memory, and are still read, listed and proved", asyn
   expect(restored.multiples.totals()).toEqual(multiples.totals());
 });
 
+test("the keys of a multiple and of its sale still count in the archive", () => {
+  const desk = fundedDesk(2, new ArchivingDesk());
+  desk.policy = { rows: 2 };
+  const order = orderOf(desk, 100, [
+    [1, 1],
+    [4, 1],
+  ]);
+  const calls = () => [
+    desk.accept("placeMultiple", { ...order, key: "double" }).multipleId,
+    desk.accept("cashOutMultiple", { actor: ALICE, multipleId: 1, price: 1, accept: "any", key: "sale" })
+      .multipleId,
+  ];
+  calls();
+  for (let count = 0; count < 40; count++) desk.accept("placeMultiple", order);
+  for (const match of [1, 2]) finish(desk, match, 1, 0);
+  desk.age(100);
+  expect([desk.book.multiples.isArchived(1), stateOf.get(desk.book)!.requests.permanent.size]).toEqual([
+    true,
+    0,
+  ]);
+  expect(calls()).toEqual([1, 1]);
+  checkArchive(desk.book);
+});
+
 test("in a book of version 3, a pick whose game was archived keeps its grade through a correction", () => {
   const desk = agedDesk(3);
   expect(stateOf.get(desk.book)?.games.isArchived(1)).toBe(true);

@@ -17,6 +17,7 @@ export const cents: Check = [
   "a whole number of cents (1250 is 12.50)",
   (value) => Number.isSafeInteger(value) && (value as number) > 0,
 ];
+export const count: Check = ["a whole number from 1 on", cents[1]];
 export const odds: Check = ["decimal odds, such as 2.5", (value) => Number.isFinite(value)];
 export const tolerance: Check = [
   "a share of the profit from 0 to 1, such as 0.05",

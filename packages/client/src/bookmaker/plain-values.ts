@@ -71,6 +71,8 @@ export interface QuestionResult {
   readonly answer: string | readonly string[];
   /** Only a correction of an earlier result needs one. */
   readonly reason?: string;
+  /** To go back to a result that was replaced, give the number of the latest correction. The refusal names it. */
+  readonly undoCorrection?: number;
 }
 
 /** A question as it is now. */

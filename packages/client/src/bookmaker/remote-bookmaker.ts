@@ -102,12 +102,29 @@ export class RemoteBookmaker {
 
   /** Pays the bets on a question, and says who won what. Another answer with a `reason` corrects the result. */
   async settle(result: QuestionResult): Promise<SettledQuestion> {
-    check.order("settle", result, { question: check.id, answer: check.answer }, { reason: check.text });
-    const { question, answer, reason } = result;
+    check.order(
+      "settle",
+      result,
+      { question: check.id, answer: check.answer },
+      { reason: check.text, undoCorrection: check.count },
+    );
+    const { question, answer, undoCorrection } = result;
     const before = await gameNamed(this.#admin, question);
     const winners = [...new Set([answer].flat().map((each) => answerNamed(before, each)))];
     const verdict = winners.length === 1 ? { winner: winners[0]! } : { winners };
     const { id, status } = await this.#close(before);
+    const told = winners.toSorted().join();
+    // A correction to the present result could undo one that overtakes it.
+    const isPresent = status === "settled" && told === (before.winners ?? [before.winner]).toSorted().join();
+    const reason = isPresent ? undefined : result.reason;
+    if (reason !== undefined && status !== "closed") {
+      const replaced = await this.#replacedResults(id);
+      if (replaced.includes(told) && undoCorrection !== replaced.length)
+        throw refusal(
+          "already_settled",
+          `A correction has replaced this result, so nothing was done. To go back to it, add undoCorrection: ${replaced.length}.`,
+        );
+    }
     const { game } = await written((key) =>
       reason === undefined || status === "closed"
         ? this.#admin.call("POST /api/games/:id/settle", { params: { id }, body: verdict }, key)
@@ -262,6 +279,18 @@ export class RemoteBookmaker {
     );
   }
 
+  /** Reads the audit log back to the game's first result. @returns the sorted winners that each correction has replaced */
+  async #replacedResults(id: number): Promise<string[]> {
+    const rows = await allOf(
+      (page) => this.#admin.call("GET /api/admin/audit", { query: { ...page, ...FRESH } }),
+      ({ gameId, action }) => gameId === id && ["settleGame", "voidGame", "createGame"].includes(action),
+    );
+    return rows
+      .filter(({ gameId, action }) => gameId === id && action === "resettleGame")
+      .map(({ before }) => before?.["winners"] ?? before?.["winner"])
+      .map((winners) => (typeof winners === "string" ? winners.split(" ").sort().join() : ""));
+  }
+
   async #ticketsOn(game: Game): Promise<Ticket[]> {
     const bets = await allOf((query) =>
       this.#admin.call("GET /api/admin/games/:id/bets", { params: { id: game.id }, query }),
@@ -326,13 +355,14 @@ async function gameNamed(commands: Commands, question: QuestionName): Promise<Ga
 
 async function allOf<Item>(
   pageAt: (page: { limit: number; cursor?: string }) => Promise<Answer<Page<Item>>>,
+  isLast: (item: Item) => boolean = () => false,
 ): Promise<Item[]> {
   const all: Item[] = [];
   let cursor: string | null = null;
   do {
     const page: Page<Item> = valueOf(await pageAt({ limit: PAGE_SIZE, ...(cursor !== null && { cursor }) }));
     all.push(...page.items);
-    cursor = page.nextCursor;
+    cursor = page.items.some(isLast) ? null : page.nextCursor;
   } while (cursor !== null);
   return all;
 }

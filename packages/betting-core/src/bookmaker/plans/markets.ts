@@ -26,10 +26,9 @@ import {
 } from "../questions.ts";
 import { Refusal } from "../refusal.ts";
 import { moment, NO_START } from "../times.ts";
+import { checkVerdict, CORRECTION, type Correction, hasVerdict, reasonForFacts } from "./corrections.ts";
 
 import * as read from "../readers.ts";
-
-const REASON_MAX = 500;
 
 export function offerMatch({ book, clock }: Context, offer: MatchOffer): Plan<Match> {
   const { ref, command } = offerCommand(book, offer, clock);
@@ -74,7 +73,7 @@ export function settle(
   result: DetailedResult | QuestionResult,
 ): Plan<SettledMatch | SettledQuestion> {
   if (namesQuestion(result)) return settleQuestion(book, result);
-  const { match, reason, ...told } = read.argumentOf("settle", result, {
+  const { match, reason, undoCorrection, ...told } = read.argumentOf("settle", result, {
     match: read.id,
     score: (value, name) =>
       (result.winner ?? result.sets) === undefined
@@ -84,36 +83,48 @@ export function settle(
     scoreAfterOvertime: read.optional(read.score),
     sets: read.optional(read.score),
     winner: read.optional(read.text),
-    reason: readReason,
+    ...CORRECTION,
   });
   const fixture = fixtureNamed(book, match);
   return withPayouts(
-    record(book, fixture, finalFacts(fixture, told), reason),
+    record(book, fixture, finalFacts(fixture, told), { reason, undoCorrection }),
     (after) => fixtureNamed(after, match).gameIds,
   );
 }
 
 export function callOff({ book }: Context, order: object): Plan<Match | Question> {
   if (namesQuestion(order)) {
-    const { question, reason } = read.argumentOf("callOff", order, { question: read.id, reason: readReason });
-    const { id: gameId, status } = gameNamed(book, question);
+    const given = read.argumentOf("callOff", order, { question: read.id, ...CORRECTION });
+    const { question, reason } = given;
+    const [{ id: gameId, status }, stored] = [gameNamed(book, question), recordNamed(book, question)];
+    if (reason !== undefined && hasVerdict(stored, { push: true })) return onQuestion(gameId, []);
+    checkVerdict(stored, { push: true }, given);
     return onQuestion(gameId, [
       status === "settled" && reason !== undefined
         ? { type: "resettleGame", actor: SYSTEM, gameId, push: true, reason }
         : { type: "voidGame", actor: SYSTEM, gameId, ...present("reason", reason) },
     ]);
   }
-  const readers = { match: read.id, winner: read.optional(read.text), reason: readReason };
-  const { match, winner, reason } = read.argumentOf("callOff", order, readers);
+  const readers = { match: read.id, winner: read.optional(read.text), ...CORRECTION };
+  const { match, winner, ...correction } = read.argumentOf("callOff", order, readers);
   const fixture = fixtureNamed(book, match);
-  return record(book, fixture, { state: "abandoned", ...namedWinner("callOff", fixture, winner) }, reason);
+  return record(
+    book,
+    fixture,
+    { state: "abandoned", ...namedWinner("callOff", fixture, winner) },
+    correction,
+  );
 }
 
 function settleQuestion(book: Book, result: QuestionResult): Plan<SettledQuestion> {
-  const readers = { question: read.id, answer: readAnswers, reason: readReason };
-  const { question, answer, reason } = read.argumentOf("settle", result, readers);
-  const game = gameNamed(book, question);
-  const verdict = { actor: SYSTEM, gameId: game.id, ...verdictOf(recordNamed(book, question), answer) };
+  const given = read.argumentOf("settle", result, { question: read.id, answer: readAnswers, ...CORRECTION });
+  const { question, answer, reason } = given;
+  const [game, stored] = [gameNamed(book, question), recordNamed(book, question)];
+  const verdict = { actor: SYSTEM, gameId: game.id, ...verdictOf(stored, answer) };
+  // A command for the present result could undo a correction that overtakes it.
+  if (reason !== undefined && hasVerdict(stored, verdict))
+    return withPayouts(onQuestion(game.id, []), () => [game.id]);
+  checkVerdict(stored, verdict, given);
   const voided = game.status === "voided";
   const commands: Command[] =
     reason !== undefined && (voided || game.status === "settled")
@@ -122,12 +133,9 @@ function settleQuestion(book: Book, result: QuestionResult): Plan<SettledQuestio
   return withPayouts(onQuestion(game.id, commands), () => [game.id]);
 }
 
-function record(
-  book: Book,
-  { id, ref, startsAt }: FixtureView,
-  facts: Facts,
-  reason: string | undefined,
-): Plan<Match> {
+function record(book: Book, fixture: FixtureView, facts: Facts, correction: Correction): Plan<Match> {
+  const { id, ref, startsAt } = fixture;
+  const reason = reasonForFacts(fixture, facts, correction);
   const plan = onMatch(ref, [
     { type: "recordFacts", actor: SYSTEM, fixtureId: id, facts, ...present("reason", reason) },
   ]);
@@ -165,8 +173,4 @@ function withPayouts<Result>(
       payouts: payoutsOf(singlesOn(after.book, gamesIn(after.book))),
     }),
   };
-}
-
-function readReason(value: unknown, name: string): string | undefined {
-  return value === undefined ? undefined : read.text(value, name, REASON_MAX);
 }

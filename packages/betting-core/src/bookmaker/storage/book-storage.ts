@@ -19,8 +19,8 @@ export interface BookStorage {
     | Promise<readonly { readonly number: number; readonly bytes: Uint8Array }[]>;
   /**
    * Stores a record, and returns true once it is durable. Unless its number is one above the highest, it stores nothing and returns
-   * false: somebody else has written then. The test and the write must be one atomic step. If it throws, the book closes,
-   * unless it is `shared`.
+   * false: somebody else has written then. The test and the write must be one atomic step. If it throws, the book may send
+   * the record again, and compare what is stored.
    */
   append(number: number, bytes: Uint8Array<ArrayBuffer>): boolean | Promise<boolean>;
   /**
@@ -49,6 +49,8 @@ export class BookStorageError extends Error {
    * - `book_closed`: the book was closed, by `close` or after a failure. Nothing was done.
    */
   readonly code: "storage_in_use" | "storage_unreadable" | "storage_busy" | "write_failed" | "book_closed";
+  /** After `write_failed` of a call without a key: the key that the book gave it. Any instance can retry the call with it. */
+  declare readonly key?: string;
 
   constructor(code: BookStorageError["code"], message: string, cause?: unknown) {
     super(cause instanceof Error ? `${message}: ${cause.message}` : message, { cause });

@@ -12,6 +12,7 @@ import { ignoredOptions } from "../ignored-options.ts";
 import { replayed } from "../journal.ts";
 import type { ListQuery } from "../list-query.ts";
 import { firstBook, optionReaders, readBackup, upgradeIfDue } from "../open-bookmaker.ts";
+import { isOwnKey, OwnKeys } from "../own-keys.ts";
 import type {
   BookmakerOptions,
   DetailedResult,
@@ -118,12 +119,17 @@ export type StoredBookmaker = {
   /** Decides a match, and pays its bets. */
   settle(result: DetailedResult): Promise<SettledMatch>;
   /** Returns all stakes on a question. */
-  callOff(order: { readonly question: QuestionName; readonly reason?: string }): Promise<Question>;
+  callOff(order: {
+    readonly question: QuestionName;
+    readonly reason?: string;
+    readonly undoCorrection?: number;
+  }): Promise<Question>;
   /** Calls a match off. */
   callOff(order: {
     readonly match: MatchName;
     readonly winner?: string;
     readonly reason?: string;
+    readonly undoCorrection?: number;
   }): Promise<Match>;
   /** Lists a page of matches, earliest start first. */
   matches(query: ListQuery<Match["status"]> | { readonly limit?: number }): Promise<Match[]>;
@@ -196,12 +202,21 @@ export async function openStoredBookmaker(
   return {
     ...asyncMethods((name, call) => {
       const isWrite = isWriting(name);
-      return (...given) => journal.answer(() => call(bookmaker, given), isWrite);
-    }),
+      return (...given) =>
+        journal.answer(() => call(bookmaker, given), isWrite, isOwnKey(Reflect.get(Object(given[0]), "key")));
+    }, keysOf(storage)),
     query: (reader) => journal.answer(() => reader(book)),
     subscribe: (listener) => bookmaker.subscribe(listener),
     close: () => journal.close(),
   };
+}
+
+/** An unshared book closes after a failed write, so its retry reaches the next book on that storage. */
+const ownKeys = /* @__PURE__ */ new WeakMap<BookStorage, OwnKeys>();
+
+function keysOf(storage: BookStorage): OwnKeys {
+  if (!ownKeys.has(storage)) ownKeys.set(storage, new OwnKeys());
+  return ownKeys.get(storage)!;
 }
 
 async function openShared(
@@ -261,10 +276,14 @@ export function asyncMethods(
     name: string,
     call: (bookmaker: Bookmaker, given: unknown[]) => unknown,
   ) => (...given: unknown[]) => Promise<unknown>,
+  keys: OwnKeys = new OwnKeys(),
 ): Omit<StoredBookmaker, "query" | "subscribe" | "close"> {
   const methods = METHODS.map((name) => [
     name,
-    methodOf(name, (bookmaker, given) => (bookmaker[name] as (...all: unknown[]) => unknown)(...given)),
+    keys.around(
+      name,
+      methodOf(name, (bookmaker, given) => (bookmaker[name] as (...all: unknown[]) => unknown)(...given)),
+    ),
   ]);
   return Object.fromEntries(methods) as Pick<StoredBookmaker, (typeof METHODS)[number]>;
 }

@@ -6,6 +6,7 @@ import { mustBe } from "../../kernel/base/arguments.ts";
 import type { BookSnapshot } from "../../kernel/snapshot/encode-snapshot.ts";
 import { Compaction, type Contents, type Journal, type JournalEntry } from "../journal.ts";
 import { Listeners } from "../listeners.ts";
+import { furtherAttempts } from "../own-keys.ts";
 import { BYTES_MAX } from "../record-sizes.ts";
 import { bytesOfSnapshot } from "../snapshot-bytes.ts";
 import type { UpgradeWeek } from "../upgrade-week.ts";
@@ -24,6 +25,8 @@ const CALLS_PER_LISTENER = 8;
 class Batch {
   readonly entries: JournalEntry[] = [];
   digest = "";
+  /** One of its callers has no key to retry with, so an unknown outcome is worth some further attempts. */
+  insists = false;
   resolve!: () => void;
   reject!: (error: Error) => void;
   readonly stored = new Promise<void>((resolve, reject) => {
@@ -67,12 +70,13 @@ export class StorageJournal implements Journal {
    *
    * @param isWrite such a call needs a confirmed storage even without entries, because it may be a retry that finds its write done
    */
-  async answer<Result>(call: () => Result, isWrite = false): Promise<Awaited<Result>> {
+  async answer<Result>(call: () => Result, isWrite = false, hasOwnKey = false): Promise<Awaited<Result>> {
     this.check();
     checkWaiting(this.#waiting, this.listeners);
     this.#waiting++;
     const result = (async () => call())();
     if (isWrite && this.#mayBeUnconfirmed) this.#next ??= this.#newBatch();
+    if (hasOwnKey && this.#next !== undefined) this.#next.insists = true;
     const stored = this.#stored;
     await Promise.allSettled([result, stored]);
     this.#waiting--;
@@ -122,7 +126,7 @@ export class StorageJournal implements Journal {
         : undefined;
     try {
       if (batch.entries.length === 0) await this.#confirm();
-      else await this.#append(entriesRecord(batch.entries, batch.digest));
+      else await this.#append(entriesRecord(batch.entries, batch.digest), batch.insists);
     } catch (error) {
       this.#isClosed = true;
       this.#failure = error as BookStorageError | WalletError;
@@ -143,11 +147,33 @@ export class StorageJournal implements Journal {
   }
 
   /** If a part is stored although its append throws, the next append has a taken number, and the book closes. */
-  async #append(record: Uint8Array<ArrayBuffer>): Promise<void> {
+  async #append(record: Uint8Array<ArrayBuffer>, insists = false): Promise<void> {
     for (const part of partsOf(record)) {
-      await appendRecord(this.#storage, this.#number + 1, part);
+      try {
+        await appendRecord(this.#storage, this.#number + 1, part);
+      } catch (error) {
+        const { code, cause } = error as BookStorageError;
+        const isUnknown = code === "write_failed" && cause !== undefined && !(cause instanceof ReadOnlyError);
+        if (!insists || !isUnknown || !(await this.#appendAgain(this.#number + 1, part))) throw error;
+      }
       this.#number++;
     }
+  }
+
+  /** @returns whether the record is known to be stored, by the first attempt or by a further one */
+  async #appendAgain(number: number, bytes: Uint8Array<ArrayBuffer>): Promise<boolean> {
+    for await (const _ of furtherAttempts()) {
+      try {
+        const isStored: unknown = await this.#storage.append(number, bytes);
+        if (isStored === true) return true;
+        const stored = (await this.#storage.read(number - 1)).find((record) => record.number === number);
+        return stored?.bytes.length === bytes.length && stored.bytes.every((byte, at) => byte === bytes[at]);
+      } catch {
+        // The storage is still out of reach.
+        continue;
+      }
+    }
+    return false;
   }
 
   async #compact(snapshot: BookSnapshot): Promise<void> {

@@ -5,7 +5,6 @@ import type { Command } from "../../all-features/commands.ts";
 import type { Subject } from "../../kernel/apply/declaration.ts";
 import { shortKeyOf } from "../../kernel/archive/old-keys.ts";
 import type { Rejection } from "../../kernel/base/rejections.ts";
-import { BOOK_VERSION } from "../../kernel/base/versions.ts";
 import { hashCommand } from "../../kernel/keys/hash-command.ts";
 import type { RequestHash } from "../../kernel/keys/hash-request.ts";
 import { tieMarketsElsewhere } from "../fixtures/tie-markets.ts";
@@ -41,10 +40,10 @@ export function needsArchive(state: BookState, command: Command, request: Reques
  * Whether the command's key may be among the permanent keys of the archive. The key of a bet is permanent too, but it
  * stays with the bet's row.
  */
-export function isPayment({ commands }: BookState, command: Command): boolean {
+export function isPayment({ commands, version }: BookState, command: Command): boolean {
   // The key of a requested deposit lasts a day, but the request may repeat a deposit from before the cashier came.
   if (command.type === "requestPayment") return true;
-  return command.type !== "placeBet" && commands.keyLifetimeOf(command, BOOK_VERSION) === "permanent";
+  return command.type !== "placeBet" && commands.keyLifetimeOf(command, version) === "permanent";
 }
 
 /** Lists the archived games of a subject. It reads a file only if the subject is a bet. */

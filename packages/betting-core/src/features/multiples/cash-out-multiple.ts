@@ -46,7 +46,7 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
     stake: partToSell,
   }),
   request: ({ gainMax: _bound, ...asked }) => asked,
-  keyLifetime: "day",
+  keyLifetime: (_command, version) => (version < SINCE.lastingKeys ? "day" : "permanent"),
   isLeaf: true,
   audited: false,
   houseCause: null,

@@ -10,6 +10,7 @@ import type { SlipLeg } from "../../kernel/base/refusal-details.ts";
 import type { Rejection } from "../../kernel/base/rejections.ts";
 import { type MinorUnits, trusted } from "../../kernel/base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { LEG } from "../history/multiple-leaf.ts";
 import { tooManyWaiting } from "../in-play/waiting-requests.ts";
 import { betLimitReached, tightestBetLimit } from "../limits/limits.ts";
@@ -57,7 +58,8 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
     keyId: optional(number),
   }),
   request: ({ builders: _prices, keyId: _sender, ...asked }) => asked,
-  keyLifetime: "day",
+  keyLifetime: (_command, version) => (version < SINCE.lastingKeys ? "day" : "permanent"),
+  keyRow: ({ multiples }, id) => multiples.held(id)!.firstRow,
   // A multiple writes a leaf of its own kind, which a receipt can show.
   isLeaf: false,
   audited: false,

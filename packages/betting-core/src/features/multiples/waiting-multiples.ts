@@ -5,7 +5,8 @@ import { present } from "../../kernel/base/present.ts";
 import type { Rejection } from "../../kernel/base/rejections.ts";
 import { trusted, type UnixMillis } from "../../kernel/base/units.ts";
 import type { BookState } from "../../all-features/book-state.ts";
-import { DAY } from "../../kernel/keys/requests-table.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { DAY, PERMANENT } from "../../kernel/keys/requests-table.ts";
 import type { Waiting } from "../in-play/waiting-table.ts";
 import { tooLittleToStake } from "../../kernel/accounts/spendable.ts";
 import { noteRefused } from "../in-play/refused-bets.ts";
@@ -69,7 +70,9 @@ export function decideWaitingMultiple(state: BookState, record: WaitingMultiple)
     legs.map(({ odds, picks }, leg) => ({ odds: Math.min(odds, claim.parts[part]![leg]!.odds), picks })),
   );
   const agreed = new Risk(state, { folds, parts }).claim(account, stake, anchor?.leg);
-  recordDecision(state, record, acceptMultiple(state, agreed, record), DAY);
+  const id = acceptMultiple(state, agreed, record);
+  if (state.version < SINCE.lastingKeys) recordDecision(state, record, id, DAY);
+  else recordDecision(state, record, state.multiples.held(id)!.firstRow, PERMANENT);
 }
 
 function refuse(state: BookState, record: WaitingMultiple, rejection: Rejection): void {

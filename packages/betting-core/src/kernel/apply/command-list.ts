@@ -66,6 +66,10 @@ export class CommandList<State = KernelState, Command extends AnyCommand = AnyCo
     return typeof keyLifetime === "string" ? keyLifetime : keyLifetime(command, version);
   }
 
+  keyRowOf(command: AnyCommand): Declared<State, AnyCommand>["keyRow"] {
+    return isBet(command) ? undefined : this.#anyOf(command).keyRow;
+  }
+
   /** The games, bets and fixtures that a command needs in memory. */
   subjectsOf(command: AnyCommand): readonly Subject[] {
     if (isBet(command)) return [{ gameId: command.gameId }];

@@ -255,6 +255,10 @@ export const SINCE = {
   claimHolders: 9,
   /** With a cashier, `refuseImplausibleOdds` refuses every sure win. */
   noSureWins: 9,
+  /** The keys of questions, multiples and their sales last as long as these do. Before, they lasted a day. */
+  lastingKeys: 9,
+  /** A game without bets keeps the results that were replaced too, so a late copy of one can be recognised. */
+  replacedResults: 9,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

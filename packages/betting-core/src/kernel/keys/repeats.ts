@@ -4,6 +4,7 @@
 import { type AnyApplied, type AnyOutcome, refused } from "../apply/applied.ts";
 import type { AnyCommand, KeyLifetime } from "../apply/declaration.ts";
 import { PLACE_BET, RESULT } from "../base/codes.ts";
+import { firstAnswer } from "../base/first-answer.ts";
 import type { Rejection } from "../base/rejections.ts";
 import { type NumberedBet, plainBetOf } from "../bets/numbered-bet.ts";
 import type { KernelState } from "../state.ts";
@@ -31,9 +32,14 @@ export function answerRepeat(
   command: AnyCommand,
   request: RequestHash | undefined,
 ): AnyApplied | undefined {
-  const { requests, at } = state;
-  const slot = request === undefined ? 0 : requests.find(request.low, request.high, request.fingerprint, at);
-  return slot === 0 ? undefined : replayOf(state, requests.recordOf(slot), command);
+  if (request === undefined) return undefined;
+  const { requests, hooks, at } = state;
+  const slot = requests.find(request.low, request.high, request.fingerprint, at);
+  const record =
+    slot === 0
+      ? firstAnswer(hooks.findRequest, (hook) => hook(state, command, request))
+      : requests.recordOf(slot);
+  return record && replayOf(state, record, command);
 }
 
 export function answerRepeatedBet(state: KernelState, bet: NumberedBet): AnyApplied | undefined {
@@ -58,7 +64,9 @@ export function remember(
   const lifetime = code === "accepted" ? LIFETIMES[commands.keyLifetimeOf(command, state.version)] : HOUR;
   // Deciding waiting bets has selected their keys.
   if (command.type === "expire") requests.find(request.low, request.high, request.fingerprint, at);
-  requests.record(lifetime, commands.byteOf(command.type), reference, RESULT[code], index, at);
+  const keyRow = lifetime === PERMANENT ? commands.keyRowOf(command) : undefined;
+  const stored = keyRow?.(state, reference) ?? reference;
+  requests.record(lifetime, commands.byteOf(command.type), stored, RESULT[code], index, at);
 }
 
 /** @returns the answer to the bet */

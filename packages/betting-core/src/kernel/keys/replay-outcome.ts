@@ -35,10 +35,16 @@ export function replayOf(state: KernelState, record: RequestRecord, command: Any
   if (result === RESULT.waiting) {
     return { outcome: stillWaiting(state, commandIndex), replayed: true, commandIndex, events: [] };
   }
+  const isKeyRow = !expires && state.features.commands.keyRowOf(command) !== undefined;
   return {
     outcome:
       result === RESULT.accepted
-        ? replayAcceptance(state, command, reference, commandIndex)
+        ? replayAcceptance(
+            state,
+            command,
+            isKeyRow ? state.ledger.reference.get(reference) : reference,
+            commandIndex,
+          )
         : rejected(refusalAgain(state, command, REQUEST_RESULTS[result] as RejectionCode, reference)),
     replayed: true,
     commandIndex,

@@ -25,7 +25,9 @@ export function settleBets(
   const bets = state.order.countOf(game.text.id);
   if (
     state.version >= SINCE.shownCorrections &&
-    (bets > 0 || state.hooks.hasOtherBets.some((hook) => hook(state, game.text.id)))
+    (bets > 0 ||
+      (before !== null && state.version >= SINCE.replacedResults) ||
+      state.hooks.hasOtherBets.some((hook) => hook(state, game.text.id)))
   )
     noteRuling(state, game.text.id, before, after);
   if (bets === 0) return;

@@ -115,6 +115,10 @@ async function play(book: Acts): Promise<unknown> {
     await book.callOff({ question }),
     await book.settle({ question, answer: "Dan", reason: "It took place" }),
   );
+  const late = { question, answer: "Dan", reason: "It took place" };
+  answers.push(await book.settle({ ...late, answer: "Eve" }));
+  await fails(() => book.settle(late), "already_settled");
+  answers.push(await book.settle({ ...late, undoCorrection: 2 }), await book.settle(late));
   await fails(() => book.ask({ ...LATE, odds: [3, 3, 3.01] }), "RangeError");
   await fails(() => book.ask({ ...LATE, answers: ["Dan", "dan"] }), "RangeError");
   await fails(() => book.ask({ ...LATE, closesAt: "2099-02-30T15:00Z" }), "TypeError");

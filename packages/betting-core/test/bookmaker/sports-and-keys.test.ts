@@ -40,9 +40,9 @@ test("a second offer keeps the sport and its market", () => {
   expect(() => book.offerMatch({ ...OFFER, id, odds: { ...OFFER.odds, draw: 20 } })).toThrow("must be null");
 });
 
-test("the key of a question lasts a day, and that of a match for ever", () => {
+test("at version 8, the key of a question lasts a day, and that of a match for ever", () => {
   let hours = 1;
-  const book = openBookmaker({ clock: () => hours * 3_600_000 });
+  const book = openBookmaker({ version: 8, clock: () => hours * 3_600_000 });
   const counts = [1, 24.999, 25].map((now) => {
     hours = now;
     book.offerMatch({ ...OFFER, startsAt: "1970-01-02T00:00Z", key: "message 1" });

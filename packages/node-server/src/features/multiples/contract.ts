@@ -38,8 +38,8 @@ export const MULTIPLE_ROUTES = {
     ...ownWrite,
     summary: "Places an accumulator, a system, an each-way bet or a builder; in play it may wait (202)",
     description:
-      "The stake is for each line, and `accept` locks the odds of every leg. The idempotency key lasts a " +
-      "day. Accumulators have ids of their own. docs/reference/accumulators.md has the rules. Refusals come in this " +
+      "The stake is for each line, and `accept` locks the odds of every leg. " +
+      "Accumulators have ids of their own. docs/reference/accumulators.md has the rules. Refusals come in this " +
       "order: `invalid_request`, `game_not_found`, `unknown_outcome`, `not_combinable`, " +
       "`betting_closed`, `excluded`, `not_verified`, `outcome_not_offered`, `invalid_odds`, " +
       "`odds_changed`, `season_changing`, `stake_too_small`, `stake_above_cap`, `limit_reached`, " +

@@ -9,7 +9,7 @@
 // With --wallet, the stakes and payouts use the coins in the app's own table `players`, and `GET /players` shows them.
 // That book is a second one, because a wallet begins with a new book.
 //
-// Once the book exists, set BOOK_MUST_EXIST=1, so that a lost book stops the start.
+// Once the book exists, set BOOK_MUST_EXIST=1, so that an empty database stops the start.
 // It has no logins, so it listens on this machine only.
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
@@ -33,13 +33,11 @@ const wallet = {
 const PLAYERS = `
   select name, coins, count(id) as bets from players
   left join quorumbook.coin_book_bets on customer = name group by name order by name`;
-// In a schema of its own, the book is safe from your migration tools.
 const storage = await postgresStorage(pool, {
-  schema: "quorumbook",
   mustExist: process.env["BOOK_MUST_EXIST"] === "1",
   ...(hasWallet && { table: "coin_book", wallet }),
 });
-const book = await openStoredBookmaker({ storage, shared: true, welcomeCents: hasWallet ? 0 : 100_000 });
+const book = await openStoredBookmaker({ storage, welcomeCents: hasWallet ? 0 : 100_000 });
 // Instances that start together all find no question, and the key gives them the same one.
 const [
   question = await book.ask({

@@ -220,7 +220,7 @@ test.skipIf(!hasPostgres || findPgBouncer() === undefined)(
       "write_failed",
     ]);
     expect(reads).toBeGreaterThan(100);
-    expect(await sql(database.url, "select min(number) > 1 as is_compacted from book")).toEqual([
+    expect(await sql(database.url, "select min(number) > 1 as is_compacted from quorumbook.book")).toEqual([
       { is_compacted: true },
     ]);
   },

@@ -3,7 +3,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type BookStorage, openStoredBookmaker, type StoredBookmaker } from "@quorumbook/betting-core";
-import { postgresStorage, type PostgresStorageOptions } from "@quorumbook/betting-core/postgres";
+import {
+  forgetLostBook,
+  postgresStorage,
+  type PostgresStorageOptions,
+} from "@quorumbook/betting-core/postgres";
 import { projectRoot } from "@quorumbook/system/command";
 import { assertNo, waitFor } from "@quorumbook/test-support";
 import { type Pool, types } from "pg";
@@ -13,8 +17,11 @@ import { DRIVERS, OLDEST_PG } from "./postgres/drivers.ts";
 import { newRelay } from "./postgres/relay.ts";
 import { hasPostgres, newDatabase, sql, urlOf } from "./postgres/servers.ts";
 
-const README = readFileSync(join(projectRoot, "packages/betting-core/README.md"), "utf8");
+const README = ["packages/betting-core/README.md", "docs/guides/book-in-postgresql.md"]
+  .map((page) => readFileSync(join(projectRoot, page), "utf8"))
+  .join("");
 const OWN = { schema: "quorumbook" };
+const PUBLIC = { schema: "public" };
 const ODDS = { home: 2, draw: 3.5, away: 4 };
 
 const open = async (pool: Pool, options?: PostgresStorageOptions, shared = true) =>
@@ -59,11 +66,12 @@ describe.skipIf(!hasPostgres).each(DRIVERS)("with the $pg pg", { timeout: 300_00
     await expect(open(pool, { schema: "a'; --" })).rejects.toThrow("options.schema must be a name");
 
     await sql(url, "create role app login; drop schema quorumbook cascade");
+    await forgetLostBook(pool);
     const limited = newPool(`postgres://app@127.0.0.1:${port}/postgres`);
     await expect(open(limited, OWN)).rejects.toThrow('create schema "quorumbook" authorization');
     await sql(url, "create schema quorumbook authorization app");
     expect((await (await open(limited, OWN)).deposit(deposit("first"))).balanceCents).toBe(5000);
-    await sql(url, `drop schema quorumbook cascade; ${advice("create table")}`);
+    await sql(url, `drop schema quorumbook cascade; ${advice("create table quorumbook")}`);
     expect((await (await open(limited, OWN)).deposit(deposit("first"))).balanceCents).toBe(5000);
   });
 
@@ -86,7 +94,8 @@ describe.skipIf(!hasPostgres).each(DRIVERS)("with the $pg pg", { timeout: 300_00
   test("the option schema begins no second book unawares, and the README's move keeps the first", async () => {
     const { url } = await newDatabase();
     const pool = newPool(url);
-    await (await open(pool)).deposit(deposit("first"));
+    await (await open(pool, PUBLIC)).deposit(deposit("first"));
+    expect(await balanceIn(open(pool))).toBe(5000);
     const refusal = failure("storage_unreadable", "next to the one in public.book");
     await expect(open(pool, OWN)).rejects.toMatchObject(refusal);
     expect(await tablesIn(url)).toEqual(["public.book"]);
@@ -96,11 +105,48 @@ describe.skipIf(!hasPostgres).each(DRIVERS)("with the $pg pg", { timeout: 300_00
     // The older way to name a schema refuses nothing, and a book that has begun opens either way.
     expect(await balanceIn(open(pool, { table: "quorumbook.book" }))).toBe(0);
     expect(await balanceIn(open(pool, OWN))).toBe(0);
+    await expect(open(pool)).rejects.toThrow("there are two books");
 
     await sql(url, `drop schema quorumbook cascade; ${advice("set schema")}`);
     expect(await balanceIn(open(pool, { ...OWN, mustExist: true }))).toBe(5000);
     await sql(url, "create table book (title text); insert into book values ('Emma')");
     expect(await balanceIn(open(pool, { schema: "other" }))).toBe(0);
+    expect(await balanceIn(open(pool))).toBe(5000);
+  });
+
+  test("without options, a book is shared and in its own schema, and another search_path has its own", async () => {
+    const { url } = await newDatabase();
+    const plain = async (pool: Pool) => openStoredBookmaker({ storage: await postgresStorage(pool) });
+    const [one, other] = await Promise.all([plain(newPool(url)), plain(newPool(url))]);
+    await one.deposit(deposit("first"));
+    expect(await balanceIn(other)).toBe(5000);
+    await expect(open(newPool(url), PUBLIC)).rejects.toThrow("next to the one in quorumbook.book");
+    await sql(url, "create schema tenant");
+    expect(await balanceIn(plain(newPool(url, { options: "-c search_path=tenant,public" })))).toBe(0);
+    expect(await tablesIn(url)).toEqual(["quorumbook.book", "tenant.book"]);
+  });
+
+  test.each([
+    [{}, "drop schema quorumbook cascade"],
+    [{}, "truncate quorumbook.book"],
+    [PUBLIC, "drop table public.book"],
+  ])("a book with the options %o is lost after %s, and no first start", async (options, loss) => {
+    const { url } = await newDatabase();
+    const pool = newPool(url, { max: 1 });
+    const book = await open(pool, options);
+    await book.deposit(deposit("first"));
+    const from = await book.save();
+    await forgetLostBook(pool, options);
+    await sql(url, loss);
+    const tables = await tablesIn(url);
+    for (const given of [options, {}, OWN])
+      await expect(open(pool, given)).rejects.toMatchObject(failure("storage_unreadable", "forgetLostBook"));
+    expect(await tablesIn(url)).toEqual(tables);
+    const storage = await postgresStorage(pool, options);
+    expect(await balanceIn(openStoredBookmaker({ storage, from }))).toBe(5000);
+    await sql(url, loss);
+    await forgetLostBook(pool, options);
+    expect(await balanceIn(open(pool, options))).toBe(0);
   });
 
   test("a read-only database refuses writes for certain, costs no reload, and gets new connections", async () => {
@@ -138,7 +184,7 @@ describe.skipIf(!hasPostgres).each(DRIVERS)("with the $pg pg", { timeout: 300_00
          if current_setting('jit') <> 'off' then raise 'a read could be compiled'; end if;
          perform pg_sleep(1.2); return new;
        end $$;
-       create constraint trigger noisy after insert on book deferrable initially deferred for each row execute function noisy()`,
+       create constraint trigger noisy after insert on quorumbook.book deferrable initially deferred for each row execute function noisy()`,
     );
     // PostgreSQL has this setting from version 17 on.
     const hasTimeout = (await sql(url, "select from pg_settings where name = 'transaction_timeout'")).length;
@@ -160,7 +206,7 @@ describe.skipIf(!hasPostgres).each(DRIVERS)("with the $pg pg", { timeout: 300_00
       await client.query(text).catch(() => undefined);
       client.release();
     };
-    await leave("begin isolation level repeatable read; select from book");
+    await leave("begin isolation level repeatable read; select from quorumbook.book");
     await other.deposit(deposit("first"));
     await expect(balanceIn(book)).rejects.toThrow("without commit or rollback");
     await leave("begin; select 1 / 0");

@@ -3,7 +3,11 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { type BookStorage, checkBookStorage, openStoredBookmaker } from "@quorumbook/betting-core";
-import { postgresStorage } from "@quorumbook/betting-core/postgres";
+import {
+  type PostgresPool,
+  postgresStorage as storageWith,
+  type PostgresStorageOptions,
+} from "@quorumbook/betting-core/postgres";
 import { waitFor } from "@quorumbook/test-support";
 import { Client, type PoolConfig } from "pg";
 import { describe, expect, test } from "vitest";
@@ -24,6 +28,9 @@ import { postgresStorage as oldStorage } from "./postgres/storage-of-0.9.0.ts";
 const BYTES = new Uint8Array(100);
 const HOLDER = "select pid from pg_locks where locktype = 'advisory' and granted";
 
+/** In `public`, the tests' SQL and the names of the locks need no schema. */
+const postgresStorage = (pool: PostgresPool, options: PostgresStorageOptions = {}) =>
+  storageWith(pool, options.table?.includes(".") ? options : { schema: "public", ...options });
 const openBook = async (storage: BookStorage | Promise<BookStorage>) =>
   openStoredBookmaker({ storage: await storage, shared: true });
 const numbersIn = async (storage: BookStorage) => (await storage.read()).map(({ number }) => number);

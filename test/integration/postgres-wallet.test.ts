@@ -12,7 +12,12 @@ import {
   type StoredBookmaker,
   WalletError,
 } from "@quorumbook/betting-core";
-import { payOwed, postgresStorage, type WalletStatements } from "@quorumbook/betting-core/postgres";
+import {
+  forgetLostBook,
+  payOwed,
+  postgresStorage,
+  type WalletStatements,
+} from "@quorumbook/betting-core/postgres";
 import { projectRoot } from "@quorumbook/system/command";
 import { waitFor } from "@quorumbook/test-support";
 import type { Pool } from "pg";
@@ -21,7 +26,9 @@ import { collectWarnings } from "../../packages/betting-core/test/bookmaker/logs
 import { DRIVERS } from "./postgres/drivers.ts";
 import { connect, hasPostgres, newDatabase, programOf, sql, urlOf } from "./postgres/servers.ts";
 
-const README = readFileSync(join(projectRoot, "packages/betting-core/README.md"), "utf8");
+const README = ["packages/betting-core/README.md", "docs/guides/book-in-postgresql.md"]
+  .map((page) => readFileSync(join(projectRoot, page), "utf8"))
+  .join("");
 const WALLET = {
   take: /take: "(.*)"/.exec(README)![1]!,
   add: /add: "(.*)"/.exec(README)![1]!,
@@ -160,7 +167,7 @@ describe.skipIf(!hasPostgres)("a wallet", { timeout: 300_000 }, () => {
     expect([await app.coins(), await app.book.bets("bob")]).toEqual([{ ann: 900, bob: 1000, cy: 995 }, []]);
   });
 
-  test("an expired key is a new bet, which needs its coins", async () => {
+  test("the expired key of a refusal is a new bet, which needs its coins", async () => {
     const app = await newApp();
     await Promise.all(["n", "o"].map(app.offer));
     const picks = ["n", "o"].map((match) => ({ match, pick: "home" }));
@@ -172,7 +179,7 @@ describe.skipIf(!hasPostgres)("a wallet", { timeout: 300_000 }, () => {
     await app.sql("update users set coins = case id when 'ann' then 2000 else 0 end");
     expect(await codeOf(again())).toBe("insufficient_balance");
     app.time.now += 25 * HOUR;
-    expect(await codeOf(combine())).toBe("insufficient_balance");
+    expect((await combine()).id).toBe("multiple-1");
     await again();
     expect(await app.coins()).toEqual({ ann: 500, bob: 0, cy: 0 });
   });
@@ -399,18 +406,22 @@ describe.skipIf(!hasPostgres)("a wallet", { timeout: 300_000 }, () => {
     await app.sql("truncate quorumbook.book");
     await expect(open(app.pool, WALLET)).rejects.toMatchObject({
       code: "storage_unreadable",
-      message: expect.stringContaining("had a book with a wallet, and is empty"),
+      message: expect.stringContaining("left from a lost book"),
     });
     await app.sql("drop table quorumbook.book");
     await expect(open(app.pool, WALLET)).rejects.toThrow("left from a lost book");
     expect(await app.coins()).toMatchObject({ ann: 900 });
+    await forgetLostBook(app.pool);
+    expect(await (await open(app.pool, WALLET)).matches()).toEqual([]);
   });
 
   test("the README's move takes the wallet's tables along, and half of it loses nothing", async () => {
     const { url } = await newDatabase();
     await sql(url, USERS);
     const pool = DRIVERS[0].newPool(url);
-    const before = await openStoredBookmaker({ storage: await postgresStorage(pool, { wallet: WALLET }) });
+    const before = await openStoredBookmaker({
+      storage: await postgresStorage(pool, { schema: "public", wallet: WALLET }),
+    });
     const match = await before.offerMatch({ home: "A", away: "B", odds: ODDS });
     await before.bet({ customer: "ann", match, pick: "home", stakeCents: 100 });
     const [ofBook, ofWallet] = README.match(/(?<=```sql\n)[^`]*set schema[^`]*/g)!;

@@ -11,8 +11,7 @@ import { UpgradeWeek } from "../bookmaker/upgrade-week.ts";
 import { BookFileError } from "./book-file-error.ts";
 import { BookFile } from "./book-file.ts";
 import { FileJournal } from "./file-journal.ts";
-
-export const PATH_MAX = 4096;
+import { markAsBegun, PATH_MAX, traceOfLostBook } from "./lost-file.ts";
 
 /** The amounts and `from` count only when the file is new. */
 export interface FileBookmakerOptions extends BookmakerOptions {
@@ -42,6 +41,11 @@ export async function openBookmaker(options: FileBookmakerOptions): Promise<File
   const { file: path, ...ofNewBook } = options;
   let file: BookFile | undefined;
   try {
+    const trace = options.from === undefined ? traceOfLostBook(path) : undefined;
+    if (trace !== undefined)
+      throw new Error(
+        `it is missing or empty, but ${trace} is left from a lost book. Put the file back, or give the bytes of save() as the option "from". To begin anew, as in a test, first call forgetLostBook({ file })`,
+      );
     // To SQLite, a bare `:memory:` would not be a file.
     file = new BookFile(resolve(path));
     let contents = file.read();
@@ -54,6 +58,7 @@ export async function openBookmaker(options: FileBookmakerOptions): Promise<File
         { code: "BACKUP_IGNORED" },
       );
     }
+    markAsBegun(path);
     const book = await replayed(contents, secret);
     for (const warning of ignoredOptions(book, options))
       process.emitWarning(warning, { code: "OPTION_IGNORED" });

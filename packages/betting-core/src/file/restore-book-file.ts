@@ -16,7 +16,8 @@ import { loadBookmaker, readBackup } from "../bookmaker/open-bookmaker.ts";
 import * as read from "../bookmaker/readers.ts";
 import { BookFileError } from "./book-file-error.ts";
 import { lockBook } from "./lock-book.ts";
-import { openBookmaker, PATH_MAX } from "./open-bookmaker.ts";
+import { PATH_MAX } from "./lost-file.ts";
+import { openBookmaker } from "./open-bookmaker.ts";
 
 /**
  * Replaces the book in a file by one that `save` has written, also if the file is damaged. Nobody may have it open.

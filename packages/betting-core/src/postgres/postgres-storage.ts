@@ -5,9 +5,10 @@ import { hasCompleteRecord, type Stored } from "../bookmaker/storage/records.ts"
 import { extended } from "../bookmaker/storage/storage-extension.ts";
 import { WalletError } from "../bookmaker/wallet/wallet.ts";
 import { warn } from "../bookmaker/warn.ts";
-import { type BookTable, NO_NEW_BOOK, openTable } from "./book-table.ts";
+import { type BookTable, createTable, findTable, NO_NEW_BOOK } from "./book-table.ts";
 import { withConnection } from "./connection.ts";
 import { IS_WRITABLE } from "./locked-transaction.ts";
+import { leaveTrace, lossOf } from "./lost-book.ts";
 import { checkPool, handleLostConnections, type PostgresPool, type QueryResult } from "./postgres-pool.ts";
 import { type PostgresStorageOptions, readOptions, type TableOptions } from "./storage-options.ts";
 import { type Hold, TableAccess } from "./table-access.ts";
@@ -36,12 +37,16 @@ export async function postgresStorage(
   try {
     const { wallet } = given;
     if (wallet !== undefined) await withConnection(pool, (connection) => checkStatements(connection, wallet));
-    const table = await openTable(pool, given);
+    const table = await withConnection(pool, (connection) => findTable(connection, given));
+    if (!table.exists && given.mustExist) throw new Error(`it does not exist, ${NO_NEW_BOOK}`);
+    // An empty table would be in the way of the lost book's restore.
+    const isLost = !table.exists && (await lossOf(pool, table)) !== undefined;
+    if (!table.exists && !isLost) await createTable(pool, table, given);
     if (table.isGuarded && wallet === undefined)
       warn(
         `The book in ${table.name} has a wallet. Without the option "wallet", this instance cannot write, and its balances mean nothing.`,
       );
-    return storageIn(pool, table, given);
+    return storageIn(pool, { ...table, exists: !isLost }, given);
   } catch (cause) {
     if (cause instanceof WalletError) throw cause;
     const message = `The book's table "${given.path}" cannot be opened`;
@@ -51,10 +56,13 @@ export async function postgresStorage(
 
 function storageIn(pool: PostgresPool, table: BookTable, options: TableOptions): Required<BookStorage> {
   const { name } = table;
+  let isCreated = table.exists;
   const access = new TableAccess(pool, table);
   const wallet = options.wallet && new PostgresWallet(access, name, options.wallet);
   /** The number of the last record that was read or appended. */
   let newest: number | undefined;
+  /** The transaction that has left the trace, or found it. */
+  let traced: Hold | undefined;
   /** What was read right after the lock was granted. It can serve only the first call of that lock's work. */
   let prefetched:
     | { readonly hold: Hold; readonly after: number | undefined; readonly result: QueryResult }
@@ -91,6 +99,8 @@ function storageIn(pool: PostgresPool, table: BookTable, options: TableOptions):
         hold.connection.query(text, [number, bytes]));
       const hasChanged = rowCount !== 0;
       if (hasChanged) hold.firstWritten ??= number;
+      if (hasChanged && (traced === undefined || traced.hasFailed))
+        await leaveTrace((traced = hold).connection, table);
       return hasChanged;
     };
     const hold = access.held();
@@ -148,7 +158,14 @@ function storageIn(pool: PostgresPool, table: BookTable, options: TableOptions):
       );
     },
   };
-  return extended(storage, { confirm: () => access.confirm(), wallet });
+  const prepare = async (hasBackup: boolean): Promise<void> => {
+    const loss = options.mustExist ? undefined : await lossOf(pool, table);
+    if (loss !== undefined && !hasBackup) throw new Error(loss);
+    traced = undefined;
+    if (!isCreated) await createTable(pool, table, options);
+    isCreated = true;
+  };
+  return extended(storage, { prepare, confirm: () => access.confirm(), wallet });
 }
 
 function recordsOf({ rows }: QueryResult): Stored {

@@ -7,13 +7,13 @@ import * as read from "../bookmaker/readers.ts";
 /** The second argument of `postgresStorage`. */
 export interface PostgresStorageOptions {
   /**
-   * A schema for the book alone, such as `"quorumbook"`, where your app's migration tools leave it alone. It is created if it is
-   * missing. No book begins there while a table of the same name in `public` or on the `search_path` has one.
+   * The schema of the book's table, which is created if it is missing. Without it, a book that would land in `public` begins in
+   * `quorumbook`, where your migration tools leave it alone, and an existing book is found in either.
    */
   readonly schema?: string | undefined;
   /** The book's table, such as `"league_book"` or `"betting.book"`. Each table has its own lock. The default is `"book"`. */
   readonly table?: string | undefined;
-  /** Refuses to begin a book, so that a lost one does not look like a first start. Set it in production. */
+  /** Refuses to begin a book, even in a database without any trace of one. Set it in production. */
   readonly mustExist?: boolean | undefined;
   /** Keeps the customers' money in a table of your app. It begins with a new book, and every instance needs it. */
   readonly wallet?: WalletStatements | undefined;

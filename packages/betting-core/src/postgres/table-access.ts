@@ -16,6 +16,8 @@ export interface Hold {
   readonly table: BookTable;
   readonly connection: Connection;
   isWorking: boolean;
+  /** It was rolled back, or its commit is not confirmed. */
+  hasFailed: boolean;
   /** The number of the first record that it has written. */
   firstWritten: number | undefined;
 }
@@ -56,8 +58,15 @@ export class TableAccess {
       throw new Error("lock was called inside its own work, and would wait for itself");
     const table = this.#table;
     let committing: number | undefined;
+    let last: Hold | undefined;
     const run = async (connection: Connection, begun: readonly QueryResult[]): Promise<Result> => {
-      const hold: Hold = { table, connection, isWorking: true, firstWritten: undefined };
+      const hold: Hold = (last = {
+        table,
+        connection,
+        isWorking: true,
+        hasFailed: false,
+        firstWritten: undefined,
+      });
       const outer = holds.getStore()?.filter(({ isWorking }) => isWorking) ?? [];
       let result: Result;
       try {
@@ -78,6 +87,7 @@ export class TableAccess {
       return result;
     } catch (error) {
       this.#unconfirmedFrom ??= committing;
+      if (last !== undefined) last.hasFailed = true;
       throw error;
     }
   }

@@ -1,10 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { gunzipSync } from "node:zlib";
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { openBookmaker, restoreBookFile } from "../../src/file/index.ts";
+import { forgetLostBook, openBookmaker, restoreBookFile } from "../../src/file/index.ts";
 import { logIndex, openBookmaker as openInMemory, userId } from "../../src/index.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-file-"));
@@ -152,3 +152,31 @@ test("a backup that an existing file ignores is reported, and restoreBookFile pu
   expect(await restoreBookFile({ file, from })).toMatch(/\.replaced-2$/);
   expect(await customersIn(file)).toEqual(["ben"]);
 });
+
+test.each([
+  ["deleted", rmSync],
+  ["emptied", truncateSync],
+])(
+  "a file that was %s is no first start, until a backup or forgetLostBook takes its place",
+  async (_, lose) => {
+    const balance = async (options = {}) => {
+      const book = await openBookmaker({ file, ...options });
+      const { balanceCents } = book.deposit({ customer: "ann", amountCents: 5 });
+      const saved = await book.save();
+      book.close();
+      return { balanceCents, saved };
+    };
+    // A first start that fails leaves a lock folder too.
+    await expect(balance({ allowanceCents: 5 })).rejects.toThrow("needs playMoney");
+    const { saved } = await balance();
+    lose(file);
+    for (let starts = 0; starts < 2; starts++)
+      await expect(balance()).rejects.toThrow(/lost book.*forgetLostBook/);
+    expect((await balance({ from: saved })).balanceCents).toBe(10);
+    forgetLostBook({ file });
+    expect((await balance()).balanceCents).toBe(15);
+    lose(file);
+    forgetLostBook({ file });
+    expect((await balance()).balanceCents).toBe(5);
+  },
+);

@@ -162,7 +162,7 @@ export type StoredBookmaker = {
 /**
  * Opens a `Bookmaker` in your own storage, or begins one there. The amounts and `from`, which takes the bytes of `save`, count only
  * while the storage is empty. With `shared: true`, several instances can use the storage at once, and every call sees all
- * that any of them has acknowledged. A book whose storage has a wallet is always shared.
+ * that any of them has acknowledged. That is the default if the storage has a `lock`.
  *
  * @throws BookStorageError; WalletError; TypeError or RangeError that names the option
  */
@@ -182,8 +182,9 @@ export async function openStoredBookmaker(
   const { storage, shared, ...ofNewBook } = options;
   const hasWallet = extensionOf(storage)?.wallet !== undefined;
   if (hasWallet) checkWalletOptions(options);
+  await readable(() => extensionOf(storage)?.prepare(options.from !== undefined));
   const week = new UpgradeWeek(clock);
-  if (shared === true || hasWallet)
+  if (shared ?? storage.lock !== undefined)
     return await openShared(new SharedLog(storage, secret), ofNewBook, clock, week);
   const records = await readable(async () => [...(await storage.read())]);
   let contents = await readable(() => contentsOf(records));

@@ -5,6 +5,8 @@ import type { Wallet } from "../wallet/wallet.ts";
 import type { BookStorage } from "./book-storage.ts";
 
 export interface StorageExtension {
+  /** Comes before the book is opened. It rejects if the book was lost, unless a backup takes its place. */
+  prepare(hasBackup: boolean): Promise<void>;
   /** Resolves once all records that `read` has returned are as durable as an `append` would be. A resolved `lock` implies this. */
   confirm(): Promise<void>;
   /** The customers' money is in a table of the app. */

@@ -18,7 +18,7 @@ type Bet = (order: { customer: string; key: string; pick: string }) => Promise<u
 const { users } = childOptions() as { users: number };
 const STAKE = 100;
 const TAKE = "update users set coins = coins - $2 where id = $1 and coins >= $2";
-const ADD = "update users set coins = coins + $2 where id = $1";
+const WALLET = { table: "users", id: "id", coins: "coins" };
 const ONE_STATEMENT = `
   with debit as (update users set coins = coins - ${STAKE} where id = $1 and coins >= ${STAKE} returning id),
   market as (
@@ -35,7 +35,7 @@ const WAYS = {
     ({ customer, key, pick }) =>
       pool.query({ name: "bet", text: ONE_STATEMENT, values: [customer, key, pick] }),
   book: (pool: Pool) => inBook(pool, {}, 1e9),
-  wallet: (pool: Pool) => inBook(pool, { wallet: { take: TAKE, add: ADD } }, 0),
+  wallet: (pool: Pool) => inBook(pool, { wallet: WALLET }, 0),
 };
 
 function inTransaction(pool: Pool, markets: number): Bet {

@@ -26,10 +26,7 @@ if (hasWallet)
     select pg_advisory_xact_lock(hashtext('players'));
     create table if not exists players (name text primary key, coins bigint not null check (coins >= 0));
     insert into players values ('ann', 100000), ('ben', 100000) on conflict do nothing`);
-const wallet = {
-  take: "update players set coins = coins - $2 where name = $1 and coins >= $2",
-  add: "update players set coins = coins + $2 where name = $1",
-};
+const wallet = { table: "players", id: "name", coins: "coins" };
 const PLAYERS = `
   select name, coins, count(id) as bets from players
   left join quorumbook.coin_book_bets on customer = name group by name order by name`;

@@ -35,14 +35,14 @@ type Side = (typeof SIDES)[number];
 interface Accepted {
   readonly id: string;
   readonly customer: string;
-  readonly key: string;
+  readonly key: string | undefined;
   readonly stakeCents: number;
   readonly lines: readonly (readonly { readonly match: string; readonly pick: Side }[])[];
   end?: "sold" | "void";
 }
 
-/** Starts three instances, and replaces each that ends. */
-async function startInstances(url: string, poolSize: number, seed: number) {
+/** Starts three instances and replaces each that ends, or one that survives. */
+async function startInstances(url: string, poolSize: number, seed: number, survives: boolean) {
   const file = join(newFolder(), "instance.mjs");
   await build({
     input: join(import.meta.dirname, "postgres/wallet-instance.ts"),
@@ -62,6 +62,7 @@ async function startInstances(url: string, poolSize: number, seed: number) {
       DATABASE_URL: url,
       POOL_SIZE: `${poolSize}`,
       SEED: `${seed + 1000 * ++starts}`,
+      SURVIVES: `${survives}`,
       NODE_COMPILE_CACHE: cache,
     };
     const program = new Program([process.execPath, file], { env, hasChannel: true });
@@ -102,7 +103,7 @@ async function startInstances(url: string, poolSize: number, seed: number) {
     },
   };
   onTestFinished(() => instances.stop());
-  for (let count = 0; count < 3; count++) start();
+  for (let count = 0; count < (survives ? 1 : 3); count++) start();
   return instances;
 }
 
@@ -129,22 +130,27 @@ async function shopOnce(url: string, random: Random): Promise<void> {
   }
 }
 
-async function play(seed: number, poolSize: number, hasBouncer: boolean): Promise<void> {
+async function play(seed: number, poolSize: number, hasBouncer: boolean, hasKeys = true): Promise<void> {
   const database = await newDatabase();
   const { url } = database;
   await sql(
     url,
     `create table users (id text primary key, coins bigint not null check (coins >= 0));
      create table debits (id text, cents bigint); create table shop (id text, cents bigint);
+     create function note() returns trigger language plpgsql as
+       $$ begin insert into debits values (new.id, old.coins - new.coins); return null; end $$;
+     create trigger note after update on users for each row
+       when (new.coins < old.coins and position('own."coins" - $2' in current_query()) > 0) execute function note();
      insert into users select 'u' || n, ${FIRST_COINS} from generate_series(0, ${CUSTOMERS - 1}) as n`,
   );
   const instances = await startInstances(
     hasBouncer ? urlOf(await newPgBouncer(database.port)) : url,
     poolSize,
     seed,
+    !hasKeys,
   );
   const [open, results, accepted] = [[] as string[], new Map<string, Side | "void">(), [] as Accepted[]];
-  const seen = new Set<string>();
+  const [seen, corrections] = [new Set<string>(), new Map<string, number>()];
   let [orders, offers] = [0, 0];
 
   const offer = async (): Promise<void> => {
@@ -157,17 +163,20 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean): Promis
   };
   const decide = async (random: Random, match: string, reason?: string): Promise<void> => {
     const result = random.pick([...SIDES, "void" as const].filter((each) => each !== results.get(match)));
+    const undoCorrection = corrections.get(match);
     const { value } = await (result === "void"
-      ? instances.call("callOff", { match, reason })
-      : instances.call("settle", { match, score: SCORES[result], reason }));
+      ? instances.call("callOff", { match, reason, undoCorrection })
+      : instances.call("settle", { match, score: SCORES[result], reason, undoCorrection }));
     if (value === undefined) return;
+    if (results.has(match)) corrections.set(match, Math.min(8, (undoCorrection ?? 0) + 1));
     results.set(match, result);
     if (reason !== undefined) seen.add("correction");
   };
   const bet = async (random: Random): Promise<void> => {
+    orders++;
     const terms = {
       customer: `u${random.below(CUSTOMERS)}`,
-      key: `k${++orders}`,
+      key: hasKeys ? `k${orders}` : undefined,
       stakeCents: 10 + random.below(400),
     };
     const from = random.below(2);
@@ -183,7 +192,9 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean): Promis
         : instances.call("combine", { ...terms, picks, ...(isSystem && { folds: [2] }) }));
       return value?.id ?? code!;
     };
-    const outcomes = new Set(await Promise.all(Array.from({ length: random.pick([1, 1, 2, 3]) }, send)));
+    const outcomes = new Set(
+      await Promise.all(Array.from({ length: hasKeys ? random.pick([1, 1, 2, 3]) : 1 }, send)),
+    );
     assertNo("lost or doubled write", () => expect(outcomes.size).toBe(1));
     const [id] = outcomes as unknown as [string];
     seen.add(id.replace(/-\d+$/, ""));
@@ -194,7 +205,7 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean): Promis
     const { customer, key } = terms;
     if (random.below(8) === 0) {
       const part = random.below(2) === 0 && { stakeCents: 3 };
-      if ((await instances.call("sell", { customer, bet: id, key: `s${key}`, ...part })).value)
+      if ((await instances.call("sell", { customer, bet: id, key: key && `s${key}`, ...part })).value)
         order.end = "sold";
     } else if (picks.length === 1 && random.below(10) === 0) {
       const command = { type: "voidBet", actor: "admin", key, betId: Number(id.slice(7)), reason: "a test" };
@@ -230,7 +241,7 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean): Promis
     }),
     untilOver(52, async (random) => {
       await afterOrders(40);
-      if (random.below(3) === 0) instances.killOne();
+      if (hasKeys && random.below(3) === 0) instances.killOne();
       await cutHolder();
       if (hasCrashed || orders < ORDERS / 2) return;
       hasCrashed = true;
@@ -257,7 +268,7 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean): Promis
     // Only the book can price a cash-out.
     const payout = order.end === "sold" ? ticket.payoutCents! : payoutOf(order, results);
     add(customer, payout - stakeCents * lines.length);
-    bets.set(id, { id, key, status: ticket.status, payout });
+    bets.set(id, { id, key: key ?? expect.any(String), status: ticket.status, payout });
   }
   for (const { id, cents } of await sql(url, "select * from shop")) add(id as string, Number(cents));
   const debits = await sql(url, "select id || ' ' || cents as debit from debits");
@@ -282,7 +293,7 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean): Promis
     expect(new Map(rows.map((row) => [row["id"], row])), "the table of bets").toEqual(bets);
     expect(stored).toHaveLength(accepted.length);
   });
-  expect(instances.kills).toBeGreaterThan(0);
+  expect(instances.kills > 0).toBe(hasKeys);
   expect([...seen]).toEqual(
     expect.arrayContaining([
       "single",
@@ -313,5 +324,6 @@ function payoutOf({ stakeCents, lines, end }: Accepted, results: ReadonlyMap<str
 describe.skipIf(!hasPostgres)("every coin is where the oracle expects it", { timeout: 1_500_000 }, () => {
   test("with pools of four", () => play(1, 4, false));
   test("with pools of one", () => play(2, 1, false));
+  test("without any key, in one process whose connections are cut", () => play(4, 4, false, false));
   test.skipIf(findPgBouncer() === undefined)("behind PgBouncer", () => play(3, 2, true));
 });

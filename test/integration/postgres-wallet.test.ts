@@ -16,7 +16,7 @@ import {
   forgetLostBook,
   payOwed,
   postgresStorage,
-  type WalletStatements,
+  type WalletTable,
 } from "@quorumbook/betting-core/postgres";
 import { projectRoot } from "@quorumbook/system/command";
 import { waitFor } from "@quorumbook/test-support";
@@ -29,10 +29,10 @@ import { connect, hasPostgres, newDatabase, programOf, sql, urlOf } from "./post
 const README = ["packages/betting-core/README.md", "docs/guides/book-in-postgresql.md"]
   .map((page) => readFileSync(join(projectRoot, page), "utf8"))
   .join("");
-const WALLET = {
-  take: /take: "(.*)"/.exec(README)![1]!,
-  add: /add: "(.*)"/.exec(README)![1]!,
-};
+const WALLET = { table: "users", id: "id", coins: "coins" };
+/** The manual's block of SQL that has these words. */
+const advice = (words: string): string =>
+  README.match(/(?<=```sql\n)[^`]*/g)!.find((block) => block.includes(words))!;
 const ODDS = { home: 2, draw: 3.5, away: 4 };
 const USERS = `create table users (id text primary key, coins bigint not null check (coins >= 0));
   insert into users values ('ann', 1000), ('bob', 1000), ('cy', 1000)`;
@@ -43,7 +43,7 @@ const codeOf = (call: Promise<unknown>) =>
     () => "accepted",
     (error: Error & { code?: string }) => error.code ?? error.name,
   );
-const open = async (pool: Pool, wallet?: WalletStatements, options: object = {}) =>
+const open = async (pool: Pool, wallet?: WalletTable, options: object = {}) =>
   openStoredBookmaker({
     storage: await postgresStorage(pool, { schema: "quorumbook", wallet }),
     shared: true,
@@ -163,7 +163,7 @@ describe.skipIf(!hasPostgres)("a wallet", { timeout: 300_000 }, () => {
       await app.sql("select pg_terminate_backend(pid, 10000) from pg_locks where locktype = 'advisory'");
       return isStored;
     });
-    expect(await codeOf(app.bet("bob", 100))).toBe("write_failed");
+    expect(await codeOf(app.bet("bob", 100, { key: "k" }))).toBe("write_failed");
     expect([await app.coins(), await app.book.bets("bob")]).toEqual([{ ann: 900, bob: 1000, cy: 995 }, []]);
   });
 
@@ -496,41 +496,99 @@ describe.skipIf(!hasPostgres)("a wallet", { timeout: 300_000 }, () => {
     expect(await app.coins()).toMatchObject({ ann: 1100, u0: 30, u99: 30 });
   });
 
-  test("a statement that is not one update or insert is refused before anything is created", async () => {
+  test("a table that does not fit is refused before anything is created", async () => {
     const { url } = await newDatabase();
-    await sql(url, USERS);
+    await sql(
+      url,
+      `${USERS}; alter table users add gold real; create view sums as select id, sum(coins) as coins from users group by id`,
+    );
     const pool = DRIVERS[1].newPool(url);
-    for (const mistake of [
-      "select $1::text, $2::int",
-      "delete from users where id = $1 and coins < $2",
-      "update users set coins = 0 where id = $1",
-      "update users set coins = coins - $2",
-      "update nobody set coins = $2 where id = $1",
-      `${WALLET.take}; delete from users`,
-    ])
-      for (const kind of ["take", "add"])
-        await expect(open(pool, { ...WALLET, [kind]: mistake })).rejects.toThrow(
-          `wallet.${kind} must be one update`,
-        );
+    for (const [mistake, words] of [
+      [
+        { take: "update users" },
+        'takes no statements. Name your table and its columns instead: { table: "users"',
+      ],
+      [{ table: "nobody" }, "names no table"],
+      [{ table: "users; drop table users" }, "names no table"],
+      [{ id: "name" }, "which has id, coins, gold"],
+      [{ coins: "gold" }, "gold is real"],
+      [{ table: "sums" }, "cannot be changed"],
+    ] as const)
+      await expect(open(pool, { ...WALLET, ...mistake })).rejects.toThrow(words);
     expect(await sql(url, "select from pg_namespace where nspname = 'quorumbook'")).toEqual([]);
-    expect(await sql(url, "select sum(coins)::int from users")).toEqual([{ sum: 3000 }]);
   });
 
-  test("a statement that changes many rows, or none but writes on the side, changes nothing", async () => {
-    const logged = (text: string) =>
-      `with entry as (insert into log values ($1::text)) ${text}; -- a comment`;
+  test("an id of several rows changes nothing, and a null counts as no row", async () => {
     const app = await newApp({
-      setUp: "create table log (id text)",
-      wallet: { take: logged(WALLET.take.replace("id = $1", "id like $1")), add: logged(WALLET.add) },
+      setUp: `alter table users drop constraint users_pkey, alter coins drop not null;
+        insert into users values ('cy', 1000), ('dan', null)`,
     });
-    const codes = await Promise.all([app.bet("%", 5), app.bet("ann", 5000), app.bet("bob", 5)].map(codeOf));
+    const codes = await Promise.all(["cy", "dan", "bob"].map((customer) => codeOf(app.bet(customer, 5))));
     expect(codes).toEqual(["wallet_failed", "insufficient_balance", "accepted"]);
-    await app.sql("delete from users where id = 'bob'");
-    await app.win();
-    expect([await app.coins(), await app.sql("table log")]).toEqual([
-      { ann: 1000, cy: 1000 },
-      [{ id: "bob" }],
+    await app.sql("update users set coins = null where id = 'bob'");
+    for (let times = 0; times < 2; times++)
+      expect((await app.win()).owed).toEqual([{ customer: "bob", cents: 10 }]);
+    expect(await app.sql("select sum(coins)::int from users")).toEqual([{ sum: 3000 }]);
+  });
+
+  test("the manual's view and trigger work, also after another tenant has used the connection", async () => {
+    const app = await newApp({
+      setUp: `create table members (guild int, member int, coins int); insert into members values (1, 2, 50);
+        create table ledger (user_id text, cents int); ${advice("create view")}; ${advice("create trigger")};
+        create table "User" ("userId" uuid, "Coins" numeric(9, 2));
+        create schema other; create table other.users as table users; create table other.ledger (like ledger)`,
+    });
+    await postgresStorage(app.pool, {
+      table: "third",
+      wallet: { table: "User", id: "userId", coins: "Coins" },
+    });
+    const wallet = { ...WALLET, table: "member_coins" };
+    const second = await openStoredBookmaker({
+      storage: await postgresStorage(app.pool, { table: "second", wallet }),
+    });
+    const match = await second.offerMatch({ home: "A", away: "B", odds: ODDS });
+    await app.pool.query("set search_path = other");
+    await Promise.all([
+      second.bet({ customer: "1/2", match, pick: "home", stakeCents: 50 }),
+      app.bet("ann", 100),
     ]);
+    await Promise.all([second.settle({ match, score: [1, 0] }), app.win()]);
+    expect([await app.sql("select coins from members"), await app.sql("select cents from ledger")]).toEqual([
+      [{ coins: 100 }],
+      [{ cents: -100 }, { cents: 200 }],
+    ]);
+    expect(await app.coins()).toMatchObject({ ann: 1100 });
+  });
+
+  test("a read pays what a locked row has held up, and leaves no lock", async () => {
+    const app = await newApp();
+    await Promise.all([app.bet("ann", 100), app.bet("bob", 100), app.book.matches()]);
+    const release = await holdRows(app.url, "id = 'ann'");
+    expect((await app.win()).owed).toEqual([{ customer: "ann", cents: 200 }]);
+    await release();
+    await app.book.matches();
+    expect(await app.sql("select from pg_locks where locktype = 'advisory'")).toEqual([]);
+    expect([await app.coins(), await app.owed()]).toEqual([{ ann: 1100, bob: 1100, cy: 1000 }, {}]);
+  });
+
+  test("a book whose wallet had statements opens, and keeps its spelling of ids", async () => {
+    const { url } = await newDatabase();
+    await sql(
+      url,
+      "create table users (id bigint primary key, coins int not null); insert into users values (7, 1000)",
+    );
+    const pool = DRIVERS[0].newPool(url);
+    // The statements of the previous release took any spelling, as a text column does.
+    await sql(url, "create view spelled as select lpad(id::text, 3, '0') as id, coins from users");
+    const before = await open(pool, { ...WALLET, table: "spelled" }, { version: 8 });
+    const match = await before.offerMatch({ home: "A", away: "B", odds: ODDS });
+    const order = { customer: "007", match, pick: "home", stakeCents: 100, key: "k" };
+    const { id } = await before.bet(order);
+    const book = await open(pool, WALLET);
+    expect((await book.bet(order)).id).toBe(id);
+    await expect(book.bet({ ...order, key: "new" })).rejects.toThrow('table spells it: "7"');
+    await book.settle({ match, score: [1, 0] });
+    expect(await sql(url, "select coins from users")).toEqual([{ coins: 1100 }]);
   });
 
   test("a name stays text, and one that PostgreSQL cannot store fails alone", async () => {
@@ -630,13 +688,11 @@ describe.skipIf(!hasPostgres)("a wallet", { timeout: 300_000 }, () => {
     expect(await payOwed(app.storage)).toEqual({ paid: 0, left: 2 });
     expect(
       await app.sql(
-        "select reason, attempts, retry_at > since + '2 s' as later from quorumbook.book_owed limit 1",
+        "select reason, attempts, retry_at > since + '1 s' as later from quorumbook.book_owed limit 1",
       ),
-    ).toEqual([{ reason: "it has changed no row", attempts: 2, later: true }]);
+    ).toEqual([{ reason: expect.stringContaining("the row is missing"), attempts: 2, later: true }]);
     await app.sql(`insert into users values ('bob', 0), ('cy', 0);
       update quorumbook.book_owed set retry_at = now() + case customer when 'bob' then interval '0' else '1 h' end`);
-    await app.book.matches();
-    expect(await app.owed()).toEqual({ bob: 200, cy: 200 });
     await app.offer("n");
     expect(await app.owed()).toEqual({ cy: 200 });
     expect(await Promise.all([payOwed(app.storage), payOwed(app.storage)])).toContainEqual({
@@ -652,13 +708,17 @@ describe.skipIf(!hasPostgres)("a wallet", { timeout: 300_000 }, () => {
     await app.win();
     await app.sql("update users set coins = 300");
     await app.book.settle({ match: "m", score: [0, 1], reason: "wrong" });
+    expect([await app.coins(), await app.owed()]).toEqual([
+      { ann: 0, bob: 0, cy: 300 },
+      { ann: -1700, bob: -1700 },
+    ]);
     await expect(app.bet("ann", 100, { match: "n" })).rejects.toMatchObject({
       code: "insufficient_balance",
       message: expect.stringContaining("debt"),
     });
-    await app.sql("update users set coins = 2100 where id = 'ann'");
+    await app.sql("update users set coins = 1800 where id = 'ann'");
     await app.bet("ann", 100, { match: "n" });
-    expect(await app.owed()).toEqual({ bob: -2000 });
+    expect(await app.owed()).toEqual({ bob: -1700 });
     await app.book.settle({ match: "m", score: [2, 0], reason: "right" });
     expect([await app.coins(), await app.owed()]).toEqual([{ ann: 2000, bob: 300, cy: 300 }, {}]);
   });

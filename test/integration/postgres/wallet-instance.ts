@@ -1,4 +1,6 @@
-// One instance of an app with a wallet, which the test calls over IPC. Now and then it dies right before or after a statement.
+// One instance of an app with a wallet, which the test calls over IPC. Now and then it dies right before or after a statement,
+// or, if it must survive, loses its connection.
+import type { Socket } from "node:net";
 import { openStoredBookmaker, type Ticket } from "@quorumbook/betting-core";
 import { postgresStorage } from "@quorumbook/betting-core/postgres";
 import { Client, Pool } from "pg";
@@ -15,12 +17,8 @@ export interface Response {
 
 useSmallRecords();
 
-const { DATABASE_URL, POOL_SIZE, SEED } = process.env;
-const wallet = {
-  take: `with debit as (update users set coins = coins - $2 where id = $1 and coins >= $2 returning id)
-    insert into debits select id, $2 from debit`,
-  add: "update users set coins = coins + $2 where id = $1",
-};
+const { DATABASE_URL, POOL_SIZE, SEED, SURVIVES } = process.env;
+const wallet = { table: "users", id: "id", coins: "coins" };
 const pool = new Pool({ connectionString: DATABASE_URL, max: Number(POOL_SIZE) });
 const book = await postgresStorage(pool, { schema: "quorumbook", wallet })
   .then((storage) =>
@@ -32,10 +30,13 @@ const book = await postgresStorage(pool, { schema: "quorumbook", wallet })
 const random = new Random(Number(SEED));
 const query = Reflect.get(Client.prototype, "query") as (...given: unknown[]) => unknown;
 Reflect.set(Client.prototype, "query", function (this: Client, ...given: unknown[]) {
-  const dies = random.below(given[0] === "commit" ? 80 : 800) === 0;
+  const dies = SURVIVES !== "true" && random.below(given[0] === "commit" ? 80 : 800) === 0;
   if (dies && random.below(2) === 0) process.kill(process.pid, "SIGKILL");
   const result = query.apply(this, given);
   if (dies) process.kill(process.pid, "SIGKILL");
+  // The commit is on its way, and its response is lost.
+  if (SURVIVES === "true" && given[0] === "commit" && random.below(15) === 0)
+    (Reflect.get(this, "connection") as { stream: Socket }).stream.destroySoon();
   return result;
 });
 

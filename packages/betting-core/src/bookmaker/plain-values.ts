@@ -174,11 +174,16 @@ export interface Match extends Written {
   readonly markets: readonly MatchMarket[];
 }
 
-/** A match with its result, and who won what. */
-export interface SettledMatch extends Match {
+/** Who won what by a result. */
+export interface Settled {
   /** The largest profit comes first. Accumulators are left out, because they depend on other matches too. */
   readonly payouts: readonly Payout[];
+  /** In a book with a wallet: what has not reached these customers' coins yet. A debt is negative. */
+  readonly owed?: readonly { readonly customer: string; readonly cents: number }[];
 }
+
+/** A match with its result, and who won what. */
+export interface SettledMatch extends Match, Settled {}
 
 /** What one customer has won or lost on a question or a match. */
 export interface Payout {

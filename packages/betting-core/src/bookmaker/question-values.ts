@@ -1,6 +1,6 @@
 // What `Bookmaker` takes and gives for questions and for the leaderboard.
 
-import type { CustomerOrder, Payout, SingleOrder, Written } from "./plain-values.ts";
+import type { CustomerOrder, Settled, SingleOrder, Written } from "./plain-values.ts";
 
 /** A question to bet on. */
 export interface QuestionOffer {
@@ -73,10 +73,7 @@ export interface Question extends Written {
 }
 
 /** A question with its result, and who won what. */
-export interface SettledQuestion extends Question {
-  /** The largest profit comes first. */
-  readonly payouts: readonly Payout[];
-}
+export interface SettledQuestion extends Question, Settled {}
 
 /** A customer's bets that were won, lost or cashed out. */
 export interface LeaderboardRow {

@@ -76,10 +76,10 @@ export class Connection {
     return this.#enqueue(() => this.#send(text, values, isLockTimeout));
   }
 
-  /** Runs the app's statements in a savepoint. @returns PostgreSQL's error, which leaves the connection open for a rollback */
-  attempt(text: string): Promise<readonly QueryResult[] | Error> {
+  /** Runs statements that may fail, such as those on the app's table. @returns PostgreSQL's error, which leaves the connection open for a rollback */
+  attempt(text: string, values?: unknown[]): Promise<readonly QueryResult[] | Error> {
     const isResponse = (error: unknown): boolean => sqlStateOf(error) !== undefined;
-    return this.#enqueue(() => this.#send(text, undefined, isResponse)).catch((error: Error) =>
+    return this.#enqueue(() => this.#send(text, values, isResponse)).catch((error: Error) =>
       isResponse(error) ? error : Promise.reject(error),
     );
   }

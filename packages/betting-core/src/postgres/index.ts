@@ -3,5 +3,5 @@
 export { forgetLostBook } from "./lost-book.ts";
 export type { PostgresPool } from "./postgres-pool.ts";
 export { postgresStorage } from "./postgres-storage.ts";
-export type { PostgresStorageOptions, WalletStatements } from "./storage-options.ts";
+export type { PostgresStorageOptions, WalletTable } from "./storage-options.ts";
 export { type PaidAmounts, payOwed } from "./wallet/postgres-wallet.ts";

@@ -12,8 +12,8 @@ import { leaveTrace, lossOf } from "./lost-book.ts";
 import { checkPool, handleLostConnections, type PostgresPool, type QueryResult } from "./postgres-pool.ts";
 import { type PostgresStorageOptions, readOptions, type TableOptions } from "./storage-options.ts";
 import { type Hold, TableAccess } from "./table-access.ts";
+import { type CoinStatements, coinStatementsOf } from "./wallet/coin-statements.ts";
 import { PostgresWallet } from "./wallet/postgres-wallet.ts";
-import { checkStatements } from "./wallet/statements.ts";
 
 /** Bytes arrive as one string of hex digits, and releases before 0.7.0 wrote records that are too long for a string. */
 const SLICE_BYTES = 64 << 20;
@@ -25,7 +25,7 @@ const SLICE_BYTES = 64 << 20;
  *
  * @param pool a `Pool` of the library `pg` 8.13 or later, of any size, which your app may use too
  * @throws TypeError for a `Client` or a wrong option; BookStorageError `storage_unreadable` if the table cannot be opened;
- * WalletError for an invalid statement of the `wallet`
+ * WalletError if the table of the `wallet` does not fit
  */
 export async function postgresStorage(
   pool: PostgresPool,
@@ -36,7 +36,8 @@ export async function postgresStorage(
   handleLostConnections(pool);
   try {
     const { wallet } = given;
-    if (wallet !== undefined) await withConnection(pool, (connection) => checkStatements(connection, wallet));
+    const statements =
+      wallet && (await withConnection(pool, (connection) => coinStatementsOf(connection, wallet)));
     const table = await withConnection(pool, (connection) => findTable(connection, given));
     if (!table.exists && given.mustExist) throw new Error(`it does not exist, ${NO_NEW_BOOK}`);
     // An empty table would be in the way of the lost book's restore.
@@ -46,7 +47,7 @@ export async function postgresStorage(
       warn(
         `The book in ${table.name} has a wallet. Without the option "wallet", this instance cannot write, and its balances mean nothing.`,
       );
-    return storageIn(pool, { ...table, exists: !isLost }, given);
+    return storageIn(pool, { ...table, exists: !isLost }, given, statements);
   } catch (cause) {
     if (cause instanceof WalletError) throw cause;
     const message = `The book's table "${given.path}" cannot be opened`;
@@ -54,11 +55,16 @@ export async function postgresStorage(
   }
 }
 
-function storageIn(pool: PostgresPool, table: BookTable, options: TableOptions): Required<BookStorage> {
+function storageIn(
+  pool: PostgresPool,
+  table: BookTable,
+  options: TableOptions,
+  statements: CoinStatements | undefined,
+): Required<BookStorage> {
   const { name } = table;
   let isCreated = table.exists;
   const access = new TableAccess(pool, table);
-  const wallet = options.wallet && new PostgresWallet(access, name, options.wallet);
+  const wallet = statements && new PostgresWallet(access, name, statements);
   /** The number of the last record that was read or appended. */
   let newest: number | undefined;
   /** The transaction that has left the trace, or found it. */

@@ -1,6 +1,6 @@
 // The options of `postgresStorage`, and their checks.
 
-import { wrong } from "../kernel/base/arguments.ts";
+import { isRecord, wrong } from "../kernel/base/arguments.ts";
 
 import * as read from "../bookmaker/readers.ts";
 
@@ -16,15 +16,17 @@ export interface PostgresStorageOptions {
   /** Refuses to begin a book, even in a database without any trace of one. Set it in production. */
   readonly mustExist?: boolean | undefined;
   /** Keeps the customers' money in a table of your app. It begins with a new book, and every instance needs it. */
-  readonly wallet?: WalletStatements | undefined;
+  readonly wallet?: WalletTable | undefined;
 }
 
-/** Each is one update or insert of at most one row. `$1` is the customer, and `$2` the amount. */
-export interface WalletStatements {
-  /** Takes a stake. It must change no row if the customer has too few coins. */
-  readonly take: string;
-  /** Adds a payout, a refund or a cash-out. After a correction, the amount may be negative. */
-  readonly add: string;
+/** Where your app keeps its users' coins. */
+export interface WalletTable {
+  /** A table or a view, such as `"users"` or `"shop.users"`. It is looked up once, when the storage opens. */
+  readonly table: string;
+  /** The column that identifies a customer. */
+  readonly id: string;
+  /** The column of their coins, which is an integer or numeric. */
+  readonly coins: string;
 }
 
 export interface TableOptions {
@@ -33,7 +35,7 @@ export interface TableOptions {
   /** `table` or `schema.table` */
   readonly path: string;
   readonly mustExist: boolean;
-  readonly wallet: WalletStatements | undefined;
+  readonly wallet: WalletTable | undefined;
 }
 
 /** PostgreSQL cuts a name after 63 bytes, and folds capitals unless they are quoted. Either could make two names one table. */
@@ -49,7 +51,7 @@ export function readOptions(options: unknown): TableOptions {
     schema: read.optional(readSchema),
     table: readTable,
     mustExist: read.flag,
-    wallet: read.optional(read.object({ take: readStatement, add: readStatement })),
+    wallet: read.optional(readWallet),
   })(options, "postgresStorage: options");
   const { schema, table } = given;
   if (schema !== undefined && table.includes("."))
@@ -63,8 +65,12 @@ export function readOptions(options: unknown): TableOptions {
   return { ...given, path: schema === undefined ? table : `${schema}.${table}` };
 }
 
-function readStatement(value: unknown, name: string): string {
-  return read.text(value, name, 10_000);
+function readWallet(value: unknown, name: string): WalletTable {
+  if (isRecord(value) && ("take" in value || "add" in value))
+    throw new TypeError(
+      `${name} takes no statements. Name your table and its columns instead: { table: "users", id: "id", coins: "coins" }.`,
+    );
+  return read.object({ table: read.text, id: read.text, coins: read.text })(value, name);
 }
 
 function readSchema(value: unknown, name: string): string {

@@ -253,8 +253,10 @@ function withWallet(shared: SharedBook, log: SharedLog): StoredBookmaker {
         checkWalletCall(method, argument);
         const order = orderOf(method, argument);
         if (order === undefined)
-          return await shared.call((bookmaker) => call(bookmaker, [argument, ...rest]), isWrite);
-        return await shared.call((bookmaker) => call(bookmaker, [order.argument]), true, order);
+          return await shared.call((bookmaker) => call(bookmaker, [argument, ...rest]), isWrite, {
+            settles: method === "settle",
+          });
+        return await shared.call((bookmaker) => call(bookmaker, [order.argument]), true, { order });
       };
     }),
     query: (reader) => shared.call(({ core }) => reader(coreWithoutBalances(core)), false),

@@ -8,6 +8,7 @@ import type { Book } from "../../book.ts";
 import type { ClockOptions } from "../book-clock.ts";
 import { Bookmaker } from "../bookmaker.ts";
 import type { Journal, JournalEntry } from "../journal.ts";
+import type { Settled } from "../plain-values.ts";
 import { hasUnfinishedPayouts } from "../transaction.ts";
 import type { UpgradeWeek } from "../upgrade-week.ts";
 import { endOfFeed, movementsSince, startOf } from "../wallet/movements.ts";
@@ -25,6 +26,8 @@ interface Call {
   isWrite: boolean;
   /** Its stake comes from the wallet. */
   readonly order: Order | undefined;
+  /** Its result gets the amounts that the wallet still owes. */
+  readonly settles: boolean;
   readonly resolve: (result: unknown) => void;
   readonly reject: (error: unknown) => void;
   attempts: number;
@@ -95,14 +98,14 @@ export class SharedBook {
   async call<Result>(
     run: (bookmaker: Bookmaker) => Result,
     isWrite: boolean,
-    order?: Order,
+    { order, settles = false }: Partial<Pick<Call, "order" | "settles">> = {},
   ): Promise<Awaited<Result>> {
     if (this.#isClosed) throw new BookStorageError("book_closed", "The book is closed, so open it again");
     checkWaiting(this.#waiting, this.#log.listeners);
     this.#waiting++;
     try {
       return (await new Promise<unknown>((resolve, reject) => {
-        this.#queue.push({ run, isWrite, order, resolve, reject, attempts: 0 });
+        this.#queue.push({ run, isWrite, order, settles, resolve, reject, attempts: 0 });
         this.#serving ??= Promise.resolve().then(() => this.#serve());
       })) as Awaited<Result>;
     } finally {
@@ -118,6 +121,8 @@ export class SharedBook {
   async #serve(): Promise<void> {
     while (this.#queue.length > 0) {
       const round = new Round(this.#queue.splice(0, roundLength(this.#queue)), this.#week);
+      // A quiet app may not write for a long time. If this fails, the reads still get their responses.
+      if (!round.isLocked) await this.#log.wallet?.payDue().catch(() => undefined);
       await this.#play(round);
       let open = [...round.open];
       // Reads get a round of their own, or a stream of failing writes would keep them from their responses.
@@ -189,6 +194,17 @@ export class SharedBook {
       if (hasUnfinishedPayouts(book, book.at)) bookmaker.changes({ cursor: "now" });
       const { amounts, bets } = movementsSince(book, start, stakes.debits());
       await session.finish(amounts, bets, endOfFeed(book));
+      for (const [call, response] of round.responses) {
+        const settled = call.settles
+          ? ((await response.result.catch(() => undefined)) as Settled)
+          : undefined;
+        if (settled === undefined) continue;
+        const owed = await session.owedTo([
+          ...amounts.keys(),
+          ...settled.payouts.map(({ customer }) => customer),
+        ]);
+        round.responses.set(call, { ...response, result: Promise.resolve({ ...settled, owed }) });
+      }
       return round.entries;
     } catch (error) {
       if (book.index !== index) this.#log.discard();

@@ -133,7 +133,7 @@ export class Stakes {
     } finally {
       this.#now = undefined;
       this.#placed += this.#betCount() - before;
-      // A statement that reports no row may still have written in a `with` clause.
+      // Even without a row, a trigger of the app may have written.
       if (index !== undefined && this.#betCount() === before) {
         this.#session.undo(index);
         [this.#attempts, this.#window] = [[], 1];

@@ -20,7 +20,14 @@ const NO_SEASONS = "For a season, query the table of bets by placed_at instead."
 const NO_HOLDS = "Winnings reach the wallet at once, so review or hold them in your own table instead.";
 const DUMP = "Back up and restore the whole database instead, so that the coins and the bets stay in step.";
 
-const each = (advice: string, ...names: CommandType[]) => names.map((name) => [name, advice] as const);
+const WORKS = null;
+
+function each<Name extends CommandType>(
+  advice: string | null,
+  ...names: Name[]
+): Record<Name, string | null> {
+  return Object.fromEntries(names.map((name) => [name, advice])) as Record<Name, string | null>;
+}
 
 const METHODS: Partial<Record<string, string>> = {
   deposit: MOVE_COINS,
@@ -33,14 +40,27 @@ const METHODS: Partial<Record<string, string>> = {
   save: DUMP,
 };
 
-const COMMANDS = new Map<unknown, string>([
+/** The compiler asks for each new command. One works if all the money that it moves belongs to a bet, or to the house. */
+const COMMANDS: Readonly<Record<CommandType, string | null>> = {
   ...each(MOVE_COINS, "deposit", "withdraw", "writeOff", "claimAllowance", "creditCustomer", "reverseCredit"),
   ...each(MOVE_COINS, "requestPayment", "enterPayment", "confirmPayment", "cancelPayment", "failPayment"),
   ...each(MOVE_COINS, "claimPayment", "releasePayment", "recoverPayment", "doubtDeposit", "decideDeposit"),
   ...each(NO_HOLDS, "stopPayouts", "watchGains", "approveGains", "approveProfit"),
   ...each("Apply the command itself instead.", "askApproval", "decideApproval"),
   ...each(NO_SEASONS, "startSeason"),
-]);
+  ...each(WORKS, "openBook", "openAccount", "createGame", "placeBet", "suspendGame", "resumeGame"),
+  ...each(WORKS, "closeGame", "settleGame", "resettleGame", "voidGame", "setLimits", "addBankroll", "expire"),
+  ...each(WORKS, "revealSeed", "voidBet", "withdrawOutcome", "cashOut", "putFixture", "changeFixture"),
+  ...each(WORKS, "recordFacts", "setPrices", "rescheduleGame", "voidBets", "setTerms", "setRules"),
+  ...each(WORKS, "saltHistory", "storeSegment", "recallGame", "forgetArchive", "setMarginMax"),
+  ...each(WORKS, "placeMultiple", "cashOutMultiple", "voidMultiple", "fundMultiples", "setLive", "setModel"),
+  ...each(WORKS, "setControl", "renameFixture", "withdrawRunner", "releasePrices", "requestCashOut"),
+  ...each(WORKS, "reportFeed", "voidFixtureBets", "joinTeams", "partTeam", "describeTeam", "setCompetition"),
+  ...each(WORKS, "voidSale", "voidMultipleSale", "nameBook", "closeRestore", "recordStart", "linkAccounts"),
+  ...each(WORKS, "partAccounts", "setBreak", "liftBreak", "confirmChoice", "passLateBets", "releaseFreeze"),
+  ...each(WORKS, "putRecord", "setGuards", "proposeResult", "setMemberDisabled", "openRound", "setPick"),
+  ...each(WORKS, "setJoker", "rateTeams", "adjustPoints", "describeGame", "beginLeadership"),
+};
 
 const RULES = {
   welcome: MOVE_COINS,
@@ -76,7 +96,7 @@ export function checkWalletOptions(
     );
   for (const name of ["welcomeCents", "playMoney", "allowanceCents"] as const)
     if (options[name]) throw refused(`The option "${name}"`, MOVE_COINS);
-  if (options.shared === false) throw refused("shared: false", "Give shared: true instead.");
+  if (options.shared === false) throw refused("shared: false", "Leave the option out.");
   if (options.version !== undefined && options.version < VERSION_MIN)
     throw refused(`A version below ${VERSION_MIN}`, "Leave the option out.");
 }
@@ -87,7 +107,8 @@ export function checkWalletCall(method: string, argument: unknown): void {
   if (advice !== undefined) throw refused(method, advice);
   if (method !== "apply" || !isRecord(argument)) return;
   const { type } = argument;
-  if (COMMANDS.has(type)) throw refused(`The command ${String(type)}`, COMMANDS.get(type)!);
+  const ofCommand = COMMANDS[type as CommandType];
+  if (typeof ofCommand === "string") throw refused(`The command ${String(type)}`, ofCommand);
   if (type === "setRules")
     for (const [rule, instead] of Object.entries(RULES))
       if (argument[rule]) throw refused(`The rule ${rule}`, instead);

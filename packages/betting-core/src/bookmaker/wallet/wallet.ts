@@ -25,6 +25,8 @@ export interface Wallet {
   create(cursor: string): Promise<void>;
   /** Is called once the book is open, outside the lock. @throws WalletError if the book was begun without a wallet */
   attach(): Promise<void>;
+  /** Retries the owed amounts that are due, in a transaction of its own. It takes the lock only if there are any. */
+  payDue(): Promise<void>;
   /** Joins the transaction of a round. */
   session(): WalletSession;
 }
@@ -42,6 +44,8 @@ export interface WalletSession {
   undo(index: number): void;
   /** Adds each amount or keeps it as owed, and stores the bets and the new cursor, at the latest with the commit. */
   finish(amounts: ReadonlyMap<string, number>, bets: readonly BetRow[], cursor: string): Promise<void>;
+  /** What is still owed to these customers, after `finish`. */
+  owedTo(customers: readonly string[]): Promise<Amount[]>;
 }
 
 /** A book's wallet is not set up as it must be. Nothing was done, and a retry fails too until the cause is repaired. */

@@ -3,7 +3,7 @@
 import type { Amount } from "../../bookmaker/wallet/wallet.ts";
 import type { StatementRunner } from "./statements.ts";
 
-/** An amount that was not added. Without a `fault`, the time was up before its turn. */
+/** What is left of an amount. Without a `fault`, the time was up before its turn. */
 export interface Unpaid<Item> {
   readonly amount: Item;
   readonly fault: string | undefined;
@@ -17,6 +17,7 @@ const GROUPS_MAX = 10;
 export const GROUP_SIZE = 500;
 /** A group can meet new failures after its search, when the app locks other rows. */
 const TRIES_MAX = 5;
+const NO_ROW = "the row is missing, or its coins are null or too few";
 
 /** @param budgetMs after this time a run or the search for failures ends, and after twice this time no further group is tried */
 export async function addAmounts<Item extends Amount>(
@@ -33,14 +34,10 @@ export async function addAmounts<Item extends Amount>(
   };
 
   /** Continues after a run that is undone. @returns the amounts that can be added */
-  const sift = async (items: readonly Item[], result: boolean[] | Error): Promise<readonly Item[]> => {
+  const sift = async (items: readonly Item[], result: number[] | Error): Promise<readonly Item[]> => {
     if (Array.isArray(result)) {
-      keep(
-        items.filter((_item, index) => result[index] === false),
-        "it has changed no row",
-      );
       keep(items.slice(result.length));
-      return items.filter((_item, index) => result[index]);
+      return items.slice(0, result.length);
     }
     if (items.length === 1) return keep(items, result.message);
     const sound: (readonly Item[])[] = [];
@@ -71,12 +68,12 @@ export async function addAmounts<Item extends Amount>(
       }
       const result = await runner.run("add", group, budgetMs);
       if (Array.isArray(result)) {
-        if (result.every(Boolean)) {
-          keep(group.slice(result.length));
-          break;
+        for (const [index, added] of result.entries()) {
+          const item = group[index]!;
+          if (added !== item.cents) keep([{ ...item, cents: item.cents - added }], NO_ROW);
         }
-        // A statement that reports no row may still have written in a `with` clause.
-        runner.undo(0);
+        keep(group.slice(result.length));
+        break;
       }
       group = await sift(group, result);
     }

@@ -15,7 +15,7 @@ const TAKES_MS_MAX = 3000;
 /** A slower `take` gets several messages for the stakes of a round. A faster one saves those round trips. */
 const SLOW_TAKE_MS = 50;
 /** The pauses after an amount's failures. The last one repeats. */
-const RETRY_SECONDS = [1, 2, 5, 15, 60, 300];
+const RETRY_SECONDS = [0, 1, 2, 5, 15, 60, 300];
 
 interface Owed extends Amount {
   readonly since?: string;
@@ -31,6 +31,8 @@ export interface WalletState {
 /** It outlasts the transactions, so that an instance spends little of its time on retries and messages that fail. */
 export interface Pace {
   notBefore: number;
+  /** Until then, a read does not look for owed amounts. */
+  readsLookFrom: number;
   isTakeSlow: boolean;
 }
 
@@ -41,7 +43,7 @@ export class PostgresSession implements WalletSession {
   readonly runner: StatementRunner;
   readonly #tables: WalletTables;
   readonly #pace: Pace;
-  readonly #hasOwed: boolean;
+  #hasOwed: boolean;
   #takesMs = 0;
 
   constructor(runner: StatementRunner, tables: WalletTables, pace: Pace, state: WalletState) {
@@ -96,7 +98,7 @@ export class PostgresSession implements WalletSession {
     const ms = performance.now() - began;
     this.#takesMs += ms;
     this.#pace.isTakeSlow = ms > SLOW_TAKE_MS * (Array.isArray(result) ? result : stakes).length;
-    if (Array.isArray(result)) return result;
+    if (Array.isArray(result)) return result.map((cents) => cents !== 0);
     // The error does not say whose it is.
     return stakes.length > 1 ? await this.take(stakes.slice(0, 1)) : [failureOfTake(result)];
   }
@@ -122,6 +124,17 @@ export class PostgresSession implements WalletSession {
       this.runner.defer(`update ${this.#tables.wallet} set cursor = ${literal(cursor)}`);
   }
 
+  async owedTo(customers: readonly string[]): Promise<Amount[]> {
+    if (!this.#hasOwed) return [];
+    const { rows } = await this.runner.query(
+      `select customer, cents::text from ${this.#tables.owed} where customer in (${namesIn(customers)}) order by customer`,
+    );
+    return (rows as Record<keyof Amount, string>[]).map(({ customer, cents }) => ({
+      customer,
+      cents: Number(cents),
+    }));
+  }
+
   /** Takes the rows of these customers out of the table, sorted by name. `#add` puts back what it cannot add. */
   async #remove(customers: string): Promise<Owed[]> {
     // As text, the values pass by the app's own parsers.
@@ -136,6 +149,8 @@ export class PostgresSession implements WalletSession {
   async #add(amounts: readonly Owed[], budgetMs: number, warns: boolean): Promise<Unpaid<Owed>[]> {
     const unpaid = await addAmounts(this.runner, amounts, budgetMs);
     if (unpaid.length === 0) return [];
+    this.#hasOwed = true;
+    this.#pace.readsLookFrom = 0;
     const rows = unpaid.map(({ amount: { customer, cents, since, attempts = 0 }, fault }) => ({
       customer,
       cents,
@@ -150,7 +165,7 @@ export class PostgresSession implements WalletSession {
       from jsonb_to_recordset(${jsonLiteral(rows)})
         as unpaid (customer text, cents bigint, reason text, since timestamptz, attempts integer, pause integer)`);
     if (warns)
-      this.warning = `wallet.add has not paid ${rows.length} of the customers, such as ${JSON.stringify(rows[0]!.customer)}: ${rows[0]!.reason}. Their amounts are kept in ${this.#tables.owed}. Later writes retry them, and so does payOwed(storage).`;
+      this.warning = `The wallet could not settle with ${rows.length} of the customers, such as ${JSON.stringify(rows[0]!.customer)}: ${rows[0]!.reason}. Their amounts are kept in ${this.#tables.owed}. Later calls retry them, and so does payOwed(storage).`;
     return unpaid;
   }
 }
@@ -160,6 +175,7 @@ function namesIn(customers: readonly string[]): string {
 }
 
 function failureOfTake(cause: Error): Error {
+  if (cause instanceof RangeError) return cause;
   if (isTransient(cause))
     return new BookStorageError(
       "storage_busy",
@@ -167,6 +183,9 @@ function failureOfTake(cause: Error): Error {
       cause,
     );
   return sqlStateOf(cause)?.startsWith("22") === true
-    ? new RangeError(`The customer or the stake does not fit wallet.take: ${cause.message}`, { cause })
-    : new WalletError("No bet was placed, and a retry will not help, because wallet.take has failed", cause);
+    ? new RangeError(`The customer or the stake does not fit the wallet's table: ${cause.message}`, { cause })
+    : new WalletError(
+        "No bet was placed, and a retry will not help, because its stake could not be taken",
+        cause,
+      );
 }

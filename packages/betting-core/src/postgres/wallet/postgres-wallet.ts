@@ -5,9 +5,10 @@ import { extensionOf, ReadOnlyError } from "../../bookmaker/storage/storage-exte
 import { type Wallet, WalletError } from "../../bookmaker/wallet/wallet.ts";
 import { warn } from "../../bookmaker/warn.ts";
 import { sqlStateOf } from "../connection.ts";
+import { IS_WRITABLE } from "../locked-transaction.ts";
 import type { QueryResult } from "../postgres-pool.ts";
-import type { WalletStatements } from "../storage-options.ts";
 import type { Hold, TableAccess } from "../table-access.ts";
+import type { CoinStatements } from "./coin-statements.ts";
 import { literal } from "./literals.ts";
 import { type Pace, PostgresSession } from "./postgres-session.ts";
 import { isTransient, ROW_WAIT_MS, StatementRunner } from "./statements.ts";
@@ -21,7 +22,7 @@ export interface PaidAmounts {
 }
 
 /**
- * Retries all amounts that `wallet.add` has failed for, without waiting for later writes. It is safe to call at any time,
+ * Retries all owed amounts, without waiting for later calls. It is safe to call at any time,
  * and other writes go on in between.
  *
  * @param storage what `postgresStorage` has returned for a `wallet`
@@ -48,14 +49,14 @@ export async function payOwed(storage: BookStorage): Promise<PaidAmounts> {
 export class PostgresWallet implements Wallet {
   readonly #access: TableAccess;
   readonly #tables: WalletTables;
-  readonly #statements: WalletStatements;
-  readonly #pace: Pace = { notBefore: 0, isTakeSlow: false };
+  readonly #statements: CoinStatements;
+  readonly #pace: Pace = { notBefore: 0, readsLookFrom: 0, isTakeSlow: false };
   readonly #sessions = new WeakMap<Hold, PostgresSession>();
   /** Until a book that knows of the wallet is open, the tables may be missing, and no transaction passes the guard. */
   #isAttached = false;
   #rowWaitMs = 0;
 
-  constructor(access: TableAccess, book: string, statements: WalletStatements) {
+  constructor(access: TableAccess, book: string, statements: CoinStatements) {
     this.#access = access;
     this.#tables = walletTablesOf(book);
     this.#statements = statements;
@@ -115,7 +116,8 @@ export class PostgresWallet implements Wallet {
     const { bets, owed, wallet } = this.#tables;
     // A deferred trigger would fail the commit, and with it the calls of all customers.
     const begin = `${PASS_GUARD}; set constraints all immediate; lock table ${bets} in access share mode;
-      select cursor, (exists (select from ${owed}))::text as owed from ${wallet}`;
+      select cursor, (exists (select from ${owed}))::text as owed
+      from ${wallet}, set_config('search_path', ${literal(this.#statements.searchPath)}, true)`;
     let session: PostgresSession | undefined;
     const run = async (hold: Hold, results: readonly QueryResult[]): Promise<Result> => {
       const state = results[3]!.rows[0] as { cursor: string; owed: string } | undefined;
@@ -140,6 +142,16 @@ export class PostgresWallet implements Wallet {
     }
   }
 
+  async payDue(): Promise<void> {
+    const pace = this.#pace;
+    if (performance.now() < Math.max(pace.notBefore, pace.readsLookFrom)) return;
+    pace.readsLookFrom = performance.now() + LOOK_EVERY_MS;
+    const { rows } = await this.#access.read(
+      `select from ${this.#tables.owed} where retry_at <= clock_timestamp() and ${IS_WRITABLE} limit 1`,
+    );
+    if (rows.length > 0) await this.lock(() => this.session().collect([]));
+  }
+
   async payOwed(): Promise<PaidAmounts> {
     if (!this.#isAttached) throw new WalletError("Open the book on this storage before you call payOwed.");
     let paid = 0;
@@ -154,6 +166,9 @@ export class PostgresWallet implements Wallet {
     return { paid, left: Number((rows[0] as { count: string }).count) };
   }
 }
+
+/** This spares most reads a round trip. */
+const LOOK_EVERY_MS = 1000;
 
 const RESTORE = "restore the whole database from one backup";
 

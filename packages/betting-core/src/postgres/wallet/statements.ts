@@ -1,13 +1,13 @@
-// Checks the app's two statements, and runs them so that their errors and waits cannot harm the book's transaction.
+// Runs the statements on the app's table so that their errors and waits cannot harm the book's transaction.
 
-import { type Amount, WalletError } from "../../bookmaker/wallet/wallet.ts";
+import type { Amount } from "../../bookmaker/wallet/wallet.ts";
 import { type Connection, isLockTimeout, sqlStateOf } from "../connection.ts";
 import { RESTORE_TIMEOUTS } from "../locked-transaction.ts";
 import type { QueryResult } from "../postgres-pool.ts";
-import type { WalletStatements } from "../storage-options.ts";
+import type { CoinStatements } from "./coin-statements.ts";
 import { literal } from "./literals.ts";
 
-type Kind = keyof WalletStatements;
+type Kind = "take" | "add";
 
 /** The longest wait for a locked row. Below `deadlock_timeout`, the book gives way before PostgreSQL ends the app's transaction. */
 export const ROW_WAIT_MS =
@@ -30,31 +30,10 @@ export function isTransient(error: unknown): boolean {
   return /^(08|40|53|55P03|57|58)/.test(sqlStateOf(error) ?? "");
 }
 
-/** Plans both statements without running them. With parameters, PostgreSQL also refuses a second statement. @throws WalletError */
-export async function checkStatements(connection: Connection, statements: WalletStatements): Promise<void> {
-  const { rows } = await connection.query("select where getdatabaseencoding() in ('UTF8', 'SQL_ASCII')");
-  if (rows.length === 0)
-    throw new WalletError(
-      "A wallet needs a database with the encoding UTF8, so that it can store every name.",
-    );
-  for (const kind of ["take", "add"] as const) {
-    const wanted = `wallet.${kind} must be one update or insert, with the customer as $1 and the amount as $2`;
-    const plan = await connection
-      .query(`explain (costs off) ${statements[kind]}`, [null, null])
-      .catch((cause: unknown) => {
-        throw sqlStateOf(cause) === undefined || (isTransient(cause) && sqlStateOf(cause) !== "08P01")
-          ? cause
-          : new WalletError(wanted, cause);
-      });
-    if (!/^(Update|Insert) on /.test(String(Object.values(plan.rows[0] ?? {})[0])))
-      throw new WalletError(`${wanted}.`);
-  }
-}
-
 /** The statements of one transaction. Each message prepares what it needs and removes it, because no rollback would. */
 export class StatementRunner {
   readonly #connection: Connection;
-  readonly #statements: WalletStatements;
+  readonly #statements: CoinStatements;
   readonly #rowWaitMs: number;
   #timeouts = 0;
   /** These end the savepoints of the last run, and are sent with the next message. */
@@ -62,7 +41,7 @@ export class StatementRunner {
   #hasAppTimeouts = false;
   readonly #deferred: string[] = [];
 
-  constructor(connection: Connection, statements: WalletStatements, rowWaitMs: number) {
+  constructor(connection: Connection, statements: CoinStatements, rowWaitMs: number) {
     this.#connection = connection;
     this.#statements = statements;
     this.#rowWaitMs = rowWaitMs;
@@ -72,9 +51,9 @@ export class StatementRunner {
    * Runs a statement once for each amount. Each `take` has a savepoint, and all of `add` share one.
    *
    * @param budgetMs if given, the amounts go in messages that suit the statement's speed, and none is sent after this time
-   * @returns whether each of the first amounts has changed a row, or the error after which all are undone
+   * @returns how much of each of the first amounts was moved, which is 0 without a row, or the error after which all are undone
    */
-  async run(kind: Kind, amounts: readonly Amount[], budgetMs?: number): Promise<boolean[] | Error> {
+  async run(kind: Kind, amounts: readonly Amount[], budgetMs?: number): Promise<number[] | Error> {
     const waitMs =
       this.#timeouts === 0 ? this.#rowWaitMs : this.#timeouts <= SHORT_WAITS_MAX ? SHORT_WAIT_MS : 1;
     const head = [
@@ -86,14 +65,14 @@ export class StatementRunner {
     this.#hasAppTimeouts = true;
     this.#closing = ["release s0"];
     const began = performance.now();
-    const changed: boolean[] = [];
+    const changed: number[] = [];
     let size = budgetMs === undefined ? amounts.length : STATEMENTS_PER_CHECK;
     do {
       const sentAt = performance.now();
       const next = amounts.slice(changed.length, changed.length + size);
-      const counts = await this.#send(head.splice(0), kind, next, changed.length);
-      if (counts instanceof Error) return counts;
-      for (const count of counts) changed.push(count === 1);
+      const moved = await this.#send(head.splice(0), kind, next, changed.length);
+      if (moved instanceof Error) return moved;
+      for (const cents of moved) changed.push(cents);
       size = Math.ceil(size * Math.min(GROWTH_MAX, MESSAGE_MS / (performance.now() - sentAt)));
     } while (changed.length < amounts.length && performance.now() - began < budgetMs!);
     return changed;
@@ -101,7 +80,7 @@ export class StatementRunner {
 
   /**
    * @param from the place of the first amount in its run
-   * @returns how many rows each statement has changed, or the error after which the whole run is undone
+   * @returns what each statement has moved, or the error after which the whole run is undone
    */
   async #send(
     head: readonly string[],
@@ -126,13 +105,24 @@ export class StatementRunner {
       if (rows.length > 0) await this.query(`deallocate ${PREPARED}`);
       return results;
     }
-    const counts = results
-      .slice(head.length + 1, -1)
-      .filter(({ command }) => command !== "SAVEPOINT" && command !== "SELECT")
-      .map(({ rowCount }) => rowCount!);
-    if (counts.every((count) => count <= 1)) return counts;
-    this.undo(0);
-    return new Error("it would have changed more than one row");
+    const moved: number[] = [];
+    for (const { command, rows } of results.slice(head.length + 1, -1)) {
+      if (command !== "UPDATE") continue;
+      const { customer, cents } = amounts[moved.length]!;
+      const result = (rows[0] as { result: string } | undefined)?.result;
+      // To the book, each spelling is another customer, with keys and limits of their own.
+      const isMisspelt = kind === "take" && result !== undefined && result !== customer;
+      if (rows.length > 1 || isMisspelt) {
+        this.undo(0);
+        return rows.length > 1
+          ? new Error("several rows have this id")
+          : new RangeError(
+              `Give the customer ${JSON.stringify(customer)} as the wallet's table spells it: ${JSON.stringify(result)}.`,
+            );
+      }
+      moved.push(result === undefined ? 0 : kind === "take" ? cents : Number(result));
+    }
+    return moved;
   }
 
   /** Undoes the last run from this savepoint on. */

@@ -11,7 +11,7 @@ import {
 import { projectRoot } from "@quorumbook/system/command";
 import { assertNo, waitFor } from "@quorumbook/test-support";
 import { type Pool, types } from "pg";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { collectWarnings } from "../../packages/betting-core/test/bookmaker/logs.ts";
 import { DRIVERS, OLDEST_PG } from "./postgres/drivers.ts";
 import { newRelay } from "./postgres/relay.ts";
@@ -22,6 +22,7 @@ const README = ["packages/betting-core/README.md", "docs/guides/book-in-postgres
   .join("");
 const OWN = { schema: "quorumbook" };
 const PUBLIC = { schema: "public" };
+const YEAR = 365 * 86_400_000;
 const ODDS = { home: 2, draw: 3.5, away: 4 };
 
 const open = async (pool: Pool, options?: PostgresStorageOptions, shared = true) =>
@@ -147,6 +148,29 @@ describe.skipIf(!hasPostgres).each(DRIVERS)("with the $pg pg", { timeout: 300_00
     await sql(url, loss);
     await forgetLostBook(pool, options);
     expect(await balanceIn(open(pool, options))).toBe(0);
+  });
+
+  test("a clock that differs from the database's begins no book and closes no question, unless it is trusted", async () => {
+    const pool = newPool((await newDatabase()).url);
+    const now = Date.now();
+    const clock = vi.spyOn(Date, "now");
+    onTestFinished(() => clock.mockRestore());
+    const withClock = (lead: number, call: () => Promise<unknown>) => {
+      clock.mockReturnValue(now + lead);
+      return call().finally(() => clock.mockReset());
+    };
+    const doubted = failure("clock_doubted", "option clock");
+    await expect(withClock(YEAR, () => open(pool))).rejects.toMatchObject(doubted);
+    const book = await open(pool);
+    await book.ask({ text: "Rain?", answers: ["Yes", "No"], closesAt: new Date(now + YEAR / 2) });
+    for (const lead of [YEAR, -YEAR])
+      await expect(withClock(lead, () => book.deposit(deposit("first")))).rejects.toMatchObject(doubted);
+    expect(await book.questions({ status: "open" })).toHaveLength(1);
+    const trusting = await openStoredBookmaker({
+      storage: await postgresStorage(pool),
+      clock: () => now + YEAR,
+    });
+    expect((await trusting.deposit(deposit("first"))).balanceCents).toBe(5000);
   });
 
   test("a read-only database refuses writes for certain, costs no reload, and gets new connections", async () => {

@@ -11,9 +11,14 @@ const AHEAD_MS_MIN = 60_000;
 /** Up to this lead, waiting costs less than the bets that a backup lacks. A wrong time zone stays below it. */
 const WAIT_MS_MAX = 86_400_000;
 
+/** A clock that differs from the database's by more than this is doubted. */
+const SKEW_MS_MAX = 60_000;
+
 export interface ClockOptions {
   readonly clock: () => unknown;
   readonly clockJumpMsMax: number | undefined;
+  /** The database's time, during a write. It is left out if the app's own clock is trusted. */
+  readonly storageTime?: (() => number | undefined) | undefined;
 }
 
 export class BookClock {
@@ -29,8 +34,9 @@ export class BookClock {
     return trusted<UnixMillis>(Math.max(this.#read(), this.#book.at));
   }
 
-  /** @throws RangeError with the code `clock_jump` if an entry at that time would take the book too far ahead */
+  /** @throws RangeError with the code `clock_jump` if an entry at that time would take the book too far ahead; those of `checkClock` */
   checkJump(at: UnixMillis): void {
+    checkClock(this.#options);
     const { clockJumpMsMax = Number.POSITIVE_INFINITY } = this.#options;
     const { index, at: last } = this.#book;
     if (index === 0 || at - last <= clockJumpMsMax) return;
@@ -54,6 +60,18 @@ export class BookClock {
   #read(): number {
     return readClock(this.#options.clock);
   }
+}
+
+/** @throws RangeError with the code `clock_doubted` */
+export function checkClock({ clock, storageTime }: ClockOptions): void {
+  const other = storageTime?.();
+  if (other === undefined) return;
+  const own = readClock(clock);
+  if (Math.abs(own - other) <= SKEW_MS_MAX) return;
+  const error = new RangeError(
+    `This machine's clock says ${dateOf(own).toJSON()}, but the database's says ${dateOf(other).toJSON()}, so nothing was done. Correct the wrong clock. To trust this one, open the book with the option clock: Date.now.`,
+  );
+  throw Object.assign(error, { code: "clock_doubted" });
 }
 
 export function readClock(clock: () => unknown): number {

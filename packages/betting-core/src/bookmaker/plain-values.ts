@@ -7,7 +7,7 @@ import type { Sport } from "../markets/sport.ts";
 
 /** The options of one process. `save` does not store them. */
 export interface LoadOptions {
-  /** Gives the time in milliseconds since 1970. The default is `Date.now`. The book's time never goes back. */
+  /** Gives the time in milliseconds since 1970. The default is `Date.now`, checked against PostgreSQL or the other members. The book's time never goes back. */
   readonly clock?: () => number;
   /**
    * An act throws a `RangeError` with the code `clock_jump` if the clock is more than this many milliseconds past the book's last act.

@@ -41,13 +41,14 @@ const STANDBY_WAIT = "SyncRepWaitForLSN";
  * Runs `work` once, and resolves only if PostgreSQL has confirmed the commit.
  *
  * @param key the advisory lock, a signed integer of 32 bits
- * @param first statements that run as soon as the lock is granted, in the same round trip. `work` gets their results
+ * @param first statements that run as soon as the lock is granted, in the same round trip. `work` gets their results, and
+ * the clock of PostgreSQL
  * @throws ReadOnlyError before `work` has run
  */
 export async function lockedTransaction<Result>(
   pool: PostgresPool,
   key: number,
-  work: (connection: Connection, first: readonly QueryResult[]) => Promise<Result>,
+  work: (connection: Connection, first: readonly QueryResult[], time: () => number) => Promise<Result>,
   first = "",
 ): Promise<Result> {
   const deadline = performance.now() + WAIT_SECONDS_MAX * 1000;
@@ -55,7 +56,7 @@ export async function lockedTransaction<Result>(
     const committed = await withConnection(pool, async (connection) => {
       const begun = await begin(connection, key, first);
       if (begun !== undefined)
-        return { result: await commitAfter(connection, () => work(connection, begun)) };
+        return { result: await commitAfter(connection, () => work(connection, begun.results, begun.time)) };
       await terminateLostHolder(connection, key);
       return undefined;
     });
@@ -64,16 +65,18 @@ export async function lockedTransaction<Result>(
   throw new Error(`other connections have held the book's advisory lock ${key} for ${WAIT_SECONDS_MAX} s`);
 }
 
+interface Begun {
+  readonly results: readonly QueryResult[];
+  readonly time: () => number;
+}
+
 /** @returns undefined if the lock was not granted in time. No transaction is open then */
-async function begin(
-  connection: Connection,
-  key: number,
-  first: string,
-): Promise<readonly QueryResult[] | undefined> {
+async function begin(connection: Connection, key: number, first: string): Promise<Begun | undefined> {
+  const sentAt = performance.now();
   let results: readonly QueryResult[];
   try {
     results = await connection.queryAll(
-      `${BEGIN}; select from pg_advisory_xact_lock(${key}) where ${IS_WRITABLE}; ${first}`,
+      `${BEGIN}; select date_part('epoch', now())::text as seconds from pg_advisory_xact_lock(${key}) where ${IS_WRITABLE}; ${first}`,
     );
   } catch (error) {
     if (!isLockTimeout(error)) throw error;
@@ -81,7 +84,9 @@ async function begin(
     return undefined;
   }
   const [locked, ...ofFirst] = results.slice(2);
-  if (locked!.rows.length > 0) return ofFirst;
+  const row = locked!.rows[0] as { seconds: string } | undefined;
+  if (row !== undefined)
+    return { results: ofFirst, time: () => Number(row.seconds) * 1000 + performance.now() - sentAt };
   await connection.query("rollback").catch(() => undefined);
   // After a failover, only a new connection finds the new primary.
   connection.release(true);

@@ -171,7 +171,12 @@ function storageIn(
     if (!isCreated) await createTable(pool, table, options);
     isCreated = true;
   };
-  return extended(storage, { prepare, confirm: () => access.confirm(), wallet });
+  return extended(storage, {
+    prepare,
+    time: () => access.held()?.time(),
+    confirm: () => access.confirm(),
+    wallet,
+  });
 }
 
 function recordsOf({ rows }: QueryResult): Stored {

@@ -15,6 +15,8 @@ import type { PostgresPool, QueryResult } from "./postgres-pool.ts";
 export interface Hold {
   readonly table: BookTable;
   readonly connection: Connection;
+  /** The clock of PostgreSQL. */
+  readonly time: () => number;
   isWorking: boolean;
   /** It was rolled back, or its commit is not confirmed. */
   hasFailed: boolean;
@@ -59,10 +61,15 @@ export class TableAccess {
     const table = this.#table;
     let committing: number | undefined;
     let last: Hold | undefined;
-    const run = async (connection: Connection, begun: readonly QueryResult[]): Promise<Result> => {
+    const run = async (
+      connection: Connection,
+      begun: readonly QueryResult[],
+      time: () => number,
+    ): Promise<Result> => {
       const hold: Hold = (last = {
         table,
         connection,
+        time,
         isWorking: true,
         hasFailed: false,
         firstWritten: undefined,

@@ -161,3 +161,17 @@ test("a recorded log keeps its bytes, and replays to the same money", () => {
     golden.digest,
   ]);
 });
+
+test("a leader whose clock is a year ahead closes no question", { timeout: 120_000 }, async () => {
+  collectWarnings();
+  const [{ open, stores }, day] = [await newCluster(), 86_400_000];
+  const [book] = await Promise.all([
+    open(0, {}, { wallClock: () => Date.now() + 365 * day }),
+    open(1),
+    open(2),
+  ]);
+  await stores[0]!.transferLeadership("n0");
+  await book.ask({ text: "Rain?", answers: ["Yes", "No"], closesAt: new Date(Date.now() + day) });
+  await book.deposit({ customer: "ann", amountCents: 5 });
+  expect(await book.questions({ status: "open" })).toHaveLength(1);
+});

@@ -136,13 +136,26 @@ describe("an invalid request that only the book can detect", () => {
 describe("an admin's accepted action", () => {
   test("is remembered for a day of log time", () => {
     const bench = new Bench();
-    const asked = { ...createGame(), key: "game-001" };
+    const asked = {
+      type: "addBankroll",
+      actor: SYSTEM,
+      amount: amount(5),
+      reason: "a test",
+      key: "money-01",
+    } as const;
     const first = bench.apply(asked);
     bench.pass(DAY - 2);
     expect(bench.apply(asked)).toEqual({ ...first, replayed: true, events: [] });
     bench.pass(1);
     expect(bench.apply(asked).replayed).toBe(false);
-    expect(bench.book.totals().games).toBe(2);
+  });
+
+  test("is remembered as long as its game, if it has opened one", () => {
+    const bench = new Bench();
+    const asked = { ...createGame(), key: "game-001" };
+    const first = bench.apply(asked);
+    bench.pass(400 * DAY);
+    expect(bench.apply(asked)).toEqual({ ...first, replayed: true, events: [] });
   });
 
   test("a settlement repeats its figures", () => {

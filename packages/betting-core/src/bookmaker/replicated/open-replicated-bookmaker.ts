@@ -25,6 +25,7 @@ import * as read from "../readers.ts";
 const LOG_WANTED = '(book) => RaftStore.open({ ...book, clusterId, nodeId, dataDir, members, begin: "all" })';
 /** A new cluster may change its leader a few times while its nodes start. */
 const OPENING_ATTEMPTS_MAX = 10;
+const CLOCK_SKEW_MS_MAX = 5000;
 
 /**
  * Opens this node's replica of a `Bookmaker`, and resolves once it has reached a quorum and caught up. Every call works on every
@@ -58,6 +59,7 @@ export async function openReplicatedBookmaker(
     // The machine version is the highest book version that all members support. The entries say which one the book has.
     machineVersions: { min: 1, max: BOOK_VERSION, initial: BOOK_VERSION },
     wallClock: () => readClock(given.clock),
+    ...(options.clock === undefined && { clockSkewMsMax: CLOCK_SKEW_MS_MAX }),
   });
   if (!isRecord(log) || typeof log.submitWith !== "function")
     throw wrong("The result of log", `a store, as from ${LOG_WANTED}`, log);

@@ -32,6 +32,8 @@ export interface BookMachineOptions {
   readonly machineVersions: { readonly min: number; readonly max: number; readonly initial: number };
   /** Milliseconds since 1970, for the entries that this node orders. */
   readonly wallClock: () => number;
+  /** Holds the entries' times this close to the members' median clock. The option `clock` leaves it out. */
+  readonly clockSkewMsMax?: number;
 }
 
 /** The methods of a `RaftStore` that the book calls. Their errors have its `code` and `retry`. */

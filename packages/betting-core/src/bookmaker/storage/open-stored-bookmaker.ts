@@ -5,7 +5,7 @@ import type { Outcome } from "../../all-features/outcomes.ts";
 import type { Book } from "../../book.ts";
 import { wrong } from "../../kernel/base/arguments.ts";
 import type { RejectedOutcome } from "../../kernel/base/rejected.ts";
-import type { ClockOptions } from "../book-clock.ts";
+import { checkClock, type ClockOptions } from "../book-clock.ts";
 import { Bookmaker } from "../bookmaker.ts";
 import type { BookmakerEvent } from "../events.ts";
 import { ignoredOptions } from "../ignored-options.ts";
@@ -184,8 +184,10 @@ export async function openStoredBookmaker(
   if (hasWallet) checkWalletOptions(options);
   await readable(() => extensionOf(storage)?.prepare(options.from !== undefined));
   const week = new UpgradeWeek(clock);
-  if (shared ?? storage.lock !== undefined)
-    return await openShared(new SharedLog(storage, secret), ofNewBook, clock, week);
+  if (shared ?? storage.lock !== undefined) {
+    const storageTime = options.clock === undefined ? () => extensionOf(storage)?.time() : undefined;
+    return await openShared(new SharedLog(storage, secret), ofNewBook, { ...clock, storageTime }, week);
+  }
   const records = await readable(async () => [...(await storage.read())]);
   let contents = await readable(() => contentsOf(records));
   let number = records.at(-1)?.number ?? 0;
@@ -226,7 +228,10 @@ async function openShared(
   clock: ClockOptions,
   week: UpgradeWeek,
 ): Promise<StoredBookmaker> {
-  const { book, isNew } = await log.open(async () => (await firstBook(options)).core);
+  const { book, isNew } = await log.open(
+    async () => (await firstBook(options)).core,
+    () => checkClock(clock),
+  );
   if (!isNew && options.from !== undefined) warn(BACKUP_UNUSED);
   for (const warning of ignoredOptions(book, options)) warn(warning);
   const shared = new SharedBook(log, clock, week);

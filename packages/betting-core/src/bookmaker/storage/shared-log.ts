@@ -61,8 +61,15 @@ export class SharedLog {
     this.wallet = extensionOf(storage)?.wallet;
   }
 
-  /** Loads the book. An empty storage gets the first book of the instance that is fastest. */
-  async open(firstBook: () => Promise<Book>): Promise<{ readonly book: Book; readonly isNew: boolean }> {
+  /**
+   * Loads the book. An empty storage gets the first book of the instance that is fastest.
+   *
+   * @param beforeFirst runs inside the lock, and may throw to keep that book from being stored
+   */
+  async open(
+    firstBook: () => Promise<Book>,
+    beforeFirst: () => void,
+  ): Promise<{ readonly book: Book; readonly isNew: boolean }> {
     let isNew = false;
     for (let attempts = 0; ; attempts++) {
       await readable(() => this.#readNewRecords());
@@ -76,7 +83,9 @@ export class SharedLog {
       const record = snapshotRecord(await bytesOfSnapshot(snapshot), snapshot.digest);
       isNew = await this.#locked(async () => {
         const highest = await readable(() => this.#readNewRecords());
-        if (this.#copy !== undefined || (await this.#append(highest, record)) === undefined) return false;
+        if (this.#copy !== undefined) return false;
+        beforeFirst();
+        if ((await this.#append(highest, record)) === undefined) return false;
         await this.wallet?.create(endOfFeed(book));
         return true;
       });

@@ -9,6 +9,8 @@ export interface StorageExtension {
   prepare(hasBackup: boolean): Promise<void>;
   /** Resolves once all records that `read` has returned are as durable as an `append` would be. A resolved `lock` implies this. */
   confirm(): Promise<void>;
+  /** The time by the storage's own clock, inside `lock`. */
+  time(): number | undefined;
   /** The customers' money is in a table of the app. */
   readonly wallet?: Wallet | undefined;
 }

@@ -4,13 +4,13 @@ import type { Problem } from "./problem.ts";
 
 const EXAMPLE = 'new QuorumbookClient({ url: "http://127.0.0.1:8080" })';
 
-/** Other clients have these options. This one would silently do without them. */
-const LOOK_ALIKES: Readonly<Record<string, readonly [option: string, remedy: string]>> = {
-  apiKey: ["key", "Call it key."],
-  token: ["key", "Give a program's key as key, or call login."],
-  password: ["key", "Call await client.login(username, password)."],
-  timeout: ["timeoutMs", "Call it timeoutMs."],
-};
+/** Other clients have these options. */
+const LOOK_ALIKES = new Map([
+  ["apiKey", "Call it key."],
+  ["token", "Give a program's key as key, or call login."],
+  ["password", "Call await client.login(username, password)."],
+  ["timeout", "Call it timeoutMs."],
+]);
 
 const HANDLERS = [
   "onPublic",
@@ -56,12 +56,23 @@ export function checkedOptions(options: unknown): Options {
     throw wrong("timeoutMs", "a number of milliseconds", timeoutMs);
   if (timeoutMs !== undefined && !(timeoutMs > 0))
     throw new RangeError(`timeoutMs must be above 0, not ${timeoutMs}. Use Infinity for no limit.`);
-  // A program may pass all its settings, so an unknown one is no error.
-  for (const [name, [option, remedy]] of Object.entries(LOOK_ALIKES)) {
-    if (options[name] !== undefined && options[option] === undefined)
-      console.warn(`QuorumbookClient ignores the option ${name}. ${remedy}`);
-  }
+  checkNames("QuorumbookClient", options, ["url", "key", "timeoutMs"], LOOK_ALIKES);
   return { url: address, key, timeoutMs };
+}
+
+/** @throws TypeError for an option that is not among `names` */
+export function checkNames(
+  method: string,
+  options: object,
+  names: readonly string[],
+  remedies?: ReadonlyMap<string, string>,
+): void {
+  const [unknown] =
+    Object.entries(options).find(([name, value]) => value !== undefined && !names.includes(name)) ?? [];
+  if (unknown !== undefined)
+    throw new TypeError(
+      `${method} has no option ${shown(unknown)}. ${remedies?.get(unknown) ?? `It takes ${names.join(", ")}.`}`,
+    );
 }
 
 export function checkedUrl(url: unknown): string {
@@ -122,11 +133,8 @@ export function checkedHandlers<Handlers extends object>(handlers: Handlers, gam
   const broken = given.find((name) => typeof handlers[name] !== "function");
   if (broken !== undefined) throw wrong(broken, "a function", handlers[broken]);
   const unknown = Object.keys(handlers).find((name) => name.startsWith("on") && !HANDLERS.includes(name));
-  if (unknown !== undefined) {
-    const message = `follow has no handler ${unknown}. It has ${HANDLERS.join(", ")}.`;
-    if (given.length === 0) throw new TypeError(message);
-    console.warn(message);
-  }
+  if (unknown !== undefined)
+    throw new TypeError(`follow has no handler ${unknown.slice(0, 60)}. It has ${HANDLERS.join(", ")}.`);
   if (games !== "all" && games !== "open" && !Array.isArray(games))
     throw wrong("The games of follow", '"all", "open" or a list of ids, such as [1, 2]', games);
   const bound = given.map((name) => [name, (handlers[name] as () => void).bind(handlers)]);

@@ -1,5 +1,6 @@
 // Follows the list of changes, through dead nodes and elections.
 import { brandError } from "./brand-error.ts";
+import { checkNames } from "./check-arguments.ts";
 import { type HttpClient, retryPause } from "./http-client.ts";
 import { isSafeToRetry, type Problem } from "./problem.ts";
 import { after } from "./timers.ts";
@@ -45,8 +46,10 @@ const ANSWER_MS = 10_000;
  */
 export async function* followChanges(
   http: HttpClient,
-  { cursor, once = false, signal, onTrouble }: ChangesOptions = {},
+  options: ChangesOptions = {},
 ): AsyncGenerator<ChangesPage, void, undefined> {
+  checkNames("changes", options, ["cursor", "once", "signal", "onTrouble"]);
+  const { cursor, once = false, signal, onTrouble } = options;
   const isStopped = (): boolean => signal?.aborted === true;
   let next = cursor;
   for (let pause = PAUSE_MS; !isStopped();) {

@@ -34,10 +34,13 @@ test.each<[unknown, string]>([
   expect(() => new QuorumbookClient(options as never)).toThrow(words);
 });
 
-test("an option of other clients gets a warning, and any other is passed over", () => {
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
-  expect(new QuorumbookClient({ url, apiKey: "qbk_1", colour: "red" } as never).user).toBeUndefined();
-  expect(warn.mock.calls).toEqual([["QuorumbookClient ignores the option apiKey. Call it key."]]);
+test("an unknown option is refused, with the remedy for those of other clients", async () => {
+  expect(() => new QuorumbookClient({ url, apiKey: "qbk_1" } as never)).toThrow('"apiKey". Call it key.');
+  expect(() => new QuorumbookClient({ url, colour: "red" } as never)).toThrow(
+    "It takes url, key, timeoutMs.",
+  );
+  const changes = new QuorumbookClient({ url }).changes({ curser: "now" } as never);
+  await expect(changes.next()).rejects.toThrow('no option "curser"');
 });
 
 test.each<[string, unknown[], string]>([

@@ -360,9 +360,9 @@ export class Bookmaker {
   leaderboard(): LeaderboardRow[];
   leaderboard(query?: unknown): LeaderboardRow[] {
     const { core } = this;
-    ownOptions("leaderboard", query, ["season", "limit"]);
-    const season = read.listOption("leaderboard", query, "season", read.count);
-    const limit = read.listOption("leaderboard", query, "limit", read.count);
+    const given = ownOptions("leaderboard", query, ["season", "limit"]);
+    const season = read.optional(read.count)(given["season"], "leaderboard: season");
+    const limit = read.optional(read.count)(given["limit"], "leaderboard: limit");
     const current = currentSeason(core);
     if (season !== undefined && season > current)
       throw new RangeError(

@@ -31,7 +31,9 @@ export type BookmakerEvent =
     ))
   /** A bet was placed, sold, decided or corrected. */
   | { readonly type: "bet"; readonly bet: Ticket }
-  | { readonly type: "balance"; readonly account: CustomerAccount };
+  | { readonly type: "balance"; readonly account: CustomerAccount }
+  /** The book was loaded again, so the events of some writes are missing. Read what you show again. */
+  | { readonly type: "reload" };
 
 export function eventsOf(book: Book, events: readonly BookEvent[], now: UnixMillis): BookmakerEvent[] {
   const subjects = new Map<

@@ -1,7 +1,6 @@
 // Reads the options of a list. A program may use the list's method as a callback, so an argument that is not a query does no harm.
 
-import { didYouMean, isRecord, mustBe } from "../kernel/base/arguments.ts";
-import { warn } from "./warn.ts";
+import { didYouMean, isRecord, mustBe, shown } from "../kernel/base/arguments.ts";
 
 import * as read from "./readers.ts";
 
@@ -25,60 +24,45 @@ export interface Selection<Status extends string> {
 export const STATUSES = ["open", "closed", "settled", "calledOff"] as const;
 
 const OPTIONS = ["status", "limit", "after"];
-/** An app may pass its users' query strings, which could otherwise fill the memory and the log. */
-const WARNINGS_MAX = 100;
-const warned = /* @__PURE__ */ new Set<string>();
 
-/** Programs have passed anything as `status` and `after` while those were ignored, so a wrong value only warns. */
 export function readListQuery<Status extends string>(
   method: string,
   query: unknown,
   statuses: readonly Status[],
 ): Selection<Status> {
-  const limit = read.listOption(method, query, "limit", read.count);
-  const { status, after } = ownOptions(method, query, OPTIONS);
-  const lenient = <Value>(name: string, value: unknown, reader: read.Reader<Value>): Value | undefined => {
-    try {
-      return read.optional(reader)(value ?? undefined, `${method}: ${name}`);
-    } catch (error) {
-      warnOnce(`${method} ${name}`, `${(error as Error).message} The option was ignored.`);
-      return undefined;
-    }
-  };
+  const { status, limit, after } = ownOptions(method, query, OPTIONS);
   return {
-    status: lenient("status", status, read.oneOf(statuses)),
-    limit,
-    after: lenient("after", after === "" ? undefined : after, read.id),
+    status: read.optional(read.oneOf(statuses))(status ?? undefined, `${method}: status`),
+    limit: read.optional(read.count)(limit, `${method}: limit`),
+    after: read.optional(read.id)(after === "" ? undefined : (after ?? undefined), `${method}: after`),
   };
 }
 
-/** Returns the fields of a query, and warns of those that are not among `names`. */
+/** Returns the fields of a query. @throws TypeError for one that is not among `names` */
 export function ownOptions(
   method: string,
   query: unknown,
   names: readonly string[] = OPTIONS,
 ): Readonly<Record<string, unknown>> {
-  // As a callback, the method may get a ticket, a question or a response, whose `status` is no filter.
-  if (!isRecord(query) || "id" in query) return {};
+  if (!isRecord(query) || isOwnValue(query)) return {};
   const options = { ...query };
-  for (const name of Object.keys(options)) {
-    if (names.includes(name)) continue;
-    const shown = name.slice(0, 60);
-    warnOnce(
-      `${method} ${shown}`,
-      `${method} has no option ${JSON.stringify(shown)}, and ignores it.${didYouMean(name, names)} It takes ${names.join(", ")}.`,
+  const unknown = Object.keys(options).find((name) => !names.includes(name));
+  // An instance of a class, such as a request, has fields of its own.
+  const isPlain = Object.getPrototypeOf(Object.getPrototypeOf(query) ?? Object.prototype) === null;
+  if (unknown !== undefined && isPlain)
+    throw new TypeError(
+      `${method} has no option ${shown(unknown)}.${didYouMean(unknown, names)} It takes ${names.join(", ")}.`,
     );
-  }
   return options;
+}
+
+/** As a callback, a list may get what the book has returned: a ticket, a match, a question, an account or an event. */
+function isOwnValue(value: Readonly<Record<string, unknown>>): boolean {
+  const isEvent = ["odds", "result", "bet", "balance", "reload"].includes(value["type"] as string);
+  return isEvent || "id" in value || "balanceCents" in value || "profitCents" in value;
 }
 
 /** To ignore such an `after` would give the first page again, and a loop over the pages would never end. */
 export function notInList(method: string, after: string): RangeError {
   return new RangeError(mustBe(`${method}: after`, "an item of this list, or its id", after));
-}
-
-function warnOnce(subject: string, message: string): void {
-  if (warned.has(subject) || warned.size === WARNINGS_MAX) return;
-  warned.add(subject);
-  warn(message);
 }

@@ -216,7 +216,7 @@ export function fixtureNamed(book: Book, id: string): FixtureView {
 function refuseUnknownMatch(book: Book, id: string): never {
   const ids = book.fixtures({ latestFirst: true, limit: 200 }).items.map(({ ref }) => ref);
   const hint = didYouMean(id, ids) || " Give the id that offerMatch returned.";
-  throw new Refusal({ code: "fixture_not_found", fixtureId: 0 }, `There is no match "${id}".${hint}`);
+  throw new Refusal({ code: "fixture_not_found", fixtureId: 0 }, `There is no match ${shown(id)}.${hint}`);
 }
 
 /** Finds the outcome that a pick names, whatever its case. @throws Refusal that lists the picks */
@@ -251,10 +251,10 @@ export function outcomeNamed(
     const labels = [...new Set(games.flatMap((each) => each.labels))];
     const sides = labels.includes(fixture.participants[0]!) ? ["home", "away"] : [];
     const subject = market === undefined ? fixture.name : `The market "${market}"`;
-    throw refusal(`${subject} has no pick "${pick}". It has ${quoted([...sides, ...labels])}.`);
+    throw refusal(`${subject} has no pick ${shown(pick)}. It has ${quoted([...sides, ...labels])}.`);
   }
   if (found.length > 1 && game.id !== all[0]?.id)
-    throw refusal(`Several markets have the pick "${pick}". Name one as market: ${namesOf(found)}.`);
+    throw refusal(`Several markets have the pick ${shown(pick)}. Name one as market: ${namesOf(found)}.`);
   return { gameId: trusted(game.id), outcome: outcomeKey(game.labels.findIndex(isPicked)) };
 }
 

@@ -3,7 +3,7 @@
 import type { CommandOf } from "../all-features/commands.ts";
 import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
-import { isRecord, wrong } from "../kernel/base/arguments.ts";
+import { isRecord, shown, wrong } from "../kernel/base/arguments.ts";
 import { present } from "../kernel/base/present.ts";
 import {
   BASIS_POINTS,
@@ -125,7 +125,7 @@ export function recordNamed(book: Book, id: string): GameRecord {
   if (game !== undefined) return game;
   throw new Refusal(
     { code: "game_not_found", gameId: trusted(0) },
-    `There is no question "${id}". Give the id that ask returned.`,
+    `There is no question ${shown(id)}. Give the id that ask returned.`,
   );
 }
 

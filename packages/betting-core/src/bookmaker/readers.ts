@@ -1,6 +1,6 @@
 // Reads the arguments of `Bookmaker`. Each reader returns its value in the book's units, or names the mistake.
 
-import { didYouMean, isRecord, mustBe, wrong } from "../kernel/base/arguments.ts";
+import { didYouMean, isRecord, mustBe, shown, wrong } from "../kernel/base/arguments.ts";
 import { KEY_MAX } from "../kernel/base/bytes/layout.ts";
 import type { Score } from "../kernel/base/refusal-details.ts";
 import {
@@ -53,7 +53,7 @@ function read<Fields>(
   const unknown = Object.keys(given).find((field) => !names.includes(field));
   if (unknown !== undefined)
     throw new TypeError(
-      `${name} has no field "${unknown}".${didYouMean(unknown, names)} It takes ${names.join(", ")}.`,
+      `${name} has no field ${shown(unknown)}.${didYouMean(unknown, names)} It takes ${names.join(", ")}.`,
     );
   const fields: Record<string, unknown> = {};
   for (const field of names) fields[field] = readers[field as keyof Fields](given[field], prefix + field);
@@ -132,16 +132,6 @@ export function line(value: unknown, name: string): number {
 export function count(value: unknown, name: string): number {
   if (isWhole(value, 1, Number.MAX_SAFE_INTEGER)) return value;
   throw mistake(name, "a whole number from 1 on", value, "number");
-}
-
-/** Reads an option of a list. A program may use the list's method as a callback, so other arguments are ignored. */
-export function listOption<Value>(
-  method: string,
-  query: unknown,
-  name: string,
-  reader: Reader<Value>,
-): Value | undefined {
-  return optional(reader)(isRecord(query) ? query[name] : undefined, `${method}: ${name}`);
 }
 
 export function version(value: unknown, name: string): number {

@@ -1,5 +1,6 @@
 // @module-tag feature
 // The pages and the `status` of the lists, against the whole list.
+import { EventEmitter } from "node:events";
 import { expect, test } from "vitest";
 import { type Bookmaker, openStoredBookmaker } from "../../src/index.ts";
 import { desk, NOON, ODDS } from "./desk.ts";
@@ -81,25 +82,41 @@ test("an after that is not in the list is refused, so that a loop over the pages
   for (const call of calls) expect(call).toThrow(/after must be an item of this list/);
 });
 
-test("an unknown option or a wrong value warns once and changes nothing, and a callback's item is no query", () => {
-  const warnings = collectWarnings();
+test("an unknown option or a wrong value is refused, and a callback's item is no query", () => {
   const book = busyBook();
-  const items = [...book.bets("bob"), ...book.matches(), ...book.questions(), new Response()];
+  const event = { type: "balance", account: book.account("bob") };
+  const items = [
+    ...book.bets("bob"),
+    ...book.matches(),
+    ...book.leaderboard(),
+    event,
+    event.account,
+    new Response(),
+    new EventEmitter(),
+  ];
   for (const item of items) expect([item].map(book.matches.bind(book))).toEqual([book.matches()]);
-  expect(warnings).toEqual([]);
-  for (let times = 0; times < 2; times++) {
-    expect(book.bets("bob", { cursor: 3 } as never)).toEqual(book.bets("bob"));
-    expect(book.questions({ staus: "open" } as never)).toEqual(book.questions());
-    expect(book.matches({ status: 200 } as never)).toEqual(book.matches());
-    expect(book.leaderboard({ top: 1 } as never)).toEqual(book.leaderboard());
-  }
-  expect(warnings).toEqual([
-    'bets has no option "cursor", and ignores it. It takes status, limit, after.',
-    expect.stringContaining('Did you mean "status"?'),
-    expect.stringMatching(/^matches: status must be one of .* The option was ignored\.$/),
-    expect.stringContaining('leaderboard has no option "top"'),
-  ]);
-  expect(() => book.questions({ status: "won" } as never)).toThrow("questions: status must be");
-  for (let at = 0; at < 200; at++) book.questions({ limit: 1, [`option ${at}`]: 1 });
-  expect(warnings).toHaveLength(100);
+  expect(() => book.bets("bob", { question: "question-1" } as never)).toThrow(
+    'bets has no option "question"',
+  );
+  expect(() => book.questions({ staus: "open" } as never)).toThrow('Did you mean "status"?');
+  expect(() => book.bets("bob", { status: "Won" } as never)).toThrow("bets: status must be one of");
+  expect(() => book.leaderboard({ top: 1 } as never)).toThrow('leaderboard has no option "top"');
+});
+
+test("an error quotes only the start of a long input", () => {
+  const [book, long] = [busyBook(), "x".repeat(100_000)];
+  const order = { customer: "ann", pick: "home", stakeCents: 100 };
+  for (const call of [
+    () => book.bet({ ...order, match: long }),
+    () => book.bet({ ...order, question: long }),
+    () => book.bet({ ...order, match: "derby", pick: long }),
+    () => book.bet({ ...order, match: "derby", [long]: 1 }),
+    () => book.bet({ ...order, match: { [long]: 1 } as never }),
+    () => book.sell({ customer: "ann", bet: long }),
+    () => book.matches({ [long]: 1 }),
+    () => book.matches({ after: long }),
+    () => book.changes({ cursor: long }),
+    () => book.apply({ type: long } as never),
+  ])
+    expect(call).toThrow(/^.{1,2000}$/s);
 });

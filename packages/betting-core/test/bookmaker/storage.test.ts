@@ -236,3 +236,31 @@ test.each<[string, (records: Records) => Partial<BookStorage>]>([
   await checkBookStorage(() => storageIn(good));
   await expect(checkBookStorage(() => storageIn(bad, bugOf(bad)))).rejects.toThrow(words);
 });
+
+test("a newly lowered marketRiskCents is refused, and the one with which the book began is not", async () => {
+  collectWarnings();
+  const storage = storageIn([]);
+  const open = (marketRiskCents: number) => openStoredBookmaker({ storage, marketRiskCents });
+  const book = await open(100_000);
+  await expect(open(1000)).rejects.toThrow("pricing: { marginMax: 1000 }");
+  await book.apply({
+    type: "setRules",
+    actor: "system",
+    pricing: { marginMax: 300_000 },
+    reason: "more",
+  } as never);
+  for (const accepted of [100_000, 300_000]) await open(accepted);
+  await expect(open(200_000)).rejects.toThrow(RangeError);
+});
+
+test("a listener is told when another instance's snapshot has hidden events from it", async () => {
+  const storage = storageIn([]);
+  const open = () => openStoredBookmaker({ storage, shared: true });
+  const [one, other, types] = [await open(), await open(), [] as string[]];
+  other.subscribe(({ type }) => types.push(type));
+  for (const count of [1, 3000, 1]) {
+    await Promise.all(Array.from({ length: count }, () => one.deposit({ customer: "ann", amountCents: 1 })));
+    await other.season();
+  }
+  expect(types).toEqual(["balance", "reload", "balance"]);
+});

@@ -6,10 +6,6 @@ import type { ListQuery, Question, Ticket } from "./plain-values.ts";
 export const QUESTION_STATUSES: readonly Question["status"][] = ["open", "closed", "settled", "calledOff"];
 export const BET_STATUSES: readonly Ticket["status"][] = ["open", "won", "lost", "void", "cashedOut"];
 
-/** An app may pass its users' query strings, which could otherwise fill the memory and the log. */
-const WARNINGS_MAX = 100;
-const warned = new Set<string>();
-
 export function listChecks(statuses: readonly string[]): Record<keyof ListQuery<string>, check.Check> {
   return {
     status: [
@@ -21,28 +17,23 @@ export function listChecks(statuses: readonly string[]): Record<keyof ListQuery<
   };
 }
 
-/** Programs have passed anything while these lists had no options, so a wrong one only warns. */
+/** @throws TypeError for an unknown option or a wrong value */
 export function readListQuery(
   method: string,
   query: unknown,
   statuses: readonly string[],
 ): ListQuery<string> {
-  // As a callback, the method may get a ticket or a question, whose `status` is no filter.
-  if (!isRecord(query) || "id" in query) return {};
-  const checks = new Map(Object.entries(listChecks(statuses)));
-  const usable = Object.entries(query).filter(([name, value]) => {
-    const [wanted, fits] = checks.get(name) ?? [];
-    if (fits !== undefined && (value === undefined || fits(value))) return true;
-    const shown = name.slice(0, 60);
-    warnOnce(
-      `${method} ${shown}`,
-      wanted === undefined
-        ? `${method} has no option ${JSON.stringify(shown)}, and ignores it. It takes ${[...checks.keys()].join(", ")}.`
-        : `${wrong(`${method}: ${name}`, wanted, value).message} The option was ignored.`,
-    );
-    return false;
-  });
-  return Object.fromEntries(usable);
+  // As a callback, the method may get a ticket, a question, an account or a row of a table.
+  if (!isRecord(query) || ["id", "balanceCents", "profitCents"].some((field) => field in query)) return {};
+  const checks = listChecks(statuses);
+  // An instance of a class, such as a request, has fields of its own.
+  const isPlain = Object.getPrototypeOf(Object.getPrototypeOf(query) ?? Object.prototype) === null;
+  const given = Object.entries(query).filter(
+    ([name, value]) => value !== null && (isPlain || name in checks),
+  );
+  const options = Object.fromEntries(given);
+  check.order(method, options, {}, checks);
+  return options;
 }
 
 /** @throws RangeError if `after` is no item of the list */
@@ -59,10 +50,4 @@ export function pageOf<Item extends { readonly id: string; readonly status: stri
     .slice(start)
     .filter((item) => item.status === (status ?? item.status))
     .slice(0, limit);
-}
-
-function warnOnce(subject: string, message: string): void {
-  if (warned.has(subject) || warned.size === WARNINGS_MAX) return;
-  warned.add(subject);
-  console.warn(message);
 }

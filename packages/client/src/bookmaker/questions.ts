@@ -1,4 +1,5 @@
 // Translates between questions and the server's games, with the terms of betting-core's `openBookmaker`.
+import { shown } from "../check-arguments.ts";
 import type { Bet, BetListing, Game, NewGame, Rules } from "../types.ts";
 import type { Payout, Question, QuestionOffer, Ticket } from "./plain-values.ts";
 import { refusal } from "./refusal.ts";
@@ -17,7 +18,7 @@ export function newGameOf(
 ): NewGame {
   const twice = answers.find((answer, at) => answers.findIndex((other) => isSame(answer, other)) < at);
   if (twice !== undefined)
-    throw new RangeError(`ask: the answers must differ, but "${twice}" is there twice.`);
+    throw new RangeError(`ask: the answers must differ, but ${shown(twice)} is there twice.`);
   if (typeof odds !== "string") checkOdds(odds, answers);
   const { margin, marginMax = margin } = rules.pricing;
   if (depth !== undefined && odds !== "moving")
@@ -55,7 +56,7 @@ export function answerNamed({ question, outcomes }: Game, pick: string): string 
     outcomes.find(({ label }) => label === pick) ?? outcomes.find(({ label }) => isSame(label, pick));
   if (outcome !== undefined) return outcome.key;
   const labels = outcomes.map(({ label }) => `"${label}"`).join(", ");
-  throw refusal("unknown_outcome", `"${question}" has no answer "${pick}". It has ${labels}.`);
+  throw refusal("unknown_outcome", `"${question}" has no answer ${shown(pick)}. It has ${labels}.`);
 }
 
 export function questionOf(game: Game): Question {

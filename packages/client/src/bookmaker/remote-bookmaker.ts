@@ -1,4 +1,4 @@
-import { wrong } from "../check-arguments.ts";
+import { shown, wrong } from "../check-arguments.ts";
 import type { Commands } from "../commands.ts";
 import type { Answer } from "../http-client.ts";
 import { leastOdds } from "../least-odds.ts";
@@ -235,7 +235,7 @@ export class RemoteBookmaker {
     if (client?.user?.username === customer) return client.commands;
     throw refusal(
       "unauthenticated",
-      `"${customer}" has not signed in. Give their own client to addCustomer.`,
+      `${shown(customer)} has not signed in. Give their own client to addCustomer.`,
     );
   }
 
@@ -350,7 +350,10 @@ async function findGame(commands: Commands, id: number | undefined): Promise<Gam
 async function gameNamed(commands: Commands, question: QuestionName): Promise<Game> {
   const game = await findGame(commands, gameIdOf(idOf(question)));
   if (game !== undefined) return game;
-  throw refusal("game_not_found", `There is no question "${idOf(question)}". Give the id that ask returned.`);
+  throw refusal(
+    "game_not_found",
+    `There is no question ${shown(idOf(question))}. Give the id that ask returned.`,
+  );
 }
 
 async function allOf<Item>(

@@ -65,6 +65,7 @@ export class BookMachine {
 
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     this.book = await restoreBook(chunks, this.#options);
+    this.listeners.tell([{ type: "reload" }], Promise.resolve());
   }
 
   digest(): string {

@@ -86,7 +86,12 @@ export async function openReplicatedBookmaker(
     throw new BookStorageError("storage_unreadable", "The log cannot be opened as a book", cause);
   }
   if (week.dueVersion(machine.book, machine.lastOlderWrite) !== undefined) await replica.followWeek();
-  for (const warning of ignoredOptions(machine.book, options)) warn(warning);
+  try {
+    for (const warning of ignoredOptions(machine.book, options)) warn(warning);
+  } catch (error) {
+    await replica.close();
+    throw error;
+  }
   log.once("fatal", (error) => warn("This node of the book has stopped. Restart its process.", error));
 
   const planners: Readonly<Record<string, (before: Context, argument: never) => Plan<unknown>>> = plans;

@@ -52,6 +52,8 @@ export class SharedLog {
   #copy: Copy | undefined;
   /** The listeners have had the events up to this record, so a reload does not repeat them. */
   #reported = 0;
+  /** The book's index at that record. A snapshot beyond it hides events. */
+  #reportedIndex = 0;
   /** The last read has failed, perhaps because it was a snapshot that takes longer to load than the storage's lock lasts. */
   #mayBeFarBehind = false;
 
@@ -178,7 +180,7 @@ export class SharedLog {
 
   #advance(copy: Copy, last: StoredRecord): void {
     this.#copy = { ...copy, last, incomplete: [] };
-    this.#reported = last.number;
+    [this.#reported, this.#reportedIndex] = [last.number, copy.book.index];
   }
 
   /** Returns the book with every write that was acknowledged before this call. */
@@ -215,7 +217,8 @@ export class SharedLog {
           };
     if (base === undefined) return highest;
     const { book, compaction } = base;
-    const events: BookmakerEvent[][] = [];
+    const hasMissed = book.index > this.#reportedIndex || this.#reported === Number.POSITIVE_INFINITY;
+    const events: BookmakerEvent[][] = hasMissed ? [[{ type: "reload" }]] : [];
     for (const { number, entries } of batches) {
       const applied = entries.map(({ command, ...entry }) => book.apply(decodeCommand(command), entry));
       compaction.count(entries);
@@ -225,7 +228,7 @@ export class SharedLog {
     }
     if (digest !== undefined) checkDigest(book, digest);
     this.#copy = { book, compaction, last: added.at(-1)!, incomplete };
-    this.#reported = highest;
+    [this.#reported, this.#reportedIndex] = [highest, book.index];
     this.listeners.tell(events.flat(), Promise.resolve());
     return highest;
   }

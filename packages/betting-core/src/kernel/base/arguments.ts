@@ -11,7 +11,8 @@ export function mustBe(name: string, wanted: string, value: unknown): string {
     : `${name} must be ${wanted}, not ${shown(value)}.`;
 }
 
-function shown(value: unknown): string {
+/** Shows a value in a message, and only the start of a long one. */
+export function shown(value: unknown): string {
   if (typeof value === "string") return JSON.stringify(value.slice(0, 60));
   if (typeof value === "bigint") return `the bigint ${value}`;
   if (typeof value === "function") return "a function";
@@ -23,7 +24,10 @@ function shown(value: unknown): string {
       : `[${value.map((item) => (isNested(item) ? "…" : shown(item))).join(", ")}]`;
   const kind = (value.constructor as { name?: string } | undefined)?.name ?? "Object";
   return kind === "Object"
-    ? `{ ${Object.keys(value).slice(0, 5).join(", ")} }`
+    ? `{ ${Object.keys(value)
+        .slice(0, 5)
+        .map((name) => name.slice(0, 60))
+        .join(", ")} }`
     : `an object of the class ${kind}`;
 }
 

@@ -39,7 +39,6 @@ const book = await openReplicatedBookmaker({
       nodeId,
       dataDir,
       members,
-      begin: "all", // A new cluster waits for all three nodes. Later, two are enough.
       ...(level && { level }),
     })),
   welcomeCents: 1_000_000, // Each new customer starts with this balance.

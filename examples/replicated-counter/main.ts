@@ -22,7 +22,6 @@ const stores = await Promise.all(
       nodeId,
       dataDir: join(directory, nodeId),
       members,
-      begin: "all",
       machine: createMachine(counter),
     }),
   ),

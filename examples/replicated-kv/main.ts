@@ -22,7 +22,7 @@ async function start(nodeId: string, addresses: Record<string, string>, joins = 
   const machine = new KvMachine();
   const dataDir = join(directory, nodeId);
   const options = { clusterId: "kv", nodeId, dataDir, members: addresses, machine, join: joins };
-  return { machine, store: await RaftStore.open({ ...options, begin: "all" }) };
+  return { machine, store: await RaftStore.open(options) };
 }
 
 let [a, b, c] = await Promise.all([start("a", members), start("b", members), start("c", members)]);

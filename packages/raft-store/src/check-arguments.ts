@@ -32,6 +32,8 @@ const KINDS: Readonly<Record<string, string>> = {
   } satisfies Record<OwnOption, string>),
 };
 
+const LOOPBACK = /^(?:localhost|::1|127(?:\.\d+){3})$/i;
+
 const NAMES = {
   clusterId: 'the name that all nodes of the cluster share, such as "shop"',
   nodeId: 'the name of this node among the members, such as "a"',
@@ -70,8 +72,8 @@ export function checkedOptions<Options extends object>(given: Options): Options 
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined || value === null || name === "machine" || name === "codec") continue;
     const kind = Object.hasOwn(KINDS, name) ? KINDS[name] : undefined;
-    if (kind === undefined) warnIfMisspelt(name, options);
-    else if (typeof value !== kind) read[name] = meantBy(name, kind, value);
+    if (kind === undefined) throw unknownOption(name);
+    if (typeof value !== kind) read[name] = meantBy(name, kind, value);
   }
   return Object.keys(read).length === 0 ? given : { ...given, ...read };
 }
@@ -81,6 +83,7 @@ function meantBy(name: string, kind: string, value: unknown): unknown {
     return Number(value);
   if (kind === "boolean" && (value === 1 || value === "true")) return true;
   if (kind === "boolean" && (value === 0 || value === "false" || value === "")) return false;
+  if (name === "tls" && value === false) return value;
   if ((kind === "object" || kind === "function") && (value === false || value === "")) return undefined;
   if (/secret$/i.test(name) && value instanceof Uint8Array) return value;
   // The value may be a secret, so the message leaves it out.
@@ -133,12 +136,38 @@ export function checkNode(options: unknown, names: readonly (keyof typeof NAMES)
   }
 }
 
-/** A program may pass all its settings, so an unknown option is no error. */
-function warnIfMisspelt(name: string, options: Record<string, unknown>): void {
+function unknownOption(name: string): RaftError {
   const plain = (text: string): string => text.toLowerCase().replaceAll(/_|interval|ms$|s$/g, "");
   const meant = Object.keys(KINDS).find((known) => plain(known) === plain(name));
-  if (meant !== undefined && options[meant] === undefined)
-    process.emitWarning(`RaftStore.open ignores the option ${name}. Did you mean ${meant}?`);
+  return invalid(
+    `RaftStore.open has no option ${shown(name)}. ${meant === undefined ? "Leave it out" : `Did you mean ${meant}?`}`,
+  );
+}
+
+/** Whoever reaches a node that lacks a secret can write to its log. @throws RaftError `RAFT_CONFIG_INVALID` */
+export function checkProtection({
+  members,
+  advertise,
+  secret,
+  otherSecret,
+  tls,
+}: Pick<
+  RaftStoreOptions<unknown, unknown>,
+  "members" | "advertise" | "secret" | "otherSecret" | "tls"
+>): void {
+  const remote = [...Object.values(members), advertise].find(
+    (address) => address && !LOOPBACK.test(parseAddress(address).host),
+  );
+  if (remote === undefined) return;
+  // A running cluster gets its first secret by way of `otherSecret`.
+  if (!secret?.length && !otherSecret?.length)
+    throw invalid(
+      `${remote} is not on loopback, so give all members the same secret. To add one to a running cluster, restart each node three times: with { otherSecret }, with { secret, otherSecret: "" }, and with { secret }`,
+    );
+  if (!tls && tls !== false)
+    throw invalid(
+      `${remote} is not on loopback, so give the option tls. On a network that you trust, write tls: false`,
+    );
 }
 
 export function checkDataDir(dataDir: unknown): void {
@@ -169,6 +198,8 @@ export function timeoutOf(options: { readonly timeoutMs?: number }): number | un
   if (typeof options === "number") return undefined;
   if (typeof options !== "object" || options === null)
     throw wrong("the options", "an object such as { timeoutMs: 1000 } (the result is a promise)", options);
+  for (const name in options)
+    if (name !== "timeoutMs") throw new TypeError(`a call has no option ${shown(name)}. It takes timeoutMs`);
   const { timeoutMs } = options;
   if (timeoutMs === undefined || timeoutMs === null || typeof timeoutMs === "number") return timeoutMs;
   throw wrong("timeoutMs", "a number of milliseconds", timeoutMs);

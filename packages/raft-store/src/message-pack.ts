@@ -8,36 +8,43 @@ import type { CommandCodec } from "./state-machine.ts";
 const LEVELS_MAX = 1000;
 
 /**
- * The default codec. It carries JSON values, dates and bytes. A map arrives as a plain object, a set as an array, and an instance
- * of a class without its class. Released logs rely on that, so it stays; `plainCodec` changes nothing.
+ * The default codec. It carries JSON values, dates and bytes, and refuses what MessagePack would change: a map would arrive as a
+ * plain object, a set as an array, and an instance of a class without its class.
  */
 export function messagePack<Command>(): CommandCodec<Command> {
   return {
     encode: (command) => {
-      const bytes = pack(command);
-      // A level takes a byte at least.
-      if (bytes.length > LEVELS_MAX && isDeeper(command, LEVELS_MAX))
-        throw new RangeError(`a command is nested more than ${LEVELS_MAX} levels deep`);
-      return bytes;
+      const change = changeOf(command, LEVELS_MAX);
+      if (change !== undefined)
+        throw new TypeError(
+          `command${change}, which the default codec would change. Send plain data, or give all nodes { codec: plainCodec() }`,
+        );
+      return pack(command);
     },
     decode: (bytes) => unpack(bytes) as Command,
   };
 }
 
-function isDeeper(value: unknown, levels: number): boolean {
-  let level = [value].filter(isNested);
-  for (let depth = 0; level.length > 0; depth++) {
-    if (depth === levels) return true;
-    level = level.flatMap((each) => partsOf(each).filter(isNested));
+/** @returns the place of the first part that would arrive as something else, and what it is */
+function changeOf(value: unknown, levels: number): string | undefined {
+  if (typeof value === "function" || typeof value === "symbol") return ` is a ${typeof value}`;
+  if (typeof value === "string") return value.isWellFormed() ? undefined : " has half of a surrogate pair";
+  if (typeof value !== "object" || value === null || value instanceof Date || value instanceof Uint8Array)
+    return undefined;
+  if (levels === 0) throw new RangeError(`a command is nested more than ${LEVELS_MAX} levels deep`);
+  if (Array.isArray(value)) {
+    for (let at = 0; at < value.length; at++) {
+      const change = changeOf(value[at], levels - 1);
+      if (change !== undefined) return `[${at}]${change}`;
+    }
+    return undefined;
   }
-  return false;
-}
-
-function isNested(value: unknown): value is object {
-  return typeof value === "object" && value !== null && !ArrayBuffer.isView(value);
-}
-
-function partsOf(value: object): unknown[] {
-  if (value instanceof Map) return [...value].flat();
-  return value instanceof Set ? [...value] : Object.values(value);
+  if (Object.getPrototypeOf(Object.getPrototypeOf(value) ?? Object.prototype) !== null)
+    return ` is an instance of ${value.constructor.name}`;
+  for (const name in value) {
+    const change =
+      name === "__proto__" ? " is a reserved name" : changeOf(Reflect.get(value, name), levels - 1);
+    if (change !== undefined) return `.${name.slice(0, 60)}${change}`;
+  }
+  return undefined;
 }

@@ -46,8 +46,8 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
    */
   readonly join?: boolean;
   /**
-   * When a new cluster accepts its first command: once a majority of the first members has connected (the default),
-   * or once all have. With `all`, neither a wrong list of members nor a lost disk can cost a command. Later starts
+   * When a new cluster accepts its first command: once all first members have connected (the default), or once a
+   * majority has. With `majority`, a wrong list of members or a lost disk can cost commands. Later starts
    * need a majority either way. `status().waitsFor` names the missing members. If one never comes, empty all
    * directories and start again.
    */
@@ -63,13 +63,13 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   /** The clock for the entries' time stamps, in whole milliseconds since 1970. Default: `Date.now`. */
   readonly wallClock?: (() => number) | undefined;
   /**
-   * Choose `plainCodec()` for a new cluster. The default is MessagePack, which carries JSON values, dates and bytes, but turns a map
-   * into a plain object and a set into an array.
+   * Choose `plainCodec()` for a new cluster. The default is MessagePack, which carries JSON values, dates and bytes. With it,
+   * `submit` refuses anything else, such as a map or a set.
    */
   readonly codec?: CommandCodec<Command>;
   /** Answers the other members' calls of `RaftStore.ask`. */
   readonly answer?: Answerer;
-  /** A shared secret that authenticates the nodes to each other. */
+  /** A shared secret that authenticates the nodes to each other. It is needed unless all members are on loopback. */
   readonly secret?: string;
   /**
    * A second secret that this node accepts but never presents. To change the secret, restart the nodes one by one three
@@ -78,6 +78,7 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   readonly otherSecret?: string | undefined;
   /**
    * Mutual TLS 1.3 for all traffic between members. Enable it on all members or on none. See `RaftStore.reloadTls`.
+   * Unless all members are on loopback, give this or `false`, which sends all traffic unencrypted.
    */
-  readonly tls?: TlsCredentials;
+  readonly tls?: TlsCredentials | false;
 }

@@ -1,5 +1,5 @@
 import { resolve as resolvePath } from "node:path";
-import { checkedOptions, checkedSubmitter, timeoutOf, wrong } from "./check-arguments.ts";
+import { checkedOptions, checkedSubmitter, checkProtection, timeoutOf, wrong } from "./check-arguments.ts";
 import { commandSizeLimit, promiseMsOf, type ResolvedTuning, resolveTuning } from "./config.ts";
 import { commandMachine, commandSetAside } from "./driver/commands/command-machine.ts";
 import { configuration, NO_MEMBERS } from "./core/configuration.ts";
@@ -10,6 +10,7 @@ import { asStorageError, isNoSpace } from "./driver/disk/failures.ts";
 import { RaftError, type RaftErrorCode } from "./errors.ts";
 import { messagePack } from "./message-pack.ts";
 import { nodeRuntime } from "./node-runtime.ts";
+import { Loading } from "./plain-state/loading.ts";
 import { printUnhandled } from "./print-unhandled.ts";
 import { RaftNode } from "./raft-node.ts";
 import type { RaftStoreOptions } from "./raft-store-options.ts";
@@ -57,7 +58,7 @@ export interface WaitOptions {
  * @example
  * let sum = 0;
  * const store = await RaftStore.open<number, number>({
- *   clusterId: "example", nodeId: "a", dataDir: "sum/a", members: { a: "127.0.0.1:7000" }, begin: "all",
+ *   clusterId: "example", nodeId: "a", dataDir: "sum/a", members: { a: "127.0.0.1:7000" },
  *   machine: {
  *     apply: ({ command }) => (sum += command),
  *     snapshot: (copy = sum) => ({ async *encode() { yield Buffer.from(`${copy}`); } }),
@@ -74,6 +75,7 @@ export class RaftStore<Command, Result> {
   readonly #codec: CommandCodec<Command>;
   readonly #lock: DirectoryLock;
   readonly #transport: TcpTransport;
+  readonly #loading: Loading;
   readonly #timeoutMs: number;
   readonly #commandBytesMax: number;
   readonly #named: NamedListeners;
@@ -84,7 +86,7 @@ export class RaftStore<Command, Result> {
     id: NodeId,
     node: RaftNode,
     codec: CommandCodec<Command>,
-    owned: { readonly lock: DirectoryLock; readonly transport: TcpTransport },
+    owned: { readonly lock: DirectoryLock; readonly transport: TcpTransport; readonly loading: Loading },
     tuning: ResolvedTuning,
     snapshotsBeforeBackup: boolean,
   ) {
@@ -96,6 +98,7 @@ export class RaftStore<Command, Result> {
     this.#codec = codec;
     this.#lock = owned.lock;
     this.#transport = owned.transport;
+    this.#loading = owned.loading;
     this.#timeoutMs = tuning.timeoutMs;
     this.#commandBytesMax = commandSizeLimit(tuning);
     this.#snapshotsBeforeBackup = snapshotsBeforeBackup;
@@ -135,6 +138,7 @@ export class RaftStore<Command, Result> {
         `node ${id} is not among the members: add it, or take a nodeId of ${Object.keys(options.members).join(", ")}`,
       );
     if (options.advertise !== undefined) checkAdvertised(options.advertise);
+    checkProtection(options);
     const codec = options.codec ?? messagePack<Command>();
     // The process may change its working directory later.
     const directory = resolvePath(options.dataDir);
@@ -171,11 +175,12 @@ export class RaftStore<Command, Result> {
           frameBytesMax: frameBytesMax(tuning),
           ...(secret !== undefined && { secret }),
           otherSecret: options.otherSecret,
-          ...(tls !== undefined && { tls }),
+          ...(tls ? { tls } : {}),
         },
         nodeRuntime,
       );
       const aside = options.setAside ? commandSetAside(options.setAside, codec) : undefined;
+      const loading = new Loading(machine);
       node = new RaftNode({
         nodeId: id,
         addresses: new Map(named.members.map((member) => [member.nodeId, member.address])),
@@ -187,20 +192,21 @@ export class RaftStore<Command, Result> {
         directory,
         data,
         transport,
-        machine: commandMachine(machine, aside?.codec ?? codec),
-        setAside: aside?.setAside,
+        machine: loading.allow(commandMachine(machine, aside?.codec ?? codec)),
+        setAside: aside && loading.allow(aside.setAside),
         machineVersions,
         tuning,
         begin: options.begin,
         answer: options.answer,
       });
+      node.on(() => loading.end(), "ready");
       await node.start();
       node.checkDisk(options.checkEveryMs ?? CHECK_EVERY_MS);
       return new RaftStore(
         id,
         node,
         codec,
-        { lock, transport },
+        { lock, transport, loading },
         tuning,
         snapshotPolicy?.beforeBackup === true,
       );
@@ -236,7 +242,11 @@ export class RaftStore<Command, Result> {
    */
   submitWith(command: Command, submitter: Submitter<Result>, options: WaitOptions = {}): void {
     const checked = checkedSubmitter(submitter);
-    this.#node.submit(this.#encode(command), timeoutOf(options) ?? this.#timeoutMs, checked);
+    this.#node.submit(
+      this.#encode(command),
+      timeoutOf(options) ?? this.#timeoutMs,
+      this.#endingLoad(checked),
+    );
   }
 
   /**
@@ -266,9 +276,21 @@ export class RaftStore<Command, Result> {
           applied: ({ index, term, at }, result) => settle(place, { index, term, at, result }),
           failed: (error) => settle(place, error),
         };
-        this.#node.submit(data, timeoutOf(options) ?? this.#timeoutMs, submitter);
+        this.#node.submit(data, timeoutOf(options) ?? this.#timeoutMs, this.#endingLoad(submitter));
       }
     });
+  }
+
+  /** A node that applies a new command has applied all earlier ones, perhaps before it is `ready`. */
+  #endingLoad(submitter: Submitter<Result>): Submitter<Result> {
+    if (this.#loading.isOver) return submitter;
+    return {
+      applied: (where, result) => {
+        this.#loading.end();
+        submitter.applied(where, result);
+      },
+      failed: (error) => submitter.failed(error),
+    };
   }
 
   #encode(command: Command): Uint8Array {
@@ -291,7 +313,8 @@ export class RaftStore<Command, Result> {
    * call (ReadIndex, thesis §6.4). A read of the machine afterwards sees them.
    */
   readBarrier(options: WaitOptions = {}): Promise<LogIndex> {
-    return this.#node.readBarrier(timeoutOf(options) ?? this.#timeoutMs);
+    const barrier = this.#node.readBarrier(timeoutOf(options) ?? this.#timeoutMs);
+    return this.#loading.isOver ? barrier : barrier.then((index) => (this.#loading.end(), index));
   }
 
   /**
@@ -302,6 +325,7 @@ export class RaftStore<Command, Result> {
     if (typeof index !== "number")
       throw wrong("the index", "a number, such as the index that submit gave", index);
     await this.#node.appliedAtLeast(logIndex(index), timeoutOf(options) ?? this.#timeoutMs);
+    if (index > 0) this.#loading.end();
   }
 
   /**

@@ -14,13 +14,13 @@ export interface StoreStatus {
   readonly snapshotIndex: LogIndex;
   /** Whether this node has caught up with what was committed when it started. */
   readonly ready: boolean;
-  /** With `begin: "all"`: the first members that this node does not reach, while the new cluster waits for them. */
+  /** The first members that this node does not reach, while the new cluster waits for them. */
   readonly waitsFor: readonly NodeId[];
   /** Which version of the machine is in force after `appliedIndex`. */
   readonly machineVersion: number;
   /**
-   * Names the history that indexes belong to. Each restore, each recovery and each new cluster with `begin: "all"` gets a
-   * new name. It is empty for other clusters and those of older releases, and undefined until this node knows it.
+   * Names the history that indexes belong to. Each restore, each recovery and each new cluster gets a
+   * new name. It is empty with `begin: "majority"` or from older releases, and undefined until this node knows it.
    */
   readonly history?: string | undefined;
   /** Messages that were skipped because a newer program sent them. */

@@ -114,21 +114,23 @@ test("the simulator tells a machine that returns a new state, but not one that o
   await expect(run((state) => ({ count: ++state.count }))).resolves.toMatchObject({ runs: 1 });
 });
 
-test("the simulator warns once of a command that the default codec changes", async () => {
-  const warned = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
-  onTestFinished(() => warned.mockRestore());
+test.each([
+  [{ all: [new Set([1])] }, "command.all[0] is an instance of Set"],
+  [new Map(), "command is an instance of Map"],
+  [{ numbers: Float64Array.of(1.5) }, "command.numbers is an instance of Float64Array"],
+  [{ run() {} }, "command.run is a function"],
+  [{ name: "😀".slice(1) }, "command.name has half of a surrogate pair"],
+  [JSON.parse('{"__proto__": 1}'), "command.__proto__ is a reserved name"],
+])("the default codec refuses %o, which it would change", (command, words) => {
+  expect(() => messagePack().encode(command)).toThrow(words);
+});
+
+test("the default codec carries plain data unchanged, and the simulator names what it refuses", async () => {
+  const [codec, command] = [
+    messagePack(),
+    { at: new Date(5), bytes: Buffer.of(1), list: [null, undefined, 2n ** 60n, "😀"] },
+  ];
+  expect(codec.decode(codec.encode(command))).toStrictEqual(command);
   const machine = () => createMachine({ initial: {}, apply: (_state, _entry: AppliedEntry<object>) => 0 });
-  await simulateMachine({
-    machine,
-    command: () => ({ at: new Date(5), bytes: Uint8Array.of(1), list: [null, "a"] }),
-    runs: 1,
-  });
-  expect(warned).not.toHaveBeenCalled();
-  await simulateMachine({ machine, command: () => ({ all: [new Set([1])] }), runs: 1 });
-  expect(warned.mock.calls).toEqual([
-    [
-      expect.stringContaining("command.all[0] is sent as Set, and arrives as Array"),
-      { code: "RAFT_COMMAND_CHANGED" },
-    ],
-  ]);
+  await expect(simulateMachine({ machine, command: () => new Set(), runs: 1 })).rejects.toThrow("plainCodec");
 });

@@ -5,7 +5,7 @@ import type { Book } from "../book.ts";
 import { fixtureStateOf } from "../features/fixtures/fixtures-table.ts";
 import type { MarketRequest, PutFixture } from "../features/matches/put-fixture.ts";
 import type { FixtureView } from "../features/matches/views.ts";
-import { didYouMean, wrong } from "../kernel/base/arguments.ts";
+import { didYouMean, shown, wrong } from "../kernel/base/arguments.ts";
 import { sha256 } from "../kernel/base/hash/sha256.ts";
 import { present } from "../kernel/base/present.ts";
 import {

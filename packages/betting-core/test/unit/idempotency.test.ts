@@ -138,7 +138,7 @@ describe("an admin's accepted action", () => {
     const bench = new Bench();
     const asked = {
       type: "addBankroll",
-      actor: SYSTEM,
+      actor: ADMIN,
       amount: amount(5),
       reason: "a test",
       key: "money-01",

@@ -13,7 +13,7 @@ export function coreOptionsOf(options: RaftNodeOptions): CoreOptions {
     random: runtime.random,
     bootstrap: data.bootstrap,
     incarnation: data.identity.incarnation,
-    beginsWithAll: begin === "all",
+    beginsWithAll: begin !== "majority",
     promisedTicksAtStart: Math.ceil(data.promisedMs / tuning.tickMs),
     machineVersionMax: machineVersions.max,
     machineVersionInitial: machineVersions.initial,

@@ -2,6 +2,7 @@ import { wrong } from "../check-arguments.ts";
 import { LazyResult, lazyVariants } from "../driver/commands/lazy-result.ts";
 import type { AppliedEntry, StateMachine } from "../state-machine.ts";
 import { copyPlain } from "./copy-plain.ts";
+import { checkLoaded } from "./loading.ts";
 import { namingMissingKeys } from "./missing-keys.ts";
 import { decodeState, encodeState } from "./state-codec.ts";
 
@@ -22,7 +23,10 @@ export interface MachineDefinition<State extends object, Command, Result> {
 
 /** A machine that makes its own snapshots. */
 export interface PlainMachine<State, Command, Result> extends StateMachine<Command, Result> {
-  /** Only `apply` may change it. A snapshot from the leader replaces it, so read it from here each time. */
+  /**
+   * Only `apply` may change it. A snapshot from the leader replaces it, so read it from here each time. After `RaftStore.open`,
+   * it throws until the node is ready, or one of its calls such as `readBarrier` has shown that it has caught up.
+   */
   readonly state: State;
 }
 
@@ -64,6 +68,7 @@ export function createMachine<State extends object, Command, Result>(
   });
   return {
     get state() {
+      checkLoaded(this);
       return state;
     },
     apply,

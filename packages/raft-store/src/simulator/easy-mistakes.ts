@@ -1,35 +1,7 @@
-// Two mistakes on which all replicas agree, so that no comparison between them can find one.
+// A mistake on which all replicas agree, so that no comparison between them can find it.
 import { isDeepStrictEqual } from "node:util";
 import type { StateMachine } from "../state-machine.ts";
 import type { InnerSubject } from "./cluster/inner-subject.ts";
-
-/** Names the first part of a command that arrives as something else than was sent. */
-export function changedPart(sent: unknown, arrived: unknown, place = "command"): string | undefined {
-  if (kindOf(sent) !== kindOf(arrived))
-    return `${place} is sent as ${kindOf(sent)}, and arrives as ${kindOf(arrived)}`;
-  if (typeof sent !== "object" || sent === null || sent instanceof Date || sent instanceof Uint8Array) {
-    const isSame = sent instanceof Uint8Array || isDeepStrictEqual(sent, arrived);
-    return isSame ? undefined : `${place} arrives with another value`;
-  }
-  const parts = new Map(Object.entries(arrived as object));
-  for (const [key, part] of Object.entries(sent)) {
-    const change = changedPart(
-      part,
-      parts.get(key),
-      Array.isArray(sent) ? `${place}[${key}]` : `${place}.${key}`,
-    );
-    if (change !== undefined) return change;
-  }
-  return undefined;
-}
-
-function kindOf(value: unknown): string {
-  if (typeof value !== "object") return typeof value;
-  if (value === null) return "null";
-  return value instanceof Uint8Array
-    ? "bytes"
-    : ((Object.getPrototypeOf(value) as object | null)?.constructor.name ?? "Object");
-}
 
 /** Whether the machine's `state` stays as it began through a whole run, while its results are other states. */
 export function returnsNewState(

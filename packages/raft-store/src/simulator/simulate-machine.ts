@@ -1,4 +1,3 @@
-import { messagePack } from "../message-pack.ts";
 import { InnerSubject } from "./cluster/inner-subject.ts";
 import type { PlanChange } from "./cluster/plan-change.ts";
 import { runSeed } from "./cluster/run-seed.ts";
@@ -6,7 +5,7 @@ import type { Subject } from "./cluster/subject.ts";
 import type { StateMachine } from "../state-machine.ts";
 import { checkOptions } from "./check-options.ts";
 import { diagnose } from "./diagnose.ts";
-import { changedPart, returnsNewState } from "./easy-mistakes.ts";
+import { returnsNewState } from "./easy-mistakes.ts";
 import { SimulationFailure } from "./simulation-failure.ts";
 
 /** A machine, its commands, and the runs to make. */
@@ -46,19 +45,9 @@ export async function simulateMachine<Machine extends StateMachine<never, unknow
   const { seed: first = 1, runs = options.seed === undefined ? RUNS : 1 } = options;
   const events: Record<string, number> = {};
   let commands = 0;
-  let change: string | undefined;
-  const watchDefaultCodec = (command: unknown, bytes: Uint8Array): void => {
-    if (options.codec !== undefined || change !== undefined) return;
-    change = changedPart(command, messagePack().decode(bytes));
-    if (change !== undefined)
-      process.emitWarning(
-        `The default codec changes a command: ${change}. Give the store and the simulator the option { codec: plainCodec() }.`,
-        { code: "RAFT_COMMAND_CHANGED" },
-      );
-  };
   for (let run = 0; run < runs; run++) {
     const seed = first + run;
-    const subject = new InnerSubject(options, watchDefaultCodec);
+    const subject = new InnerSubject(options);
     const { failure, tallies } = await runSeed(seed, SHORT_AND_BUSY, subject);
     const diagnosis = await diagnose(subject, seed);
     if (diagnosis !== undefined) throw diagnosis;

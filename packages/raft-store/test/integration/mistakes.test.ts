@@ -67,11 +67,38 @@ test.each<[object, string]>([
   expect(existsSync(join(folder, "a"))).toBe(false);
 });
 
-test("a misspelt option gets a warning, and a foreign one none", async () => {
-  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
-  await open({ electionTimeout: 900, colour: "red" });
-  expect(warn.mock.calls).toEqual([[expect.stringContaining("Did you mean electionTimeoutMs?")]]);
+test("an unknown option is refused", async () => {
+  await expect(open({ electionTimeout: 900 })).rejects.toThrow("Did you mean electionTimeoutMs?");
+  await expect(open({ clusterSecret: "a secret" })).rejects.toThrow('no option "clusterSecret"');
+  await expect((await open()).submit(1, { timeout: 5 } as never)).rejects.toThrow('no option "timeout"');
 });
+
+test("a node beyond loopback needs a secret, and a decision about TLS", async () => {
+  // A lone node only announces this address.
+  const advertise = "node.invalid:7000";
+  for (const options of [{ advertise }, { advertise, secret: "", tls: false }, { members: { a: advertise } }])
+    await expect(open(options)).rejects.toThrow("give all members the same secret");
+  await expect(open({ advertise, secret: "a secret" })).rejects.toThrow("write tls: false");
+  expect((await (await open({ advertise, secret: "a secret", tls: false })).submit(1)).result).toBe(1);
+});
+
+test.each(["readBarrier", "submit"] as const)(
+  "a machine's state cannot be read while it loads, but after %s",
+  async (call) => {
+    for (const sum of [0, 5]) {
+      const counter: library.PlainMachine<{ sum: number }, number, number> = library.createMachine({
+        initial: { sum: 0 },
+        apply: (state, { command }) => (state.sum = counter.state.sum + command),
+      });
+      const node = await open({ machine: counter });
+      expect(() => counter.state).toThrow("still loading");
+      await (call === "submit" ? node.submit(0) : node.readBarrier());
+      expect(counter.state.sum).toBe(sum);
+      await node.submit(5);
+      await node.close();
+    }
+  },
+);
 
 test.each(["snapshot", "restore"])(
   "a machine without %s gets a warning, and keeps its log",

@@ -22,7 +22,7 @@ import type { BookMachineOptions, ReplicatedLog } from "./replicated-log.ts";
 import * as plans from "../plans/index.ts";
 import * as read from "../readers.ts";
 
-const LOG_WANTED = '(book) => RaftStore.open({ ...book, clusterId, nodeId, dataDir, members, begin: "all" })';
+const LOG_WANTED = "(book) => RaftStore.open({ ...book, clusterId, nodeId, dataDir, members })";
 /** A new cluster may change its leader a few times while its nodes start. */
 const OPENING_ATTEMPTS_MAX = 10;
 const CLOCK_SKEW_MS_MAX = 5000;
@@ -31,7 +31,7 @@ const CLOCK_SKEW_MS_MAX = 5000;
  * Opens this node's replica of a `Bookmaker`, and resolves once it has reached a quorum and caught up. Every call works on every
  * node, and reads are linearizable. The amounts and `from` apply only to a new cluster.
  *
- * @param options `log` opens the store: `(book) => RaftStore.open({ ...book, clusterId, nodeId, dataDir, members, begin: "all" })`.
+ * @param options `log` opens the store: `(book) => RaftStore.open({ ...book, clusterId, nodeId, dataDir, members })`.
  * `from` takes the bytes of `save`, and must be the same on all first members
  * @throws BookStorageError; the errors of `log`; TypeError or RangeError that names the option
  */

@@ -98,7 +98,6 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     dataDir,
     members: Object.fromEntries(peers),
     join,
-    begin: "all",
     // An idle node spends its CPU time on waking up. The election after a leader's exit waits for no tick.
     tickMs: 20,
     lostLeaderMs: 0,
@@ -125,8 +124,10 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     codec: { encode: (command) => machine.encode(command), decode: decodeLogged, checked: true },
     ...(clusterSecret === undefined ? {} : { secret: clusterSecret }),
     ...(options.answer === undefined ? {} : { answer: options.answer }),
-    otherSecret: options.clusterSecretOther,
-    ...(raftTls === undefined ? {} : { tls: raftTls }),
+    // The node's own settings decide whether it needs a secret. Without one, a second that nobody knows satisfies the store.
+    otherSecret:
+      options.clusterSecretOther ?? (clusterSecret === undefined ? crypto.randomUUID() : undefined),
+    tls: raftTls ?? false,
   });
   return new RaftLog(store, options);
 }

@@ -32,11 +32,9 @@ export class InnerSubject {
   readonly #subject: Subject<unknown, unknown>;
   readonly #log: Entry[] = [];
   readonly #working: Promise<unknown>[] = [];
-  readonly #onCommand: ((command: unknown, bytes: Uint8Array) => void) | undefined;
 
-  constructor(subject: Subject<unknown, unknown>, onCommand?: (command: unknown, bytes: Uint8Array) => void) {
+  constructor(subject: Subject<unknown, unknown>) {
     this.#subject = subject;
-    this.#onCommand = onCommand;
     this.codec = subject.codec ?? messagePack();
   }
 
@@ -46,10 +44,7 @@ export class InnerSubject {
   }
 
   command(random: Random): Uint8Array {
-    const command = this.#subject.command(drawOf(random));
-    const bytes = this.codec.encode(command);
-    this.#onCommand?.(command, bytes);
-    return bytes;
+    return this.codec.encode(this.#subject.command(drawOf(random)));
   }
 
   /** Applies the log to a new machine of the subject, and yields each result as it is. */

@@ -147,7 +147,7 @@ export function callProblem(route: unknown, given: unknown): Problem | undefined
     return invalid(mustBe("The route", 'a method and a path, such as "GET /api/games/:id"', route));
   if (!isRecord(request))
     return invalid(mustBe("The request", "an object with params, query or body", request));
-  const { params, query, body } = request;
+  const { params } = request;
   for (const [, name = ""] of route.matchAll(/\/:(\w+)/g)) {
     if (!isRecord(params) || params[name] === undefined)
       return invalid(`${route} needs { params: { ${name} } }.`);

@@ -41,15 +41,18 @@ test("a key in the wrong place is refused, and nothing is sent", async () => {
   expect(requests).toEqual([]);
 });
 
-test.each([301, 302, 303])("a write that meets a %d is refused with the new address", async (status) => {
-  const moved = () => Response.redirect("https://new/api/deposits", status);
-  const requests = serve(moved(), moved(), new Error("reset"), moved());
-  const problem = { code: "redirected", detail: expect.stringContaining("https://new/api/deposits") };
-  expect(await client().deposit(5)).toMatchObject({ type: "refused", problem });
-  expect(await client().login("ann", "a password")).toMatchObject(problem);
-  expect(await client().deposit(5)).toMatchObject({ type: "undecided", problem });
-  expect(requests.map(({ redirect }) => redirect)).toEqual(Array(4).fill("manual"));
-});
+test.each([301, 302, 303] as const)(
+  "a write that meets a %d is refused with the new address",
+  async (status) => {
+    const moved = () => Response.redirect("https://new/api/deposits", status);
+    const requests = serve(moved(), moved(), new Error("reset"), moved());
+    const problem = { code: "redirected", detail: expect.stringContaining("https://new/api/deposits") };
+    expect(await client().deposit(5)).toMatchObject({ type: "refused", problem });
+    expect(await client().login("ann", "a password")).toMatchObject(problem);
+    expect(await client().deposit(5)).toMatchObject({ type: "undecided", problem });
+    expect(requests.map(({ redirect }) => redirect)).toEqual(Array(4).fill("manual"));
+  },
+);
 
 test("a 308 keeps the write, but gives the credentials to no other origin", async () => {
   const requests = serve(Response.redirect("http://book/v2", 308), Response.redirect("http://other/", 307));

@@ -1,6 +1,5 @@
 // One instance of an app with a wallet, which the test calls over IPC. Now and then it dies right before or after a statement,
 // or, if it must survive, loses its connection.
-import type { Socket } from "node:net";
 import { openStoredBookmaker, type Ticket } from "@quorumbook/betting-core";
 import { postgresStorage } from "@quorumbook/betting-core/postgres";
 import { Client, Pool } from "pg";
@@ -36,7 +35,7 @@ Reflect.set(Client.prototype, "query", function (this: Client, ...given: unknown
   if (dies) process.kill(process.pid, "SIGKILL");
   // The commit is on its way, and its response is lost.
   if (SURVIVES === "true" && given[0] === "commit" && random.below(15) === 0)
-    (Reflect.get(this, "connection") as { stream: Socket }).stream.destroySoon();
+    this.connection.stream.end(() => this.connection.stream.destroy());
   return result;
 });
 

@@ -42,7 +42,7 @@ export function readListQuery<Status extends string>(
 export function ownOptions(
   method: string,
   query: unknown,
-  names: readonly string[] = OPTIONS,
+  names: readonly string[],
 ): Readonly<Record<string, unknown>> {
   if (!isRecord(query) || isOwnValue(query)) return {};
   const options = { ...query };

@@ -8,7 +8,7 @@ import { FACTS_STATES, type FixtureState } from "../kernel/base/refusal-details.
 import { trusted, type UnixMillis } from "../kernel/base/units.ts";
 import type { BetDetailView, GameView } from "../kernel/views.ts";
 import { allOf } from "./all-of.ts";
-import { notInList, ownOptions, readListQuery, STATUSES } from "./list-query.ts";
+import { notInList, readListQuery, STATUSES } from "./list-query.ts";
 import { fixtureNamed, matchOf } from "./matches.ts";
 import type { Match, Ticket } from "./plain-values.ts";
 import type { Question } from "./question-values.ts";
@@ -47,10 +47,7 @@ function statesOf(status: Match["status"] | undefined): readonly (FixtureState |
 
 /** Newest first. */
 export function listQuestions(book: Book, query: unknown, now: number): Question[] {
-  // This list has always refused a wrong status.
-  const options = ownOptions("questions", query);
-  read.listOption("questions", options, "status", read.oneOf(STATUSES));
-  const { status, limit, after } = readListQuery("questions", options, STATUSES);
+  const { status, limit, after } = readListQuery("questions", query, STATUSES);
   const last = itemNamed("questions", after, (id) => findGame(book, id));
   // The book can skip most games by itself. Which of its open ones still take bets depends on the time.
   const stored: GameView["status"] | undefined =

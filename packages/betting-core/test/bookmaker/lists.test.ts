@@ -4,7 +4,7 @@ import { EventEmitter } from "node:events";
 import { expect, test } from "vitest";
 import { type Bookmaker, openStoredBookmaker } from "../../src/index.ts";
 import { desk, NOON, ODDS } from "./desk.ts";
-import { collectWarnings, storageIn } from "./logs.ts";
+import { storageIn } from "./logs.ts";
 
 const STATUSES = ["open", "closed", "settled", "calledOff"] as const;
 const BET_STATUSES = ["open", "won", "lost", "void", "cashedOut"] as const;

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { type BookStorage, checkBookStorage, openBookmaker, openStoredBookmaker } from "../../src/index.ts";
-import { type Records, storageIn } from "./logs.ts";
+import { collectWarnings, type Records, storageIn } from "./logs.ts";
 
 const DEPOSIT = { customer: "ann", amountCents: 5000, key: "first" };
 const withCode = (code: string): unknown => expect.objectContaining({ code });

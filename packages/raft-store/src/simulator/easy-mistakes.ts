@@ -24,3 +24,11 @@ export function returnsNewState(
   }
   return hasReturnedOne;
 }
+
+function kindOf(value: unknown): string {
+  if (typeof value !== "object") return typeof value;
+  if (value === null) return "null";
+  return value instanceof Uint8Array
+    ? "bytes"
+    : ((Object.getPrototypeOf(value) as object | null)?.constructor.name ?? "Object");
+}

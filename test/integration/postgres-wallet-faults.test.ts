@@ -250,6 +250,7 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean, hasKeys
     }),
   ]);
   for (const match of open) await decide(new Random(seed), match);
+  const { kills } = instances;
   await instances.stop();
 
   collectWarnings();
@@ -293,7 +294,7 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean, hasKeys
     expect(new Map(rows.map((row) => [row["id"], row])), "the table of bets").toEqual(bets);
     expect(stored).toHaveLength(accepted.length);
   });
-  expect(instances.kills > 0).toBe(hasKeys);
+  expect(kills > 0).toBe(hasKeys);
   expect([...seen]).toEqual(
     expect.arrayContaining([
       "single",

@@ -11,10 +11,12 @@ import { BOOK_VERSION, openBookmaker, userId } from "../../src/index.ts";
 import { NOON, ODDS } from "./desk.ts";
 import { collectWarnings, newCluster } from "./logs.ts";
 
+/** With it, two of three nodes begin a cluster. */
+const MAJORITY = { begin: "majority" } as const;
 const DEPOSIT = { customer: "ann", amountCents: 5000 };
 
 describe("a replicated book", { timeout: 120_000 }, () => {
-  test("does not resend a call whose outcome is unknown, and stays open", async () => {
+  test("does not resend a call with a key whose outcome is unknown, and stays open", async () => {
     const { open, stores } = await newCluster(1);
     const book = await open(0);
     const submitWith = stores[0]!.submitWith.bind(stores[0]);
@@ -24,7 +26,7 @@ describe("a replicated book", { timeout: 120_000 }, () => {
         applied: () => submitter.failed(new RaftError("RAFT_OUTCOME_UNKNOWN", "lost")),
       }),
     );
-    await expect(book.deposit(DEPOSIT)).rejects.toMatchObject({ code: "write_failed" });
+    await expect(book.deposit({ ...DEPOSIT, key: "first" })).rejects.toMatchObject({ code: "write_failed" });
     expect((await book.account("ann")).balanceCents).toBe(5000);
     const last = book.ask({ text: "Closing?", answers: ["Yes", "No"] });
     await book.close();
@@ -35,9 +37,9 @@ describe("a replicated book", { timeout: 120_000 }, () => {
 
   test("waits for a quorum to open, and serves no read without one", async () => {
     const [{ open, stores }, warnings] = [await newCluster(), collectWarnings()];
-    const opening = open(0, {}, { timeoutMs: 500 });
+    const opening = open(0, {}, { ...MAJORITY, timeoutMs: 500 });
     await expect.poll(() => warnings.join()).toContain("waiting for its cluster");
-    await open(1);
+    await open(1, {}, MAJORITY);
     const book = await opening;
     await stores[1]!.close();
     await expect(book.house()).rejects.toMatchObject({ code: "storage_busy" });
@@ -63,7 +65,7 @@ describe("a replicated book", { timeout: 120_000 }, () => {
 
   test("takes its options and its time from the log, whatever a node has", async () => {
     const [{ open }, warnings] = [await newCluster(), collectWarnings()];
-    await Promise.all([0, 1].map((at) => open(at, { clock: () => NOON, welcomeCents: 100 })));
+    await Promise.all([0, 1].map((at) => open(at, { clock: () => NOON, welcomeCents: 100 }, MAJORITY)));
     const late = await open(2, { clock: () => NOON + 3_600_000, welcomeCents: 999 });
     const match = await late.offerMatch({ home: "Ajax", away: "PSV", odds: ODDS });
     expect(await late.settle({ match, score: [1, 0] })).toMatchObject({
@@ -78,7 +80,7 @@ describe("a replicated book", { timeout: 120_000 }, () => {
     const old = openBookmaker();
     old.deposit(DEPOSIT);
     const [{ open, stores, members }, from] = [await newCluster(), await old.save()];
-    await Promise.all([0, 1].map((at) => open(at, { from })));
+    await Promise.all([0, 1].map((at) => open(at, { from }, MAJORITY)));
     const n3 = await freeAddress();
     const [book] = await Promise.all([
       open(3, {}, { join: true, members: { ...members, n3 } }),
@@ -90,7 +92,7 @@ describe("a replicated book", { timeout: 120_000 }, () => {
 
   test("says why the others refuse a node", async () => {
     const [{ open, stores }, warnings] = [await newCluster(), collectWarnings()];
-    await Promise.all([0, 1].map((at) => open(at, {}, { secret: "right" })));
+    await Promise.all([0, 1].map((at) => open(at, {}, { ...MAJORITY, secret: "right" })));
     const opening = open(2, {}, { secret: "wrong", timeoutMs: 100 });
     await expect.poll(() => warnings.join("\n")).toMatch(/raft-store n2: .*secret/);
     await expect.poll(() => warnings.join()).toContain("waiting for its cluster");
@@ -99,14 +101,14 @@ describe("a replicated book", { timeout: 120_000 }, () => {
     await expect(opening).resolves.toBeDefined();
   });
 
-  test('with begin: "all", two nodes that lost their folders open no second book', async () => {
+  test("two nodes that lost their folders open no second book", async () => {
     const [{ open, stores, folder }, warnings] = [await newCluster(), collectWarnings()];
-    const [book] = await Promise.all([0, 1, 2].map((at) => open(at, {}, { begin: "all" })));
+    const [book] = await Promise.all([0, 1, 2].map((at) => open(at)));
     await book!.deposit(DEPOSIT);
     await Promise.all(stores.splice(0).map((store) => store.close()));
     for (const at of [1, 2]) rmSync(join(folder, `${at}`), { recursive: true });
 
-    const openings = Promise.allSettled([0, 1, 2].map((at) => open(at, {}, { begin: "all" })));
+    const openings = Promise.allSettled([0, 1, 2].map((at) => open(at)));
     await expect.poll(() => Object.keys(stores)).toHaveLength(3);
     await expect.poll(() => warnings.join("\n")).toMatch(/raft-store n[12]: .*data directory/);
     await expect(stores[1]!.readBarrier({ timeoutMs: 3000 })).rejects.toMatchObject({ retry: "safe" });

@@ -54,4 +54,21 @@ export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
     step: "Rename the client's option `goOn` to `shouldRetry`.",
     differences: { types: ["client DecisionOptions.goOn is gone", "client WriteOptions.goOn is gone"] },
   },
+  {
+    step: "Replace the wallet's `take` and `add`",
+    differences: {
+      types: [
+        "betting-core/postgres PostgresStorageOptions.wallet.add is gone",
+        "betting-core/postgres PostgresStorageOptions.wallet.take is gone",
+        "betting-core/postgres WalletStatements is gone",
+        "betting-core/postgres postgresStorage (value)(argument 2).wallet.coins has become required",
+        "betting-core/postgres postgresStorage (value)(argument 2).wallet.id has become required",
+        "betting-core/postgres postgresStorage (value)(argument 2).wallet.table has become required",
+      ],
+    },
+  },
+  {
+    step: "Give a `RaftStore` beyond loopback a `secret`, and `tls` or `tls: false`.",
+    differences: { types: ["raft-store RaftStoreOptions.tls has gained false"] },
+  },
 ];

@@ -22,6 +22,7 @@ export const OPEN_LISTS: readonly OpenList[] = [
       ["multiplePlaced", "multipleRefused"],
       ["betConfirmed", "betSettled"],
       ["bookChanged", "betsTaken"],
+      ["odds", "result", "bet", "balance"],
     ],
   },
   { name: "roles", knownBy: [["bettor", "admin"]] },

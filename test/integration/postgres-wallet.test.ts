@@ -571,7 +571,7 @@ describe.skipIf(!hasPostgres)("a wallet", { timeout: 300_000 }, () => {
     expect([await app.coins(), await app.owed()]).toEqual([{ ann: 1100, bob: 1100, cy: 1000 }, {}]);
   });
 
-  test("a book whose wallet had statements opens, and keeps its spelling of ids", async () => {
+  test("a bet keeps the spelling of its id, but a new one must spell it as the table does", async () => {
     const { url } = await newDatabase();
     await sql(
       url,

@@ -62,7 +62,7 @@ export function typeMistake(command: unknown): string | undefined {
   const { type } = command;
   if (COMMANDS.has(type)) return undefined;
   const hint = didYouMean(type, COMMAND_TYPES) || ` There are ${COMMAND_TYPES.join(", ")}.`;
-  return `There is no command of the type ${JSON.stringify(type)}.${hint}`;
+  return `There is no command of the type ${JSON.stringify(type.slice(0, 60))}.${hint}`;
 }
 
 /** Returns the first field that the command's layout cannot write. */

@@ -69,7 +69,7 @@ test("two instances that open an empty storage at once get one book, and each se
   ]);
 });
 
-test("a call reads only from its last record on, and without the option it reads and locks nothing", async () => {
+test("a call reads only from its last record on, and with shared: false it reads and locks nothing", async () => {
   const { one, other, plain, changes } = await pair();
   const read = (changes.read = vi.fn<BookStorage["read"]>(plain.read));
   await other.deposit(deposit("ann"));
@@ -77,7 +77,7 @@ test("a call reads only from its last record on, and without the option it reads
   await one.house();
   expect(read.mock.calls.splice(0)).toEqual([[0], [1]]);
   const lock = vi.fn<NonNullable<BookStorage["lock"]>>();
-  await (await openStoredBookmaker({ storage: { ...changes, lock } })).deposit(deposit("bob"));
+  await (await openStoredBookmaker({ storage: { ...changes, lock }, shared: false })).deposit(deposit("bob"));
   expect([read.mock.calls, lock.mock.calls]).toEqual([[[]], []]);
 });
 

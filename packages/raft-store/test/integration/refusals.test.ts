@@ -54,12 +54,14 @@ test("a command that cannot be read again never gets into the log, where it woul
   const first = await open();
   first.on(noteCrash);
   await first.submit("one");
-  const unreadable = { users: new Map([[{ id: 1 }, "a key that comes back as text that no name can be"]]) };
-  await expect(first.submit(unreadable)).rejects.toThrow("the codec cannot read what it has written");
   await expect(first.submit(nested(1001))).rejects.toThrow(RangeError);
   expectApplied((await first.submit(nested(1000))).result, 2);
   await first.close();
   expectApplied((await (await open()).submit("three")).result, 3);
+  await store!.close();
+  const codec = { encode: () => Uint8Array.of(1), decode: () => JSON.parse("") as unknown };
+  const other = await open({ codec, dataDir: `${dataDir}/other` });
+  await expect(other.submit("four")).rejects.toThrow("the codec cannot read what it has written");
   assertNo("crash", () => expect(events.filter(({ type }) => type === "fatal")).toEqual([]));
 });
 

@@ -66,8 +66,7 @@ export async function readProblem(response: Response): Promise<Problem> {
   const { status, statusText, headers } = response;
   const location = status >= 300 && status < 400 ? headers.get("location") : null;
   if (location !== null || response.type === "opaqueredirect") {
-    const where =
-      location === null ? "another address" : (URL.parse(location, response.url)?.href ?? location);
+    const where = location ?? "another address";
     const detail = `The server redirects this request to ${where}, so it was not carried out. Give the client the new address as its url.`;
     return { code: REDIRECTED, status, detail, facts: {} };
   }

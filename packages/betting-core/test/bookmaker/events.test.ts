@@ -53,7 +53,8 @@ test("a program that only listens knows every question, match, bet and balance",
     for (const event of events) {
       if (event.type === "balance") known.set(event.account.customer, event.account);
       else if (event.type === "bet") known.set(event.bet.id, withoutPrice(event.bet));
-      else known.set((event.question ?? event.match).id, event.question ?? event.match);
+      else if (event.type !== "reload")
+        known.set((event.question ?? event.match).id, event.question ?? event.match);
     }
     expect(
       events.flatMap((event) => (event.type === "result" ? (event.question ?? event.match).id : [])),

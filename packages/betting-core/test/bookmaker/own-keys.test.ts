@@ -96,10 +96,10 @@ test("a replicated write whose outcome is unknown is sent again under its key", 
   const { openAll, stores } = await newCluster(1);
   const [book] = await openAll();
   const submit = stores[0]!.submitWith.bind(stores[0]);
-  vi.spyOn(stores[0]!, "submitWith").mockImplementationOnce((command, submitter) => {
+  const spy = vi.spyOn(stores[0]!, "submitWith").mockImplementationOnce((command, submitter) => {
     const lose = () => submitter.failed(Object.assign(new Error("unknown"), { retry: "same-key" }) as never);
     submit(command, { applied: lose, failed: lose });
   });
   expect((await book!.deposit(MONEY)).balanceCents).toBe(300);
-  expect(stores[0]!.submitWith).toHaveBeenCalledTimes(2);
+  expect(spy).toHaveBeenCalledTimes(2);
 });

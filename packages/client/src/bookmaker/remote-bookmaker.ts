@@ -115,7 +115,8 @@ export class RemoteBookmaker {
     const { id, status } = await this.#close(before);
     const told = winners.toSorted().join();
     // A correction to the present result could undo one that overtakes it.
-    const isPresent = status === "settled" && told === (before.winners ?? [before.winner]).toSorted().join();
+    const isPresent =
+      status === "settled" && told === (before.winners ?? [before.winner ?? ""]).toSorted().join();
     const reason = isPresent ? undefined : result.reason;
     if (reason !== undefined && status !== "closed") {
       const replaced = await this.#replacedResults(id);

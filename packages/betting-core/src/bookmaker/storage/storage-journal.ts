@@ -162,7 +162,7 @@ export class StorageJournal implements Journal {
 
   /** @returns whether the record is known to be stored, by the first attempt or by a further one */
   async #appendAgain(number: number, bytes: Uint8Array<ArrayBuffer>): Promise<boolean> {
-    for await (const _ of furtherAttempts()) {
+    for (const attempts = furtherAttempts(); (await attempts.next()).done !== true;) {
       try {
         const isStored: unknown = await this.#storage.append(number, bytes);
         if (isStored === true) return true;

@@ -21,6 +21,10 @@ export interface DeclaredBreak {
 
 export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
   {
+    step: "Expect `backup` to exit with 3 if it cannot save the accounts",
+    differences: { usage: ["a job makes a backup: gave.secrets had 0 items, has 1"] },
+  },
+  {
     step: "Name the bankroll of a new book with a cashier",
     differences: { usage: ["init writes an operator's settings: fails"] },
   },

@@ -11,7 +11,7 @@ import type { Shortcut } from "../../scripts/released/usage/site.ts";
 import { type Outcome, outcomesOf } from "../../scripts/released/usage/uses.ts";
 
 /** Forty processes would cost three times as much as the rest. These commands need one. */
-const OWN_PROCESS = new Set(["init", "cluster", "restore", "guards"]);
+const OWN_PROCESS = new Set(["init", "cluster", "backup", "restore", "guards"]);
 
 const inThisProcess: Shortcut = async (words, { folder, port, admin }) => {
   if (OWN_PROCESS.has(words[0] ?? "")) return undefined;

@@ -13,11 +13,17 @@ async function annsId(site: Site): Promise<string> {
   return items[0]?.userId ?? "";
 }
 
-/** Reconciles a file in which `ANN` stands for her id. */
+/** Reconciles a file in which `ANN` stands for her id. None shows that it covers the lost time, so only its reading is compared. */
 function reconciles(rows: readonly string[], ...options: string[]) {
   return async (site: Site) => {
     const file = site.write("statement.csv", `${rows.join("\n")}\n`.replaceAll("ANN", await annsId(site)));
-    const { agreeing, differences } = await json<Compared>(site, "reconcile", file, ...options);
+    const { agreeing, differences } = await json<Compared>(
+      site,
+      "reconcile",
+      file,
+      "--keep-held",
+      ...options,
+    );
     return {
       agreeing,
       differences: differences.map(({ reference, kind, amount, verdict }) => ({

@@ -84,8 +84,11 @@ export async function runGalera(
   await expectBackup(network.hosts, admin, () => performance.now() - began);
   await cutAllPower(network);
   forgetIndexes();
-  const restore = `quorumbook restore /mnt/backup --key ../${FIRST}-dead/backup.key --no-start`;
-  await network.boot(NEW_SITE, `${restore}\n${START}`, { QUORUMBOOK_NODES: "1" });
+  const restore = `quorumbook restore /mnt/backup --key ../${FIRST}-dead/backup.key --no-start --without-settings`;
+  await network.boot(NEW_SITE, `${restore}\n${START}`, {
+    QUORUMBOOK_NODES: "1",
+    QUORUMBOOK_REGISTRATION: "invited",
+  });
   await customers.expectAccounts(NEW_SITE);
   say(`no session was lost, and the restored book has all ${customers.count} accounts`);
 }

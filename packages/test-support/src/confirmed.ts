@@ -1,5 +1,5 @@
 const PREVIEWING =
-  /^(?:approve|import|scores?|settle|late-bets|withdraw|ratings|real-start|customer (?:credit|reverse-credit|erase)|reconcile .*--credit)(?: |$)/;
+  /^(?:approve|import|scores?|game settle|late-bets|withdraw|ratings|real-start|customer (?:credit|reverse-credit|erase)|reconcile .*--credit)(?: |$)/;
 
 /** Without a terminal, a command stops after its preview. This adds the flag by which a script says to go on. */
 export function confirmed(words: readonly string[]): readonly string[] {

@@ -102,13 +102,17 @@ async function useKey({ programKeys }: Parts): Promise<void> {
       userId: "1",
       role: "bettor",
       scope: "bets",
+      id: 1,
+      name: "Bot",
       expiresAt: Date.now() + 3_600_000,
     },
   ];
   const spy = vi
     .spyOn(globalThis, "fetch")
     .mockImplementation(async (url, init) =>
-      new Request(url).url.includes("keys/check") ? Response.json({ valid }) : await real(url, init),
+      new Request(url).url.includes("keys/check")
+        ? Response.json({ valid, ended: [] })
+        : await real(url, init),
     );
   await programKeys.verify("key");
   spy.mockRestore();

@@ -300,5 +300,5 @@ test("after a recovery the desk compares the book with a statement, and an admin
   await send(admin, "Release", { reason });
   await waiting.getByRole("button", { name: "Claim" }).click();
   await send(admin, "Claim", {});
-  await waiting.getByText("Claimed by staff").waitFor();
+  await waiting.getByText("Claimed by chief").waitFor();
 });

@@ -305,8 +305,10 @@ export const PROBLEMS = {
     status: 409,
     title: "The book's version is too old for this",
     cause: "The request needs a newer version of the book.",
-    advice: "Upgrade all nodes, then run `quorumbook raise-version`.",
-    operator: "[Raise the version](docs/operate/upgrading.md#the-week-to-go-back).",
+    advice:
+      "Wait until the book has upgraded itself, or give up the week to go back with `quorumbook raise-version`.",
+    operator:
+      "Wait for the end of [the week to go back](docs/operate/upgrading.md#the-week-to-go-back), or end it early.",
   },
   margin_exceeded: {
     status: 409,

@@ -161,7 +161,7 @@ function problemOf(rejection: Rejection): Refusal {
     }
     case "book_version": {
       const { version, needs } = rejection;
-      const detail = `The book is at version ${version}. Upgrade all nodes, then run: quorumbook raise-version ${needs}`;
+      const detail = `The book is at version ${version}, and upgrades itself after the week to go back. To do that now, and give up going back, run: quorumbook raise-version ${needs}`;
       return { code, detail, facts: { version, needs } };
     }
     case "preview_stale":

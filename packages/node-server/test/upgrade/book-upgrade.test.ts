@@ -4,10 +4,12 @@ import { BOOK_VERSION, SYSTEM } from "@quorumbook/betting-core";
 import { PREVIOUS_BOOK_VERSION, UPGRADE_DELAY_MS as WEEK } from "@quorumbook/betting-core/internal";
 import { BOOK_VERSION_OF_RELEASE, CallError } from "@quorumbook/server-kit";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { rejectionProblem } from "../../src/contract/rejection-problem.ts";
 import type { NodeAnswer } from "../../src/features/cluster/schemas.ts";
 import { performDuties } from "../../src/features/duties/leader-duties.ts";
 import { type AuthRelease, releaseOfAuth } from "../../src/features/upgrade/auth-releases.ts";
 import { BookUpgrade } from "../../src/features/upgrade/book-upgrade.ts";
+import { type Obstacle, outdatedRemedy } from "../../src/features/upgrade/upgrade-words.ts";
 import { newLeadershipId } from "../../src/replication/book-versions.ts";
 import { expectProblem, startMemoryNode } from "../support/memory-node.ts";
 
@@ -230,7 +232,7 @@ describe("an older book", () => {
     const respond = await book.addMember();
     await book.pass();
     await book.pass(MINUTE);
-    expect(book.said.at(-1)).toMatch(/version 5.*node2 does not respond.*members remove node2/);
+    expect(book.said.at(-1)).toMatch(/version 5.*node2 does not respond.*members remove node2 instead\.$/);
     respond();
     book.world.peer = { bookVersionMax: PREVIOUS_BOOK_VERSION };
     await book.pass(MINUTE);
@@ -249,4 +251,25 @@ test("an auth server names the newest version, and one without that route is old
   expect(await releaseOfAuth([current, current])).toBe("current");
   expect(await releaseOfAuth([current, failing(503)])).toBe("unknown");
   expect(await releaseOfAuth([failing(503), failing(404)])).toBe("older");
+});
+
+test("a refusal for the book's version says what an early upgrade gives up", () => {
+  const refusal = rejectionProblem({
+    code: "book_version",
+    version: PREVIOUS_BOOK_VERSION,
+    needs: BOOK_VERSION,
+  });
+  expect(refusal.detail).toMatch(/upgrades itself.*give up going back.*raise-version/);
+});
+
+test("nobody is told to stop the machines unless one of them runs an older release", () => {
+  const remedyIf = (...states: Obstacle["is"][]) =>
+    outdatedRemedy(
+      PREVIOUS_BOOK_VERSION,
+      states.map((is) => ({ nodeId: "node2", is })),
+    );
+  expect(remedyIf("unheard", "older")).toMatch(/^Stop all machines/);
+  expect(remedyIf("halted")).toMatch(/check says about node2/);
+  // A lost member has just been removed, or replaced by one that is still starting.
+  for (const remedy of [remedyIf(), remedyIf("unheard")]) expect(remedy).toMatch(/^That takes a few seconds/);
 });

@@ -591,7 +591,7 @@ export const KINDS = {
   "older-version": {
     level: "advice",
     id: "settings: version * is available",
-    effect: "Until then, customers get the rules of the present version.",
+    effect: "Customers get the corrections of the new version only once the book has it.",
     manual: "operate/upgrading.md#the-week-to-go-back",
   },
   "recommended-rules": {

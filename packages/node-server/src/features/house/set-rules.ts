@@ -29,7 +29,7 @@ export async function setRules(
     if (isFirstCashier)
       throw invalidField(
         "/payments",
-        'can become "cashier" once the book has upgraded itself. To do that now, run quorumbook raise-version',
+        'can become "cashier" once the book has upgraded itself. To do that now, and give up going back, run quorumbook raise-version',
       );
   }
   return (await call.submit("setRules", fields)).rules;

@@ -32,8 +32,12 @@ export function outdatedText(from: number, to: number, waits: string): string {
 }
 
 export function outdatedRemedy(to: number, obstacles: readonly Obstacle[]): string {
-  const absent = obstacles.find(({ is }) => is === "absent")?.nodeId;
+  const first = (state: Obstacle["is"]) => obstacles.find(({ is }) => is === state)?.nodeId;
+  const [absent, halted] = [first("absent"), first("halted")];
   if (absent !== undefined)
-    return `Start ${absent} with this release. If it is lost, run: quorumbook members remove ${absent}`;
-  return `Stop all machines, install this release on each, and start them. To keep taking bets instead, run: quorumbook raise-version ${to}`;
+    return `Start ${absent} with this release. If it is lost, run quorumbook members remove ${absent} instead.`;
+  if (first("older") !== undefined)
+    return `Stop all machines, install this release on each, and start them. To keep taking bets instead, run: quorumbook raise-version ${to}`;
+  if (halted !== undefined) return `Do what quorumbook check says about ${halted}.`;
+  return `That takes a few seconds. If it takes longer, run: quorumbook raise-version ${to}`;
 }

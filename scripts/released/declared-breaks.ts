@@ -75,4 +75,16 @@ export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
     step: "Give a `RaftStore` beyond loopback a `secret`, and `tls` or `tls: false`.",
     differences: { types: ["raft-store RaftStoreOptions.tls has gained false"] },
   },
+  {
+    step: "add `key` to the decisions of its writes",
+    differences: {
+      types: [
+        "client RemoteBookmaker (value)(argument 1).deposit()[0]<accepted>.key has become required",
+        "client RemoteBookmaker (value)(argument 1).deposit()[0]<refused>.key has become required",
+        "client RemoteBookmaker (value)(argument 1).deposit()[0]<undecided>.key has become required",
+        "client RemoteBookmaker (value)(argument 1).placeBet()[0]<accepted>.key has become required",
+        "client RemoteBookmaker (value)(argument 1).placeMultiple()[0]<accepted>.key has become required",
+      ],
+    },
+  },
 ];

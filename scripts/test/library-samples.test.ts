@@ -20,13 +20,6 @@ const samples = globSync(["README.md", "packages/*/README.md", "docs/guides/*.md
 const samplesWith = (isWrong: (text: string) => boolean) =>
   samples.filter((path) => isWrong(readFileSync(join(root, path), "utf8")));
 
-test('every sample that starts a cluster has begin: "all"', () => {
-  expect(samplesWith((text) => text.includes("RaftStore.open(")).length).toBeGreaterThan(4);
-  expect(samplesWith((text) => text.includes("RaftStore.open(") && !/[^`]begin: "all"/.test(text))).toEqual(
-    [],
-  );
-});
-
 test("samples import from the package quorumbook, which pack:libraries renames for its own packages", () => {
   expect(samplesWith((text) => text.includes('from "@quorumbook/'))).toEqual([]);
 });

@@ -22,8 +22,8 @@ import type {
 import { answerNamed, gameIdOf, newGameOf, payoutsOf, questionOf, ticketOf } from "./questions.ts";
 import { refusal, valueOf, written } from "./refusal.ts";
 
-/** A client that has signed in. */
-type Login = Pick<QuorumbookClient, "user" | "commands">;
+/** A client that has signed in. What a released method takes may not grow, so it leaves out the later methods. */
+type Login = Omit<QuorumbookClient, "write" | "changes">;
 
 /** Each login may reach another node, and must still see what the other logins have just done. */
 const FRESH = { consistency: "linearizable" } as const;

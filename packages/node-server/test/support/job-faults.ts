@@ -17,6 +17,7 @@ import { receiptKeyFor } from "../../src/security/receipt-key.ts";
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
 import { StoreWatch } from "../../src/replication/log/nats/store-watch.ts";
 import { LogError } from "../../src/replication/log/replicated-log.ts";
+import { RuleAdoption } from "../../src/features/upgrade/rule-adoption.ts";
 import { rotatedSecrets } from "../../src/security/rotated-secrets.ts";
 import { startMemoryNode } from "./memory-node.ts";
 import { MemoryPlace } from "./memory-place.ts";
@@ -189,9 +190,7 @@ export const NODE_FAULTS: JobFaults<Parts> = {
   "features/upgrade/book-upgrade.ts": {
     upgrade({ machine }) {
       vi.spyOn(machine, "version", "get").mockReturnValue(8);
-      vi.spyOn(machine.book, "clusterRecords").mockReturnValue([
-        { cluster: "memory", name: "upgrade", index: 1, text: "damaged" },
-      ]);
+      vi.spyOn(RuleAdoption.prototype, "look").mockImplementation(broken);
     },
   },
   "machine/settle-jumps.ts": {

@@ -9,17 +9,18 @@ import type { Supervisor } from "../supervisor/supervisor.ts";
 /** The nodes need a few seconds to learn each other's releases. */
 const SETTLE_MS = 10_000;
 const POLL_MS = 250;
-const ANSWER_MS = 1_000;
+const ANSWER_MS = 5_000;
 
 export async function announceUpgrade(supervisor: Supervisor, say: Say, stop: AbortSignal): Promise<void> {
   let upgrade: Cluster["upgrade"];
   await until(
     async () => {
       const cluster = await clusterOf(supervisor);
-      upgrade = cluster?.upgrade;
+      if (cluster === undefined) return stop.aborted;
+      upgrade = cluster.upgrade;
       const isSettled =
         upgrade === undefined || (upgrade.dueAt !== undefined && upgrade.waitsFor.length === 0);
-      return stop.aborted || (cluster !== undefined && isSettled);
+      return stop.aborted || isSettled;
     },
     SETTLE_MS,
     POLL_MS,

@@ -134,6 +134,8 @@ export class BookUpgrade {
     this.#outdatedSince = isOld ? (this.#outdatedSince ?? uptimeMs()) : undefined;
     if (isOld) await this.#raise(PREVIOUS_BOOK_VERSION, "duties");
     else if (machine.version < BOOK_VERSION) {
+      this.#auth = await this.#options.authRelease();
+      // No election may come between these two, because `start` takes a running week to mean that the rules are adopted.
       if (!(await this.#adoption.look())) return true;
       await this.#keepWeek();
     }
@@ -142,8 +144,8 @@ export class BookUpgrade {
   }
 
   async #keepWeek(): Promise<void> {
-    const { machine, log, permissions, authRelease, wallMs } = this.#options;
-    const auth = (this.#auth = await authRelease());
+    const { machine, log, permissions, wallMs } = this.#options;
+    const auth = this.#auth;
     if (!permissions.allows("jobs")) return;
     const { nodeId, role } = log.status();
     const { book } = machine;

@@ -3,7 +3,12 @@ import { refusalOf } from "../src/operator/online/refused.ts";
 
 test.each([
   ["second_factor_required", "Send the login again.", {}, /has a passkey.*login$/],
-  ["forbidden", "The role bettor may not do this.", { role: "bettor" }, /need a passkey.*login$/],
+  [
+    "forbidden",
+    "The role bettor may not do this.",
+    { role: "bettor" },
+    /need a passkey.*login\n.*--passkeys off/,
+  ],
   ["forbidden", "The scope bets may not do this.", { role: "bettor", scope: "bets" }, /may not do this\.$/],
   ["unauthenticated", "Send a valid access token.", {}, /login, or set QUORUMBOOK_TOKEN/],
   ["unauthenticated", "This key ended at noon. Create a new one.", {}, /Create a new one\.$/],

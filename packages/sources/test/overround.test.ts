@@ -30,6 +30,17 @@ test("quoted odds get the rule's overround, but misread ones are still refused",
   expect(await oddsOf("18,34,42", FAIR)).toBeUndefined();
 });
 
+test("a real-money book is not asked to offer a sure win, unless its overround ends that", async () => {
+  const real = { payments: "cashier", refuseImplausibleOdds: true };
+  const odds = "3.1,3.1,3.1";
+  expect(await offer(odds, real)).toMatchObject({ fixture: undefined, remarks: [{ code: "sure_win" }] });
+  for (const rules of [
+    { ...real, overroundBp: 500 },
+    { ...real, payments: "none" },
+  ])
+    expect((await offer(odds, rules)).fixture?.markets).toHaveLength(1);
+});
+
 test("a market with two winners keeps them, and one that lacks a price stays as it is", () => {
   expect(withOverround({ type: "doubleChance", odds: [1.3, 1.3, 1.3] }, 0)[0]).toBeCloseTo(1.5, 9);
   expect(withOverround({ type: "1x2", odds: [2, null, 3] }, 100)).toEqual([2, null, 3]);

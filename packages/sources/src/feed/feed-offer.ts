@@ -115,7 +115,7 @@ function wantedFixture(
 /** A match that nobody quotes yet needs no person. One with quotes that cannot be right does. */
 function doubtOfPrices({ unpriced, markets = [] }: Match): string | undefined {
   if (unpriced?.code === "quotes_disagree") return unpriced.text;
-  return markets.map(implausible).find((wrong) => wrong !== undefined)?.text;
+  return markets.map((market) => implausible(market)).find((wrong) => wrong !== undefined)?.text;
 }
 
 /** A person's start and names must not come back to the book as the source's. */

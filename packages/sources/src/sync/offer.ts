@@ -58,12 +58,16 @@ export function offerOf(match: Match, start: Start, pair: Pair, context: OfferCo
     remarks.push(refusal(match.unpriced.code, match.unpriced.text));
   const markets = (isClosed ? [] : (match.markets ?? [])).flatMap((market) => {
     const rounded = { ...market, odds: roundedOdds(market.odds, rules.pricing.tick) };
-    const wrong = implausible(rounded) ?? oneSided(market, match.sport ?? known?.sport);
+    const offered = {
+      ...market,
+      odds: roundedOdds(withOverround(market, rules.overroundBp), rules.pricing.tick),
+    };
+    // The source's own odds are tested first, because another overround would hide a misread price.
+    const wrong =
+      implausible(rounded) ?? implausible(offered, rules) ?? oneSided(market, match.sport ?? known?.sport);
     if (wrong !== undefined) remarks.push(refusal(wrong.code, wrong.text, market.place));
     const isOffered = listing.origin === "own" || rounded.odds.some((price) => price !== null);
-    if (wrong !== undefined || !isOffered) return [];
-    // The source's own odds are tested first, because another overround would hide a misread price.
-    return [{ ...market, odds: roundedOdds(withOverround(market, rules.overroundBp), rules.pricing.tick) }];
+    return wrong === undefined && isOffered ? [offered] : [];
   });
   const marketPlaces = markets.map(({ place = match.place }) => place);
   const offer = { ref: terms.ref, remarks, marketPlaces, detail: "" };

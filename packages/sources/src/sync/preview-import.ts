@@ -247,7 +247,7 @@ function stepsBeforeFirst(
 function stepsOf(context: OfferContext, shelf: Shelf): Step[] {
   const { listing, now } = context;
   if (listing.fixtures !== undefined)
-    return listing.matches.map((match, at) => stepOfJson(match, listing.fixtures?.[at]));
+    return listing.matches.map((match, at) => stepOfJson(match, listing.fixtures?.[at], context.rules));
   const pairOf = pairRows(listing, shelf, now);
   return listing.matches.map((match) => stepOf(match, pairOf(match), context));
 }
@@ -304,11 +304,11 @@ function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
 }
 
 /** The fixture goes to the book as it is, but for markets whose prices cannot be meant. */
-function stepOfJson(match: Match, json: unknown): Step {
+function stepOfJson(match: Match, json: unknown, rules: OfferContext["rules"]): Step {
   const all = listAt(json, "markets").map((given, at) => {
     const odds = listAt(given, "pricing.odds").map((price) => numberAt(price, "") ?? null);
     const market: Market = { type: textAt(given, "type"), line: numberAt(given, "line"), odds };
-    return { given, market, wrong: implausible(market), place: `${match.place}/markets/${at}` };
+    return { given, market, wrong: implausible(market, rules), place: `${match.place}/markets/${at}` };
   });
   const remarks = all.flatMap(({ wrong, place }) =>
     wrong === undefined ? [] : [refusal(wrong.code, wrong.text, place)],

@@ -1,6 +1,12 @@
 // A source's prices as the book takes them, and the test that catches prices which were misread.
 import type { MarketKind } from "@quorumbook/betting-core";
-import { implausibleOdds, marketNamed, oneSidedFault } from "@quorumbook/betting-core/internal";
+import {
+  implausibleOdds,
+  marketNamed,
+  oneSidedFault,
+  refusesSureWins,
+} from "@quorumbook/betting-core/internal";
+import type { Rules } from "@quorumbook/client";
 import type { Market, Sport } from "../match.ts";
 
 const ODDS_UNITS = 10_000;
@@ -36,10 +42,13 @@ export function withOverround({ type, line, odds }: Market, overroundBp: number 
   return chances.map((chance) => chance ** -high);
 }
 
-/** Why no bookmaker would offer these prices; undefined if one might. */
-export function implausible({ type, line, odds }: Market): { code: string; text: string } | undefined {
+/** Why no bookmaker would offer these prices; undefined if one might. With its rules, a book may refuse any sure win. */
+export function implausible(
+  { type, line, odds }: Market,
+  rules: Partial<Rules> = {},
+): { code: string; text: string } | undefined {
   const units = odds.map((price) => (price ?? 0) * ODDS_UNITS);
-  const wrong = implausibleOdds(units, marketNamed(type)?.winners(line ?? 1) ?? 1);
+  const wrong = implausibleOdds(units, marketNamed(type)?.winners(line ?? 1) ?? 1, refusesSureWins(rules));
   return wrong && { ...wrong, text: `the chances of ${marketInWords({ type, line, odds })} ${wrong.text}` };
 }
 

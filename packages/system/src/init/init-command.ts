@@ -122,13 +122,17 @@ export async function initCommand(
   const kept = answersIn(old);
   const dataDir = readDataDir(env["QUORUMBOOK_DATA"] ? env : old);
   const hasBook = existsSync(join(dataDir, "quorumbook.json"));
-  const needsBankroll = !hasBook && !env["QUORUMBOOK_BANKROLL"] && !old["QUORUMBOOK_BANKROLL"];
+  // The old figure is in minor units of the old currency.
+  const needsBankroll = (currency?: string): boolean =>
+    !hasBook &&
+    !env["QUORUMBOOK_BANKROLL"] &&
+    (!old["QUORUMBOOK_BANKROLL"] || currency !== (kept.currency ?? "EUR"));
   const { answers, keys } = await ask(options, env, terminal, { kept, hasBook, needsBankroll });
   const isSameKind = answers.kind === kept.kind;
   const game = gameOf(options.get("game") ?? (answers.game === kept.game ? undefined : answers.game));
   if (game !== undefined && answers.kind !== "club") throw new CommandError("--game is only for --kind club");
   const isNewOperator = answers.kind === "operator" && !hasBook;
-  if (isNewOperator && needsBankroll && answers.bankroll === "")
+  if (isNewOperator && needsBankroll(answers.currency) && answers.bankroll === "")
     throw new CommandError(
       "a book for real money measures its risk against its bankroll. Add --bankroll with the amount that the house has set aside, such as --bankroll 50000",
     );
@@ -232,7 +236,7 @@ interface Known {
   /** The answers that the old file stands for. */
   readonly kept: Partial<Answers>;
   readonly hasBook: boolean;
-  readonly needsBankroll: boolean;
+  readonly needsBankroll: (currency?: string) => boolean;
 }
 
 async function ask(
@@ -322,7 +326,7 @@ async function ask(
     if (answers.kind === "operator" && !hasBook) {
       const usual = ADMINS.fallback(answers);
       answers.admins ??= isPerson ? await answerTo(ADMINS, usual) : (kept.admins ?? usual);
-      if (isPerson && needsBankroll) answers.bankroll ??= await answerTo(BANKROLL, "");
+      if (isPerson && needsBankroll(answers.currency)) answers.bankroll ??= await answerTo(BANKROLL, "");
     }
   } finally {
     reader?.close();

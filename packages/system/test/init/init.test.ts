@@ -272,6 +272,15 @@ describe("quorumbook init", () => {
     expect(loaded(file)).toEqual({ ...before, QUORUMBOOK_SITE_NAME: "C", QUORUMBOOK_FEEDS: undefined });
   });
 
+  it("wants the bankroll again when --force changes the currency", async () => {
+    const file = newFile();
+    await init(`${OPERATOR} --yes`.split(" "), "", file);
+    const words = ["--force", "--yes", "--currency", "JPY"];
+    await expect(init(words, "", file)).rejects.toThrow(/Add --bankroll/);
+    await init([...words, "--bankroll", "8000000"], "", file);
+    expect(loaded(file)).toMatchObject({ QUORUMBOOK_BANKROLL: "8000000", QUORUMBOOK_FUND: "1600000" });
+  });
+
   it("drops a club's habits when --force makes it an operator's book", async () => {
     const file = newFile();
     await init(["--yes", "--feeds", "none"], "", file);

@@ -23,8 +23,8 @@ const ROWS_PER_READ = 2_000;
 /** What the audit log says about the rules of one book. */
 export class RulesHistory {
   readonly book: Book;
-  /** The rules that the book has adopted by itself, with the time of each. */
-  readonly adopted: { readonly at: number; readonly rule: Recommendation }[] = [];
+  /** The rules that the book has adopted by itself, with the time and the log index of each. */
+  readonly adopted: { readonly at: number; readonly index: number; readonly rule: Recommendation }[] = [];
   readonly #had = new Set<string>();
   #read: number | undefined;
 
@@ -78,11 +78,11 @@ export class RulesHistory {
     };
   }
 
-  #note({ action, actor, reason, at, before = {}, after = {} }: AuditRow): void {
+  #note({ action, actor, reason, at, index, before = {}, after = {} }: AuditRow): void {
     if (action !== "setRules") return;
     for (const name of WITHOUT_TRACE) if (name in before || name in after) this.#had.add(name);
     if (actor !== SYSTEM || reason !== ADOPTION_REASON) return;
     for (const rule of RECOMMENDED_RULES)
-      if (rule.name in after && !(rule.name in before)) this.adopted.push({ at, rule });
+      if (rule.name in after && !(rule.name in before)) this.adopted.push({ at, index, rule });
   }
 }

@@ -25,6 +25,10 @@ export class PayoutHolds {
   readonly #past = new Map<number, { row: number; readonly causes: Set<HoldCause> }>();
   /** These accounts have deposited, and have no play money. A book with a cashier gives them none later. */
   readonly #clear = new Set<number>();
+  /** The keys that have claimed through this node. A book before version 9 has no place for them. */
+  readonly #keys = new Map<number, string>();
+  /** The log index at which an upgrade made claims required, if that is known. */
+  claimsRequiredFrom = 0;
 
   constructor(state: BookState) {
     this.#state = state;
@@ -33,7 +37,13 @@ export class PayoutHolds {
   /** The person, key or hold whose claim the waiting withdrawal is under, if that is known. */
   holder(id: number): string | undefined {
     const claim = this.#waiting(id)?.claim;
+    if (claim?.by === "cashier") return claim.holder ?? this.#keys.get(id);
     return claim && unlessUnreadable(() => holderOf(this.#state, id, claim));
+  }
+
+  noteKey(id: number, holder: string): void {
+    if (this.#keys.size >= REMEMBERED_MAX) this.#keys.clear();
+    this.#keys.set(id, holder);
   }
 
   /** The hold that the withdrawal has not had yet, and needs before anybody sends it. */
@@ -44,7 +54,11 @@ export class PayoutHolds {
     // A review of its profit shows the gift, and whoever has a claim has had leave already.
     const isSettled =
       (cause === "gift" && payment.review !== undefined) || (payment.claim?.by ?? "restore") !== "restore";
+    // The upgrade could place no hold while nobody could claim the withdrawal, such as during a debt.
+    const mayBeSent =
+      payment.steps[0]!.index < this.claimsRequiredFrom && !payment.claim && payment.review === undefined;
     const causes = [
+      ...(mayBeSent ? ["upgrade" as const] : []),
       ...(isOwnerDisabled ? ["disabled" as const] : []),
       ...(cause && !isSettled ? [cause] : []),
     ];

@@ -79,15 +79,31 @@ describe.each([8, 9])("at version %i", (version) => {
     await book.deposit("ann", 100);
     expect(await book.decide("program", "claim", await book.withdraw("ann", 900))).toBe("ok");
   });
-});
 
-it("a key's claim passes to another key only once the first has ended", async () => {
-  const book = await cashierBook({ rules: CASHIER });
-  await book.deposit("ann", 300);
-  const id = await book.withdraw("ann", 300);
-  expect(await book.decide("program", "claim", id)).toBe("ok");
-  expect(await book.decide("otherProgram", "claim", id)).toBe("payment_claimed");
-  expect(await book.decide("program", "claim", id)).toBe("ok");
-  book.keys.shift();
-  expect(await book.decide("otherProgram", "claim", id)).toBe("ok");
+  it("a program whose customer is disabled after its claim is told a step that works", async () => {
+    const book = await cashierBook({ version, rules: CASHIER });
+    await book.deposit("ann", 300);
+    const [declined, paid] = [await book.withdraw("ann", 100), await book.withdraw("ann", 100)];
+    for (const id of [declined, paid]) await book.decide("program", "claim", id);
+    book.disabled.push("ann");
+    const { body } = await book.ask("program", "POST", `payments/${paid}/claim`, {});
+    expect(body["detail"]).toMatch(/enable the account again, or .* despite the claim/);
+    expect(await book.decide("admin", "fail", declined, { reason, despiteClaim: true })).toBe("ok");
+    book.disabled.pop();
+    expect(await book.decide("program", "claim", paid)).toBe("ok");
+  });
+
+  it("a key's claim passes to another key only once the first has ended", async () => {
+    const book = await cashierBook({ version, rules: CASHIER });
+    await book.deposit("ann", 300);
+    const id = await book.withdraw("ann", 300);
+    const programs = ["program", "otherProgram"] as const;
+    const answers = await Promise.all(programs.map((who) => book.decide(who, "claim", id)));
+    expect(new Set(answers)).toEqual(new Set(["ok", "payment_claimed"]));
+    const [first, second] = answers[0] === "ok" ? programs : (["otherProgram", "program"] as const);
+    expect(await book.decide(second, "claim", id)).toBe("payment_claimed");
+    expect(await book.decide(first, "claim", id)).toBe("ok");
+    book.keys.splice(programs.indexOf(first), 1);
+    expect(await book.decide(second, "claim", id)).toBe("ok");
+  });
 });

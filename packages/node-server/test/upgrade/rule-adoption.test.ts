@@ -42,6 +42,9 @@ it("an older book gets the rules that protect money in one entry, and keeps its 
   expect(((await book.inbox())["newRules"] as string[]).join("\n")).toMatch(
     /payoutsByClaim: .*ask the provider/,
   );
+  await book.setRules({ payoutsByClaim: false });
+  const left = ((await book.inbox())["newRules"] as string[]).join("\n");
+  expect([left.includes("risk:"), left.includes("payoutsByClaim:")]).toEqual([true, false]);
 });
 
 it("a rule that was turned off, before the upgrade or after it, stays off", async () => {
@@ -76,6 +79,29 @@ it("the withdrawals that waited count as possibly sent, and a program's confirma
   expect(await book.offered()).toEqual([later]);
   await book.release(unsent);
   expect(await book.decide("program", "claim", unsent)).toBe("ok");
+});
+
+it("a withdrawal that nobody could claim during the upgrade is held once its customer's debt is paid", async () => {
+  const book = await olderBook();
+  await book.deposit("ann", 300);
+  const id = await book.withdraw("ann", 300);
+  await book.ask("admin", "POST", "payments", {
+    userId: "ann",
+    kind: "chargeback",
+    amount: 300,
+    reference: "back",
+  });
+  await book.adopt();
+  expect(await book.decide("admin", "fail", id, { reason: "In debt" })).toBe("payment_claimed");
+  await book.deposit("ann", 300);
+  expect(await book.offered()).toEqual([]);
+  expect(await book.decide("admin", "claim", id)).toBe("payment_claimed");
+  await book.placeHolds();
+  expect(await book.inbox()).toMatchObject({
+    payments: [{ id, heldFor: "upgrade", claim: { by: "person" } }],
+  });
+  await book.release(id);
+  expect(await book.decide("program", "claim", id)).toBe("ok");
 });
 
 it.each(["the match ends", "a day passes", "the book is raised"])("inPlay waits until %s", async (event) => {

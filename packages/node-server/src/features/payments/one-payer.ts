@@ -16,6 +16,9 @@ import type { DisabledPayees } from "./disabled-payees.ts";
 import { heldRefusal, placeHold } from "./holds.ts";
 
 const KEY = "key:";
+/** Nobody can release a program's claim, because it may be sending the money. */
+const UNDER_A_PROGRAM =
+  "A program has claimed it already. An admin must enable the account again, or ask the provider and then fail the withdrawal despite the claim.";
 
 export function claimantOf({ reply }: Call): Claimant {
   return reply.request.identity?.scope === "cashier" ? "cashier" : "person";
@@ -52,20 +55,24 @@ export async function claimToSend(
   const isDisabled = claimantOf(call) === "cashier" && waiting !== undefined && payees.has(waiting.userId);
   const holder = holds().holder(paymentId);
   const cause = causeOfHolder(holder) ?? holds().due(paymentId, isDisabled);
-  if (cause !== undefined) throw heldRefusal(cause);
+  if (cause !== undefined)
+    throw heldRefusal(cause, waiting?.claim?.by === "cashier" ? UNDER_A_PROGRAM : undefined);
   // The successor of a key that has ended takes its claims over, because a program asks the provider before it sends.
   const isOrphan =
     claimantOf(call) === "cashier" &&
     holder?.startsWith(KEY) === true &&
     holder !== holderIn(call) &&
     !(await programKeys.isValidNow(holder.slice(KEY.length)));
-  const { payment } = await call.submit("claimPayment", {
+  const { payment, changed } = await call.submit("claimPayment", {
     paymentId,
     ...payerFields(services, call),
-    ...(isOrphan && { formerHolder: holder as UserId }),
+    ...(isOrphan && machine.book.version >= SINCE.claimHolders && { formerHolder: holder as UserId }),
   });
-  // Of two claims at the same moment, an older book accepts both, and its audit log names the first.
-  if (isColleagues(holds().holder(paymentId), holderIn(call))) throw colleaguesClaim();
+  // Of two claims at the same moment, an older book accepts both. Its audit log names the first person, but no key.
+  if (claimantOf(call) === "cashier" && (isOrphan || (changed && holds().holder(paymentId) === undefined)))
+    holds().noteKey(paymentId, holderIn(call));
+  if (isColleagues(holds().holder(paymentId), holderIn(call)))
+    throw claimantOf(call) === "cashier" ? otherKeysClaim() : colleaguesClaim();
   return payment;
 }
 
@@ -77,8 +84,10 @@ export async function refuseFailUnderColleague(
 ): Promise<void> {
   if (claimantOf(call) === "cashier") return;
   await services.gateway.barrier(call.deadline);
-  if (mayBePaidByColleague(payoutHoldsOf(services.machine.book).holder(paymentId), call.actor))
-    throw colleaguesClaim();
+  const holds = payoutHoldsOf(services.machine.book);
+  if (holds.due(paymentId) === "upgrade" || causeOfHolder(holds.holder(paymentId)) === "upgrade")
+    throw heldRefusal("upgrade", "If the provider lacks it, fail the withdrawal despite the claim.");
+  if (mayBePaidByColleague(holds.holder(paymentId), call.actor)) throw colleaguesClaim();
 }
 
 /** An admin may release a withdrawal before its hold is placed. The book records only the end of a claim, so it gets one. */
@@ -100,6 +109,11 @@ export async function release(
     if (cause !== undefined) await placeHold(services, paymentId, cause);
   }
   return (await call.submit("releasePayment", fields)).payment;
+}
+
+function otherKeysClaim(): ProblemError {
+  const detail = "Another API key has claimed this withdrawal, and may be paying it.";
+  return new ProblemError({ code: "payment_claimed", detail });
 }
 
 function colleaguesClaim(): ProblemError {

@@ -1,6 +1,12 @@
 // A book of an earlier release gets the rules that protect money, by an entry that the previous release can apply too.
 import { type Book, type RulesChange, SYSTEM, unixMillis } from "@quorumbook/betting-core";
-import { ADOPTION_REASON, RulesHistory, UPGRADE_DELAY_MS } from "@quorumbook/betting-core/internal";
+import {
+  ADOPTION_REASON,
+  lackingRules,
+  payoutHoldsOf,
+  RulesHistory,
+  UPGRADE_DELAY_MS,
+} from "@quorumbook/betting-core/internal";
 import { setImmediate } from "node:timers/promises";
 import type { BookServices } from "../../services/book-services.ts";
 import { holdWaitingWithdrawals } from "../payments/holds.ts";
@@ -25,8 +31,11 @@ export class RuleAdoption {
   /** What has changed in the last week, and what staff must now do. */
   notice(): string[] {
     const since = this.#parts.log.now() - UPGRADE_DELAY_MS;
-    const lines = (this.#history?.adopted ?? [])
-      .filter(({ at }) => at > since)
+    const history = this.#history;
+    const isOn = (name: string): boolean =>
+      !lackingRules(history!.book.rules()).some((off) => off.name === name);
+    const lines = (history?.adopted ?? [])
+      .filter(({ at, rule }) => at > since && isOn(rule.name))
       .map(({ rule: { name, does, duty } }) => `${name}: ${does}${duty === undefined ? "" : ` ${duty}`}`);
     if (this.#isInPlayDue) lines.push("inPlay follows once no match is in play, and within a day.");
     return lines.length === 0 ? [] : ["The upgrade has turned on these rules:", ...lines];
@@ -58,7 +67,11 @@ export class RuleAdoption {
     const { machine } = this.#parts;
     for (let left = READS_PER_LOOK; left > 0; left--) {
       if (this.#history?.book !== machine.book) this.#history = new RulesHistory(machine.book);
-      if (this.#history.readOn()) return this.#history;
+      if (this.#history.readOn()) {
+        const claims = this.#history.adopted.find(({ rule }) => rule.name === "payoutsByClaim");
+        payoutHoldsOf(machine.book).claimsRequiredFrom = claims?.index ?? 0;
+        return this.#history;
+      }
       await setImmediate();
     }
     return undefined;

@@ -278,7 +278,7 @@ describe("the key of a program", () => {
     [
       "bets",
       // The key is an admin's, and staff place no bets on a book that needs two admins.
-      /^GET \/api\/(account$|balance|transactions|limits|payments|results|table|allowance|bets|multiples|seasons|round|points|overdue-results|standings|members|visit)|api\/(multiples\/preview|caps)|\/(picks?|joker)$/,
+      /^GET \/api\/(account$|balance|transactions|limits|payments|results|table|allowance|bets|multiples|seasons|round|points|overdue-results|standings|members|visit|requests)|api\/(multiples\/preview|caps)|\/(picks?|joker)$/,
     ],
     ["read", /^GET \/api\/(?!auth|cluster\/(backup|archive))/],
   ])("with the scope %s opens its routes and no others", async (scope, allowed) => {

@@ -166,6 +166,34 @@ test("a statement that begins too late is told the first day in its own zone, an
   expect(await from("2027-02-28")).toMatchObject({ coverage: "whole", warning: null });
 });
 
+async function coverageOfAfternoon(text: string) {
+  const desk = new BankDesk();
+  desk.now = Date.parse("2027-03-04T14:00:00Z");
+  desk.request("deposit", "ann", 700, "TX1");
+  const completeUntil = desk.now;
+  desk.now = Date.parse("2027-03-04T15:00:00Z");
+  desk.accept("nameBook", { actor: "system", bookId: "f".repeat(16), completeUntil, dropped: [], droppedCount: 0 });
+  desk.now = Date.parse(NOW);
+  return (await desk.run(text)).coverage;
+}
+
+test.each([
+  // It is 16:00 in Tokyo eight hours before the loss.
+  ["Created: 2027-03-04 16:00\nPeriod: 2027-03-01 - 2027-03-04", "unknown"],
+  ["Created: 2027-03-04 16:00\nPeriod: 2027-03-01 - 2027-03-31", "unknown"],
+  ["Period: 2027-03-01 00:00 - 2027-03-04 16:00", "unknown"],
+  ["Created: 2027-03-05 03:00\nPeriod: 2027-03-01 - 2027-03-04", "unknown"],
+  ["Period: 2027-03-01 00:00 - 2027-03-04 16:00 UTC", "whole"],
+  ["Period: 2027-03-01 - 2027-03-05", "whole"],
+  ["Created: 2027-03-05 03:00\nPeriod: 2027-03-01 - 2027-03-05", "whole"],
+  // An end without a start or a dated row is no more certain than another.
+  ["To: 2027-03-04\nTime zone,UTC", "unknown"],
+  ["To: 2027-03-31\nTime zone,UTC", "unknown"],
+  ["To: 2027-03-05", "whole"],
+])("after a loss at 15:00 UTC on 4 March, the lines %j have the coverage %s", async (above, coverage) => {
+  expect(await coverageOfAfternoon(`${above}\nid,amount\nTX1,7.00\n`)).toBe(coverage);
+});
+
 test("days without a zone are those of the book", async () => {
   const file = `Period: 2027-03-01 - 2027-03-04\n${TABLE}`;
   expect(await periodOf(file, "Asia/Tokyo")).toBe("02-28 15:00 to 03-03 15:00");
@@ -200,7 +228,7 @@ test("a statement ends the hold only if it covers the lost time to the milliseco
 test.each([
   [
     { accept: "Cannot wait", period: { until: "2026-01-01" } },
-    "Cannot wait (the risk was accepted; compared up to 2026-01-02T00:00:00.000Z",
+    "Cannot wait (the risk was accepted; compared up to 2026-01-01T00:00:00.000Z",
   ],
   [{ accept: "Cannot wait", period: undefined }, "the risk was accepted; compared up to an unknown time"],
   [{ accept: "No bank", statement: undefined }, "No bank (the risk was accepted; no statement was compared)"],

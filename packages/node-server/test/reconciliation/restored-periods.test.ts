@@ -80,9 +80,8 @@ async function restoreAndReconcile({
   const end = Math.min(endOf(days), exportedAt);
   desk.now = Math.max(desk.now, endOf(days), exportedAt) + HOUR;
   const isIn = ({ at }: Booking) => startOf(days) <= at && at < end;
-  // A bank's own layout is only recognised by its rows. A file without a zone has the book's, which is UTC.
+  // A bank's own layout is only recognised by its rows.
   fc.pre(format !== "bank" || ledger.some(isIn));
-  fc.pre(format !== "withoutPeriod" || zone === 0);
   const text = statementOf(format, ledger, days);
   const compared = await desk.run(text, format === "bank" ? await desk.yesTo(text) : {});
   const reason = reasonToEndHold(compared.file, compared, {});

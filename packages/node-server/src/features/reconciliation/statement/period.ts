@@ -9,6 +9,7 @@ import { endOf, startOf, timesIn } from "./written-times.ts";
 
 const UTC: Zone = () => 0;
 const MINUTE_MS = 60_000;
+const EARLIEST_ZONE: Zone = () => 14 * 60 * MINUTE_MS;
 
 export interface Table {
   readonly titles: readonly string[];
@@ -28,13 +29,15 @@ export interface Period {
   readonly until: number;
   /** It may reach this far, because its last day was not over when it was exported, or its last row has no time. */
   readonly untilAtMost: number;
+  /** When the last day that it states begins. */
+  readonly lastDay?: number;
   /** The zone of its days. */
   readonly zone: Zone;
 }
 
 /**
  * @param bookZone for a file that names no zone
- * @returns undefined if the file has neither a period nor a dated row
+ * @returns undefined if neither a period nor a dated row shows that the file covers any time
  * @throws InputError
  */
 export function periodOf(
@@ -43,9 +46,41 @@ export function periodOf(
   bookZone: string | undefined,
   now: number,
 ): Period | undefined {
+  return periodInZone(table, given, readZone(bookZone ?? "") ?? UTC, now);
+}
+
+/**
+ * The period as evidence after a restore. The clock of a file without a zone may be ahead of the book's, so it is read
+ * in the zone where the day begins first. Only the start of a stated last day is believed in the book's zone, because a
+ * statement that includes the following day must be enough.
+ *
+ * @throws InputError
+ */
+export function certainPeriodOf(
+  table: Table,
+  given: GivenPeriod | undefined,
+  bookZone: string | undefined,
+  now: number,
+): Period | undefined {
+  const period = periodOf(table, given, bookZone, now);
+  if (period === undefined) return undefined;
+  const earliest = periodInZone(table, given, EARLIEST_ZONE, now)?.until ?? period.until;
+  const { zone, lastDay } = period;
+  const wall = Math.floor((period.until + zone(period.until)) / DAY_MS) * DAY_MS;
+  const believed = Math.min(lastDay ?? earliest, startOf({ wall, zone }, zone));
+  const until = Math.min(period.until, Math.max(earliest, believed));
+  return { ...period, from: Math.min(period.from, until), until };
+}
+
+function periodInZone(
+  table: Table,
+  given: GivenPeriod | undefined,
+  assumedZone: Zone,
+  now: number,
+): Period | undefined {
   const readings = given === undefined ? periodsAbove(table.above) : [givenPeriod(given)];
   const stated = likeliest(readings, table, now);
-  const zone = stated?.zone ?? readZone(bookZone ?? "") ?? UTC;
+  const zone = stated?.zone ?? assumedZone;
   const rows = spanOfRows(table, zone, now);
   if (stated === undefined)
     return rows && { ...rows, isStated: false, isOfCaller: false, statedFrom: undefined, zone };
@@ -54,14 +89,23 @@ export function periodOf(
   const lastRow = rows !== undefined && rows.until > end ? rows.untilAtMost : end;
   const untilAtMost = Math.min(lastRow, now, createdAt ? endOf(createdAt, zone) : now);
   const statedFrom = stated.from && Math.min(startOf(stated.from, zone), untilAtMost);
-  const from = Math.min(statedFrom ?? end, rows?.from ?? end, untilAtMost);
-  const exportedAt = earliestExport(stated, given !== undefined, zone, now) ?? from;
+  const shown = [earliestExport(stated, given !== undefined, zone, now), rows?.until ?? statedFrom].filter(
+    (time) => time !== undefined,
+  );
+  if (shown.length === 0) return undefined;
   const otherEnds = readings
     .filter((one) => one.until.wall !== stated.until.wall && fitsRows(one, table))
     .map(({ until }) => startOf(until, zone));
-  const reach = Math.min(end, ...otherEnds, Math.max(exportedAt, rows?.until ?? from));
+  const reach = Math.min(end, ...otherEnds, Math.max(...shown));
+  const from = Math.min(statedFrom ?? reach, rows?.from ?? end, untilAtMost);
   const until = Math.min(untilAtMost, Math.max(from, reach));
-  return { isStated: true, isOfCaller: given?.byCaller === true, from, statedFrom, until, untilAtMost, zone };
+  const [isOfCaller, lastDay] = [given?.byCaller === true, startOfLastDay(stated, zone)];
+  return { isStated: true, isOfCaller, from, statedFrom, until, untilAtMost, lastDay, zone };
+}
+
+function startOfLastDay({ until }: Pick<StatedPeriod, "until">, zone: Zone): number {
+  const day = Math.floor((until.wall - Number(until.hasTime)) / DAY_MS);
+  return startOf({ ...until, wall: day * DAY_MS }, zone);
 }
 
 /**
@@ -80,8 +124,7 @@ function earliestExport(
   const end = endOf(until, zone);
   const isMidnight = (until.wall + MINUTE_MS) % DAY_MS <= MINUTE_MS;
   if (until.hasTime && (isExact || !isMidnight) && end <= now) return end;
-  const lastDay = Math.floor((until.wall - Number(until.hasTime)) / DAY_MS);
-  const start = startOf({ ...until, wall: lastDay * DAY_MS }, zone);
+  const start = startOfLastDay({ until }, zone);
   return start <= now ? start : undefined;
 }
 

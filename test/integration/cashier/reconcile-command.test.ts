@@ -3,6 +3,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
+import { AFTER_RESTORE } from "@quorumbook/betting-core/internal";
 import { assertNo } from "@quorumbook/test-support";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { OLD, restored } from "../../../packages/node-server/test/reconciliation/restored.ts";
@@ -166,4 +167,18 @@ it("a possible repeat in a file with the usual titles exits with 3 too", async (
   for (const flags of [[], ["--overlaps"]]) expect((await reconcile(flags)).error).toBeUndefined();
   for (const { error } of [await reconcile([]), await reconcile([], "y"), await reconcile(["--remembered"])])
     expect(error).toMatchObject({ exitCode: 3, message: expect.stringContaining("--overlaps") });
+});
+
+it("a trader resumes what the restore has suspended, but not under the emergency stop", async () => {
+  const { node } = await restored();
+  const id = await node.openGame();
+  await node.post(`/api/games/${id}/suspend`, { reason: AFTER_RESTORE }, { as: "admin" });
+  const env = {
+    QUORUMBOOK_URL: `http://127.0.0.1:${await node.port()}`,
+    QUORUMBOOK_TOKEN: await node.token("tom", "trader"),
+  };
+  const resume = () => runProgram(["resume", "--after-restore", "--json"], env);
+  expect((await resume()).json).toEqual([{ fixtures: [], games: [id] }]);
+  await node.node.services.emergencyStop.pull("Fire");
+  expect((await resume()).error).toMatchObject({ exitCode: 3 });
 });

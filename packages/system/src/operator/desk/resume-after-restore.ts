@@ -2,9 +2,11 @@
 import { AFTER_RESTORE } from "@quorumbook/betting-core/internal";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
+import { Refused } from "../online/refused.ts";
 import type { Context } from "./desk-command.ts";
 
 export async function resumeAfterRestore({ desk, output }: Pick<Context, "desk" | "output">): Promise<void> {
+  await refuseUnderStop(desk);
   const suspended = await desk.list((commands, cursor) => commands.games({ status: "suspended", cursor }));
   const games = suspended
     .filter(({ fixtureId, reason }) => !fixtureId && reason === AFTER_RESTORE)
@@ -15,7 +17,6 @@ export async function resumeAfterRestore({ desk, output }: Pick<Context, "desk" 
     const { suspension } = await desk.ask((commands) => commands.fixture(id));
     if (suspension?.reason === AFTER_RESTORE) fixtures.push(id);
   }
-  if (fixtures.length + games.length > 0) await refuseUnderStop(desk);
   for (const id of fixtures)
     await desk.ask((commands, key) =>
       commands.call("POST /api/fixtures/:id/resume", { params: { id }, body: {} }, key),
@@ -29,8 +30,13 @@ export async function resumeAfterRestore({ desk, output }: Pick<Context, "desk" 
 
 /** Each resumption would count as a person's exception from the stop, and the last one would end it. */
 async function refuseUnderStop(desk: Context["desk"]): Promise<void> {
-  const { restore } = await desk.ask((commands) => commands.call("GET /api/admin/restore", { query: {} }));
-  if (restore?.isStopped === true)
+  const inbox = await desk
+    .ask((commands) => commands.call("GET /api/admin/inbox", { query: {} }))
+    .catch((error: unknown) => {
+      // An API key may have no inbox. Under the stop, the node itself refuses its resumptions.
+      if (!(error instanceof Refused) || error.status !== 403) throw error;
+    });
+  if (inbox?.emergencyStop !== undefined)
     throw new CommandError(
       "the emergency stop stands, so nothing was resumed. Once its reason is gone, end it with quorumbook resume --all, and run this again",
       exitCodes.incomplete,

@@ -172,7 +172,13 @@ async function coverageOfAfternoon(text: string) {
   desk.request("deposit", "ann", 700, "TX1");
   const completeUntil = desk.now;
   desk.now = Date.parse("2027-03-04T15:00:00Z");
-  desk.accept("nameBook", { actor: "system", bookId: "f".repeat(16), completeUntil, dropped: [], droppedCount: 0 });
+  desk.accept("nameBook", {
+    actor: "system",
+    bookId: "f".repeat(16),
+    completeUntil,
+    dropped: [],
+    droppedCount: 0,
+  });
   desk.now = Date.parse(NOW);
   return (await desk.run(text)).coverage;
 }

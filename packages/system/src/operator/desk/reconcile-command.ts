@@ -194,7 +194,7 @@ async function reconcile(context: Context, file: string | undefined, options: Op
   if (accept !== undefined) return;
   if (!isInDoubt(done) && done.coverage === "unknown" && !keepHeld)
     throw new CommandError(
-      `withdrawals stay on hold. Run this again with a statement whose period includes the day after ${done.restore?.lacksUntil}. ` +
+      `withdrawals stay on hold. Run this again with a statement whose period includes the day after ${done.restore?.lacksUntil}, exported on that day or later. ` +
         "If you know that this one has all payments up to then, state its period with --period FROM..UNTIL, and give UNTIL a time zone, as in 2027-08-14T18:00+02:00. To continue anyway, add --accept REASON",
       exitCodes.incomplete,
     );

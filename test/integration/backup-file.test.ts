@@ -88,6 +88,12 @@ it("without a key, the book's own machine saves the accounts and the receipt key
   expect(readFileSync(join(system.dataDir, "receipts.key"), "utf8")).toContain("origin: ");
 });
 
+it("a plain book that was restored needs no settings for its next restore either", async () => {
+  await system.command(["backup", "again/book.backup"], { env: login() });
+  const restored = await run(`restore ${at("again", "book.backup")} --data ${at("next")} --no-start`);
+  expect(restored.error).toBeUndefined();
+});
+
 it("with a key, every part is encrypted, and the commands say which key they need", async () => {
   const [, key = ""] = /KEY=(\S+)/.exec(await system.command(["backup-key", "backup.key"])) ?? [];
   await system.stop();
@@ -107,8 +113,13 @@ it("with a key, every part is encrypted, and the commands say which key they nee
   );
   expect(plain.map(({ name }) => name)).toEqual(["book.backup.parts.json"]);
   await system.command(["backup-key", "other.key"]);
-  for (const line of [`verify ${file}`, `report --backup ${file}`, `verify ${file} --key ${at("other.key")}`])
-    expect(String((await run(line)).error)).toContain(`ends in ${key.slice(-8)}`);
+  const wrong = [`verify ${file}`, `restore ${file} --accounts`].map(
+    (line) => `${line} --key ${at("other.key")}`,
+  );
+  for (const line of [`verify ${file}`, `report --backup ${file}`, ...wrong])
+    expect(String((await run(line, { QUORUMBOOK_AUTH_DATA: at("empty") })).error)).toContain(
+      `ends in ${key.slice(-8)}`,
+    );
   const withKey = `--key ${at("backup.key")}`;
   expect((await run(`verify ${file} ${withKey}`)).out).toMatch(/^sound[^]*the archive is consistent/);
   for (const source of ["", ` --backup ${file} ${withKey}`])

@@ -52,6 +52,8 @@ export interface Marker {
   readonly isTrial?: boolean;
   /** Whether the book began in this folder, and has never run with the settings of `init`. */
   readonly isPlain?: boolean;
+  /** Whether a plain book was restored here, and has never run with the settings of `init`. Only its backups use this. */
+  readonly wasPlain?: boolean;
   /** Whether `start --room` began the book. */
   readonly isRoom?: boolean;
   /** Set until the new book has begun. Releases up to 0.8.0 stored it while they deleted the old one. */
@@ -156,6 +158,7 @@ export class DataFolder {
     const { path } = this;
     rmSync(join(path, UNUSED_COPY), { force: true });
     if (!isPlain && this.#marker.isPlain === true) this.remember({ isPlain });
+    if (!isPlain && this.#marker.wasPlain === true) this.remember({ wasPlain: false });
     const { emptying, ...marker } = this.#marker;
     if (emptying !== true) return undefined;
     const next = { ...marker, ...(isPlain && { isPlain }) };
@@ -174,20 +177,21 @@ export class DataFolder {
   }
 
   /** Takes what a restore has put into the folder as the data of a new system. */
-  adopt(adminMade: boolean, isTrial = false): void {
+  adopt(adminMade: boolean, isTrial = false, wasPlain = false): void {
     this.#marker = {
       ...this.#marker,
       emptying: false,
       isPlain: false,
       adminMade,
       ...(isTrial && { isTrial }),
+      ...(wasPlain && { wasPlain }),
     };
     writeMarker(this.path, this.#marker);
   }
 
   remember(
     change: Partial<
-      Pick<Marker, "joined" | "rebuilt" | "rebuilding" | "removed" | "clusterSecret" | "isPlain">
+      Pick<Marker, "joined" | "rebuilt" | "rebuilding" | "removed" | "clusterSecret" | "isPlain" | "wasPlain">
     >,
   ): void {
     const changed = { ...this.#marker, ...change };

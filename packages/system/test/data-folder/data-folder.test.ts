@@ -38,6 +38,17 @@ describe("the marker of a data folder", () => {
     expect(readMarker(path)?.isPlain === true).toBe(isPlain);
   });
 
+  it("remembers that a restored book was plain, until it runs with settings", () => {
+    const path = folderWith(RELEASED);
+    const folder = DataFolder.open(path, { nodes: 3, nodesDefault: 3, log: "raft-store", fresh: false });
+    folder.adopt(true, false, true);
+    folder.begin({ isPlain: true });
+    expect(readMarker(path)).toMatchObject({ isPlain: false, wasPlain: true });
+    folder.begin({ isPlain: false });
+    folder.release();
+    expect(readMarker(path)?.wasPlain).toBe(false);
+  });
+
   it.each([
     [{ joined: 1 }, 1],
     [{ removed: ["node2"] }, 2],

@@ -165,8 +165,9 @@ async function addSecrets(
 ): Promise<Omit<Added, "archive">> {
   const local = { dataDir, clusterId: head.clusterId, env };
   const saved = await saveSecrets({ api, local, publicKeys, isEncrypted: head.keys.length > 0 }, draft, file);
+  const marker = isHere(local) ? readMarker(dataDir) : undefined;
   const isPlain =
-    isHere(local) && readMarker(dataDir)?.isPlain === true && !isSetUp(env) && !env["QUORUMBOOK_BACKUP_URL"];
+    (marker?.isPlain === true || marker?.wasPlain === true) && !isSetUp(env) && !env["QUORUMBOOK_BACKUP_URL"];
   return { ...saved, ...(isPlain && { isPlain }) };
 }
 

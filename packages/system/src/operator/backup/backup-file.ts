@@ -9,7 +9,14 @@ import { exitCodes } from "../../lib/exit-codes.ts";
 import { copyArchive } from "../archive/copy-archive.ts";
 import { archiveBeside } from "../archive/needed-segments.ts";
 import { loadBackup } from "../offline/load-book.ts";
-import { isDamage, type Opener, openIfEncrypted, unlessDamage } from "./backup-key.ts";
+import {
+  isDamage,
+  isForOtherKey,
+  keyWords,
+  type Opener,
+  openIfEncrypted,
+  unlessDamage,
+} from "./backup-key.ts";
 import { findSecret, partsOf, type Secret } from "./backup-parts.ts";
 import { fromEncrypted, hasEncryptedFiles } from "./encrypted-archive.ts";
 import { type Gap, noAccounts } from "./gaps.ts";
@@ -116,15 +123,23 @@ function secretOf(file: string, part: Secret, open: Opener | undefined) {
   const path = findSecret(file, part);
   if (path === undefined) return undefined;
   if (!path.endsWith(".age")) return () => createReadStream(path);
-  return open && (() => readSecret(path, open));
+  return open && (() => readSecret(path, open, partsOf(file)?.keys));
 }
 
-async function* readSecret(path: string, open: Opener): AsyncGenerator<Uint8Array> {
+async function* readSecret(
+  path: string,
+  open: Opener,
+  endings: readonly string[] = [],
+): AsyncGenerator<Uint8Array> {
   try {
     yield* open(path, createReadStream(path));
   } catch (error) {
     if (!isDamage(error)) throw error;
-    const advice = "To continue without that file, move it away";
+    // If the book has the same key, nothing can be restored without it.
+    const advice =
+      endings.length > 0 && isForOtherKey(error)
+        ? `It needs ${keyWords(endings)}`
+        : "To continue without that file, move it away";
     throw new CommandError(`${error.message}. ${advice}`, exitCodes.damaged, { cause: error });
   }
 }

@@ -256,6 +256,7 @@ export async function restoreWhole(
       origin,
       progress,
       source: isContinuous(source) ? source : undefined,
+      wasPlain: !isContinuous(source) && partsOf(source)?.isPlain === true,
       onOlder(words) {
         const book = origin.from === undefined ? "" : ` --book ${origin.from}`;
         const history = options.history === undefined ? "" : ` --history ${options.history}`;

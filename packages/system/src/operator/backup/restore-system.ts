@@ -32,6 +32,7 @@ export async function restoreSystem(
     env,
     acceptsGaps,
     origin,
+    wasPlain,
     progress,
     source,
     onOlder,
@@ -40,6 +41,7 @@ export async function restoreSystem(
     Offer & {
       readonly acceptsGaps: boolean;
       readonly origin: Origin;
+      readonly wasPlain?: boolean;
       readonly progress: (line: string) => void;
     },
 ): Promise<RestoredSystem> {
@@ -84,7 +86,7 @@ export async function restoreSystem(
     // A database that was kept may serve a system that still runs, which the first start finds out.
     if (typeof accounts === "object") await endKeysOfFeeds(dataDir, store);
     // The marker comes last, so that a restore that was interrupted cannot be started.
-    folder.adopt(accounts !== undefined, origin.isTrial === true);
+    folder.adopt(accounts !== undefined, origin.isTrial === true, wasPlain);
     return { clusterId, archive, accounts };
   };
   const release = (): void => folder.release();

@@ -173,6 +173,38 @@ describe.skipIf(!hasPostgres).each(DRIVERS)("with the $pg pg", { timeout: 300_00
     expect((await trusting.deposit(deposit("first"))).balanceCents).toBe(5000);
   });
 
+  test("a tenant whose book is lost gets neither a new one nor that of the next schema", async () => {
+    const { url } = await newDatabase();
+    const main = newPool(url);
+    await (await open(main, PUBLIC)).deposit({ ...deposit("first"), amountCents: 1 });
+    await sql(url, 'create schema "A b"');
+    const alone = newPool(url, { options: String.raw`-c search_path="A\ b"` });
+    const first = newPool(url, { options: String.raw`-c search_path="A\ b",public` });
+    const book = await open(alone);
+    await book.deposit(deposit("first"));
+    const from = await book.save();
+    for (const loss of ['drop table "A b".book', 'drop schema "A b" cascade']) {
+      await sql(url, loss);
+      for (const pool of [alone, first])
+        await expect(open(pool)).rejects.toMatchObject(failure("storage_unreadable", "forgetLostBook"));
+      expect(await balanceIn(openStoredBookmaker({ storage: await postgresStorage(first), from }))).toBe(
+        5000,
+      );
+    }
+    await expect(open(newPool(url, { options: "-c search_path=misspelt" }))).rejects.toThrow(
+      "no schema that exists",
+    );
+  });
+
+  test("the book's schema never hides the tables of a role of its name", async () => {
+    const { url, port } = await newDatabase();
+    await sql(url, "create role quorumbook login superuser");
+    const pool = newPool(`postgres://quorumbook@127.0.0.1:${port}/postgres`);
+    await expect(open(pool)).rejects.toThrow('{ schema: "bets" }');
+    await (await open(pool, { schema: "bets" })).deposit(deposit("first"));
+    expect((await pool.query("select current_schema()::text as name")).rows).toEqual([{ name: "public" }]);
+  });
+
   test("a read-only database refuses writes for certain, costs no reload, and gets new connections", async () => {
     const { url } = await newDatabase();
     const pool = newPool(url, { max: 1 });

@@ -409,7 +409,9 @@ describe.skipIf(!hasPostgres)("a wallet", { timeout: 300_000 }, () => {
       message: expect.stringContaining("left from a lost book"),
     });
     await app.sql("drop table quorumbook.book");
-    await expect(open(app.pool, WALLET)).rejects.toThrow("left from a lost book");
+    await expect(open(app.pool, WALLET)).rejects.toThrow(
+      "left from a lost book. Restore the database from a backup. To",
+    );
     expect(await app.coins()).toMatchObject({ ann: 900 });
     await forgetLostBook(app.pool);
     expect(await (await open(app.pool, WALLET)).matches()).toEqual([]);

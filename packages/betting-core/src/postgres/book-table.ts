@@ -1,9 +1,11 @@
 // Finds the table of a book, or creates it.
 
+import { createHash } from "node:crypto";
 import { type Connection, withConnection } from "./connection.ts";
 import { lockedTransaction } from "./locked-transaction.ts";
 import type { PostgresPool } from "./postgres-pool.ts";
 import type { TableOptions } from "./storage-options.ts";
+import { literal } from "./wallet/literals.ts";
 import { GUARD } from "./wallet/wallet-tables.ts";
 
 /** Where a table is, or would be. */
@@ -38,7 +40,7 @@ type Truth = "true" | "false";
 const OWN_SCHEMA = "quorumbook";
 
 /** The schema in which the `search_path` finds the table, and the one in which it would create it. */
-const ON_PATH = `select current_schema()::text as first,
+const ON_PATH = `select current_schema()::text as first, current_setting('search_path') as path, current_user::text as role,
   (select nspname::text from pg_class join pg_namespace on pg_namespace.oid = relnamespace where pg_class.oid = to_regclass(quote_ident($1))) as found`;
 
 /** It reads only the catalogs, so it needs no right to the schema. */
@@ -61,10 +63,20 @@ export async function findTable(connection: Connection, options: TableOptions): 
     (await connection.query(FIND, [schema, table])).rows[0] as Found;
   const hasBook = async ({ name, fits, readable }: Found): Promise<boolean> =>
     fits === "true" && (readable !== "true" || (await hasRows(connection, name)));
-  const [{ first, found }] = (await connection.query(ON_PATH, [table])).rows as [
-    Record<"first" | "found", string | null>,
+  const [{ first, found, path, role }] = (await connection.query(ON_PATH, [table])).rows as [
+    Record<"first" | "found", string | null> & Record<"path" | "role", string>,
   ];
   const onPath = await find(found ?? first ?? "public");
+  const schemas = named === undefined ? schemasOf(path, role) : [];
+
+  // The path skips a dropped schema or table, and would lead a tenant to a new book, or to somebody else's.
+  for (const schema of schemas) {
+    if (schema === found || schema === "public") break;
+    const skipped = await find(schema);
+    if (await hasTrace(connection, skipped)) return tableOf(skipped, []);
+  }
+  if (first === null && schemas.length > 0 && !schemas.includes("public"))
+    throw new Error(`the search_path ${path} has no schema that exists and that this role may use`);
 
   // Another `search_path`, such as a tenant's, keeps its own book.
   if (named === undefined && (first ?? "public") !== "public") return tableOf(onPath, []);
@@ -77,6 +89,10 @@ export async function findTable(connection: Connection, options: TableOptions): 
       );
     // The database's owner may have created an empty table for a role that cannot.
     const staysOnPath = isOnPath || (onPath.fits === "true" && own.exists === "false");
+    if (!staysOnPath && own.exists === "false" && role === OWN_SCHEMA && schemas[0] === role)
+      throw new Error(
+        `its schema would have the name of your role, ${role}, so PostgreSQL would create your app's tables there too. Name another, as in { schema: "bets" }`,
+      );
     return staysOnPath ? tableOf(onPath, [own]) : tableOf(own, [onPath]);
   }
 
@@ -90,6 +106,23 @@ export async function findTable(connection: Connection, options: TableOptions): 
         `it would begin a second, empty book next to the one in ${other.name}. To keep using that book, leave the option "schema" out, or stop all instances and move its table into the schema. To have both books, give the new one another name with the option "table"`,
       );
   return tableOf(own, named === "public" || named === OWN_SCHEMA ? others : []);
+}
+
+/** Returns all that a `search_path` names, also the schemas that do not exist. */
+function schemasOf(path: string, role: string): string[] {
+  return [...path.matchAll(/"((?:[^"]|"")*)"|[^\s,]+/g)]
+    .map(([name, quoted]) => quoted?.replaceAll('""', '"') ?? name.toLowerCase())
+    .map((name) => (name === "$user" ? role : name))
+    .filter((name) => name !== "" && name !== "pg_catalog" && name !== "pg_temp");
+}
+
+/** Returns the name of the function that a book in this place leaves as its trace. */
+export function traceOf({ name }: Place): string {
+  return `quorumbook_trace_${createHash("sha256").update(name).digest("hex").slice(0, 16)}`;
+}
+
+export async function hasTrace(connection: Connection, place: Place): Promise<boolean> {
+  return (await connection.query("select from pg_proc where proname = $1", [traceOf(place)])).rows.length > 0;
 }
 
 function tableOf(found: Found, others: readonly Place[]): BookTable {
@@ -108,7 +141,7 @@ export async function createTable(
   options: TableOptions,
 ): Promise<void> {
   await lockedTransaction(pool, table.key, async (connection) => {
-    if (table.schema === OWN_SCHEMA || options.schema !== undefined)
+    if (table.schema === OWN_SCHEMA || !options.table.includes("."))
       await createSchema(connection, table.schema);
     await connection.query(
       `create table if not exists ${table.name} (number bigint primary key, bytes bytea not null)`,
@@ -131,12 +164,12 @@ async function hasRows(connection: Connection, name: string): Promise<boolean> {
 /** `create schema if not exists` needs the right to create one even if it exists, and fails in a race with another book's start. */
 async function createSchema(connection: Connection, schema: string): Promise<void> {
   const { rows } = await connection.query(
-    `select from pg_advisory_xact_lock(hashtext('create schema'), hashtext('${schema}'));
-     select from pg_namespace where nspname = '${schema}'`,
+    `select from pg_advisory_xact_lock(hashtext('create schema'), hashtext(${literal(schema)}));
+     select from pg_namespace where nspname = ${literal(schema)}`,
   );
   if (rows.length > 0) return;
   try {
-    await connection.query(`create schema "${schema}"`);
+    await connection.query(`create schema "${schema.replaceAll('"', '""')}"`);
   } catch (cause) {
     throw new Error(
       `its schema could not be created (${(cause as Error).message}). Let the database's owner run: create schema "${schema}" authorization YOUR_APPS_ROLE. Or name a schema that exists, as in { schema: "public" }`,

@@ -1,8 +1,7 @@
 // A book leaves a trace outside its tables, so that its loss does not look like a first start. The trace is a function,
 // because migration tools drop only the tables that they do not know.
 
-import { createHash } from "node:crypto";
-import { type BookTable, findTable, hasRecords, type Place } from "./book-table.ts";
+import { type BookTable, findTable, hasRecords, hasTrace, traceOf } from "./book-table.ts";
 import { type Connection, withConnection } from "./connection.ts";
 import { lockedTransaction } from "./locked-transaction.ts";
 import { checkPool, type PostgresPool } from "./postgres-pool.ts";
@@ -19,28 +18,22 @@ const FIND_TRACES = `
   where attname in ('picks', 'retry_at', 'cursor')
     and concat(quote_ident(nspname), '.', quote_ident(relname), ' ', attname) = any ($2)`;
 
-function functionOf({ name }: Place): string {
-  return `quorumbook_trace_${createHash("sha256").update(name).digest("hex").slice(0, 16)}`;
-}
-
 /** @returns each trace as `drop` names it */
 async function tracesOf(connection: Connection, { places }: BookTable): Promise<string[]> {
   const columns = places
     .map(({ name }) => walletTablesOf(name))
     .flatMap(({ bets, owed, wallet }) => [`${bets} picks`, `${owed} retry_at`, `${wallet} cursor`]);
-  const { rows } = await connection.query(FIND_TRACES, [places.map(functionOf), columns]);
+  const { rows } = await connection.query(FIND_TRACES, [places.map(traceOf), columns]);
   return (rows as readonly { trace: string }[]).map(({ trace }) => trace);
 }
 
 /** Joins the transaction of a write. It prefers `public`, which outlasts the book's schema. A role may be able to use neither. */
 export async function leaveTrace(connection: Connection, table: BookTable): Promise<void> {
-  const name = functionOf(table);
-  const { rows } = await connection.query("select from pg_proc where proname = $1", [name]);
-  if (rows.length > 0) return;
+  if (await hasTrace(connection, table)) return;
   for (const schema of new Set(["public", table.schema])) {
     const body = literal(`select ${literal(`${table.name} holds a book of Quorumbook`)}`);
     const result = await connection.attempt(
-      `savepoint trace; create function "${schema.replaceAll('"', '""')}".${name}() returns text language sql as ${body}; release trace`,
+      `savepoint trace; create function "${schema.replaceAll('"', '""')}".${traceOf(table)}() returns text language sql as ${body}; release trace`,
     );
     if (!(result instanceof Error)) return;
     await connection.query("rollback to trace; release trace");
@@ -48,11 +41,16 @@ export async function leaveTrace(connection: Connection, table: BookTable): Prom
 }
 
 /** @returns why no new book may begin in this table, or undefined */
-export async function lossOf(pool: PostgresPool, table: BookTable): Promise<string | undefined> {
+export async function lossOf(
+  pool: PostgresPool,
+  table: BookTable,
+  hasWallet: boolean,
+): Promise<string | undefined> {
   // A trace is committed with a record. So in this order, the first start of another instance is no loss.
   const [trace] = await withConnection(pool, (connection) => tracesOf(connection, table));
   if (trace === undefined || (await hasRecords(pool, table))) return undefined;
-  return `${table.name} holds no book, but the ${trace} is left from a lost book. Restore the database from a backup, or give the bytes of save() as the option "from". To begin anew, as in a test, first call forgetLostBook(pool) with the options of postgresStorage`;
+  const orFrom = hasWallet ? "" : ', or give the bytes of save() as the option "from"';
+  return `${table.name} holds no book, but the ${trace} is left from a lost book. Restore the database from a backup${orFrom}. To begin anew, as in a test, first call forgetLostBook(pool) with the options of postgresStorage`;
 }
 
 /**

@@ -41,7 +41,7 @@ export async function postgresStorage(
     const table = await withConnection(pool, (connection) => findTable(connection, given));
     if (!table.exists && given.mustExist) throw new Error(`it does not exist, ${NO_NEW_BOOK}`);
     // An empty table would be in the way of the lost book's restore.
-    const isLost = !table.exists && (await lossOf(pool, table)) !== undefined;
+    const isLost = !table.exists && (await lossOf(pool, table, wallet !== undefined)) !== undefined;
     if (!table.exists && !isLost) await createTable(pool, table, given);
     if (table.isGuarded && wallet === undefined)
       warn(
@@ -165,7 +165,7 @@ function storageIn(
     },
   };
   const prepare = async (hasBackup: boolean): Promise<void> => {
-    const loss = options.mustExist ? undefined : await lossOf(pool, table);
+    const loss = options.mustExist ? undefined : await lossOf(pool, table, wallet !== undefined);
     if (loss !== undefined && !hasBackup) throw new Error(loss);
     traced = undefined;
     if (!isCreated) await createTable(pool, table, options);

@@ -92,6 +92,31 @@ describe.each([true, false])("with shared: %s", (shared) => {
   });
 });
 
+test.each(["lost", "stored"] as const)(
+  "a retry may have fresh prices if the first record is %s",
+  async (fault) => {
+    const { link, book, outcome } = await newFaultyBook(true);
+    const question = await book.ask({ text: "Rain?", answers: ["Yes", "No"], odds: "moving" });
+    const order = { question, pick: "Yes", stakeCents: 900 };
+    const retried = async <Result>(handler: () => Promise<Result>) => {
+      Object.assign(link, { faults: [fault], isDown: true });
+      expect(await outcome(handler())).toMatchObject({ code: "write_failed" });
+      link.isDown = false;
+      await book.bet({ ...order, customer: "bob", stakeCents: 500 });
+      const result = await handler();
+      expect(result).toHaveProperty("isRetry", true);
+      return result;
+    };
+    const bet = await retried(async () =>
+      book.bet({ ...order, customer: "ann", odds: (await book.quote(order)).odds! }),
+    );
+    expect(await book.bets("ann")).toHaveLength(1);
+    const part = { customer: "ann", bet, stakeCents: 400 };
+    const sold = await retried(async () => book.sell({ ...part, priceCents: await book.salePrice(part) }));
+    expect(sold.stakeLeftCents).toBe(500);
+  },
+);
+
 test("a replicated write whose outcome is unknown is sent again under its key", async () => {
   const { openAll, stores } = await newCluster(1);
   const [book] = await openAll();

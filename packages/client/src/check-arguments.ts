@@ -125,6 +125,16 @@ export function writeOptionsProblem(options: unknown): Problem | undefined {
     : undefined;
 }
 
+/** No header can hold some keys, and their write would be sent again for ever. The server checks the others. */
+export function keyProblem(options: { readonly key?: unknown }): Problem | undefined {
+  const { key } = options;
+  if ("idempotencyKey" in Object(options))
+    return invalid('A request has no option "idempotencyKey". Call it key.');
+  if (typeof key === "object" || (typeof key === "string" && /[^ -~]/.test(key.trim())))
+    return invalid(mustBe("The idempotency key", "a text of 8 to 64 URL-safe characters", key));
+  return undefined;
+}
+
 /** Returns the handlers that are set. `isGuest ? null : handler` and `isSignedIn && handler` set none. */
 export function checkedHandlers<Handlers extends object>(handlers: Handlers, games: unknown): Handlers {
   if (!isRecord(handlers))

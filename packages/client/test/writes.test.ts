@@ -41,6 +41,18 @@ test("a key in the wrong place is refused, and nothing is sent", async () => {
   expect(requests).toEqual([]);
 });
 
+test("a key that no header can hold is refused at once, also by the named requests", async () => {
+  const requests = serve();
+  const refusal = { problem: { code: "invalid_request", detail: expect.stringContaining("key") } };
+  for (const answer of [
+    await client().deposit(5, { key: "order…1234" }),
+    await client().commands.deposit(5, { key } as never),
+    await client().http.post("/api/deposits", { idempotencyKey: key } as never),
+  ])
+    expect(answer).toMatchObject(refusal);
+  expect(requests).toEqual([]);
+});
+
 test.each([301, 302, 303] as const)(
   "a write that meets a %d is refused with the new address",
   async (status) => {

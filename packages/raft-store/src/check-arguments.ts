@@ -32,6 +32,12 @@ const KINDS: Readonly<Record<string, string>> = {
   } satisfies Record<OwnOption, string>),
 };
 
+/** To leave one of these out would leave the cluster unprotected. */
+const LOOK_ALIKES = [
+  [/secret|password|token/i, "secret"],
+  [/ssl|tls/i, "tls"],
+] as const;
+
 const LOOPBACK = /^(?:localhost|::1|127(?:\.\d+){3})$/i;
 
 const NAMES = {
@@ -138,7 +144,9 @@ export function checkNode(options: unknown, names: readonly (keyof typeof NAMES)
 
 function unknownOption(name: string): RaftError {
   const plain = (text: string): string => text.toLowerCase().replaceAll(/_|interval|ms$|s$/g, "");
-  const meant = Object.keys(KINDS).find((known) => plain(known) === plain(name));
+  const meant =
+    Object.keys(KINDS).find((known) => plain(known) === plain(name)) ??
+    LOOK_ALIKES.find(([words]) => words.test(name))?.[1];
   return invalid(
     `RaftStore.open has no option ${shown(name)}. ${meant === undefined ? "Leave it out" : `Did you mean ${meant}?`}`,
   );

@@ -43,7 +43,9 @@ function changeOf(value: unknown, levels: number): string | undefined {
     return ` is an instance of ${value.constructor.name}`;
   for (const name in value) {
     const change =
-      name === "__proto__" ? " is a reserved name" : changeOf(Reflect.get(value, name), levels - 1);
+      name === "__proto__"
+        ? " is a reserved name"
+        : (changeOf(name, levels) ?? changeOf(Reflect.get(value, name), levels - 1));
     if (change !== undefined) return `.${name.slice(0, 60)}${change}`;
   }
   return undefined;

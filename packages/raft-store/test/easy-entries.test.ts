@@ -120,6 +120,7 @@ test.each([
   [{ numbers: Float64Array.of(1.5) }, "command.numbers is an instance of Float64Array"],
   [{ run() {} }, "command.run is a function"],
   [{ name: "😀".slice(1) }, "command.name has half of a surrogate pair"],
+  [{ ["😀".slice(1)]: 1 }, "has half of a surrogate pair"],
   [JSON.parse('{"__proto__": 1}'), "command.__proto__ is a reserved name"],
 ])("the default codec refuses %o, which it would change", (command, words) => {
   expect(() => messagePack().encode(command)).toThrow(words);

@@ -69,7 +69,9 @@ test.each<[object, string]>([
 
 test("an unknown option is refused", async () => {
   await expect(open({ electionTimeout: 900 })).rejects.toThrow("Did you mean electionTimeoutMs?");
-  await expect(open({ clusterSecret: "a secret" })).rejects.toThrow('no option "clusterSecret"');
+  await expect(open({ clusterSecret: "shared" })).rejects.toThrow("Did you mean secret?");
+  await expect(open({ ssl: {} })).rejects.toThrow("Did you mean tls?");
+  await expect(open({ colour: "red" })).rejects.toThrow('no option "colour". Leave it out');
   await expect((await open()).submit(1, { timeout: 5 } as never)).rejects.toThrow('no option "timeout"');
 });
 

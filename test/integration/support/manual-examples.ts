@@ -2,10 +2,14 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectRoot } from "@quorumbook/system/command";
+import { confirmed } from "@quorumbook/test-support";
 
 export const QUICKSTART = "docs/start/quickstart.md";
 export const FIRST_BOT = "docs/start/first-bot.md";
 export const MARKETS = "docs/guides/markets.md";
+
+/** The words after `quorumbook`, up to a pipe, a comment or the end of the line. */
+const COMMAND = /(?<=\bquorumbook (?:-- )?)[a-z].*?(?= +[|#]|$)/gm;
 
 /** The quick start comes first: the other pages use its variables and its bettor. `followTutorials` runs its sequels. */
 const PAGES = [
@@ -27,6 +31,8 @@ export function blocksOf(page: string, languages: "sh" | "ts|js", port: number):
     code
       .replaceAll(":8080", `:${port}`)
       .replaceAll(":7000", ":0")
+      // The reader has a terminal, and answers yes after a preview.
+      .replaceAll(COMMAND, (words) => (languages === "sh" ? confirmed(words.split(" ")).join(" ") : words))
       .replaceAll(/\b20\d\d(?=-\d\d-\d\d)/g, String(new Date().getFullYear() + 1)),
   );
 }

@@ -37,6 +37,7 @@ let folder: string;
 let dataDir: string;
 let digest: string;
 let last: number;
+let backedUp = 0;
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "quorumbook-cli-"));
@@ -87,6 +88,7 @@ beforeAll(async () => {
   await season(1);
   await store.takeSnapshot();
   const backup = await store.backup();
+  backedUp = backup?.index ?? 0;
   await pipeline(backup?.data ?? [], createWriteStream(join(folder, "book.backup")));
   await season(2);
   digest = machine.book.digest();
@@ -172,7 +174,7 @@ describe("quorumbook backup", () => {
       QUORUMBOOK_TOKEN: "x.y.z",
     });
     expect(error).toMatchObject({ exitCode: 3, message: expect.stringContaining("QUORUMBOOK_BACKUP_KEY") });
-    expect(out).toContain(`${file}: everything up to entry 16, ${bytes.length} bytes`);
+    expect(out).toContain(`${file}: everything up to entry ${backedUp}, ${bytes.length} bytes`);
     expect(await readdir(kept)).toEqual(["book.backup", "book.backup.parts.json"]);
   });
 });

@@ -121,8 +121,8 @@ export const VARIABLES: Variables = [
   SHARED_VARIABLES.accessTtl,
   [
     "QUORUMBOOK_SESSION_IDLE",
-    "2592000",
-    "seconds after which an unused session ends, 60 or more; if unset, 1800 in a book that has had a cashier",
+    "",
+    "seconds after which an unused session ends, 60 or more; if unset, 2592000, or 1800 in a book that has had a cashier",
   ],
   ["QUORUMBOOK_SESSION_TTL", "2592000", "seconds after which a user must log in again, 60 or more"],
   [
@@ -215,8 +215,9 @@ export function readConfig(env: Environment): AuthConfig {
       1,
       ACCESS_LIFETIME_MAX,
     ),
-    sessionIdle: readSessionSeconds(env, "QUORUMBOOK_SESSION_IDLE"),
-    ...(!env["QUORUMBOOK_SESSION_IDLE"] && { realMoneySessionIdle: 1_800 }),
+    ...(env["QUORUMBOOK_SESSION_IDLE"]
+      ? { sessionIdle: readSessionSeconds(env, "QUORUMBOOK_SESSION_IDLE") }
+      : { sessionIdle: 2_592_000, realMoneySessionIdle: 1_800 }),
     sessionLifetime: readSessionSeconds(env, "QUORUMBOOK_SESSION_TTL"),
     ...(readSwitch("QUORUMBOOK_LONG_SESSIONS", optional(env, "QUORUMBOOK_LONG_SESSIONS")) && {
       longSessions: true,

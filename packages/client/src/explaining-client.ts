@@ -1,5 +1,6 @@
 // A server speaks of headers and of "this address". A programmer wants to know which call was wrong.
 import { addressOf } from "./address-of.ts";
+import { keyProblem } from "./check-arguments.ts";
 import { type Answer, HttpClient, type HttpPorts, type RequestOptions } from "./http-client.ts";
 import type { Problem } from "./problem.ts";
 
@@ -22,6 +23,8 @@ export class ExplainingClient extends HttpClient {
     path: string,
     options?: RequestOptions,
   ): Promise<Answer<Value>> {
+    const wrongKey = keyProblem(options ?? {});
+    if (wrongKey !== undefined) return { ok: false, problem: wrongKey };
     const answer = await super.request<Value>(method, path, options);
     if (answer.ok) return answer;
     const { problem } = answer;

@@ -2,7 +2,6 @@
 // client has seen: a node that is behind waits instead of showing the past.
 import { withWholeApproval } from "./approval.ts";
 import { BookHistory } from "./book-history.ts";
-import { keyProblem } from "./check-arguments.ts";
 import {
   type Problem,
   isSafeToRetry,
@@ -125,8 +124,6 @@ export class HttpClient {
    * @returns the parsed answer, or the problem; never throws for what the network or a server does
    */
   async request<Value>(method: string, path: string, options: RequestOptions = {}): Promise<Answer<Value>> {
-    const problem = keyProblem(options);
-    if (problem !== undefined) return { ok: false, problem };
     const changes = this.#changesAtFirstUse(options.key);
     let renewed = false;
     let isPublic = method === "GET" && this.#ports.isPublic?.(path) === true;

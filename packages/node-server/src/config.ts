@@ -235,7 +235,7 @@ export const VARIABLES: Variables = [
   ],
   [
     "QUORUMBOOK_ADMIN_SECOND_FACTOR",
-    "0",
+    "",
     "`1`: staff need a passkey, as on auth-server; a new book with a cashier asks for one unless this is set to `0`",
   ],
   [
@@ -281,7 +281,7 @@ export function readConfig(env: Environment): NodeConfig {
     secondPerson: readSecondPerson(optional(env, "QUORUMBOOK_SECOND_PERSON")),
     staffPasskeys: readSwitch(
       "QUORUMBOOK_ADMIN_SECOND_FACTOR",
-      optional(env, "QUORUMBOOK_ADMIN_SECOND_FACTOR"),
+      optional(env, "QUORUMBOOK_ADMIN_SECOND_FACTOR") || "0",
     ),
   };
   return {

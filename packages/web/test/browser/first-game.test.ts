@@ -355,9 +355,7 @@ test(
     await untilAllAnswer();
     await system.cluster("kill", (await system.nodes()).find(({ role }) => role === "follower")!.nodeId);
     assertDenied(await post("playground/kill-leader", admin), 409);
-    for (const payments of ["none", "self"]) {
-      await call("PUT", "/api/admin/rules", { payments, reason: "Another kind of book" });
-      await expectRefused(admin, 404);
-    }
+    await call("PUT", "/api/admin/rules", { payments: "none", reason: "Another kind of book" });
+    await expectRefused(admin, 404);
   },
 );

@@ -54,11 +54,11 @@ test("the desk names a deposit that the bank lacks, money to pay back and a disa
   await call("PATCH", `/api/auth/users/${userId}`, { disabled: true });
   await admin.goto("/admin/inbox");
   await admin.getByText("Refund due: received during an exclusion").waitFor();
-  await admin.getByText("Customer is disabled").waitFor();
+  await admin.getByText("The account was disabled.").waitFor();
   await check("inbox");
-  await admin.getByRole("button", { name: /^Claim/ }).click();
-  await admin.getByRole("dialog").getByText("Customer is disabled").waitFor();
-  await check("claim");
+  await admin.getByRole("button", { name: /^Release/ }).click();
+  await admin.getByRole("dialog").getByText("The account was disabled.").waitFor();
+  await check("release");
 
   const pick = async (text: string) => {
     await admin.getByRole("button", { name: "Reconcile statement" }).click();

@@ -223,6 +223,8 @@ interface AccountChoices {
   readonly accountsOf: (state: Restorable) => Promise<Restorable["accounts"]>;
   /** The operator has accepted these already. */
   readonly accepted?: readonly Gap[];
+  /** The values of `settings set` that the restored book will have. */
+  readonly keptSettings?: NodeJS.ProcessEnv;
 }
 
 /** Fills an empty data folder, and takes the backup's address from the old book. Returns what to print. */
@@ -249,7 +251,7 @@ export async function restoreWhole(
     const usesAccounts =
       state.accounts === stored.accounts && (!hasSurvived || options.overwriteAccounts === true);
     await judgeGaps(state, { ...options, usesAccounts, accepted: choices.accepted });
-    if (options.trial !== true) await refuseOpenDoor(stored, env);
+    if (options.trial !== true) await refuseOpenDoor(stored, { ...env, ...choices.keptSettings });
     const offer: string[] = [];
     const { clusterId, archive, accounts } = await restoreSystem(state, settings, {
       env,

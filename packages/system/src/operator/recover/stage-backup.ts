@@ -32,6 +32,7 @@ export async function stageBackup(
     {
       mayOverwrite: () => Promise.resolve(false),
       accepted: book.gaps,
+      keptSettings: held.values,
       accountsOf: async (state) =>
         marker?.clusterId === state.clusterId ? await newerAccounts(recovery, state) : state.accounts,
     },

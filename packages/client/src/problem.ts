@@ -67,7 +67,7 @@ export async function readProblem(response: Response): Promise<Problem> {
   const location = status >= 300 && status < 400 ? headers.get("location") : null;
   if (location !== null || response.type === "opaqueredirect") {
     const where = location ?? "another address";
-    const detail = `The server redirects this request to ${where}, so it was not carried out. Give the client the new address as its url.`;
+    const detail = `The server redirects to ${where}, so nothing was changed. Give the client that url.`;
     return { code: REDIRECTED, status, detail, facts: {} };
   }
   const fromHeaders = {

@@ -111,14 +111,20 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
   await step(
     "a tap without a connection outlives its page, and is then saved or shown as too late",
     async () => {
-      await ann.route("**/pick", (route) => route.abort());
+      // The browser's own interception lets a retry through while the page is being left.
+      await ann.evaluate(() => {
+        const { fetch: send } = window;
+        window.fetch = (path, init) =>
+          typeof path === "string" && path.endsWith("/pick")
+            ? Promise.reject(new TypeError("Failed to fetch"))
+            : send(path, init);
+      });
       await button(1, 2).tap();
       await button(10, 2).tap();
       await textOf("round-status").toMatch(/^8 of 10 saved 2 not saved yet/);
       await picture("offline");
       await ann.goto(BLANK);
       await begin(LEAGUE.slice(0, 7));
-      await ann.unrouteAll();
       await ann.goto("/");
       await ann
         .getByTestId("outcome")

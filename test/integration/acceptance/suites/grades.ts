@@ -1,7 +1,7 @@
 // Every example of the table of grades through the running system: import, bet, facts, payout, statement.
 import { type Answer, type Commands, type NewFixture, newKey, QuorumbookClient } from "@quorumbook/client";
 import { gradedBets } from "@quorumbook/test-support/graded-bets";
-import { beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { PASSWORD, type World } from "../support/people.ts";
 import { ADMIN } from "../support/system.ts";
 import { inSequence } from "../../support/in-sequence.ts";
@@ -27,7 +27,12 @@ export function gradesSuite(world: () => World): void {
       await world().admin.http.post("/api/admin/bankroll", { amount: FUNDS, reason: "Grades" });
       admin = await signIn(ADMIN.username, ADMIN.password);
       bettor = await signIn((await world().richBettor(FUNDS)).username, PASSWORD);
+      // An example fixes the odds of one outcome, and the others' are arbitrary.
+      valueOf(await admin.setRules({ refuseImplausibleOdds: false, reason: "Grades" }));
     });
+    afterAll(
+      async () => void valueOf(await admin.setRules({ refuseImplausibleOdds: true, reason: "Grades" })),
+    );
 
     it.each(gradedBets())("on $type $outcome is $grade and pays $paid (row %$)", async (row) => {
       const { outcome, stake, deduction } = row;

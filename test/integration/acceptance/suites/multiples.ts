@@ -66,11 +66,15 @@ export function multiplesSuite(world: () => World): void {
       valueOf(
         await admin.setRules({ multiples: { payoutMax: MOST, loadFactor: 1_000, builderCutBp: 0 }, reason }),
       );
+      // An example fixes the odds of one outcome, and the others' are arbitrary.
+      valueOf(await admin.setRules({ refuseImplausibleOdds: false, reason }));
       const rich = await world().richBettor(MOST / 2);
       bettorId = rich.id;
       bettor = await signIn(rich.username, PASSWORD);
     });
-    afterAll(async () => void valueOf(await admin.setRules({ multiples: {}, reason })));
+    afterAll(
+      async () => void valueOf(await admin.setRules({ multiples: {}, refuseImplausibleOdds: true, reason })),
+    );
 
     it.each(EXAMPLES)("$name", async (example) => {
       const { stake, folds, lines, cost, potentialPayout, status, payout, cashOut } = example;

@@ -113,7 +113,7 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
     async () => {
       // The browser's own interception lets a retry through while the page is being left.
       await ann.evaluate(() => {
-        const { fetch: send } = window;
+        const send = window.fetch.bind(window);
         window.fetch = (path, init) =>
           typeof path === "string" && path.endsWith("/pick")
             ? Promise.reject(new TypeError("Failed to fetch"))

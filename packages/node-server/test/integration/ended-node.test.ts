@@ -91,8 +91,9 @@ test("a book whose mark an operator lifts pays nothing before it knows what its 
     lacksFrom: new Date(NOW - 5_000).toISOString(),
     inDoubt: [{ id: 3 }],
   });
-  const statement = `Period: 2020-01-01 - 2099-01-01\nid,amount,userId,text\nin-2,50.00,bob,\npo-3,-30.00,ann,${id}-3\npo-5,-70.00,ann,${OLD}-5`;
-  expect((await admin("payments/reconcile", { statement })).body).toMatchObject({
+  const statement = `id,amount,userId,text\nin-2,50.00,bob,\npo-3,-30.00,ann,${id}-3\npo-5,-70.00,ann,${OLD}-5`;
+  const period = { from: "2020-01-01", until: new Date(node.log.now()).toISOString() };
+  expect((await admin("payments/reconcile", { statement, period })).body).toMatchObject({
     differences: [{ verdict: "confirmed" }, { verdict: "entered" }],
     hold: null,
   });

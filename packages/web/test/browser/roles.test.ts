@@ -97,7 +97,7 @@ describe.each([
   test("no role is offered a page or a button that the servers forbid", { timeout: WALK_MS }, async () => {
     const roles = Object.keys(REACHES) as Role[];
     // A book of one admin offers more only about accounts, keys and the staff's own money.
-    const isWhole = secondPerson !== "";
+    const isWhole = secondPerson !== "none";
     const visited = isWhole ? paths : paths.filter((path) => /customers\/|keys|payments|account/.test(path));
     const walks = await Promise.all(
       roles.map(
@@ -126,9 +126,9 @@ describe.each([
     const deposit = cashier.getByTestId("waiting-payments").getByRole("row").filter({ hasText: "Deposit" });
     await deposit.getByRole("button", { name: "Confirm" }).click();
     await cashier.getByRole("dialog").getByLabel("Reference").fill("till 1");
-    const name = secondPerson === "" ? "Confirm" : "Request approval";
+    const name = secondPerson === "none" ? "Confirm" : "Request approval";
     await cashier.getByRole("dialog").getByRole("button", { name }).click();
-    if (secondPerson === "") await expect.poll(() => deposit.count()).toBe(0);
+    if (secondPerson === "none") await expect.poll(() => deposit.count()).toBe(0);
     else await deposit.getByText("Awaiting approval: Confirm a payment").waitFor();
     expect(await cashier.getByTestId(/^payment-(figures|rules)$/).count()).toBe(0);
   });

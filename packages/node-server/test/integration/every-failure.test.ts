@@ -21,7 +21,7 @@ const DAYS = 10;
 test.each([1, 3])(
   "a cluster of %i goes on after every type of command has thrown, and has one book",
   async (count) => {
-    const life = new Life(4, new Set());
+    const life = new Life(12, new Set());
     await life.live(200);
     const { entries } = life.replicas;
     let now = entries[0]?.at ?? 0;

@@ -22,7 +22,7 @@ test("on a phone, an admin sees a fault first, adopts rules after a preview, and
   await press("Preview and adopt");
   await admin.getByLabel("A withdrawal waits for an admin's review").check();
   await press("Adopt");
-  await list.getByText("reviewProfit").waitFor({ state: "detached" });
+  await list.getByText("reviewProfit").first().waitFor({ state: "detached" });
   const rules = await call("GET", "/api/rules");
   expect(rules).toMatchObject({ pendingMoney: true, reviewProfit: expect.any(Object) });
   expect(rules).toMatchObject({ verifiedOnly: false });

@@ -26,7 +26,7 @@ interface Result {
 }
 
 const RESULT_PATH = /^\/api\/(games\/\d+\/(re)?settle|fixtures\/\d+\/facts)$/;
-const NOT_PREVIEWED = new Set(["fixtureId", "previewHash", "reason", "publicReason"]);
+const NOT_PREVIEWED = new Set(["fixtureId", "previewHash", "reason", "publicReason", "listed"]);
 
 /** Previews the results in an approval. A result that the book refuses counts as 0. The value is null if it has none. */
 export async function previewApproval(

@@ -31,6 +31,7 @@ export {
   resultInWords,
 } from "./sync/preview.ts";
 export { type ImportChoices, type ImportOptions, previewImport } from "./sync/preview-import.ts";
+export type { SourceOptions } from "./sync/last-listed.ts";
 export { lackingInWords } from "./sync/lacking.ts";
 export { previewResults } from "./sync/preview-results.ts";
 export { readOrder, readScore, readState, resultOf } from "./text/results.ts";

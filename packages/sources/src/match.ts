@@ -83,6 +83,8 @@ export interface Match {
   readonly round?: string | undefined;
   /** `round` is not the source's: see `withTournamentRounds`. */
   readonly isRoundMade?: boolean | undefined;
+  /** In a group match of a tournament that is new to the book: whether its rounds are ours. */
+  readonly isRegrouped?: boolean | undefined;
   /** The source's words, such as `Group stage` or `Play-offs`. */
   readonly stageName?: string | undefined;
   readonly group?: string | undefined;

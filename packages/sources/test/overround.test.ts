@@ -5,6 +5,7 @@ import { readSourceFile } from "../src/index.ts";
 import type { Pair } from "../src/pairing/pair-rows.ts";
 import { History } from "../src/guess/history.ts";
 import { modelledPrices } from "../src/sync/made-prices.ts";
+import { bookSpelling } from "../src/pairing/book-spelling.ts";
 import { type OfferContext, offerOf } from "../src/sync/offer.ts";
 import { withOverround } from "../src/sync/quoted-markets.ts";
 
@@ -15,7 +16,14 @@ async function offer(odds: string, rules: object) {
   const text = `date,time,home,away,1,x,2\n2027-08-14,15:00,A,B,${odds}`;
   const listing = await readSourceFile(text, { zone: "UTC" });
   const all = { pricing: { tick: 100, margin: 5_000 }, ...rules } as Rules;
-  const context: OfferContext = { listing, rules: all, now: 0, history: new History(listing) };
+  const context: OfferContext = {
+    listing,
+    rules: all,
+    now: 0,
+    history: new History(listing),
+    spellingOf: bookSpelling({ fixtures: [], competitions: [] }, listing),
+    isRemembered: false,
+  };
   const [match] = listing.matches;
   return { ...offerOf(match!, match!.start!, PAIR, context), context };
 }

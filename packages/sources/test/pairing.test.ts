@@ -761,10 +761,11 @@ test.for<Case>([
   ["or under an id", [has(AB, -1)], [row(AB, 3, REF)], "new"],
   ["unless their feed awaits the result", [followed(has(AB, -1))], [row(AB, 3, REF)], "played", "new"],
   [
-    "an old file offers an abandoned match again",
+    "the old row of a sheet does not offer an abandoned match again",
     [has(AB, -1, { ref: "league/amber/birch/2027-10-21", ...ABANDONED })],
     [row(AB, 20)],
     "new",
+    "1 by move",
   ],
   ["a season holds together", [has(AB, 1)], [row(AB, 60)], "1 by move"],
   ["two are one within 30 days", [has(AB, 1, { season: "2026/27" })], [row(AB, 31)], "1 by move"],

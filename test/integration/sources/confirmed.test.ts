@@ -374,7 +374,7 @@ test("a file with the old start neither opens a match again nor restores its lat
   await book.bets(LISTED - 5 * HOUR);
   const { ref } = book.state.fixture(1)!;
   await book.run(["real-start", ref, new Date(LISTED - 6 * HOUR).toISOString(), "--yes"]);
-  expect((await run("import", "1,x,2\n2,3.4,3.8")).out).toContain("differs from the real start");
+  expect((await run("import", "1,x,2\n2,3.4,3.8")).out).toContain("0 changed, 1 same");
   expect(book.state.fixture(1)?.main?.status).toBe("closed");
   book.advance(DAY);
   await run("scores", "score\n1-0");

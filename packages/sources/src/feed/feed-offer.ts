@@ -4,6 +4,8 @@ import { refusalInWords } from "@quorumbook/server-kit/text";
 import type { Match, Start } from "../match.ts";
 import type { Pair } from "../pairing/pair-rows.ts";
 import { BookError, type Fixture, hasBegun, isOver, wireTime } from "../sync/book.ts";
+import { weighStart } from "../sync/last-listed.ts";
+import { timeInWords } from "../sync/preview.ts";
 import { hasOwnPrices, lateLegDoubt, modelledPrices } from "../sync/made-prices.ts";
 import { modelOfOdds } from "../sync/modelled-markets.ts";
 import { type OfferContext, offerOf, termsOf } from "../sync/offer.ts";
@@ -33,6 +35,8 @@ export async function importMatch(
   const { fixture: known } = pair;
   const { fixture, ...finding } = wantedFixture(match, start, pair, context);
   if (fixture === undefined) return finding;
+  const doubt = known && doubtOfFirstStart(fixture.startsAt, known, context.name);
+  if (doubt !== undefined) return { waiting: doubt };
   const { updatedAt } = match;
   const feed = { name: context.name, ...(updatedAt !== undefined && { updatedAt: wireTime(updatedAt) }) };
   const { participants, startsAt, model, markets, round, source, provisional, stage, group, neutral, guess } =
@@ -67,6 +71,15 @@ export async function importMatch(
   }
   followed.imported = isByHand ? undefined : wanted;
   return { ...finding, ref: fixture.ref };
+}
+
+/** A feed that is new to a fixture has no start of its own there yet, so it cannot tell whether a person has set this one. */
+function doubtOfFirstStart(startsAt: string, known: Fixture, feed: string): string | undefined {
+  const isSame = (other: string): boolean => Date.parse(other) === Date.parse(startsAt);
+  if (known.feed !== undefined || isOver(known) || isSame(known.startsAt)) return undefined;
+  return weighStart(feed, known, isSame) === "news"
+    ? undefined
+    : `the source has the start ${timeInWords(startsAt)}, and the book ${timeInWords(known.startsAt)}. The feed takes the match over once they agree`;
 }
 
 /** A fixture in a list shows only its model and its main market. */

@@ -2,6 +2,7 @@
 import type { Commands } from "@quorumbook/client";
 import { History } from "../guess/history.ts";
 import type { Listing, Match } from "../match.ts";
+import { bookSpelling } from "../pairing/book-spelling.ts";
 import { ROUND_MS } from "../pairing/evidence.ts";
 import { type Pair, pairRows } from "../pairing/pair-rows.ts";
 import { readFeedsShelf } from "../pairing/read-shelf.ts";
@@ -9,6 +10,7 @@ import { withTournamentRounds } from "../rounds/tournament-rounds.ts";
 import { withShape } from "../shape/with-shape.ts";
 import { withTies } from "../shape/with-ties.ts";
 import { ask, type Fixture, findFixture, isOver, wireTime } from "../sync/book.ts";
+import { remembersSources } from "../sync/last-listed.ts";
 import { outlinesOf, sendOutlines } from "../sync/outline.ts";
 import { nameOf } from "../sync/preview.ts";
 import { withStaleStarts } from "../sync/stale-source.ts";
@@ -123,6 +125,8 @@ export class FeedSync {
       hasOdds: service.hasOdds,
       reports,
       validMs,
+      spellingOf: bookSpelling(shelf, listing),
+      isRemembered: await remembersSources(commands),
       isOffered: offeredBy(matches, horizon),
     };
 
@@ -207,7 +211,18 @@ export class FeedSync {
     const proposed = reports.flatMap((report) =>
       proposalsFor(report, fixture).map((one) => Object.assign({ feed: report.name }, one)),
     );
-    const turn = { commands, feed, match, fixture, rules, now, validMs, leads: isLead, proposed };
+    const turn = {
+      commands,
+      feed,
+      match,
+      fixture,
+      rules,
+      now,
+      validMs,
+      leads: isLead,
+      proposed,
+      isRemembered: context.isRemembered,
+    };
     const finding = together(await followed.follow(turn), imported);
     if (result !== undefined && !isOver(fixture)) {
       fixture = (await findFixture(commands, fixture.ref)) ?? fixture;

@@ -5,6 +5,7 @@ import { isSameDay } from "../pairing/evidence.ts";
 import { ask, type Fixture, hasBegun, refusalIn, wireTime } from "../sync/book.ts";
 import { factsOf, winnerFor } from "../sync/facts.ts";
 import { lackingInWords } from "../sync/lacking.ts";
+import { isSameResult, lastListedBy } from "../sync/last-listed.ts";
 import { resultInWords, timeInWords } from "../sync/preview.ts";
 import { isTooEarly } from "../sync/real-start.ts";
 import {
@@ -82,6 +83,9 @@ export class FollowedResult {
     const reason = `the source now has another result: ${resultInWords(result, participants)}`;
     const made = await factsOf(commands, match, result, fixture);
     if ("code" in made) return { waiting: reason };
+    // A person has corrected this very result, and the source has not changed since.
+    const last = lastListedBy(turn.feed, fixture)?.facts;
+    if (last !== undefined && isSameResult(made.facts, last)) return lackOf(fixture);
     const said = { kind: "correction", facts: made.facts } as const;
     return proposing({
       ...said,
@@ -122,8 +126,11 @@ export class FollowedResult {
   }
 
   /** Without a reason, the book refuses any correction. */
-  async #record({ commands, fixture: { id } }: Turn, facts: Facts): Promise<Fixture> {
-    const { fixture } = await ask((key) => commands.recordFacts(id, facts, {}, key));
+  async #record({ commands, feed, isRemembered, fixture: { id } }: Turn, facts: Facts): Promise<Fixture> {
+    const body = { facts, ...(isRemembered && { listed: { source: feed } }) };
+    const { fixture } = await ask((key) =>
+      commands.call("POST /api/fixtures/:id/facts", { params: { id }, body }, key),
+    );
     this.#steadyReport.drop();
     return fixture;
   }

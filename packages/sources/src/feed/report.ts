@@ -4,6 +4,7 @@ import { cleanText } from "@quorumbook/server-kit/text";
 import type { Listing } from "../match.ts";
 import { ask, wireTime } from "../sync/book.ts";
 import { overdueStarts, trustedUntil } from "../sync/stale-source.ts";
+import { hashOf } from "../text/hash.ts";
 import type { Proposal } from "./finding.ts";
 
 export type Report = Awaited<ReturnType<typeof readReports>>[number];
@@ -91,13 +92,6 @@ export function fieldsOf({ waiting, notices, proposals, content }: News) {
     ...(proposed && { proposals: proposed }),
     ...(content && { content }),
   };
-}
-
-/** FNV-1a with 32 bits. It only has to notice a change, and runs over a whole season in every round. */
-function hashOf(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return (hash >>> 0).toString(16);
 }
 
 /** A source's words as the book takes text. */

@@ -18,6 +18,11 @@ export const DOUBTS = {
       "ambiguous",
       `these sides meet on that day in ${fixtures.map(({ competition }) => competition).join(" and in ")}. Name the competition`,
     ),
+  whichToJoin: (competitions: readonly string[]): Remark =>
+    refusal(
+      "ambiguous",
+      `it names no competition, and the book has the other rows in ${competitions.join(" and in ")}. Add a column for the competition`,
+    ),
   whichOfId: (fixtures: readonly Fixture[]): Remark =>
     refusal(
       "ambiguous",

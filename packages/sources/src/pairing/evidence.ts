@@ -158,7 +158,7 @@ export function isSwapped(row: Row, known: Known): boolean {
 }
 
 /** Whether the fixture starts on the day of this start. Sides can meet on two days in a row, so it is strict. */
-export function isSameDay(start: Start, fixture: Fixture): boolean {
+export function isSameDay(start: Start, fixture: Pick<Fixture, "startsAt">): boolean {
   return isOnDay(start, Date.parse(fixture.startsAt));
 }
 

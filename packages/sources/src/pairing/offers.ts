@@ -92,8 +92,10 @@ export class Offers {
       const isItsOwn =
         fixture.ref === madeRefOf(row, this.#evidence.listing) ||
         (isListed && isAwaited && (ref === undefined || this.#evidence.isOfFeed(known)));
-      const reopens = row.isToCome && isItsOwn && fixture.state !== "abandoned";
-      return reopens ? { row, known, proof: "move", doubt: DOUBTS.played(fixture) } : [];
+      // A person has moved it and called it off. That is no reason to offer the old row as a new match.
+      if (fixture.state === "abandoned")
+        return row.isToCome && !isComplete && isItsOwn ? { row, known, proof: "move" } : [];
+      return row.isToCome && isItsOwn ? { row, known, proof: "move", doubt: DOUBTS.played(fixture) } : [];
     });
   }
 

@@ -31,7 +31,7 @@ export interface Known {
   /** For each side, the keys of all its names. The fixture's own is first. */
   readonly sides: readonly (readonly string[])[];
   readonly groups: readonly string[];
-  /** Its start, and its feed's if a person has set another. */
+  /** Its start, and those of its feed and its files if a person has set another. */
   readonly starts: readonly number[];
   readonly round: string | undefined;
   readonly hasBegun: boolean;
@@ -59,7 +59,7 @@ export function rowOf(match: Match, listing: Listing, books: readonly Competitio
 }
 
 export function knownOf(fixture: Fixture, competition: Competition | undefined, now: number): Known {
-  const { participants, teams, feed } = fixture;
+  const { participants, teams, feed, listed } = fixture;
   const namesOf = (name: string, side: number): string[] =>
     [name, feed?.participants[side], teams?.[side]?.name, teams?.[side]?.aliases].flatMap((one) => one ?? []);
   return {
@@ -69,7 +69,9 @@ export function knownOf(fixture: Fixture, competition: Competition | undefined, 
       ...new Set(namesOf(name, side).map((one) => teamKeyOf(one).key)),
     ]),
     groups: participants.map((name) => teamKeyOf(name, fixture.competition).group),
-    starts: [...new Set([fixture.startsAt, feed?.startsAt ?? fixture.startsAt])].map(Date.parse),
+    starts: [
+      ...new Set([fixture, feed, ...(listed?.sources ?? [])].flatMap((one) => one?.startsAt ?? [])),
+    ].map(Date.parse),
     round: roundKeyOf(fixture.round),
     hasBegun: hasBegun(fixture, now),
     isPlayed: fixture.state !== "abandoned" && (isOver(fixture) || hasBegun(fixture, -Infinity)),

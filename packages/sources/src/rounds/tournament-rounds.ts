@@ -12,7 +12,7 @@ import type { Fixture } from "../sync/book.ts";
 import { nameOf } from "../sync/preview.ts";
 import { byCompetitionSeason, type Scheduled, sideKeys } from "./book-names.ts";
 
-/** The book stores nothing else of the choice, so a later list finds the grouping by these names. */
+/** The rounds of a regrouped tournament, until a list gives the same rounds other names. */
 const OWN_NAME = /^Round (\d+)$/;
 /** As in `Quarter-final 2`, which would be a round of one match. */
 const MATCH_NUMBER = /(?<=finals?|finale|^qf|^sf)\W*\d$/i;
@@ -50,10 +50,15 @@ export function withTournamentRounds(listing: Listing, shelf: Shelf, isWanted: b
   if (listing.origin === "own" || ![...listing.matches, ...shelf.fixtures].some(isInGroup))
     return { listing, hasChoice: false, notes: [] };
   const names = new Map<Match, string>();
+  const choices = new Map<Match, boolean>();
   const notes: string[] = [];
   let hasChoice = false;
   for (const { listed, booked } of seasonsOf(listing, shelf)) {
     const isNew = booked.length === 0;
+    const choose = (isRegrouped: boolean): void => {
+      for (const one of listed) if (isNew && one.isInGroup) choices.set(one.match, isRegrouped);
+    };
+    choose(false);
     if (isNew && isWanted) notes.push(...brokenGroupInWords(listed));
     if (isNew ? !isTournament(listed) : !wasRegrouped(listed, booked, isWanted)) continue;
     const { rounds, counterparts } = roundsOf(listed, booked);
@@ -66,11 +71,14 @@ export function withTournamentRounds(listing: Listing, shelf: Shelf, isWanted: b
     }
     if (!isNew) notes.push(...keptInWords(changed));
     hasChoice ||= isNew;
+    choose(isWanted);
     if (isWanted || !isNew) for (const [{ match }, name] of changed) names.set(match, name);
   }
-  const matches = listing.matches.map((match) =>
-    names.has(match) ? { ...match, round: names.get(match), isRoundMade: true } : match,
-  );
+  const matches = listing.matches.map((match) => ({
+    ...match,
+    ...(names.has(match) && { round: names.get(match), isRoundMade: true }),
+    ...(choices.has(match) && { isRegrouped: choices.get(match) }),
+  }));
   return { listing: { ...listing, matches }, hasChoice, notes };
 }
 
@@ -150,7 +158,11 @@ function wasRegrouped(listed: readonly Listed[], booked: readonly Booked[], isWa
     return false;
   const known = listed.filter((one) => isGroupMatch(one, byPair.get(one.pair)));
   // A list without any of the book's group matches has the later stages, or is another tournament.
-  if (known.length === 0) return !listed.some(({ isInGroup }) => isInGroup) && followsTeams(standing);
+  if (known.length === 0 && listed.some(({ isInGroup }) => isInGroup)) return false;
+  const stored = inGroups.find(({ fixture }) => fixture.regrouped !== undefined)?.fixture.regrouped;
+  if (stored !== undefined) return stored;
+  // A book before version 9 did not store the choice, so the rounds of its tournaments must tell.
+  if (known.length === 0) return followsTeams(standing);
   const renamed = known.filter(({ pair, round }) => round !== byPair.get(pair)?.round);
   // The source's own names may be the same as ours for the first days, which is all that a feed has offered.
   return (2 * renamed.length > known.length || isWanted) && followsTeams(standing);

@@ -3,9 +3,9 @@ import { isShortName, teamKeyOf } from "@quorumbook/betting-core/internal";
 import type { FixtureToImport, Rules } from "@quorumbook/client";
 import type { History } from "../guess/history.ts";
 import type { Listing, Match, Start } from "../match.ts";
+import type { Spelling } from "../pairing/book-spelling.ts";
 import { isSameDay } from "../pairing/evidence.ts";
 import type { Pair } from "../pairing/pair-rows.ts";
-import { NO_COMPETITION } from "../pairing/row.ts";
 import { mayStandIn } from "../shape/unknown-sides.ts";
 import { type Fixture, hasBegun, wireTime } from "./book.ts";
 import { guessedOffer, lateLegDoubt } from "./made-prices.ts";
@@ -30,6 +30,9 @@ export interface OfferContext {
   readonly history: History | undefined;
   /** False guesses no prices for a match of two unknown sides. */
   readonly pricesForUnknown?: boolean | undefined;
+  readonly spellingOf: (match: Match) => Spelling;
+  /** Whether the book stores what its sources say. */
+  readonly isRemembered: boolean;
 }
 
 export interface Offer {
@@ -120,19 +123,19 @@ export function termsOf(match: Match, start: Start, pair: Pair, context: OfferCo
   const { listing } = context;
   const { ref, fixture: known, proof, renamedSides } = pair;
   const isLiteral = listing.origin === "own" && match.ref !== undefined;
+  const spelling = context.spellingOf(match);
   const competition =
-    (isLiteral ? match.competition : undefined) ??
-    known?.competition ??
-    match.competition ??
-    listing.competition ??
-    NO_COMPETITION;
+    (isLiteral ? match.competition : undefined) ?? known?.competition ?? spelling.competition;
   const keepsStart = known !== undefined && start.isWholeDay && isSameDay(start, known);
   // Two sources would spell a side their own way in turn.
   const isCorrected = proof === "id" && (listing.origin !== "published" || match.participants.length > 2);
   const participants = match.participants.map((name, side) => {
-    const kept = known?.participants[side] ?? name;
+    const ofBook = isLiteral ? name : (spelling.participants[side] ?? name);
+    const kept = known?.participants[side] ?? ofBook;
     const isDrawn = proof === "id" && mayStandIn(kept) && teamKeyOf(kept).key !== teamKeyOf(name).key;
-    return isCorrected || renamedSides.has(side) || isDrawn ? name : kept;
+    const isAlias = kept === ofBook && kept.toLowerCase() !== name.toLowerCase();
+    if (renamedSides.has(side) || (isCorrected && known !== undefined && !isAlias)) return name;
+    return isDrawn ? ofBook : kept;
   });
   return {
     ref,
@@ -146,7 +149,12 @@ export function termsOf(match: Match, start: Start, pair: Pair, context: OfferCo
     // The fixtures of a tie keep their sport.
     sport: known?.tie === undefined ? match.sport : undefined,
     numbers: match.numbers,
-    ...marksOf(match, pair, listing),
+    ...marksOf(
+      { ...match, season: match.season ?? (competition === match.competition ? undefined : spelling.season) },
+      pair,
+      listing,
+    ),
+    regrouped: context.isRemembered ? match.isRegrouped : undefined,
     ...shapeOf(match, known),
   };
 }

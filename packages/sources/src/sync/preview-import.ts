@@ -4,11 +4,13 @@ import { InputError } from "@quorumbook/server-kit/text";
 import { textInWords } from "@quorumbook/server-kit/text";
 import { listAt, numberAt, textAt, valueAt } from "../formats/json.ts";
 import { History } from "../guess/history.ts";
-import type { Listing, Market, Match } from "../match.ts";
+import type { Listing, Market, Match, Start } from "../match.ts";
+import { bookSpelling, competitionsOfRecognised } from "../pairing/book-spelling.ts";
+import { NO_COMPETITION } from "../pairing/row.ts";
+import { DOUBTS } from "../pairing/doubts.ts";
 import { refuseMirrored } from "../pairing/mirrored.ts";
 import { type Pair, pairRows, type Shelf } from "../pairing/pair-rows.ts";
 import { readShelf } from "../pairing/read-shelf.ts";
-import { NO_COMPETITION } from "../pairing/row.ts";
 import { proposedRounds } from "../rounds/proposed-rounds.ts";
 import { withTournamentRounds } from "../rounds/tournament-rounds.ts";
 import { sportInWords } from "../sports/sport-words.ts";
@@ -16,6 +18,8 @@ import { type SportAnswer, withSports } from "../sports/with-sports.ts";
 import { withShape } from "../shape/with-shape.ts";
 import { withTies } from "../shape/with-ties.ts";
 import { ask, type Fixture, findFixture, refusalIn, wireTime } from "./book.ts";
+import { lastListedBy, noteOf, sendNotes, type Source, type SourceOptions, sourceOf } from "./last-listed.ts";
+import { withListedStart } from "./listed-start.ts";
 import { type OfferContext, offerOf } from "./offer.ts";
 import { outlinesOf, sendOutlines } from "./outline.ts";
 import {
@@ -33,7 +37,7 @@ import { implausible, marketInWords } from "./quoted-markets.ts";
 import { sendFixtures } from "./send-fixtures.ts";
 import { withStaleStarts } from "./stale-source.ts";
 
-export interface ImportOptions {
+export interface ImportOptions extends SourceOptions {
   /** Moves the prices of known fixtures to those of the file. */
   readonly updatePrices?: boolean | undefined;
   /** False opens no market for a match without odds. */
@@ -62,6 +66,15 @@ interface Step {
   readonly isBlind?: boolean | undefined;
   /** The match is called off, and this fixture of it still takes bets. */
   readonly toSuspend?: number;
+  readonly start?: Start | undefined;
+  /** Tells the book what the file says of a match that is not imported. */
+  readonly note?: FixtureToImport;
+}
+
+interface ImportContext extends OfferContext {
+  readonly source: Source | undefined;
+  /** The competitions of the recognised rows that name none. */
+  readonly joined: readonly string[];
 }
 
 /** So far back the book is searched for postponed matches and for earlier results. */
@@ -89,6 +102,7 @@ export async function previewImport(
     tournamentRounds = false,
     sport,
     onChoices,
+    ...ofSource
   }: ImportOptions = {},
 ): Promise<Preview<ImportItem>> {
   if (file.question !== undefined) throw file.question;
@@ -108,14 +122,27 @@ export async function previewImport(
     isOwn && !refs.includes(undefined)
       ? { fixtures: [], competitions: [] }
       : await readShelf(commands, wireTime(Math.min(now, last) - SEASON_MS), refs);
-  const shaped = withShape(withSports(file, shelf, sport), now);
+  const source = await sourceOf(commands, file, ofSource);
+  const joined = competitionsOfRecognised(file, shelf, now);
+  const named = joined.length === 1 ? { ...file, competition: joined[0] } : file;
+  const shaped = withShape(withSports(named, shelf, sport), now);
   const regrouped = withTournamentRounds(shaped, shelf, tournamentRounds);
   const listing = withTies(regrouped.listing, shelf.fixtures);
   const history = pricesFromResults && !isOwn ? await History.read(commands, listing) : undefined;
   // A publisher's plain list of fixtures never has results, so it says nothing by their absence.
   const isJudged = listing.origin === "published" && listing.matches.some(({ result }) => result);
   const listed = stepsOf(
-    { listing: isJudged ? withStaleStarts(listing, now) : listing, rules, now, history, pricesForUnknown },
+    {
+      listing: isJudged ? withStaleStarts(listing, now) : listing,
+      rules,
+      now,
+      history,
+      pricesForUnknown,
+      source,
+      joined,
+      spellingOf: bookSpelling(shelf, listing),
+      isRemembered: source?.isRemembered === true,
+    },
     shelf,
   );
   // The book's own format is taken literally. The rounds come after the pairing, which would take them for evidence.
@@ -133,21 +160,18 @@ export async function previewImport(
     pricesForUnknown: listed.some(({ isBlind }) => isBlind),
   });
   const asked = numberRounds ? listed.map((step) => inRound(step, rounds)) : listed;
-  const previewed = await send(commands, asked, { dryRun: true, updatePrices });
-  const early = listing.origin === "sheet" ? stepsBeforeFirst(asked, previewed, shelf) : undefined;
+  const found = isOwn ? await withFixtures(commands, asked) : asked;
+  const judged = source === undefined ? found : found.map((step) => withSource(step, source));
+  const previewed = await send(commands, judged, { dryRun: true, updatePrices });
+  const early = listing.origin === "sheet" ? stepsBeforeFirst(judged, previewed, shelf) : undefined;
   const steps: Step[] = [];
-  for (const step of asked) {
+  for (const step of judged) {
     const item = previewed.get(step);
-    const isChanged = item?.result === "changed" && step.known === undefined;
-    const known = isChanged ? await findFixture(commands, step.row.ref) : step.known;
     const isPast =
       (listing.origin === "published" || early?.has(step)) &&
       item?.result === "refused" &&
       item.errors?.[0]?.path === "/startsAt";
-    const next =
-      isPast && known === undefined ? skipped(step.row, "begun", "it has begun") : { ...step, known };
-    if (item !== undefined && next.fixture !== undefined) previewed.set(next, item);
-    steps.push(next);
+    steps.push(isPast && step.known === undefined ? skipped(step.row, "begun", "it has begun") : step);
   }
   const notes = [`The file is read as ${listing.format}.`, ...listing.notes, ...regrouped.notes];
   if (numberRounds && rounds.size > 0) notes.push(roundsInWords([...rounds.values()]));
@@ -169,10 +193,16 @@ export async function previewImport(
     );
   return {
     ...reportOf(notes, steps, previewed),
-    async apply({ onProgress } = {}) {
+    async apply({ onProgress, isReviewed = false } = {}) {
       for (const id of steps.flatMap(({ toSuspend }) => toSuspend ?? []))
         await ask((key) => commands.changeFixture(id, "suspend", CALLED_OFF, key)).catch(refusalIn);
       const answers = await send(commands, steps, { dryRun: false, updatePrices, onProgress });
+      const noted = steps.filter(({ row }) => isReviewed || row.result !== "refused");
+      if (source?.isRemembered === true)
+        await sendNotes(
+          commands,
+          noted.flatMap(({ note }) => note ?? []),
+        );
       // If an answer was lost, the repeat finds the fixture as the first request has left it.
       for (const [step, answer] of answers) {
         const result = previewed.get(step)?.result;
@@ -186,6 +216,37 @@ export async function previewImport(
       return reportOf(notes, steps, answers);
     },
   };
+}
+
+/** The book's own format is not paired, so a dry run tells which of its rows differ from a fixture of the book. */
+async function withFixtures(commands: Commands, steps: readonly Step[]): Promise<Step[]> {
+  const items = await send(commands, steps, { dryRun: true });
+  const found: Step[] = [];
+  for (const step of steps) {
+    const { result } = items.get(step) ?? {};
+    const isWanted = (result === "changed" || result === "refused") && step.row.ref !== "";
+    const find = () => findFixture(commands, step.row.ref).catch((error: unknown) => void refusalIn(error));
+    found.push({ ...step, known: step.known ?? (isWanted ? await find() : undefined) });
+  }
+  return found;
+}
+
+/** A row that names a feed is left to the book's rules for feeds, and one without a valid start to its refusal. */
+function withSource(step: Step, source: Source): Step {
+  const { row, fixture: asked, start, known } = step;
+  if (asked === undefined || row.startsAt === undefined || asked.feed !== undefined) return step;
+  const { fixture, held, isOverruled } = withListedStart(asked, start, known, source);
+  if (held === undefined || known === undefined)
+    return { ...step, fixture, row: { ...row, ...(isOverruled && { canOverrule: true }) } };
+  const heldRow = {
+    ...row,
+    startsAt: known.startsAt,
+    canOverrule: true,
+    remarks: [held, ...row.remarks],
+  } as const;
+  return held.isRefusal === true
+    ? { row: heldRow, known, note: noteOf(source, known, { startsAt: fixture.startsAt }) }
+    : { ...step, fixture, row: heldRow };
 }
 
 /** The matches that are still to come, and whose sides are not known yet. */
@@ -244,7 +305,7 @@ function stepsBeforeFirst(
   return new Set(steps.filter(({ row }) => firstOf([row]) < (firsts.get(row.competition) ?? firstOfFile)));
 }
 
-function stepsOf(context: OfferContext, shelf: Shelf): Step[] {
+function stepsOf(context: ImportContext, shelf: Shelf): Step[] {
   const { listing, now } = context;
   if (listing.fixtures !== undefined)
     return listing.matches.map((match, at) => stepOfJson(match, listing.fixtures?.[at], context.rules));
@@ -252,8 +313,8 @@ function stepsOf(context: OfferContext, shelf: Shelf): Step[] {
   return listing.matches.map((match) => stepOf(match, pairOf(match), context));
 }
 
-function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
-  const { listing, now } = context;
+function stepOf(match: Match, pair: Pair, context: ImportContext): Step {
+  const { listing, now, source, joined } = context;
   const { place, start, participants, result } = match;
   const { doubt } = pair;
   const known = doubt === undefined || listing.origin === "own" ? pair.fixture : undefined;
@@ -262,7 +323,7 @@ function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
     place,
     ref: known?.ref ?? match.ref ?? "",
     name: nameOf(match),
-    competition: known?.competition ?? match.competition ?? listing.competition ?? NO_COMPETITION,
+    competition: known?.competition ?? context.spellingOf(match).competition,
     startsAt,
     ...(match.isRoundMade && match.round !== undefined && { round: match.round }),
     result: "refused",
@@ -276,9 +337,15 @@ function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
     return { row: { ...row, remarks: [refusal("unreadable", "it names no sides")] } };
   if (listing.origin !== "own") {
     if (match.hasUnknownSide === true) return skipped(row, "sides_unknown", "its sides are not known yet");
-    if (match.isUnplayed && known?.main?.status === "open") {
+    // A person who has resumed the match since knows what the file says.
+    const wasTold = source && known && lastListedBy(source.name, known)?.facts?.state === "abandoned";
+    if (match.isUnplayed && known?.main?.status === "open" && wasTold !== true) {
       const remarks = [{ code: "called_off", text: "it is not played, so its betting is suspended" }];
-      return { row: { ...row, result: "changed", remarks }, toSuspend: known.id };
+      return {
+        row: { ...row, result: "changed", remarks },
+        toSuspend: known.id,
+        ...(source && { note: noteOf(source, known, { facts: { state: "abandoned" } }) }),
+      };
     }
     if (result?.state === "postponed" || result?.state === "abandoned" || match.isUnplayed)
       return skipped(row, "called_off", "it is called off");
@@ -290,6 +357,8 @@ function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
     const isAsked = listing.origin === "published" && listing.matches.length <= ASKED_MAX;
     if (isHistory && !isAsked && known === undefined && start.at <= now)
       return skipped(row, "begun", "it has begun");
+    if (known === undefined && match.competition === undefined && joined.length > 1)
+      return { row: { ...row, remarks: [DOUBTS.whichToJoin(joined)] } };
   }
   // Under a ref of its own format, the book itself judges other names.
   if (doubt !== undefined && match.ref === undefined) return { row: { ...row, remarks: [doubt] } };
@@ -298,6 +367,7 @@ function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
     row: { ...row, ...offer, startsAt: fixture?.startsAt ?? startsAt },
     fixture,
     known,
+    start,
     marketPlaces,
     isBlind,
   };
@@ -405,7 +475,17 @@ function rowOf(step: Step, item: ImportItem | undefined): PreviewRow {
   const isRenamed = known !== undefined && String(known.participants) !== String(step.fixture?.participants);
   if (isRenamed && !warnings.includes("names_differ"))
     remarks.push({ code: "renamed", text: `it was ${known.name}` });
-  return { ...row, result: item.result, remarks: [...row.remarks, ...remarks] };
+  const isRepriced =
+    item.result === "changed" &&
+    remarks.length === 0 &&
+    known?.guess !== undefined &&
+    known.provisional === undefined;
+  return {
+    ...row,
+    result: item.result,
+    remarks: [...row.remarks, ...remarks],
+    ...(isRepriced && { isRepriced }),
+  };
 }
 
 /** @param path a JSON pointer into the fixture, such as `/markets/1/line` */

@@ -1,5 +1,12 @@
 // Finds the fixture of each result in a file, checks its names, and says what would be paid.
-import type { Commands, Facts, FactsPreview, FactsRecorded, Problem } from "@quorumbook/client";
+import type {
+  Commands,
+  Facts,
+  FactsPreview,
+  FactsRecorded,
+  FixtureToImport,
+  Problem,
+} from "@quorumbook/client";
 import { refusalInWords } from "@quorumbook/server-kit/text";
 import type { Listing, Match } from "../match.ts";
 import { rowsBeforeFirst } from "../pairing/before-first.ts";
@@ -12,7 +19,18 @@ import { ask, type Fixture, refusalIn, wireTime, withdrawRequest, wordsOf } from
 import { type FactsOptions, factsOf } from "./facts.ts";
 import { keepsResult, replacesResult, withKnownWinner } from "./known-result.ts";
 import { lackingInWords } from "./lacking.ts";
+import {
+  heldRemark,
+  isSameResult,
+  lastListedBy,
+  noteOf,
+  sendNotes,
+  type Source,
+  type SourceOptions,
+  sourceOf,
+} from "./last-listed.ts";
 import { lateBetsOf } from "./late-bets.ts";
+import { knownInWords, verdictOn, verdictOnStart } from "./listed-result.ts";
 import { multiplesWords, RESULTS_AT_ONCE } from "./multiples-words.ts";
 import {
   type ApplyOptions,
@@ -27,13 +45,20 @@ import {
 } from "./preview.ts";
 import { isTooEarly, sendStart, type StartRequest } from "./real-start.ts";
 
-export type PreviewedFacts = FactsPreview & { readonly fixture: Fixture; readonly facts: Facts };
+export type PreviewedFacts = FactsPreview & {
+  readonly fixture: Fixture;
+  readonly facts: Facts;
+  /** The file, if the book remembers what it says. */
+  readonly listed?: { readonly source: string; readonly overrule?: true };
+};
 
 interface Step<Item> {
   readonly row: PreviewRow;
   readonly item?: Item;
   /** The real start to record first, if it changes bets. */
   readonly start?: StartRequest | undefined;
+  /** They tell the book what the file says, where no result does that. */
+  readonly notes?: readonly FixtureToImport[];
 }
 
 /** A result without a date and a ref is looked for among the fixtures of this many days. */
@@ -43,7 +68,7 @@ const UNDATED_DAYS = 30;
 export async function previewResults(
   commands: Commands,
   listing: Listing,
-  { regularTime }: Pick<FactsOptions, "regularTime"> = {},
+  { regularTime, ...ofSource }: FactsOptions & SourceOptions = {},
 ): Promise<Preview<PreviewedFacts, FactsRecorded>> {
   const { question, resultQuestion } = listing;
   if (resultQuestion !== undefined) throw resultQuestion;
@@ -54,9 +79,10 @@ export async function previewResults(
   if (question?.needs === "dateOrder" && needsDates) throw question;
   const { currency } = await ask(() => commands.rules());
   const pairOf = await pairResults(commands, listing);
+  const file = await sourceOf(commands, listing, ofSource);
   const previewed: Step<PreviewedFacts>[] = [];
   for (const match of listing.matches) {
-    previewed.push(await stepOf(commands, listing, match, pairOf(match), { regularTime }));
+    previewed.push(await stepOf(commands, listing, match, pairOf(match), { regularTime, file }));
   }
   const notes = [
     `The file is read as ${listing.format}.`,
@@ -70,8 +96,14 @@ export async function previewResults(
   };
   return {
     ...reportOf(previewed),
-    async apply({ onProgress, ...reasons } = {}) {
+    async apply({ onProgress, isReviewed = false, ...reasons } = {}) {
       const steps = await afterStarts(commands, previewed);
+      const noted = previewed.filter(({ row }) => isReviewed || row.result !== "refused");
+      if (file?.isRemembered === true)
+        await sendNotes(
+          commands,
+          noted.flatMap((step) => step.notes ?? []),
+        );
       // One by one, the first leg of a double would outdate the preview of the second.
       if (withLegs.length > 1) return reportOf(await recordAtOnce(commands, steps, reasons));
       const done: Step<FactsRecorded>[] = [];
@@ -137,7 +169,7 @@ async function stepOf(
   { origin, source, question }: Listing,
   match: Match,
   { fixture, proof, doubt, isPast }: Pair & { readonly isPast: boolean },
-  options: FactsOptions,
+  { file, ...options }: FactsOptions & { readonly file: Source | undefined },
 ): Promise<Step<PreviewedFacts>> {
   const { place, result, start, faults = [] } = match;
   const {
@@ -191,18 +223,38 @@ async function stepOf(
     : [];
   // Only an id proves that a result of another day belongs to this fixture. No import moves one that has its result,
   // so there the round must do, or a source that corrects day and score could never correct the book.
-  const isProven = proof === "id" || (proof === "round" && fixture.state === "final");
+  const ofStart = file === undefined ? "news" : verdictOnStart(file.name, match, fixture);
+  const isProven = proof === "id" || (proof === "round" && fixture.state === "final") || ofStart === "old";
   if (!isProven && remarks[0] !== undefined)
     return only(
       refusal("date_differs", `${remarks[0].text}. If the match was moved, import this file first`),
     );
   if (isEarly) remarks.push(early);
   const facts = withKnownWinner(fixture, made.facts);
+  const isOverruled = file?.overrules(fixture) === true;
+  const notes = file && !hasListed(file, fixture, facts) ? [noteOf(file, fixture, { facts })] : [];
+  const judge = (isCorrection: boolean) =>
+    file ? verdictOn(file.name, match, fixture, facts, isCorrection) : "news";
+  const held = (remark: Remark, told: readonly FixtureToImport[]): Step<never> => ({
+    row: { ...only(remark).row, detail: made.words, canOverrule: true },
+    notes: told,
+  });
+  // The book may refuse even to preview an old result, such as the postponement of a match that has been played since.
+  if (
+    judge(false) === "old" &&
+    !isOverruled &&
+    (result.state === "postponed" || !isSameResult(facts, fixture.facts ?? facts))
+  )
+    return held(heldRemark("old", knownInWords(fixture), made.words), notes);
   try {
     const preview = await ask(() => commands.previewFacts(fixture.id, facts, { multiples: "optional" }));
     const isSame = preview.markets.every(({ change }) => change === "same" || change === "open");
     const isCorrection =
       preview.markets.some(({ change }) => change === "resettled") || replacesResult(fixture, facts);
+    const verdict = judge(isCorrection);
+    if (verdict !== "news" && !isOverruled)
+      return held(heldRemark(verdict, knownInWords(fixture), made.words), notes);
+    if (isCorrection) remarks.push({ code: "replaces", text: `it replaces ${knownInWords(fixture)}` });
     const isOldNews = result.state === "postponed" && isOtherDay;
     const outcome = isCorrection
       ? "corrected"
@@ -211,17 +263,45 @@ async function stepOf(
         : "settled";
     const lacking = lackingInWords(preview.markets);
     if (lacking !== undefined) remarks.push({ code: "markets_wait", text: lacking });
-    const late = await lateBetsOf(commands, match, fixture);
+    const late = ofStart === "old" ? undefined : await lateBetsOf(commands, match, fixture);
+    const ofRow = file && late && start ? [noteOf(file, fixture, { startsAt: wireTime(start.at) })] : [];
+    // A real start that an earlier file has recorded is no person's.
+    const isUnsure = late?.start !== undefined && ofStart === "unknown" && fixture.realStart === undefined;
+    if (isUnsure && !isOverruled) {
+      const ofFile = `${timeInWords(wireTime(start?.at ?? 0))}, which changes bets`;
+      return held(heldRemark("unknown", `the start ${timeInWords(fixture.startsAt)}`, ofFile), ofRow);
+    }
     if (late?.remark.isRefusal === true) return only(late.remark);
     if (late !== undefined) remarks.push(late.remark);
     return {
       start: late?.start,
-      row: { ...row, result: outcome, detail: made.words, remarks, ...sumsOf(preview) },
-      item: { ...preview, fixture, facts },
+      row: {
+        ...row,
+        result: outcome,
+        detail: made.words,
+        remarks,
+        ...sumsOf(preview),
+        ...((verdict !== "news" || isUnsure) && { canOverrule: true }),
+      },
+      item: {
+        ...preview,
+        fixture,
+        facts,
+        ...(file?.isRemembered === true &&
+          outcome !== "same" && {
+            listed: { source: file.name, ...(verdict !== "news" && { overrule: true }) },
+          }),
+      },
+      notes: outcome === "same" ? [...notes, ...ofRow] : ofRow,
     };
   } catch (error) {
     return { row: { ...row, detail: made.words, remarks: [refusalOfBook(refusalIn(error))] } };
   }
+}
+
+function hasListed({ name }: Source, fixture: Fixture, facts: Facts): boolean {
+  const last = lastListedBy(name, fixture)?.facts;
+  return last !== undefined && isSameResult(facts, last) && last.startsAt === facts.startsAt;
 }
 
 function notFound({ ref, competition, participants, start, faults = [] }: Match): Remark {
@@ -242,9 +322,10 @@ async function record(
   previewed: PreviewedFacts,
   { reason, publicReason }: ApplyOptions,
 ) {
-  const { fixture, facts, previewHash } = previewed;
+  const { fixture, facts, previewHash, listed } = previewed;
   const confirmation = {
     previewHash,
+    ...(listed && { listed }),
     ...(reason ? { reason } : {}),
     ...(publicReason ? { publicReason } : {}),
   };
@@ -275,10 +356,11 @@ async function recordAtOnce(
   for (let at = 0; at < due.length; at += RESULTS_AT_ONCE) {
     const part = due.slice(at, at + RESULTS_AT_ONCE);
     const body = {
-      results: part.map(({ item: { fixture, facts, previewHash } }) => ({
+      results: part.map(({ item: { fixture, facts, previewHash, listed } }) => ({
         fixtureId: fixture.id,
         facts,
         previewHash,
+        ...(listed && { listed }),
       })),
       ...(reason && { reason }),
       ...(publicReason && { publicReason }),

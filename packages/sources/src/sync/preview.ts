@@ -32,6 +32,10 @@ export interface PreviewRow {
   readonly stakeMax?: number | undefined;
   readonly paid?: number | undefined;
   readonly takenBack?: number | undefined;
+  /** The book keeps a start or a result that differs from the file's, unless a person overrules that. */
+  readonly canOverrule?: true;
+  /** Nothing changes but its guessed prices. */
+  readonly isRepriced?: true;
   /** The house's result. */
   readonly house?: number | undefined;
 }
@@ -51,6 +55,8 @@ export interface ApplyOptions {
   readonly reason?: string | undefined;
   /** What the customers see on the bets that a corrected result changes. */
   readonly publicReason?: string | undefined;
+  /** A person has read the preview. So where the book could not tell which value is newer, its own stays from now on. */
+  readonly isReviewed?: boolean | undefined;
   readonly onProgress?: ((done: number, total: number) => void) | undefined;
 }
 
@@ -74,6 +80,7 @@ export function isRefused({ remarks }: PreviewRow): boolean {
 export function worstFirst(rows: readonly PreviewRow[]): PreviewRow[] {
   const rank = (row: PreviewRow): number => {
     if (isRefused(row)) return 0;
+    if (row.canOverrule) return 1;
     if (row.result === "skipped") return 4;
     if (row.remarks.length > 0) return 1;
     return row.result === "same" ? 3 : 2;

@@ -31,7 +31,8 @@ function together(matches: Report, results: Report): Report {
   const news = newsIn(results, matches);
   const places = new Set(news.map(({ place }) => place));
   const others = matches.rows.filter(
-    ({ place, result }) => !places.has(place) || (result !== "same" && result !== "skipped"),
+    ({ place, result, canOverrule }) =>
+      !places.has(place) || canOverrule === true || (result !== "same" && result !== "skipped"),
   );
   return {
     notes: matches.notes,
@@ -49,6 +50,7 @@ function newsIn(results: Report, matches: Report): PreviewRow[] {
   return results.rows.filter(
     (row) =>
       isTaken(row) ||
+      row.canOverrule === true ||
       (row.result === "refused" && !refused.has(row.place) && row.remarks[0]?.code !== "fixture_not_found"),
   );
 }

@@ -238,6 +238,7 @@ export const importing = {
       `Import ${counted(changed, "match", "matches")}${leftOut(refused)}`,
     results: ({ changed, refused }: Counts) => `Record ${counted(changed, "result")}${leftOut(refused)}`,
   },
+  overrule: "Use the file’s value",
   takeResults: "Also take the results in this file",
   confirmBoth: ({ changed, results, refused }: Counts & { results: number }) =>
     `Import ${changed > results ? `${counted(changed - results, "match", "matches")} and ` : ""}${counted(results, "result")}${leftOut(refused)}`,

@@ -10,6 +10,7 @@ import { amended, type FeedMarks, type FixtureRecord, isOver } from "../fixtures
 import { followFixture } from "../fixtures/follow-fixture.ts";
 import { confirmModel, confirmOdds, notesConfirmations } from "../prices/confirm-prices.ts";
 import { applyPrices, offeredOdds } from "../prices/set-prices.ts";
+import { withoutOldTimes } from "./last-listed.ts";
 import { type MarketRecord, marketsOf } from "./markets-of.ts";
 import type { MarketRequest, PutFixture } from "./put-fixture.ts";
 import type { FeedMarksView } from "./views.ts";
@@ -30,25 +31,16 @@ export function withoutUndoing(state: BookState, sent: PutFixture): PutFixture {
     const asItIs = { ref, competition, participants: fixture.participants, startsAt: fixture.startsAt };
     return { type, actor, ...asItIs, markets: [], ...present("byKey", byKey) };
   }
-  const command = amended(sent, { competition, provisional: provisionalAsked(sent, fixture, marks) });
+  const command = amended(withoutOldTimes(sent, fixture, marks), { competition });
   const unpriced = amended(command, { model: undefined, markets: [] });
-  // A person's start yields to news of the source, or bets could be taken on a match that is over.
-  const startsAt = command.startsAt === marks.startsAt ? fixture.startsAt : command.startsAt;
-  if (fixture.lapsed === true && startsAt !== fixture.startsAt) return sent;
+  if (fixture.lapsed === true && command.startsAt !== fixture.startsAt) return sent;
   const { participants } = isSame(fixture.participants, marks.participants) ? command : fixture;
-  if (!isSame(fixture.model, marks.model)) return { ...unpriced, startsAt, participants };
+  if (!isSame(fixture.model, marks.model)) return { ...unpriced, participants };
   const byHand = marketsOf(state, fixture).filter((game) => !isPricedByFeed(state, marks, game));
   const markets = command.markets.filter(
     (asked) => !byHand.some(({ trading }) => isSameKind(trading.kind, asked)),
   );
-  return { ...command, startsAt, participants, markets };
-}
-
-/** Whether a start is provisional is a person's value too, until the source has news of its own start. */
-function provisionalAsked(sent: PutFixture, fixture: FixtureRecord, marks: FeedMarks): boolean | undefined {
-  if (sent.startsAt !== marks.startsAt) return sent.provisional;
-  const isNews = fixture.startsAt === marks.startsAt && sent.provisional !== (marks.provisional ?? false);
-  return isNews ? sent.provisional : undefined;
+  return { ...command, participants, markets };
 }
 
 /**

@@ -29,6 +29,7 @@ import {
 } from "./fixture-names.ts";
 import { decidedTieFault, withTie, withTieMarkets } from "./fixture-tie.ts";
 import { followedModel, guessFault } from "./guess-marks.ts";
+import { withListedStart } from "./last-listed.ts";
 import { hasBets, hasPicks, type MarketRecord, marketsOf } from "./markets-of.ts";
 import { hasOtherOdds, type NewMarket, type NewPrices, planMarket, planPrices } from "./plan-market.ts";
 import type { FixturePut, MarketRequest, PutFixture } from "./put-fixture.ts";
@@ -86,7 +87,7 @@ export class FixturePlanner {
 
   plan(asked: PutFixture): FixturePlan | Rejection {
     const { version } = this.#state;
-    const sent = withoutUndoing(this.#state, asked);
+    const sent = withoutUndoing(this.#state, withListedStart(this.#state, asked));
     const known = this.#known(sent);
     const before = known?.fixture;
     const command = keepingRealStart(before, sent);

@@ -29,6 +29,7 @@ import { marksView } from "./feed-marks.ts";
 import { goalsView } from "./goals.ts";
 import { guessView } from "./guess-marks.ts";
 import { lackingView, waitingMarketsOf } from "./lacking-facts.ts";
+import { listedView } from "./last-listed.ts";
 import type { FixtureView, LiveView } from "./views.ts";
 
 export function fixtureView(state: BookState, fixture: FixtureRecord): FixtureView {
@@ -48,7 +49,7 @@ export function fixtureView(state: BookState, fixture: FixtureRecord): FixtureVi
     guess: undefined,
     reversals: undefined,
   };
-  const { facts, live, feed, ...fields } = amended(fixture, hidden);
+  const { facts, live, feed, listed, ...fields } = amended(fixture, hidden);
   const shown: Omit<typeof fields, "goals"> = fields;
   const main = mainMarketOf(state, fixture);
   return {
@@ -66,6 +67,7 @@ export function fixtureView(state: BookState, fixture: FixtureRecord): FixtureVi
     ...guessView(state, fixture),
     ...lackingView(state, fixture),
     ...(feed !== undefined && { feed: marksView(state, fixture, feed) }),
+    ...(listed !== undefined && { listed: listedView(fixture, listed) }),
     ...(isSilent(fixture, state.at) && !isOver(fixture) && { liveOutOfDate: true }),
     ...(main === undefined ? {} : { main: gameView(state, main) }),
   };

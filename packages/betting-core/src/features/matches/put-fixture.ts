@@ -43,6 +43,8 @@ import { type FixturePlan, FixturePlanner } from "./fixture-planner.ts";
 import { tieText } from "./fixture-tie.ts";
 import { markGuess } from "./guess-marks.ts";
 import { highestLimit } from "./highest-limit.ts";
+import { type ListedImport, markListedStart } from "./last-listed.ts";
+import { factsLayout } from "./record-facts.ts";
 import { nameFacts } from "./rename-fixture.ts";
 import { modelFacts } from "./set-model.ts";
 import { markSource } from "./source-marks.ts";
@@ -108,6 +110,10 @@ export interface PutFixture extends Envelope, FromFeed {
   readonly provisional?: boolean;
   /** Its prices are guessed from results, and replace an earlier guess until the match begins. It knew nothing of these sides. */
   readonly guess?: { readonly unknownSides: readonly number[] };
+  /** The start is that of a file. If the file has said the same before, the fixture keeps its own. */
+  readonly listed?: ListedImport;
+  /** Whether the import has replaced the source's rounds of this tournament. */
+  readonly regrouped?: boolean;
 }
 
 export interface FixturePut {
@@ -169,6 +175,16 @@ export const putFixture: Declaration<PutFixture, FixturePut> = {
     group: added(SINCE.stages, label),
     neutral: added(SINCE.stages, flag),
     guess: added(SINCE.ratings, fieldsOf({ unknownSides: listOf(number) })),
+    listed: added(
+      SINCE.lastListed,
+      fieldsOf<ListedImport>({
+        source: word,
+        overrule: optional(flag),
+        keep: optional(flag),
+        facts: optional(factsLayout),
+      }),
+    ),
+    regrouped: added(SINCE.lastListed, flag),
   }),
   keyLifetime: "day",
   isLeaf: (_command, { result }) => result !== "same",
@@ -191,6 +207,7 @@ export const putFixture: Declaration<PutFixture, FixturePut> = {
       state.note("putFixture", { actor, fixtureId: fixture.id, before, after: auditOf(state, fixture, old) });
     }
     markImport(state, fixture.id, command);
+    markListedStart(state, old, command);
     confirmImport(state, old, command);
     markGuess(state, plan, command);
     markSource(state, fixture.id, command);

@@ -39,6 +39,7 @@ import { amended, type FixtureRecord } from "../fixtures/fixtures-table.ts";
 import { storeFixture } from "../fixtures/follow-fixture.ts";
 import { scoreLayout } from "./fixture-layouts.ts";
 import { emitTieChanged, voidsAtOf } from "./lacking-facts.ts";
+import { type FromSource, markListedResult } from "./last-listed.ts";
 import { marketsGradedBy } from "./market-grades.ts";
 import { factsHash, gradingView, planFacts, unchanged, withdrawnIn } from "./plan-facts.ts";
 import { wrongStatus } from "./set-live.ts";
@@ -58,6 +59,8 @@ export interface RecordFacts extends Envelope, FromFeed, Explained {
   readonly singlesHash?: string;
   /** A correction needs one. */
   readonly reason?: string;
+  /** The facts are those of a file or a feed, which the fixture remembers. */
+  readonly listed?: FromSource;
 }
 
 export type FactsRecorded = Changed & GradingView & { readonly fixtureId: number };
@@ -92,6 +95,7 @@ export const recordFacts: Declaration<RecordFacts, FactsRecorded> = {
     byKey: added(3, flag),
     publicReason,
     singlesHash: added(SINCE.positions, word),
+    listed: added(SINCE.lastListed, fieldsOf<FromSource>({ source: word, overrule: optional(flag) })),
   }),
   request: ({ singlesHash: _checked, ...asked }) => asked,
   keyLifetime: "day",
@@ -108,7 +112,10 @@ export const recordFacts: Declaration<RecordFacts, FactsRecorded> = {
     if ("code" in plan) return plan;
     const { fixture, facts, markets, isRepeat, isCorrection } = plan;
     const first = { fixtureId, changed: !isRepeat, ...gradingView(markets) };
-    if (isRepeat) return { reference: 0, first };
+    if (isRepeat) {
+      markListedResult(state, fixture, command, false);
+      return { reference: 0, first };
+    }
     const { previewHash, singlesHash } = command;
     const holds = singlesHash !== undefined && singlesHash === factsHash(state, fixture, facts, []);
     const stale = stalePreview(holds ? undefined : previewHash, () =>
@@ -148,6 +155,7 @@ export const recordFacts: Declaration<RecordFacts, FactsRecorded> = {
         : voidsAtOf(fixture, lacks, state.at);
     const changed = amended(fixture, { facts, replacedFacts, lapsed: isLapsed || undefined, voidsAt });
     storeFixture(state, changed, () => isHalfTimeNew);
+    markListedResult(state, fixture, command, isCorrection);
     state.proposedResults.remove(fixtureId);
     emitTieChanged(state, fixture, games);
     const count = (change: string): number => markets.filter(({ view }) => view.change === change).length;

@@ -73,7 +73,8 @@ export function markSource({ fixtures }: BookState, fixtureId: number, command: 
     ? [...others.slice(1 - SOURCES_MAX), { name: source.name, id: source.id }]
     : fixture.sourceIds;
   const neutral = (command.neutral ?? fixture.neutral) || undefined;
-  const marks = { season, round, sourceIds, stage, group, neutral };
+  const { regrouped = fixture.regrouped } = command;
+  const marks = { season, round, sourceIds, stage, group, neutral, regrouped };
   if ((Object.keys(marks) as (keyof typeof marks)[]).some((name) => marks[name] !== fixture[name]))
     fixtures.put(fixtureId, amended(fixture, marks));
 }

@@ -10,7 +10,7 @@ import type { Sport } from "../../markets/sport.ts";
 import type { Stage } from "../../markets/stage.ts";
 import type { Tie } from "../../markets/tie.ts";
 import type { FixtureModel } from "../../match-model/fixture-model.ts";
-import type { NonRunner, SourceId } from "../fixtures/fixtures-table.ts";
+import type { LastListed, NonRunner, SourceId } from "../fixtures/fixtures-table.ts";
 import type { MultiplesEffectView } from "../positions/views.ts";
 import type { TeamView } from "../teams/team-queries.ts";
 
@@ -98,6 +98,16 @@ export interface FixtureView {
   readonly lacking?: readonly LackingView[];
   /** When those of them that lack a field of the facts become void. */
   readonly voidsAt?: UnixMillis;
+  readonly listed?: ListedView;
+  /** Whether the import of its tournament replaced the source's rounds. */
+  readonly regrouped?: boolean;
+}
+
+/** What the sources of a fixture last said. */
+export interface ListedView {
+  readonly sources: readonly LastListed[];
+  /** What is still as one of them has set it. */
+  readonly taken: readonly ("start" | "result")[];
 }
 
 /** A market of a finished fixture that has no result. */

@@ -259,6 +259,10 @@ export const SINCE = {
   lastingKeys: 9,
   /** A game without bets keeps the results that were replaced too, so a late copy of one can be recognised. */
   replacedResults: 9,
+  /** A fixture keeps the start and the result that its sources last listed, and whether its tournament was regrouped. */
+  lastListed: 9,
+  /** A new season of the same game keeps the picks on matches that have not begun. */
+  keptPicks: 9,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

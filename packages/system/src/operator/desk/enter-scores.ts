@@ -59,19 +59,26 @@ async function settle(
   options: Options,
   remember?: () => void,
 ): Promise<void> {
-  const preview = await previewResults(desk.commands, listing, options);
   const isTyped = listing.format === "";
+  const preview = await previewResults(desk.commands, listing, { ...options, isTyped });
   const shown = formatPreview(desk, isTyped ? { ...preview, notes: [] } : preview, "result");
   const words = [shown, ...formAdvice(listing), preview.summary].join("\n");
+  // A person who confirms a difference decides it for the book.
+  const asks = process.stdin.isTTY && !options.yes;
   let report: Report = preview;
-  if (preview.items.length === 0) {
+  if (preview.items.length === 0 && !(asks && preview.rows.some(({ canOverrule }) => canOverrule))) {
     if (!isTyped) output.answer(preview, words);
   } else if (await confirm(output, options, { json: preview, words })) {
     remember?.();
     const onProgress = (done: number, total: number): void => {
       if (done % PROGRESS_EVERY === 0) output.progress(`${done} of ${total} matches done`);
     };
-    report = await preview.apply({ reason: options.reason, publicReason: options.publicReason, onProgress });
+    report = await preview.apply({
+      reason: options.reason,
+      publicReason: options.publicReason,
+      onProgress,
+      isReviewed: !options.yes,
+    });
     output.answer(report, report.summary.replace("Results:", "Results recorded:"));
   }
   const refusals = report.rows.flatMap(({ place, ref, name, remarks }) =>

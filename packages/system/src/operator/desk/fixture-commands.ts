@@ -27,9 +27,9 @@ names a side that the title leaves out. Only titles that fit a pattern are then 
 A refused row stops no other, and makes the exit code 1. With --json, each of the rows has its remarks:
   refused   unreadable, sure_win, odds_too_low, no_usable_quote, quotes_disagree, too_early, extra_time,
             contradiction, unknown_runner, fixture_not_found, date_differs, or a refusal of the book
-  in doubt  competition_unknown, names_differ, sides_swapped, ambiguous, played, listed_twice
+  in doubt  competition_unknown, names_differ, sides_swapped, ambiguous, played, listed_twice, differs
   noted     arbitrage, duplicate, start_moves, provisional, renamed, sport_changes, prices_stay, markets_wait,
-            late_bets, may_be_leg, second_leg
+            late_bets, may_be_leg, second_leg, replaces, kept
   skipped   begun, settled, called_off, sides_unknown, no_result, not_offered, before_first, second_id
 Some remarks, such as names_differ and date_differs, refuse one row and only warn in another: see isRefusal.`;
 const IMPORT_EXAMPLE = `

@@ -14,8 +14,10 @@ const AMOUNTS = [
   ["house", "house"],
 ] as const;
 
+const OVERRULE = "To take the file's value, add --overrule with the ref, or --overrule all";
 const ADVICE: Readonly<Record<string, string>> = {
   extra_time: withTypedCommands('Enter it with "quorumbook score"'),
+  differs: OVERRULE,
   sport_unknown: "Name it with --sport",
   competition_unknown: withTypedCommands('See "quorumbook competition --help"'),
 };
@@ -50,16 +52,31 @@ export function formatPreview(desk: Desk, { notes, rows }: Report, detailTitle: 
   const skipped = rows
     .filter(({ result }) => result === "skipped")
     .flatMap((row) => row.remarks.map((remark) => ({ row, remark })));
+  const kept = rows.flatMap(({ place, ref, name, remarks }) =>
+    remarks.filter(isKept).map(({ text }) => `Left alone: ${place}, ${name} (${ref}): ${text}`),
+  );
   return printable([
     ...(cells.length > 0 ? table([header, ...cells]).split("\n") : []),
     ...(same.length > QUIET_ROWS_SHOWN
       ? [`… and ${same.length - QUIET_ROWS_SHOWN} more that stay the same`]
       : []),
     ...notes,
-    ...grouped("Skipped", skipped),
-    ...grouped("Note", warnings),
+    ...grouped(
+      "Skipped",
+      skipped.filter(({ remark }) => !isKept(remark)),
+    ),
+    ...grouped(
+      "Note",
+      warnings.filter(({ remark }) => !isKept(remark)),
+    ),
+    ...kept,
+    ...(kept.length > 0 ? [`${OVERRULE}.`] : []),
     ...refusalLines(rows),
   ]);
+}
+
+function isKept({ code }: Remark): boolean {
+  return code === "kept";
 }
 
 /** Each refusal with its place in the file. */

@@ -37,6 +37,7 @@ export async function importFixtures(context: Context, file: string, options: Op
         numberRounds,
         tournamentRounds,
         sport,
+        overrule: options.overrule,
       });
     const canAsk = process.stdin.isTTY && !options.yes;
     // Odds for the wrong sport cost real money, so such a book never assumes football.
@@ -59,6 +60,7 @@ export async function importFixtures(context: Context, file: string, options: Op
     if (await confirm(output, options, { json: preview, words })) {
       remember();
       report = await preview.apply({
+        isReviewed: !options.yes,
         onProgress: (done, total) => output.progress(`${done} of ${total} fixtures sent`),
       });
       output.answer(report, printable([...refusalLines(report.rows), `Imported: ${report.summary}`]));

@@ -30,6 +30,7 @@ export interface FileFlags {
   readonly column?: Readonly<Record<string, string>>;
   readonly title?: readonly string[];
   readonly forget?: true;
+  readonly overrule?: readonly string[];
 }
 
 const ADVICE = {
@@ -57,6 +58,11 @@ export function withFileFlags(command: Command): Command {
     .option(
       "--title <pattern>",
       'where a calendar\'s titles have the sides, such as "{competition}: {home} - {away}"',
+      (text, earlier: string[] | undefined) => [...(earlier ?? []), text],
+    )
+    .option(
+      "--overrule <ref>",
+      'take the start or result of the file for a fixture that would keep its own, or for "all"; may be repeated',
       (text, earlier: string[] | undefined) => [...(earlier ?? []), text],
     )
     .option("--forget", "drop what --column and --title have said about earlier files of this form");

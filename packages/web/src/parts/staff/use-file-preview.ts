@@ -8,6 +8,7 @@ import type {
   Listing,
   Preview,
   Report,
+  SourceOptions,
   Sport,
 } from "@quorumbook/sources";
 import { useEffect, useState } from "preact/hooks";
@@ -16,7 +17,7 @@ import { commands } from "../../page/client.ts";
 import { ownZone } from "../../input/own-zone.ts";
 import { usePreview } from "./use-preview.ts";
 
-export interface FileInput extends FormAnswers {
+export interface FileInput extends FormAnswers, SourceOptions {
   readonly kind: "import" | "results";
   readonly content: Uint8Array | string;
   readonly name?: string | undefined;
@@ -99,6 +100,8 @@ async function previewOf(
     pricesForUnknown,
     regularTime,
     takesResults,
+    overrule,
+    isTyped,
     sport = "ask",
     ...answers
   } = input;
@@ -117,8 +120,16 @@ async function previewOf(
     throw error;
   });
   if (file.form) onRead({ form: file.form, meanings, isUnclear: file.resultQuestion !== undefined });
-  if (kind === "results") return await previewResults(commands, file, { regularTime });
-  const wanted = { updatePrices, numberRounds, tournamentRounds, pricesForUnknown, onChoices };
+  if (kind === "results") return await previewResults(commands, file, { regularTime, overrule });
+  const wanted = {
+    updatePrices,
+    numberRounds,
+    tournamentRounds,
+    pricesForUnknown,
+    onChoices,
+    overrule,
+    isTyped,
+  };
   const previewOfMatches = (listing: Listing): Promise<Preview> =>
     previewImport(commands, listing, { ...wanted, sport }).catch((error: unknown) => {
       if (!(error instanceof OpenQuestion) || error.suggestion !== "football") throw error;
@@ -129,7 +140,9 @@ async function previewOf(
     const matches = await previewOfMatches(listing);
     const hasResults = listing.resultQuestion === undefined && listing.matches.some(({ result }) => result);
     if (takesResults !== true || !hasResults) return matches;
-    const both = await withResults(matches, () => previewResults(commands, listing, { regularTime }));
+    const both = await withResults(matches, () =>
+      previewResults(commands, listing, { regularTime, overrule }),
+    );
     if (both) onChoices({ results: true });
     return both ?? matches;
   };

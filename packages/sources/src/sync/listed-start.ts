@@ -1,0 +1,46 @@
+// What an import does with a start that differs from the book's.
+import type { FixtureToImport } from "@quorumbook/client";
+import type { Start } from "../match.ts";
+import { isSameDay } from "../pairing/evidence.ts";
+import type { Fixture } from "./book.ts";
+import { heldRemark, lastListedBy, type Source, weighStart } from "./last-listed.ts";
+import { type Remark, timeInWords } from "./preview.ts";
+
+export interface ListedStart {
+  /** What the book is asked. */
+  readonly fixture: FixtureToImport;
+  /** Set if the book keeps its own start. A refusal waits for a person. */
+  readonly held?: Remark;
+  readonly isOverruled?: true;
+}
+
+/** @param start the row's own, if the book does not get the file as it is */
+export function withListedStart(
+  asked: FixtureToImport,
+  start: Start | undefined,
+  known: Fixture | undefined,
+  source: Source,
+): ListedStart {
+  const sent = (startsAt: string, more = {}): FixtureToImport => ({
+    ...asked,
+    startsAt,
+    ...(source.isRemembered && { listed: { source: source.name, ...more } }),
+  });
+  if (known === undefined) return { fixture: sent(asked.startsAt) };
+  const isSame = (startsAt: string): boolean =>
+    start?.isWholeDay === true
+      ? isSameDay(start, { startsAt })
+      : Date.parse(startsAt) === Date.parse(asked.startsAt);
+  // A row without a time of day means the same as before, whatever time the book has on that day.
+  const last = lastListedBy(source.name, known)?.startsAt;
+  const said = last !== undefined && isSame(last) ? last : asked.startsAt;
+  const verdict = isSame(known.startsAt) ? "news" : weighStart(source.name, known, isSame);
+  if (verdict === "news") return { fixture: sent(said) };
+  if (source.overrules(known))
+    return { fixture: sent(asked.startsAt, { overrule: true }), isOverruled: true };
+  const ofFile = timeInWords(new Date(asked.startsAt).toISOString());
+  const held = heldRemark(verdict, `the start ${timeInWords(known.startsAt)}`, ofFile);
+  if (source.isRemembered) return { fixture: sent(said, { keep: true }), held };
+  const { provisional: _ofOldStart, ...rest } = sent(known.startsAt);
+  return { fixture: rest, held };
+}

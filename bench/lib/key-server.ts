@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { createTokenIssuer, type TokenIssuer } from "../../packages/node-server/test/support/token-issuer.ts";
+import { createTokenIssuer, EMPTY_LISTS, type TokenIssuer } from "../../packages/node-server/test/support/token-issuer.ts";
 
 export interface KeyServer {
   readonly issuer: TokenIssuer;
@@ -13,8 +13,8 @@ export interface KeyServer {
 /** @param now the clock of the tokens */
 export async function startKeyServer(now?: () => number): Promise<KeyServer> {
   const issuer = await createTokenIssuer(now);
-  const server = createServer((_request, response) => {
-    response.setHeader("content-type", "application/json").end(issuer.jwks);
+  const server = createServer(({ url }, response) => {
+    response.setHeader("content-type", "application/json").end(url === "/jwks.json" ? issuer.jwks : EMPTY_LISTS);
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");

@@ -72,8 +72,8 @@ export interface NodeConfig extends Opening {
   /** The log is on these NATS servers. Without them, it is in raft-store. */
   readonly nats: NatsSettings | undefined;
   readonly jwksUrl: URL;
-  /** auth-server lists revoked tokens here. Without the list, tokens are valid until they expire. */
-  readonly revocationsUrl: URL | undefined;
+  /** auth-server lists revoked tokens here. */
+  readonly revocationsUrl: URL;
   /** Any of these auth-servers answers at the paths of the two addresses above. */
   readonly authUrls?: readonly URL[] | undefined;
   /** The node serves this built web page while no auth-server does. */
@@ -215,7 +215,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_REVOCATIONS_URL",
     "",
-    "auth-server's `/internal/revocations`; without it and `QUORUMBOOK_AUTH_URLS`, tokens stay valid until they expire, and API keys are refused",
+    "auth-server's `/internal/revocations`; if unset, it is at the server that has the public keys",
   ],
   ["QUORUMBOOK_OWN_PAGE", "", "the address at which `check` opens this machine's page; `start` sets it"],
   [
@@ -543,7 +543,8 @@ function readAuthServers(env: Environment): Pick<NodeConfig, "jwksUrl" | "revoca
   }
   const jwksUrl = readOptionalUrl(env, "QUORUMBOOK_JWKS_URL");
   if (jwksUrl === undefined) throw new ConfigError("QUORUMBOOK_JWKS_URL", `is required without ${variable}`);
-  return { jwksUrl, revocationsUrl: readOptionalUrl(env, "QUORUMBOOK_REVOCATIONS_URL") };
+  const revocationsUrl = readOptionalUrl(env, "QUORUMBOOK_REVOCATIONS_URL");
+  return { jwksUrl, revocationsUrl: revocationsUrl ?? new URL("/internal/revocations", jwksUrl) };
 }
 
 function readOptionalUrl(env: Environment, variable: string): URL | undefined {

@@ -233,6 +233,7 @@ export const RevocationsQuery = Type.Object({ since: Type.Optional(Type.Integer(
 export const RevocationsAnswer = Type.Object({
   at: Type.Integer(),
   keys: Type.Array(Type.String()),
+  restrictsSignUp: Type.Optional(Type.Literal(true)),
   items: Type.Array(Type.Object({ userId: Type.String(), notBefore: Type.Integer() })),
   sessions: Type.Array(Type.Object({ id: Type.String(), userId: Type.String(), until: Type.Integer() })),
 });

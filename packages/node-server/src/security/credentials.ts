@@ -1,7 +1,7 @@
 // All that a node knows about its callers: token keys, revocations and the keys of programs. It follows auth-server, and
 // keeps the last state on its disk.
 import type { UserId } from "@quorumbook/betting-core";
-import { Caller, type Jobs } from "@quorumbook/server-kit";
+import { Caller, ConfigError, type Jobs } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
 import { authLink, type PostToAuth } from "./auth-link.ts";
 import { CredentialsWriter, readCredentials, type Remembered } from "./credentials-file.ts";
@@ -11,7 +11,7 @@ import { TokenVerifier, type TokenVerifierOptions } from "./token-verifier.ts";
 
 export interface CredentialsOptions {
   readonly jwksUrl: URL;
-  /** auth-server lists revoked tokens here. Without the list, tokens are valid until they expire. */
+  /** auth-server lists revoked tokens here. The settings always name it, and only a benchmark or a test goes without. */
   readonly revocationsUrl?: URL | undefined;
   /** Any of these auth-servers answers at the paths of `jwksUrl` and `revocationsUrl`. */
   readonly authUrls?: readonly URL[] | undefined;
@@ -24,12 +24,14 @@ export interface CredentialsOptions {
   /** The node's folder. Without it, the node remembers nothing but its log. */
   readonly dataDir?: string;
   readonly logger: FastifyBaseLogger;
+  readonly onFatal: (error: Error) => void;
 }
 
 interface Listeners {
   readonly now: () => number;
   readonly onRevoked: (users: readonly UserId[]) => void;
   readonly onKeyWithdrawn: () => void;
+  readonly onSignUpChanged: () => void;
   /** While this holds, the tokens that staff got without a passkey are void. */
   readonly staffNeedPasskeys: () => boolean;
 }
@@ -40,6 +42,10 @@ export interface Credentials {
   readonly fetchFromAuth: Caller["send"];
   /** Undefined if the node knows only the address of the public keys. */
   readonly post: PostToAuth | undefined;
+  /** Whether this node has the keys and the revocations that it needs to judge a token. */
+  canJudgeTokens(): boolean;
+  /** Whether joining needs an invitation, or is closed. */
+  restrictsSignUp(): boolean;
   /** Resolves when auth-server was asked once, so that what the disk says never overrules a server that is up. */
   start(): Promise<void>;
   stop(): Promise<void>;
@@ -48,7 +54,7 @@ export interface Credentials {
 export async function openCredentials(
   options: CredentialsOptions,
   jobs: Jobs,
-  { now, onRevoked, onKeyWithdrawn, staffNeedPasskeys }: Listeners,
+  { now, onRevoked, onKeyWithdrawn, onSignUpChanged, staffNeedPasskeys }: Listeners,
 ): Promise<Credentials> {
   const { revocationsUrl, authUrls, dataDir, logger } = options;
   const onWarning = (message: string): void => logger.warn(message);
@@ -74,6 +80,11 @@ export async function openCredentials(
         onChange();
         onRevoked(users);
       },
+      onSignUpChanged() {
+        onChange();
+        onSignUpChanged();
+      },
+      onNoList: () => options.onFatal(noListAt(revocationsUrl)),
       onKeys(published) {
         if (tokens.follow(published)) onKeyWithdrawn();
       },
@@ -95,6 +106,8 @@ export async function openCredentials(
     programKeys,
     fetchFromAuth: auth.send,
     post,
+    canJudgeTokens: () => !tokens.awaitsKeys && revocations?.awaitsList !== true,
+    restrictsSignUp: () => revocations?.restrictsSignUp === true,
     async start() {
       jobs.start(...asking, ...writing);
       await Promise.all(asking.map((job) => jobs.runNow(job)));
@@ -109,4 +122,12 @@ export async function openCredentials(
         .catch((error: unknown) => logger.warn({ err: error }, "the credentials cannot be written"));
     },
   };
+}
+
+function noListAt({ origin, pathname }: URL): ConfigError {
+  return new ConfigError(
+    "QUORUMBOOK_AUTH_URLS",
+    `must name the auth server itself, such as http://10.0.0.9:8081, and not a gateway. ${origin}${pathname} has no list ` +
+      "of revoked tokens, and without one a disabled customer could still bet",
+  );
 }

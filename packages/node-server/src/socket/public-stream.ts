@@ -44,7 +44,7 @@ export class PublicStream {
     else this.#begin(message);
   }
 
-  /** Pauses or continues the stream. Call it when the connection's user or the rule `membersOnly` has changed. */
+  /** Pauses or continues the stream. Call it when the connection's user or the book's privacy has changed. */
   followAccess(): void {
     if (this.#request === undefined || this.#isWaiting !== this.#session.mayReadBook) return;
     this.request(this.#isWaiting ? this.#request : { ...this.#request, from: FROM_SNAPSHOT });

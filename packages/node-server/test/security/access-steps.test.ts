@@ -156,7 +156,7 @@ describe("access", () => {
     [false, { access: "anyone" }, undefined],
   ])("if private is %s, a false token on %j is refused as %s", async (isPrivate, guard, code) => {
     const tokens = { verify: () => Promise.reject(unauthenticated()) };
-    const { services } = start([], { tokens, machine: { book: { club: { isPrivate } } } });
+    const { services } = start([], { tokens, isPrivate: () => isPrivate });
     expect((await refusalOf(() => refuseStranger(requestOf({ guard }), services)))?.code).toBe(code);
   });
 });

@@ -51,6 +51,8 @@ export interface TestNode {
   readonly issuer: TokenIssuer;
   /** auth-server's list of revoked tokens. */
   revoked: { userId: string; notBefore: number }[];
+  /** Whether auth-server says that joining needs an invitation. Only a node that listens asks. */
+  restrictsSignUp?: boolean;
   /** Where the node listens; it begins to when it is first asked. */
   port(): Promise<number>;
   /** Winds the leader's clock; milliseconds. */
@@ -148,7 +150,7 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     jwksUrl: new URL("http://auth.invalid/jwks.json"),
     fetchKeys: issuer.fetchKeys,
     revocationsUrl: new URL("http://auth.invalid/internal/revocations"),
-    fetchRevocations: async () => ({ items: self.revoked }),
+    fetchRevocations: async () => ({ items: self.revoked, restrictsSignUp: self.restrictsSignUp }),
     postToAuth:
       options.postToAuth ??
       (async (path, asked) => ({

@@ -61,3 +61,6 @@ export async function createTokenIssuer(now: () => number = Date.now): Promise<T
   };
   return issuer;
 }
+
+/** What a stand-in for auth-server answers at its internal routes: nothing is revoked, and it knows no user and no API key. */
+export const EMPTY_LISTS = JSON.stringify({ items: [], userIds: [], valid: [], ended: [] });

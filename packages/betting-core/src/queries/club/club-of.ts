@@ -46,8 +46,8 @@ export function clubOf(state: BookState): Club {
     get isPointsOnly() {
       return isPointsOnly(state);
     },
-    get isPrivate() {
-      return state.rules?.membersOnly === true;
+    get membersOnly() {
+      return state.rules?.membersOnly;
     },
     disabledMembers: () =>
       Array.from(state.disabledMembers.entries(), ([account]) => state.accounts.nameOf(account)),

@@ -78,3 +78,26 @@ it.each([
   await setPrivate(false);
   await stranger.next(first);
 });
+
+it("a book follows whether anybody may join, until somebody sets the rule", async () => {
+  const { node, day, setPrivate } = await club();
+  const seen = async () => [
+    (await node.get("/api/fixtures")).status,
+    (await node.get("/api/rules")).body["membersOnly"],
+  ];
+  const stranger = await SocketClient.connect(await node.port());
+  onTestFinished(() => stranger.terminate());
+  await stranger.ask({ type: "subscribe", games: "all" }, "snapshot");
+  expect(await seen()).toEqual([200, undefined]);
+  const { index } = node.node.services.machine.book;
+  node.restrictsSignUp = true;
+  await expect.poll(seen).toEqual([401, true]);
+  // Nothing is logged, so the previous release can still take the book back.
+  expect(node.node.services.machine.book.index).toBe(index);
+  await day.open({ participants: ["Hidden", "Secret"] });
+  await stranger.settled();
+  assertNo("wrongly granted access", () => expect(JSON.stringify(stranger.heard)).not.toContain("Hidden"));
+  await setPrivate(false);
+  expect(await seen()).toEqual([200, false]);
+  await expect.poll(() => JSON.stringify(stranger.heard)).toContain("Hidden");
+});

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { BOOK_VERSION_OF_RELEASE, createBackupKey, encrypt } from "@quorumbook/server-kit";
 import type { ClusterAnswer } from "../../../src/features/cluster/schemas.ts";
-import { createTokenIssuer, type TokenIssuer } from "../../support/token-issuer.ts";
+import { createTokenIssuer, EMPTY_LISTS, type TokenIssuer } from "../../support/token-issuer.ts";
 import {
   Folder,
   forgetIndexes,
@@ -193,7 +193,10 @@ export class TestCluster {
         response
           .setHeader("content-type", "application/json")
           .end(JSON.stringify({ bookVersionMax: BOOK_VERSION_OF_RELEASE }));
-      else response.setHeader("content-type", "application/json").end(issuer.jwks);
+      else
+        response
+          .setHeader("content-type", "application/json")
+          .end(url === "/jwks.json" ? issuer.jwks : EMPTY_LISTS);
     });
     keys.listen(0, "127.0.0.1");
     await once(keys, "listening");

@@ -20,5 +20,15 @@ services:
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
 
+networks:
+  # Without IPv6 here, Docker relays IPv6 visitors, and they all get one address.
+  # If the host's kernel has IPv6 turned off, delete this whole section.
+  default:
+    # Docker cannot add IPv6 to a network that exists, so this one does not have Compose's usual name.
+    name: ${COMPOSE_PROJECT_NAME:-quorumbook-book}_dual-stack
+    enable_ipv6: true
+    # Before version 27, Docker does not choose a subnet by itself. This one is private.
+    ipam: { config: [{ subnet: "fd71:b00c:5e1a::/64" }] }
+
 volumes:
   book:

@@ -7,7 +7,8 @@ import { join } from "node:path";
 if (existsSync(join(process.env.QUORUMBOOK_DATA || "data", "node1", "ended")))
   fail("a restored book has replaced this one");
 
-get(`http://127.0.0.1:${process.env.PORT || 8080}/api/ready`, ({ statusCode }) => {
+// Node's global agent would ask the outbound proxy, which cannot reach this address.
+get(`http://127.0.0.1:${process.env.PORT || 8080}/api/ready`, { agent: false }, ({ statusCode }) => {
   if (statusCode !== 200) fail(`/api/ready responds with ${statusCode}`);
   process.exit(0);
 }).on("error", ({ message }) => fail(message));

@@ -34,6 +34,9 @@ spec:
             - { name: QUORUMBOOK_ADDRESS, value: "$(POD).$(ZONE)" }
             - { name: QUORUMBOOK_MACHINES, value: "book-0.$(ZONE),book-1.$(ZONE),book-2.$(ZONE)" }
             - { name: QUORUMBOOK_KEEP_CONTAINER, value: "1" }
+            # A pod does not start without this key. All visitors would share the address of your Ingress.
+            - name: QUORUMBOOK_GATEWAY_BALANCERS
+              valueFrom: { secretKeyRef: { name: book, key: QUORUMBOOK_GATEWAY_BALANCERS } }
           ports: [{ name: http, containerPort: 8080 }]
           # There is no liveness probe, because a pod that waits for its cluster gains nothing from a restart.
           # The disruption budget counts ready pods, so this asks about the pod's own node.

@@ -36,8 +36,9 @@ COPY --from=uws /uws/node_modules/uWebSockets.js node_modules/uWebSockets.js
 ENV QUORUMBOOK_HOST=0.0.0.0 QUORUMBOOK_HTTP_PORT=8090 QUORUMBOOK_RAFT_PORT=7000 QUORUMBOOK_NODE_DATA=/var/lib/quorumbook
 ENV QUORUMBOOK_WEB_ROOT=/opt/quorumbook/dist/web
 EXPOSE 8090 7000
+# With an agent of its own, the check never asks an outbound proxy.
 HEALTHCHECK --interval=5s --timeout=3s --start-period=60s \
-  CMD ["node", "-e", "fetch('http://127.0.0.1:8090/readyz').then(({ok})=>process.exit(ok?0:1),()=>process.exit(1))"]
+  CMD ["node", "-e", "http.get('http://127.0.0.1:8090/readyz',{agent:false},({statusCode})=>process.exit(statusCode===200?0:1))"]
 CMD ["node", "bin/quorumbook.mjs", "game-node"]
 
 FROM runtime AS auth-server
@@ -45,7 +46,7 @@ ENV QUORUMBOOK_HOST=0.0.0.0 QUORUMBOOK_AUTH_PORT=8081 QUORUMBOOK_AUTH_DATA=/var/
     QUORUMBOOK_WEB_ROOT=/opt/quorumbook/dist/web
 EXPOSE 8081
 HEALTHCHECK --interval=5s --timeout=3s --start-period=30s \
-  CMD ["node", "-e", "fetch('http://127.0.0.1:8081/readyz').then(({ok})=>process.exit(ok?0:1),()=>process.exit(1))"]
+  CMD ["node", "-e", "http.get('http://127.0.0.1:8081/readyz',{agent:false},({statusCode})=>process.exit(statusCode===200?0:1))"]
 CMD ["node", "bin/quorumbook.mjs", "auth-server"]
 
 # Makes the nodes' keys for compose.yaml. 1000 is the user `node`.

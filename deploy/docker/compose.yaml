@@ -1,5 +1,5 @@
 # A whole installation on one machine, for trying it out: three game nodes, auth-server on MariaDB, nginx,
-# Prometheus and Grafana. Only nginx (8080) and Grafana (3000, loopback) can be reached from outside.
+# Prometheus and Grafana. Only nginx (8080) and Grafana (3000) are published. They speak plain HTTP, so both are on loopback.
 #
 #   cp deploy/docker/secrets.env.example deploy/docker/.env     then put your own secrets in it
 #   docker compose -f deploy/docker/compose.yaml up --build
@@ -26,8 +26,7 @@ x-node-environment: &node-environment
   QUORUMBOOK_CLUSTER_SECRET: ${QUORUMBOOK_CLUSTER_SECRET:?see secrets.env.example}
   QUORUMBOOK_PEERS: node1=node1:7000,node2=node2:7000,node3=node3:7000
   QUORUMBOOK_PEER_URLS: node1=http://node1:8090,node2=http://node2:8090,node3=http://node3:8090
-  QUORUMBOOK_JWKS_URL: http://auth:8081/api/auth/.well-known/jwks.json
-  QUORUMBOOK_REVOCATIONS_URL: http://auth:8081/internal/revocations
+  QUORUMBOOK_AUTH_URLS: http://auth:8081
   QUORUMBOOK_TRUSTED_PROXIES: 172.30.0.10
   QUORUMBOOK_ORIGIN: ${QUORUMBOOK_ORIGIN:-}
   QUORUMBOOK_RAFT_TLS_CA: /etc/quorumbook/tls/ca.crt
@@ -132,7 +131,7 @@ services:
     image: nginx:stable
     restart: unless-stopped
     networks: { inside: { ipv4_address: 172.30.0.10 } }
-    ports: ["8080:8080"]
+    ports: ["${PUBLISH_ON:-127.0.0.1}:8080:8080"]
     environment:
       QUORUMBOOK_LISTEN: 8080 default_server
       QUORUMBOOK_AUTH_SERVER: auth:8081

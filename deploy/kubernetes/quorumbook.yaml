@@ -10,10 +10,13 @@
 #   sh deploy/tls/issue-certificates.sh ~/tls quorumbook-node-0 quorumbook-node-1 quorumbook-node-2
 #   kubectl -n quorumbook create secret generic tls $(printf -- '--from-file=%s ' ~/tls/*.crt ~/tls/receipts.key ~/tls/quorumbook-*.key)
 #   kubectl -n quorumbook create configmap nginx --from-file=deploy/nginx/quorumbook.conf.template
+#   kubectl -n quorumbook create configmap proxies --from-literal=ingress='set_real_ip_from RANGE_OF_YOUR_INGRESS;' --from-literal=nginx=RANGE_OF_THE_PODS
 #   kubectl apply -f deploy/kubernetes/quorumbook.yaml
 #
+# `proxies` says whose X-Forwarded-For is trusted, in ranges such as 10.244.7.0/28, and no pod starts without it.
+# nginx trusts `ingress`, which takes one more statement for each balancer before it. The servers trust `nginx`, where nginx's pods run.
 # For a database without a certificate for its name, end its URL with ?tls=off and leave its configmap out.
-# Then let an Ingress send your host to the Service `nginx`.
+# Then let an Ingress end TLS, and send your host to the Service `nginx`.
 #
 # Raising `replicas` does not add a member: join it as in docs/operate/separate-programs.md. A node that lost its disk needs a new id.
 apiVersion: v1
@@ -73,14 +76,13 @@ spec:
             - name: QUORUMBOOK_PEER_URLS
               value: >-
                 quorumbook-node-0=http://quorumbook-node-0.quorumbook-node:8090,quorumbook-node-1=http://quorumbook-node-1.quorumbook-node:8090,quorumbook-node-2=http://quorumbook-node-2.quorumbook-node:8090
-            - { name: QUORUMBOOK_JWKS_URL, value: "http://auth-server:8081/api/auth/.well-known/jwks.json" }
-            - { name: QUORUMBOOK_REVOCATIONS_URL, value: "http://auth-server:8081/internal/revocations" }
+            - { name: QUORUMBOOK_AUTH_URLS, value: "http://auth-server:8081" }
             - { name: QUORUMBOOK_RAFT_TLS_CA, value: /etc/quorumbook/tls/ca.crt }
             - { name: QUORUMBOOK_RAFT_TLS_CERT, value: /etc/quorumbook/tls/$(QUORUMBOOK_NODE_ID).crt }
             - { name: QUORUMBOOK_RAFT_TLS_KEY, value: /etc/quorumbook/tls/$(QUORUMBOOK_NODE_ID).key }
             - { name: QUORUMBOOK_RECEIPT_KEY, value: /etc/quorumbook/tls/receipts.key }
-            # A pod can have any address. The network policies below decide who gets in.
-            - { name: QUORUMBOOK_TRUSTED_PROXIES, value: "0.0.0.0/0,::/0" }
+            # Other pods share that range, and the network policies below keep them out.
+            - { name: QUORUMBOOK_TRUSTED_PROXIES, valueFrom: { configMapKeyRef: { name: proxies, key: nginx } } }
             - { name: QUORUMBOOK_HOST, value: 0.0.0.0 }
             - { name: QUORUMBOOK_HTTP_PORT, value: "8090" }
             - { name: QUORUMBOOK_RAFT_PORT, value: "7000" }
@@ -162,8 +164,9 @@ spec:
             - { name: QUORUMBOOK_ADMIN, valueFrom: { secretKeyRef: { name: quorumbook, key: admin } } }
             - { name: QUORUMBOOK_HOST, value: 0.0.0.0 }
             - { name: QUORUMBOOK_AUTH_PORT, value: "8081" }
+            - { name: QUORUMBOOK_BOOK_URL, value: "http://nginx" }
             - { name: QUORUMBOOK_AUTH_DATA, value: /var/lib/quorumbook }
-            - { name: QUORUMBOOK_TRUSTED_PROXIES, value: "0.0.0.0/0,::/0" }
+            - { name: QUORUMBOOK_TRUSTED_PROXIES, valueFrom: { configMapKeyRef: { name: proxies, key: nginx } } }
           ports: [{ name: http, containerPort: 8081 }]
           startupProbe: { httpGet: { path: /healthz, port: http }, periodSeconds: 2, failureThreshold: 60 }
           livenessProbe: { httpGet: { path: /healthz, port: http }, periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 6 }
@@ -234,19 +237,7 @@ spec:
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
           volumeMounts:
             - { name: template, mountPath: /etc/nginx/templates, readOnly: true }
-            - { name: balancers, mountPath: /etc/nginx/conf.d/balancers.conf, subPath: balancers.conf, readOnly: true }
+            - { name: proxies, mountPath: /etc/nginx/conf.d/balancers.conf, subPath: ingress, readOnly: true }
       volumes:
         - { name: template, configMap: { name: nginx } }
-        - { name: balancers, configMap: { name: balancers } }
----
-apiVersion: v1
-kind: ConfigMap
-metadata: { name: balancers, namespace: quorumbook }
-# The proxies whose X-Forwarded-For is trusted. Narrow this to the network of your Ingress, and add any balancer before it.
-data:
-  balancers.conf: |
-    set_real_ip_from 10.0.0.0/8;
-    set_real_ip_from 100.64.0.0/10;
-    set_real_ip_from 172.16.0.0/12;
-    set_real_ip_from 192.168.0.0/16;
-    set_real_ip_from fc00::/7;
+        - { name: proxies, configMap: { name: proxies, items: [{ key: ingress, path: ingress }] } }

@@ -71,6 +71,10 @@ describe("deploy/docker", () => {
       optional.push(name);
       return JSON.stringify(CHOSEN[name] ?? "");
     })
+    .replaceAll(/\$\{(\w+):-([^}]+)\}/g, (_, name: string, standard: string) => {
+      optional.push(name);
+      return standard;
+    })
     .replaceAll(/\$\{(\w+):\?[^}]*\}/g, (_, name: string) => {
       asked.push(name);
       return SECRETS[name] ?? "";
@@ -116,7 +120,7 @@ describe("deploy/docker", () => {
       if (build === undefined || name === "certificates" || name === "feeds") continue;
       expect(environment?.["QUORUMBOOK_TRUSTED_PROXIES"], name).toBe("172.30.0.10");
       if (build.target === "game-node")
-        expect(environment?.["QUORUMBOOK_REVOCATIONS_URL"]).toMatch(/^http:\/\/auth:8081\//);
+        expect(environment?.["QUORUMBOOK_AUTH_URLS"]).toBe("http://auth:8081");
     }
   });
 
@@ -132,11 +136,11 @@ describe("deploy/docker", () => {
     expect(Object.values(services).flatMap((service) => unknownSettings(envOf(service)))).toEqual([]);
   });
 
-  it("publishes only nginx, and Grafana on loopback", () => {
+  it("publishes only nginx and Grafana, both on loopback", () => {
     const published = Object.entries(services).flatMap(([name, { ports = [] }]) =>
       ports.map((port) => `${name} ${port}`),
     );
-    expect(published).toEqual(["nginx 8080:8080", "grafana 127.0.0.1:3000:3000"]);
+    expect(published).toEqual(["nginx 127.0.0.1:8080:8080", "grafana 127.0.0.1:3000:3000"]);
   });
 
   it("mounts only existing files, and needs only the secrets of the example", () => {
@@ -245,12 +249,20 @@ describe("deploy/kubernetes", () => {
     expect(envOf("Deployment", "nginx", "nginx")["QUORUMBOOK_AUTH_SERVER"]).toBe(`auth-server:${port}`);
   });
 
+  it("trusts no forwarded address until the operator has named the proxies", () => {
+    expect(text.replaceAll(/^#.*/gm, "")).not.toMatch(/set_real_ip_from|\d\/\d+|::\//);
+    expect(text.match(/TRUSTED_PROXIES.*/g)).toEqual(
+      Array(2).fill("TRUSTED_PROXIES, valueFrom: { configMapKeyRef: { name: proxies, key: nginx } } }"),
+    );
+    expect(resources.map(({ kind }) => kind)).not.toContain("ConfigMap");
+  });
+
   it("reads the secrets that its own instructions make, and no others", () => {
     const made = [...text.matchAll(/--from-literal=([\w-]+)=/g)].map(([, key = ""]) => key);
-    const used = [...text.matchAll(/secretKeyRef: \{ name: quorumbook, key: ([\w-]+)[ ,]/g)].map(
+    const used = [...text.matchAll(/(?:KeyRef: \{ name: \w+,|items: \[\{) key: ([\w-]+)[ ,]/g)].map(
       ([, key = ""]) => key,
     );
-    expect(used.toSorted()).toEqual(made.toSorted());
+    expect(new Set(used)).toEqual(new Set(made));
   });
 });
 

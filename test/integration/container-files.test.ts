@@ -33,10 +33,28 @@ it("calls the image healthy only while its entry point is ready, and its book is
   expect(await probe()).toBe(1);
 });
 
-it("turns IPv6 on only in the override, because an older Docker could not create that network", () => {
-  for (const file of ["container/compose.yaml", "docker/compose.yaml"])
-    expect(shipped(file)).not.toContain("enable_ipv6");
-  expect(parse(shipped("container/compose.ipv6.yaml"))).toEqual({
-    networks: { default: { enable_ipv6: true } },
+it("lets no health check ask the outbound proxy", async () => {
+  const [port, asked] = [await freePort(), [] as (string | undefined)[]];
+  // It is the book and the proxy in one. A proxy is asked for the whole address.
+  const server = createServer(({ url }, response) => {
+    asked.push(url);
+    response.end();
+  });
+  await once(server.listen(port, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close());
+  const env = { PORT: `${port}`, NODE_USE_ENV_PROXY: "1", HTTP_PROXY: `http://127.0.0.1:${port}` };
+  const inline = [...shipped("docker/Dockerfile").matchAll(/^HEALTHCHECK .*\n +CMD (.+)/gm)].map(
+    ([, command = ""]) => (JSON.parse(command.replace(/:80\d\d/, `:${port}`)) as string[]).slice(1),
+  );
+  for (const words of [[join(projectRoot, "deploy/container/health.mjs")], ...inline])
+    expect((await runToEnd([process.execPath, ...words], { cwd: newFolder("health"), env })).code).toBe(0);
+  expect(asked).toEqual(["/api/ready", "/readyz", "/readyz"]);
+});
+
+it("gives one machine a new network with IPv6, and a private subnet, which an older Docker needs", () => {
+  expect(parse(shipped("container/compose.yaml")).networks.default).toEqual({
+    name: expect.not.stringMatching(/_default$/),
+    enable_ipv6: true,
+    ipam: { config: [{ subnet: expect.stringMatching(/^fd.*\/64$/) }] },
   });
 });

@@ -12,6 +12,7 @@ interface Variable {
   readonly value?: string;
   readonly valueFrom?: {
     readonly secretKeyRef?: { readonly name: string; readonly key: string };
+    readonly configMapKeyRef?: { readonly name: string; readonly key: string };
     readonly fieldRef?: { readonly fieldPath: string };
   };
 }
@@ -40,7 +41,6 @@ interface Pod {
 
 interface Resource {
   readonly metadata: { readonly name: string };
-  readonly data?: Environment;
   readonly spec?: { readonly template?: { readonly spec: Pod } };
 }
 
@@ -52,8 +52,7 @@ export class Kubelet {
   constructor(site: Site, manifest: string) {
     this.#site = site;
     for (const document of parseAllDocuments(deployText(manifest))) {
-      const { metadata, data = {}, spec } = document.toJS() as Resource;
-      for (const [key, text] of Object.entries(data)) site.write(`objects/${metadata.name}/${key}`, text);
+      const { metadata, spec } = document.toJS() as Resource;
       if (spec?.template !== undefined) this.#pods.set(metadata.name, spec.template.spec);
     }
   }
@@ -80,7 +79,8 @@ export class Kubelet {
   #environment(podName: string, variables: readonly Variable[]): Environment {
     const env: Record<string, string> = {};
     const fields: Environment = { "metadata.name": podName, "metadata.namespace": "default" };
-    for (const { name, value: given, valueFrom: { secretKeyRef: secret, fieldRef } = {} } of variables) {
+    for (const { name, value: given, valueFrom: { fieldRef, ...refs } = {} } of variables) {
+      const secret = refs.secretKeyRef ?? refs.configMapKeyRef;
       const value = given ?? fields[fieldRef?.fieldPath ?? ""] ?? "";
       env[name] = secret
         ? readFileSync(join(this.#site.folder("objects"), secret.name, secret.key), "utf8")

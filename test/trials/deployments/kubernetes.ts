@@ -42,6 +42,7 @@ export async function tryKubernetes(site: Site): Promise<void> {
   };
   serve(site, "auth-server", 8081, () => addresses.get("auth-server-0"));
   serve(site, "quorumbook-nodes", 8090, () => addresses.get("quorumbook-node-0"));
+  serve(site, "nginx", 80, () => addresses.get("nginx-0"), 8080);
 
   for (const pod of ["auth-server-0", "quorumbook-node-0", "quorumbook-node-1", "quorumbook-node-2"])
     await schedule(pod);
@@ -62,6 +63,7 @@ async function followInstructions(site: Site, certificate: string): Promise<void
   const script = [KUBECTL, ...lines]
     .join("\n")
     .replace("NAME:PASSWORD", ADMIN)
+    .replaceAll(/RANGE_OF_\w+/g, "100.64.0.0/24")
     .replace("CERTIFICATE_OF_YOUR_DATABASE", "/database/quorumbook.crt");
   const mounts = [
     { from: site.folder("objects"), to: "/objects" },
@@ -71,9 +73,9 @@ async function followInstructions(site: Site, certificate: string): Promise<void
 }
 
 /** A Service: a fixed address that passes connections to a pod. */
-function serve(site: Site, name: string, port: number, pod: () => string | undefined): void {
+function serve(site: Site, name: string, port: number, pod: () => string | undefined, targetPort = port): void {
   site.name(name, site.hub);
-  createServer((client) => pipeline(client, connect(port, pod()), client, () => client.destroy()))
+  createServer((client) => pipeline(client, connect(targetPort, pod()), client, () => client.destroy()))
     .listen(port, site.hub)
     .unref();
 }

@@ -35,7 +35,7 @@ export function sharedAddresses(pageOrigin: string | undefined, clock: Clock): S
           itemOf(
             "shared-address",
             `At least ${CUSTOMERS_MIN} customers have signed in from the private address ${address} within a day, so something may hide their own addresses.`,
-            `Under Docker Compose, turn on IPv6, as docs/operate/containers.md says. If ${address} is your proxy, let it send X-Forwarded-For, and list it in QUORUMBOOK_GATEWAY_BALANCERS. Then restart the book. If they do share a network, dismiss this advice.`,
+            `Under Docker Compose, see the section IPv6 in docs/operate/containers.md. If ${address} is your proxy, let it send X-Forwarded-For, and list it in QUORUMBOOK_GATEWAY_BALANCERS. Then restart the book. If they do share a network, dismiss this advice.`,
             address,
           ),
         ),

@@ -1,6 +1,6 @@
 // The nodes and the simulated customers of a plain start or a room.
 import { setTimeout as sleep } from "node:timers/promises";
-import { type DemoState, type Game, type GameTerms, newKey, QuorumbookClient } from "@quorumbook/client";
+import { type DemoState, type Game, type GameTerms, newKey } from "@quorumbook/client";
 import { type Bettor, Bettors } from "../demo/bettors.ts";
 import { largestStake } from "../demo/crowd-bet.ts";
 import { Crowd } from "../demo/crowd.ts";
@@ -27,6 +27,8 @@ export class Playground {
   readonly #room: RoomOptions | undefined;
   readonly #crowdIds = new Set<string>();
   #crowdAt: number | null = null;
+  /** A room is private, so one of the customers reads the game for all. */
+  #reader: Bettor | undefined;
 
   constructor(
     supervisor: Supervisor,
@@ -73,13 +75,15 @@ export class Playground {
     const { outcomes, stakeMin = 0 } = game.json as Game;
     const amount = (Math.max(stakeMin, largestStake(visit.terms, outcomes.length)) * VISIT_MS) / PACE.pauseMs;
     this.#crowdAt = gameId;
+    const reads = {
+      rules: () => this.#reader!.client.commands.rules(),
+      game: (id: number) => this.#reader!.client.commands.game(id),
+    };
     try {
       await this.#crowd.start({
         register: () => this.#register(authorization),
         fund: (customer) => this.#fund(customer, amount, authorization),
-        nextBet: gameVisit(new QuorumbookClient({ url: this.#entry }).commands, visit, () =>
-          performance.now(),
-        ),
+        nextBet: gameVisit(reads, visit, () => performance.now()),
       });
     } catch (error) {
       throw new CommandError(`The simulated customers cannot join. ${(error as Error).message}`);
@@ -95,7 +99,8 @@ export class Playground {
   /** In a room they get invitations of their own, so they take no guest's place. */
   async #register(authorization: string): Promise<Bettor> {
     const invitation = this.#room && (await this.#post("/api/auth/invitations", { uses: 1 }, authorization));
-    return await this.#bettors.register((invitation as { code: string } | undefined)?.code);
+    this.#reader = await this.#bettors.register((invitation as { code: string } | undefined)?.code);
+    return this.#reader;
   }
 
   /** A room has no deposits, so there the host credits them. */

@@ -13,6 +13,8 @@ const server = await createAuthServer({
     throw error;
   },
 });
+// No node runs here, and a new database takes no sign-up before one has reported.
+await server.app.inject({ method: "POST", url: "/internal/book", payload: { customers: [] } });
 await server.app.listen({ host: "127.0.0.1", port: 0 });
 const address = server.app.server.address();
 if (address === null || typeof address === "string") throw new Error("the server has no port");

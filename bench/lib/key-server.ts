@@ -2,7 +2,11 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { createTokenIssuer, EMPTY_LISTS, type TokenIssuer } from "../../packages/node-server/test/support/token-issuer.ts";
+import {
+  createTokenIssuer,
+  EMPTY_LISTS,
+  type TokenIssuer,
+} from "../../packages/node-server/test/support/token-issuer.ts";
 
 export interface KeyServer {
   readonly issuer: TokenIssuer;
@@ -14,7 +18,9 @@ export interface KeyServer {
 export async function startKeyServer(now?: () => number): Promise<KeyServer> {
   const issuer = await createTokenIssuer(now);
   const server = createServer(({ url }, response) => {
-    response.setHeader("content-type", "application/json").end(url === "/jwks.json" ? issuer.jwks : EMPTY_LISTS);
+    response
+      .setHeader("content-type", "application/json")
+      .end(url === "/jwks.json" ? issuer.jwks : EMPTY_LISTS);
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");

@@ -98,8 +98,8 @@ export function accountRoutes(): Subjects {
 function callersOf(route: Route, isWrite: boolean): string {
   if (route.access === "anyone")
     return route.openToStrangers === undefined
-      ? "Anyone, without a token. Under the rule `membersOnly`, anyone with a token."
-      : `Anyone, without a token. That holds under the rule \`membersOnly\` too, because ${route.openToStrangers}.`;
+      ? "Anyone, without a token. In a private book, anyone with a token."
+      : `Anyone, without a token. That holds in a private book too, because ${route.openToStrangers}.`;
   const roles = ROLES.filter((role) => isAllowed(role, route, isWrite));
   return holders(
     roles.length === ROLES.length ? undefined : roles,

@@ -21,6 +21,10 @@ export interface DeclaredBreak {
 
 export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
   {
+    step: "Show `shownName` where `GET /api/auth/names` has no `username`",
+    differences: { "auth-server": ["GetNamesAnswer.items[].username has become optional"] },
+  },
+  {
     step: "Expect `backup` to exit with 3 if it cannot save the accounts",
     differences: { usage: ["a job makes a backup: gave.secrets had 0 items, has 1"] },
   },

@@ -151,6 +151,16 @@ it.for(BALANCERS)(
     };
     expect(await Promise.all(Array.from({ length: 16 }, guess))).toContain(429);
 
+    // At the stranger's address, most of these would get no turn.
+    const typo = async (_: unknown, at: number) =>
+      (
+        await chief("/api/auth/login", {
+          username: `typo${balancer.name}${at}`,
+          password: "a wrong password",
+        })
+      ).statusCode;
+    expect(await Promise.all(Array.from({ length: 5 }, typo))).toEqual(Array(5).fill(401));
+
     const login = await chief("/api/auth/login", CHIEF);
     expect(login.statusCode).toBe(200);
     expect(login.headers["set-cookie"]?.[0]).toMatch(/; Secure/);

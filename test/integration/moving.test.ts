@@ -67,7 +67,7 @@ async function startSeparatePrograms(heir: System) {
     QUORUMBOOK_AUTH_DATA: join(site.folder, "auth"),
     QUORUMBOOK_ADMIN: `chief:${PASSWORD}`,
   });
-  const [chief, ann] = [await signIn(auth, "chief"), await signIn(auth, "ann", "register")];
+  const chief = await signIn(auth, "chief");
   site.launch(["game-node"], {
     QUORUMBOOK_NODE_ID: "a",
     QUORUMBOOK_HTTP_PORT: httpPort,
@@ -78,6 +78,7 @@ async function startSeparatePrograms(heir: System) {
     QUORUMBOOK_AUTH_URLS: auth,
     QUORUMBOOK_SECOND_PERSON: "bankroll",
   });
+  const ann = await signIn(auth, "ann", "register");
   await call(`${node}/api/games`, chief, GAME);
   const ageMs = { book: expect.any(Number), accounts: expect.any(Number) };
   await expect

@@ -17,6 +17,7 @@ import {
 } from "@quorumbook/test-support";
 import { runProgram } from "../../packages/system/test/operator/support/run-program.ts";
 import { onFatal } from "./support/on-fatal.ts";
+import { reportNewBook } from "../../packages/auth-server/test/fixtures.ts";
 
 const PASSWORD = "a fine long password";
 
@@ -67,6 +68,7 @@ async function site() {
       logger: false,
       onFatal,
     });
+    if (!awaitsBook) await reportNewBook(server.app);
     const url = await server.app.listen({ host: "127.0.0.1", port: Number(authUrls[at]?.port) });
     const signIn = async (username: string, how = "register"): Promise<string> =>
       (await call(`${url}/api/auth/${how}`, "", { username, password: PASSWORD })).json.accessToken;

@@ -25,6 +25,7 @@ import { memberNewsRoutes } from "./news/member-routes.ts";
 import { organiserNewsRoutes } from "./news/organiser-routes.ts";
 import { oidcRoutes } from "./oidc/routes.ts";
 import { personRoutes } from "./persons/routes.ts";
+import { waitingQuestionsRoute } from "./persons/waiting-questions.ts";
 import { emailRoutes } from "./recovery/email-routes.ts";
 import { resetRoutes } from "./recovery/reset-routes.ts";
 import { rightsRoutes } from "./rights/routes.ts";
@@ -119,6 +120,7 @@ export async function buildApp(options: AppOptions): Promise<Server> {
   operationsRoutes(app, services, options.jobs);
   nodeReportRoutes(app, services, guard);
   internalRoomRoutes(app, services);
+  waitingQuestionsRoute(app, services.waitingQuestions);
   feedsOrdersRoute(app, services);
   findingsRoute(app, services, config, options.jobs);
   if (database !== undefined) backupRoutes(app, config, database, guard);

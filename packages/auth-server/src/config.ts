@@ -175,7 +175,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_AWAIT_BOOK",
     "0",
-    "`1`: accounts without customers serve only after a node has [compared them with its book](docs/operate/disaster-recovery.md#lost-accounts); `quorumbook start` sets it",
+    "accounts without customers always take sign-ups only after a node has [compared them with its book](docs/operate/disaster-recovery.md#lost-accounts). With `1`, everything else waits too, so they stay empty for a restore; `quorumbook start` sets it",
   ],
   [
     "QUORUMBOOK_IN_CLUSTER",

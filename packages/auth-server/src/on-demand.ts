@@ -4,6 +4,9 @@ export const createAdmin = onDemand(async () => (await import("./create-admin.ts
 export const replaceKeysNow = onDemand(async () => (await import("./rotate-keys.ts")).replaceKeysNow);
 export const rotateKeys = onDemand(async () => (await import("./rotate-keys.ts")).rotateKeys);
 export const makeKey = onDemand(async () => (await import("./server-commands.ts")).makeKey);
+export const invitationsUsedBy = onDemand(
+  async () => (await import("./server-commands.ts")).invitationsUsedBy,
+);
 export const makeResetLink = onDemand(async () => (await import("./server-commands.ts")).makeResetLink);
 export const resetPasskeys = onDemand(async () => (await import("./server-commands.ts")).resetPasskeys);
 export const setDisabled = onDemand(async () => (await import("./server-commands.ts")).setDisabled);
@@ -32,6 +35,9 @@ export const replaceSharedKeys = onDemand(
   async () => (await import("./backup/kept-database.ts")).replaceSharedKeys,
 );
 export const endFeedKeys = onDemand(async () => (await import("./backup/end-feed-keys.ts")).endFeedKeys);
+export const openFeedsAccount = onDemand(
+  async () => (await import("./backup/end-feed-keys.ts")).openFeedsAccount,
+);
 export const acceptLostAccounts = onDemand(
   async () => (await import("./backup/accept-lost-accounts.ts")).acceptLostAccounts,
 );

@@ -80,7 +80,14 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
     };
     const { guards } = services;
     await onceAvailable(() => guards.reread(), onWait);
-    const guard = new BookGuard({ config, database, guards, beforeServing, onFatal });
+    const guard = new BookGuard({
+      config,
+      database,
+      guards,
+      hasQuestions: services.waitingQuestions !== undefined,
+      beforeServing,
+      onFatal,
+    });
     const jobs: Jobs = new Jobs("auth-server", (message) => app.log.warn(message));
     const app = await buildApp({ config, services, database, logger, onFatal, guard, keyRing, jobs });
     await onceAvailable(() => guard.start(), onWait);

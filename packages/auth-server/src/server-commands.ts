@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Environment } from "@quorumbook/server-kit";
 import type { AuthConfig } from "./config.ts";
+import { sqlInvitations } from "./invitations/invitations.ts";
 import { CommandError, messageOf } from "./errors.ts";
 import { generateKey, hashKey, keyExpiry, type Scope } from "./tokens/program-key.ts";
 import { smtpOutbox } from "./mail/outbox.ts";
@@ -68,6 +69,13 @@ export async function setDisabled(config: StoreConfig, username: string, disable
   if (changed === "last_admin")
     throw new CommandError(`${username} is the last admin. Create another admin first`);
   if (changed === "not_found") throw new CommandError(`the account ${username} is erased`);
+}
+
+/** The ids of the invitations with which this user can open another account. @throws CommandError if there is no such user */
+export async function invitationsUsedBy(config: StoreConfig, username: string): Promise<number[]> {
+  const read = (database: SqlDatabase, { id }: Credentials) =>
+    sqlInvitations(database).usedBy(id, wallClock());
+  return (await withUser(config, username, read, true)).map(({ id }) => id);
 }
 
 /**

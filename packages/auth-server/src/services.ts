@@ -1,6 +1,7 @@
 // Builds the routes' dependencies from a store, keys and a clock.
 import { HASH_THREADS } from "@quorumbook/server-kit";
 import { type Accounts, HASHES_WAITING_MAX, REGISTRATIONS_WAITING_MAX } from "./accounts/accounts.ts";
+import { AddressQueue } from "./accounts/address-queue.ts";
 import { type AttemptLimiter, attemptLimiter } from "./accounts/attempt-limiter.ts";
 import { type FamiliarAddresses, familiarAddresses } from "./accounts/familiar-addresses.ts";
 import { knownDevices } from "./accounts/known-devices.ts";
@@ -24,9 +25,10 @@ import { type Identities, sqlIdentities } from "./oidc/identities.ts";
 import { openIdProvider, type Provider } from "./oidc/provider.ts";
 import type { PasswordHasher } from "./passwords/password-hasher.ts";
 import { workQueue } from "./passwords/work-queue.ts";
-import { bookOfPersons } from "./persons/book-of-persons.ts";
+import { askAtGateway, bookOfPersons } from "./persons/book-of-persons.ts";
 import { createLinker, type Linker } from "./persons/linker.ts";
 import { type Marks, sqlMarks } from "./persons/marks.ts";
+import { WaitingQuestions } from "./persons/waiting-questions.ts";
 import { type Recovery, sqlRecovery } from "./recovery/recovery.ts";
 import { createSecondFactors, type SecondFactors } from "./second-factor/second-factors.ts";
 import type { CookieSecrets } from "./rotation/cookie-secrets.ts";
@@ -87,12 +89,15 @@ export interface Services {
   readonly identities: Identities;
   readonly marks: Marks;
   readonly linker: Linker;
+  /** Undefined if this server asks the book itself, or is a trial. */
+  readonly waitingQuestions: WaitingQuestions | undefined;
   readonly flows: FlowCookies;
   /** The configured origin of the page, such as `https://bets.example`. */
   readonly pageOrigin: string | undefined;
   readonly passwordLengthMin: number;
   /** Wrong logins and wrong current passwords. */
   readonly wrongAttempts: AttemptLimiter;
+  readonly addressQueue: AddressQueue;
   /** From where each account has been logged in to. */
   readonly familiar: FamiliarAddresses;
   readonly sharedAddresses: SharedAddresses;
@@ -123,6 +128,7 @@ export interface ServiceParts {
     | "passwordLengthMin"
     | "rateLimit"
     | "runningFile"
+    | "isTrial"
   >;
   readonly database: SqlDatabase;
   readonly keys: readonly SigningKey[];
@@ -149,7 +155,16 @@ export function createServices(parts: ServiceParts): Services {
   const outbox = pageOrigin === undefined ? undefined : config.mail && smtpOutbox(config.mail);
   const { bookUrl, origins } = config.news;
   const readBook = bookUrl === undefined ? undefined : bookReader(bookUrl, accessTokens);
-  const hasLongLimits = config.longSessions ? longLimitsWithoutMoney(readBook, clock) : NO_LONG_LIMITS;
+  const hasRealMoney = (): boolean => guards.hasRealMoney;
+  const hasLongLimits = config.longSessions
+    ? longLimitsWithoutMoney(readBook, clock, hasRealMoney)
+    : NO_LONG_LIMITS;
+  const waitingQuestions =
+    bookUrl === undefined && config.isTrial !== true ? new WaitingQuestions(hasRealMoney) : undefined;
+  const askAboutPersons =
+    bookUrl === undefined
+      ? waitingQuestions?.ask.bind(waitingQuestions)
+      : askAtGateway(bookUrl, accessTokens);
   return {
     databaseServers: database.servers,
     accounts: {
@@ -200,15 +215,13 @@ export function createServices(parts: ServiceParts): Services {
     provider: config.provider && openIdProvider(config.provider),
     identities: sqlIdentities(database),
     marks: sqlMarks(database),
-    linker: createLinker(
-      database,
-      bookUrl === undefined ? undefined : bookOfPersons(bookUrl, accessTokens),
-      clock,
-    ),
+    linker: createLinker(database, askAboutPersons && bookOfPersons(askAboutPersons), clock),
+    waitingQuestions,
     flows: flowCookies(cookieSecrets, clock),
     pageOrigin,
     passwordLengthMin: config.passwordLengthMin,
     wrongAttempts: attemptLimiter(Math.ceil(WRONG_LOGINS_MAX * config.rateLimit), clock),
+    addressQueue: new AddressQueue(Math.ceil(WRONG_LOGINS_MAX * config.rateLimit), clock),
     familiar: familiarAddresses(),
     sharedAddresses: sharedAddresses(pageOrigin, clock),
     challenge,

@@ -184,3 +184,8 @@ export function refusalOf(response: LightMyRequestResponse): { status: number; c
 export function refused(status: number, code: string): { status: number; code: string; type: string } {
   return { status, code, type: "application/problem+json; charset=utf-8" };
 }
+
+/** Reports a book without customers, as a node does. Until then, a server without customers takes no sign-up. */
+export async function reportNewBook(app: Server): Promise<void> {
+  await app.inject({ method: "POST", url: "/internal/book", payload: { customers: [], lacksLeader: true } });
+}

@@ -23,10 +23,10 @@ export class DoorCommands {
   changeSite(change: Partial<Site>): Promise<Answer<Site>> {
     return this.#http.request("PUT", "/api/auth/site", { body: change });
   }
-  /** The names of up to 200 users, while the site has `showNames`. */
+  /** The names of up to 200 users, while the site has `showNames`. Only staff get the `username` behind another's `shownName`. */
   names(
     ids: readonly string[],
-  ): Promise<Answer<{ items: readonly { id: string; username: string; shownName?: string }[] }>> {
+  ): Promise<Answer<{ items: readonly { id: string; username?: string; shownName?: string }[] }>> {
     return this.#http.get(`/api/auth/names?ids=${ids.join(",")}`);
   }
   shownName(): Promise<Answer<{ shownName: string | null }>> {

@@ -176,6 +176,7 @@ export {
 export { memberKeyOf } from "./member-key.ts";
 export { PAGE_POLICY, SHARED_HEADER, SPARE_PAGE } from "./web-page.ts";
 export { OWN_FEEDS_KEY } from "./own-feeds-key.ts";
+export type { PersonAnswer, PersonQuestion } from "./person-questions.ts";
 export {
   type CompetitionOffer,
   type CompetitionPreview,

@@ -67,8 +67,15 @@ export async function expectClientsApart(entry: string, admin = ADMIN): Promise<
     );
   let tries = 0;
   await eventually("the stranger is limited", async () => {
-    assert.equal((await logIn(`nobody${tries++}:a wrong password`, "192.0.2.66")).status, 429);
+    // One guess at a time would only be slowed down.
+    const guesses = Array.from({ length: 16 }, () =>
+      logIn(`nobody${tries++}:a wrong password`, "192.0.2.66"),
+    );
+    assert((await Promise.all(guesses)).some(({ status }) => status === 429));
   });
+  // At the stranger's address, most of these would get no turn.
+  const typos = Array.from({ length: 5 }, () => logIn(`nobody${tries++}:a wrong password`, "192.0.2.7"));
+  assert((await Promise.all(typos)).every(({ status }) => status === 401));
   const answer = await logIn(admin, "192.0.2.7");
   assert.equal(answer.status, 200);
   assert.match(answer.headers.get("set-cookie") ?? "", /; Secure/);

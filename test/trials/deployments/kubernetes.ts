@@ -73,7 +73,13 @@ async function followInstructions(site: Site, certificate: string): Promise<void
 }
 
 /** A Service: a fixed address that passes connections to a pod. */
-function serve(site: Site, name: string, port: number, pod: () => string | undefined, targetPort = port): void {
+function serve(
+  site: Site,
+  name: string,
+  port: number,
+  pod: () => string | undefined,
+  targetPort = port,
+): void {
   site.name(name, site.hub);
   createServer((client) => pipeline(client, connect(targetPort, pod()), client, () => client.destroy()))
     .listen(port, site.hub)

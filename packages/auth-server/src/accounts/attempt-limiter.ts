@@ -1,7 +1,6 @@
-// Counts failed attempts by key. Successful ones do not count, so a busy address is not blocked. A key may fail
-// `limit` times in a sliding minute. After that many failures without an hour's pause, an account also waits after
-// each further one. The wait doubles up to a minute, which allows about 75 guesses an hour instead of 600. Addresses
-// get no growing wait, because many people share one.
+// Counts an account's failed attempts by key. Successful ones do not count. A key may fail `limit` times in a sliding
+// minute. After that many failures without an hour's pause, it also waits after each further one. The wait doubles up
+// to a minute, which allows about 75 guesses an hour instead of 600.
 import { backoffMs } from "@quorumbook/server-kit";
 import type { Clock } from "../units.ts";
 
@@ -13,8 +12,8 @@ const RESET_AFTER_MS = 3_600_000;
 const DELAY_FIRST_MS = 1_000;
 const DELAY_MAX_MS = 60_000;
 
-/** An address, or an account's name or id. The client's text comes last, so it cannot imitate another kind of key. */
-export type AttemptKey = `address ${string}` | `account ${string}`;
+/** An account's name or id. The client's text comes last, so it cannot imitate another kind of key. */
+export type AttemptKey = `account ${string}`;
 
 export interface AttemptLimiter {
   /** Seconds to wait before any of these keys may try again; 0 if all may. */
@@ -81,9 +80,8 @@ export function attemptLimiter(limit: number, clock: Clock): AttemptLimiter {
     return limit === 0 ? 0 : Math.max(0, ...keys.map(waitOf));
   }
 
-  function countFailure(key: AttemptKey, record: Attempts): void {
+  function countFailure(record: Attempts): void {
     record.wrong.push(clock());
-    if (!key.startsWith("account ")) return;
     record.streak += 1;
     record.lastWrong = clock();
   }
@@ -104,7 +102,7 @@ export function attemptLimiter(limit: number, clock: Clock): AttemptLimiter {
           for (const key of keys) {
             const record = recordOf(key);
             record.pending = Math.max(0, record.pending - 1);
-            if (outcome === "wrong") countFailure(key, record);
+            if (outcome === "wrong") countFailure(record);
             touch(key, record);
           }
         },

@@ -1,8 +1,9 @@
-// Checks a name and password. Every kind of failure takes the same work and gets the same answer.
+// Checks a name and password. An unknown name and a wrong password take the same work and get the same answer.
 import { SiteEndedError } from "../storage/ended/site-ended-error.ts";
 import type { UserId } from "../units.ts";
 import { usernameKey } from "../contract/user.ts";
 import type { Accounts, VerifiedUser } from "./accounts.ts";
+import type { AddressQueue } from "./address-queue.ts";
 import type { AttemptKey, AttemptLimiter } from "./attempt-limiter.ts";
 import type { FamiliarAddresses } from "./familiar-addresses.ts";
 
@@ -17,12 +18,15 @@ interface LogIn {
 
 interface LogInGuard {
   readonly limiter: AttemptLimiter;
+  readonly addresses: AddressQueue;
   readonly familiar: FamiliarAddresses;
 }
 
 type LogInRefusal =
   /** Includes the account if the name exists. */
   | { readonly refusal: "wrong"; readonly userId: UserId | undefined }
+  /** The password was right. */
+  | { readonly refusal: "disabled"; readonly userId: UserId }
   | { readonly refusal: "full" }
   | { readonly refusal: "limited"; readonly retryAfter: number };
 
@@ -34,45 +38,51 @@ const NAME_KEY_LENGTH_MAX = 64;
 
 /**
  * Strangers who use up a name's attempts must not lock its owner out. So a familiar address and a known device have
- * attempts of their own, the device even if its address is blocked. Failures there also count against the name and
+ * attempts of their own, and the device does not wait in its address's queue. Failures there also count against the name and
  * the address, so sharing either with the owner gives no extra guesses.
  */
 export async function logIn(
   accounts: Accounts,
-  { limiter, familiar }: LogInGuard,
-  { username, password, address, device }: LogIn,
+  { limiter, addresses, familiar }: LogInGuard,
+  { username, password, address, device: cookie }: LogIn,
 ): Promise<VerifiedUser | LogInRefusal> {
   const name = nameKeyOf(username);
-  const { own, shared } = attemptKeys(name, address, {
-    device: device === undefined ? undefined : await recognise(accounts, username, device),
-    isFamiliar: familiar.knows(name, address),
-  });
+  const device = cookie === undefined ? undefined : await recognise(accounts, username, cookie);
+  const isFamiliar = familiar.knows(name, address);
+  const { own, shared } = attemptKeys(name, address, { device, isFamiliar });
   // Checked twice: here, so that blocked attempts never queue, and after the wait, because earlier attempts may have
   // reached the limit.
-  const wait = limiter.retryAfter(own);
+  const blockedFor = (): number => limiter.retryAfter(own);
+  const wait = blockedFor();
   if (wait > 0) return { refusal: "limited", retryAfter: wait };
-  const outcome = await accounts.hashing.run(async (): Promise<VerifiedUser | LogInRefusal> => {
+  const turn = device === undefined ? await addresses.enter(address, { isFamiliar, blockedFor }) : undefined;
+  if (typeof turn === "number") return { refusal: "limited", retryAfter: turn };
+  let isWrong = false;
+  const check = async (): Promise<VerifiedUser | LogInRefusal> => {
     const attempt = limiter.begin(own);
     if (typeof attempt === "number") return { refusal: "limited", retryAfter: attempt };
-    let verified: VerifiedUser | { readonly refusedUserId: UserId | undefined };
+    let verified: VerifiedUser | LogInRefusal;
     try {
       verified = await checkPassword(accounts, username, password);
-    } catch (error) {
-      // The password was not checked, so the attempt does not count.
-      attempt.end("right");
-      throw error;
+      isWrong = "refusal" in verified && verified.refusal === "wrong";
+    } finally {
+      // A password that could not be checked does not count.
+      attempt.end(isWrong ? "wrong" : "right");
     }
-    attempt.end("refusedUserId" in verified ? "wrong" : "right");
-    if (!("refusedUserId" in verified)) {
-      familiar.remember(name, address);
-      return verified;
-    }
+    if (!("refusal" in verified)) familiar.remember(name, address);
+    if (!isWrong) return verified;
     const counted = limiter.begin(shared);
     if (typeof counted === "number") return { refusal: "limited", retryAfter: counted };
     counted.end("wrong");
-    return { refusal: "wrong", userId: verified.refusedUserId };
-  });
-  return outcome === "full" ? { refusal: "full" } : outcome;
+    return verified;
+  };
+  try {
+    const outcome = await accounts.hashing.run(check);
+    return outcome === "full" ? { refusal: "full" } : outcome;
+  } finally {
+    if (turn !== undefined) turn.end(isWrong ? "wrong" : "right");
+    else if (isWrong) addresses.countFailure(address);
+  }
 }
 
 /** The seconds that this name must wait at an address and on a device that are new to it. */
@@ -91,12 +101,11 @@ function attemptKeys(
   { device, isFamiliar }: { readonly device: string | undefined; readonly isFamiliar: boolean },
 ): { readonly own: readonly AttemptKey[]; readonly shared: readonly AttemptKey[] } {
   const byName: AttemptKey = `account by name ${name}`;
-  const byAddress: AttemptKey = `address ${address}`;
   if (device !== undefined) {
-    return { own: [`account on ${device} by name ${name}`], shared: [byName, byAddress] };
+    return { own: [`account on ${device} by name ${name}`], shared: [byName] };
   }
-  if (isFamiliar) return { own: [`account at ${address} by name ${name}`, byAddress], shared: [byName] };
-  return { own: [byName, byAddress], shared: [] };
+  if (isFamiliar) return { own: [`account at ${address} by name ${name}`], shared: [byName] };
+  return { own: [byName], shared: [] };
 }
 
 async function recognise(
@@ -114,12 +123,12 @@ async function checkPassword(
   accounts: Accounts,
   username: string,
   password: string,
-): Promise<VerifiedUser | { readonly refusedUserId: UserId | undefined }> {
+): Promise<VerifiedUser | LogInRefusal> {
   const { users, hasher, devices } = accounts;
   const credentials = await users.findCredentials(username);
   const isRight = await hasher.verify(credentials?.passwordHash, password);
-  if (!isRight || credentials === undefined || credentials.disabled)
-    return { refusedUserId: credentials?.id };
+  if (!isRight || credentials === undefined) return { refusal: "wrong", userId: credentials?.id };
+  if (credentials.disabled) return { refusal: "disabled", userId: credentials.id };
   let { passwordHash } = credentials;
   if (hasher.isOutdated(passwordHash)) {
     const upgraded = await hasher.hash(password);

@@ -1,5 +1,6 @@
 // Compares the accounts with the book. Game nodes report its first customers, its guards, and whether it has ended, at a path
 // that the entry point hides.
+import { setTimeout as pause } from "node:timers/promises";
 import { BOOK_VERSION_OF_RELEASE, type ConditionOf, ConfigError, refusalOf } from "@quorumbook/server-kit";
 import type { FastifyRequest } from "fastify";
 import { Type } from "typebox";
@@ -37,6 +38,10 @@ const AskedUsers = Type.Object({ userIds: Type.Array(Type.String({ maxLength: 64
 /** Nodes report every two seconds. This also outlasts an election. */
 const LIVES_ON_MS = 6_000;
 
+/** A sign-up right after a first start waits this long for the first report. */
+const SIGN_UP_WAIT_MS = 3_000;
+const SIGN_UPS = new Set(["/api/auth/register", "/api/auth/room/join", "/api/auth/oidc/finish"]);
+
 /** Nodes and probes need these while the server waits for the book. */
 const ALWAYS_SERVED = new Set(["/internal/book", "/internal/release", "/healthz", "/metrics"]);
 
@@ -45,6 +50,13 @@ type AuthCondition = ConditionOf<AuthAction>;
 
 const unavailable = (detail: string): Error =>
   new ProblemError({ code: "overloaded", detail, retryAfter: 10 });
+
+const notCompared = (): Error =>
+  new ProblemError({
+    code: "overloaded",
+    detail: "The accounts have not yet been compared with the book. Try again.",
+    retryAfter: 1,
+  });
 
 const REFUSALS: Readonly<Record<AuthCondition, () => Error>> = {
   fenced: () => new SiteEndedError(),
@@ -61,6 +73,8 @@ export interface BookGuardOptions {
   readonly config: Pick<AuthConfig, "dataDir" | "databaseUrl" | "awaitsBook">;
   readonly database: SqlDatabase;
   readonly guards: AccountGuards;
+  /** The leader must fetch this server's questions about persons. */
+  readonly hasQuestions?: boolean;
   /** It must succeed once before the server takes requests. Until then, an empty database stays fit for a restore. */
   readonly beforeServing: () => Promise<void>;
   readonly onFatal: (error: Error) => void;
@@ -74,6 +88,9 @@ export class BookGuard {
   #opening: Promise<void> | undefined;
   /** The book's first customer, once book and accounts have agreed. From then on, no report can stop this process. */
   #agreedOn: string | undefined;
+  /** A node has named the book's first customers, if any, and these accounts do not lack them. */
+  #isCompared = false;
+  readonly #compared = Promise.withResolvers<void>();
   #livesUntil = 0;
   #behindUntil = 0;
   #servesUntil = 0;
@@ -81,7 +98,10 @@ export class BookGuard {
   constructor(options: BookGuardOptions) {
     this.#options = options;
     this.rollback = new RollbackWatch(options.database);
-    this.standing = new SiteStanding(options.config.dataDir, options.config.awaitsBook === true);
+    this.standing = new SiteStanding(
+      options.config.dataDir,
+      options.config.awaitsBook === true || options.guards.hasRealMoney,
+    );
   }
 
   /** Whether a node has just reported a book that can take bets. */
@@ -97,10 +117,18 @@ export class BookGuard {
 
   /** Only accounts without a customer wait for the book. So logins do not depend on the nodes. */
   async start(): Promise<void> {
-    const { config, database } = this.#options;
+    if (this.#options.config.awaitsBook !== true || (await this.#hasCustomers())) await this.#open();
+  }
+
+  async #hasCustomers(): Promise<boolean> {
+    const { database } = this.#options;
     const bettors = database.queries.selectFrom("users").select("id").where("role", "=", "bettor");
-    const hasCustomers = async () => (await guarded(database, () => bettors.limit(1).execute())).length > 0;
-    if (config.awaitsBook !== true || (await hasCustomers())) await this.#open();
+    return (await guarded(database, () => bettors.limit(1).execute())).length > 0;
+  }
+
+  /** Accounts without a customer may be a new book's, or take the place of lost ones. Only the book knows. */
+  async #awaitsComparison(): Promise<boolean> {
+    return !this.#isCompared && !(await this.#hasCustomers());
   }
 
   async hasLost(customer: string | undefined): Promise<boolean> {
@@ -110,6 +138,7 @@ export class BookGuard {
 
   /** The database may be emptied while this server runs. A newcomer there would block its restore, or be lost with it. */
   async requireAccounts(): Promise<void> {
+    if (await this.#awaitsComparison()) throw notCompared();
     if (this.#agreedOn !== undefined && (await this.hasLost(this.#agreedOn)))
       throw new StoreError("STORE_UNAVAILABLE", "the database has lost its accounts, so nobody can sign up");
   }
@@ -119,6 +148,8 @@ export class BookGuard {
     const action = actionOf(request);
     if (action === undefined) return;
     if (action === "accounts") await this.standing.awaitFirstReport();
+    if (SIGN_UPS.has(request.routeOptions.url ?? "") && (await this.#awaitsComparison()))
+      await Promise.race([this.#compared.promise, pause(SIGN_UP_WAIT_MS, undefined, { ref: false })]);
     const condition = await this.refusal(action);
     if (condition !== undefined) throw REFUSALS[condition]();
   }
@@ -140,8 +171,7 @@ export class BookGuard {
   addTo(app: Server): void {
     app.addHook("onRequest", async ({ url }) => {
       if (!this.#isWaiting || ALWAYS_SERVED.has(url)) return;
-      const detail = "The accounts have not yet been compared with the book. Try again.";
-      throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 });
+      throw notCompared();
     });
     // The book upgrades itself only once all auth servers run this release.
     app.post("/internal/release", { schema: { hide: true } }, async () => ({
@@ -184,11 +214,14 @@ export class BookGuard {
             if (isUnavailable(error)) throw error;
             onFatal(error);
           });
+          this.#isCompared = true;
+          this.#compared.resolve();
         }
         return {
           withoutUser,
           ...(compared && { accounts: compared }),
           isEmbedded: this.#options.database.kind === "sqlite",
+          ...(this.#options.hasQuestions === true && { hasQuestions: true }),
           ...(guards.own.adminsNeedSecondFactor && { asksForPasskeys: true }),
         };
       },

@@ -1,8 +1,8 @@
 // The chosen competitions, their keys and their outlines. They are rows of the site's table, so a backup has them, and
 // a release that does not know them leaves them alone.
 import { hash } from "node:crypto";
-import { type FeedsOrders, type StoredChoice, OWN_FEEDS_KEY } from "@quorumbook/server-kit";
-import { type Kysely, sql } from "kysely";
+import type { FeedsOrders, StoredChoice } from "@quorumbook/server-kit";
+import type { Kysely } from "kysely";
 import type { Static } from "typebox";
 import type { Attribution } from "../storage/audit-log.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
@@ -10,6 +10,7 @@ import { COMPETITION_ROWS, type Schema, type SqlDatabase } from "../storage/sche
 import { insertAudit } from "../storage/sql-audit.ts";
 import type { UserId } from "../units.ts";
 import type { Outline as OutlineSchema } from "./contract.ts";
+import { feedsKeys } from "./feeds-account.ts";
 
 type Outline = Static<typeof OutlineSchema>;
 
@@ -70,16 +71,9 @@ export function sqlCompetitions(database: SqlDatabase): Competitions {
     // Blocking an account ends its keys, so ended keys count too.
     accounts: () =>
       guarded(database, async () => {
-        const rows = await queries
-          .selectFrom("program_keys as k")
-          .innerJoin("users", "users.id", "k.user_id")
-          .select(["users.id", "users.username", "users.role", "users.disabled"])
-          .where((eb) => eb("k.name", "=", OWN_FEEDS_KEY).and("k.scope", "=", "feed"))
-          .groupBy(["users.id", "users.username", "users.role", "users.disabled"])
-          .orderBy((eb) => eb.fn.max("k.id"), "desc")
-          .execute();
+        const rows = [...new Map((await feedsKeys(queries)).map((key) => [key.user_id, key])).values()];
         const isRevoked = (await endOfNewestKey(queries)) === "revoked";
-        return rows.slice(0, ACCOUNTS_MAX).map(({ id, username, role, disabled }, place) => ({
+        return rows.slice(0, ACCOUNTS_MAX).map(({ user_id: id, username, role, disabled }, place) => ({
           id: String(id),
           username,
           isBlocked: role !== "admin" || disabled !== 0,
@@ -107,14 +101,8 @@ export function sqlCompetitions(database: SqlDatabase): Competitions {
   };
 }
 
-function newestKey(queries: Kysely<Schema>, keyHash?: string) {
-  const all = queries
-    .selectFrom("program_keys")
-    .select(["user_id", "ended_at"])
-    .where((eb) => eb("name", "=", OWN_FEEDS_KEY).and("scope", "=", "feed"))
-    .orderBy("id", "desc")
-    .limit(sql.lit(1));
-  return (keyHash === undefined ? all : all.where("key_hash", "=", keyHash)).executeTakeFirst();
+async function newestKey(queries: Kysely<Schema>, keyHash?: string) {
+  return (await feedsKeys(queries)).find((key) => keyHash === undefined || key.key_hash === keyHash);
 }
 
 async function endOfNewestKey(queries: Kysely<Schema>, keyHash?: string): Promise<KeyEnd> {

@@ -62,6 +62,19 @@ export function bearerOf({ headers }: FastifyRequest): string {
   return BEARER.exec(headers.authorization ?? "")?.groups?.token ?? "";
 }
 
+/**
+ * For a route that anybody may call: whether the request has a token or an API key.
+ *
+ * @throws ProblemError `unauthenticated` if that is not valid, so that its holder does not take a stranger's answer for theirs
+ */
+export async function hasAccount(services: Services, request: FastifyRequest): Promise<boolean> {
+  const token = bearerOf(request);
+  if (token === "") return false;
+  const keys = await services.programKeys.findValid([hashKey(token)], services.accounts.clock());
+  if (keys.length === 0) await authenticate(services, token, undefined);
+  return true;
+}
+
 /** The caller of a route that needs a token. */
 export function callerOf({ caller }: FastifyRequest): Caller {
   if (caller === null) throw new Error("callerOf() needs a route whose `access` is not `anyone`");

@@ -34,7 +34,7 @@ export const PROBLEMS = {
   invalid_credentials: {
     status: 401,
     title: "Name or password is wrong",
-    cause: "No account has this name and password, or it is disabled.",
+    cause: "No account has this name and password.",
     advice: "Check both, or register.",
     operator: "If there are many, somebody guesses passwords. Block the addresses at the gateway.",
   },
@@ -44,6 +44,12 @@ export const PROBLEMS = {
     cause:
       "The role may not do this, or only [a command on the server](docs/security/two-admins.md#commands-that-need-server-access) may. Or it would leave no admin who can log in. Or this session lacks its second factor, or registration is closed. `detail` names the cause, which may be another one.",
     advice: "Ask an admin. Log in with a passkey, or add one. Create another admin first.",
+  },
+  account_disabled: {
+    status: 403,
+    title: "The account is disabled",
+    cause: "The password or the single sign-on was right, but staff have disabled the account.",
+    advice: "Ask an admin.",
   },
   wrong_password: {
     status: 403,
@@ -130,7 +136,10 @@ export const UNAUTHENTICATED: Refusal = {
   detail: "Send a valid access token as `Authorization: Bearer …`.",
 };
 
-/** One answer for an unknown name, a wrong password and a disabled account. */
+/** Only somebody who has proved to be its owner is told this. */
+export const ACCOUNT_DISABLED: Refusal = { code: "account_disabled", detail: "This account is disabled." };
+
+/** One answer for an unknown name and a wrong password. */
 export const INVALID_CREDENTIALS: Refusal = {
   code: "invalid_credentials",
   detail: "There is no account with this name and password.",

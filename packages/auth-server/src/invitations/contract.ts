@@ -24,12 +24,17 @@ const NewInvitationAnswer = Type.Object({
   code: Type.String({ description: "shown only once" }),
   url: Type.String({ description: "a path, unless QUORUMBOOK_ORIGIN is set" }),
 });
+const UsedBy = Type.String({
+  pattern: "^[1-9][0-9]{0,14}$",
+  description:
+    "a user's id: only the invitation that they joined with, if it still admits somebody. For an account that records none, all that they can have used",
+});
 const ListAnswer = Type.Object({ items: Type.Array(InvitationAnswer), nextCursor: OrNull(Type.String()) });
 
 export const INVITATION_ROUTES = {
   "GET /api/auth/invitations": {
     summary: "Invitations, newest first",
-    query: PageQuery,
+    query: Type.Object({ ...PageQuery.properties, usedBy: Type.Optional(UsedBy) }, closed),
     answer: ListAnswer,
     access: "admin",
   },

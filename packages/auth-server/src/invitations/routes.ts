@@ -8,6 +8,7 @@ import { serve } from "../http/serve.ts";
 import type { Services } from "../services.ts";
 import { requireInvitation } from "../admission/admission.ts";
 import { newRecoveryCode } from "../second-factor/recovery-codes.ts";
+import { parseUserId } from "../units.ts";
 import { INVITATION_ROUTES } from "./contract.ts";
 import type { Invitation } from "./invitations.ts";
 
@@ -16,8 +17,13 @@ const LIFE_DEFAULT_MS = 30 * 86_400_000;
 export function invitationRoutes(app: App, services: Services): void {
   const { invitations, accounts, pageOrigin = "" } = services;
   serve(app, INVITATION_ROUTES, {
-    "GET /api/auth/invitations": async (request) =>
-      await readPage(request.query, (page) => invitations.list(page), toAnswer),
+    "GET /api/auth/invitations": async ({ query }) => {
+      if (query.usedBy === undefined)
+        return await readPage(query, (page) => invitations.list(page), toAnswer);
+      const userId = parseUserId(query.usedBy);
+      const used = userId === undefined ? [] : await invitations.usedBy(userId, accounts.clock());
+      return { items: used.map(toAnswer), nextCursor: null };
+    },
 
     "POST /api/auth/invitations": async (request) => {
       const by = byCaller(request, accounts.clock);

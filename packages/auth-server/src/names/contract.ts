@@ -5,7 +5,7 @@ import { closed, OrNull, ShownName } from "../http/schemas.ts";
 
 /** One page of the table. */
 const NAMES_MAX = 200;
-/** Changes of one address a minute. Each reads all login names. */
+/** Changes of one address a minute. */
 const CHANGES_MAX = 30;
 
 const NamesQuery = Type.Object(
@@ -21,7 +21,9 @@ const NamesAnswer = Type.Object({
   items: Type.Array(
     Type.Object({
       id: Type.String(),
-      username: Type.String(),
+      username: Type.Optional(
+        Type.String({ description: "with a `shownName`, only staff and the user themselves get it" }),
+      ),
       shownName: Type.Optional(Type.String({ description: "show it in place of `username`" })),
     }),
   ),

@@ -17,10 +17,14 @@ export function nameRoutes(app: App, { site, shownNames, room }: Services): void
       }
       const ids = [...new Set(request.query.ids.split(","))].flatMap((id) => parseUserId(id) ?? []);
       const found = await shownNames.of(ids);
+      const caller = callerOf(request).user;
       return {
         items: ids.flatMap((id) => {
           const names = found.get(id);
-          return names === undefined ? [] : [{ id, ...names }];
+          if (names === undefined) return [];
+          const { shownName } = names;
+          const isHidden = shownName !== undefined && caller.role === "bettor" && caller.id !== id;
+          return [isHidden ? { id, shownName } : { id, ...names }];
         }),
       };
     },

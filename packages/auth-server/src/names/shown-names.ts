@@ -36,6 +36,15 @@ export class LookTaken extends Error {
 /** `lookOf` for login names, which are ASCII. */
 const LOOK_OF_LOGIN = sql<string>`replace(replace(replace(replace(username_key, '0', 'o'), '1', 'l'), 'i', 'l'), 'm', 'rn')`;
 
+/** The characters of a login name that have each of these looks. */
+const SPELLINGS: Readonly<Record<string, readonly string[]>> = {
+  o: ["o", "0"],
+  l: ["l", "i", "1"],
+  rn: ["rn", "m"],
+};
+/** Each is one range of the index of login names. */
+const BEGINNINGS_MAX = 100;
+
 export function sqlShownNames(database: SqlDatabase): ShownNames {
   return {
     of: (userIds) =>
@@ -115,9 +124,21 @@ async function storeShownName(trx: Transaction<Schema>, userId: UserId, name: st
   const twins = trx
     .selectFrom("users")
     .select("id")
+    .where((eb) => eb.or(beginningsOf(look).map((one) => eb.between("username_key", one, `${one}~`))))
     .where(LOOK_OF_LOGIN, "=", look)
     .where("id", "<>", Number(userId));
   if ((await twins.limit(sql.lit(1)).execute()).length > 0) throw new LookTaken("name_taken");
+}
+
+/** Every login name with this look begins with one of these, so the index finds it without a scan of all users. */
+function beginningsOf(look: string): string[] {
+  let beginnings = [""];
+  for (const [part] of look.matchAll(/rn|./g)) {
+    const longer = beginnings.flatMap((one) => (SPELLINGS[part] ?? [part]).map((next) => one + next));
+    if (longer.length > BEGINNINGS_MAX) break;
+    beginnings = longer;
+  }
+  return beginnings;
 }
 
 async function isShown(trx: Transaction<Schema>, name: string): Promise<boolean> {

@@ -2,7 +2,7 @@
 import { ConfigError, type Environment, optionalFrom, type Variables } from "@quorumbook/server-kit";
 
 export interface NewsConfig {
-  /** The entry point. Without it, no news goes out, and no accounts are linked. */
+  /** The entry point. Without it, no news goes out. */
   readonly bookUrl: string | undefined;
   /** The origins that get posts in addition to those of the known services. */
   readonly origins: readonly string[];
@@ -13,7 +13,7 @@ export const NEWS_VARIABLES: Variables = [
   [
     "QUORUMBOOK_BOOK_URL",
     "",
-    "the gateway, `http://10.0.0.10:8080`; `quorumbook start` sets it. Without it, no [news](docs/guides/news.md) and no mail about the [check](docs/operate/monitoring.md#check) go out, and no accounts are [linked](docs/guides/safer-gambling.md#what-is-stored)",
+    "the gateway, `http://10.0.0.10:8080`; `quorumbook start` sets it. Without it, no [news](docs/guides/news.md) and no mail about the [check](docs/operate/monitoring.md#check) go out",
   ],
   [
     "QUORUMBOOK_NEWS_HOSTS",

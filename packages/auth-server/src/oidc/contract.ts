@@ -55,7 +55,7 @@ export const OIDC_ROUTES = {
     answer: SessionAnswer,
     refusals: [
       "link_invalid",
-      "invalid_credentials",
+      "account_disabled",
       "second_factor_required",
       "forbidden",
       "invitation_required",

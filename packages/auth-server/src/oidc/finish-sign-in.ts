@@ -1,7 +1,7 @@
 // The last step of a sign-in from elsewhere: the second factor of a known user, or the account of a new one.
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { logAudit, recordFailedLogin } from "../http/audit-events.ts";
-import { INVALID_CREDENTIALS, invalidField, ProblemError, type Refusal } from "../http/problem.ts";
+import { ACCOUNT_DISABLED, invalidField, ProblemError, type Refusal } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
 import type { Services } from "../services.ts";
 import { linkNow } from "../persons/link-now.ts";
@@ -48,7 +48,7 @@ export async function finishSignIn(
   const user = await accounts.users.findCredentialsById(userId);
   if (user === undefined || user.disabled) {
     recordFailedLogin(services, request, "disabled", userId);
-    throw new ProblemError({ ...INVALID_CREDENTIALS, detail: "This account is disabled." });
+    throw new ProblemError(ACCOUNT_DISABLED);
   }
   const isProved = await proveSecondFactor(services, request, userId, answers.secondFactor);
   if ((await tickets.take("oidc", token)) === undefined) throw new ProblemError(OVER);

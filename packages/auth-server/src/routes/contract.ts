@@ -56,13 +56,20 @@ export const LOGIN_ROUTES = {
       "the claims `iss`, `aud`, `sub`, `username`, `role`, `sid`, `iat` and `exp`. Staff who lack a " +
       "required second factor get a bettor's rights and the claim `staff: true`. Staff who have their role by a password " +
       "alone get `unproved: true`, and nodes refuse that token once the book asks for passkeys. A wrong name and a wrong " +
-      "password get the same response, after the same work. An account with a passkey gets " +
+      "password get the same response, after the same work. After many wrong passwords from one address, its " +
+      "logins wait for up to six seconds. An account with a passkey gets " +
       "`second_factor_required`. In a browser, pass that refusal's `passkey` through " +
       "`PublicKeyCredential.parseRequestOptionsFromJSON` to `navigator.credentials.get`. Then repeat the " +
       "login with the result's `toJSON()` as `secondFactor.passkey`, or with `secondFactor.recoveryCode`.",
     body: LoginBody,
     answer: SessionAnswer,
-    refusals: ["invalid_credentials", "second_factor_required", "rate_limited", "overloaded"],
+    refusals: [
+      "invalid_credentials",
+      "account_disabled",
+      "second_factor_required",
+      "rate_limited",
+      "overloaded",
+    ],
     access: "anyone",
     secondPerson: "own",
     evenIfEnded: true,

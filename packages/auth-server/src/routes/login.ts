@@ -4,7 +4,7 @@ import { logIn } from "../accounts/log-in.ts";
 import { readDeviceCookie } from "../http/cookies.ts";
 import { logAudit, recordFailedLogin } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
-import { INVALID_CREDENTIALS, OVERLOADED, ProblemError } from "../http/problem.ts";
+import { ACCOUNT_DISABLED, INVALID_CREDENTIALS, OVERLOADED, ProblemError } from "../http/problem.ts";
 import { serve } from "../http/serve.ts";
 import type { Services } from "../services.ts";
 import { LOGIN_ROUTES } from "./contract.ts";
@@ -12,8 +12,8 @@ import { proveSecondFactor } from "../admission/prove-second-factor.ts";
 import { openSession } from "../admission/open-session.ts";
 
 export function loginRoute(app: App, services: Services): void {
-  const { accounts, wrongAttempts, familiar, challenge, metrics } = services;
-  const guard = { limiter: wrongAttempts, familiar };
+  const { accounts, wrongAttempts, addressQueue, familiar, challenge, metrics } = services;
+  const guard = { limiter: wrongAttempts, addresses: addressQueue, familiar };
   serve(app, LOGIN_ROUTES, {
     "POST /api/auth/login": async (request, reply) => {
       const refusal = await challenge.refuse(request, "login");
@@ -33,11 +33,13 @@ export function loginRoute(app: App, services: Services): void {
         return await openSession(services, outcome, request, reply, isProved);
       }
       metrics.logins.inc({ outcome: outcome.refusal });
-      const userId = outcome.refusal === "wrong" ? outcome.userId : undefined;
+      const userId = "userId" in outcome ? outcome.userId : undefined;
       recordFailedLogin(services, request, outcome.refusal, userId);
       switch (outcome.refusal) {
         case "wrong":
           throw new ProblemError(INVALID_CREDENTIALS);
+        case "disabled":
+          throw new ProblemError(ACCOUNT_DISABLED);
         case "full":
           throw new ProblemError(OVERLOADED);
         case "limited":

@@ -25,9 +25,14 @@ export const NO_LONG_LIMITS: HasLongLimits = async () => false;
  * The book can get a cashier at any time, so the setting alone does not decide. While the book does not answer, no money
  * moves, so its last answer stands, and nobody is signed out by an outage.
  *
- * @param readBook without it, the setting decides
+ * @param readBook without it, only the nodes' reports count
+ * @param hasRealMoney what the nodes have reported
  */
-export function longLimitsWithoutMoney(readBook: BookReader | undefined, clock: Clock): HasLongLimits {
+export function longLimitsWithoutMoney(
+  readBook: BookReader | undefined,
+  clock: Clock,
+  hasRealMoney: () => boolean,
+): HasLongLimits {
   let hadMoney = false;
   let askedAt = Number.NEGATIVE_INFINITY;
   let asking: Promise<boolean> | undefined;
@@ -41,7 +46,7 @@ export function longLimitsWithoutMoney(readBook: BookReader | undefined, clock: 
     return rules !== undefined || readBook === undefined;
   };
   return async (role, isFinal = false) => {
-    if (role !== "bettor" || hadMoney) return false;
+    if (role !== "bettor" || hadMoney || hasRealMoney()) return false;
     if (isFinal || Math.abs(clock() - askedAt) >= RULES_KEPT_MS) {
       askedAt = clock();
       asking = Promise.race([ask(), pause(RULES_WAIT_MS, false, { ref: false })]);

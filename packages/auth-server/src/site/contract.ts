@@ -39,7 +39,7 @@ const SiteAnswer = Type.Object({
   featured: Type.Array(Type.Integer()),
   pages: Type.Array(Type.Object({ slug: Type.String(), title: Type.String() })),
   notice: Nullable,
-  payText: Nullable,
+  payText: OrNull(Type.String({ description: "null without a token, unless anybody may sign up" })),
   verificationText: Type.Optional(Nullable),
   termsUrl: Nullable,
   helpUrl: Nullable,

@@ -2,7 +2,7 @@
 import { SHARED_HEADER } from "@quorumbook/server-kit";
 import type { Static } from "typebox";
 import { logAudit } from "../http/audit-events.ts";
-import { byCaller } from "../http/authenticate.ts";
+import { byCaller, hasAccount } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
 import { invalidField, ProblemError } from "../http/problem.ts";
 import { serve } from "../http/serve.ts";
@@ -12,10 +12,8 @@ import { pictureTypeOf, readLogo } from "./logo.ts";
 import { longColour, readableColour } from "./readable-colour.ts";
 import type { PageChange, Site, SiteChange } from "./site.ts";
 
-export function siteRoutes(
-  app: App,
-  { site, accounts, registration, outbox, provider, room }: Services,
-): void {
+export function siteRoutes(app: App, services: Services): void {
+  const { site, accounts, registration, outbox, provider, room } = services;
   const answer = async () => ({
     ...withColours(await site.read()),
     registration,
@@ -25,9 +23,10 @@ export function siteRoutes(
   });
 
   serve(app, SITE_ROUTES, {
-    "GET /api/auth/site": (_request, reply) => {
+    "GET /api/auth/site": async (request, reply) => {
+      if (registration !== "open" && (await hasAccount(services, request))) return await answer();
       reply.header(SHARED_HEADER, "1");
-      return answer();
+      return { ...(await answer()), ...(registration !== "open" && { payText: null }) };
     },
 
     "PUT /api/auth/site": async (request) => {

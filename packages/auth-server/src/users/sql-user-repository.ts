@@ -1,8 +1,9 @@
 // Accounts in SQL; the same queries for SQLite and MySQL.
 import { type RawBuilder, type Selectable, sql, type Transaction } from "kysely";
-import { cleanText, OWN_FEEDS_KEY } from "@quorumbook/server-kit";
+import { cleanText } from "@quorumbook/server-kit";
+import { feedsAccountIds } from "../competitions/feeds-account.ts";
 import { StoreError } from "../errors.ts";
-import { useInvitation } from "../invitations/invitations.ts";
+import { INVITED_BY, useInvitation } from "../invitations/invitations.ts";
 import { admitNames, LookTaken } from "../names/shown-names.ts";
 import { insertIdentity, ownerOfIdentity } from "../oidc/identities.ts";
 import { type UserId, unixMillis } from "../units.ts";
@@ -79,9 +80,9 @@ export function sqlUserRepository(database: SqlDatabase, beforeSignUp?: () => Pr
         const { createdAt: at, origin } = user;
         if (identity !== undefined && (await ownerOfIdentity(trx, identity)) !== undefined)
           return "identity_taken";
-        if (invitation !== undefined && !(await useInvitation(trx, invitation, at)))
-          return "invitation_required";
-        const created = await insertUser(database, trx, { ...user, role: "bettor" });
+        const invitationId = invitation === undefined ? undefined : await useInvitation(trx, invitation, at);
+        if (invitation !== undefined && invitationId === undefined) return "invitation_required";
+        const created = await insertUser(database, trx, { ...user, role: "bettor" }, invitationId);
         await admitNames(trx, created.id, user.username, shownName);
         const by = { at, origin, actor: created.id, userId: created.id };
         if (identity !== undefined) await insertIdentity(trx, identity, by);
@@ -233,7 +234,12 @@ function hasNamePart(part: string): RawBuilder<boolean> {
   return sql`(${inLogin} or id in (select user_id from shown_names where ${inShown}))`;
 }
 
-async function insertUser(database: SqlDatabase, trx: Transaction<Schema>, user: NewUser): Promise<User> {
+async function insertUser(
+  database: SqlDatabase,
+  trx: Transaction<Schema>,
+  user: NewUser,
+  invitationId?: number,
+): Promise<User> {
   const number = await nextUserId(database, trx, user.createdAt);
   await trx
     .insertInto("users")
@@ -253,6 +259,7 @@ async function insertUser(database: SqlDatabase, trx: Transaction<Schema>, user:
     actor: undefined,
     userId: id,
     action: "user_created",
+    before: invitationId === undefined ? undefined : `${INVITED_BY}${invitationId}`,
     after: user.role,
     origin: user.origin,
   } as const;
@@ -270,10 +277,6 @@ function toCredentials(row: Selectable<UsersTable>): Credentials | undefined {
 
 /** Nobody can log in as the account of the server's own feeds. */
 async function hasPerson(trx: Transaction<Schema>, admins: readonly User[]): Promise<boolean> {
-  const ofFeeds = await trx
-    .selectFrom("program_keys")
-    .select("user_id")
-    .where((eb) => eb("name", "=", OWN_FEEDS_KEY).and("scope", "=", "feed"))
-    .execute();
-  return admins.some(({ id }) => !ofFeeds.some((key) => String(key.user_id) === id));
+  const ofFeeds = await feedsAccountIds(trx);
+  return admins.some(({ id }) => !ofFeeds.includes(Number(id)));
 }

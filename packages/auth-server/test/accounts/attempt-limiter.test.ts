@@ -8,26 +8,26 @@ describe("the attempt limiter", () => {
     const clock = manualClock();
     const limiter = attemptLimiter(2, clock);
     for (const pause of [20_000, 500]) {
-      const attempt = limiter.begin(["address a"]);
+      const attempt = limiter.begin(["account a"]);
       if (typeof attempt === "number") throw new Error("refused too early");
       attempt.end("wrong");
       clock.advance(pause);
     }
-    expect(limiter.retryAfter(["address a"])).toBe(40);
-    expect(limiter.begin(["address a", "address b"])).toBe(40);
+    expect(limiter.retryAfter(["account a"])).toBe(40);
+    expect(limiter.begin(["account a", "account b"])).toBe(40);
     clock.advance(39_500);
-    expect(limiter.retryAfter(["address a"])).toBe(0);
+    expect(limiter.retryAfter(["account a"])).toBe(0);
   });
 
   it("counts a running attempt as failed until it succeeds", () => {
     const limiter = attemptLimiter(1, manualClock());
-    const first = limiter.begin(["address a"]);
-    expect(limiter.begin(["address a"])).toBe(1);
+    const first = limiter.begin(["account a"]);
+    expect(limiter.begin(["account a"])).toBe(1);
     if (typeof first !== "number") first.end("right");
-    expect(limiter.begin(["address a"])).toBeTypeOf("object");
+    expect(limiter.begin(["account a"])).toBeTypeOf("object");
   });
 
-  it("allows exactly the limit of failures in any minute", async () => {
+  it("allows at most the limit of failures in any minute", async () => {
     const step = fc.record({ pause: fc.integer({ min: 0, max: 25_000 }), wrong: fc.boolean() });
     await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), fc.array(step, { maxLength: 60 }), (limit, steps) => {
@@ -37,8 +37,9 @@ describe("the attempt limiter", () => {
         for (const { pause, wrong: isWrong } of steps) {
           clock.advance(pause);
           const lately = wrong.filter((at) => at > clock() - 60_000).length;
-          const attempt = limiter.begin(["address key"]);
-          expect(typeof attempt === "number").toBe(lately >= limit);
+          const attempt = limiter.begin(["account key"]);
+          if (lately >= limit) expect(attempt).toBeTypeOf("number");
+          if (wrong.length < limit) expect(attempt).toBeTypeOf("object");
           if (typeof attempt === "number") continue;
           attempt.end(isWrong ? "wrong" : "right");
           if (isWrong) wrong.push(clock());

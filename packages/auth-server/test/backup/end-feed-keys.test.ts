@@ -4,7 +4,7 @@ import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
 import { newFolder } from "@quorumbook/test-support";
 import { assert, expect, it, onTestFinished } from "vitest";
 import { sqlCompetitions } from "../../src/competitions/competitions.ts";
-import { areFeedsStopped, endFeedKeys, makeKey } from "../../src/index.ts";
+import { areFeedsStopped, endFeedKeys, makeKey, openFeedsAccount } from "../../src/index.ts";
 import { openDatabase } from "../../src/storage/open-database.ts";
 import { sqlKeyRepository } from "../../src/storage/sql-key-repository.ts";
 import { hashKey } from "../../src/tokens/program-key.ts";
@@ -17,9 +17,15 @@ async function openAccounts() {
   const database = await openDatabase(store);
   onTestFinished(() => database.close());
   const users = sqlUserRepository(database);
-  async function adminWithKey(username: string, name = "site", scope: "feed" | "cashier" = "feed") {
+  async function adminWithKey(
+    username: string,
+    name = "site",
+    scope: "feed" | "cashier" = "feed",
+    isMarked = true,
+  ) {
     const user = await users.create({ username, role: "admin", passwordHash: "h", createdAt: START });
     assert(user !== "username_taken");
+    if (isMarked) await openFeedsAccount(store, undefined, async () => username);
     await makeKey(store, { name, scope, admin: username });
     return user.id;
   }
@@ -31,7 +37,7 @@ it("ends only the feeds' keys of that name, and names the newest owner who is st
   const { store, users, adminWithKey, keysLeft } = await openAccounts();
   const [ann, bob] = [await adminWithKey("ann"), await adminWithKey("bob")];
   await adminWithKey("cyd", "elsewhere");
-  await adminWithKey("dan", "site", "cashier");
+  await adminWithKey("dan", "site", "cashier", false);
   expect(await endFeedKeys(store, "site")).toBe("bob");
   expect(await keysLeft.execute()).toEqual([
     { name: "elsewhere", scope: "feed" },
@@ -47,7 +53,7 @@ it("ends only the feeds' keys of that name, and names the newest owner who is st
 
 it("does not count the account of the server's own feeds as another admin", async () => {
   const { users, adminWithKey } = await openAccounts();
-  const [ann, feeds] = [await adminWithKey("ann"), await adminWithKey("bob", OWN_FEEDS_KEY)];
+  const [ann, feeds] = [await adminWithKey("ann", OWN_FEEDS_KEY, "feed", false), await adminWithKey("bob")];
   const by = { actor: undefined, at: START };
   expect(await users.update(ann, { disabled: true }, by)).toBe("last_admin");
   expect(await users.update(feeds, { disabled: true }, by)).toMatchObject({ disabled: true });
@@ -55,7 +61,7 @@ it("does not count the account of the server's own feeds as another admin", asyn
 
 it("tells a key that was revoked from one that a block has ended", async () => {
   const { store, database, users, adminWithKey } = await openAccounts();
-  await adminWithKey("ann");
+  await adminWithKey("ann", "site", "feed", false);
   const feeds = await adminWithKey("bob");
   const competitions = sqlCompetitions(database);
   const by = (seconds: number) => ({ actor: undefined, at: unixMillis(START + 1000 * seconds) });
@@ -84,7 +90,10 @@ it("tells a key that was revoked from one that a block has ended", async () => {
 
 it("counts the feeds as stopped only after a person's revocation, until their account was blocked", async () => {
   const { store, database, users, adminWithKey } = await openAccounts();
-  const [ann, feeds] = [await adminWithKey("ann"), await adminWithKey("bob", OWN_FEEDS_KEY)];
+  const [ann, feeds] = [
+    await adminWithKey("ann", "site", "feed", false),
+    await adminWithKey("bob", OWN_FEEDS_KEY),
+  ];
   await endFeedKeys(store, OWN_FEEDS_KEY);
   expect(await areFeedsStopped(store)).toBe(false);
   const { id } = await makeKey(store, { name: OWN_FEEDS_KEY, scope: "feed", admin: "bob" });
@@ -93,4 +102,16 @@ it("counts the feeds as stopped only after a person's revocation, until their ac
   expect(await areFeedsStopped(store)).toBe(true);
   await users.update(feeds, { disabled: true }, { actor: ann, at: unixMillis(START + 1) });
   expect(await areFeedsStopped(store)).toBe(false);
+});
+
+it("knows the feeds' account by its mark, and one of an earlier release by its name, but never takes a person's", async () => {
+  const { store, database, adminWithKey } = await openAccounts();
+  const listed = async () => (await sqlCompetitions(database).accounts()).map(({ username }) => username);
+  await adminWithKey("feeds.0a1b", OWN_FEEDS_KEY, "feed", false);
+  await adminWithKey("ann", OWN_FEEDS_KEY, "feed", false);
+  expect(await listed()).toEqual(["feeds.0a1b"]);
+  const create = async () => (await adminWithKey("fresh", OWN_FEEDS_KEY, "feed", false)) && "fresh";
+  expect(await openFeedsAccount(store, "feeds.0a1b", create)).toBe("feeds.0a1b");
+  expect(await openFeedsAccount(store, "ann", create)).toBe("fresh");
+  expect(await listed()).toEqual(["fresh", "feeds.0a1b"]);
 });

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createAuthServer, makeKey, readConfig } from "../../src/index.ts";
+import { reportNewBook } from "../fixtures.ts";
 
 const password = "a long enough password";
 
@@ -21,6 +22,7 @@ async function startServer() {
     onFatal: (error) => expect.unreachable(error.message),
   });
   onTestFinished(() => server.close());
+  await reportNewBook(server.app);
   return { config, server };
 }
 

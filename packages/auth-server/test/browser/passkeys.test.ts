@@ -8,6 +8,7 @@ import { chromium } from "playwright-core";
 import { expect, it, onTestFinished } from "vitest";
 import { readConfig } from "../../src/config.ts";
 import { createAuthServer } from "../../src/serve.ts";
+import { reportNewBook } from "../fixtures.ts";
 
 const PROGRAMS = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
 const ACCOUNT = { username: "alice", password: "a-long-enough-secret" };
@@ -28,6 +29,7 @@ async function startServer(): Promise<string> {
     throw new SafetyViolation("crash", error.message, { cause: error });
   };
   const server = await createAuthServer({ config, logger: false, onFatal });
+  await reportNewBook(server.app);
   const address = await server.app.listen({ host: "127.0.0.1", port: 0 });
   onTestFinished(async () => {
     await server.close();

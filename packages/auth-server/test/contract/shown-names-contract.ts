@@ -47,6 +47,16 @@ export function shownNamesContract(open: () => Promise<SqlDatabase>): void {
     expect(await names.of([ann, bob])).toEqual(new Map([[ann, { username: "ann" }]]));
   });
 
+  it("finds a login name in each spelling of a look, also where there are too many to list", async () => {
+    const { names, admit, idOf } = await opened();
+    const bob = await idOf("bob");
+    for (const login of ["M0lly", "l1il1il1i.m0"]) await admit(login);
+    for (const taken of ["rnoIIy", "Molly", "lllllllll.rno"])
+      expect(await names.set(bob, taken), taken).toBe("name_taken");
+    for (const free of ["Moll", "Mollys", "lllllllll.rn"])
+      expect(await names.set(bob, free), free).toBe("set");
+  });
+
   it("finds users by a part of their shown name, and frees only the name of a disabled one", async () => {
     const { users, names, idOf } = await opened();
     const [ann] = [await idOf("ann", "Émile 🦊"), await idOf("bob", "Bob 🏆")];

@@ -195,7 +195,7 @@ describe("the OpenAPI document", () => {
       "post /api/auth/invitations 201 400 401 403",
       "post /api/auth/invitations/check 204 400 403 429",
       "post /api/auth/keys 201 400 401 403 429 503",
-      "post /api/auth/login 200 400 401 429 503",
+      "post /api/auth/login 200 400 401 403 429 503",
       "post /api/auth/logout 204 400",
       "post /api/auth/logout-all 204 400 401",
       "post /api/auth/news/chat/test 200 400 401 403 404 429",

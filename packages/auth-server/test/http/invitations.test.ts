@@ -86,3 +86,39 @@ describe("an invitation", () => {
     }
   });
 });
+
+it("names the invitation that a member has used, for as long as it admits somebody", async () => {
+  const server = await testServer({ registration: "invited" });
+  const { invitations, accounts } = server.services;
+  const boss = await accounts.users.create({
+    username: "boss",
+    role: "admin",
+    passwordHash: "h",
+    createdAt: server.clock(),
+  });
+  if (boss === "username_taken") throw new Error(boss);
+  const by = { actor: boss.id, at: server.clock() };
+  const make = (code: string, uses: number) =>
+    invitations.create(code, { uses, expiresAt: by.at + 60_000 }, by);
+  const [group, other] = [
+    await make("GROUP", 5),
+    await make("OTHER", 5),
+    await make("SINGLE", 1),
+    await make("UNUSED", 5),
+  ];
+  const join = async (username: string, invitation: string) =>
+    (await server.post("/api/auth/register", { username, password: PASSWORD, invitation })).json().user.id;
+  const [ann, bob, cyd] = [
+    await join("ann", "GROUP"),
+    await join("bob", "OTHER"),
+    await join("cyd", "SINGLE"),
+  ];
+  const usedBy = async (id: typeof boss.id) =>
+    (await invitations.usedBy(id, server.clock())).map((one) => one.id);
+  expect(await Promise.all([ann, bob, cyd, boss.id].map(usedBy))).toEqual([[group.id], [other.id], [], []]);
+  // An earlier release has not recorded which one it was.
+  await server.database.queries.updateTable("user_audit").set({ before_value: null }).execute();
+  expect(await usedBy(ann)).toEqual([other.id, group.id]);
+  server.clock.advance(60_000);
+  expect(await usedBy(ann)).toEqual([]);
+});

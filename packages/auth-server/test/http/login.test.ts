@@ -1,6 +1,6 @@
 // @module-tag feature
 import type { LightMyRequestResponse } from "fastify";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import {
   FIRST_ID,
   CHEAP,
@@ -25,6 +25,20 @@ function wrong(server: TestServer, username: string, address = "127.0.0.1") {
   return server.post(LOGIN, { username, password: "not-the-password" }, { remoteAddress: address });
 }
 
+/** Fails unless the login waits in the queue of its address, and then lets the time pass until its turn. */
+async function afterWaiting<Answer>(server: TestServer, login: () => PromiseLike<Answer>): Promise<Answer> {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  try {
+    const answer = Promise.resolve(login());
+    await vi.waitFor(() => expect(server.services.addressQueue.waiting).toBe(1), { interval: 1 });
+    server.clock.advance(6_000);
+    await vi.advanceTimersByTimeAsync(6_000);
+    return await answer;
+  } finally {
+    vi.useRealTimers();
+  }
+}
+
 describe("logging in", () => {
   it("returns a session, ignoring the case of the name", async () => {
     const server = await testServer();
@@ -36,7 +50,7 @@ describe("logging in", () => {
     expect(me.statusCode).toBe(200);
   });
 
-  it("answers the same for an unknown name, a wrong password and a disabled account", async () => {
+  it("answers the same for an unknown name and a wrong password, and tells only its owner that an account is disabled", async () => {
     const server = await testServer();
     await server.join("alice");
     const { id } = await server.join("bob");
@@ -48,7 +62,7 @@ describe("logging in", () => {
     const answers = await Promise.all([
       wrong(server, "nobody"),
       wrong(server, "alice"),
-      server.post(LOGIN, { username: "bob", password: PASSWORD }),
+      wrong(server, "bob"),
       server.post(LOGIN, { username: "no such form of name", password: "short" }),
     ]);
     for (const answer of answers) {
@@ -56,6 +70,9 @@ describe("logging in", () => {
       expect(answer.body).toBe(answers[0].body);
       expect(answer.headers["set-cookie"]).toBeUndefined();
     }
+    const blocked = await server.post(LOGIN, { username: "bob", password: PASSWORD });
+    expect(refusalOf(blocked)).toEqual(refused(403, "account_disabled"));
+    expect(blocked.headers["set-cookie"]).toBeUndefined();
   });
 
   it("does as much hashing for an unknown name as for a wrong password", async () => {
@@ -88,12 +105,16 @@ describe("logging in", () => {
     expect((await wrong(server, "alice", "10.0.1.1")).statusCode).toBe(401);
   });
 
-  it("refuses the eleventh failure from an address within a minute, for any name", async () => {
+  it("lets logins wait after ten failures from their address, and then admits a right password", async () => {
     const server = await testServer();
     await server.join("alice");
     for (let i = 0; i < 10; i += 1)
       expect((await wrong(server, `user${i}`, "10.0.0.1")).statusCode).toBe(401);
-    expect((await wrong(server, "user10", "10.0.0.1")).statusCode).toBe(429);
+    const alice = () =>
+      server.post(LOGIN, { username: "alice", password: PASSWORD }, { remoteAddress: "10.0.0.1" });
+    expect((await afterWaiting(server, alice)).statusCode).toBe(200);
+    expect((await wrong(server, "user10", "10.0.0.1")).statusCode).toBe(401);
+    expect((await afterWaiting(server, () => wrong(server, "user11", "10.0.0.1"))).statusCode).toBe(401);
     expect((await wrong(server, "user10", "10.0.0.2")).statusCode).toBe(401);
   });
 
@@ -163,7 +184,7 @@ describe("logging in", () => {
     await server.join("alice");
     for (let i = 0; i < 10; i += 1) expect((await wrong(server, "alice")).statusCode).toBe(401);
     expect((await wrong(server, "alice", "10.0.0.1")).statusCode).toBe(429);
-    expect((await wrong(server, "bob")).statusCode).toBe(429);
+    expect((await afterWaiting(server, () => wrong(server, "bob"))).statusCode).toBe(401);
     expect((await server.post(LOGIN, { username: "alice", password: PASSWORD })).statusCode).toBe(429);
   });
 
@@ -201,7 +222,7 @@ describe("logging in", () => {
       );
     for (let i = 0; i < 10; i += 1) expect((await guess("alice", device)).statusCode).toBe(401);
     expect((await guess("alice", device)).statusCode).toBe(429);
-    expect((await guess("bob", "")).statusCode).toBe(429);
+    expect((await afterWaiting(server, () => guess("bob", ""))).statusCode).toBe(401);
     expect((await wrong(server, "alice", "10.0.0.2")).statusCode).toBe(429);
   });
 
@@ -258,11 +279,11 @@ describe("logging in", () => {
       );
     // Through the proxy, a client that writes other addresses before its own is still one client.
     for (let i = 0; i < 10; i += 1) await attempt(`9.9.9.${i}, 203.0.113.7`, "127.0.0.1", `a${i}x`);
-    expect((await attempt("203.0.113.7", "127.0.0.1", "another")).statusCode).toBe(429);
+    await afterWaiting(server, () => attempt("203.0.113.7", "127.0.0.1", "another"));
     expect((await attempt("203.0.113.8", "127.0.0.1", "another")).statusCode).toBe(401);
     // From other peers the header is ignored.
     for (let i = 0; i < 10; i += 1) await attempt(`9.9.9.${i}`, "198.51.100.1", `b${i}x`);
-    expect((await attempt("9.9.9.99", "198.51.100.1", "another")).statusCode).toBe(429);
+    await afterWaiting(server, () => attempt("9.9.9.99", "198.51.100.1", "another"));
   });
 
   it("rehashes the password when the configured cost has grown", async () => {

@@ -158,7 +158,7 @@ describe("changing a user", () => {
     expect((await patch(server, alice.id, { disabled: true }, boss)).json()).toMatchObject({
       disabled: true,
     });
-    expect((await login()).statusCode).toBe(401);
+    expect((await login()).statusCode).toBe(403);
     expect((await patch(server, alice.id, { disabled: false }, boss)).json()).toMatchObject({
       disabled: false,
     });

@@ -24,6 +24,13 @@ export interface RunningServer {
 export async function serve(env: Environment): Promise<RunningServer> {
   const server = new Program(AUTH, { env: { QUORUMBOOK_AUTH_PORT: "0", ...env } });
   const url = await server.says(/Server listening at (http:[^"]+)"/);
+  // A server without customers takes no sign-up until a node has reported the book.
+  if (env["QUORUMBOOK_AWAIT_BOOK"] !== "1")
+    await testFetch(`${url}/internal/book`, {
+      method: "POST",
+      headers: { "content-type": "application/json" },
+      body: JSON.stringify({ customers: [], lacksLeader: true }),
+    });
   return {
     url,
     post: (path, body, headers = {}) =>

@@ -31,6 +31,7 @@ async function endedSite() {
   const dataDir = await mkdtemp(join(tmpdir(), "quorumbook-ended-"));
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }));
   const site = await start(dataDir);
+  await site.send("POST", "/internal/book", { bookId: OLD, customers: [] });
   expect(await site.register("ann")).toBe(201);
   await site.report(OLD, true);
   return { ...site, dataDir };

@@ -78,6 +78,8 @@ test("empty accounts beside a book with customers serve nobody, stay empty, and 
 
 test("a stranger who registers first does not hide the loss, and the backup gets no copy of it", async () => {
   const { fatal, get, report, register } = await start();
+  // A node with an empty book has let them in.
+  await report();
   const stranger = (await register("ann")).json().user.id;
   expect((await get("/internal/backup", { "book-first-customer": OLD_CUSTOMER })).statusCode).toBe(409);
   await report(OLD_CUSTOMER, stranger);
@@ -94,6 +96,7 @@ test("a node that has no customers yet does not end the comparison for one that 
 
 test("a book that went on with new accounts before they were compared still starts after its upgrade", async () => {
   const first = await start();
+  await first.report();
   const ann = (await first.register("ann")).json().user.id;
   const database = await openDatabase(first.config);
   await sql`delete from added_migration where name >= '010'`.execute(database.queries);
@@ -117,6 +120,7 @@ test("accounts with customers wait for no book, and no report stops them once on
 
 test("accounts that are emptied under a running server take no sign-up, until their loss is accepted", async () => {
   const { config, report, register } = await start();
+  await report();
   await report((await register("ann")).json().user.id);
   const database = await openDatabase(config);
   await sql`pragma foreign_keys = off`.execute(database.queries);

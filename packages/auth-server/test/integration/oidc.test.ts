@@ -149,6 +149,6 @@ describe("a sign-in from elsewhere", () => {
     );
 
     await server.services.accounts.users.update(ann.id, { disabled: true }, { actor: undefined, at: START });
-    expectDenied(await (await signIn(server, "a.smith"))(), 401, "invalid_credentials");
+    expectDenied(await (await signIn(server, "a.smith"))(), 403, "account_disabled");
   });
 });

@@ -15,6 +15,7 @@ import { createAuthServer } from "../../src/serve.ts";
 import { readKeys } from "../../src/tokens/key-store.ts";
 import { tryDatabase } from "../../src/try-database.ts";
 import { installSqlServer, type SqlServer } from "./sql-server.ts";
+import { reportNewBook } from "../fixtures.ts";
 
 const SECRET = "the-secret-that-every-machine-has";
 const OTHER = "another-secret-of-the-same-length";
@@ -46,6 +47,7 @@ async function machine(url: string, secret = SECRET, folder?: string) {
   let closing: Promise<void> | undefined;
   const close = () => (closing ??= server.close());
   onTestFinished(close);
+  await reportNewBook(server.app);
   const post = (path: string, payload?: object, cookie = "") =>
     server.app.inject({ method: "POST", url: path, headers: { cookie }, ...(payload && { payload }) });
   return {

@@ -19,7 +19,11 @@ export const openApi = {
   },
   // Generators name their classes after these, so they stay. /api/docs groups by each operation's `x-subject`.
   tags: [
-    { name: "anyone", description: "No token needed, unless the book has the rule `membersOnly`" },
+    {
+      name: "anyone",
+      description:
+        "No token needed, unless the book is private: it has the rule `membersOnly`, or needs an invitation",
+    },
     { name: "bettors", description: "Any valid token" },
     { name: "admins", description: "Staff and their keys. Each route names its roles and scopes" },
     { name: "operators", description: "Role operator or admin" },

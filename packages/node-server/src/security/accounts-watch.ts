@@ -34,6 +34,8 @@ export class AccountsWatch {
   withoutUser = 0;
   /** Whether the accounts are in a file on the machine of auth-server. */
   isEmbedded = false;
+  /** Whether an auth-server lacks the book's address, so the leader must fetch its questions about persons. */
+  hasQuestions = false;
   #reportedMembers: string | undefined;
   #quickTries = QUICK_TRIES;
   readonly job: Job = {
@@ -99,10 +101,11 @@ export class AccountsWatch {
       ...report,
       ...(comparison && { accounts: comparison.request }),
     });
-    const { withoutUser, isEmbedded, asksForPasskeys, accounts } = (answer ?? {}) as Readonly<
+    const { withoutUser, isEmbedded, asksForPasskeys, hasQuestions, accounts } = (answer ?? {}) as Readonly<
       Record<string, unknown>
     >;
     if (typeof isEmbedded === "boolean") this.isEmbedded = isEmbedded;
+    if (hasQuestions === true) this.hasQuestions = true;
     if (typeof withoutUser === "number") this.withoutUser = withoutUser;
     // After a failure, the next report asks again.
     await comparison?.conclude(accounts ?? {}).catch(() => undefined);

@@ -16,7 +16,8 @@ export type PostToAuth = (
     | "disabled"
     | "staff"
     | "bettors"
-    | "guests",
+    | "guests"
+    | "persons",
   body: object,
   timeoutMs?: number,
 ) => Promise<unknown>;

@@ -82,7 +82,11 @@ export class Revocations {
   }
 
   get revoked(): Revoked {
-    return { users: [...this.#notBefore], sessions: [...this.#ended], restrictsSignUp: this.#restrictsSignUp };
+    return {
+      users: [...this.#notBefore],
+      sessions: [...this.#ended],
+      restrictsSignUp: this.#restrictsSignUp,
+    };
   }
 
   /** Whether this node has had no answer so far, and has no list on its disk either. */

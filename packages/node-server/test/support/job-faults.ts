@@ -161,6 +161,18 @@ export const NODE_FAULTS: JobFaults<Parts> = {
     },
   },
   "features/club/disabled-members-job.ts": { "disabled-members": () => withoutAuth("disabled") },
+  "features/persons/auth-questions-job.ts": {
+    async "auth-questions"({ sick }) {
+      const real = globalThis.fetch;
+      // This auth-server has the book's address, so it would not ask for a visit.
+      vi.spyOn(globalThis, "fetch").mockImplementation(async (url, init) => {
+        const { pathname } = new URL(new Request(url).url);
+        if (pathname === "/internal/book") return Response.json({ hasQuestions: true });
+        return pathname === "/internal/persons" ? broken() : await real(url, init);
+      });
+      await sick.services.reportToAccounts();
+    },
+  },
   "features/duties/leader-duties.ts": {
     duties(parts) {
       withoutLog(parts);

@@ -92,10 +92,11 @@ async function keyOf(file: string, auth: AuthCommand): Promise<string | undefine
   const stored = readStoredKey(file);
   if (stored !== undefined && Date.parse(stored.expiresAt) > Date.now() + RENEWED_WITHIN_MS)
     return stored.key;
-  const { areFeedsStopped, readStoreConfig } = await import("@quorumbook/auth-server");
-  if (await areFeedsStopped(readStoreConfig(auth.env))) return undefined;
-  const admin =
-    stored?.admin ?? (await createAdmin(auth, `feeds.${randomBytes(2).toString("hex")}`)).username;
+  const { areFeedsStopped, openFeedsAccount, readStoreConfig } = await import("@quorumbook/auth-server");
+  const store = readStoreConfig(auth.env);
+  if (await areFeedsStopped(store)) return undefined;
+  const create = async () => (await createAdmin(auth, `feeds.${randomBytes(2).toString("hex")}`)).username;
+  const admin = await openFeedsAccount(store, stored?.admin, create);
   const words = [
     "create-key",
     OWN_FEEDS_KEY,

@@ -7,7 +7,7 @@ const IDS_PER_REQUEST = 50;
 interface Source {
   usersById(
     ids: readonly string[],
-  ): Promise<Answer<{ readonly items: readonly { id: string; username: string; shownName?: string }[] }>>;
+  ): Promise<Answer<{ readonly items: readonly { id: string; username?: string; shownName?: string }[] }>>;
 }
 
 export class UserNames {

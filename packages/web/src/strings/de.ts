@@ -522,6 +522,7 @@ export const de: typeof strings = {
     archive_unavailable: "Alte Einträge sind gerade nicht lesbar. Versuchen Sie es gleich noch einmal.",
     archive_forgotten: "Diese Einträge wurden wegen ihres Alters gelöscht.",
     unauthenticated: "Bitte melden Sie sich neu an.",
+    account_disabled: "Dieses Konto wurde gesperrt. Bitte die Spielleitung oder den Support kontaktieren.",
     invalid_credentials: "Benutzername oder Passwort ist falsch.",
     username_taken: "Dieser Benutzername ist vergeben.",
     wrong_password: "Das aktuelle Passwort ist falsch.",

@@ -519,6 +519,7 @@ export const es: typeof strings = {
     archive_unavailable: "Ahora no se pueden leer los registros antiguos. Inténtalo en un momento.",
     archive_forgotten: "Estos registros se eliminaron por su antigüedad.",
     unauthenticated: "Vuelve a iniciar sesión.",
+    account_disabled: "Esta cuenta está bloqueada. Contacta con la organización o con atención al cliente.",
     invalid_credentials: "Usuario o contraseña incorrectos.",
     username_taken: "Ese nombre de usuario ya existe.",
     wrong_password: "La contraseña actual es incorrecta.",

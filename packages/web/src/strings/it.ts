@@ -521,6 +521,7 @@ export const it: typeof strings = {
     archive_unavailable: "Al momento non è possibile leggere i dati meno recenti. Riprova tra poco.",
     archive_forgotten: "Questi dati sono stati eliminati perché troppo vecchi.",
     unauthenticated: "Accedi di nuovo.",
+    account_disabled: "Questo account è stato bloccato. Contatta l'organizzatore o l'assistenza.",
     invalid_credentials: "Nome utente o password errati.",
     username_taken: "Questo nome utente è già in uso.",
     wrong_password: "La password attuale è errata.",

@@ -56,7 +56,7 @@ export const organiser = {
     title: "Club visibility",
     off: {
       state:
-        "Anyone with the link can see matches and results. Only members can see the leaderboard and picks.",
+        "Anyone with the link can see matches, results, your own questions and stakes without names. Only members can see the leaderboard and picks.",
       change: "Make club private",
     },
     on: {

@@ -63,6 +63,13 @@ export const owner = {
       `${left} ${left === 1 ? "place" : "places"} left, until ${until}. Only this browser can show the link again.`,
     forClub: (places: number) => `One link admits up to ${places} people. Share it in your group chat.`,
     elsewhere: "Your invitation still works, but only the browser that made it can show its link.",
+    used: {
+      stillAdmits: (created: string, left: number) =>
+        `This person could sign up again under another name. The invitation of ${created} still has ${left} ${left === 1 ? "place" : "places"}.`,
+      replace: "Replace invitation",
+      hint: "The old link stops working. You get a new one with the same places left, for those who have not joined yet. Members stay signed in.",
+      inRoom: "This guest could join again with the room's code. Replace it under Manage the room.",
+    },
     another: "Make another link",
     custom: "Custom invitation",
     share: "Share invitation",

@@ -20,6 +20,7 @@ export const problems = {
     archive_unavailable: "Older records are temporarily unavailable. Try again in a moment.",
     archive_forgotten: "These older records have been deleted.",
     unauthenticated: "Please sign in again.",
+    account_disabled: "This account has been blocked. Contact the organiser or support.",
     invalid_credentials: "Incorrect username or password.",
     username_taken: "This username is already taken.",
     wrong_password: "Your current password is incorrect.",

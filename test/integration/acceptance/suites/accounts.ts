@@ -95,7 +95,7 @@ export function accountsSuite(world: () => World): void {
       expectRefusal(await http().get("/api/auth/login"), 404, "not_found");
     });
 
-    it("gives the same answer for an unknown name, a wrong password and a disabled account", async () => {
+    it("gives the same answer for an unknown name and a wrong password, also of a disabled account", async () => {
       const { person } = await enter();
       const disabled = await enter();
       expectStatus(
@@ -106,7 +106,7 @@ export function accountsSuite(world: () => World): void {
       for (const credentials of [
         { username: person.username, password: "not-the-password-1" },
         { username: name(), password: PASSWORD },
-        { username: disabled.person.username, password: PASSWORD },
+        { username: disabled.person.username, password: "not-the-password-1" },
       ]) {
         const answer = await http().post<Problem>("/api/auth/login", credentials);
         expectRefusal(answer, 401, "invalid_credentials");
@@ -114,6 +114,8 @@ export function accountsSuite(world: () => World): void {
       }
       expect(answers[1]).toEqual(answers[0]);
       expect(answers[2]).toEqual(answers[0]);
+      const right = { username: disabled.person.username, password: PASSWORD };
+      expectRefusal(await http().post("/api/auth/login", right), 403, "account_disabled");
       assertDenied((await refresh(disabled.cookie)).status, 401, "the cookie of a disabled user");
     });
 

@@ -190,6 +190,7 @@ export function commandIndex(answer: Answer<unknown>): number {
 /** What a success means in the place of these refusals. */
 const IF_ACCEPTED: Readonly<Record<string, ViolationKind>> = {
   unauthenticated: "wrongly granted access",
+  account_disabled: "wrongly granted access",
   invalid_credentials: "wrongly granted access",
   wrong_password: "wrongly granted access",
   forbidden: "wrongly granted access",

@@ -116,7 +116,8 @@ export const BUSINESS_ROUTES = {
     staff: ["support", "cashier"],
     summary: "Customers with their state and figures, sorted and filtered",
     description:
-      "Staff are left out. `result` is what the house has won. Until `progress` is 1, the last three fields of a row " +
+      "Staff are left out. `result` is what the house has won. A cashier gets null there, and cannot sort by it. " +
+      "Until `progress` is 1, the last three fields of a row " +
       "are null, and a list that is sorted or filtered by them is empty.",
     query: closed({
       sort: Type.Optional(

@@ -7,8 +7,12 @@ import type { FreezeAnswer } from "./contract.ts";
 const RESTORE =
   "Run quorumbook verify on a copy of a node's folder. If it finds the mismatch too, restore to a time before it. If not, release the payouts in the inbox.";
 
-/** One entry can freeze several subjects, which are released together. */
-export function freezeAnswers(book: Book): FreezeAnswer[] {
+/**
+ * One entry can freeze several subjects, which are released together.
+ *
+ * @param withFigures the text of a mismatch has the house's sums
+ */
+export function freezeAnswers(book: Book, withFigures = true): FreezeAnswer[] {
   return [...Map.groupBy(book.freezes(), ({ index }) => index).values()].map((freezes) => {
     const { index, at, command, actor, reason, isUntried } = freezes[0] as FreezeView;
     const subjects = freezes.map(({ subject }) => subject);
@@ -16,7 +20,8 @@ export function freezeAnswers(book: Book): FreezeAnswer[] {
     const cause = isUntried
       ? `Entry ${index} (${command}) was not tried, because that rule keeps failing.`
       : `A rule failed on entry ${index} (${command}).`;
-    const text = command === "stopPayouts" ? moneyFaultText(reason ?? "") : `${cause} ${effects}`;
+    const mismatch = withFigures ? (reason ?? "") : "an admin can see the figures";
+    const text = command === "stopPayouts" ? moneyFaultText(mismatch) : `${cause} ${effects}`;
     return { id: index, at: timeToWire(at), command, by: actor, subjects, text };
   });
 }

@@ -81,7 +81,10 @@ export const openingRuleFields = {
     Type.Boolean({ description: "The page shows the betting rules, and says in play that broadcasts lag" }),
   ),
   membersOnly: Type.Optional(
-    Type.Boolean({ description: "Only those who are signed in see matches, prices and results. Until somebody sets it, it is on unless anybody may sign up" }),
+    Type.Boolean({
+      description:
+        "Only those who are signed in see matches, prices and results. Until somebody sets it, it is on unless anybody may sign up",
+    }),
   ),
   sideBets: Type.Optional(
     Type.Boolean({

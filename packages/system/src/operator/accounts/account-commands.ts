@@ -14,6 +14,7 @@ import {
   describeRotation,
   resetPasskeys,
   SCOPES,
+  invitationsUsedBy,
   setDisabled,
 } from "@quorumbook/auth-server";
 import { readMachine } from "../../cluster-machine/join/machine.ts";
@@ -134,7 +135,12 @@ export function accountCommands(program: Command, shell: Shell): void {
     "disable",
     "disable an account, also an admin's, and revoke its sessions and API keys",
     "is disabled",
-    (store, name) => setDisabled(store, name, true),
+    async (store, name) => {
+      await setDisabled(store, name, true);
+      return (await invitationsUsedBy(store, name)).length === 0
+        ? undefined
+        : ". Their invitation may still open another account. To stop that, open their file on the site, and press Replace invitation";
+    },
   );
   change("enable", "enable a disabled account", "is enabled", (store, name) =>
     setDisabled(store, name, false),

@@ -15,6 +15,7 @@ import { useFeedAccounts } from "../organiser/feed-accounts.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { CopyField } from "../staff/copy-field.tsx";
 import { Panel } from "../staff/panel.tsx";
+import { UsedInvitations } from "./used-invitations.tsx";
 
 const words = strings.customers;
 
@@ -59,6 +60,7 @@ export function CustomerAccess({ userId, revision }: { userId: string; revision:
           text={new URL(link.url, location.origin).href}
         />
       )}
+      {user.disabled && may("POST /api/auth/invitations") && <UsedInvitations userId={userId} />}
       <div class="button-row">
         {may("POST /api/auth/users/:id/reset-link") &&
           !user.disabled &&

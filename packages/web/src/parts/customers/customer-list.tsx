@@ -1,7 +1,7 @@
 import type { RouteAnswer } from "@quorumbook/client";
 import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
-import { commands, rules } from "../../page/client.ts";
+import { commands, rules, session } from "../../page/client.ts";
 import { router } from "../../page/routing.ts";
 import { people as words } from "../../strings/people.ts";
 import { formatMoney } from "../../text/money.ts";
@@ -28,7 +28,7 @@ const FIGURES: Record<Sort, (row: Row) => ComponentChild> = {
 
 export function CustomerList() {
   const search = router.query.value;
-  const query = parseListQuery(search);
+  const query = parseListQuery(search, seesResults());
   // The cursors of the pages so far belong to one order and filter.
   const [trail, setTrail] = useState({ search, cursors: [] as string[] });
   const cursors = trail.search === search ? trail.cursors : [];
@@ -90,10 +90,15 @@ export function CustomerList() {
   );
 }
 
+function seesResults(): boolean {
+  return session.user.value?.role !== "cashier";
+}
+
 function columnsOf(query: ListQuery, change: (changes: Record<string, string>) => void): Column<Row>[] {
   const order = query.order === "asc" ? "ascending" : "descending";
   const sorts = (Object.keys(FIGURES) as Sort[]).filter(
-    (sort) => sort !== "netDeposits" || rules.value?.payments !== "none",
+    (sort) =>
+      (sort !== "netDeposits" || rules.value?.payments !== "none") && (sort !== "result" || seesResults()),
   );
   return [
     { name: words.name, kind: "title", cell: ({ userId }) => <CustomerLink userId={userId} /> },

@@ -6,7 +6,7 @@ const DAYS_MAX = 3_660;
 export type ListQuery = ReturnType<typeof parseListQuery>;
 
 /** Leaves out whatever the server would refuse, so that a mistyped address still shows a list. */
-export function parseListQuery(search: string) {
+export function parseListQuery(search: string, seesResults = true) {
   const given = new URLSearchParams(search);
   const oneOf = <Key extends string>(name: string, keys: Record<Key, string>) =>
     (Object.keys(keys) as Key[]).find((key) => key === given.get(name));
@@ -19,8 +19,9 @@ export function parseListQuery(search: string) {
     days("betWithinDays"),
     days("noBetForDays"),
   ];
+  const sort = oneOf("sort", people.sorts);
   return {
-    sort: oneOf("sort", people.sorts) ?? "opened",
+    sort: sort === undefined || (sort === "result" && !seesResults) ? "opened" : sort,
     order: given.get("order") === "asc" ? ("asc" as const) : ("desc" as const),
     ...(state && { state }),
     ...(betWithinDays && { betWithinDays }),

@@ -13,7 +13,8 @@ const REMOVED_MAX = 100;
 
 const stored = browserStorage.list<Guest & { bookId: string | undefined }>("quorumbook.room-removed");
 
-export function GuestList() {
+/** @param onRemoved is called after each removal */
+export function GuestList({ onRemoved }: { onRemoved: (name: string) => void }) {
   const { bookId } = http.history;
   const [present] = useState(() => roomBoard.peek()?.guests ?? []);
   const [removed, setRemoved] = useState(() =>
@@ -66,7 +67,10 @@ export function GuestList() {
           reason="none"
           isDangerous={!isRemoved(asked)}
           send={() => send(asked)}
-          onDone={() => toggle(asked)}
+          onDone={() => {
+            if (!isRemoved(asked)) onRemoved(asked.name);
+            toggle(asked);
+          }}
           onClose={() => setAsked(undefined)}
         />
       )}

@@ -41,6 +41,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   footprint: async (options) => (await import("./footprint.ts")).benchFootprint(options),
   http: async (options) => (await import("./http.ts")).benchHttp(options),
   machines: async ({ rounds, seconds }) => (await import("./machines.ts")).benchMachines(rounds, seconds),
+  market: async ({ against, rounds }) => (await import("./market.ts")).benchMarket(against, rounds),
   multiples: async (options) => (await import("./multiples.ts")).benchMultiples(options),
   payments: async () => (await import("./payments.ts")).benchPayments(),
   raft: async ({ rounds, only }) => (await import("./raft.ts")).benchRaft(rounds, only),
@@ -73,6 +74,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- failover --only PART   log or system; --rounds N is the number of kills
   npm run bench -- crowd --against DIR    also that built checkout, as the peer; the same for failover
   npm run bench -- footprint --against DIR   also that built package, as the peer; --only takes club,three
+  npm run bench -- market --against DIR   takes the library of that checkout as the peer
   npm run bench -- multiples --against DIR   only the CPU time to place and to pay one, ÷ that checkout; takes --bets
   npm run bench -- raft --only level    the log in files and in level, without other programs
   npm run bench -- visit --only PART    one (one process) or three (three nodes)

@@ -9,6 +9,8 @@ export const TOPICS = {
     "webhooks, callback, push events to a URL, signature",
   "guides/chat-game":
     "embed as a library in an app, in memory without a server, openBookmaker, Discord or Twitch chat bot, custom question, bet on anything",
+  "guides/prediction-market":
+    "forecasting, user-created market, subsidy, liquidity, market maker, LMSR, position, shares, portfolio, probability chart, resolve to a percentage, N/A",
   "guides/clients":
     "API client in Python or another language, OpenAPI, authentication, retry a request without a duplicate bet, idempotency, pagination, WebSocket, subscribe to a stream of live odds updates, reconnect, rate limit, missed events, disconnect, timeout, " +
     "API rate limit, throttling, 429, too many requests, caching, format of amounts and dates",

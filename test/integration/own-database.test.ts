@@ -1,10 +1,11 @@
 // @module-tag slow
-// The example that keeps its book in PostgreSQL, as two instances, while one of them and the database are killed.
+// The examples that keep their books in PostgreSQL. The service runs as two instances, while one of them and the database are killed.
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Ticket } from "@quorumbook/betting-core";
 import { projectRoot } from "@quorumbook/system/command";
-import { assertNo, freePort, newFolder, Program, testFetch } from "@quorumbook/test-support";
+import { assertNo, freePort, newFolder, outputOf, Program, testFetch } from "@quorumbook/test-support";
 import { build } from "rolldown";
 import { expect, test } from "vitest";
 import { hasPostgres, newDatabase } from "./postgres/servers.ts";
@@ -12,10 +13,10 @@ import { hasPostgres, newDatabase } from "./postgres/servers.ts";
 const [KILLS, DATABASE_KILLS] = [200, 20];
 const CUSTOMERS = ["ann", "ben", "cem"];
 
-async function bundle(): Promise<string> {
+async function bundle(example = "own-database"): Promise<string> {
   const file = join(newFolder(), "service.mjs");
   await build({
-    input: join(projectRoot, "examples/own-database/main.ts"),
+    input: join(projectRoot, "examples", example, "main.ts"),
     platform: "node",
     resolve: { conditionNames: ["@quorumbook/source"] },
     external: ["pg-native"],
@@ -114,3 +115,16 @@ test.skipIf(!hasPostgres)("with --wallet, a bet takes the player's own coins onc
     { name: "ben", coins: "100000", bets: "0" },
   ]);
 });
+
+test.skipIf(!hasPostgres)(
+  "the prediction market prints what its guide shows, also the second time",
+  async () => {
+    const [{ url }, file] = [await newDatabase(), await bundle("prediction-market")];
+    const guide = readFileSync(join(projectRoot, "docs/guides/prediction-market.md"), "utf8");
+    const withoutTimes = (text: string) => text.trim().replaceAll(/^\d.*? #/gm, "#");
+    for (let run = 0; run < 2; run++)
+      expect(withoutTimes(await outputOf([process.execPath, file], { env: { DATABASE_URL: url } }))).toBe(
+        withoutTimes(/```text\n(.*?)```/s.exec(guide)![1]!),
+      );
+  },
+);

@@ -41,6 +41,16 @@ interface Accepted {
   end?: "sold" | "void";
 }
 
+interface Market {
+  readonly question: string;
+  readonly creator: string;
+  readonly subsidyCents: number;
+  /** A bet that is sold has the payout 0. */
+  readonly bets: (Omit<Accepted, "lines"> & { readonly pick: string; payout: number })[];
+  readonly sales: { readonly customer: string; readonly priceCents: number }[];
+  result: "shares" | "off" | undefined;
+}
+
 /** Starts three instances and replaces each that ends, or one that survives. */
 async function startInstances(url: string, poolSize: number, seed: number, survives: boolean) {
   const file = join(newFolder(), "instance.mjs");
@@ -151,7 +161,8 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean, hasKeys
   );
   const [open, results, accepted] = [[] as string[], new Map<string, Side | "void">(), [] as Accepted[]];
   const [seen, corrections] = [new Set<string>(), new Map<string, number>()];
-  let [orders, offers] = [0, 0];
+  const markets: Market[] = [];
+  let [orders, offers, marketCalls] = [0, 0, 0];
 
   const offer = async (): Promise<void> => {
     const id = `m${++offers}`;
@@ -213,6 +224,38 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean, hasKeys
     }
     if (order.end) seen.add(order.end);
   };
+  /** Funds a question, trades on it, and calls it off, at once or after a result. */
+  const runMarket = async (random: Random): Promise<void> => {
+    const keyed = (name: string) => (hasKeys ? `${name}${++marketCalls}` : undefined);
+    const somebody = () => `u${random.below(CUSTOMERS)}`;
+    const [creator, subsidyCents] = [somebody(), 50 + random.below(300)];
+    const offer = { text: "Rain?", answers: ["Yes", "No"], odds: "moving", creator, subsidyCents };
+    const question = (await instances.call("ask", { ...offer, key: keyed("q") })).value?.id;
+    if (question === undefined) return;
+    const market: Market = { question, creator, subsidyCents, bets: [], sales: [], result: undefined };
+    markets.push(market);
+    for (let count = 0; count < 4; count++) {
+      const on = { customer: somebody(), question, pick: random.pick(offer.answers) };
+      const [stakeCents, key] = [10 + random.below(90), keyed("b")];
+      const ticket = (await instances.call("bet", { ...on, stakeCents, key })).value;
+      if (ticket === undefined) continue;
+      market.bets.push({ ...on, id: ticket.id, key, stakeCents, payout: ticket.potentialPayoutCents });
+      if (random.below(2) === 0) continue;
+      const { priceCents } = (await instances.call("sell", { ...on, priceCents: 0, key: keyed("p") }))
+        .value as unknown as { priceCents: number };
+      market.sales.push({ customer: on.customer, priceCents });
+      for (const bet of market.bets) if (bet.customer === on.customer && bet.pick === on.pick) bet.payout = 0;
+      seen.add("position");
+    }
+    for (const result of random.pick([["shares"], ["off"], ["shares", "off"], ["off", "shares"]] as const)) {
+      const { name } = await (result === "off"
+        ? instances.call("callOff", { question, reason: "a test" })
+        : instances.call("settle", { question, answer: { Yes: 0.7, No: 0.3 }, reason: "a test" }));
+      expect(name).toBeUndefined();
+      market.result = result;
+      seen.add(result);
+    }
+  };
   const untilOver = async (stream: number, step: (random: Random) => Promise<unknown>): Promise<void> => {
     const random = new Random(seed * 100 + stream);
     for (let isOver = false; !isOver; isOver = orders >= ORDERS) await step(random);
@@ -231,6 +274,7 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean, hasKeys
   let hasCrashed = false;
   await Promise.all([
     ...Array.from({ length: BETTORS }, (_, stream) => untilOver(stream, bet)),
+    ...[53, 54].map((stream) => untilOver(stream, runMarket)),
     untilOver(50, (random) => shopOnce(url, random).catch(() => sleep(50))),
     untilOver(51, async (random) => {
       await afterOrders(20);
@@ -271,6 +315,31 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean, hasKeys
     add(customer, payout - stakeCents * lines.length);
     bets.set(id, { id, key: key ?? expect.any(String), status: ticket.status, payout });
   }
+  for (const { creator, bets: placed, sales, result } of markets) {
+    const moves = [
+      ...placed.map(({ customer, stakeCents, pick, payout }) => ({
+        customer,
+        priceCents: Math.floor((payout * (pick === "Yes" ? 7 : 3)) / 10) - stakeCents,
+      })),
+      ...sales,
+    ];
+    for (const { customer, priceCents } of result === "off" ? [] : moves) {
+      add(customer, priceCents);
+      add(creator, -priceCents);
+    }
+    for (const { id, key } of placed) {
+      const { status, payoutCents } = (await book.findBet(id))!;
+      bets.set(id, { id, key: key ?? expect.any(String), status, payout: payoutCents });
+    }
+  }
+  const staked = [
+    ...accepted.map(({ customer, stakeCents, lines }) => `${customer} ${stakeCents * lines.length}`),
+    ...markets.map(({ creator, subsidyCents }) => `${creator} ${subsidyCents}`),
+    ...markets.flatMap((market) =>
+      market.bets.map(({ customer, stakeCents }) => `${customer} ${stakeCents}`),
+    ),
+  ];
+  const questions = await book.questions();
   for (const { id, cents } of await sql(url, "select * from shop")) add(id as string, Number(cents));
   const debits = await sql(url, "select id || ' ' || cents as debit from debits");
   const rows = await sql(
@@ -285,14 +354,11 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean, hasKeys
   // Left to the kit, the restarted server would wait for PgBouncer's connections.
   await database.stop();
   assertNo("lost or doubled write", () => {
-    expect(debits.map(({ debit }) => debit as string).toSorted(), "debits").toEqual(
-      accepted
-        .map(({ customer, stakeCents, lines }) => `${customer} ${stakeCents * lines.length}`)
-        .toSorted(),
-    );
+    expect(debits.map(({ debit }) => debit as string).toSorted(), "debits").toEqual(staked.toSorted());
     expect(new Map(held.map((row) => [row["id"], row["coins"]])), "coins").toEqual(coins);
     expect(new Map(rows.map((row) => [row["id"], row])), "the table of bets").toEqual(bets);
-    expect(stored).toHaveLength(accepted.length);
+    expect(stored).toHaveLength(bets.size);
+    expect(questions).toHaveLength(markets.length);
   });
   expect(kills > 0).toBe(hasKeys);
   expect([...seen]).toEqual(
@@ -305,6 +371,9 @@ async function play(seed: number, poolSize: number, hasBouncer: boolean, hasKeys
       "void",
       "correction",
       "cut",
+      "position",
+      "shares",
+      "off",
     ]),
   );
 }

@@ -21,7 +21,7 @@ import { openCostOf } from "./features/due/unsold.ts";
 import { recomputedRun } from "./features/history/tree.ts";
 import { limitOf } from "./kernel/games/margin.ts";
 import { pricesOf, strategyOf } from "./kernel/games/market-prices.ts";
-import { liabilityOf, promiseOf } from "./kernel/settlement/payout-rule.ts";
+import { isCalledOffQuestion, liabilityOf, promiseOf } from "./kernel/settlement/payout-rule.ts";
 import { slackOn, worstCaseOf } from "./kernel/games/risk.ts";
 import {
   cashOutGainOf,
@@ -31,6 +31,7 @@ import {
   standingStakeOf,
   stands,
 } from "./kernel/games/standing.ts";
+import { gameAsTraded } from "./kernel/settlement/change-sums.ts";
 import { type ComingRow, comingRows } from "./kernel/settlement/coming-rows.ts";
 import { paidUnder } from "./kernel/settlement/game-settlement.ts";
 import { ownBetsOn } from "./kernel/settlement/own-bets.ts";
@@ -111,7 +112,9 @@ export function checkBook(book: Book): void {
     }
     escrow += heldStakes(game) + game.text.pricing.margin;
     invariant(
-      cashOutGainOf(game) + game.text.pricing.margin >= 0 || state.departures.wasForced(id),
+      cashOutGainOf(game) + game.text.pricing.margin >= 0 ||
+        game.text.isQuestion === true ||
+        state.departures.wasForced(id),
       () => `cash-outs of game ${id} would cost ${-cashOutGainOf(game)} if its stakes went back`,
     );
     exposure += worstCaseOf(game);
@@ -167,6 +170,8 @@ function checkAccounts(state: BookState): void {
       openStakes[owner] = (openStakes[owner] as number) + standingStakeOf(state, bet);
   });
   for (const [, multiple] of state.multiples.allHeld()) openStakes[multiple.account]! += openCostOf(multiple);
+  for (const [, { account, amount, end }] of state.subsidies.entries())
+    if (end === undefined) openStakes[account]! += amount;
   for (let row = 1; row <= accounts.count; row++) {
     const now = accountNow(state, row);
     balances += now.balance;
@@ -209,6 +214,7 @@ function checkLedger(state: BookState): void {
       ledger.cause.get(row) === CAUSE.adjustment ||
       ledger.cause.get(row) === CAUSE.saleUndone ||
       ledger.cause.get(row) === CAUSE.seasonOffset ||
+      ledger.cause.get(row) === CAUSE.subsidyCorrection ||
       multipleCauseOf(ledger.cause.get(row))?.shown === "adjustment" ||
       (ledger.cause.get(row) === CAUSE.stake &&
         state.departures.replaced(ledger.reference.get(row)) !== undefined);
@@ -504,8 +510,10 @@ function checkSlack(state: BookState, game: GameRecord): void {
   if (state.departures.wasForced(game.text.id) || game.withdrawn.some(({ forced }) => forced)) return;
   const { margin } = game.text.pricing;
   invariant(margin <= limitOf(game), () => `the margin of game ${game.text.id} is above its marginMax`);
+  // The cash-outs that a call-off has undone count again under any result.
+  const sums = isCalledOffQuestion(game) ? gameAsTraded(state, game) : game;
   for (const position of game.liabilities.keys()) {
-    const slack = slackOn(game, position, margin);
+    const slack = slackOn(sums, position, margin);
     invariant(
       slack >= 0,
       () => `outcome ${position} of game ${game.text.id} would cost ${-slack} more than the margin`,

@@ -39,6 +39,7 @@ import { LockedGifts } from "../features/purses/locked-gifts.ts";
 import { PENDING, PendingTable } from "../features/purses/pending-table.ts";
 import { PURSES, PursesTable } from "../features/purses/purses-table.ts";
 import { QuestionKeysTable } from "../features/question-keys/question-keys-table.ts";
+import { SUBSIDIES, type Subsidy } from "../features/subsidies/subsidies-table.ts";
 import { BookNamesTable } from "../features/restores/book-names-table.ts";
 import { LeadershipsTable } from "../features/restores/leaderships-table.ts";
 import { ResultsTable } from "../features/results/results-table.ts";
@@ -184,6 +185,7 @@ export class BookState extends KernelState {
   readonly waiting = new WaitingTable(this.hasher);
   readonly descriptions = new RecordTable<readonly DescriptionPart[]>(this.hasher, DESCRIPTIONS);
   readonly questionKeys = new QuestionKeysTable(this.hasher);
+  readonly subsidies = new RecordTable<Subsidy>(this.hasher, SUBSIDIES);
   readonly credits = new ArchivedTable(this.hasher, this.files, CREDITS);
 
   // These follow from the tables, so no digest has them. Only those of `indexesOf` are ever stored.
@@ -256,6 +258,7 @@ export class BookState extends KernelState {
       this.leaderships,
       this.credits,
       this.questionKeys,
+      this.subsidies,
     ];
   }
 

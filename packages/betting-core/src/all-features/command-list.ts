@@ -80,6 +80,8 @@ import { openAccount } from "../kernel/accounts/open-account.ts";
 import { withdraw } from "../kernel/accounts/withdraw.ts";
 import { expire } from "../kernel/apply/expire.ts";
 import { closeGame, resumeGame, suspendGame } from "../kernel/games/change-status.ts";
+import { sellPosition } from "../features/questions/sell-position.ts";
+import { fundQuestion } from "../features/subsidies/fund-question.ts";
 import { createGame } from "../kernel/games/create-game.ts";
 import { addBankroll } from "../kernel/house/add-bankroll.ts";
 import { resettleGame } from "../kernel/settlement/resettle-game.ts";
@@ -182,4 +184,6 @@ export const COMMAND_LIST = [
   creditCustomer,
   reverseCredit,
   beginLeadership,
+  sellPosition,
+  fundQuestion,
 ] as const;

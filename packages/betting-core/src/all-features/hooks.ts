@@ -50,6 +50,8 @@ import {
   followGradeInRisk,
   riskRefusalAgain,
 } from "../features/risk/hooks.ts";
+import { followCallOff } from "../features/questions/follow-call-off.ts";
+import { returnSubsidy } from "../features/subsidies/return-subsidy.ts";
 import type { Hooks } from "../kernel/hooks.ts";
 import { outrightForm } from "../markets/outright.ts";
 import type { BookState } from "./book-state.ts";
@@ -90,6 +92,7 @@ export const HOOKS: Hooks<BookState, Command> = {
   hasOtherBets: [hasLegs],
   hashPreview: [hashEffectOnLegs],
   gameGraded: [queueLegs, followGradeInRisk],
+  questionDecided: [followCallOff, returnSubsidy],
 
   turnAway: [repeatOfSetAside, refuseArchived],
   findRequest: [findQuestionKey],

@@ -33,16 +33,21 @@ import type {
 } from "./plain-values.ts";
 import type {
   AnswerOrder,
+  ChancePoint,
   LeaderboardRow,
+  Position,
+  PositionOrder,
   Question,
   QuestionName,
   QuestionOffer,
   QuestionResult,
   SettledQuestion,
+  SoldPosition,
 } from "./question-values.ts";
 import { type Context, type Plan, resultOf, transactionOf } from "./plan.ts";
 import type { BookChanges } from "./plans/changes.ts";
 import { currentSeason, seasonTick } from "./plans/play-money.ts";
+import { chanceHistoryOf, listPositions } from "./positions.ts";
 import { findGame, questionOf } from "./questions.ts";
 import { quoteOf } from "./quote.ts";
 import { bytesOfSnapshot } from "./snapshot-bytes.ts";
@@ -218,12 +223,27 @@ export class Bookmaker {
   }
 
   /** What `sell` would pay now, in cents. It throws the refusal that `sell` would. */
-  salePrice(order: Pick<SaleOrder, "customer" | "bet" | "stakeCents">): number {
+  salePrice(
+    order: Pick<SaleOrder, "customer" | "bet" | "stakeCents"> | Omit<PositionOrder, "priceCents" | "key">,
+  ): number {
     return this.#run(plans.salePrice, order);
   }
 
+  /**
+   * Sells a position, or a part of it, in one write.
+   *
+   * @example
+   * const book = openBookmaker({ welcomeCents: 10_000 });
+   * const offer = { text: "Will it rain?", answers: ["Yes", "No"], odds: "moving" } as const;
+   * const question = book.ask({ ...offer, creator: "ann", subsidyCents: 500 });
+   * const position = { customer: "bob", question, pick: "Yes" };
+   * book.bet({ ...position, stakeCents: 1000 });
+   * console.log(book.sell({ ...position, priceCents: book.salePrice(position) }).priceCents); // 999
+   */
+  sell(order: PositionOrder): SoldPosition;
   /** Sells a customer's open bet back to the house for its `salePriceCents`, or a part of it for its `salePrice`. */
-  sell(order: SaleOrder): Ticket {
+  sell(order: SaleOrder): Ticket;
+  sell(order: object): Ticket | SoldPosition {
     return this.#run(plans.sell, order);
   }
 
@@ -240,7 +260,7 @@ export class Bookmaker {
     return this.#run(plans.settle, result);
   }
 
-  /** Returns the stakes on a question. After a result it needs a `reason`, and takes the payouts back. */
+  /** Returns the stakes on a question, and undoes its sales. After a result it needs a `reason`, and takes the payouts back. */
   callOff(order: {
     readonly question: QuestionName;
     readonly reason?: string;
@@ -339,6 +359,19 @@ export class Bookmaker {
   findQuestion(question: QuestionName): Question | undefined {
     const game = findGame(this.core, read.id(question, "findQuestion: question"));
     return game && questionOf(this.core, game, this.#now());
+  }
+
+  /** Lists how the chances of a question with moving odds have changed, oldest first, in at most 1000 points. */
+  chanceHistory(question: QuestionName): ChancePoint[] {
+    return chanceHistoryOf(this.core, question);
+  }
+
+  /**
+   * Lists what a customer holds on the questions with moving odds that have no result, or on one of them. An answer that
+   * they have sold out of stays in the list with its profit, as long as they hold another answer of its question.
+   */
+  positions(customer: string, query?: { readonly question?: QuestionName }): Position[] {
+    return listPositions(this.core, customer, query, this.#now());
   }
 
   /** Lists a page of questions, newest first. */

@@ -19,7 +19,7 @@ export function explainRefusal(
     return new Refusal(rejection, conflictMessage(useOfKey(book, command)));
   const refusal =
     (command?.type === "placeBet" ? movedByOwnStake(book, command, rejection) : undefined) ??
-    new Refusal(rejection, playMoneyMessage(book, rejection));
+    new Refusal(rejection, positionMessage(rejection, command) ?? playMoneyMessage(book, rejection));
   if (rejection.code === "wrong_status" && command?.type === "voidGame")
     refusal.message += " To cancel the result and return the stakes, call callOff({ question, reason }).";
   if (rejection.code === "insufficient_balance" && command?.type !== "withdraw" && hasOnlyGifts(book))
@@ -41,6 +41,15 @@ function conflictMessage(use: KeyUse | undefined): string | undefined {
     return `The first call with this key (${type}) had other values and was accepted. It stands, and this call did nothing.`;
   const id = betId === undefined ? `multiple-${multipleId}` : `single-${betId}`;
   return `This key has already placed the bet ${id}, with other values. That bet stands: see findBet("${id}").`;
+}
+
+function positionMessage(rejection: Rejection, command: Command | undefined): string | undefined {
+  if (command?.type !== "sellPosition") return undefined;
+  if (rejection.code === "no_cash_out") return "The customer holds nothing on this answer.";
+  if (rejection.code !== "part_not_offered") return undefined;
+  return (command.stake ?? 0) > rejection.stakeLeft
+    ? `The position has only ${rejection.stakeLeft} cents of stake left. Lower stakeCents, or leave it out to sell all.`
+    : "The oldest bet of this position has been sold in ten parts. Sell at least the rest of that bet, or leave stakeCents out to sell all.";
 }
 
 /** A book for play money takes no deposit, and a book that has taken one can never have seasons. */

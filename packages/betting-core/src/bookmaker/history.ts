@@ -15,7 +15,7 @@ export interface CustomerHistory {
   readonly items: readonly {
     readonly at: Date;
     /** This is an open list: a release may add to it. */
-    readonly cause: TransactionCause | "allowance" | "season";
+    readonly cause: TransactionCause | "allowance" | "season" | "subsidy";
     /** What the balance has gained. A stake is negative. */
     readonly amountCents: number;
     /** The balance afterwards. */
@@ -49,7 +49,7 @@ function itemOf(book: Book, row: TransactionView): CustomerHistory["items"][numb
   const fixtureId = gameId === undefined ? undefined : book.game(gameId)?.fixtureId;
   return {
     at: dateOf(row.at),
-    cause: row.allowance ? "allowance" : row.season ? "season" : row.cause,
+    cause: row.allowance ? "allowance" : row.season ? "season" : row.subsidy ? "subsidy" : row.cause,
     amountCents: row.amount,
     balanceCents: row.balance,
     ...(betId !== undefined && { bet: `single-${betId}` }),

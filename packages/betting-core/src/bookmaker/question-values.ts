@@ -20,6 +20,13 @@ export interface QuestionOffer {
   readonly depth?: "few" | "room" | "crowd";
   /** The opening chances under `moving` odds, one for each answer, such as `[0.7, 0.3]`. By default all are alike. */
   readonly chances?: readonly number[];
+  /**
+   * The customer who funds a question with `moving` odds. They pay `subsidyCents`, and get what is left of it and of the
+   * stakes at the result. The house then puts up nothing, and takes no commission.
+   */
+  readonly creator?: string;
+  /** It sets the depth in place of `depth`, and is the most that the creator can lose. */
+  readonly subsidyCents?: number;
   /** Betting closes then: a date, or a text such as `2030-05-01T15:00Z`. */
   readonly closesAt?: Date | string;
   /** Makes a repeat safe: a second call with this key returns the first question. */
@@ -42,8 +49,11 @@ export interface AnswerOrder extends CustomerOrder, Pick<SingleOrder, "quote" | 
 /** How a question ended. */
 export interface QuestionResult {
   readonly question: QuestionName;
-  /** The right answer. Several answers are a dead heat. */
-  readonly answer: string | readonly string[];
+  /**
+   * The right answer. A list of answers is a dead heat. Shares such as `{ Yes: 0.7, No: 0.3 }` pay that part of each payout,
+   * and are not for a pool.
+   */
+  readonly answer: string | readonly string[] | Readonly<Record<string, number>>;
   /** Only a correction of an earlier result needs one. */
   readonly reason?: string;
   /** To go back to a result that was replaced, give the number of the latest correction. The refusal names it. */
@@ -60,20 +70,62 @@ export interface Question extends Written {
   /** The question was called off after its result. It stays `settled`, but no answer has won, and all stakes went back. */
   readonly isRefunded?: true;
   readonly closesAt: Date | null;
+  /** The customer who has funded the question, and with how much. */
+  readonly creator?: string;
+  readonly subsidyCents?: number;
+  /** What the creator has got back, once the question is settled or called off. */
+  readonly returnedCents?: number;
   readonly answers: readonly {
     readonly pick: string;
     /** The odds are null in a pool, and if the answer is not offered. */
     readonly odds: number | null;
     /** Under `moving` odds: the chance from 0 to 1 that the bets give this answer, to four decimals. A result does not change it. */
     readonly chance?: number;
-    /** The stakes on this answer. After a cash-out, it also includes the house's hedge. */
+    /** The stakes on this answer, also those that were sold. A question from before version 9 adds the house's hedges. */
     readonly stakedCents: number;
     readonly hasWon: boolean;
+    /** If the answer has won only in part: that part, from 0 to 1. */
+    readonly share?: number;
   }[];
 }
 
 /** A question with its result, and who won what. */
 export interface SettledQuestion extends Question, Settled {}
+
+/** All that a customer holds on one answer of a question with moving odds. */
+export interface Position {
+  /** The question's id. */
+  readonly question: string;
+  readonly pick: string;
+  /** What the position has cost: the stakes that are not sold. */
+  readonly stakeLeftCents: number;
+  /** What it pays if the answer wins. */
+  readonly potentialPayoutCents: number;
+  /** What `sell` pays for all of it now. It is null while betting is closed, and on a question from before version 9. */
+  readonly salePriceCents: number | null;
+  /** That price less the cost, plus what earlier sales on this answer have gained or lost. It is null without a price. */
+  readonly profitCents: number | null;
+}
+
+/** A sale of a position, or of a part of it. */
+export interface PositionOrder extends CustomerOrder, Pick<AnswerOrder, "question" | "pick"> {
+  /** Sells only this much of `stakeLeftCents`, oldest bets first. By default it sells all. */
+  readonly stakeCents?: number;
+  /** The price that the customer saw. The sale is refused if it has fallen. */
+  readonly priceCents: number;
+}
+
+/** A sale of a position that has been made. */
+export interface SoldPosition extends Written {
+  /** What the customer has got, which is at least the price of the order. */
+  readonly priceCents: number;
+}
+
+/** The chances of a question from one moment on, in the order of its answers. */
+export interface ChancePoint {
+  readonly at: Date;
+  readonly chances: readonly number[];
+}
 
 /** A customer's bets that were won, lost or cashed out. */
 export interface LeaderboardRow {

@@ -3,10 +3,10 @@
 import type { CommandOf } from "../all-features/commands.ts";
 import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
-import { isRecord, shown, wrong } from "../kernel/base/arguments.ts";
+import { chancesOf } from "../features/questions/chances.ts";
+import { isRecord, shown } from "../kernel/base/arguments.ts";
 import { present } from "../kernel/base/present.ts";
 import {
-  BASIS_POINTS,
   type GameId,
   type MinorUnits,
   ODDS_SCALE,
@@ -18,8 +18,9 @@ import {
   trusted,
   type UnixMillis,
 } from "../kernel/base/units.ts";
+import { SINCE } from "../kernel/base/versions.ts";
 import type { GameRecord } from "../kernel/games/game-record.ts";
-import { lmsrChanceOf } from "../kernel/pricing/lmsr.ts";
+import { partOf } from "../kernel/settlement/grade.ts";
 import type { GameView } from "../kernel/views.ts";
 import { DEPTHS } from "../markets/moving-pricing.ts";
 import { questionPricing } from "../markets/question-pricing.ts";
@@ -41,8 +42,8 @@ export function namesQuestion(order: unknown): order is { readonly question: unk
   return isRecord(order) && "question" in order;
 }
 
-export function askCommand(book: Book, offer: QuestionOffer): CommandOf<"createGame"> {
-  const { text, answers, odds, depth, chances, closesAt, key } = read.argumentOf("ask", offer, {
+export function askCommand(book: Book, offer: QuestionOffer): CommandOf<"createGame" | "fundQuestion"> {
+  const given = read.argumentOf("ask", offer, {
     text: readText,
     answers: read.list(readText, 'a list, such as ["Yes", "No"]'),
     odds: (value = "pool", name) =>
@@ -53,7 +54,10 @@ export function askCommand(book: Book, offer: QuestionOffer): CommandOf<"createG
     chances: read.optional(readChances),
     closesAt: read.optional(moment),
     key: read.key,
+    creator: read.optional(read.customer),
+    subsidyCents: read.optional(read.cents),
   });
+  const { text, answers, odds, depth, chances, closesAt, key, creator, subsidyCents } = given;
   if (answers.length < OUTCOMES_MIN || answers.length > OUTCOMES_MAX)
     throw new RangeError(`ask: give ${OUTCOMES_MIN} to ${OUTCOMES_MAX} answers, not ${answers.length}.`);
   const twice = answers.find((answer, at) => answers.findIndex((other) => isSame(answer, other)) < at);
@@ -64,39 +68,37 @@ export function askCommand(book: Book, offer: QuestionOffer): CommandOf<"createG
   if (chances !== undefined && odds !== "moving")
     throw new RangeError('ask: chances are for moving odds. Give odds: "moving" too.');
   if (typeof odds !== "string") checkOdds(odds, answers, 1, "ask: ");
+  const asked = {
+    ...present("key", key),
+    question: text,
+    outcomes: answers,
+    ...(closesAt !== undefined && { closesAt: trusted<UnixMillis>(closesAt) }),
+  };
+  const prior = present("prior", chances && priorOf(chances, answers));
+  if ((creator ?? subsidyCents) !== undefined) {
+    if (creator === undefined || subsidyCents === undefined)
+      throw new TypeError("ask: give both creator and subsidyCents, or neither.");
+    if (odds !== "moving")
+      throw new RangeError('ask: a subsidy is for moving odds. Give odds: "moving" too.');
+    if (depth !== undefined) throw new RangeError("ask: subsidyCents sets the depth, so leave depth out.");
+    return { type: "fundQuestion", actor: creator, ...asked, subsidy: subsidyCents, ...prior };
+  }
   const { margin, marginMax = margin } = book.rules().pricing;
   const command: CommandOf<"createGame"> = {
     type: "createGame",
     actor: SYSTEM,
-    ...present("key", key),
-    question: text,
+    ...asked,
     category: "real",
-    outcomes: answers,
-    ...(closesAt !== undefined && { closesAt: trusted<UnixMillis>(closesAt) }),
+    ...(book.version >= SINCE.predictionMarkets && { isQuestion: true }),
     pricing: {
       ...questionPricing({ odds, depth }, answers.length, marginMax),
       ...(odds === "pool" && { commissionBp: 0 }),
-      ...present("prior", chances && priorOf(chances, answers)),
+      ...prior,
     },
   };
   if (odds !== "pool") return command;
   const older = { ...command, pricing: { ...command.pricing, virtualStake: OLDER_POOL_VIRTUAL_STAKE } };
   return isRetry(book, older) ? older : command;
-}
-
-/** Reads one answer, or those of a dead heat. */
-export function readAnswers(value: unknown, name: string): string[] {
-  if (!Array.isArray(value)) return [readText(value, name)];
-  if (value.length === 0) throw wrong(name, "an answer, or a list with at least one", value);
-  return read.list(readText, "a list")(value, name);
-}
-
-export function verdictOf(
-  game: GameRecord,
-  answers: readonly string[],
-): { winner: OutcomeKey } | { winners: OutcomeKey[] } {
-  const winners = [...new Set(answers.map((answer) => answerNamed(game, answer)))];
-  return winners.length === 1 ? { winner: winners[0]! } : { winners };
 }
 
 export function questionIdOf(gameId: GameId): string {
@@ -135,7 +137,9 @@ export function gameIn(book: Book, method: string, order: object): GameView {
 }
 
 export function questionOf(book: Book, game: GameView, now: number): Question {
-  const moving = game.pricing.strategy === "lmsr" ? stateOf.get(book)!.games.get(game.id) : undefined;
+  const state = stateOf.get(book)!;
+  const chances = game.pricing.strategy === "lmsr" ? chancesOf(state, state.games.get(game.id)!) : undefined;
+  const subsidy = state.subsidies.get(game.id);
   const { status, closesAt, winners = [game.winner] } = game;
   const takesBets = status === "open" && now < (closesAt ?? NO_START);
   return {
@@ -144,14 +148,25 @@ export function questionOf(book: Book, game: GameView, now: number): Question {
     status: status === "settled" ? status : status === "voided" ? "calledOff" : takesBets ? "open" : "closed",
     ...(game.push && { isRefunded: true }),
     closesAt: closesAt === undefined ? null : dateOf(closesAt),
+    ...(subsidy && {
+      creator: state.accounts.nameOf(subsidy.account),
+      subsidyCents: subsidy.amount,
+      ...present("returnedCents", subsidy.end?.returned),
+    }),
     answers: game.outcomes.map(({ key, label, odds, staked }, position) => ({
       pick: label,
       odds: odds === null || game.pricing.strategy === "tote" ? null : odds / ODDS_SCALE,
-      ...(moving && { chance: Math.round(lmsrChanceOf(moving, position) * BASIS_POINTS) / BASIS_POINTS }),
+      ...present("chance", chances?.[position]),
       stakedCents: staked,
       hasWon: winners.includes(key),
+      ...present("share", shareOf(game.grades?.[position])),
     })),
   };
+}
+
+function shareOf(grade: string | undefined): number | undefined {
+  const part = grade === undefined ? undefined : partOf(grade);
+  return part && part[0] / part[1];
 }
 
 export function answerNamed({ text: { question, labels } }: GameRecord, pick: string): OutcomeKey {

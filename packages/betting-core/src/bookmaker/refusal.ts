@@ -65,6 +65,7 @@ const SENTENCES: Sentences = {
   betting_closed: ({ gameStatus }) => `Betting on this market is over: it is ${gameStatus}.`,
   excluded: ({ excludedUntil }) => `The customer takes a break until ${dateOf(excludedUntil).toJSON()}.`,
   outcome_not_offered: () => "The pick has no odds at the moment.",
+  outcome_withdrawn: () => "That answer has been withdrawn, so it cannot win.",
   odds_changed: ({ currentOdds }) =>
     `The odds are now ${currentOdds === null ? "withdrawn" : currentOdds / ODDS_SCALE}. No bet was placed. Bet again at the current odds, with a new key.`,
   not_combinable: ({ message }) =>
@@ -105,7 +106,8 @@ const SENTENCES: Sentences = {
   no_allowance: () =>
     `This book has no allowance. To add one, which ends deposits and withdrawals, call ${setAllowance()}.`,
   allowance_not_due: ({ dueAt }) => `The customer's next allowance is due at ${dateOf(dueAt).toJSON()}.`,
-  bets_open: () => "Some bets are still open. Call settle or callOff for their questions and matches first.",
+  bets_open: () =>
+    "Some bets or funded questions are still open. Call settle or callOff for their questions and matches first.",
   season_changing: () =>
     "The balances of the new season are being set. Bet again in a moment, with a new key.",
   invalid_request: ({ path, message }) => `${path}: ${message}`,

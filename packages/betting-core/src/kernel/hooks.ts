@@ -109,6 +109,8 @@ interface GameHooks<State> {
   readonly hashPreview: Hook<State, [hasher: Hasher, results: ReadonlyMap<number, readonly Grade[]>]>;
   /** The game has got a result or another one, or has lost an outcome. */
   readonly gameGraded: Hook<State, [gameId: number, isFirstResult: boolean]>;
+  /** A command has settled, corrected or voided a question, and has written its audit row. */
+  readonly questionDecided: Hook<State, [gameId: GameId]>;
 }
 
 /** Any command, and the book as a whole. */
@@ -185,6 +187,7 @@ export const NO_HOOKS: Hooks = {
   hasOtherBets: [],
   hashPreview: [],
   gameGraded: [],
+  questionDecided: [],
   turnAway: [],
   findRequest: [],
   holdBack: [],

@@ -63,6 +63,8 @@ export interface GameView extends ResultKeys {
   readonly version: number;
   readonly totalStaked: MinorUnits;
   readonly pricing: Pricing;
+  /** It is a pool that pays each bet its exact share, rounded down. */
+  readonly isExactPool?: true;
   readonly startsAt?: UnixMillis;
   readonly closesAt?: UnixMillis;
   /** The reason of a suspension, if one was given. */
@@ -188,6 +190,8 @@ export interface TransactionView {
   /** The gift, which may be negative, levels the balance for a new season or offsets a correction of an earlier one. */
   readonly season?: "start" | "offset";
   readonly multipleId?: number;
+  /** The stake is the subsidy of a question that the user has funded, or the payout is what was left of it. */
+  readonly subsidy?: true;
 }
 
 /** What is wrong with the pricing of a game. */

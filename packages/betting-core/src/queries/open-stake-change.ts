@@ -9,7 +9,8 @@ import { moveIn, stakeOfMove, standingIn } from "../kernel/bets/bet-history.ts";
 export function openStakeChangeOf(state: BookState, row: number, posting: Posting): number {
   const { bets, departures, multiples } = state;
   const { cause, game, reference: id, index, amount } = posting;
-  if (cause === CAUSE.stake || cause === CAUSE.multipleStake) return 0 - amount;
+  if (cause === CAUSE.stake || cause === CAUSE.multipleStake || cause === CAUSE.subsidy) return 0 - amount;
+  if (cause === CAUSE.subsidyReturn) return 0 - state.subsidies.get(id)!.amount;
   const ofMultiple = multipleCauseOf(cause);
   if (ofMultiple !== undefined) {
     const { cost, partRows } = multiples.read(id)!;

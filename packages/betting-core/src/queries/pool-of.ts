@@ -2,6 +2,7 @@
 
 import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
+import { present } from "../kernel/base/present.ts";
 import { outcomePosition } from "../kernel/base/units.ts";
 import { strategyOf } from "../kernel/games/market-prices.ts";
 import type { Pool } from "../kernel/pricing/tote.ts";
@@ -21,5 +22,11 @@ export function poolOf(
   if (!strategyOf(game).pool) return undefined;
   const { commissionBp, tick } = game.text.pricing;
   const staked = game.staked[outcomePosition(outcome)]! + added;
-  return { commissionBp, tick, staked, totalStaked: game.totalStaked + added };
+  return {
+    commissionBp,
+    tick,
+    staked,
+    totalStaked: game.totalStaked + added,
+    ...present("isExact", game.text.isExactPool),
+  };
 }

@@ -62,12 +62,18 @@ function amountsOf(book: Book, userId: UserId): Record<"deposit" | "stake" | "lo
   return {
     deposit: rows.filter(({ cause }) => cause === "deposit"),
     loss: rows
-      .filter(({ betId, multipleId }) => (betId ?? multipleId) !== undefined)
+      .filter(({ betId, multipleId, subsidy }) => (betId ?? multipleId ?? subsidy) !== undefined)
       .map(({ at, amount }) => ({ at, amount: 0 - amount })),
     stake: [
       ...singles
         .filter(({ replaces }) => replaces === undefined)
         .map((bet) => ({ at: bet.placedAt, amount: standing(newestOf(bet)) })),
+      ...rows
+        .filter(({ subsidy, cause }) => subsidy && cause === "stake")
+        .map(({ at, amount, gameId }) => {
+          const { status, push } = book.game(gameId!)!;
+          return { at, amount: status === "voided" || push ? 0 : 0 - amount };
+        }),
       ...multiples.map((bet) => ({ at: bet.placedAt, amount: (bet.cost / bet.stake) * standing(bet) })),
     ],
   };

@@ -6,14 +6,14 @@ import { describe, expect, test } from "vitest";
 import { LimitUsage } from "../../src/features/limits/limit-usage.ts";
 import { LIMIT_WINDOWS, WINDOW_MS } from "../../src/features/limits/limit-windows.ts";
 import { BookState } from "../../src/all-features/book-state.ts";
-import { CAUSE } from "../../src/kernel/base/codes.ts";
+import { refersToSubsidy, CAUSE } from "../../src/kernel/base/codes.ts";
 import { type UnixMillis, type UserId, trusted } from "../../src/kernel/base/units.ts";
 
 const HOUR = 3_600_000;
 const KINDS = ["deposit", "stake", "loss"] as const;
 const CAUSES = Object.values(CAUSE);
 /** Limits count a multiple as they count a bet. A chargeback or an allowance counts for none. */
-const STAKES = [CAUSE.stake, CAUSE.multipleStake];
+const STAKES = [CAUSE.stake, CAUSE.multipleStake, CAUSE.subsidy];
 const RETURNS = [
   CAUSE.payout,
   CAUSE.refund,
@@ -24,11 +24,14 @@ const RETURNS = [
   CAUSE.multipleAdjustment,
   CAUSE.multipleOpenAgain,
   CAUSE.multipleEndedAgain,
+  CAUSE.subsidyReturn,
+  CAUSE.subsidyCorrection,
 ];
 
 function bookWith(users: readonly string[]): BookState {
   const state = new BookState();
   for (const user of users) state.accounts.open(trusted<UserId>(user));
+  state.subsidies.put(1, { account: 1, amount: 1, row: 0, at: 0, season: 1 });
   return state;
 }
 
@@ -59,7 +62,7 @@ describe("the usage of a limit", () => {
         const state = bookWith(["ann", "bob"]);
         for (const { account, cause, amount, wait, ask } of steps) {
           state.at = trusted<UnixMillis>(state.at + wait);
-          state.post(account, cause, 0, amount, 0);
+          state.post(account, cause, Number(refersToSubsidy(cause)), amount, 0);
           if (!ask) continue;
           for (const kind of KINDS) {
             for (const window of LIMIT_WINDOWS) {

@@ -110,7 +110,8 @@ function endedPoolTerms(
   const net = Math.floor((totalStaked * (SCALE - pool.commissionBp)) / SCALE);
   const gained = Math.floor((Math.max(0, net - own) * SCALE) / own);
   const units = SCALE + gained - (gained % pool.tick);
-  return { dividend: units / SCALE, potentialReturn: Math.floor((stake * units) / SCALE) };
+  const [paid, per] = pool.isExact === true ? [Math.max(own, net), own] : [units, SCALE];
+  return { dividend: units / SCALE, potentialReturn: Number((BigInt(stake) * BigInt(paid)) / BigInt(per)) };
 }
 
 /** Sums the decided bets of each customer. The largest profit comes first, and equal ones go by name. */

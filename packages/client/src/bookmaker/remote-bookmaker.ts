@@ -110,7 +110,9 @@ export class RemoteBookmaker {
     );
     const { question, answer, undoCorrection } = result;
     const before = await gameNamed(this.#admin, question);
-    const winners = [...new Set([answer].flat().map((each) => answerNamed(before, each)))];
+    const winners = [answer].flat().map((each) => answerNamed(before, each));
+    if (new Set(winners).size < winners.length)
+      throw new RangeError("settle: answer names an answer twice. Name each answer of a dead heat once.");
     const verdict = winners.length === 1 ? { winner: winners[0]! } : { winners };
     const { id, status } = await this.#close(before);
     const told = winners.toSorted().join();

@@ -163,6 +163,7 @@ export const house = {
     actions: {
       openBook: "Opened the book",
       createGame: "Opened a market",
+      fundQuestion: "Funded a question, or got its subsidy back",
       suspendGame: "Suspended",
       resumeGame: "Resumed",
       closeGame: "Closed betting",

@@ -1,21 +1,18 @@
-// The calls of customers: payments, bets and cash-outs.
+// The calls of customers: payments and bets.
 
 import type { Book } from "../../book.ts";
 import { isRecord, wrong } from "../../kernel/base/arguments.ts";
 import { present } from "../../kernel/base/present.ts";
-import { type MinorUnits, type Odds, ODDS_MAX, ODDS_SCALE, trusted } from "../../kernel/base/units.ts";
-import { SINCE } from "../../kernel/base/versions.ts";
+import { type Odds, ODDS_MAX, ODDS_SCALE, trusted } from "../../kernel/base/units.ts";
 import type { PlaceBet } from "../../kernel/bets/numbered-bet.ts";
 import { leastOdds } from "../../markets/least-odds.ts";
 import { useOfKey } from "../../queries/use-of-key.ts";
 import { customerAccount } from "../events.ts";
-import { explainRefusal } from "../explain-refusal.ts";
 import { outcomeNamed } from "../matches.ts";
 import type { CustomerAccount, Ticket } from "../plain-values.ts";
 import type { Context, Plan } from "../plan.ts";
 import { answerNamed, namesQuestion, readText, recordNamed } from "../questions.ts";
-import { partNamed, ticketNamed, ticketOf } from "../tickets.ts";
-import { TICK } from "../transaction.ts";
+import { ticketOf } from "../tickets.ts";
 
 import * as read from "../readers.ts";
 
@@ -142,45 +139,6 @@ export function combine(before: Context, order: unknown): Plan<Ticket, "placeMul
   return {
     commands: [{ type: "placeMultiple", actor: customer, ...present("key", key), ...slip }],
     result: ({ book, now }, taken) => ticketOf(book, book.multiples.get(placed(taken).multipleId)!, now),
-  };
-}
-
-const SALE = { customer: read.customer, bet: read.id, stakeCents: read.optional(read.cents) };
-
-export function salePrice(before: Context, order: unknown): Plan<number> {
-  const { customer, bet: id, stakeCents } = read.argumentOf("salePrice", order, SALE);
-  const { isSingle, number, stake } = partNamed(before.book, "salePrice", id, stakeCents);
-  return {
-    // An older book has no price for a part.
-    commands: stake !== undefined && before.book.version < SINCE.partialCashOuts ? [TICK] : [],
-    upgradesTo: SINCE.partialCashOuts,
-    result({ book, now, clock }) {
-      const quote = (isSingle ? book : book.multiples).cashOutPrice(number, customer, now, undefined, stake);
-      if ("code" in quote) throw explainRefusal(book, clock, quote);
-      return quote.price;
-    },
-  };
-}
-
-export function sell(before: Context, order: unknown): Plan<Ticket> {
-  const readers = { ...SALE, priceCents: read.optional(read.cents), key: read.key };
-  const { customer, key, bet: id, stakeCents, priceCents } = read.argumentOf("sell", order, readers);
-  const { isSingle, number, stake } = partNamed(before.book, "sell", id, stakeCents);
-  const price = priceCents ?? trusted<MinorUnits>(1);
-  const sale = {
-    actor: customer,
-    ...present("key", key),
-    ...present("stake", stake),
-    price,
-    accept: "better",
-  } as const;
-  return {
-    commands: [
-      isSingle
-        ? { type: "cashOut", betId: number, ...sale }
-        : { type: "cashOutMultiple", multipleId: number, ...sale },
-    ],
-    result: ({ book, now }) => ticketNamed(book, id, now)!,
   };
 }
 

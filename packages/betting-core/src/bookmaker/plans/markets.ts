@@ -14,18 +14,10 @@ import { payoutsOf, singlesOn } from "../payouts.ts";
 import type { DetailedResult, Match, MatchOffer, SettledMatch } from "../plain-values.ts";
 import type { Context, Plan } from "../plan.ts";
 import type { Question, QuestionOffer, QuestionResult, SettledQuestion } from "../question-values.ts";
-import {
-  askCommand,
-  gameIn,
-  gameNamed,
-  namesQuestion,
-  questionOf,
-  readAnswers,
-  recordNamed,
-  verdictOf,
-} from "../questions.ts";
+import { askCommand, gameIn, gameNamed, namesQuestion, questionOf, recordNamed } from "../questions.ts";
 import { Refusal } from "../refusal.ts";
 import { moment, NO_START } from "../times.ts";
+import { readAnswers, verdictOf } from "../verdicts.ts";
 import { checkVerdict, CORRECTION, type Correction, hasVerdict, reasonForFacts } from "./corrections.ts";
 
 import * as read from "../readers.ts";
@@ -35,7 +27,7 @@ export function offerMatch({ book, clock }: Context, offer: MatchOffer): Plan<Ma
   return onMatch(ref, command === undefined ? [] : [command]);
 }
 
-export function ask(before: Context, offer: QuestionOffer): Plan<Question, "createGame"> {
+export function ask(before: Context, offer: QuestionOffer): Plan<Question, "createGame" | "fundQuestion"> {
   return {
     commands: [askCommand(before.book, offer)],
     result: ({ book, now }, { gameId }) => questionOf(book, book.game(gameId)!, now),

@@ -18,6 +18,7 @@ import type {
   DetailedResult,
   Match,
   MatchName,
+  SaleOrder,
   SettledMatch,
   SingleOrder,
   Ticket,
@@ -25,10 +26,12 @@ import type {
 import type {
   AnswerOrder,
   LeaderboardRow,
+  PositionOrder,
   Question,
   QuestionName,
   QuestionResult,
   SettledQuestion,
+  SoldPosition,
 } from "../question-values.ts";
 import { UpgradeWeek } from "../upgrade-week.ts";
 import {
@@ -86,6 +89,8 @@ const METHODS = [
   "startSeason",
   "season",
   "history",
+  "positions",
+  "chanceHistory",
 ] as const satisfies readonly (keyof Bookmaker)[];
 
 /**
@@ -98,6 +103,7 @@ export type StoredBookmaker = {
     | "core"
     | "subscribe"
     | "bet"
+    | "sell"
     | "closeBetting"
     | "settle"
     | "callOff"
@@ -110,6 +116,10 @@ export type StoredBookmaker = {
 } & {
   /** Takes a bet on an answer or on one pick. */
   bet(order: AnswerOrder | SingleOrder): Promise<Ticket>;
+  /** Sells a position, or a part of it. */
+  sell(order: PositionOrder): Promise<SoldPosition>;
+  /** Sells a bet, or a part of it. */
+  sell(order: SaleOrder): Promise<Ticket>;
   /** Ends the betting on a question. */
   closeBetting(order: { readonly question: QuestionName }): Promise<Question>;
   /** Ends the betting on a match. */

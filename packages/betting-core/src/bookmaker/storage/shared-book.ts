@@ -202,6 +202,7 @@ export class SharedBook {
         const owed = await session.owedTo([
           ...amounts.keys(),
           ...settled.payouts.map(({ customer }) => customer),
+          ...("creator" in settled ? [settled.creator as string] : []),
         ]);
         round.responses.set(call, { ...response, result: Promise.resolve({ ...settled, owed }) });
       }

@@ -1,13 +1,17 @@
 // Reads what a round owes the wallet from the change feed. No call's result would do: a tick can pay, and a void can stake again.
 
 import type { Book } from "../../book.ts";
-import type { Position } from "../../queries/changes/change.ts";
+import { trusted } from "../../kernel/base/units.ts";
+import type { ChangeType, Position } from "../../queries/changes/change.ts";
 import { listChanges, newestPosition } from "../../queries/changes/list-changes.ts";
 import { poolOf } from "../../queries/pool-of.ts";
 import { cursorOf, positionOf } from "../plans/changes.ts";
+import { questionIdOf } from "../questions.ts";
 import { findBet, ticketOf } from "../tickets.ts";
 import type { Debit } from "./stakes.ts";
 import { type BetRow, WalletError, type WalletSession } from "./wallet.ts";
+
+const TAKES_STAKE: readonly ChangeType[] = ["betPlaced", "multiplePlaced", "subsidyPaid"];
 
 export function endOfFeed(book: Book): string {
   return cursorOf(book, newestPosition(book));
@@ -40,21 +44,23 @@ export function movementsSince(
   for (let page = { next: position, hasMore: true }; page.hasMore;) {
     const { items } = (page = listChanges(book, page.next, 1000));
     for (const { content } of items) {
-      const { type, money, bet, multiple } = content;
-      const id = bet ? `single-${bet.id}` : multiple && `multiple-${multiple.id}`;
-      // The book's own deposits and withdrawals name no bet.
+      const { type, money, bet, multiple, game } = content;
+      const betId = bet ? `single-${bet.id}` : multiple && `multiple-${multiple.id}`;
+      const id = betId ?? (money && game && questionIdOf(trusted(game.id)));
+      // The book's own deposits and withdrawals name neither a bet nor a question.
       if (id === undefined) continue;
-      const debit = type === "betPlaced" || type === "multiplePlaced" ? debits.get(id) : undefined;
+      const debit = TAKES_STAKE.includes(type) ? debits.get(id) : undefined;
       if (debit === undefined) {
-        changed.add(id);
+        if (betId !== undefined) changed.add(betId);
         if (money) amounts.set(money.userId, (amounts.get(money.userId) ?? 0) + money.amount);
       } else if (money?.userId !== debit.customer || money.amount !== -debit.cents)
         throw new Error(`the order of ${id} was changed while its stake was taken`);
     }
   }
-  const bets = Array.from(new Set([...debits.keys(), ...changed]), (id): BetRow => {
+  const placed = [...debits.keys()].filter((id) => debits.get(id)!.ticket !== undefined);
+  const bets = Array.from(new Set([...placed, ...changed]), (id): BetRow => {
     const [bet, debit] = [findBet(book, id)!, debits.get(id)];
-    const ticket = changed.has(id) ? ticketOf(book, bet, book.at) : debit!.ticket;
+    const ticket = changed.has(id) ? ticketOf(book, bet, book.at) : debit!.ticket!;
     // A pool's odds follow the stakes of others, which do not update this row.
     const isPool = "gameId" in bet && poolOf(book, bet) !== undefined;
     const picks = ticket.picks.map(({ match, question, market, pick, odds }) => ({

@@ -2,6 +2,7 @@
 //
 // The book's own balance only passes a stake on: it covers the stake if the wallet has given it, and otherwise it does not.
 // So the book refuses in its usual order and remembers the key, and a debit stays only if the book has one more bet afterwards.
+// The subsidy of a question counts as a stake here, and its question as the bet.
 
 import { stateOf } from "../../all-features/state-of.ts";
 import type { Book } from "../../book.ts";
@@ -18,6 +19,7 @@ import type { Listeners } from "../listeners.ts";
 import type { Ticket } from "../plain-values.ts";
 import { bet, combine } from "../plans/bets.ts";
 import { apply } from "../plans/commands.ts";
+import { ask } from "../plans/markets.ts";
 import { Refusal } from "../refusal.ts";
 import { ticketNamed } from "../tickets.ts";
 import { type Order, withheld } from "./wallet-calls.ts";
@@ -25,14 +27,15 @@ import type { Amount, WalletSession } from "./wallet.ts";
 
 interface Stake extends Amount {
   readonly customer: UserId;
-  readonly command: CommandOf<"placeBet" | "placeMultiple">;
+  readonly command: CommandOf<"placeBet" | "placeMultiple" | "fundQuestion">;
 }
 
 type Placed = { readonly bet: { readonly id: number } } | { readonly multipleId: number };
 
 export interface Debit extends Amount {
   readonly key: string | undefined;
-  readonly ticket: Ticket;
+  /** A subsidy has none. */
+  readonly ticket?: Ticket;
 }
 
 /** The wallet's response to one order. `index` is its place in the last `take`, if that has to be undone without a bet. */
@@ -41,6 +44,8 @@ interface Attempt {
   readonly taken: boolean | Error;
   readonly index?: number;
 }
+
+const PAYER_FIELDS = { bet: "customer", combine: "customer", ask: "creator", apply: "actor" } as const;
 
 const TOO_FEW_COINS = { code: "insufficient_balance", balance: 0 as MinorUnits } as const;
 
@@ -84,7 +89,7 @@ export class Stakes {
   /** Owed amounts come first, because they decide what a customer can stake. */
   async collect(): Promise<void> {
     const customers = this.#orders.map(({ method, argument }): unknown =>
-      Reflect.get(Object(argument), method === "apply" ? "actor" : "customer"),
+      Reflect.get(Object(argument), PAYER_FIELDS[method]),
     );
     this.#debtors = await this.#session.collect(customers.filter((each) => typeof each === "string"));
   }
@@ -124,7 +129,11 @@ export class Stakes {
       const result = run();
       if (taken === true && this.#betCount() > before) {
         const ticket = method === "apply" ? this.#ticketOf(result as Placed) : (result as Ticket);
-        this.#debits.set(ticket.id, { ...stake, key: stake.command.key, ticket });
+        this.#debits.set(ticket.id, {
+          ...stake,
+          key: stake.command.key,
+          ...(method !== "ask" && { ticket }),
+        });
       }
       return result;
     } catch (error) {
@@ -141,7 +150,7 @@ export class Stakes {
     }
   }
 
-  /** @returns the stakes that stay taken, by the id of their bet */
+  /** @returns the stakes that stay taken, by the id of their bet or question */
   debits(): ReadonlyMap<string, Debit> {
     if (this.#placed !== this.#debits.size) throw new Error("the new bets and their debits do not match");
     return this.#debits;
@@ -153,6 +162,7 @@ export class Stakes {
   }
 
   #refuseInPlay({ command }: Stake): void {
+    if (command.type === "fundQuestion") return;
     const { games, fixtures } = stateOf.get(this.#book)!;
     for (const { gameId } of command.type === "placeBet"
       ? [command]
@@ -181,22 +191,25 @@ export class Stakes {
     if (spendable() >= cents) throw new Refusal(TOO_FEW_COINS);
   }
 
-  #whyTooFew({ customer, cents }: Stake): string {
+  #whyTooFew({ customer, cents, command }: Stake): string {
+    const [stake, call] = command.type === "fundQuestion" ? ["subsidy", "ask"] : ["stake", "bet"];
     return this.#debtors.has(customer)
-      ? "The customer has a debt from a correction, which their wallet does not cover yet. Once it does, bet again with a new key."
-      : `The wallet has not given the stake of ${cents}, because the customer has too few coins or no row. Once they have enough, bet again with a new key.`;
+      ? `The customer has a debt from a correction, which their wallet does not cover yet. Once it does, ${call} again with a new key.`
+      : `The wallet has not given the ${stake} of ${cents}, because the customer has too few coins or no row. Once they have enough, ${call} again with a new key.`;
   }
 
   /** @returns the mistake in an order. A combination that no book takes costs nothing, and the book says why */
   #stakeOf({ method, argument }: Order): Stake | Error {
     try {
       const context = { book: this.#book, now: this.#book.at, clock: this.#clock };
-      const plan = { bet, combine, apply }[method](context, argument as Stake["command"]);
+      const plan = { bet, combine, ask, apply }[method](context, argument as never);
       const command = plan.commands[0] as Stake["command"];
       if (/[\0\p{Cs}]/u.test(`${command.actor} ${command.key}`))
         return new RangeError(
           `${method}: customer and key must not contain NUL or half of a surrogate pair, which PostgreSQL cannot store.`,
         );
+      if (command.type === "fundQuestion")
+        return { customer: command.actor, cents: command.subsidy, command };
       const lines = command.type === "placeBet" ? 1 : slipFault(command) ? 0 : linesOfSlip(command);
       return { customer: command.actor, cents: command.stake * lines, command };
     } catch (error) {
@@ -208,7 +221,7 @@ export class Stakes {
   }
 
   #betCount(): number {
-    const { bets, multiples } = stateOf.get(this.#book)!;
-    return bets.count + multiples.count;
+    const { bets, multiples, games } = stateOf.get(this.#book)!;
+    return bets.count + multiples.count + games.count;
   }
 }

@@ -8,9 +8,9 @@ import type { Bookmaker } from "../bookmaker.ts";
 import type { BookmakerOptions } from "../plain-values.ts";
 import type { BookChanges } from "../plans/changes.ts";
 
-/** A call of `bet` or `combine`, or of `apply` with one of their commands. */
+/** A call that takes a stake: `bet`, `combine`, `ask` with a creator, or `apply` with the command of a bet. */
 export interface Order {
-  readonly method: "bet" | "combine" | "apply";
+  readonly method: "bet" | "combine" | "ask" | "apply";
   readonly argument: unknown;
 }
 
@@ -48,6 +48,8 @@ const COMMANDS: Readonly<Record<CommandType, string | null>> = {
   ...each(NO_HOLDS, "stopPayouts", "watchGains", "approveGains", "approveProfit"),
   ...each("Apply the command itself instead.", "askApproval", "decideApproval"),
   ...each(NO_SEASONS, "startSeason"),
+  ...each("Call ask with a creator instead.", "fundQuestion"),
+  ...each(WORKS, "sellPosition"),
   ...each(WORKS, "openBook", "openAccount", "createGame", "placeBet", "suspendGame", "resumeGame"),
   ...each(WORKS, "closeGame", "settleGame", "resettleGame", "voidGame", "setLimits", "addBankroll", "expire"),
   ...each(WORKS, "revealSeed", "voidBet", "withdrawOutcome", "cashOut", "putFixture", "changeFixture"),
@@ -119,11 +121,13 @@ export function checkWalletCall(method: string, argument: unknown): void {
 /**
  * An order is read for the stake and again for the bet. It is a copy, because the caller may change its object in between.
  *
- * @returns undefined unless the call places a bet
+ * @returns undefined unless the call takes a stake
  */
 export function orderOf(method: string, given: unknown): Order | undefined {
   const argument = isRecord(given) ? { ...given } : given;
   if (method === "bet" || method === "combine") return { method, argument };
+  if (method === "ask" && isRecord(argument) && argument["creator"] !== undefined)
+    return { method, argument };
   const type = isRecord(argument) ? argument["type"] : undefined;
   return method === "apply" && (type === "placeBet" || type === "placeMultiple")
     ? { method, argument }
@@ -170,7 +174,9 @@ function changesOfBets(bookmaker: Bookmaker, query: object | undefined): BookCha
     page = bookmaker.changes({ ...query, cursor: page.nextCursor })
   ) {
     const items = page.items
-      .filter(({ bet, amountCents }) => bet !== undefined || amountCents === undefined)
+      .filter(
+        ({ bet, question, amountCents }) => (bet ?? question) !== undefined || amountCents === undefined,
+      )
       .map((item) => without(item, "balanceCents"));
     if (items.length > 0 || !page.hasMore) return { ...page, items };
   }

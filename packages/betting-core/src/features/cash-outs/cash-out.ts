@@ -11,7 +11,7 @@ import type { Rejection, RejectionCode } from "../../kernel/base/rejections.ts";
 import { type BetId, type MinorUnits, trusted } from "../../kernel/base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../kernel/base/values.ts";
 import { fateOf } from "../../kernel/bets/bet-view.ts";
-import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { type GameRecord, hasPositions } from "../../kernel/games/game-record.ts";
 import { growMargin } from "../../kernel/games/margin.ts";
 import { oddsChanged } from "../../kernel/games/odds-changed.ts";
 import { lossToCover } from "../../kernel/games/risk.ts";
@@ -83,7 +83,7 @@ export const cashOut: Declaration<CashOut, Sold, false> = {
 
   decide(state, command) {
     const offer = acceptedOffer(state, command, false);
-    return "code" in offer ? offer : sell(state, offer);
+    return "code" in offer ? offer : sell(state, [offer]);
   },
 
   answer: soldAnswer,
@@ -97,19 +97,21 @@ export function acceptedOffer(state: BookState, sale: Sale, mayWait: MayWait): S
   return { code: "price_changed", currentPrice: trusted<MinorUnits>(offer.cashOut.price) };
 }
 
-/** Adds the cash-out to the bet's record, and pays its price. @returns the ledger row of that payment */
-export function sell(state: BookState, offer: SaleMove): number {
-  const { bet } = offer;
-  const game = state.games.change(state.bets.game.get(bet), (record) => countMove(state, record, offer));
-  bookGain(state, game, offer.cashOut.price);
+/** Adds one customer's cash-outs on one game to their bets' records, and pays the prices. @returns the last ledger row */
+export function sell(state: BookState, offers: readonly SaleMove[]): number {
+  const { bet } = offers[0]!;
+  const game = state.games.change(state.bets.game.get(bet), (record) => {
+    for (const offer of offers) countMove(state, record, offer);
+  });
+  for (const offer of offers) bookGain(state, game, offer.cashOut.price);
   growMargin(state, game, lossToCover(game));
   state.exposeGame(game);
-  const row = postMove(state, game, offer, { forced: false });
+  const rows = offers.map((offer) => postMove(state, game, offer, { forced: false }));
   state.events.push(oddsChanged(state, game));
-  emitSettled(state, bet);
+  for (const offer of offers) emitSettled(state, offer.bet);
   state.emitBalance(state.ownerOf(bet), "settlement");
   state.emitBook();
-  return row;
+  return rows.at(-1)!;
 }
 
 export function soldAnswer(state: BookState, sale: Sale, decided: Decided): Sold {
@@ -161,6 +163,8 @@ export function cashOutOffer(
   const kept = hasWaited && keepsPrices(state, game) ? mayWait.kept : undefined;
   const offer = saleOffer(state, game, { bet, stake: stake ?? left, kept }, at, gainMax);
   // One that has waited passed the rule `risk` on arrival. A second test would let its owner cause a refusal.
-  const fits = offer !== undefined && (hasWaited || cashOutFits(state, game, bet, offer.cashOut));
+  // The margin alone limits a game with positions, so that each of them can be sold.
+  const fits =
+    offer !== undefined && (hasWaited || hasPositions(game) || cashOutFits(state, game, bet, offer.cashOut));
   return fits ? offer : { code: "no_cash_out" };
 }

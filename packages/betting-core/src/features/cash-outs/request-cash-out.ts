@@ -56,7 +56,7 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
     if ("code" in offer) return offer;
     const game = gameOfBet(state, betId);
     const delayMs = delayOf(state, game, state.at);
-    if (delayMs === 0) return sell(state, offer);
+    if (delayMs === 0) return sell(state, [offer]);
     const account = state.ownerOf(betId);
     const crowded = tooManyWaiting(state, account);
     if (crowded !== undefined) return crowded;
@@ -98,7 +98,7 @@ export function decideWaitingSale(state: BookState, record: WaitingSale): void {
   const { gameId, betId, key } = record;
   const actor = state.accounts.nameOf(record.account);
   const offer = stoppedSince(state, gameId, record) ?? acceptedOffer(state, { ...record, actor }, record);
-  recordDecision(state, record, "code" in offer ? offer : sell(state, offer), PERMANENT);
+  recordDecision(state, record, "code" in offer ? offer : sell(state, [offer]), PERMANENT);
   if ("code" in offer)
     state.events.push({
       type: "betRefused",

@@ -78,13 +78,14 @@ export function* gamesWithOpenBets({ games }: BookState): Generator<GameRecord> 
   }
 }
 
-/** Whether a multiple is open, a request waits, or a result is still being paid. */
+/** Whether a multiple is open, a request waits, a subsidy is out, or a result is still being paid. */
 function isBusy(state: BookState): boolean {
-  const { multiplesIndex, settlements, waiting } = state;
+  const { multiplesIndex, settlements, subsidies, waiting } = state;
   const [request] = waiting.all();
   return (
     multiplesIndex.count + multiplesIndex.queue.length > 0 ||
     request !== undefined ||
+    [...subsidies.entries()].some(([, { end }]) => end === undefined) ||
     !settlements.isEmpty ||
     isLevellingDue(state)
   );

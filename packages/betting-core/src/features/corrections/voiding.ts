@@ -24,6 +24,7 @@ import { oddsChanged } from "../../kernel/games/odds-changed.ts";
 import { overridden } from "../../kernel/settlement/overridden.ts";
 import { AcceptedBet, placeBet } from "../../kernel/bets/place-bet.ts";
 import { bookGain, emitSettled, postMoves, settleMoved } from "./post-moves.ts";
+import { isSubsidised } from "../subsidies/subsidies-table.ts";
 
 /** What an admin takes back on one game. */
 export interface Voiding {
@@ -79,7 +80,9 @@ export function excessOfVoiding(
   const after = gameAfter(state, voiding);
   const reach = reachOf(state, game, spent);
   // Undoing a sale at a loss leaves less to cover the gains of the others, should all stakes go back.
-  const ofRefunds = Math.min(0, reach + cashOutGainOf(game)) - reach - cashOutGainOf(after);
+  const ofRefunds = game.text.isQuestion
+    ? 0
+    : Math.min(0, reach + cashOutGainOf(game)) - reach - cashOutGainOf(after);
   return Math.max(excessOf(game, after, bearable), ofRefunds);
 }
 
@@ -131,8 +134,11 @@ export function voidAll(
 ): { readonly before: AuditFacts; readonly after: AuditFacts } | Rejection {
   const { counters, departures } = state;
   const { game, bets, moves, odds, publicReason, byStart } = voiding;
+  // A creator answers for no more than the subsidy. After the result, a void is tested against that result alone.
+  const isFunded = isSubsidised(state, game);
+  if (isFunded && game.result !== null) return { code: "wrong_status", gameStatus: game.status };
   const excess = excessOfVoiding(state, voiding);
-  if (excess > 0 && !force) return { code: "margin_exceeded", excess: trusted(excess) };
+  if (excess > 0 && (!force || isFunded)) return { code: "margin_exceeded", excess: trusted(excess) };
 
   const beyondMargin = excess === 0 ? 0 : excessOfVoiding(state, voiding, 0, reachOf(state, game));
   // The margin grows first. A refund can turn up a customer's debt, which lowers the free money that was just counted.

@@ -3,8 +3,8 @@
 import { checkObject } from "../../kernel/base/arguments.ts";
 import { BET } from "../../kernel/base/codes.ts";
 import { payoutOf } from "../../kernel/base/money.ts";
-import { trusted } from "../../kernel/base/units.ts";
-import { type Pool, poolDividendOf } from "../../kernel/pricing/tote.ts";
+import { ODDS_SCALE, trusted } from "../../kernel/base/units.ts";
+import { type Pool, poolDividendOf, poolPayoutOf } from "../../kernel/pricing/tote.ts";
 import { type Grade, paidFor } from "../../kernel/settlement/grade.ts";
 import { paidOnStake } from "../../kernel/settlement/payout-rule.ts";
 import { type Leg, standingOf } from "./lines.ts";
@@ -53,9 +53,12 @@ export function potentialReturnOf(bet: OpenSingle | OpenMultiple): number {
     return standingOf({ stake, folds: bet.folds, parts: places.length > 0 ? [wins, places] : [wins] }).payout;
   }
   const { odds, deduction = 0, pool } = bet;
-  return pool === undefined
-    ? paidFor("won", stake, payoutOf(trusted(stake), trusted(odds)), deduction)
-    : paidOnStake({ status: BET.won, pays: "share", rate: poolDividendOf(pool) }, stake, odds, deduction);
+  if (pool === undefined) return paidFor("won", stake, payoutOf(trusted(stake), trusted(odds)), deduction);
+  const share =
+    pool.isExact === true && pool.staked > 0
+      ? { paid: poolPayoutOf(pool), per: pool.staked }
+      : { paid: poolDividendOf(pool), per: ODDS_SCALE };
+  return paidOnStake({ status: BET.won, pays: "share", ...share }, stake, odds, deduction);
 }
 
 /** The payout does not depend on which game a pick is on. */

@@ -10,7 +10,12 @@ import {
 } from "../../kernel/bets/bet-history.ts";
 import { VOID } from "../../kernel/games/game-result.ts";
 import { isWithdrawn } from "../../kernel/games/standing.ts";
-import { deductionOn, paidOnStake, payoutRuleOf } from "../../kernel/settlement/payout-rule.ts";
+import {
+  deductionOn,
+  isCalledOffQuestion,
+  paidOnStake,
+  payoutRuleOf,
+} from "../../kernel/settlement/payout-rule.ts";
 import type { BetStatus } from "../../kernel/views.ts";
 import type { BetRecord, Reading } from "./due.ts";
 import type { Facts } from "./facts.ts";
@@ -53,7 +58,7 @@ export function readSingle(bet: SingleRecord, facts: Facts): Reading<SingleCashO
   return {
     lines: 1,
     isLate: (bet.wasLate && !spans.some(isOfOwnStart)) || spanOver(spans, bet.placed) !== undefined,
-    priceOf: (cashOut) => (spanOver(spans, cashOut) === undefined ? cashOut.price : null),
+    priceOf: (cashOut) => (isCalledOffQuestion(game) || spanOver(spans, cashOut) ? null : cashOut.price),
     resultOn(stake) {
       const rule = payoutRuleOf(game, isWithdrawn(game, position) ? VOID : game.result, position);
       const payout = paidOnStake(rule, stake, odds, deductionOn(game, position, index));

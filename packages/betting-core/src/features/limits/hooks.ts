@@ -37,8 +37,8 @@ export function limitRefusalAgain(
   if (code === "excluded") return excluded(state, account, state.at);
   if (code !== "limit_reached") return undefined;
   if (command.type === "deposit") return depositLimitAgain(state, account, command.amount);
-  if (command.type !== "placeBet") return undefined;
-  const { stake } = command;
+  if (command.type !== "placeBet" && command.type !== "fundQuestion") return undefined;
+  const stake = command.type === "placeBet" ? command.stake : command.subsidy;
   // If no limit is reached any more, the whole stake remains.
   return (
     betLimitReached(state, account, stake, state.at) ?? {

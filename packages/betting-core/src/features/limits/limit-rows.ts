@@ -1,6 +1,6 @@
 // What a ledger row means for its owner's limits. The sliding sums and the sums by day both count by this.
 
-import { BET, CAUSE, multipleCauseOf } from "../../kernel/base/codes.ts";
+import { BET, CAUSE, multipleCauseOf, refersToSubsidy } from "../../kernel/base/codes.ts";
 import type { BookState } from "../../all-features/book-state.ts";
 import { unsoldOf } from "../due/unsold.ts";
 import { standingStakeOf } from "../../kernel/games/standing.ts";
@@ -24,6 +24,7 @@ export function countsForLimits(cause: number): boolean {
     cause === CAUSE.payout ||
     cause === CAUSE.deposit ||
     CHANGES_VOID.has(cause) ||
+    refersToSubsidy(cause) ||
     multipleCauseOf(cause) !== undefined
   );
 }
@@ -32,7 +33,10 @@ export function countsForLimits(cause: number): boolean {
 export function useOfRow(state: BookState, row: number, gained: number): Use {
   const cause = state.ledger.cause.get(row);
   if (cause === CAUSE.deposit) return { deposit: gained, stake: 0, loss: 0 };
-  const isStake = cause === CAUSE.multipleStake || (cause === CAUSE.stake && !isCorrection(state, row));
+  const isStake =
+    cause === CAUSE.multipleStake ||
+    cause === CAUSE.subsidy ||
+    (cause === CAUSE.stake && !isCorrection(state, row));
   return { deposit: 0, stake: isStake ? 0 - gained : 0, loss: 0 - gained };
 }
 
@@ -47,6 +51,10 @@ export function stakeBehind(state: BookState, row: number): Stake | undefined {
   const { ledger, multiples } = state;
   const cause = ledger.cause.get(row);
   if (CHANGES_VOID.has(cause)) return stakeOfSingle(state, ledger.reference.get(row));
+  if (cause === CAUSE.subsidyReturn || cause === CAUSE.subsidyCorrection) {
+    const { amount, end, ...taken } = state.subsidies.get(ledger.reference.get(row))!;
+    return { row: taken.row, at: taken.at, returned: end?.isCalledOff === true ? amount : 0 };
+  }
   if (cause === CAUSE.multipleStake || multipleCauseOf(cause) === undefined) return undefined;
   const multiple = multiples.held(ledger.reference.get(row));
   if (multiple === undefined) return undefined;

@@ -3,7 +3,14 @@
 import type { BookState } from "../../all-features/book-state.ts";
 import type { TransactionsQuery } from "../../book.ts";
 import type { Posting } from "../../kernel/archive/segment-layout.ts";
-import { CAUSE, isPosted, multipleCauseOf, refersToPayment, shownCauseOf } from "../../kernel/base/codes.ts";
+import {
+  CAUSE,
+  isPosted,
+  multipleCauseOf,
+  refersToPayment,
+  refersToSubsidy,
+  shownCauseOf,
+} from "../../kernel/base/codes.ts";
 import {
   type BetId,
   type GameId,
@@ -72,6 +79,7 @@ export function transactionView(state: BookState, row: number, posting: Shown): 
     ...(game === 0 ? {} : { gameId: trusted<GameId>(game), betId: trusted<BetId>(reference) }),
     ...(ofMultiple && { multipleId: reference }),
     ...(reference > 0 && refersToPayment(cause) && { paymentId: reference }),
+    ...(refersToSubsidy(cause) && { gameId: trusted<GameId>(reference), subsidy: true }),
     ...(cause === CAUSE.allowance && { allowance: true }),
     ...(cause === CAUSE.credit && { credit: true, ...(reference > 0 && { creditId: reference }) }),
     ...(cause === CAUSE.creditReversal && { credit: true, ...reversalOf(state, reference) }),

@@ -18,6 +18,7 @@ import { rule4Deduction } from "../../kernel/settlement/deduction.ts";
 import { explainRulings } from "../../kernel/settlement/rulings.ts";
 import { isGradedByOrder } from "../../markets/market-kind.ts";
 import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { isSubsidised } from "../subsidies/subsidies-table.ts";
 import { planRunner, type RunnerPlan, takeRunnerOut } from "./non-runners.ts";
 import {
   deductionFault,
@@ -63,8 +64,10 @@ export const withdrawOutcome: Declaration<WithdrawOutcome, GameChanged> = {
     const planned = planWithdrawOutcome(state, command);
     if ("code" in planned) return planned;
     const { excess, games } = planned;
-    if (excess > 0 && command.force !== true) return { code: "margin_exceeded", excess: trusted(excess) };
     const [first] = games;
+    // A creator answers for no more than the subsidy.
+    const isForced = command.force === true && !(first && isSubsidised(state, first.game));
+    if (excess > 0 && !isForced) return { code: "margin_exceeded", excess: trusted(excess) };
     if (first === undefined) return 0;
     const fixture = raceOf(state, first.game);
     if (fixture !== undefined) return takeRunnerOut(state, fixture, planned, command) ? 1 : 0;

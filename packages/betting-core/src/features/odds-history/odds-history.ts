@@ -10,7 +10,7 @@ import { OddsReplay } from "../../kernel/large-games/odds-replay.ts";
 import { promiseOf } from "../../kernel/settlement/payout-rule.ts";
 import type { OddsPoint } from "../../kernel/views.ts";
 
-const POINTS_MAX = 1000;
+export const POINTS_MAX = 1000;
 /**
  * The chart of a game with more bets comes from its samples. A smaller game is replayed, so each bet can be a point.
  */
@@ -45,13 +45,13 @@ function sampled(state: BookState, game: GameRecord): OddsPoint[] {
 
 function replayed(state: BookState, game: GameRecord, since: number): OddsPoint[] {
   let count = 0;
-  play(state, game, ({ index }) => {
+  replayGame(state, game, ({ index }) => {
     if (index >= since) count++;
   });
   const stride = Math.max(1, Math.ceil((count - 1) / (POINTS_MAX - 1)));
   const points: OddsPoint[] = [];
   let place = 0;
-  play(state, game, (moment, then) => {
+  replayGame(state, game, (moment, then) => {
     if (moment.index < since) return;
     if (place % stride === 0 || place === count - 1) points.push(pointOf(moment, pricesOf(then).odds));
     place++;
@@ -60,7 +60,11 @@ function replayed(state: BookState, game: GameRecord, since: number): OddsPoint[
 }
 
 /** Visits the game at its opening, and after each entry that moved its odds. */
-function play(state: BookState, game: GameRecord, visit: (moment: Moment, then: GameRecord) => void): void {
+export function replayGame(
+  state: BookState,
+  game: GameRecord,
+  visit: (moment: Moment, then: GameRecord) => void,
+): void {
   const { bets } = state;
   const replay = new OddsReplay(state, game);
   const played = (moment: Moment): void => visit(moment, replay.game);

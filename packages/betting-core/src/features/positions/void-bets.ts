@@ -15,6 +15,7 @@ import {
   word,
 } from "../../kernel/base/bytes/layout.ts";
 import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
 import type { Rejection, RejectionCode } from "../../kernel/base/rejections.ts";
 import { type GameId, type MinorUnits, trusted, type UnixMillis } from "../../kernel/base/units.ts";
 import type { Envelope, Explained } from "../../kernel/base/values.ts";
@@ -22,6 +23,7 @@ import { SINCE } from "../../kernel/base/versions.ts";
 import { stalePreview } from "../../kernel/settlement/game-settlement.ts";
 import { beingDrawn, closedToVoids, stakesOf, takesSpans } from "../corrections/voiding.ts";
 import { marketsDecidedBy, marketsReachedBy } from "../fixtures/deciding-matches.ts";
+import { isSubsidised } from "../subsidies/subsidies-table.ts";
 import { planSlice } from "./plan-slice.ts";
 import { planSpan, type VoidsPlan } from "./plan-voids.ts";
 import { voidPositions } from "./void-positions.ts";
@@ -144,6 +146,9 @@ export function planFor(state: BookState, query: VoidBetsQuery): VoidsPlan | Rej
   if ("gameId" in query) {
     const game = state.games.get(query.gameId);
     if (game === undefined) return { code: "game_not_found", gameId: query.gameId };
+    // A span is voided whatever it costs once it is recorded, and a subsidy cannot grow.
+    if (isSubsidised(state, game))
+      return invalid("gameId", "is a funded question; void its bets one by one, or call it off");
     return beingDrawn(state, game) ?? closedToVoids(state, game) ?? planSpan(state, [game], query);
   }
   const { version } = state;

@@ -48,10 +48,19 @@ export function countSingle(
   game: GameRecord,
   change: ResultSums,
 ): void {
-  const account = state.ownerOf(bet);
-  const match = matchOf(game);
+  countDecided(state, decidedAt, state.ownerOf(bet), seasonOfBet(state, bet), matchOf(game), change);
+}
+
+/** Works like `countResult`, and also adds to the sums of that season. A book without seasons has the season 0. */
+export function countDecided(
+  state: BookState,
+  decidedAt: number,
+  account: number,
+  season: number,
+  match: number,
+  change: ResultSums,
+): void {
   countResult(state, decidedAt, account, match, change);
-  const season = seasonOfBet(state, bet);
   if (season > 1 || (season === 1 && decidedAt >= state.seasons.get(1)!.startedAt))
     countInSeason(state, season, account, match, change);
 }

@@ -19,6 +19,7 @@ export type LedgerCause =
   | "seasonOffset"
   | "credit"
   | "creditReversal"
+  | keyof typeof SUBSIDY_CAUSES
   | keyof typeof MULTIPLE_CAUSES;
 
 /** A row of a multiple has its id as the reference. `opens` says whether it adds the cost to the open stake, or takes it out. */
@@ -29,6 +30,13 @@ const MULTIPLE_CAUSES = {
   multipleAdjustment: { shown: "adjustment", opens: 0 },
   multipleOpenAgain: { shown: "adjustment", opens: 1 },
   multipleEndedAgain: { shown: "adjustment", opens: -1 },
+} as const;
+
+/** A row of a subsidy has its game as the reference. Statements show it with this cause. */
+const SUBSIDY_CAUSES = {
+  subsidy: "stake",
+  subsidyReturn: "payout",
+  subsidyCorrection: "adjustment",
 } as const;
 
 export const LEDGER_CAUSES = [
@@ -53,6 +61,9 @@ export const LEDGER_CAUSES = [
   "seasonOffset",
   "credit",
   "creditReversal",
+  "subsidy",
+  "subsidyReturn",
+  "subsidyCorrection",
 ] as const satisfies readonly LedgerCause[];
 
 export const CAUSE: Readonly<Record<LedgerCause, number>> = numbered(LEDGER_CAUSES);
@@ -72,9 +83,14 @@ export function refersToPayment(cause: number): boolean {
   return cause === CAUSE.deposit || cause === CAUSE.withdrawal || cause === CAUSE.chargeback;
 }
 
+export function refersToSubsidy(cause: number): boolean {
+  return cause >= CAUSE.subsidy && cause <= CAUSE.subsidyCorrection;
+}
+
 /** The cause that statements name. Programs know these seven, so each later cause is shown as one of them. */
 export function shownCauseOf(cause: number): TransactionCause {
   if (cause === CAUSE.chargeback) return "deposit";
+  if (refersToSubsidy(cause)) return SUBSIDY_CAUSES[LEDGER_CAUSES[cause] as keyof typeof SUBSIDY_CAUSES];
   if (cause === CAUSE.allowance || cause === CAUSE.seasonStart || cause === CAUSE.seasonOffset)
     return "welcome";
   if (cause === CAUSE.saleUndone || cause === CAUSE.credit || cause === CAUSE.creditReversal)

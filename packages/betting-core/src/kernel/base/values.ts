@@ -92,20 +92,16 @@ export interface Draw {
 
 /**
  * The result of a game: one `winner`, several `winners`, a `push` that returns all stakes, or one grade for each
- * outcome. More winners than places are a dead heat.
+ * outcome. More winners than places are a dead heat. A question that is no pool also takes `shares`, from version 9 on:
+ * a whole number up to 10 000 for each outcome, whose bets get that part of the sum of these numbers.
  */
 export type Verdict =
-  | { readonly winner: string; readonly winners?: never; readonly push?: never; readonly grades?: never }
-  | {
-      readonly winners: readonly string[];
-      readonly winner?: never;
-      readonly push?: never;
-      readonly grades?: never;
-    }
-  | { readonly push: true; readonly winner?: never; readonly winners?: never; readonly grades?: never }
-  | {
-      readonly grades: readonly string[];
-      readonly winner?: never;
-      readonly winners?: never;
-      readonly push?: never;
-    };
+  | OnlyVerdict<{ readonly winner: string }>
+  | OnlyVerdict<{ readonly winners: readonly string[] }>
+  | OnlyVerdict<{ readonly push: true }>
+  | OnlyVerdict<{ readonly grades: readonly string[] }>
+  | OnlyVerdict<{ readonly shares: readonly number[] }>;
+
+type OnlyVerdict<Own> = Own & {
+  readonly [Other in Exclude<"winner" | "winners" | "push" | "grades" | "shares", keyof Own>]?: never;
+};

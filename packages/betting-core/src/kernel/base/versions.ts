@@ -263,6 +263,10 @@ export const SINCE = {
   lastListed: 9,
   /** A new season of the same game keeps the picks on matches that have not begun. */
   keptPicks: 9,
+  /** A question can be opened with the rules of a prediction market: positions, shares, subsidies and whole call-offs. */
+  predictionMarkets: 9,
+  /** A new pool with a tick of 1 rounds each payout, and not its dividend. */
+  exactPools: 9,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -2,6 +2,7 @@
 
 import type { KernelDeclaration } from "../apply/declaration.ts";
 import { firstAnswer } from "../base/first-answer.ts";
+import { present } from "../base/present.ts";
 import { type FieldFault, invalid } from "../base/rejected.ts";
 import type { Rejection } from "../base/rejections.ts";
 import {
@@ -28,7 +29,10 @@ import { hasPassed } from "./stops.ts";
 
 /** A game that has passed all tests. */
 export interface NewGame
-  extends Pick<GameText, "question" | "category" | "labels" | "pricing" | "startsAt" | "closesAt"> {
+  extends Pick<
+    GameText,
+    "question" | "category" | "labels" | "pricing" | "startsAt" | "closesAt" | "isQuestion"
+  > {
   readonly kind: MarketKind | null;
   /** How many outcomes win. */
   readonly places: number;
@@ -54,6 +58,11 @@ export interface CreateGame extends Envelope {
   readonly line?: number;
   /** A virtual game can have its result drawn. Without this field, an admin settles the game. */
   readonly draw?: Draw;
+  /**
+   * Opens the game with the rules of a question, from version 9 on. A call-off then undoes its cash-outs, it can be settled
+   * by shares, and under `lmsr` it has positions. One entry may then move all its bets, which suits a library, but not a server.
+   */
+  readonly isQuestion?: boolean;
 }
 
 export const createGame: KernelDeclaration<CreateGame, { readonly gameId: GameId }> = {
@@ -61,6 +70,8 @@ export const createGame: KernelDeclaration<CreateGame, { readonly gameId: GameId
   since: 1,
   actor: "any",
   body: gameLayout,
+  // The retry of a call from before the book's upgrade is the same request.
+  request: ({ isQuestion: _rules, ...asked }) => asked,
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
@@ -102,6 +113,7 @@ export function openGame(state: KernelState, planned: NewGame): GameRecord {
   const { question, category, labels, pricing, startsAt, closesAt, kind, places, fixture } = planned;
   const virtual = strategyNamed(pricing.strategy).open(pricing, labels.length);
   const isQuoted = pricing.strategy === "quoted";
+  const isExactPool = state.version >= SINCE.exactPools && pricing.strategy === "tote" && pricing.tick === 1;
   const text: GameText = {
     id: games.count + 1,
     question,
@@ -114,6 +126,8 @@ export function openGame(state: KernelState, planned: NewGame): GameRecord {
     closesAt,
     createdAt: state.at,
     createdIndex: state.index,
+    ...present("isQuestion", planned.isQuestion),
+    ...(isExactPool && { isExactPool }),
   };
   const game = emptyGame(text, games.generation);
   if (isQuoted) quote(state, game, virtual);
@@ -142,13 +156,15 @@ export function repeatedIn(texts: readonly string[]): string | undefined {
   return texts.find((text, place) => texts.indexOf(text) < place);
 }
 
-function planGame(state: KernelState, command: CreateGame): NewGame | FieldFault {
-  const { question, category, outcomes, startsAt = NONE, closesAt = NONE } = command;
+export function planGame(state: KernelState, command: CreateGame): NewGame | FieldFault {
+  const { question, category, outcomes, startsAt = NONE, closesAt = NONE, isQuestion } = command;
   if (outcomes.length < OUTCOMES_MIN || outcomes.length > OUTCOMES_MAX) {
     return invalid("outcomes", `must be ${OUTCOMES_MIN} to ${OUTCOMES_MAX}`);
   }
   const twice = state.version < SINCE.distinctOutcomes ? undefined : repeatedIn(outcomes);
   if (twice !== undefined) return invalid("outcomes", `must all differ, but "${twice}" is there twice`);
+  if (isQuestion && (command.draw ?? command.marketType) !== undefined)
+    return invalid("isQuestion", "must be left out of a game with a draw or a market type");
   const form = firstAnswer(state.hooks.formOfGame, (hook) => hook(state, command)) ?? ONE_WINNER;
   if ("path" in form) return form;
   const pricing = gamePricing(state, command.pricing, outcomes.length, form);
@@ -158,5 +174,6 @@ function planGame(state: KernelState, command: CreateGame): NewGame | FieldFault
   if (fault !== undefined) return fault;
   if (state.games.count >= ROWS_MAX) return invalid("gameId", "the book is full");
   const { kind, places } = form;
-  return { question, category, labels: [...outcomes], pricing, startsAt, closesAt, kind, places, fixture: 0 };
+  const text = { question, category, labels: [...outcomes], pricing, startsAt, closesAt };
+  return { ...text, ...(isQuestion && { isQuestion }), kind, places, fixture: 0 };
 }

@@ -2,7 +2,9 @@
 
 import { endsFirstPart, twoParts } from "../base/bytes/first-layouts.ts";
 import {
+  added,
   fieldsOf,
+  flag,
   LABEL_MAX,
   type Layout,
   listOf,
@@ -17,6 +19,7 @@ import {
 } from "../base/bytes/layout.ts";
 import { AMOUNT_MAX, BASIS_POINTS, ODDS_SCALE, OUTCOMES_MAX, trusted } from "../base/units.ts";
 import type { Draw, Pricing, PricingStrategyName } from "../base/values.ts";
+import { SINCE } from "../base/versions.ts";
 import type { Body } from "../apply/declaration.ts";
 import { marketTypeLayout } from "./market-kind.ts";
 import { pricingLayout, STRATEGIES } from "../pricing/pricing-layout.ts";
@@ -26,7 +29,7 @@ import type { CreateGame } from "./create-game.ts";
 const PARTIES_MAX = 32;
 
 type Game = Body<CreateGame>;
-type SecondPart = Pick<Game, "marketType" | "line" | "pricing">;
+type SecondPart = Pick<Game, "marketType" | "line" | "pricing" | "isQuestion">;
 
 const chances = listOf(whole(0, BASIS_POINTS), OUTCOMES_MAX);
 
@@ -64,7 +67,11 @@ const drawOrNone: Layout<Draw | undefined> = {
   read: (from) => (endsFirstPart(from) ? undefined : draw.read(from)),
 };
 
-export const gameLayout: Layout<Game> = twoParts<Game, Omit<Game, "marketType" | "line">, SecondPart>(
+export const gameLayout: Layout<Game> = twoParts<
+  Game,
+  Omit<Game, "marketType" | "line" | "isQuestion">,
+  SecondPart
+>(
   fieldsOf({
     question: text(LABEL_MAX, 1),
     category: oneOf(["real", "virtual"], { real: 1, virtual: 1 }),
@@ -79,6 +86,7 @@ export const gameLayout: Layout<Game> = twoParts<Game, Omit<Game, "marketType" |
     marketType: optional(marketTypeLayout),
     line: optional(signed),
     pricing: pricingLayout,
+    isQuestion: added(SINCE.predictionMarkets, flag),
   }),
   usesSecondPart,
 );

@@ -28,6 +28,10 @@ export interface GameText {
   readonly closesAt: number;
   readonly createdAt: number;
   readonly createdIndex: number;
+  /** It was opened with the rules of a question: see `CreateGame`. */
+  readonly isQuestion?: true;
+  /** It is a pool that rounds each payout, and not its dividend. */
+  readonly isExactPool?: true;
 }
 
 /** The part of a game's sums that belongs to sold bets and their hedges. Replaced as a whole, never changed in place. */
@@ -176,6 +180,11 @@ export interface GameRecord {
   unhashed: number;
   trading: Trading | null;
   quotes: QuoteHistory | null;
+}
+
+/** Whether customers hold positions on the game, which sell at the price of its cost function. */
+export function hasPositions({ text }: GameRecord): boolean {
+  return text.isQuestion === true && text.pricing.strategy === "lmsr";
 }
 
 export function placesIn({ trading }: GameRecord): number {
@@ -385,6 +394,8 @@ export function hashGameText(hasher: Hasher, text: GameText): Hasher {
   if (pricing.pushBp !== undefined) hasher.word(pricing.pushBp);
   if (pricing.stakeMin !== undefined) hasher.integer(pricing.stakeMin);
   if (pricing.marginMax !== undefined) hasher.text("marginMax").integer(pricing.marginMax);
+  if (text.isQuestion) hasher.text("isQuestion");
+  if (text.isExactPool) hasher.text("isExactPool");
   return hasher
     .integer(text.startsAt)
     .integer(text.closesAt)

@@ -45,6 +45,7 @@ export function plainGameView(state: KernelState, game: GameRecord): GameView {
     version: game.version,
     totalStaked: trusted<MinorUnits>(game.totalStaked),
     pricing: text.pricing,
+    ...present("isExactPool", text.isExactPool),
     createdAt: trusted<UnixMillis>(text.createdAt),
     ...(text.startsAt === NONE ? {} : { startsAt: trusted<UnixMillis>(text.startsAt) }),
     ...(text.closesAt === NONE ? {} : { closesAt: trusted<UnixMillis>(text.closesAt) }),

@@ -88,7 +88,10 @@ export function positionsLeft(game: GameRecord): number[] {
   return [...game.staked.keys()].filter((position) => !isWithdrawn(game, position));
 }
 
-function marketOf({ text, staked, liabilities, totalStaked }: GameRecord, left: readonly number[]): Market {
+export function marketOf(
+  { text, staked, liabilities, totalStaked }: GameRecord,
+  left: readonly number[],
+): Market {
   const of = (values: readonly number[]): number[] => left.map((position) => values[position] as number);
   const virtual = of(text.virtual);
   const ownStaked = of(staked);

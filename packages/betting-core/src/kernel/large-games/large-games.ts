@@ -138,7 +138,9 @@ export class LargeGames {
   }
 
   #sum(game: GameRecord, position: number, stake: number, promise: number, sign: 1 | -1): void {
-    const { id, pricing } = game.text;
+    const { id, pricing, isExactPool } = game.text;
+    // Its divisor is known only at the close, so there are no remainders to count.
+    if (isExactPool) return;
     if (strategyOf(game).pool) this.residues.take(id, position, stake, ODDS_SCALE / pricing.tick, sign);
     else this.deadHeats.take(game, position, stake, promise, sign);
   }

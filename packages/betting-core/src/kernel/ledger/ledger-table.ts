@@ -1,6 +1,6 @@
 // The ledger, in which a row's number is the `seq` that customers see.
 
-import { CAUSE, multipleCauseOf, refersToPayment } from "../base/codes.ts";
+import { CAUSE, multipleCauseOf, refersToPayment, refersToSubsidy } from "../base/codes.ts";
 import { FixedColumn } from "../base/columns/fixed-column.ts";
 import { IntegerColumn } from "../base/columns/integer-column.ts";
 import { Marks } from "../base/columns/marks.ts";
@@ -182,6 +182,7 @@ export class LedgerTable implements LedgerFields {
       cause !== CAUSE.credit &&
       cause !== CAUSE.creditReversal &&
       !refersToPayment(cause) &&
+      !refersToSubsidy(cause) &&
       multipleCauseOf(cause) === undefined;
     const game = !hasBet ? 0 : this.#bets.game.get(reference);
     const amount = balance - this.balanceAfter(account, previous);

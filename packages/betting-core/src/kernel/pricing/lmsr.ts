@@ -15,6 +15,8 @@ import type { Market, PricingStrategy } from "./strategy.ts";
 
 /** Keeps the sum finite. The odds reach their maximum long before e^600. */
 const EXPONENT_MAX = 600;
+/** In minor units. It is above the rounding errors of a worth at the greatest depth. */
+const WORTH_ERROR_MAX = 0.01;
 
 export const lmsr: PricingStrategy = {
   name: "lmsr",
@@ -62,6 +64,18 @@ export const lmsr: PricingStrategy = {
 /** The chance that the promised payouts give an outcome, without commission. Those of all outcomes add up to 1. */
 export function lmsrChanceOf(market: Market, position: number): number {
   return 1 / (1 + weightRatioOf(market, position, depthOf(market.text.pricing, market.staked.length)));
+}
+
+/** Returns by how much C falls without this payout, in minor units and rounded down. */
+export function lmsrWorthOf({ text, liabilities }: Market, position: number, payout: number): number {
+  const depth = depthOf(text.pricing, liabilities.length);
+  const rest = liabilities.with(position, (liabilities[position] as number) - payout);
+  const [top, restTop] = [Math.max(...liabilities), Math.max(...rest)];
+  // Exponents count from the greatest liability, so no sum overflows or vanishes.
+  const weigh = (promised: readonly number[], from: number): number =>
+    promised.reduce((sum, each, at) => sum + text.virtual[at]! * exp((each - from) / depth), 0);
+  const fraction = depth * ln(weigh(liabilities, top) / weigh(rest, restTop));
+  return Math.max(0, top - restTop + Math.floor(fraction - WORTH_ERROR_MAX));
 }
 
 /**

@@ -39,6 +39,8 @@ export interface Pool {
   /** The stakes on that outcome, and on all outcomes, in minor units. */
   readonly staked: number;
   readonly totalStaked: number;
+  /** Each bet gets its exact share, rounded down. The dividend is then only for show. */
+  readonly isExact?: boolean;
 }
 
 interface PoolStakes extends Pick<Market, "staked" | "totalStaked"> {
@@ -48,11 +50,16 @@ interface PoolStakes extends Pick<Market, "staked" | "totalStaked"> {
 /** The odds that a pool pays if betting ends now and the outcome wins alone, in ten-thousandths. 0 if nobody has backed it. */
 export function poolDividendOf(pool: Pool): number {
   checkObject(pool, "The pool", "an object with its stakes", "staked", "totalStaked");
-  return dividendOf(
-    { text: { pricing: pool }, staked: [pool.staked], totalStaked: pool.totalStaked },
-    [0],
-    0,
-  );
+  return dividendOf(stakesOf(pool), [0], 0);
+}
+
+/** What all bets on the outcome get together if it wins alone. */
+export function poolPayoutOf(pool: Pool): number {
+  return pool.staked + prizeOf(stakesOf(pool), [0]);
+}
+
+function stakesOf(pool: Pool): PoolStakes {
+  return { text: { pricing: pool }, staked: [pool.staked], totalStaked: pool.totalStaked };
 }
 
 /**
@@ -62,16 +69,17 @@ export function poolDividendOf(pool: Pool): number {
  *
  * @param winners positions of all that have won
  */
-export function dividendOf(
-  { text, staked, totalStaked }: PoolStakes,
-  winners: readonly number[],
-  winner: number,
-): number {
-  const own = staked[winner] as number;
+export function dividendOf(pool: PoolStakes, winners: readonly number[], winner: number): number {
+  const own = pool.staked[winner] as number;
   if (own === 0) return 0;
-  const { commissionBp, tick } = text.pricing;
-  // This product and the one in `gained` are at most 9e11 · 1e4, so both are exact.
-  const net = Math.floor((totalStaked * (BASIS_POINTS - commissionBp)) / BASIS_POINTS);
+  const gained = Math.floor((prizeOf(pool, winners) * ODDS_SCALE) / own);
+  return ODDS_SCALE + gained - (gained % pool.text.pricing.tick);
+}
+
+/** What the bets on each winner share besides their stakes, in minor units. */
+export function prizeOf({ text, staked, totalStaked }: PoolStakes, winners: readonly number[]): number {
+  // This product and the one in `dividendOf` are at most 9e11 · 1e4, so both are exact.
+  const net = Math.floor((totalStaked * (BASIS_POINTS - text.pricing.commissionBp)) / BASIS_POINTS);
   let backed = 0;
   let sharers = 0;
   for (const each of winners) {
@@ -79,6 +87,5 @@ export function dividendOf(
     backed += stakes;
     if (stakes > 0) sharers++;
   }
-  const gained = Math.floor((Math.floor(Math.max(0, net - backed) / sharers) * ODDS_SCALE) / own);
-  return ODDS_SCALE + gained - (gained % tick);
+  return sharers === 0 ? 0 : Math.floor(Math.max(0, net - backed) / sharers);
 }

@@ -1,6 +1,6 @@
 // The moves of singles and withdrawals change the sums of a game. The commands and a replay of the odds both do it here.
 
-import { comesBack, type Move, stakeOfMove } from "../bets/bet-history.ts";
+import { comesBack, type Move, moveIn, stakeOfMove } from "../bets/bet-history.ts";
 import type { CashOutRecord } from "../bets/departures-table.ts";
 import { copyGame, countBet, type GameRecord, type Withdrawal } from "../games/game-record.ts";
 import { isWithdrawn, standingOn } from "../games/standing.ts";
@@ -27,6 +27,14 @@ export function gameAfterMoves(
   const after = copyGame(game, game.generation);
   for (const move of moves) countMove(state, after, move);
   return after;
+}
+
+/** Returns the game with the sums that it had when it got its first result. */
+export function gameAsTraded(state: KernelState, game: GameRecord): GameRecord {
+  const late = state.departures.ofGame(game.text.id).filter((record) => record.late);
+  const moves = late.flatMap((record) => moveIn(record, state.bets.stake.get(record.bet)) ?? []);
+  const back = moves.reverse().map((move) => ({ ...move, before: move.after, after: move.before }));
+  return gameAfterMoves(state, game, back);
 }
 
 /**

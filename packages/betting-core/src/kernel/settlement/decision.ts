@@ -2,7 +2,7 @@
 
 import { invalid } from "../base/rejected.ts";
 import type { Rejection } from "../base/rejections.ts";
-import { outcomeKey, outcomePosition } from "../base/units.ts";
+import { BASIS_POINTS, outcomeKey, outcomePosition } from "../base/units.ts";
 import type { Verdict } from "../base/values.ts";
 import { SINCE } from "../base/versions.ts";
 import { type GameRecord, placesIn } from "../games/game-record.ts";
@@ -19,6 +19,7 @@ import { gradeUnder } from "./payout-rule.ts";
 export function decisionOf(game: GameRecord, verdict: Verdict): Decision | Rejection {
   if (verdict.push === true) return { type: "push" };
   if (verdict.grades !== undefined) return byGrades(game, verdict.grades);
+  if (verdict.shares !== undefined) return byShares(game, verdict.shares);
   const keys = verdict.winners ?? [verdict.winner];
   const winners = keys.map(outcomePosition).sort((one, other) => one - other);
   for (const key of keys) {
@@ -44,10 +45,28 @@ export function decisionOf(game: GameRecord, verdict: Verdict): Decision | Rejec
   );
 }
 
+/** The parts add up to 1, so they cost no more than the worst outcome. No leg of a multiple could store such a part. */
+function byShares(game: GameRecord, shares: readonly number[]): Decision | Rejection {
+  if (!game.text.isQuestion || strategyOf(game).pool)
+    return invalid("shares", "are only for a question that is no pool, and was opened from version 9 on");
+  const sum = shares.reduce((all, share) => all + share, 0);
+  if (shares.length !== game.staked.length || sum === 0 || Math.max(...shares) > BASIS_POINTS)
+    return invalid("shares", `must have a number up to ${BASIS_POINTS} for each outcome, and not only zeros`);
+  const gone = shares.findIndex((share, position) => share > 0 && isWithdrawn(game, position));
+  if (gone >= 0) return { code: "outcome_withdrawn", outcome: outcomeKey(gone) };
+  return decisionFor(
+    game,
+    shares.map((share) => deadHeatGrade(share, sum)),
+  );
+}
+
 function byGrades(game: GameRecord, texts: readonly string[]): Decision | Rejection {
   const withdrawn = game.staked.map((_, position) => isWithdrawn(game, position));
   const grades = readHandGrades(texts, placesIn(game), withdrawn);
   if ("path" in grades) return invalid(grades.path, grades.message);
+  // Half of each stake would go back while the cash-outs count, and no margin of a question covers that.
+  if (game.text.isQuestion && grades.includes("halfWon"))
+    return invalid("grades", "a question takes no halves; give shares");
   const decision = decisionFor(game, grades);
   if (decision.type !== "graded" || !strategyOf(game).pool) return decision;
   return invalid("grades", "a pool takes one winner, a tie for one place, or a push");

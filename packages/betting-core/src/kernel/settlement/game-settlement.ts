@@ -31,7 +31,7 @@ import { gradesUnder, resultOf, sameResult } from "./decision.ts";
 import type { Grade } from "./grade.ts";
 import { hasDeductions, isRefunded, payoutUnder } from "./payout-rule.ts";
 import { settleBets } from "./settle-bets.ts";
-import { sumPayouts } from "./sum-payouts.ts";
+import { sumPayouts, sumShares } from "./sum-payouts.ts";
 
 /** What settling by that decision pays. */
 export function settlementOf(state: KernelState, game: GameRecord, decision: GameResult): SettlementView {
@@ -61,9 +61,9 @@ export function paidUnder(state: KernelState, game: GameRecord, result: Ruling |
   if (state.games.isArchived(id))
     return sameResult(game.result, result) ? state.files.game(id).paid : paidByBets(state, game, result);
   if (strategyOf(game).pool)
-    return state.large.hasSums(game)
+    return state.large.hasSums(game) && !game.text.isExactPool
       ? sharesOf(state, game, winnersOf(result))
-      : paidByBets(state, game, result);
+      : sumShares(state, game, winnersOf(result)).reduce((sum, each) => sum + each, 0);
   const grades = gradesUnder(game, result);
   const known = grades.map((grade, position) => paidBySums(state, game, position, grade));
   const sums = known.every((each) => each !== undefined) ? known : sumPayouts(state, game, grades);
@@ -187,6 +187,12 @@ export function giveResult(
     invariant(game.worstCase === 0 && counters.exposure >= 0, "a game with a result must leave the exposure");
     invariant(counters.openGames >= 0, "a game must be retired only once");
   }
+}
+
+/** Ends a command that has given a game its result, another one, or a void. */
+export function finishDecision(state: KernelState, { text }: GameRecord): void {
+  if (text.isQuestion) for (const hook of state.hooks.questionDecided) hook(state, trusted(text.id));
+  state.emitBook();
 }
 
 /** Takes a game that is done out of the house's exposure and count, and gives its escrow to the house. */

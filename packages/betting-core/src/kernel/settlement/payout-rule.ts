@@ -3,11 +3,12 @@
 
 import { BET } from "../base/codes.ts";
 import { payoutOf } from "../base/money.ts";
+import { mulDiv } from "../base/numbers/mul-div.ts";
 import { type MinorUnits, type Odds, ODDS_SCALE, trusted } from "../base/units.ts";
 import type { GameRecord } from "../games/game-record.ts";
 import { type BetFate, type GameResult, type Ruling, winnersOf } from "../games/game-result.ts";
 import { strategyOf } from "../games/market-prices.ts";
-import { dividendOf } from "../pricing/tote.ts";
+import { dividendOf, prizeOf } from "../pricing/tote.ts";
 import type { KernelState } from "../state.ts";
 import { DEDUCTION_MAX } from "./deduction.ts";
 import { afterDeduction, type Grade, paidFor, statusOfGrade } from "./grade.ts";
@@ -83,8 +84,8 @@ export type PayoutRule = {
   readonly status: number;
 } & (
   | { readonly pays: "nothing" | "stake" | "agreed" }
-  /** `rate` is a pool's dividend in ten-thousandths. */
-  | { readonly pays: "share"; readonly rate: number }
+  /** A pool pays `paid` for every `per` of stake. */
+  | { readonly pays: "share"; readonly paid: number; readonly per: number }
   /** With halves, parts and deductions, each bet's payout is rounded by itself. */
   | { readonly pays: "graded"; readonly grade: Grade; readonly game: GameRecord }
 );
@@ -96,12 +97,22 @@ export function payoutRuleOf(game: GameRecord, fate: BetFate | null, position: n
   if (status === BET.void) return { status, pays: "stake" };
   const grade = gradeUnder(fate, position);
   if (grade === "lost") return { status, pays: "nothing" };
-  if (strategyOf(game).pool) {
-    return { status, pays: "share", rate: dividendOf(game, winnersOf(fate), position) };
-  }
+  if (strategyOf(game).pool) return { status, pays: "share", ...shareOf(game, winnersOf(fate), position) };
   return grade === "won" && !hasDeductions(game)
     ? { status, pays: "agreed" }
     : { status, pays: "graded", grade, game };
+}
+
+/** What a pool pays on one of its winners: its dividend, or the exact ratio. */
+export function shareOf(
+  game: GameRecord,
+  winners: readonly number[],
+  winner: number,
+): { readonly paid: number; readonly per: number } {
+  const own = game.staked[winner] as number;
+  return game.text.isExactPool && own > 0
+    ? { paid: own + prizeOf(game, winners), per: own }
+    : { paid: dividendOf(game, winners, winner), per: ODDS_SCALE };
 }
 
 /** What so much of a bet's stake gets under this rule. */
@@ -123,8 +134,7 @@ export function paidOnStake(rule: PayoutRule, stake: number, odds: number, deduc
     case "graded":
       return paidFor(rule.grade, stake, agreedPayout(stake, odds), deduction);
     case "share":
-      // The stake is part of what was backed, so the product is at most pool · scale: below 2^53.
-      return Math.floor((stake * rule.rate) / ODDS_SCALE);
+      return mulDiv(stake, rule.paid, rule.per);
     default:
       return rule satisfies never;
   }
@@ -147,11 +157,17 @@ export function isRefunded(game: GameRecord, result: GameResult): boolean {
   return strategyOf(game).pool && winnersOf(result).every((winner) => game.staked[winner] === 0);
 }
 
+/** Whether the game is a question whose stakes go back under this result. None of its cash-outs counts then. */
+export function isCalledOffQuestion(game: GameRecord, result: GameResult | null = game.result): boolean {
+  return game.text.isQuestion === true && result !== null && isRefunded(game, result);
+}
+
 /** The most that all bets get if this outcome wins. For a pool it is the sum before rounding. */
 export function liabilityIf(game: GameRecord, winner: number): number {
   if (!strategyOf(game).pool) return game.liabilities[winner] as number;
   if (isRefunded(game, { type: "winner", winner })) return game.totalStaked;
-  return Math.floor(((game.staked[winner] as number) * dividendOf(game, [winner], winner)) / ODDS_SCALE);
+  const { paid, per } = shareOf(game, [winner], winner);
+  return mulDiv(game.staked[winner] as number, paid, per);
 }
 
 function agreedPayout(stake: number, odds: number): number {

@@ -9,6 +9,7 @@ import { SINCE } from "../base/versions.ts";
 import { gameMovement, numberOf } from "../ledger/house-movement.ts";
 import { decisionOf, resultFacts, sameResult } from "./decision.ts";
 import {
+  finishDecision,
   giveResult,
   lossBeyondMargin,
   paidUnder,
@@ -19,6 +20,7 @@ import {
 import { overridden } from "./overridden.ts";
 import { explainRulings } from "./rulings.ts";
 import { type GameSettled, gameSettled, resultRefusal, verdictRefusal, withVerdict } from "./verdicts.ts";
+import { isCalledOffQuestion } from "./payout-rule.ts";
 
 /** Replaces the result of a settled game. */
 export type ResettleGame = Envelope &
@@ -75,8 +77,13 @@ export const resettleGame: KernelDeclaration<ResettleGame, GameSettled> = {
     const reversed = paidUnder(state, game, replaced);
     giveResult(state, game, result, settlement.paid - reversed);
     explainRulings(state, [gameId], command.publicReason);
+    // The cash-outs of a question follow its result, and keep it within its margin.
     const excess =
-      state.version < SINCE.checkedCorrections ? 0 : lossBeyondMargin(game, settlement.bookResult);
+      state.version < SINCE.checkedCorrections ||
+      isCalledOffQuestion(game, replaced) ||
+      isCalledOffQuestion(game, result)
+        ? 0
+        : lossBeyondMargin(game, settlement.bookResult);
     state.note(type, {
       actor: command.actor,
       gameId,
@@ -84,7 +91,7 @@ export const resettleGame: KernelDeclaration<ResettleGame, GameSettled> = {
       before: { ...(undoesVoid ? { status: "voided" } : {}), ...resultFacts(replaced), paid: reversed },
       after: { ...resultFacts(result), paid: settlement.paid, ...overridden(excess, excess) },
     });
-    state.emitBook();
+    finishDecision(state, game);
     return { reference: 1, first: { gameId, changed: true, ...settlement } };
   },
 

@@ -12,7 +12,7 @@ import { gameMovement, type HouseMovement, numberOf } from "../ledger/house-move
 import type { KernelState } from "../state.ts";
 import type { AuditRow } from "../views.ts";
 import { decisionOf, resultFacts, resultOf, sameResult } from "./decision.ts";
-import { giveResult, previewHashOf, settlementOf, stalePreview } from "./game-settlement.ts";
+import { finishDecision, giveResult, previewHashOf, settlementOf, stalePreview } from "./game-settlement.ts";
 import { type GameSettled, gameSettled, resultRefusal, verdictRefusal, withVerdict } from "./verdicts.ts";
 
 /** Settles a closed game by a verdict. */
@@ -77,7 +77,7 @@ export function settle(state: KernelState, command: SettleGame): ReturnType<type
     before: { status: "closed" },
     after: { status: "settled", ...resultFacts(result), paid },
   });
-  state.emitBook();
+  finishDecision(state, game);
   return { reference: 1, first: { gameId, changed: true, ...settlement } };
 }
 

@@ -1,15 +1,17 @@
-// Sums what grades pay by one pass over a game's bets. Each payout is rounded by itself, so deductions and parts such as
-// 2/3 cannot be computed from the game's sums.
+// Sums what a result pays by one pass over a game's bets. Each payout is rounded by itself, so deductions, exact pools and
+// parts such as 2/3 cannot be computed from the game's sums.
 
 import { payoutOf } from "../base/money.ts";
+import { mulDiv } from "../base/numbers/mul-div.ts";
 import { trusted } from "../base/units.ts";
 import type { GameRecord } from "../games/game-record.ts";
 import { isWithdrawn, standingStakeOf } from "../games/standing.ts";
 import type { KernelState } from "../state.ts";
 import { DEDUCTION_MAX } from "./deduction.ts";
 import { afterDeduction, type Grade, partOf } from "./grade.ts";
+import { shareOf } from "./payout-rule.ts";
 
-/** A grade pays ⌊(stake × first + payout × second) / third⌋. Payouts stay below 2e12, so every product is exact. */
+/** A grade pays ⌊(stake × first + payout × second) / third⌋. */
 const WEIGHTS: Readonly<Partial<Record<Grade, readonly number[]>>> = {
   won: [0, 1, 1],
   lost: [0, 0, 1],
@@ -20,11 +22,26 @@ const WEIGHTS: Readonly<Partial<Record<Grade, readonly number[]>>> = {
 
 /** What the standing bets on each outcome of a game at fixed odds get. O(bets of the game). */
 export function sumPayouts(state: KernelState, game: GameRecord, grades: readonly Grade[]): number[] {
-  const { bets, departures } = state;
-  const weights = Float64Array.from(
+  return sumByWeights(
+    state,
+    game,
     grades.flatMap((grade) => WEIGHTS[grade] ?? [0].concat(partOf(grade) ?? [])),
   );
-  const sums = new Float64Array(grades.length);
+}
+
+/** What the standing bets on each outcome of a pool get. O(bets of the game). */
+export function sumShares(state: KernelState, game: GameRecord, winners: readonly number[]): number[] {
+  const weightsOf = (position: number): number[] => {
+    const { paid, per } = shareOf(game, winners, position);
+    return [winners.includes(position) ? paid : 0, 0, per];
+  };
+  return sumByWeights(state, game, [...game.staked.keys()].flatMap(weightsOf));
+}
+
+function sumByWeights(state: KernelState, game: GameRecord, given: readonly number[]): number[] {
+  const { bets, departures } = state;
+  const weights = Float64Array.from(given);
+  const sums = new Float64Array(game.staked.length);
   // Bets are visited newest first, so the sorted lists of departures and withdrawals are read backwards.
   const moved = Float64Array.from(new Set(departures.ofGame(game.text.id).map(({ bet }) => bet))).sort();
   const { withdrawn } = game;
@@ -42,8 +59,11 @@ export function sumPayouts(state: KernelState, game: GameRecord, grades: readonl
     }
     const payout = afterDeduction(stake, payoutOf(trusted(stake), trusted(odds)), percent);
     const at = position * 3;
-    const whole = stake * (weights[at] as number) + payout * (weights[at + 1] as number);
-    sums[position] = (sums[position] as number) + Math.floor(whole / (weights[at + 2] as number));
+    const ofStake = weights[at]!;
+    const ofPayout = weights[at + 1]!;
+    // Only a half win has both weights, and they are 1.
+    const amount = (ofStake === 0 ? 0 : stake) + (ofPayout === 0 ? 0 : payout);
+    sums[position]! += mulDiv(amount, Math.max(ofStake, ofPayout), weights[at + 2]!);
   });
   return Array.from(sums, (sum, position) => (isWithdrawn(game, position) ? 0 : sum));
 }

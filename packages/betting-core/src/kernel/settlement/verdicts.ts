@@ -5,13 +5,23 @@ import type { Decided } from "../apply/declaration.ts";
 import type { ByteReader } from "../base/bytes/byte-reader.ts";
 import type { ByteWriter } from "../base/bytes/byte-writer.ts";
 import { endsFirstPart, someGame, twoParts } from "../base/bytes/first-layouts.ts";
-import { fieldsOf, type Layout, listOf, needsOf, optional, word } from "../base/bytes/layout.ts";
+import {
+  added,
+  fieldsOf,
+  type Layout,
+  listOf,
+  needsOf,
+  number,
+  optional,
+  word,
+} from "../base/bytes/layout.ts";
 import { CodecError, invariant } from "../base/errors.ts";
 import { firstAnswer } from "../base/first-answer.ts";
 import { present } from "../base/present.ts";
 import type { Rejection, RejectionCode } from "../base/rejections.ts";
-import { type GameId, outcomePosition, OUTCOMES_MAX } from "../base/units.ts";
+import { type GameId, outcomeKey, outcomePosition, OUTCOMES_MAX } from "../base/units.ts";
 import type { Verdict } from "../base/values.ts";
+import { SINCE } from "../base/versions.ts";
 import type { GameRecord } from "../games/game-record.ts";
 import { isWithdrawn } from "../games/standing.ts";
 import type { KernelState } from "../state.ts";
@@ -28,10 +38,10 @@ const verdictShape = fieldsOf<{ gameId: GameId; winner?: string; winners?: reado
 
 /**
  * The bytes of a command with a verdict. The winner comes first. A dead heat or a push is appended to the first part: the
- * number of winners (0 for a push), then their keys. Grades belong to the second part.
+ * number of winners (0 for a push), then their keys. Grades and shares belong to the second part.
  *
  * @param between the fields between the winner and the winners
- * @param second the second part, without the grades that begin it
+ * @param second the second part, without the grades that begin it and the shares that end it
  */
 export function withVerdict<Value extends Settling & Between & Second, Between, Second>(
   between: Layout<Between>,
@@ -39,7 +49,8 @@ export function withVerdict<Value extends Settling & Between & Second, Between, 
   usesSecond: (value: Value) => boolean,
 ): Layout<Value> {
   const grades = optional(listOf(word));
-  const layout = twoParts<Value, Settling & Between, Pick<Verdict, "grades"> & Second>(
+  const shares = added(SINCE.predictionMarkets, listOf(number, OUTCOMES_MAX));
+  const layout = twoParts<Value, Settling & Between, Pick<Verdict, "grades" | "shares"> & Second>(
     {
       shape: { is: "parts", parts: [verdictShape, between] },
       write(to, value) {
@@ -56,9 +67,14 @@ export function withVerdict<Value extends Settling & Between & Second, Between, 
       write(to, value) {
         grades.write(to, value.grades);
         second.write(to, value);
+        shares.write(to, value.shares);
       },
-      read: (from) => ({ ...present("grades", grades.read(from)), ...second.read(from) }),
-      needs: (value) => needsOf(second, value),
+      read: (from) => ({
+        ...present("grades", grades.read(from)),
+        ...second.read(from),
+        ...present("shares", shares.read(from)),
+      }),
+      needs: (value) => Math.max(needsOf(second, value), needsOf(shares, value.shares)),
     },
     (value) => value.grades !== undefined || usesSecond(value),
   );
@@ -66,15 +82,15 @@ export function withVerdict<Value extends Settling & Between & Second, Between, 
     ...layout,
     read(from) {
       const value = layout.read(from);
-      // Grades take the place of the winner, which is written empty.
-      if (value.grades !== undefined) Reflect.deleteProperty(value, "winner");
+      // Grades and shares take the place of the winner, which is written empty.
+      if ((value.grades ?? value.shares) !== undefined) Reflect.deleteProperty(value, "winner");
       return value;
     },
   };
 }
 
-function writeWinners(to: ByteWriter, { winner, winners = [], push, grades }: Verdict): void {
-  if (winner !== undefined || grades !== undefined) return;
+function writeWinners(to: ByteWriter, { winner, winners = [], push, grades, shares }: Verdict): void {
+  if ((winner ?? grades ?? shares) !== undefined) return;
   if (push !== true && winners.length === 0) throw new RangeError("winners must not be empty");
   keys.write(to, push === true ? [] : winners);
 }
@@ -112,7 +128,8 @@ export function verdictRefusal(
 }
 
 /** The first winner that the game does not have, or else the first that is withdrawn. */
-function wrongWinner(game: GameRecord, { winner = "", winners = [winner] }: Verdict): string {
+function wrongWinner(game: GameRecord, { winner = "", winners: named = [winner], shares }: Verdict): string {
+  const winners = shares?.flatMap((share, position) => (share > 0 ? [outcomeKey(position)] : [])) ?? named;
   const has = (key: string): boolean =>
     outcomePosition(key) >= 0 && outcomePosition(key) < game.staked.length;
   const gone = winners.find((key) => isWithdrawn(game, outcomePosition(key)));

@@ -12,7 +12,7 @@ import { VOID } from "../games/game-result.ts";
 import { cashOutGainOf, standingStakes } from "../games/standing.ts";
 import { gameMovement } from "../ledger/house-movement.ts";
 import type { KernelState } from "../state.ts";
-import { retireGame } from "./game-settlement.ts";
+import { finishDecision, retireGame } from "./game-settlement.ts";
 import { explainRulings } from "./rulings.ts";
 import { settleBets } from "./settle-bets.ts";
 
@@ -61,7 +61,7 @@ export const voidGame: KernelDeclaration<VoidGame, GameChanged> = {
       before: { status: before },
       after: { status: "voided" },
     });
-    state.emitBook();
+    finishDecision(state, game);
     return 1;
   },
 

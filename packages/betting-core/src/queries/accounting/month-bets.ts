@@ -5,7 +5,7 @@
 // the rows that it has passed again for each further batch.
 
 import type { Posting } from "../../kernel/archive/segment-layout.ts";
-import { CAUSE, multipleCauseOf } from "../../kernel/base/codes.ts";
+import { CAUSE, multipleCauseOf, refersToSubsidy } from "../../kernel/base/codes.ts";
 import type { BetStatus } from "../../kernel/views.ts";
 import { ledgerChange } from "../changes/ledger-change.ts";
 import type { Counting } from "../in-steps.ts";
@@ -126,6 +126,8 @@ export class MonthBets {
     const { state, lastRow } = this.close;
     const { account, at, cause, game, reference: id } = posting;
     const held = this.#heldFor(posting);
+    // A subsidy is an open stake, but no bet.
+    if (refersToSubsidy(cause)) this.#openWanted -= movementOf(state, this.row, posting).opened;
     if (held === undefined) return undefined;
     if (cause !== CAUSE.stake && cause !== CAUSE.multipleStake) {
       this.#add(held, this.row, posting);

@@ -29,6 +29,9 @@ const LINE_OF = {
   seasonOffset: "gifts",
   credit: "credits",
   creditReversal: "creditsReversed",
+  subsidy: "stakes",
+  subsidyReturn: "payouts",
+  subsidyCorrection: "corrections",
 } as const satisfies Record<LedgerCause, string>;
 
 export type LedgerLine = (typeof LINE_OF)[LedgerCause] | "writeOffs";

@@ -11,13 +11,9 @@ import { unlessDeleted } from "./unless-deleted.ts";
 type Row = AuditView & { readonly after: AuditFacts };
 
 const CONTENTS: Partial<Record<AuditAction, (row: Row, state: BookState) => ChangeContent | undefined>> = {
-  createGame({ gameId }, { games }) {
-    const text = unlessDeleted(() => games.get(gameId!)?.text);
-    return {
-      type: "gameOpened",
-      game: { id: gameId!, ...(text && { question: text.question, outcomes: text.labels }) },
-    };
-  },
+  createGame: openedGame,
+  // The return of a subsidy has a row with this action too.
+  fundQuestion: (row, state) => (row.after["status"] === "open" ? openedGame(row, state) : undefined),
   settleGame: (row) => ({ type: "gameSettled", game: resultIn(row) }),
   resettleGame: (row) => ({ type: "gameCorrected", game: resultIn(row) }),
   voidGame: ({ gameId }) => ({ type: "gameVoided", game: { id: gameId! } }),
@@ -51,6 +47,14 @@ const CONTENTS: Partial<Record<AuditAction, (row: Row, state: BookState) => Chan
 
 export function auditChange(state: BookState, row: AuditView): ChangeContent | undefined {
   return CONTENTS[row.action]?.({ ...row, after: row.after ?? {} }, state);
+}
+
+function openedGame({ gameId }: Row, { games }: BookState): ChangeContent {
+  const text = unlessDeleted(() => games.get(gameId!)?.text);
+  return {
+    type: "gameOpened",
+    game: { id: gameId!, ...(text && { question: text.question, outcomes: text.labels }) },
+  };
 }
 
 function resultIn({ gameId, after: { winner, winners, grades } }: Row): ChangedGame {

@@ -38,6 +38,8 @@ export const CHANGE_TYPES = [
   "bookRestored",
   "archiveDeleted",
   "creditReversed",
+  "subsidyPaid",
+  "subsidyReturned",
 ] as const;
 export type ChangeType = (typeof CHANGE_TYPES)[number];
 

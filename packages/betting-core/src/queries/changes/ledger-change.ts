@@ -9,6 +9,7 @@ import {
   type LedgerCause,
   multipleCauseOf,
   refersToPayment,
+  refersToSubsidy,
 } from "../../kernel/base/codes.ts";
 import { outcomeKey } from "../../kernel/base/units.ts";
 import { comesBack, moveIn, standingIn } from "../../kernel/bets/bet-history.ts";
@@ -28,6 +29,9 @@ const TYPES: Readonly<Record<LedgerCause, ChangeType>> = {
   allowance: "allowance",
   credit: "credit",
   creditReversal: "creditReversed",
+  subsidy: "subsidyPaid",
+  subsidyReturn: "subsidyReturned",
+  subsidyCorrection: "subsidyReturned",
   seasonStart: "seasonBalance",
   seasonOffset: "seasonOffset",
   stake: "betPlaced",
@@ -52,6 +56,7 @@ export function ledgerChange(state: BookState, row: number, posting: Posting): C
   const money = openStakeChange === undefined ? posted : { ...posted, openStakeChange };
 
   if (cause === CAUSE.stake) return { type, money, bet: placedBet(state, id, gameId) };
+  if (refersToSubsidy(cause)) return { type, money, game: { id } };
   if (gameId !== 0) {
     const { type: exact = type, status } = unlessDeleted(() => fateIn(state, row, posting)) ?? {};
     return { type: exact, money, bet: status === undefined ? { id, gameId } : { id, gameId, status } };

@@ -1,7 +1,7 @@
 // What reports group bets by. Sums are kept for each source, and grouped only when somebody asks, so a report follows
 // competitions that were renamed or joined.
 
-import { multipleCauseOf } from "../../kernel/base/codes.ts";
+import { multipleCauseOf, refersToSubsidy } from "../../kernel/base/codes.ts";
 import { sportOf } from "../../markets/sport.ts";
 import type { Posting } from "../../kernel/archive/segment-layout.ts";
 import type { BookState } from "../../all-features/book-state.ts";
@@ -25,6 +25,7 @@ export function sourceOf(
   { cause, game, reference }: Posting,
 ): number | undefined {
   if (game !== 0) return matchOf(games.get(game)!);
+  if (refersToSubsidy(cause)) return NO_MATCH;
   if (multipleCauseOf(cause) === undefined) return undefined;
   return -1 - MULTIPLE_TYPES.indexOf(typeOf(multiples.read(reference)!));
 }

@@ -7,9 +7,10 @@ import { atOnce } from "../../../src/features/positions/steps.ts";
 import type { UserId } from "../../../src/index.ts";
 import { type Fields, type Market, reason } from "../../contract/desk.ts";
 import { DAY, HOUR } from "../../fixtures.ts";
-import { LAWS } from "./laws.ts";
+import { LAWS, LAWS_OF_FIXTURES } from "./laws.ts";
 import { finalFacts, LATE_MOVES, MOVES, proposeResults, release } from "./moves.ts";
 import { CUSTOMERS, FIXTURES, LISTED, MINUTE, type Stage } from "./stage.ts";
+import { playOwnQuestion } from "./own-question.ts";
 
 const STEPS = 70;
 
@@ -34,7 +35,8 @@ const LIMITS = { deposit: {}, stake: { month: 12_000 }, loss: { week: 8_000 } };
  * @throws an error that names the seed and the last command. Its cause is the broken law, or what the book threw.
  */
 export async function liveDensely(stage: Stage): Promise<void> {
-  stage.watchers.push(...LAWS.map((law) => law(stage)));
+  const ofFixtures = LAWS_OF_FIXTURES.map((law) => law(stage));
+  stage.watchers.push(...ofFixtures, ...LAWS.map((law) => law(stage)));
   try {
     open(stage);
     const [raiseAt, restartAt] = [stage.dice.between(15, 55), stage.dice.between(20, STEPS + 15)];
@@ -58,6 +60,8 @@ export async function liveDensely(stage: Stage): Promise<void> {
     if (stage.dice.percent(30) || stage.archivesEarly) correctWeeksLater(stage);
     reviewPayments(stage);
     describeOwnGame(stage);
+    for (const watcher of stage.watchers.splice(0, ofFixtures.length)) await watcher.atEnd?.();
+    playOwnQuestion(stage);
     if (restartAt >= STEPS) await stage.restart();
     for (const watcher of stage.watchers) await watcher.atEnd?.();
   } catch (cause) {

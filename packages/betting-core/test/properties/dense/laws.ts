@@ -13,10 +13,11 @@ import { picksInTime } from "./picks-in-time.ts";
 import { reportsAddUp } from "./reports-add-up.ts";
 import { CUSTOMERS, type Stage, type Watcher } from "./stage.ts";
 
+/** The naive book knows only the markets of fixtures. `market-lives.test.ts` checks what a question pays. */
+export const LAWS_OF_FIXTURES: readonly ((stage: Stage) => Watcher)[] = [paidAsDue, withinRisk];
+
 export const LAWS: readonly ((stage: Stage) => Watcher)[] = [
   moneyAddsUp,
-  paidAsDue,
-  withinRisk,
   picksInTime,
   disabledHaveNoRank,
   lastProposalsAreShown,

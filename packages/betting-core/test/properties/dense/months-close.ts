@@ -91,7 +91,8 @@ function naiveLine(row: TransactionView, rows: readonly TransactionView[]): stri
   if (credit) return amount < 0 ? "creditsReversed" : "credits";
   if (cause === "welcome") return "gifts";
   if (cause === "deposit" && amount < 0) return "chargebacks";
-  if (cause === "adjustment") return (betId ?? multipleId) === undefined ? "writeOffs" : "corrections";
+  if (cause === "adjustment")
+    return (betId ?? multipleId ?? row.subsidy) === undefined ? "writeOffs" : "corrections";
   // A stake at corrected odds counts as the void right before it does.
   const voided = cause === "stake" && rows.find((each) => each.index === index && each.seq === seq - 1);
   return voided ? naiveLine(voided, rows) : `${cause}s`;
@@ -112,8 +113,16 @@ function checkBets(close: Close, shown: Shown, rows: readonly TransactionView[],
     close.openBets,
     close.bets.filter(({ status }) => status === "open"),
   );
-  equal(sum(close.openBets, "openStake"), close.closing.openStakes, "the open bets");
-  equal(sum(close.bets, "result"), close.result, "the results of the bets");
+  // A life has at most one subsidy, which is no bet.
+  const [returns, [paid]] = ["back", "out"].map((way) =>
+    rows.filter(({ subsidy, cause }) => subsidy && (cause === "stake") === (way === "out")),
+  ) as [TransactionView[], TransactionView[]];
+  const subsidy = 0 - (paid?.amount ?? 0);
+  const ofMonth = returns.filter(({ at }) => at >= from);
+  const lost = (ofMonth.some(({ cause }) => cause === "payout") ? subsidy : 0) - sum(ofMonth, "amount");
+  const open = returns.length === 0 ? subsidy : 0;
+  equal(sum(close.openBets, "openStake") + open, close.closing.openStakes, "the open bets");
+  equal(sum(close.bets, "result") + lost, close.result, "the results of the bets");
 }
 
 function allRowsOf(book: Book): TransactionView[] {

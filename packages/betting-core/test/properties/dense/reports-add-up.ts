@@ -30,8 +30,8 @@ export function reportsAddUp(stage: Stage): Watcher {
           ;
           page = book.transactions(user, { cursor: page.nextCursor })
         ) {
-          for (const { at, amount, betId, multipleId } of page.items)
-            if ((betId ?? multipleId) !== undefined) add(at, 0 - amount);
+          for (const { at, amount, betId, multipleId, subsidy } of page.items)
+            if ((betId ?? multipleId ?? subsidy) !== undefined) add(at, 0 - amount);
           if (page.nextCursor === null) break;
         }
       const fresh = new Daybook(book, dayOf);

@@ -27,7 +27,17 @@ export function checkSeasons(
     const { replaces, index } = bets.find((bet) => bet.id === id)!;
     return replaces === undefined ? seasonAt(index) : seasonOfBet(replaces);
   };
+  const subsidies = statement.filter(({ subsidy, cause }) => subsidy && cause === "stake");
   const placed = [
+    ...subsidies.map(({ gameId, amount, index }) => {
+      const { status, push } = book.game(gameId!)!;
+      const returns = statement.filter(
+        (row) => row.subsidy && row.gameId === gameId && row.cause !== "stake",
+      );
+      const payout = returns.reduce((sum, row) => sum + row.amount, 0);
+      const fate = status === "settled" && !push ? "won" : "void";
+      return { status: fate, stake: 0 - amount, payout, cashOuts: [], lines: 1, season: seasonAt(index) };
+    }),
     ...bets.map((bet) => ({ ...bet, lines: 1, season: seasonOfBet(bet.id) })),
     ...multiples.map((multiple) => ({ ...multiple, stake: multiple.cost, season: seasonAt(multiple.index) })),
   ];
@@ -49,9 +59,11 @@ export function checkSeasons(
     }
   }
   let moved = 0;
-  for (const { betId, multipleId, season, index, amount } of statement) {
-    const multiple = multiples.find(({ id }) => id === multipleId);
-    const placedIn = betId === undefined ? multiple && seasonAt(multiple.index) : seasonOfBet(betId);
+  for (const { betId, multipleId, season, index, amount, subsidy, gameId } of statement) {
+    const other = subsidy
+      ? subsidies.find((row) => row.gameId === gameId)
+      : multiples.find(({ id }) => id === multipleId);
+    const placedIn = betId === undefined ? other && seasonAt(other.index) : seasonOfBet(betId);
     if (season === "offset") met.add("a correction of an earlier season");
     if (season === "offset" || (placedIn !== undefined && placedIn < seasonAt(index))) moved += amount;
   }

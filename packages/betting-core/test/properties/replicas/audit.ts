@@ -201,8 +201,13 @@ function checkStatement({ account, statement, bets, multiples }: Answers["custom
     sum(statement, ({ amount }) => amount),
     account.balance,
   );
+  const subsidies = Map.groupBy(
+    statement.filter(({ subsidy }) => subsidy),
+    ({ gameId }) => gameId,
+  );
   equal(
-    sum(bets.filter(isOpen), ({ stake, stakeLeft }) => stakeLeft ?? stake) +
+    sum([...subsidies.values()], (rows) => (rows.length === 1 ? 0 - rows[0]!.amount : 0)) +
+      sum(bets.filter(isOpen), ({ stake, stakeLeft }) => stakeLeft ?? stake) +
       sum(multiples.filter(isOpen), ({ stake, stakeLeft = stake, cost }) => (cost / stake) * stakeLeft),
     account.openStake,
   );

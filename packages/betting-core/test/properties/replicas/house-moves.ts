@@ -201,6 +201,9 @@ function verdict(scene: Scene, game: GameView): Verdict {
     { winners },
     graded("halfWon", "halfLost"),
     graded("2/3", "lost"),
+    ...(game.fixtureId === undefined && scene.book.version >= 9
+      ? Array.from({ length: 3 }, () => ({ shares: game.outcomes.map(() => dice.pick([0, 1, 3, 9_999])) }))
+      : []),
   ]);
 }
 

@@ -3,6 +3,7 @@
 import { deepStrictEqual, equal, ok } from "node:assert/strict";
 import { COMMAND_TYPES } from "../../../src/all-features/declared.ts";
 import { type Book, BOOK_VERSION, type Command, type CommandType, unixMillis } from "../../../src/index.ts";
+import { internals } from "../../../src/invariants.ts";
 import { answerOf, command, reason } from "../../contract/desk.ts";
 import { DAY, HOUR } from "../../fixtures.ts";
 import { randomCommand } from "../../support/random-command.ts";
@@ -14,6 +15,7 @@ import { CORRECTIONS, HOUSE_MOVES } from "./house-moves.ts";
 import { MATCH_MOVES } from "./match-moves.ts";
 import { PERSON_MOVES } from "./person-moves.ts";
 import { firstRound, POINTS_MOVES } from "./points-moves.ts";
+import { QUESTION_MOVES } from "./question-moves.ts";
 import { nextSegmentOf, ReplicaSet, unlessForgotten } from "./replica-set.ts";
 import { CUSTOMERS, type Moves, Scene } from "./scene.ts";
 
@@ -61,6 +63,7 @@ export class Life {
       ...MATCH_MOVES,
       ...HOUSE_MOVES,
       ...PERSON_MOVES,
+      ...QUESTION_MOVES,
       ...(this.#isClub && POINTS_MOVES),
       ...(!this.#scene.isClean && CORRECTIONS),
     };
@@ -134,6 +137,9 @@ export class Life {
     const { club } = replicas.leader;
     replicas.now += HOUR;
     const isDue = (book?: Book) => book?.tickDue(unixMillis(replicas.now)) === true;
+    while (isDue(replicas.leader) || isDue(replicas.unarchived)) replicas.log(TICK);
+    for (const [gameId, { end }] of internals(replicas.leader).subsidies.entries())
+      if (end === undefined) replicas.send(command("voidGame", { gameId }));
     while (isDue(replicas.leader) || isDue(replicas.unarchived)) replicas.log(TICK);
     const { singles, multiples } = club.openBets(1_000);
     for (const multipleId of multiples)

@@ -110,7 +110,8 @@ export const MATCH_MOVES: Moves = {
     0.4,
     (scene) => {
       const outcomes = ["Red", "Green", "Blue", "Black"].slice(scene.dice.below(3));
-      return { question: "Which?", category: "real", outcomes, pricing: pricing(scene, outcomes.length, 50) };
+      const game = { question: "Which?", outcomes, pricing: pricing(scene, outcomes.length, 50) };
+      return { ...game, category: "real", ...scene.since(9, 50, { isQuestion: true }) };
     },
   ],
   setPrices: [

@@ -77,6 +77,6 @@ export function betGameAt({ version, odds, caps, staked }: OddsAfterBet, game: G
   return { id: game.id, version, outcomes };
 }
 
-export function poolField({ pricing: { strategy, commissionBp, tick } }: GameView) {
-  return strategy === "tote" && { pool: { commissionBp, tick } };
+export function poolField({ pricing: { strategy, commissionBp, tick }, isExactPool }: GameView) {
+  return strategy === "tote" && { pool: { commissionBp, tick, ...(isExactPool && { isExact: true }) } };
 }

@@ -209,11 +209,12 @@ export const GameAnswer = closed({
   strategy: Type.Optional(Strategy),
   pool: Type.Optional(
     closed(
-      { commissionBp: Count, tick: Count },
+      { commissionBp: Count, tick: Count, isExact: Type.Optional(Type.Boolean()) },
       {
         description:
           "The terms of a pool, with `tick` in ten-thousandths. Its `odds` count a virtual stake, and only serve the odds lock. " +
-          "It pays `totalStaked` less the commission, divided by the winner's `staked`, rounded down to the tick, and at least 1",
+          "It pays `totalStaked` less the commission, divided by the winner's `staked`, rounded down to the tick, and at least 1. " +
+          "With `isExact`, only each payout is rounded down",
       },
     ),
   ),

@@ -13,6 +13,7 @@ export function settingsPage(): string {
     ({ settings, title, url, needsKey }): Variables => [
       ...(needsKey ? [[`${settings}_KEY`, "", `your key for ${title}`] as const] : []),
       [`${settings}_URL`, url, `the address of ${title}`],
+      [`${settings}_ENCODING`, "utf-8", `the encoding of the responses of ${title}`],
     ],
   );
   return filledTemplate("settings.md", {

@@ -1,7 +1,7 @@
 // Readers of single settings, each naming the variable that is missing or wrong.
 import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
-import { decodeText } from "./text/decode-text.ts";
+import { decodeLeniently, decodeText } from "./text/decode-text.ts";
 import type { Variables } from "./variables.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -84,12 +84,10 @@ export function readTextFile(variable: string, path: string): string {
 
 /**
  * Reads keys and certificates. OpenSSL ignores what stands around a PEM block, so no byte there is refused: MySQL ends its
- * ca.pem with a zero byte. Only a file in UTF-16 is decoded as text.
+ * ca.pem with a zero byte.
  */
 export function readPemFile(variable: string, path: string): string {
-  return readLines(variable, path, (bytes) =>
-    bytes.includes("-----BEGIN") ? bytes.toString() : decodeText(bytes),
-  );
+  return readLines(variable, path, decodeLeniently);
 }
 
 function readLines(variable: string, path: string, decode: (bytes: Buffer) => string): string {

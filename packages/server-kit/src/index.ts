@@ -57,7 +57,7 @@ export { type Leave, WorkWindow } from "./window/work-window.ts";
 export { upgradeOptions } from "./upgrade-options.ts";
 export { inSlices } from "./in-slices.ts";
 export { cleanText } from "./text/clean-text.ts";
-export { decodeText } from "./text/decode-text.ts";
+export { decodeLeniently, decodeText } from "./text/decode-text.ts";
 export { InputError } from "./text/input-error.ts";
 export { knownLanguage, type Language, LANGUAGES } from "./text/languages.ts";
 export { readDecimal, readWhole } from "./text/read-decimal.ts";

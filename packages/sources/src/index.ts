@@ -1,5 +1,5 @@
 // Matches from files and services, and the sync that brings them into a book: see README.md.
-export { InputError } from "@quorumbook/server-kit/text";
+export { EncodingError, InputError } from "@quorumbook/server-kit/text";
 export { overHttp, type Transport } from "./feed/connection.ts";
 export { Feed, type FeedOptions } from "./feed/feed.ts";
 export {

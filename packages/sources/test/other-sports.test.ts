@@ -134,14 +134,6 @@ test("Week is the round, and a time in ET has its zone", async () => {
   expect(matches).toMatchObject([{ round: "1", start: { at: Date.parse("2027-09-14T00:15Z") } }]);
 });
 
-test("a Windows file may have an odd letter, if it is rare", async () => {
-  const file = (side: string, rows: number) =>
-    readSourceFile(Buffer.from(`Heim;Gast\n${side};Nord\n${"Süd;Nord\n".repeat(rows)}`, "latin1"));
-  expect((await file("D´Este", 0)).matches[0]?.participants[0]).toBe("D´Este");
-  expect((await file("TV Novotný", 20)).notes[0]).toContain("If Novotný is misspelt");
-  await expect(file("TV Novotný", 19)).rejects.toThrow("UTF-8");
-});
-
 test("a merged cell holds for each of its matches, but a statement has it once", async () => {
   const rows = rowsOf([
     ["Date", "Time", "Home", "Away"],

@@ -40,7 +40,6 @@ describe("a sheet gives the same matches", () => {
       "with dates as serial numbers",
       CLEAN.replace("2027-08-14,15:00", "46613,0.625").replace("2027-12-26,12:30", "46747.52083,"),
     ],
-    ["in Windows-1252", Buffer.from(CLEAN, "latin1")],
     ["with decomposed accents", CLEAN.normalize("NFD")],
     [
       "under other titles",
@@ -148,8 +147,8 @@ test.each<[string, string | Uint8Array]>([
   ["a service's error: API key is missing", '{"message": "API key is missing"}'],
   ["a web page", "<!doctype html><p>Not found"],
   ["not valid JSON", '{"matches": ['],
-  // Спартак in Windows-1251, Wisła in Windows-1250, Köln from an old Mac, and UTF-8 mixed with Windows-1252.
-  ...["\xD1\xEF\xE0\xF0\xF2\xE0\xEA", "Wis\xB3a", "K\x9Aln", "M\xC3\xA0laga \xF6"].map(
+  // Köln in Windows-1252, Спартак in Windows-1251, Wisła in Windows-1250, Köln from an old Mac, and UTF-8 mixed with Windows-1252.
+  ...["Köln", "\xD1\xEF\xE0\xF0\xF2\xE0\xEA", "Wis\xB3a", "K\x9Aln", "M\xC3\xA0laga \xF6"].map(
     (name): [string, Uint8Array] => [
       "line 2 is not UTF-8",
       Buffer.from(CLEAN.replace("Köln", name), "latin1"),
@@ -164,11 +163,22 @@ test.each<[string, string | Uint8Array]>([
   await expect(read(file)).rejects.toThrow(message);
 });
 
-test("the preview shows a word of a sheet that is read as Windows-1252", async () => {
+test("the preview shows a word of a sheet whose encoding a person has named", async () => {
   const file = Buffer.from(CLEAN.replace("South", "King\x92s Lynn"), "latin1");
-  const { notes, matches } = await readSourceFile(file, LONDON);
-  expect(notes[0]).toContain("Windows-1252. If Köln is misspelt");
+  const { notes, matches } = await readSourceFile(file, { ...LONDON, encoding: "windows-1252" });
+  expect(notes[0]).toContain("windows-1252. If Köln is misspelt");
   expect(matches[0]?.participants[1]).toBe("King’s Lynn");
+});
+
+test("a byte-order mark counts more than a named encoding, and an unknown name is refused", async () => {
+  const { matches } = await readSourceFile(Buffer.from(`\uFEFF${CLEAN}`), {
+    ...LONDON,
+    encoding: "windows-1250",
+  });
+  expect(matches[0]?.participants[0]).toBe("1. FC Köln");
+  await expect(readSourceFile(Buffer.from(CLEAN), { encoding: "ansi" })).rejects.toThrow(
+    "is not an encoding",
+  );
 });
 
 test("odds may be decimal, fractional or American", () => {

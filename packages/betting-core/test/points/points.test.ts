@@ -326,6 +326,19 @@ describe("a season", () => {
     ]);
   });
 
+  test.each([
+    [{}, ["1 ann 8"]],
+    [{ clearPicks: true }, []],
+  ])("of the same game takes over the picks and the joker on later matches: %j", (asked, table) => {
+    const desk = new PointsDesk();
+    for (const id of [1, 2]) desk.pick(id, AWAY);
+    desk.joker(2);
+    desk.now = startOf(1);
+    desk.accept("startSeason", { season: 2, ...asked });
+    for (const id of [1, 2]) desk.finish(id, { score: [0, 1] });
+    expect([desk.table(1), desk.table(2)]).toEqual([["1 ann 4"], table]);
+  });
+
   test("for money stays so once it has a bet", () => {
     const desk = new PointsDesk(null);
     desk.place(1, 1, 100);

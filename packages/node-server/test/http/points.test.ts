@@ -339,7 +339,8 @@ it("asks for a new season when a played competition has one, and says what a sta
   await inSeason(2027, 79 * DAY);
   expect(await advice()).toEqual([asked]);
   expect((await day.admin("GET", "/api/admin/seasons/next")).body["end"]).toEqual({
-    clearedPicks: 3,
+    clearedPicks: 0,
+    keptPicks: 3,
     losing: { count: 1, names: [expect.stringContaining("Home 6")] },
     stillCounting: { count: 1, names: [expect.stringContaining("Home 5")] },
     leaders: ["ann"],

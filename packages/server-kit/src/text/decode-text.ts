@@ -1,3 +1,9 @@
+import {
+  getBOMEncoding,
+  legacyHookDecode,
+  normalizeEncoding,
+  TextDecoder,
+} from "@exodus/bytes/encoding-browser.js";
 import { InputError } from "./input-error.ts";
 
 const [CR, LF] = [0x0d, 0x0a];
@@ -8,16 +14,35 @@ const BINARY_FILES = [
   ["1f8b", "compressed with gzip. Unpack it first"],
 ] as const;
 
+/** The file's bytes are no text in the encoding that was tried. A caller that takes the name of another one says how. */
+export class EncodingError extends InputError {}
+
 /**
- * The text of a file, without a byte-order mark and with `\n` at the ends of lines. It reads UTF-8, and UTF-16 with a
- * byte-order mark. It never guesses another encoding, because a wrong guess changes names without a warning.
+ * The text of a file, without a byte-order mark and with `\n` at the ends of lines. It never guesses, because a wrong
+ * guess changes names without a warning.
  *
- * @throws InputError for any other file
+ * @param encoding that of a file without a byte-order mark
+ * @throws InputError
  */
-export function decodeText(file: Uint8Array | string): string {
-  const text = typeof file === "string" ? file : decodeBytes(file);
+export function decodeText(file: Uint8Array | string, encoding = "utf-8"): string {
+  const text = typeof file === "string" ? file : decodeBytes(file, encoding);
   if (text.includes("\0")) throw new InputError("the file contains zero bytes. Save it as UTF-8 text");
   return withPlainLineEnds(text.replace(/^\uFEFF+/, ""));
+}
+
+/** For a file of which only an ASCII part counts, such as a key. Bytes that are no text become U+FFFD. */
+export function decodeLeniently(file: Uint8Array): string {
+  return legacyHookDecode(file);
+}
+
+/** The standard name of an encoding such as `latin1`. @throws InputError */
+export function readEncoding(name: string): string {
+  const encoding = normalizeEncoding(name);
+  if (encoding === null || encoding === "replacement")
+    throw new InputError(
+      `"${name}" is not an encoding. Name one such as windows-1252, windows-1250 or shift_jis`,
+    );
+  return encoding;
 }
 
 /** It works in pieces, because one search that finds millions of lines takes hundreds of megabytes. */
@@ -39,25 +64,18 @@ function withoutReturns(bytes: Uint8Array): Uint8Array {
   return kept.subarray(0, length);
 }
 
-function decodeBytes(bytes: Uint8Array): string {
+function decodeBytes(bytes: Uint8Array, named: string): string {
   const start = Array.from(bytes.subarray(0, 4), (byte) => byte.toString(16).padStart(2, "0")).join("");
   const binary = BINARY_FILES.find(([signature]) => start.startsWith(signature));
   if (binary !== undefined) throw new InputError(`the file is ${binary[1]}`);
-  if (start.startsWith("fffe")) return decodeUtf16(bytes, "utf-16le");
-  if (start.startsWith("feff")) return decodeUtf16(bytes, "utf-16be");
+  const encoding = getBOMEncoding(bytes) ?? readEncoding(named);
   try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(withoutReturns(bytes));
+    return new TextDecoder(encoding, { fatal: true }).decode(
+      encoding === "utf-8" ? withoutReturns(bytes) : bytes,
+    );
   } catch {
-    const text = new TextDecoder().decode(bytes);
+    const text = legacyHookDecode(bytes, encoding);
     const line = text.slice(0, text.indexOf("\uFFFD")).split(/\r\n?|\n/).length;
-    throw new InputError(`line ${line} is not UTF-8. Save the file as UTF-8`);
-  }
-}
-
-function decodeUtf16(bytes: Uint8Array, encoding: string): string {
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    throw new InputError("the file starts as UTF-16 but is damaged. Save it as UTF-8");
+    throw new EncodingError(`line ${line} is not ${encoding.toUpperCase()}. Save the file as UTF-8`);
   }
 }

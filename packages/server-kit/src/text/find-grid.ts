@@ -1,4 +1,4 @@
-// Finds the table in a CSV file whose columns are not fixed, such as a sheet of matches or a provider's statement.
+// The one reader of CSV. It finds the table in a file, below any titles, and its separator.
 import { CsvError, parse } from "#csv";
 import { cleanText } from "./clean-text.ts";
 import { filledLines } from "./filled-lines.ts";
@@ -61,18 +61,20 @@ export function likelyHeader(top: readonly GridRow[]): number {
   return widths.findIndex((width) => width > Math.max(1, widest / 2));
 }
 
-/** Splits one line on trial, and never fails. */
+/** Splits one line on trial. A line whose quotes do not close is split as if they were letters. */
 function split({ text }: Line, separator: string): string[] {
-  const cells: string[] = [];
-  let open: string | undefined;
-  for (const piece of text.split(separator, COLUMNS_MAX)) {
-    const cell = open === undefined ? piece : open + separator + piece;
-    const isQuoted = open !== undefined || piece.trimStart().startsWith('"');
-    const hasOddQuotes = piece.split('"').length % 2 === 0;
-    open = isQuoted && hasOddQuotes === (open === undefined) ? cell : undefined;
-    if (open === undefined) cells.push(cell);
+  const start = text.split(separator, COLUMNS_MAX).join(separator);
+  try {
+    return recordsOf(start, separator)[0]?.map(cleanText) ?? [];
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error;
+    return start.split(separator).map((cell) => cleanText(cell).replace(/^"(.*)"$/, "$1"));
   }
-  return cells.concat(open?.split(separator) ?? []).map((cell) => cleanText(cell).replace(/^"(.*)"$/, "$1"));
+}
+
+function recordsOf(text: string, delimiter: string): string[][] {
+  const lenient = { relax_column_count: true, relax_quotes: true, trim: delimiter !== "\t" };
+  return parse(text, { delimiter, record_delimiter: "\n", ...lenient });
 }
 
 function* splitCells(lines: readonly Line[], delimiter: string): Generator<GridRow> {
@@ -84,15 +86,13 @@ function* splitCells(lines: readonly Line[], delimiter: string): Generator<GridR
     checkCells((cells += kept.split(delimiter).length));
     return kept;
   });
-  const lenient = { relax_column_count: true, relax_quotes: true, trim: delimiter !== "\t" };
   // A quoted cell may have several lines, which a spreadsheet counts as one row.
   let [done, inCells] = [0, 0];
   const numberOf = (record: number): number => (lines[record + inCells]?.number ?? 0) - inCells;
   for (let from = 0, size = PIECE_LINES; from < texts.length;) {
     let records: string[][];
     try {
-      const piece = texts.slice(from, from + size).join("\n");
-      records = parse(piece, { delimiter, record_delimiter: "\n", ...lenient });
+      records = recordsOf(texts.slice(from, from + size).join("\n"), delimiter);
     } catch (error) {
       if (!(error instanceof CsvError)) throw error;
       const row = numberOf(done + Number(error["records"]));

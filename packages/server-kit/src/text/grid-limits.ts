@@ -3,7 +3,7 @@ import { InputError } from "./input-error.ts";
 
 const ROWS_MAX = 50_000;
 /** Cells of a table, or names and values of JSON. */
-const CELLS_MAX = 2_000_000;
+export const CELLS_MAX = 2_000_000;
 /** Cells further right are not read. */
 export const COLUMNS_MAX = 1000;
 /** The header must be among the first filled rows, after any titles. */

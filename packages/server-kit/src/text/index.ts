@@ -1,11 +1,12 @@
 // The readers of text that need nothing of Node, so that a browser can use them.
 export { cleanText } from "./clean-text.ts";
 export { columnNames, placeAnswers, placeOfColumn, titleKey } from "./column-names.ts";
-export { decodeText } from "./decode-text.ts";
+export { decodeText, EncodingError, readEncoding } from "./decode-text.ts";
+export { csvText } from "./csv-text.ts";
 export { filledLines } from "./filled-lines.ts";
 export { findDate } from "./find-date.ts";
 export { findGrid, type GridRow, likelyHeader } from "./find-grid.ts";
-export { checkCells, checkRows, COLUMNS_MAX, HEADER_WITHIN_ROWS } from "./grid-limits.ts";
+export { CELLS_MAX, checkCells, checkRows, COLUMNS_MAX, HEADER_WITHIN_ROWS } from "./grid-limits.ts";
 export { fieldLabel, refusalInWords, textInWords } from "./in-words.ts";
 export { InputError } from "./input-error.ts";
 export { knownLanguage, type Language, LANGUAGE_NAMES, LANGUAGES } from "./languages.ts";

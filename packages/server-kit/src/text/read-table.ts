@@ -1,9 +1,7 @@
 // Reads a table whose columns are fixed, from CSV as spreadsheets and people save it.
-import { finished } from "node:stream/promises";
-import { CsvError, parse } from "csv-parse";
 import { inSlices } from "../in-slices.ts";
-import { cleanText } from "./clean-text.ts";
 import { decodeText } from "./decode-text.ts";
+import { findGrid, type FoundGrid } from "./find-grid.ts";
 import { InputError } from "./input-error.ts";
 
 export interface Columns<Name extends string> {
@@ -17,7 +15,7 @@ export interface Columns<Name extends string> {
 export interface TableRow<Name extends string> {
   /** As a spreadsheet numbers it. */
   readonly row: number;
-  /** After {@link cleanText}. Empty if the file lacks the column. */
+  /** After `cleanText`. Empty if the file lacks the column. */
   readonly cells: Readonly<Record<Name, string>>;
 }
 
@@ -28,15 +26,9 @@ export interface Table<Name extends string> {
   readonly rows: readonly TableRow<Name>[];
 }
 
-/** The header must be among the first lines, after any titles. */
-const HEADER_WITHIN_LINES = 50;
-/** The parser needs a few milliseconds for this much, if all lines are short. */
-const CHUNK_BYTES = 256;
-
 /**
  * Finds columns by name, whatever their order, case, blanks and underscores. Skips titles above the header, empty
- * rows and repeated headers. The separator is the first comma, semicolon or tab of the header. A long file does not
- * block the event loop.
+ * rows and repeated headers. A long file does not block the event loop.
  *
  * @throws InputError that names the row and the cause
  */
@@ -45,15 +37,12 @@ export async function readTable<const Name extends string>(
   columns: Columns<Name>,
 ): Promise<Table<Name>> {
   const names = [...columns.required, ...(columns.optional ?? [])];
-  const lines = decodeText(file).split("\n");
-  const headerRow = findHeader(lines, names, columns.required);
-  const separator = /[,;\t]/.exec(lines[headerRow - 1] ?? "")?.[0] ?? ",";
-  const records = await splitCells(lines.slice(headerRow - 1).join("\n"), separator, headerRow);
-  const header = records.shift() ?? [];
+  const { separator, rows: found = [] } = findTable(decodeText(file), names, columns.required);
+  const [first, ...records] = await Array.fromAsync(inSlices(found));
+  const { cells: header = [], number: headerRow = 1 } = first ?? {};
   const places = placeColumns(header, names, columns, headerRow);
   const rows: TableRow<Name>[] = [];
-  for await (const [at, record] of inSlices(records.entries())) {
-    const row = headerRow + 1 + at;
+  for await (const { number: row, cells: record } of inSlices(records)) {
     const isHeader = header.every((title, place) => title === (record[place] ?? ""));
     if (isHeader || record.every((cell) => cell === "")) continue;
     refuseStrayCell(record, header, row);
@@ -69,48 +58,21 @@ function keyOf(title: string): string {
   return title.toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, "");
 }
 
-/** The number of the first line that names all required columns, or else the most known ones. */
-function findHeader(lines: readonly string[], names: readonly string[], required: readonly string[]): number {
-  if (lines.every((line) => line.trim() === "")) throw new InputError("the file is empty");
-  let best = { row: 0, known: 0 };
-  for (const [at, line] of lines.slice(0, HEADER_WITHIN_LINES).entries()) {
-    const titles = new Set(line.split(/[,;\t]/).map(keyOf));
-    const isNamed = (name: string): boolean => titles.has(keyOf(name));
-    const known = names.filter(isNamed).length;
-    if (known > 0 && required.every(isNamed)) return at + 1;
-    if (known > best.known) best = { row: at + 1, known };
-  }
-  if (best.known > 0) return best.row;
+/** The header is the first row that names all required columns, or else the most known ones. */
+function findTable(text: string, names: readonly string[], required: readonly string[]): FoundGrid {
+  if (text.trim() === "") throw new InputError("the file is empty");
+  const countIn = (cells: readonly string[], wanted: readonly string[]): number =>
+    new Set(cells.map(keyOf)).intersection(new Set(wanted.map(keyOf))).size;
+  let most = 0;
+  const grid = findGrid(text, (cells) => {
+    most = Math.max(most, countIn(cells, names));
+    return countIn(cells, names) > 0 && countIn(cells, required) === required.length;
+  });
+  if (grid.rows !== undefined) return grid;
+  if (most > 0) return findGrid(text, (cells) => countIn(cells, names) === most);
   throw new InputError(
     `the file has no header. Start it with the columns ${required.join(", ")}, separated by commas, semicolons or tabs`,
   );
-}
-
-async function splitCells(text: string, separator: string, firstRow: number): Promise<string[][]> {
-  const lenient = { relax_column_count: true, relax_quotes: true, trim: separator !== "\t" };
-  const parser = parse({ delimiter: separator, record_delimiter: "\n", ...lenient });
-  const records: string[][] = [];
-  parser.on("data", (record: string[]) => records.push(record.map(cleanText)));
-  // A pipe would collect the chunks and parse many at once.
-  const feed = async (): Promise<void> => {
-    for await (const chunk of inSlices(chunksOf(Buffer.from(text)))) {
-      await new Promise((parsed) => parser.write(chunk, parsed));
-      if (parser.destroyed) return;
-    }
-    parser.end();
-  };
-  try {
-    await Promise.all([finished(parser), feed()]);
-    return records;
-  } catch (error) {
-    if (!(error instanceof CsvError)) throw error;
-    const row = firstRow + Number(error["records"]);
-    throw new InputError('a quoted cell does not end with a quote. Write a quote inside it as ""', { row });
-  }
-}
-
-function* chunksOf(bytes: Buffer): Generator<Buffer> {
-  for (let at = 0; at < bytes.length; at += CHUNK_BYTES) yield bytes.subarray(at, at + CHUNK_BYTES);
 }
 
 function placeColumns<Name extends string>(

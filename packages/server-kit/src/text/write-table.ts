@@ -1,4 +1,4 @@
-import { stringify } from "csv-stringify/sync";
+import { csvText } from "./csv-text.ts";
 
 /** Text, or a number with a fixed count of decimals: 1234 with 2 decimals is 12.34. */
 export type Cell = string | number | { readonly units: number; readonly decimals: number };
@@ -14,9 +14,9 @@ const MISREAD = /^(?!\d{4}-\d\d-\d\d$)(?:\d{1,4}(?:[-/:.]\d{1,4}){1,2}|0\d+|\d{1
  */
 export function writeTable(rows: readonly (readonly Cell[])[], locale: string): string {
   const point = new Intl.NumberFormat(locale).format(0.5).includes(",") ? "," : ".";
-  return stringify(
+  return csvText(
     rows.map((row) => row.map((cell) => cellText(cell, point))),
-    { bom: true, delimiter: point === "," ? ";" : ",", record_delimiter: "windows", quoted_match: /[;\r\n]/ },
+    point === "," ? ";" : ",",
   );
 }
 

@@ -1,6 +1,7 @@
 // Requests to a live service: its errors, and what is left of its quota.
+import { decodeText, EncodingError, InputError } from "@quorumbook/server-kit/text";
 import { retryAfterMs } from "./retry-after.ts";
-import { FILE_BYTES_MAX } from "../files/limits.ts";
+import { checkJson, FILE_BYTES_MAX } from "../files/limits.ts";
 import { textAt } from "../formats/json.ts";
 import type { Get } from "./service.ts";
 
@@ -15,10 +16,14 @@ export class SourceError extends Error {
   /** How long the service wants to be left alone. */
   readonly waitMs: number;
 
-  constructor(message: string, waitMs = 0) {
+  /** The status of its response, or `timeout` if that did not come in time. */
+  readonly status: number | "timeout" | undefined;
+
+  constructor(message: string, waitMs = 0, status?: number | "timeout") {
     super(message);
     this.name = "SourceError";
     this.waitMs = waitMs;
+    this.status = status;
   }
 }
 
@@ -32,7 +37,13 @@ export interface RawAnswer {
 /** Carries one request to a service. @throws SourceError if no answer comes */
 export type Transport = (path: string, headers: Readonly<Record<string, string>>) => Promise<RawAnswer>;
 
-export function overHttp(url: string, timeoutMs = ANSWER_MS): Transport {
+export function overHttp(
+  url: string,
+  {
+    encoding,
+    timeoutMs = ANSWER_MS,
+  }: { readonly encoding?: string | undefined; readonly timeoutMs?: number } = {},
+): Transport {
   return async (path, headers) => {
     try {
       // A redirect would carry the key to another host.
@@ -43,10 +54,15 @@ export function overHttp(url: string, timeoutMs = ANSWER_MS): Transport {
         signal: AbortSignal.timeout(timeoutMs),
       });
       const read = [...response.headers].filter(([name]) => HEADERS.includes(name));
-      return { status: response.status, headers: Object.fromEntries(read), body: await textOf(response) };
+      return {
+        status: response.status,
+        headers: Object.fromEntries(read),
+        body: await textOf(response, encoding),
+      };
     } catch (error) {
       if (error instanceof SourceError) throw error;
       const { name = "", cause } = error as { name?: string; cause?: { code?: string } };
+      if (name === "TimeoutError") throw new SourceError("it does not answer in time", 0, "timeout");
       throw new SourceError(`it does not answer (${cause?.code ?? name})`);
     }
   };
@@ -73,22 +89,33 @@ export class Connection {
   };
 }
 
-async function textOf({ body }: Response): Promise<string> {
-  const [reader, decoder] = [body?.getReader(), new TextDecoder()];
-  let [text, bytes] = ["", 0];
+async function textOf({ body, ok }: Response, encoding: string | undefined): Promise<string> {
+  const [reader, parts] = [body?.getReader(), [] as Uint8Array<ArrayBuffer>[]];
+  let size = 0;
   for (let part = await reader?.read(); part?.done === false; part = await reader?.read()) {
-    text += decoder.decode(part.value, { stream: true });
-    if ((bytes += part.value.length) <= FILE_BYTES_MAX) continue;
+    parts.push(part.value);
+    if ((size += part.value.length) <= FILE_BYTES_MAX) continue;
     await reader?.cancel();
     throw new SourceError("its answer has more than 20 MB");
   }
-  return text;
+  try {
+    return decodeText(new Uint8Array(await new Blob(parts).arrayBuffer()), encoding);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    // The status says more than a page that cannot be read.
+    if (!ok || !(error instanceof EncodingError)) return "";
+    throw new SourceError(
+      `its answer is not ${encoding ?? "UTF-8"}. Name its encoding in the service's setting that ends with _ENCODING`,
+    );
+  }
 }
 
 function jsonOf(text: string): unknown {
   try {
+    checkJson(text, "its answer");
     return JSON.parse(text);
-  } catch {
+  } catch (error) {
+    if (error instanceof InputError) throw new SourceError(error.message);
     return undefined;
   }
 }
@@ -100,6 +127,6 @@ function errorOf({ status, headers }: RawAnswer, json: unknown): SourceError {
   const asked =
     headers["retry-after"] ?? (status === 429 ? headers["x-requestcounter-reset"] : undefined) ?? "";
   const askedMs = retryAfterMs(asked);
-  if (askedMs > 0) return new SourceError(words, Math.min(askedMs, WAIT_MS_MAX));
-  return new SourceError(words, status === 401 || status === 403 ? REFUSED_MS : 0);
+  if (askedMs > 0) return new SourceError(words, Math.min(askedMs, WAIT_MS_MAX), status);
+  return new SourceError(words, status === 401 || status === 403 ? REFUSED_MS : 0, status);
 }

@@ -9,7 +9,8 @@ import { readFeedsShelf } from "../pairing/read-shelf.ts";
 import { withTournamentRounds } from "../rounds/tournament-rounds.ts";
 import { withShape } from "../shape/with-shape.ts";
 import { withTies } from "../shape/with-ties.ts";
-import { ask, type Fixture, findFixture, isOver, wireTime } from "../sync/book.ts";
+import { withBookSports } from "../sports/with-sports.ts";
+import { ask, type Fixture, findFixture, hasRealMoney, isOver, wireTime } from "../sync/book.ts";
 import { remembersSources } from "../sync/last-listed.ts";
 import { outlinesOf, sendOutlines } from "../sync/outline.ts";
 import { nameOf } from "../sync/preview.ts";
@@ -42,6 +43,8 @@ interface RoundContext extends FeedContext, Follower {
   /** How long a live score holds. */
   readonly validMs: number;
   readonly isOffered: (match: Match) => boolean;
+  /** Whether a new match must wait until a person has named its sport. */
+  readonly lacksSport: (match: Match) => boolean;
 }
 
 /** What a round has made of one row, or of a fixture that no row means. */
@@ -92,7 +95,7 @@ export class FeedSync {
     const commands = this.#commands;
     const usable = listing.matches.filter(isUsable);
     const rules = await ask(() => commands.rules());
-    if (chosen !== undefined && (rules.payments === "cashier" || rules.hadCashier === true))
+    if (chosen !== undefined && hasRealMoney(rules))
       throw new Error("a feed that was chosen on the page does not run in a book with real money");
     const isWhole = wholeRounds && Boolean(rules.seasonGame);
     const horizon = { now, aheadMs, isWhole, isTournament: competitionOf(feed)?.isTournament === true };
@@ -110,7 +113,11 @@ export class FeedSync {
       usable.filter(offeredBy(usable, horizon)).map(({ ref }) => ref),
     );
     const { fixtures } = shelf;
-    const regrouped = withTournamentRounds(listing, shelf, tournamentRounds).listing;
+    const regrouped = withTournamentRounds(
+      hasRealMoney(rules) ? withBookSports(listing, shelf) : listing,
+      shelf,
+      tournamentRounds,
+    ).listing;
     const { matches } = withTies({ ...listing, matches: regrouped.matches.filter(isUsable) }, fixtures);
     const pairOf = pairRows({ ...listing, matches }, shelf, now, feed);
     const history = service.hasOdds ? undefined : await History.read(commands, listing);
@@ -127,6 +134,7 @@ export class FeedSync {
       validMs,
       spellingOf: bookSpelling(shelf, listing),
       isRemembered: await remembersSources(commands),
+      lacksSport: ({ sport = listing.sport }) => sport === undefined && hasRealMoney(rules),
       isOffered: offeredBy(matches, horizon),
     };
 
@@ -163,7 +171,7 @@ export class FeedSync {
     }
 
     const news = newsOf(round, last);
-    this.#tell({ ...news, ...judgeSource(answer, last, now) });
+    this.#tell({ ...news, ...judgeSource(answer, last, now, !rules.seasonGame) });
     const own = round.flatMap(({ fixture }) => fixture ?? []);
     const open = round.flatMap(({ fixture, finding }) =>
       fixture && isPending(fixture) && needsAnswers(finding, fixture, now) ? [fixture] : [],
@@ -198,6 +206,10 @@ export class FeedSync {
     // The trader may change any price before giving the match back.
     if (known?.control === "hand") followed.imported = undefined;
     if (!isWanted || start === undefined || known?.control === "hand") return { fixture: known, finding: {} };
+    if (known === undefined && context.lacksSport(match)) {
+      const waiting = `the source does not name the sport of ${match.competition}. Add one of its matches by hand, with the sport`;
+      return { fixture: known, finding: { waiting } };
+    }
     const isLead = leads(context, match, known);
     if (known?.feed?.name !== feed) followed.imported = undefined;
     const imported: Awaited<ReturnType<typeof importMatch>> = isLead

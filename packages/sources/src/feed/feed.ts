@@ -18,6 +18,8 @@ export interface FeedOptions {
   readonly url: string;
   /** Replaces plain requests to `url`, to record or to replay them. */
   readonly transport?: Transport | undefined;
+  /** That of its responses. Default: UTF-8. */
+  readonly encoding?: string | undefined;
   readonly key?: string | undefined;
   readonly zone?: string | undefined;
   /** Matches are offered so many days before their start. */
@@ -73,7 +75,7 @@ export class Feed {
     this.#commands = commands;
     this.#options = options;
     this.#pace = new Pace(options);
-    this.#connection = new Connection(options.transport ?? overHttp(url), this.#pace.noteQuota);
+    this.#connection = new Connection(options.transport ?? overHttp(url, options), this.#pace.noteQuota);
     this.#sync = new FeedSync(commands, {
       name: this.name,
       service,

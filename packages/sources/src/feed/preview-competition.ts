@@ -31,6 +31,8 @@ export async function previewCompetition(
     const question = { competition, key, zone: undefined, now, wantsScores: false };
     listing = withShape(await service.ask(new Connection(noting).get, question), now);
   } catch (error) {
+    if (error instanceof SourceError && error.status === "timeout")
+      return { ...NOTHING, problem: "busy" as const };
     if (error instanceof SourceError || error instanceof InputError || error instanceof OpenQuestion)
       return { ...NOTHING, problem: problemOf(status, service.needsKey) };
     throw error;

@@ -42,6 +42,7 @@ export function judgeSource(
   listing: Listing,
   last: Report | undefined,
   now: number,
+  takesBets = true,
 ): Pick<News, "notices" | "content"> {
   const { matches } = listing;
   const listed = hashOf(JSON.stringify(matches));
@@ -61,7 +62,7 @@ export function judgeSource(
       now - Date.parse(content.since) >= STILL_MS &&
       `The source has not changed since ${content.since.slice(0, 10)}.`,
     coming.some((at) => at > until) &&
-      `Until it catches up, starts after ${dayOf(until)} are provisional, so betting closes two days early.`,
+      `Until it catches up, starts after ${dayOf(until)} are provisional${takesBets ? ", so betting closes two days early" : ""}.`,
   ];
   return { notices: notices.filter((notice) => notice !== false), content };
 }

@@ -22,14 +22,14 @@ export interface Question {
   readonly wantsOdds?: boolean;
   /** Odds that are younger than this are not bought again. */
   readonly oddsHoldMs?: number;
-  /** The service's own memory between the rounds of one feed. */
+  /** The service's own memory between the rounds of one feed. A first look at a competition has none. */
   readonly kept?: Map<string, Kept>;
 }
 
 /** What the book is waiting for: a match is being played, one starts soon, or nothing happens. */
 export type Urgency = "playing" | "near" | "idle";
 
-/** A live service. Its address and key are the settings `${settings}_URL` and `${settings}_KEY`. */
+/** A live service. Its settings are `${settings}_URL`, `${settings}_KEY` and `${settings}_ENCODING`. */
 export interface Service {
   readonly name: string;
   readonly title: string;

@@ -6,6 +6,7 @@ import { isOddsApi, readOddsApi } from "../formats/odds-api.ts";
 import { isOpenfootball, readOpenfootball } from "../formats/openfootball.ts";
 import { isOpenLigaDb, readOpenLigaDb } from "../formats/openligadb.ts";
 import { SourceError } from "./connection.ts";
+import { currentSeason } from "./current-season.ts";
 import type { Get, Service } from "./service.ts";
 
 const MINUTE_MS = 60_000;
@@ -106,15 +107,20 @@ const openLigaDb: Service = {
   // Its terms ask for few requests outside matches.
   pauseMs: { playing: MINUTE_MS, near: 15 * MINUTE_MS, idle: 60 * MINUTE_MS },
   async ask(get, { competition, now, kept }) {
-    const path = competition.includes("/") ? competition : `${competition}/${seasonOf(now)}`;
-    const last = kept?.get("season");
-    const stamp = last && (await lastChangesOf(get, path, last.json, now));
-    // The stamps cover only the match days in play, so the whole season is still read once an hour.
-    if (stamp !== undefined && stamp === last?.stamp && now - last.at < 60 * MINUTE_MS)
-      return readOpenLigaDb(last.json);
-    const json = checkedList(await get(`getmatchdata/${path}`), isOpenLigaDb);
-    kept?.set("season", { json, at: now, stamp });
-    return readOpenLigaDb(json);
+    const read = async (path: string) => {
+      const last = kept?.get(path);
+      const stamp = last && (await lastChangesOf(get, path, last.json, now));
+      // The stamps cover only the match days in play, so the whole season is still read once an hour.
+      if (stamp !== undefined && stamp === last?.stamp && now - last.at < 60 * MINUTE_MS)
+        return readOpenLigaDb(last.json);
+      const json = checkedList(await get(`getmatchdata/${path}`), isOpenLigaDb);
+      kept?.clear();
+      kept?.set(path, { json, at: now, stamp });
+      return readOpenLigaDb(json);
+    };
+    return await (competition.includes("/")
+      ? read(competition)
+      : currentSeason((year) => read(`${competition}/${year}`), now, kept === undefined));
   },
 };
 
@@ -128,18 +134,22 @@ const openfootball: Service = {
   goodFor: "many leagues without a key, but no odds. Results can be months late, and some are wrong",
   hasOdds: false,
   pauseMs: { playing: 15 * MINUTE_MS, near: 15 * MINUTE_MS, idle: 60 * MINUTE_MS },
-  async ask(get, { competition, zone, now }) {
-    const season = `${seasonOf(now)}-${String(seasonOf(now) + 1).slice(2)}`;
-    const path = competition.includes("/") ? competition : `${season}/${competition}`;
-    // Each tournament is a project of its own, next to that of the leagues.
-    const [, tournament] = /^\d{4}\/(worldcup|euro)$/.exec(path) ?? [];
-    const project = tournament === undefined ? "" : `../../${tournament}.json/master/`;
-    const json = await get(`${project}${path.replace(/\.json$/, "")}.json`);
-    if (!isOpenfootball(json)) throw unexpected(json);
-    const country = /([a-z]+)\.[^/]*$/.exec(path)?.[1] ?? "";
-    const listing = readOpenfootball(json, { zone: zone ?? ZONES[country] });
-    if (listing.question !== undefined) throw listing.question;
-    return listing;
+  async ask(get, { competition, zone, now, kept }) {
+    const read = async (path: string) => {
+      // Each tournament is a project of its own, next to that of the leagues.
+      const [, tournament] = /^\d{4}\/(worldcup|euro)$/.exec(path) ?? [];
+      const project = tournament === undefined ? "" : `../../${tournament}.json/master/`;
+      const json = await get(`${project}${path.replace(/\.json$/, "")}.json`);
+      if (!isOpenfootball(json)) throw unexpected(json);
+      const country = /([a-z]+)\.[^/]*$/.exec(path)?.[1] ?? "";
+      const listing = readOpenfootball(json, { zone: zone ?? ZONES[country] });
+      if (listing.question !== undefined) throw listing.question;
+      return listing;
+    };
+    const pathOf = (year: number): string => `${year}-${String(year + 1).slice(2)}/${competition}`;
+    return await (competition.includes("/")
+      ? read(competition)
+      : currentSeason((year) => read(pathOf(year)), now, kept === undefined));
   },
 };
 
@@ -158,12 +168,6 @@ async function lastChangesOf(get: Get, path: string, matches: readonly unknown[]
     throw error;
   }
   return JSON.stringify(stamps);
-}
-
-/** The year in which the present season of a European league began. */
-function seasonOf(now: number): number {
-  const date = new Date(now);
-  return date.getUTCFullYear() - (date.getUTCMonth() < 6 ? 1 : 0);
 }
 
 function checkedList(json: unknown, isFormat: (json: unknown) => boolean): readonly unknown[] {

@@ -18,14 +18,20 @@ export interface Trial {
 }
 
 export async function trySource(
-  { service, competition, url, key = "" }: Pick<FeedOptions, "service" | "competition" | "url" | "key">,
+  {
+    service,
+    competition,
+    url,
+    key = "",
+    encoding,
+  }: Pick<FeedOptions, "service" | "competition" | "url" | "key" | "encoding">,
   now: number,
 ): Promise<Trial> {
   const failed = (cause: string) => ({
     works: false,
     findings: [`${service.title}: ${withoutKey(cause, key)}.`],
   });
-  const { get } = new Connection(overHttp(url));
+  const { get } = new Connection(overHttp(url, { encoding }));
   let matches: readonly Match[];
   try {
     ({ matches } = await service.ask(get, { competition, key, zone: undefined, now, wantsScores: false }));

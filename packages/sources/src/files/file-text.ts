@@ -1,35 +1,23 @@
-// The text of a file. Excel's plain "CSV" is not UTF-8: in western countries it is Windows-1252.
+// The text of a file, and what lets a person check its encoding.
 import { decodeText } from "@quorumbook/server-kit/text";
 
-/** Copies from these two sources come in Windows-1252 too. Their languages leave no doubt about its letters. */
-const WESTERN_SOURCES = /^Div,Date,|"matchID"/;
-/**
- * What other encodings look like when they are read as Windows-1252: signs and rare letters where they have letters
- * of their own, or whole words without a plain letter.
- */
-const NOT_WESTERN = /[^\t\n\r -~À-ÏÑ-ÖØ-Üß-ïñ-öø-ü\u00A0ºª£€–—‘’“”…´°§„•«»]|[À-ü]{3}|[ÂÃÄÅ][^ -~À-ü]/;
-/** A western list may name a referee from abroad. Another encoding has odd letters far more often. */
-const USUAL_PER_ODD = 20;
-const ODD_LETTERS_MAX = 100;
-const ACCENTED_WORD = /\p{L}{0,20}[^\s!-~]\p{L}{0,20}/u;
+const ACCENTED_WORD = /\p{L}{0,20}[^\s!-~]\S{0,20}?(?=[\s!-@[-`{-~]|$)/u;
 
-/** @returns with the text, a note if a person should check its letters @throws InputError */
-export function textOfFile(file: Uint8Array | string): { text: string; notes: string[] } {
-  try {
-    return { text: decodeText(file), notes: [] };
-  } catch (error) {
-    if (typeof file === "string") throw error;
-    const western = new TextDecoder("windows-1252").decode(file);
-    if (WESTERN_SOURCES.test(western.slice(0, 200))) return { text: decodeText(western), notes: [] };
-    const [before = "", ...odd] = western.split(NOT_WESTERN, ODD_LETTERS_MAX + 2);
-    const needed = odd.length * USUAL_PER_ODD;
-    if (odd.length > ODD_LETTERS_MAX || western.split(/[À-ü]/, needed + 1).length <= needed) throw error;
-    const [example] = ACCENTED_WORD.exec(western.slice(odd.length > 0 ? before.lastIndexOf(" ") + 1 : 0)) ?? [
-      "a name",
-    ];
-    const note = `Its letters are read as Windows-1252. If ${example} is misspelt, save the file as UTF-8.`;
-    return { text: decodeText(western), notes: [note] };
-  }
+/** @returns with the text, a sample word if a person has named the encoding @throws InputError */
+export function textOfFile(
+  file: Uint8Array | string,
+  encoding: string | undefined,
+): { text: string; notes: string[] } {
+  const text = decodeText(file, encoding);
+  const at = encoding === undefined ? -1 : text.search(/[^\s!-~]/);
+  const [word] = (at >= 0 && ACCENTED_WORD.exec(text.slice(Math.max(0, at - 20), at + 20))) || [];
+  return {
+    text,
+    notes:
+      word === undefined
+        ? []
+        : [`Its letters are read as ${encoding}. If ${word} is misspelt, name another encoding.`],
+  };
 }
 
 export function isWorkbook(file: Uint8Array | string): file is Uint8Array<ArrayBuffer> {

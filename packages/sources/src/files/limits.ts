@@ -1,5 +1,5 @@
 // What a file may hold. Each limit is tested before the work that it bounds, so a refusal is quick.
-import { checkCells, InputError } from "@quorumbook/server-kit/text";
+import { CELLS_MAX, InputError } from "@quorumbook/server-kit/text";
 
 /** It holds for what a workbook unpacks to, too. */
 export const FILE_BYTES_MAX = 20 * 1024 * 1024;
@@ -9,12 +9,12 @@ export function checkSize(bytes: number, what = "the file has"): void {
   if (bytes > FILE_BYTES_MAX) throw new InputError(`${what} more than 20 MB. Split it into smaller files`);
 }
 
-export function checkDepth(depth: number): void {
-  if (depth > DEPTH_MAX) throw new InputError(`the file is nested more than ${DEPTH_MAX} levels deep`);
+export function checkDepth(depth: number, what = "the file"): void {
+  if (depth > DEPTH_MAX) throw new InputError(`${what} is nested more than ${DEPTH_MAX} levels deep`);
 }
 
 /** Measures JSON before a parser builds it. */
-export function checkJson(text: string): void {
+export function checkJson(text: string, what = "the file"): void {
   let depth = 0;
   let values = 0;
   let isQuoted = false;
@@ -23,10 +23,11 @@ export function checkJson(text: string): void {
     if (sign === '"') isQuoted = !isQuoted;
     else if (isQuoted) at += sign === "\\" ? 1 : 0;
     else if (sign === "}" || sign === "]") depth--;
-    else if (sign === "," || sign === ":") checkCells(++values, "names and values");
+    else if (sign === "," || sign === ":") values++;
     else if (sign === "{" || sign === "[") {
-      checkDepth(++depth);
+      checkDepth(++depth, what);
       values++;
     }
+    if (values > CELLS_MAX) throw new InputError(`${what} has more than 2 million names and values`);
   }
 }

@@ -21,6 +21,8 @@ import { unknownFile } from "./unknown-file.ts";
 export interface FileOptions extends TimeOptions, FormOptions {
   /** The file's name, without folders. One publisher writes the competition and the zone only there. */
   readonly name?: string | undefined;
+  /** That of a text file without a byte-order mark. Default: UTF-8. */
+  readonly encoding?: string | undefined;
   /** Replaces the competition that the file names. */
   readonly competition?: string | undefined;
   /** The sport of matches that name none. */
@@ -76,7 +78,7 @@ async function readListing(file: Uint8Array | string, options: FileOptions): Pro
     });
     return readSheet(grid, options);
   }
-  const { text, notes } = textOfFile(file);
+  const { text, notes } = textOfFile(file, options.encoding);
   const listing = await readText(text.replaceAll(CODE_FENCE, ""), options);
   return { ...listing, notes: [...notes, ...listing.notes] };
 }

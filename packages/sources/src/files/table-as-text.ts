@@ -1,23 +1,25 @@
 // A table that the book reads by itself, such as a provider's statement, goes there as CSV.
-import { decodeText, InputError } from "@quorumbook/server-kit/text";
+import { csvText, decodeText, InputError } from "@quorumbook/server-kit/text";
 import { isWorkbook } from "./file-text.ts";
 import { checkSize } from "./limits.ts";
 
+const XML_ENCODING = /^<\?xml [^>]*encoding=["']([\w-]+)["']/;
+
 /**
- * The text of a CSV file, or the first filled sheet of a workbook with its rows in their places. Banks export in many old
- * encodings. Ids and amounts are the same in all of them, so each is read as Windows-1252.
+ * The text of a CSV or XML file, or the first filled sheet of a workbook with its rows in their places.
  *
+ * @param encoding by default the one that an XML declaration names, or else UTF-8
  * @throws InputError
  */
-export async function tableAsText(file: Uint8Array): Promise<string> {
+export async function tableAsText(file: Uint8Array, encoding?: string): Promise<string> {
   checkSize(file.length);
   if (isWorkbook(file)) return await sheetAsText(file);
-  try {
-    return decodeText(file);
-  } catch (error) {
-    if (file.includes(0)) throw error;
-    return decodeText(new TextDecoder("windows-1252").decode(file));
-  }
+  // A declaration that can be read as ASCII is not in UTF-16, whatever it says.
+  const declared = XML_ENCODING.exec(String.fromCodePoint(...file.subarray(0, 100)))?.[1]?.replace(
+    /^utf-?(8|16)$/i,
+    "utf-8",
+  );
+  return decodeText(file, encoding ?? declared);
 }
 
 async function sheetAsText(file: Uint8Array): Promise<string> {
@@ -26,15 +28,11 @@ async function sheetAsText(file: Uint8Array): Promise<string> {
     isHeader: () => true,
     refuse: () => new InputError("the workbook is empty"),
   });
-  const lines: string[] = [];
+  const lines: (readonly string[])[] = [];
   for (const { number, cells } of [{ number: headerRow, cells: header }, ...rows]) {
     // No sheet has more rows, so a larger number is damage.
-    while (lines.length < Math.min(number, 2 ** 20) - 1) lines.push("");
-    lines.push(csvLine(cells));
+    while (lines.length < Math.min(number, 2 ** 20) - 1) lines.push([]);
+    lines.push(cells);
   }
-  return `${lines.join("\n")}\n`;
-}
-
-export function csvLine(cells: readonly string[]): string {
-  return cells.map((cell) => (/[",]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell)).join();
+  return csvText(lines);
 }

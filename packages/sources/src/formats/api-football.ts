@@ -11,11 +11,15 @@ import {
   sidesScoreAt,
   sumOf,
   textAt,
+  unknownStatus,
   unplayed,
   valueAt,
   winnerOf,
   withoutRegularTime,
 } from "./json.ts";
+
+/** The match has not begun, or is being played. */
+const UNFINISHED = new Set(["NS", "1H", "HT", "2H", "ET", "BT", "P", "SUSP", "INT", "LIVE"]);
 
 export function isApiFootball(json: unknown): boolean {
   return textAt(json, "get") === "fixtures" || valueAt(json, "response.0.teams") !== undefined;
@@ -54,10 +58,12 @@ function stateOf(match: unknown, place: string): Partial<Match> {
   if (status === "PST") return { result: { state: "postponed" } };
   if (status === "CANC") return { result: { state: "abandoned" } };
   if (["ABD", "AWD", "WO"].includes(status)) return unplayed(place, "abandoned or awarded");
-  if (!["FT", "AET", "PEN"].includes(status)) return {};
+  const goals = sidesScoreAt(match, "goals");
+  if (!["FT", "AET", "PEN"].includes(status))
+    return goals === undefined || UNFINISHED.has(status) ? {} : unknownStatus(place, status, goals);
   const score = sidesScoreAt(match, "score.fulltime");
   if (score === undefined) return withoutRegularTime(place);
-  const [goals, extra] = [sidesScoreAt(match, "goals"), sidesScoreAt(match, "score.extratime")];
+  const extra = sidesScoreAt(match, "score.extratime");
   // Some competitions give the running score as that of extra time.
   const isRunning =
     status !== "FT" && goals !== undefined && isSameScore(goals, extra) && winnerOf(score) === undefined;

@@ -11,6 +11,7 @@ import {
   numberAt,
   scoreAt,
   textAt,
+  unknownStatus,
   valueAt,
   winnerOf,
   withoutRegularTime,
@@ -75,9 +76,13 @@ function stateOf(event: unknown, sides: readonly unknown[], place: string): Part
   const status = textAt(event, "status.type.name");
   if (status === "STATUS_POSTPONED") return { result: { state: "postponed" } };
   if (status === "STATUS_CANCELED") return { result: { state: "abandoned" } };
-  if (valueAt(event, "status.type.completed") !== true)
-    return valueAt(event, "competitions.0.timeValid") === false ? { isProvisional: true } : {};
   const score = scoreAt(sides, "0.score", "1.score");
+  const isCompleted = valueAt(event, "status.type.completed") === true;
+  const isOver = isCompleted || textAt(event, "status.type.state") === "post";
+  if (isOver && score !== undefined && !(isCompleted && /^STATUS_(FULL_TIME|FINAL)/.test(status)))
+    return unknownStatus(place, status, score);
+  if (!isCompleted)
+    return valueAt(event, "competitions.0.timeValid") === false ? { isProvisional: true } : {};
   const hadExtraTime = (numberAt(event, "status.period") ?? HALVES) > HALVES;
   if (status !== "STATUS_FULL_TIME" || score === undefined || hadExtraTime) return withoutRegularTime(place);
   const loser = sides[2 - (winnerOf(score) ?? 0)];

@@ -13,6 +13,7 @@ import {
   stampAt,
   sumOf,
   textAt,
+  unknownStatus,
   unplayed,
   valueAt,
   winnerOf,
@@ -105,8 +106,10 @@ function stateOf(match: unknown, place: string, hasCards: boolean): Partial<Matc
       };
     case "FINISHED":
       return finalOf(parts, halfTime, textAt(match, "score.winner"), place);
-    default:
+    case "TIMED":
       return {};
+    default:
+      return parts.full === undefined ? {} : unknownStatus(place, status, parts.full);
   }
 }
 

@@ -60,6 +60,14 @@ export function unusableResult(place: string, text: string): Pick<Match, "faults
   return { faults: [{ about: "result", place, text }] };
 }
 
+/** A score under a status that we do not know may be final, running or void. */
+export function unknownStatus(place: string, status: string, score: Score): Pick<Match, "faults"> {
+  return unusableResult(
+    place,
+    `the source has ${score.join("-")} under the unknown status "${status.slice(0, 60)}"`,
+  );
+}
+
 /** The fields of a match whose result is not believed, because its parts disagree. */
 export function contradiction(place: string, how: string): Pick<Match, "faults"> {
   return {

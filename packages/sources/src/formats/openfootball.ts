@@ -7,6 +7,7 @@ import {
   listAt,
   scoreAt,
   textAt,
+  unknownStatus,
   unplayed,
   valueAt,
   winnerOf,
@@ -66,8 +67,8 @@ function itemsOf(json: unknown): readonly unknown[] {
 
 function stateOf(match: unknown, place: string): Pick<Match, "result" | "faults" | "isUnplayed"> {
   const status = textAt(match, "status");
-  if (status === "cancelled") return { result: { state: "abandoned" } };
-  if (status === "awarded" || status === "abandoned") return unplayed(place, status);
+  // The source has called matches cancelled that were played or awarded later.
+  if (["cancelled", "canceled", "awarded", "abandoned"].includes(status)) return unplayed(place, status);
   const [ft, ht, et, p] = ["ft", "ht", "et", "p"].map((part) =>
     scoreAt(match, `score.${part}.0`, `score.${part}.1`),
   );
@@ -76,6 +77,7 @@ function stateOf(match: unknown, place: string): Pick<Match, "result" | "faults"
     if (et ?? p) return withoutRegularTime(place);
     return status === "postponed" ? { result: { state: "postponed" } } : {};
   }
+  if (status !== "" && status !== "postponed") return unknownStatus(place, status, score);
   const goals = [...listAt(match, "goals1"), ...listAt(match, "goals2")];
   const hasLateGoal = goals.some((goal) => Number.parseInt(textAt(goal, "minute"), 10) >= EXTRA_TIME_MINUTE);
   if (hasLateGoal && goals.length === score[0] + score[1] && String(et ?? score) === String(score))

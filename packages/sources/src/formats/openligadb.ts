@@ -52,7 +52,10 @@ export function readOpenLigaDb(json: unknown): Listing {
 
 /** No field names the sport, and a feed has nobody to ask. */
 function sportOf(match: unknown): Match["sport"] {
-  return sportInTitle(`${textAt(match, "leagueName")} ${textAt(match, "leagueShortcut")}`);
+  const shortcut = textAt(match, "leagueShortcut");
+  return /^bl[123]$/i.test(shortcut)
+    ? "football"
+    : sportInTitle(`${textAt(match, "leagueName")} ${shortcut}`);
 }
 
 /** The results of old seasons have the type 0, and only a name. */

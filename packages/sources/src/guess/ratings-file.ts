@@ -28,8 +28,9 @@ const ACTIVE_MS = 4 * 365 * DAY_MS;
 export async function readRatingsTable(
   file: Uint8Array,
   competition?: string,
+  encoding?: string,
 ): Promise<GivenRating[] | undefined> {
-  const text = await tableAsText(file);
+  const text = await tableAsText(file, encoding);
   if (/^\s*([[{]|BEGIN:)/i.test(text)) return undefined;
   const placeOf = (cells: readonly string[], titles: readonly string[]): number =>
     titles.map((title) => cells.map(titleKey).indexOf(title)).find((place) => place >= 0) ?? -1;

@@ -12,12 +12,16 @@ import { likelySport, sportInWords } from "./sport-words.ts";
 /** The sport of competitions that neither the file nor the book gives one, or `ask`. Without it, they are football. */
 export type SportAnswer = Sport | "ask" | undefined;
 
-/** @throws OpenQuestion if a person must say the sport */
-export function withSports(listing: Listing, shelf: Shelf, answer: SportAnswer): Listing {
+/**
+ * @param isRealMoney odds for the wrong sport would cost money, so neither a default nor a competition's name decides
+ * @throws OpenQuestion if a person must say the sport
+ */
+export function withSports(listing: Listing, shelf: Shelf, given: SportAnswer, isRealMoney = false): Listing {
+  const answer = given ?? (isRealMoney ? "ask" : undefined);
   const titleOf = ({ competition }: Match): string => competition ?? listing.competition ?? NO_COMPETITION;
   const isOpen = ({ sport = listing.sport, participants }: Match) =>
     sport === undefined && participants.length === 2;
-  const [remembered, ofFile] = [memoryOf(shelf), signInFile(listing)];
+  const [remembered, ofFile] = [memoryOf(shelf, isRealMoney), signInFile(listing)];
   const found = new Map<string, Sport | undefined>();
   const doubts = new Map<string, string>();
   // The book's own format is taken literally.
@@ -54,6 +58,20 @@ export function withSports(listing: Listing, shelf: Shelf, answer: SportAnswer):
   return { ...listing, matches, notes: [...notes, ...listing.notes] };
 }
 
+/** For a feed, which has nobody to ask. A competition gets the sport that the book has for its sides there, or none. */
+export function withBookSports(listing: Listing, shelf: Shelf): Listing {
+  const open = listing.matches.filter(({ sport = listing.sport }) => sport === undefined);
+  if (open.length === 0) return listing;
+  const remembered = memoryOf(shelf, true);
+  const titles = Map.groupBy(open, ({ competition = NO_COMPETITION }) => competition);
+  const sports = new Map([...titles].map(([title, all]) => [title, remembered(title, all, undefined)]));
+  const matches = listing.matches.map((match) => ({
+    ...match,
+    sport: match.sport ?? sports.get(match.competition ?? NO_COMPETITION),
+  }));
+  return { ...listing, matches };
+}
+
 function answered(title: string, sign: Sign | undefined, answer: SportAnswer): Sport | undefined {
   if (answer !== undefined && answer !== "ask") return answer;
   if (answer === undefined && !speaksAgainst("football", sign)) return undefined;
@@ -70,7 +88,7 @@ function speaksAgainst(sport: Sport, sign: Sign | undefined): boolean {
 }
 
 /** Several sports have a Bundesliga, so the fixtures of the file's own sides count first. */
-function memoryOf({ fixtures, competitions }: Shelf) {
+function memoryOf({ fixtures, competitions }: Shelf, needsSides: boolean) {
   const keysById = new Map(competitions.map((one) => [one.id, keysOf(one)]));
   const keyed = fixtures
     .filter(({ participants }) => participants.length === 2)
@@ -100,7 +118,7 @@ function memoryOf({ fixtures, competitions }: Shelf) {
           : [],
       ),
     ];
-    const ofTitle = title === NO_COMPETITION ? [] : (named.get(key) ?? []);
+    const ofTitle = title === NO_COMPETITION || needsSides ? [] : (named.get(key) ?? []);
     const [sport, other] = new Set(
       (own.length > 0 ? current(own) : ofTitle).map((one) => one.sport ?? "football"),
     );

@@ -1,8 +1,8 @@
 // Brings a statement's file to the book, for the command line and the console.
 import type { RouteAnswer, RouteRequest } from "@quorumbook/client";
-import { InputError, refuseOtherStatement } from "@quorumbook/server-kit/text";
+import { csvText, InputError, refuseOtherStatement } from "@quorumbook/server-kit/text";
 import { isWorkbook } from "../files/file-text.ts";
-import { csvLine, tableAsText } from "../files/table-as-text.ts";
+import { tableAsText } from "../files/table-as-text.ts";
 
 type Body = RouteRequest<"POST /api/admin/payments/reconcile">["body"];
 type Compared = RouteAnswer<"POST /api/admin/payments/reconcile">;
@@ -15,12 +15,13 @@ const ROWS_A_REQUEST = 2_000;
 /** The request's fields for a CSV file, a workbook, a CAMT.053 file or a ZIP of those. @throws InputError */
 export async function statementBody(
   file: Uint8Array,
+  encoding?: string,
 ): Promise<Pick<Body, "statement" | "encoding" | "limit" | "period" | "incomplete">> {
   const zipped = isWorkbook(file) ? await (await import("./camt-zip.ts")).camtFilesIn(file) : [];
-  const read = zipped[0] ?? (await tableAsText(file));
+  const read = zipped[0] ?? (await tableAsText(file, encoding));
   const { isCamt, readCamt } = await import("./camt.ts");
   const camt = isCamt(read) ? readCamt(read, ...zipped.slice(1)) : undefined;
-  const text = camt ? `${camt.rows.map(csvLine).join("\n")}\n` : read;
+  const text = camt ? csvText(camt.rows) : read;
   refuseOtherStatement(text);
   const limit = text.split("\n", ROWS_A_REQUEST + 1).length > ROWS_A_REQUEST && { limit: ROWS_A_REQUEST };
   const fields = {

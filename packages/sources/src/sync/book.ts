@@ -8,6 +8,7 @@ import {
   newKey,
   type Page,
   type Problem,
+  type Rules,
   untilDecided,
 } from "@quorumbook/client";
 import { refusalInWords } from "@quorumbook/server-kit/text";
@@ -91,6 +92,10 @@ export function wireTime(at: number): string {
 export function hasBegun(fixture: Fixture, now: number): boolean {
   if (fixture.state === "postponed") return false;
   return fixture.state !== "scheduled" || fixture.live !== undefined || Date.parse(fixture.startsAt) <= now;
+}
+
+export function hasRealMoney({ payments, hadCashier }: Rules): boolean {
+  return payments === "cashier" || hadCashier === true;
 }
 
 export function isOver({ state }: Fixture): boolean {

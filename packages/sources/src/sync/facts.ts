@@ -7,7 +7,7 @@ import { resultInSport } from "../sports/in-sport.ts";
 import { namesKnockOut } from "../text/knock-outs.ts";
 import { nameKey } from "../text/names.ts";
 import { isSameDay } from "../pairing/evidence.ts";
-import { ask, type Fixture, wireTime } from "./book.ts";
+import { ask, type Fixture, isOver, wireTime } from "./book.ts";
 import { refusal, type Remark, resultInWords } from "./preview.ts";
 import { cardNumbersOf } from "./card-numbers.ts";
 
@@ -26,6 +26,8 @@ export async function factsOf(
 ): Promise<{ facts: Facts; words: string } | Remark> {
   const result = resultInSport(withRain(written, fixture), fixture);
   if ("code" in result) return result;
+  const shootOut = shootOutDoubt(match, result, fixture);
+  if (shootOut !== undefined) return shootOut;
   const counts = countsOf(match, result, fixture, regularTime);
   if (result.state === "final" && counts === "perhapsExtraTime") {
     const score = result.score?.join("-");
@@ -67,6 +69,17 @@ export async function factsOf(
 function withRain({ byRainRule, ...result }: Result, { sport, state }: Fixture): Result {
   const isNews = result.state === "final" && state !== "final";
   return byRainRule && sport === "cricket" && isNews ? { ...result, shortened: true } : result;
+}
+
+/** Only a second leg can have a shoot-out after a match that one side has won. */
+function shootOutDoubt({ shootOutWinner }: Match, result: Result, fixture: Fixture): Remark | undefined {
+  const last = result.scoreAfterOvertime ?? result.score;
+  const isSecondLeg = fixture.tie?.leg === 2 && fixture.tie.bestOf === undefined;
+  if (shootOutWinner === undefined || result.state !== "final" || winnerOf(last) === undefined || isSecondLeg)
+    return undefined;
+  const text = `the source has ${last?.join("-")}, and a shoot-out that ${fixture.participants[shootOutWinner - 1]} won. It may be a second leg, but the book has no first`;
+  // A person has decided it by now.
+  return isOver(fixture) ? { code: "settled", text } : refusal("contradiction", text);
 }
 
 /** In a second leg of football, the book's `winner` is the side that goes through. */

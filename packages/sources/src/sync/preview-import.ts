@@ -17,7 +17,7 @@ import { sportInWords } from "../sports/sport-words.ts";
 import { type SportAnswer, withSports } from "../sports/with-sports.ts";
 import { withShape } from "../shape/with-shape.ts";
 import { withTies } from "../shape/with-ties.ts";
-import { ask, type Fixture, findFixture, refusalIn, wireTime } from "./book.ts";
+import { ask, type Fixture, findFixture, hasRealMoney, refusalIn, wireTime } from "./book.ts";
 import { lastListedBy, noteOf, sendNotes, type Source, type SourceOptions, sourceOf } from "./last-listed.ts";
 import { withListedStart } from "./listed-start.ts";
 import { type OfferContext, offerOf } from "./offer.ts";
@@ -125,7 +125,7 @@ export async function previewImport(
   const source = await sourceOf(commands, file, ofSource);
   const joined = competitionsOfRecognised(file, shelf, now);
   const named = joined.length === 1 ? { ...file, competition: joined[0] } : file;
-  const shaped = withShape(withSports(named, shelf, sport), now);
+  const shaped = withShape(withSports(named, shelf, sport, hasRealMoney(rules)), now);
   const regrouped = withTournamentRounds(shaped, shelf, tournamentRounds);
   const listing = withTies(regrouped.listing, shelf.fixtures);
   const history = pricesFromResults && !isOwn ? await History.read(commands, listing) : undefined;

@@ -5,6 +5,7 @@ import { decodeText, describeUnknown, unknownSettings } from "@quorumbook/server
 import { zoneWarning } from "@quorumbook/server-kit/text";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
+import { wrongLines } from "./env-lines.ts";
 
 export const ENV_FILE = "quorumbook.env";
 
@@ -24,20 +25,9 @@ export function isSetting(name: string): boolean {
 export function loadEnvFile(env: NodeJS.ProcessEnv, file = ENV_FILE): void {
   if (!existsSync(file)) return;
   const text = readText(file);
-  // Node would skip such a line, and the book would start without the setting.
-  const unquoted = text.replaceAll(
-    /=[ \t]*(?:'[^']*'|"[^"]*"|`[^`]*`)/g,
-    (value) => `= ${value.replaceAll(/[^\n]/g, "")}`,
-  );
-  const lines = unquoted.split("\n");
-  const stray = lines.findIndex((line) => !/^\s*(?:$|#|(?:export\s+)?\w+\s*=)/.test(line));
-  if (stray >= 0) throw new CommandError(`line ${stray + 1} of ${file} must be NAME=value`, exitCodes.config);
-  // Node would cut a password short there.
-  const cut = lines.findIndex((line) => /^[^#]*[^\s#]#/.test(line));
-  if (cut >= 0) {
-    const message = `line ${cut + 1} of ${file} has a # in its value, which would begin a comment. Put the value in quotes`;
-    throw new CommandError(message, exitCodes.config);
-  }
+  const [wrong] = wrongLines(text);
+  if (wrong !== undefined)
+    throw new CommandError(`line ${wrong.number} of ${file} ${wrong.fault}`, exitCodes.config);
   const settings = parseEnv(text);
   for (const [name, value] of Object.entries(settings)) {
     if (!isSetting(name)) {
@@ -67,7 +57,9 @@ export function warningsOnZone(env: NodeJS.ProcessEnv): string[] {
 /** One line of the file. The format has no escapes, so the value gets a kind of quotes that it does not contain. */
 export function envLine(name: string, value: string): string {
   if (/^[\w.:,/@-]*$/.test(value)) return `${name}=${value}`;
-  const quote = ["'", "`", '"'].find((sign) => !value.includes(sign));
+  const quote = ["'", "`", '"'].find(
+    (sign) => !value.includes(sign) && !(sign === '"' && value.includes("\\n")),
+  );
   if (quote === undefined)
     throw new CommandError(`${name} cannot hold all three kinds of quotes. Leave one out`);
   return `${name}=${quote}${value}${quote}`;

@@ -1,9 +1,10 @@
 // Which feeds are asked for, and where their services are.
+import { readEncoding } from "@quorumbook/server-kit/text";
 import { type FeedOptions, SERVICES } from "@quorumbook/sources";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 
-export type WantedFeed = Pick<FeedOptions, "service" | "competition" | "url" | "key">;
+export type WantedFeed = Pick<FeedOptions, "service" | "competition" | "url" | "key" | "encoding">;
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
@@ -63,7 +64,12 @@ function accessTo({ settings, url: usual, needsKey, title }: WantedFeed["service
   if (needsKey && key === undefined) refuse(`${title} needs a key. Put yours into ${settings}_KEY`);
   if (key !== undefined && !/^[!-~]+$/.test(key))
     refuse(`${settings}_KEY must have only letters, digits and signs`);
-  return { url, key };
+  const named = env[`${settings}_ENCODING`]?.trim();
+  try {
+    return { url, key, ...(named && { encoding: readEncoding(named) }) };
+  } catch (error) {
+    return refuse(`${settings}_ENCODING: ${(error as Error).message}`);
+  }
 }
 
 /** `the-odds-api`, `oddsapi` and `football-data.org` are found too. */

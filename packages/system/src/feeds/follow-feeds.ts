@@ -58,7 +58,8 @@ export async function followFeeds(
     write?.({ history: 1, feed: named, days, inPlay, zone });
     const feed: Feed = new Feed(commands, {
       ...one,
-      transport: write && recording(overHttp(one.url), { feed: named, key: one.key, now: Date.now, write }),
+      transport:
+        write && recording(overHttp(one.url, one), { feed: named, key: one.key, now: Date.now, write }),
       days,
       zone,
       inPlay,

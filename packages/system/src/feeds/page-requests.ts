@@ -7,12 +7,13 @@ import {
   overHttp,
   previewCompetition,
   SERVICES,
+  type Transport,
 } from "@quorumbook/sources";
 import { CommandError } from "../lib/command-error.ts";
 import { readFeeds, withKeys } from "./feed-settings.ts";
 
-/** auth-server waits nine seconds. */
-const PREVIEW_MS = 8_000;
+/** For all requests of a preview. The gateway waits only seven seconds, and would then blame the club's server. */
+const PREVIEW_MS = 5_000;
 
 export function offersFor(chosen: readonly string[], env: NodeJS.ProcessEnv): LauncherOffers {
   const words = (env["QUORUMBOOK_FEEDS"] ?? "").replace("--in-play", "");
@@ -42,7 +43,12 @@ export async function previewFor(
   if (service.needsKey && !settings[`${service.settings}_KEY`]?.trim())
     return { problem: "no_key", first: [], coming: 0, awaited: 0, teams: 0, overdue: 0 };
   const [feed] = readFeeds([id], settings) as [ReturnType<typeof readFeeds>[number]];
-  return await previewCompetition({ ...feed, transport: overHttp(feed.url, PREVIEW_MS) }, Date.now());
+  const deadline = performance.now() + PREVIEW_MS;
+  const transport: Transport = (...request) =>
+    overHttp(feed.url, { ...feed, timeoutMs: Math.max(0, Math.ceil(deadline - performance.now())) })(
+      ...request,
+    );
+  return await previewCompetition({ ...feed, transport }, Date.now());
 }
 
 function offerOf({ service, ...competition }: Competition): CompetitionOffer {

@@ -3,7 +3,9 @@ import { chmodSync, existsSync, readdirSync, readFileSync, statSync } from "node
 import { basename, dirname, join } from "node:path";
 import { parseEnv } from "node:util";
 import { writeDurablySync } from "@quorumbook/raft-store/platform";
+import { decodeLeniently } from "@quorumbook/server-kit";
 import { isSetting } from "../config/env-file.ts";
+import { wrongLines } from "../config/env-lines.ts";
 
 const SAVED = ".before-";
 
@@ -17,13 +19,16 @@ export function replaceSettings(file: string, text: string): string[] {
 
 /** Refuses nothing, because the old file may be replaced for a wrong line, or for being in UTF-16. */
 export function readOldSettings(file: string): NodeJS.Dict<string> {
-  return existsSync(file) ? parseEnv(readFileSync(file, "utf8").replaceAll(/[\0\uFEFF\uFFFD]/g, "")) : {};
+  return parseEnv(oldText(file));
 }
 
-/** The old settings that the new file takes over. A `#` without quotes has cut its value short, so that one is dropped. */
+function oldText(file: string): string {
+  return existsSync(file) ? decodeLeniently(readFileSync(file)) : "";
+}
+
+/** The old settings that the new file takes over. A value that its line cuts short is dropped. */
 export function settingsToKeep(file: string): NodeJS.Dict<string> {
-  const text = existsSync(file) ? readFileSync(file, "utf8") : "";
-  const cut = new Set(text.match(/\w+(?==(?:[^\s'"`#][^\n#]*)?(?<!\s)#)/g));
+  const cut = new Set(Array.from(wrongLines(oldText(file)), ({ name }) => name));
   return Object.fromEntries(
     Object.entries(readOldSettings(file)).filter(([name]) => isSetting(name) && !cut.has(name)),
   );

@@ -1,3 +1,4 @@
+import { csvText } from "@quorumbook/server-kit/text";
 import { editableMoney } from "../text/money.ts";
 
 /** Text, a whole number, money in minor units, or a date such as 2027-08-14. */
@@ -12,8 +13,6 @@ const CONSTANT = /^(?:true|false|wahr|falsch|verdadero|falso|vero|vrai|faux|#[a-
 /** What makes digits a share, an amount, a time or a date: 50%, $5, (5), 1 1/2, 4 pm, May 4. */
 const UNIT =
   /[%()\p{Sc}]|\d \d+\/|[ap]m?\b|\b(?:jan|ene|gen|f[eé][bv]|m[aä]r|a[pbv]r|ma[yig]|ju[nil]|giu|lug|a[uo]?[gû]|se[pt]|o[ckt]t|nov|d[eéi][cz])\p{L}{0,7}/giu;
-/** Without it Excel does not read a file as UTF-8. */
-const BYTE_ORDER_MARK = "\uFEFF";
 
 /**
  * CSV (RFC 4180) that a spreadsheet in the reader's language opens correctly. A language with a decimal comma gets
@@ -21,15 +20,16 @@ const BYTE_ORDER_MARK = "\uFEFF";
  */
 export function csv(rows: readonly (readonly Cell[])[], locale?: string): string {
   const separator = (0.5).toLocaleString(locale).includes(",") ? ";" : ",";
-  const lines = rows.map((row) => `${row.map((cell) => cellText(cell ?? "", locale)).join(separator)}\r\n`);
-  return BYTE_ORDER_MARK + lines.join("");
+  return csvText(
+    rows.map((row) => row.map((cell) => cellText(cell ?? "", locale))),
+    separator,
+  );
 }
 
 function cellText(cell: NonNullable<Cell>, locale: string | undefined): string {
   if (typeof cell === "number") return String(cell);
   if (typeof cell === "object") return "day" in cell ? cell.day : editableMoney(cell.money, locale);
-  const text = FORMULA.test(cell) || isRetyped(cell) ? `'${cell}` : cell;
-  return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  return FORMULA.test(cell) || isRetyped(cell) ? `'${cell}` : cell;
 }
 
 function isRetyped(text: string): boolean {

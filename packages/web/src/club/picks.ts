@@ -73,6 +73,12 @@ export function isAllRight(
   return isResultRight && (through === undefined || through === result.through);
 }
 
+/** Whether a pick has the right winner, or the draw. */
+export function hasWinner({ winner, score }: MatchPick, result: NonNullable<RoundMatch["result"]>): boolean {
+  const leadOf = ([home = 0, away = 0]: readonly number[]): number => Math.sign(home - away);
+  return score ? leadOf(score) === leadOf(result.score ?? []) : result.winners.includes(winner ?? -1);
+}
+
 /** The winner of a single knock-out match goes through, so one tap answers both. A second leg does not tell. */
 export function changedPick({ pick, asksThrough, fixture }: RoundMatch, result: MatchPick): MatchPick {
   const [home = 0, away = 0] = result.score ?? [];

@@ -3,6 +3,7 @@ import type { Fixture, Sport } from "@quorumbook/client";
 import { type CatalogEntry, isOnOffer } from "../stores/games.ts";
 import type { Outlined } from "../stores/outline.ts";
 import { strings } from "../strings/first-load.ts";
+import { competitionNames } from "./one-name.ts";
 import { isProvisional, sportOf, type Stage, stageOf } from "./play.ts";
 import { startOfDay } from "../text/time.ts";
 
@@ -56,10 +57,14 @@ export function linesOf(
 ): Line[] {
   const ended = new Set(games.filter((game) => !isOnOffer(game)).map(({ id }) => id));
   const known = new Set(fixtures.map(({ id }) => id));
+  const competitionOf = competitionNames(fixtures);
   const idOf = (line: Omit<Line, "day">): number => line.fixture?.id ?? line.unread ?? 0;
   // A line must not change its place when its fixture is read.
   const matches = [
-    ...fixtures.map((fixture) => fixtureLine(fixture, listedStage(fixture, ended, now))),
+    ...fixtures.map((fixture) => ({
+      ...fixtureLine(fixture, listedStage(fixture, ended, now)),
+      competition: competitionOf(fixture),
+    })),
     ...outlined.filter(({ id }) => !known.has(id)).map((row) => unreadLine(row, now)),
   ].sort((a, b) => a.at - b.at || idOf(a) - idOf(b));
   return [...matches, ...games.filter((game) => game.fixtureId === undefined).map(gameLine)].map((line) => ({

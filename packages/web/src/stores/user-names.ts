@@ -13,7 +13,8 @@ interface Source {
 export class UserNames {
   readonly #source: Source;
   readonly #prefersShown: () => boolean;
-  readonly #names = new Map<string, Signal<string | undefined>>();
+  /** Null is a user without a name. */
+  readonly #names = new Map<string, Signal<string | null | undefined>>();
   readonly #wanted = new Set<string>();
 
   constructor(source: Source, prefersShown = () => true) {
@@ -28,7 +29,12 @@ export class UserNames {
       this.#wanted.add(userId);
       queueMicrotask(() => void this.#readWanted());
     }
-    return this.#names.get(userId)?.value;
+    return this.#names.get(userId)?.value ?? undefined;
+  }
+
+  /** Whether the name is still on its way. */
+  isPending(userId: string): boolean {
+    return this.#names.has(userId) && this.#names.get(userId)?.value === undefined;
   }
 
   /** Takes a name that the user has just changed. */
@@ -46,7 +52,7 @@ export class UserNames {
       const name = this.#names.get(id);
       const user = answer.ok ? answer.value.items.find((each) => each.id === id) : undefined;
       if (answer.ok && name)
-        name.value = (this.#prefersShown() ? user?.shownName : undefined) ?? user?.username;
+        name.value = (this.#prefersShown() ? user?.shownName : undefined) ?? user?.username ?? null;
       else this.#names.delete(id);
     }
   }

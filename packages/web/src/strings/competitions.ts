@@ -55,7 +55,12 @@ export const competitions = {
   stop: "Stop",
   stopTitle: (name: string) => `Stop following ${name}`,
   stopHint:
-    "All matches and picks stay. No new matches or results arrive, so you enter the results yourself.",
+    "No new matches or results arrive. Its matches and picks stay, and you enter their results yourself.",
+  takeBack: "It was a mistake: call off its matches instead",
+  takeBackHint:
+    "Members then no longer see the matches that have no result, and get their stakes back. This is final: following the competition again does not bring these matches back.",
+  takeBackReason: "The competition was taken back",
+  takenBack: (name: string) => `${name} is stopped, and its matches are called off.`,
   stopped: (name: string) => `${name} is stopped. Its matches and picks stay.`,
   modes: {
     setting:

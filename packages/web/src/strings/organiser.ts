@@ -112,6 +112,8 @@ export const organiser = {
     later: "Next round",
     progress: (count: number, all: number) => `${count} of ${counted(all, "result")}`,
     states: { postponed: "Postponed", abandoned: "Called off" },
+    ended: (score: string) => `Ended ${score}`,
+    lastReported: (score: string) => `Last reported ${score}`,
     live: (score: string) => `Live ${score}`,
     fields: { score: "Score", halfTime: "Half-time", scoreAfterOvertime: "After extra time", sets: "Sets" },
     fieldOf: {

@@ -1,9 +1,12 @@
 // Which game a season plays. The rule `points` chooses it, but never changes a game in which somebody has played.
 
 import type { BookState } from "../../all-features/book-state.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import type { SeasonRecord } from "../results/seasons-table.ts";
-import { amended, type FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { amended, type FixtureRecord, isOver } from "../fixtures/fixtures-table.ts";
 import { isUnplayed } from "../fixtures/pick-times.ts";
+import type { Coupon } from "../points/picks-tables.ts";
+import { countedJoker } from "../points/what-counts.ts";
 
 export function chooseGame(state: BookState): void {
   const { rules, seasons, coupons, picks, jokers, adjustments } = state;
@@ -29,10 +32,34 @@ function hasBets({ bets, multiples }: BookState, { after }: SeasonRecord): boole
   return bets.count > after.bet || multiples.count > after.multiple;
 }
 
-/** A match that has not begun belongs to the next season, whose game may be another. */
-export function dropUnplayed({ seasons, coupons, fixtures, at }: BookState): void {
-  for (const coupon of coupons.ofSeason(seasons.count)) {
-    if (isUnplayed(fixtures.get(coupon.fixtureId) as FixtureRecord, at))
-      coupons.put(coupon.id, { ...coupon, isDropped: true });
+/** Whether a new season would take over the picks on matches that have not begun. */
+export function keepsPicks({ version, seasons, rules }: BookState): boolean {
+  const pick = seasons.get(seasons.count)?.points?.pick;
+  return version >= SINCE.keptPicks && pick !== undefined && pick === rules?.points?.pick;
+}
+
+/** A match that has not begun belongs to the next season, whose game may be another. @returns the dropped coupons */
+export function dropUnplayed({ seasons, coupons, fixtures, at }: BookState): Coupon[] {
+  const unplayed = coupons
+    .ofSeason(seasons.count)
+    .filter(({ fixtureId }) => isUnplayed(fixtures.get(fixtureId) as FixtureRecord, at));
+  for (const coupon of unplayed) coupons.put(coupon.id, { ...coupon, isDropped: true });
+  return unplayed;
+}
+
+/** Gives the present season a copy of each of these coupons that somebody has played, with its picks and jokers. */
+export function carryPicks(state: BookState, dropped: readonly Coupon[]): void {
+  const { seasons, coupons, fixtures, picks, jokers, at } = state;
+  for (const old of dropped) {
+    if (isOver(fixtures.get(old.fixtureId) as FixtureRecord)) continue;
+    const rows = picks.on(old.id);
+    const holders = jokers
+      .on(coupons.firstOfRound(old))
+      .filter(({ changes }) => countedJoker(state, changes) === old.id);
+    if (rows.length + holders.length === 0) continue;
+    const coupon = { ...old, id: coupons.count + 1, season: seasons.count };
+    coupons.put(coupon.id, coupon);
+    for (const row of rows) picks.put(picks.count + 1, { ...row, coupon: coupon.id });
+    for (const row of holders) jokers.add({ ...row, coupon: coupons.firstOfRound(coupon) }, at, coupon.id);
   }
 }

@@ -3,7 +3,7 @@
 import type { BookState } from "../../all-features/book-state.ts";
 import type { Declaration } from "../../all-features/declared.ts";
 import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
-import { fieldsOf, number } from "../../kernel/base/bytes/layout.ts";
+import { added, fieldsOf, flag, number } from "../../kernel/base/bytes/layout.ts";
 import { WELCOME_DEBT_MAX } from "../../kernel/base/money.ts";
 import { invalid } from "../../kernel/base/rejected.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
@@ -13,27 +13,29 @@ import { isWithdrawn } from "../../kernel/games/standing.ts";
 import { SEASONS_MAX } from "../results/seasons-table.ts";
 import { beginFirstSeason, isPlayMoney, newestBets } from "./follow-rules.ts";
 import { isLevellingDue } from "./level.ts";
-import { chooseGame, dropUnplayed } from "./season-game.ts";
+import { carryPicks, chooseGame, dropUnplayed, keepsPicks } from "./season-game.ts";
 
 /** Every balance becomes the welcome gift, debts too, and every allowance is due again. No bet may be open. */
 export interface StartSeason extends Envelope {
   readonly type: "startSeason";
   /** The number of the new season, so that a second press starts no third. A book begins in season 1. */
   readonly season: number;
+  /** Clears the picks on matches that have not begun. A new season of the same game otherwise takes them over. */
+  readonly clearPicks?: boolean;
 }
 
 export const startSeason: Declaration<StartSeason, Changed> = {
   type: "startSeason",
   since: SINCE.seasons,
   actor: "any",
-  body: fieldsOf({ season: number }),
+  body: fieldsOf({ season: number, clearPicks: added(SINCE.keptPicks, flag) }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
   houseCause: "welcome",
   subjects: "book",
 
-  decide(state, { type, actor, season }) {
+  decide(state, { type, actor, season, clearPicks }) {
     const { seasons, accounts } = state;
     const next = Math.max(1, seasons.count) + 1;
     if (season < next && season > 1) return 0;
@@ -41,10 +43,12 @@ export const startSeason: Declaration<StartSeason, Changed> = {
     if (refusal !== undefined) return refusal;
     if (isBusy(state) || !gamesWithOpenBets(state).next().done) return { code: "bets_open" };
     beginFirstSeason(state);
-    dropUnplayed(state);
+    const keeps = clearPicks !== true && keepsPicks(state);
+    const dropped = dropUnplayed(state);
     const level = levelOf(state);
     seasons.put(season, { startedAt: state.at, after: newestBets(state), level, unlevelled: accounts.count });
     chooseGame(state);
+    if (keeps) carryPicks(state, dropped);
     state.note(type, { actor, after: { season, level } });
     return 1;
   },

@@ -76,16 +76,16 @@ export function pointsOf(state: BookState): Points {
     },
     picksAtSeasonEnd(fixtureId, at) {
       const contest = contestOf(state, fixtureId);
-      if (contest === undefined) return { cleared: 0, undecided: 0 };
+      if (contest === undefined) return { unplayed: 0, undecided: 0 };
       const { coupon, fixture } = contest;
       const count = state.picks
         .on(coupon.id)
         .filter(({ changes }) => countedPick(fixture, changes) !== 0).length;
       if (fixture.facts?.state === "abandoned" || fixture.facts?.state === "final")
-        return { cleared: 0, undecided: 0 };
+        return { unplayed: 0, undecided: 0 };
       return isUnplayed(fixture, now(at))
-        ? { cleared: count, undecided: 0 }
-        : { cleared: 0, undecided: count };
+        ? { unplayed: count, undecided: 0 }
+        : { unplayed: 0, undecided: count };
     },
     adjustments: (season) =>
       state.adjustments

@@ -109,8 +109,8 @@ export interface Points {
   lacksPick(userId: UserId, fixtureId: number, at: number): boolean;
   /** Whether the member could put the joker on this match. */
   takesJoker(userId: UserId, fixtureId: number, at: number): boolean;
-  /** How many of a fixture's picks a new season would clear at that time, and how many would still wait for its result. */
-  picksAtSeasonEnd(fixtureId: number, at: number): { readonly cleared: number; readonly undecided: number };
+  /** How many of a fixture's picks a new season would find unplayed at that time, and how many would still wait for its result. */
+  picksAtSeasonEnd(fixtureId: number, at: number): { readonly unplayed: number; readonly undecided: number };
   /** What the organiser has given and taken in a season, newest first. */
   adjustments(season: number): readonly PointsAdjustment[];
   /** Ranks the members, the best first. */

@@ -43,7 +43,7 @@ export class ClubMatches {
       // An outright lasts for the whole season, and belongs to no round.
       .filter((fixture) => fixture.participants.length === 2 || sportOf(fixture) === "racing")
       .map((fixture) => this.#known.get(fixture) ?? this.#read(fixture));
-    return (this.#all = inOwnSeasons(all, fixtures));
+    return (this.#all = underOneName(inOwnSeasons(all, fixtures)));
   }
 
   #withState(match: ClubMatch): ClubMatch {
@@ -55,7 +55,16 @@ export class ClubMatches {
     const { id, competition, round, startsAt } = fixture;
     const key = competitionIdOf(this.#state, fixture) || competitionKeyOf(competition).key;
     const competitionKey = `${key} ${namedSeasonOf(fixture) ?? ""}`;
-    const match = { id, competition, competitionKey, round, startsAt, state: stateOf(fixture) };
+    const isCalledOff = fixture.facts?.state === "abandoned" && fixture.facts.score === undefined;
+    const match = {
+      id,
+      competition,
+      competitionKey,
+      round,
+      startsAt,
+      state: stateOf(fixture),
+      ...(isCalledOff && { isCalledOff }),
+    };
     this.#known.set(fixture, match);
     return match;
   }
@@ -72,6 +81,17 @@ function inOwnSeasons(matches: readonly ClubMatch[], fixtures: BookState["fixtur
     const season = calendars.get(match.competitionKey)?.get(match.startsAt);
     if (season === undefined) return match;
     return { ...match, competitionKey: match.competitionKey + season, isSeasonGuessed: true };
+  });
+}
+
+/** Each service has its own name for a competition. */
+function underOneName(matches: readonly ClubMatch[]): ClubMatch[] {
+  const names = new Map(
+    matches.toReversed().map(({ competitionKey, competition }) => [competitionKey, competition]),
+  );
+  return matches.map((match) => {
+    const competition = names.get(match.competitionKey) as string;
+    return competition === match.competition ? match : { ...match, competition };
   });
 }
 

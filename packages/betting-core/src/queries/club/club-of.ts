@@ -4,7 +4,7 @@ import { present } from "../../kernel/base/present.ts";
 import { type BetId, trusted, type UnixMillis, type UserId } from "../../kernel/base/units.ts";
 import { betsPage } from "../../features/lists/bets-page.ts";
 import { isPlayMoney } from "../../features/club/follow-rules.ts";
-import { isPointsOnly } from "../../features/club/season-game.ts";
+import { isPointsOnly, keepsPicks } from "../../features/club/season-game.ts";
 import { gamesWithOpenBets, levelOf, seasonRefusal } from "../../features/club/start-season.ts";
 import { picksOf } from "../../features/multiples/multiple-record.ts";
 import { pointsOf } from "../../features/points/points-of.ts";
@@ -42,6 +42,9 @@ export function clubOf(state: BookState): Club {
     openBets: (most) => ({ singles: openSingles(state, most), multiples: openMultiples(state, most) }),
     get isPlayMoney() {
       return isPlayMoney(state);
+    },
+    get keepsPicks() {
+      return keepsPicks(state);
     },
     get isPointsOnly() {
       return isPointsOnly(state);

@@ -19,11 +19,14 @@ export interface SeasonView {
 /** A match or a race, with what decides its round. */
 export interface ClubMatch {
   readonly id: number;
+  /** The name that the oldest match with its `competitionKey` has. */
   readonly competition: string;
   /** Equal for the matches of one competition in one of its seasons, under whichever name. */
   readonly competitionKey: string;
   /** Nobody has named its season, so the book has guessed it from the starts. */
   readonly isSeasonGuessed?: true;
+  /** It was abandoned without a score. */
+  readonly isCalledOff?: true;
   readonly round: string | undefined;
   readonly startsAt: UnixMillis;
   /** It is `playing` only if a score says so. */
@@ -58,6 +61,8 @@ export interface Club {
   seasons(): readonly SeasonView[];
   /** What `startSeason` would give each member, and why it would be refused even without open bets. */
   nextSeason(): { readonly number: number; readonly level: number; readonly refusal?: Rejection };
+  /** Whether a new season would take over the picks on matches that have not begun. */
+  readonly keepsPicks: boolean;
   /** The singles and multiples that are open, up to `most` of each. */
   openBets(most: number): { readonly singles: readonly BetId[]; readonly multiples: readonly number[] };
   /** Whether the rule `payments` is `none`, in a book that never took a deposit and where no payment waits. */

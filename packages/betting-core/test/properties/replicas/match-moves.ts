@@ -103,6 +103,7 @@ export const MATCH_MOVES: Moves = {
         facts: factsOf(scene, played),
         // A correction needs a reason.
         ...scene.dice.sometimes(scene.isClean ? 0 : 80, { reason }),
+        ...(scene.book.version >= 9 && scene.dice.sometimes(30, { listed: { source: "file-1" } })),
       };
     },
   ],
@@ -192,6 +193,11 @@ function fixture(scene: Scene): Fields<"putFixture"> {
       source: { name: dice.pick(["one", "two"]), id: String(dice.below(3)) },
       ...(sides === 2 && { teams: [{ id: dice.between(1, 6) }, { shortName: "B" }] }),
     }),
+    ...(scene.book.version >= 9 &&
+      dice.sometimes(30, {
+        listed: { source: `file-${dice.below(6)}`, keep: dice.percent(20) },
+        regrouped: true,
+      })),
     ...scene.since(3, 20, {
       feed: { name: dice.pick(["one", "two"]), updatedAt: scene.now - dice.pick([0, HOUR]) },
     }),

@@ -24,6 +24,8 @@ export interface Observed extends Leaderless {
   readonly holdsPayouts: boolean;
   /** A cashier takes money in and pays it out. */
   readonly hasRealMoney?: boolean;
+  /** The book is a club that plays for points. */
+  readonly isClub?: boolean;
 }
 
 // The alerts for Prometheus have the same bounds.
@@ -62,7 +64,7 @@ export function judge(observed: Observed): Item[] {
           )
         : [],
     ),
-    ...feeds.flatMap((feed) => ofFeed(feed, now)),
+    ...feeds.flatMap((feed) => ofFeed(feed, observed)),
     ...ofSpelling(machines),
   ].filter((finding) => finding !== false);
 }
@@ -322,7 +324,12 @@ function saidBy<Field extends keyof NodeAnswer>(
   return nodes.find((node) => node.reachable && node[field] !== undefined)?.[field];
 }
 
-function ofFeed({ name, nextAt, error, waiting, notices = [] }: FeedView, now: number): Maybe[] {
+function ofFeed(
+  { name, nextAt, error, waiting, notices = [] }: FeedView,
+  { now, isClub }: Observed,
+): Maybe[] {
+  // An organiser has chosen a service on the page, and knows neither its feed nor the desk.
+  const subject = isClub ? `The results service ${name.split(":")[0]}` : `The feed ${name}`;
   if (nextAt !== undefined && now - nextAt > FEED_LATE_MS_MAX)
     return [
       itemOf(
@@ -336,15 +343,19 @@ function ofFeed({ name, nextAt, error, waiting, notices = [] }: FeedView, now: n
     error !== undefined &&
       itemOf(
         "feed-fails",
-        `The feed ${name} fails: ${error}`,
-        "Correct its key or address, or wait until its source is back. It keeps trying, and quorumbook feeds shows its last success.",
+        `${subject} fails: ${error}`,
+        isClub
+          ? "The club keeps trying. Under Club, you can enter results yourself, or change the service."
+          : "Correct its key or address, or wait until its source is back. It keeps trying, and quorumbook feeds shows its last success.",
         name,
       ),
     notices.length > 0 &&
       itemOf(
         "feed-stale",
-        `The feed ${name} says: ${notices.join(" ")}`,
-        "Enter what is missing under Markets, or add a second source.",
+        `${subject} says: ${notices.join(" ")}`,
+        isClub
+          ? "Enter what is missing under Club, or change the service there."
+          : "Enter what is missing under Markets, or add a second source.",
         name,
       ),
     waiting.length > 0 &&

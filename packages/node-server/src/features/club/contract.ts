@@ -167,10 +167,14 @@ export const SEASON_ROUTES = {
     description:
       "A retry with the same `season` changes nothing. No bet may be open. `voidOpen` voids up to " +
       "4 000 first; with more, send the request again. One log entry levels 1 024 accounts. Until all " +
-      "are done, a bet gets `season_changing`.",
+      "are done, a bet gets `season_changing`. From book version 9, a season with the same kind of pick " +
+      "takes over the picks and jokers on matches that have not begun.",
     body: closed({
       season: Type.With(SeasonNumber, { description: "The new season's number" }),
       voidOpen: Type.Optional(Type.Boolean({ description: "Voids the open bets first" })),
+      clearPicks: Type.Optional(
+        Type.Boolean({ description: "Clears the picks on matches that have not begun" }),
+      ),
     }),
     answer: closed({ season: Id, changed: Type.Boolean() }),
     access: "admin",

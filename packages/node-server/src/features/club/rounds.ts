@@ -131,6 +131,8 @@ function grouped(book: Book, season: SeasonView): Grouped[] {
     const core = coreOf(withoutReplays(book, matches));
     const [first, last] = [core[0], core.at(-1)];
     if (first === undefined || last === undefined) return [];
+    // So the organiser can take back a competition that was chosen by mistake.
+    if (matches.every(({ isCalledOff }) => isCalledOff)) return [];
     // A sold bet is a result too, but it wins no round that the season ended before.
     if (!matches.some((match) => beganIn(book, season, match))) return [];
     const round = {

@@ -87,7 +87,14 @@ const SomeFixtures = closed({
 });
 
 export const SeasonEnd = closed({
-  clearedPicks: Type.With(Count, { description: "The picks on matches and questions that have not begun" }),
+  clearedPicks: Type.With(Count, {
+    description: "The picks on matches and questions that have not begun, unless they are kept",
+  }),
+  keptPicks: Type.Optional(
+    Type.With(Count, {
+      description: "Those picks, if the new season takes them over because its game is the same",
+    }),
+  ),
   losing: Type.With(SomeFixtures, { description: "The old season's matches that would lose picks or bets" }),
   stillCounting: Type.With(SomeFixtures, {
     description: "The matches and questions with picks that have begun, and have no result yet",

@@ -24,13 +24,14 @@ export function seasonEnd(book: Book, now: number): Static<typeof SeasonEnd> {
     count: ids.length,
     names: ids.slice(0, NAMES_MAX).map((id) => book.fixture(id)?.name ?? ""),
   });
-  const hasLoss = (id: number): boolean => (picks.get(id)?.cleared ?? 0) > 0 || withBets.has(id);
+  const hasLoss = (id: number): boolean => (picks.get(id)?.unplayed ?? 0) > 0 || withBets.has(id);
   const winners = club.points.gameOf(season)
     ? pointsOfSeason(book, season).filter(isWinner)
     : winnersOf(seasonTable(book, season));
   const startsAt = turns[0]?.[0].startsAt;
+  const unplayedPicks = [...picks.values()].reduce((sum, { unplayed }) => sum + unplayed, 0);
   return {
-    clearedPicks: [...picks.values()].reduce((sum, { cleared }) => sum + cleared, 0),
+    ...(club.keepsPicks ? { clearedPicks: 0, keptPicks: unplayedPicks } : { clearedPicks: unplayedPicks }),
     losing: named(matches.map(({ id }) => id).filter((id) => hasLoss(id) && !later.has(id))),
     stillCounting: named(all.filter((id) => (picks.get(id)?.undecided ?? 0) > 0)),
     leaders: winners.slice(0, WINNERS_MAX).map(({ userId }) => userId),

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { writeDurablySync } from "@quorumbook/raft-store/platform";
 import type { Command } from "commander";
 import type { OffSiteKey } from "@quorumbook/node-server/operations";
-import { createBackupKey, decrypt, isPrivateKey, publicKeyOf } from "@quorumbook/server-kit";
+import { createBackupKey, decrypt, isPrivateKey, publicKeyOf, decodeLeniently } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { exitCodeOf } from "../lib/exit-code-of.ts";
@@ -129,8 +129,7 @@ export async function offSiteKeysIn(file: string): Promise<OffSiteKey[]> {
 }
 
 async function readPrivateKeys(file: string): Promise<string[]> {
-  // Without its zero bytes, a key that Windows has saved as UTF-16 is plain ASCII.
-  const text = (await readFile(file, "latin1")).replaceAll("\0", "");
+  const text = decodeLeniently(await readFile(file));
   const keys = text.toUpperCase().match(/AGE-SECRET-KEY-[0-9A-Z-]+/g);
   if (keys === null)
     throw new CommandError(`${file} holds no private key. Name the file that quorumbook backup-key wrote`);

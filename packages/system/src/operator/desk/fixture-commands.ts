@@ -9,7 +9,7 @@ import { type Context, onDeskOf, PUBLIC_REASON, withApproval, withPreview } from
 import { enterScore, enterScores } from "./enter-scores.ts";
 import { findFixture } from "./find-fixture.ts";
 import { importFixtures } from "./import-fixtures.ts";
-import { withFileFlags } from "./input-file.ts";
+import { withFileFlags, withOverrule } from "./input-file.ts";
 import { liveCommands } from "./live-commands.ts";
 import { readOrder, readScore, readState, readTime, readWinner } from "./typed-values.ts";
 import { formatFixtures, formatGames } from "./words.ts";
@@ -53,7 +53,7 @@ Other columns: score (2-1), halfTime (1-0), overtime, sets, winner, order, state
 export function fixtureCommands(program: Command, shell: Shell): void {
   const onDesk = onDeskOf(shell);
   onDesk(
-    withFileFlags(withApproval(withPreview(program.command("import"))))
+    withOverrule(withFileFlags(withApproval(withPreview(program.command("import")))))
       .description("create or update fixtures and their markets from a file")
       .argument("<file>", "fixtures, with or without odds", shell.readPath)
       .option("--competition <name>", "the competition of all its matches")
@@ -130,7 +130,7 @@ export function fixtureCommands(program: Command, shell: Shell): void {
     enterScore,
   );
   onDesk(
-    withFileFlags(withApproval(withPreview(program.command("scores"))))
+    withOverrule(withFileFlags(withApproval(withPreview(program.command("scores")))))
       .description("settle many fixtures from a file of results")
       .argument("<file>", "results", shell.readPath)
       .option(

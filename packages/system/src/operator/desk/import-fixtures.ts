@@ -40,9 +40,7 @@ export async function importFixtures(context: Context, file: string, options: Op
         overrule: options.overrule,
       });
     const canAsk = process.stdin.isTTY && !options.yes;
-    // Odds for the wrong sport cost real money, so such a book never assumes football.
-    const mustKnow = canAsk || (await desk.ask((commands) => commands.rules())).payments === "cashier";
-    const preview = await previewAs(mustKnow ? "ask" : undefined).catch(async (error: unknown) => {
+    const preview = await previewAs(canAsk ? "ask" : undefined).catch(async (error: unknown) => {
       if (!canAsk || !(error instanceof OpenQuestion) || error.needs !== "sport") throw error;
       output.progress(printable([`${file}: ${error.message}.`]));
       return previewAs(await askSport(context, error.suggestion));

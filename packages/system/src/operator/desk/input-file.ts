@@ -7,6 +7,7 @@ import { SPORTS } from "@quorumbook/betting-core";
 import {
   BookError,
   COLUMN_MEANINGS,
+  EncodingError,
   FILE_BYTES_MAX,
   InputError,
   type Listing,
@@ -22,6 +23,7 @@ import { printable } from "./format-report.ts";
 import { readKnownForms, rememberForm } from "./known-forms.ts";
 
 export interface FileFlags {
+  readonly encoding?: string;
   readonly zone?: string;
   readonly dates?: "dmy" | "mdy";
   readonly competition?: string;
@@ -34,6 +36,8 @@ export interface FileFlags {
 }
 
 const ADVICE = {
+  encoding:
+    "Or name its encoding, such as --encoding windows-1252 for Excel's plain CSV in western countries",
   zone: "Name it with --zone, such as --zone Europe/London or --zone UTC",
   dateOrder: "Add --dates dmy or --dates mdy",
   sport: `Name it with --sport: ${SPORTS.join(", ")}`,
@@ -42,8 +46,14 @@ const ADVICE = {
   titles: 'Give the pattern of its titles with --title, such as --title "{competition}: {home} - {away}"',
 };
 
+export const ENCODING_FLAG = [
+  "--encoding <name>",
+  "of a text file that is not UTF-8, such as windows-1252",
+] as const;
+
 export function withFileFlags(command: Command): Command {
   return command
+    .option(...ENCODING_FLAG)
     .option("--zone <zone>", "the zone of times that name none, such as Europe/London")
     .addOption(
       new Option("--dates <order>", "the order in a date such as 01/02/2027").choices(["dmy", "mdy"]),
@@ -60,12 +70,15 @@ export function withFileFlags(command: Command): Command {
       'where a calendar\'s titles have the sides, such as "{competition}: {home} - {away}"',
       (text, earlier: string[] | undefined) => [...(earlier ?? []), text],
     )
-    .option(
-      "--overrule <ref>",
-      'take the start or result of the file for a fixture that would keep its own, or for "all"; may be repeated',
-      (text, earlier: string[] | undefined) => [...(earlier ?? []), text],
-    )
     .option("--forget", "drop what --column and --title have said about earlier files of this form");
+}
+
+export function withOverrule(command: Command): Command {
+  return command.option(
+    "--overrule <ref>",
+    'take the start or result of the file for a fixture that would keep its own, or for "all"; may be repeated',
+    (text, earlier: string[] | undefined) => [...(earlier ?? []), text],
+  );
 }
 
 function readColumn(text: string, earlier: FileFlags["column"]): FileFlags["column"] {
@@ -88,7 +101,7 @@ export function formAdvice({ form, notes }: Listing): string[] {
 export async function withListing(
   context: Context,
   file: string,
-  { zone, dates, competition, sport, team, column, title, forget }: FileFlags,
+  { zone, dates, competition, sport, team, column, title, forget, encoding }: FileFlags,
   work: (listing: Listing, remember: () => void) => Promise<void>,
 ): Promise<void> {
   await withBytes(file, async (bytes) => {
@@ -96,6 +109,7 @@ export async function withListing(
     const knownForms = forget ? [] : readKnownForms(context.env);
     const listing = await readSourceFile(bytes, {
       ...options,
+      encoding,
       team,
       columns: column,
       titles: title,
@@ -120,7 +134,8 @@ export async function withBytes(file: string, work: (bytes: Uint8Array) => Promi
   }
 }
 
-function adviceOn(error: InputError): string[] {
+export function adviceOn(error: InputError): string[] {
+  if (error instanceof EncodingError) return [ADVICE.encoding];
   if (error instanceof UnclearForm) return [error.form.header ? ADVICE.columns : ADVICE.titles];
   return error instanceof OpenQuestion ? [ADVICE[error.needs]] : [];
 }

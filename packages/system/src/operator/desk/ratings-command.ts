@@ -35,7 +35,7 @@ export function ratingsCommand(program: Command, onDesk: OnDesk): void {
       withBytes(file, async (bytes) => {
         if (flags.sport === undefined) throw new CommandError("give --sport, such as --sport football");
         const options = { ...flags, sport: flags.sport };
-        const given = await readRatingsTable(bytes, options.competition);
+        const given = await readRatingsTable(bytes, options.competition, options.encoding);
         if (given !== undefined) return giveRatings(context, given, options);
         // Only the order of the results counts, so their zone does not.
         return withListing(context, file, { zone: "UTC", ...options }, async (listing) => {

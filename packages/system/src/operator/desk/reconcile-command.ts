@@ -21,9 +21,11 @@ import { withTypedCommands } from "../../lib/typed-command.ts";
 type Body = RouteRequest<"POST /api/admin/payments/reconcile">["body"];
 type Restore = RouteAnswer<"GET /api/admin/restore">;
 type Meaning = NonNullable<Body["meanings"]>[string];
+import { adviceOn, ENCODING_FLAG } from "./input-file.ts";
 
 interface Options extends Pick<Body, "units" | "accept" | "keepHeld" | "period">, BankOptions {
   readonly credit?: number;
+  readonly encoding?: string;
   readonly overlaps?: true;
   readonly column?: Pick<Body, "columns" | "meanings">;
 }
@@ -83,6 +85,7 @@ export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell)
         "a CSV, CAMT.053 or .xlsx file, or a ZIP of CAMT.053 files, as the bank or provider exports it",
         shell.readPath,
       )
+      .option(...ENCODING_FLAG)
       .option("--column <title=meaning>", "what a column holds", readColumn)
       .option(
         "--incoming <kind>",
@@ -146,7 +149,7 @@ async function reconcile(context: Context, file: string | undefined, options: Op
     return output.answer(shown, restoreLines(desk, shown).join("\n"));
   }
   const given = {
-    ...(file !== undefined && (await statementIn(file))),
+    ...(file !== undefined && (await statementIn(file, options.encoding))),
     ...column,
     ...(units && { units }),
     ...(period && { period }),
@@ -241,11 +244,13 @@ function checkOverlap(
   );
 }
 
-async function statementIn(file: string): Promise<Body> {
+async function statementIn(file: string, encoding: string | undefined): Promise<Body> {
   // One byte more than a file may have is enough to refuse it.
   const bytes = await buffer(createReadStream(file, { end: FILE_BYTES_MAX }));
-  return await statementBody(bytes).catch((error: unknown) => {
-    throw error instanceof InputError ? new CommandError(`${file}: ${error.message}`) : error;
+  return await statementBody(bytes, encoding).catch((error: unknown) => {
+    throw error instanceof InputError
+      ? new CommandError([`${file}: ${error.message}`, ...adviceOn(error)].join(". "))
+      : error;
   });
 }
 

@@ -109,7 +109,7 @@ test("a restore to a time names what it drops, and the book waits for its compar
     `po-3;Auszahlung;-20,00;EUR;${userId};${bookId}-3`,
   ];
   await writeFile(statement, [...rows, "x;Rätsel;1,00;EUR;;"].join("\r\n"), "latin1");
-  expect(await run("reconcile", statement)).toMatchObject({
+  expect(await run("reconcile", statement, "--encoding", "windows-1252")).toMatchObject({
     out: expect.stringMatching(/po-3 .* entered\n.*NEEDS A PERSON: The type "Rätsel"[^]*Withdrawals wait/),
     error: { exitCode: 3 },
   });

@@ -1,7 +1,7 @@
 // The files of a month's close. They have the columns that `quorumbook close-month` writes.
 import { CLOSE_ACCOUNTS } from "@quorumbook/betting-core/internal";
 import type { RouteAnswer } from "@quorumbook/client";
-import { type Cell, csv } from "../../audit/csv.ts";
+import type { Cell } from "../../audit/csv.ts";
 import { commands, rules } from "../../page/client.ts";
 import { month as words } from "../../strings/month.ts";
 import { download } from "../controls/download.ts";
@@ -40,7 +40,7 @@ export function MonthFiles({ close }: { close: Close }) {
     file: `${name}-${month}-${index}.csv`,
     text: words.files[name],
   });
-  const saveSheet = (): void => {
+  const saveSheet = async (): Promise<void> => {
     const basis = {
       firstDay: { day: `${month}-01` },
       timeZone,
@@ -50,13 +50,14 @@ export function MonthFiles({ close }: { close: Close }) {
     const rows = sheetOf(close).map((row) =>
       Object.values(CLOSE_COLUMNS).map((cell) => cell({ ...basis, ...row })),
     );
+    const { csv } = await import("../../audit/csv.ts");
     download(named("close").file, "text/csv", csv([Object.keys(CLOSE_COLUMNS), ...rows]));
   };
   const journal = (cursor: string | null) =>
     whenCounted(() => commands.call("GET /api/admin/months/:month/journal", requestOf(close, cursor)));
   return (
     <div class="button-row">
-      <button type="button" class="button small primary" onClick={saveSheet}>
+      <button type="button" class="button small primary" onClick={() => void saveSheet()}>
         {words.files.close}
       </button>
       <ExportButton {...named("journal")} read={journal} columns={JOURNAL_COLUMNS} />

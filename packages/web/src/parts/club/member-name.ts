@@ -7,7 +7,7 @@ export const memberNames = new UserNames({ usersById: (ids) => commands.doors.na
 
 /** What other members see: the shown name, or the login name. Without either it is a number. */
 export function memberName(userId: string): string {
-  return memberNames.of(userId) ?? money.table.member(userId);
+  return memberNames.of(userId) ?? (memberNames.isPending(userId) ? "…" : money.table.member(userId));
 }
 
 /** Such as "Ann and Ben +3". @param all how many there are, with those who are not named */

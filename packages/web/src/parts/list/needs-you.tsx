@@ -1,6 +1,7 @@
 import "../../styles/list.css";
 import type { ComponentChildren } from "preact";
 import { commands, rules } from "../../page/client.ts";
+import { hasRounds } from "../../page/has-rounds.ts";
 import { may } from "../../page/may.ts";
 import { list as words } from "../../strings/list.ts";
 import { strings } from "../../strings/staff.ts";
@@ -79,7 +80,9 @@ export function ListPanel({ list, onlyProblems = false }: { list: List; onlyProb
 /** One line, and what mends it. The reasons are folded, so that no item pushes another out of sight. */
 function Row(props: { row: ListRow; isMain: boolean; onDone: () => void; children: ComponentChildren }) {
   const { row, isMain, onDone, children } = props;
-  const [{ kind, screen, manual }] = row.items;
+  const [{ kind, manual, ...item }] = row.items;
+  // A club's organiser has the competitions and their matches on one screen.
+  const screen = hasRounds() && kind.startsWith("feed-") ? "club" : item.screen;
   const mayMend = may("PUT /api/admin/rules");
   const button =
     mayMend && kind === "recommended-rules" ? (

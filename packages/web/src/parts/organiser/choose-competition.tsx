@@ -166,7 +166,9 @@ function FirstMatches(props: ChoiceProps & { offer: Offer; onBack: () => void })
         {isBusy && !preview && <p class="quiet">{words.asking(service)}</p>}
         {isGood && <Matches preview={preview} />}
       </div>
-      {isGood && replaced && replaced.id !== id && <p class="note">{words.replaces(replaced.name)}</p>}
+      {isGood && replaced && replaced.name !== offer.name && (
+        <p class="note">{words.replaces(replaced.name)}</p>
+      )}
       <Trouble of={preview?.problem ? words.problems[preview.problem](service) : trouble} />
       <p class="button-row">
         <BusyButton type="submit" class="button primary" isBusy={isBusy}>

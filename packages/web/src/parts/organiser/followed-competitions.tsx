@@ -1,6 +1,9 @@
+import type { Answer } from "@quorumbook/client";
+import { readPages } from "../../api/read-pages.ts";
 import { sourceWarnings } from "../../club/source-warnings.ts";
 import { commands, notices } from "../../page/client.ts";
 import { competitions as words } from "../../strings/competitions.ts";
+import { Checkbox } from "../controls/field.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { customerPath } from "../staff/links.tsx";
 import { Panel } from "../staff/panel.tsx";
@@ -12,6 +15,9 @@ import { type Following, isStarting, type Offer } from "./use-competitions.ts";
 
 /** A report has only words for why a match waits. These are those of a team or competition with two names. */
 const OTHER_NAME = /^the book does not know |^the source has .+ – .+, and the book /;
+
+/** One request takes so many results. */
+const CALLED_OFF_AT_ONCE = 500;
 
 /** It stands below the round, once the checklist has gone. */
 export function CompetitionsPanel({ following }: { following: Following }) {
@@ -86,14 +92,35 @@ function Followed({ offer, following, mayRun }: { offer: Offer; following: Follo
             action={words.stop}
             hint={words.stopHint}
             reason="none"
-            send={() => commands.call("POST /api/auth/competitions", { body: { stop: id } })}
-            onDone={() => {
-              notices.show("good", words.stopped(name));
+            send={({ form }) => stop(id, form.has("takeBack"))}
+            onDone={(isTakenBack) => {
+              notices.show("good", (isTakenBack ? words.takenBack : words.stopped)(name));
               following.onChange();
             }}
-          />
+          >
+            <Checkbox name="takeBack" label={words.takeBack} initial={false} />
+            <p class="quiet">{words.takeBackHint}</p>
+          </ActionButton>
         </div>
       )}
     </div>
   );
+}
+
+/** The feed stops first, so that it adds no match meanwhile. If the rest fails, the same button does it again. */
+async function stop(feed: string, takesBack: boolean): Promise<Answer<boolean>> {
+  const stopped = await commands.call("POST /api/auth/competitions", { body: { stop: feed } });
+  if (!stopped.ok || !takesBack) return stopped.ok ? { ...stopped, value: false } : stopped;
+  const open = await readPages((cursor) => commands.fixtures({ feed, ...(cursor && { cursor }) }), Infinity);
+  if (!open.ok) return open;
+  const results = open.value.items.map(({ id }) => ({
+    fixtureId: id,
+    facts: { state: "abandoned" as const },
+  }));
+  for (let at = 0; at < results.length; at += CALLED_OFF_AT_ONCE) {
+    const body = { results: results.slice(at, at + CALLED_OFF_AT_ONCE), reason: words.takeBackReason };
+    const answer = await commands.call("POST /api/facts", { body });
+    if (!answer.ok) return answer;
+  }
+  return { ...open, value: true };
 }

@@ -116,13 +116,14 @@ export function MatchActions(props: {
   );
 }
 
-async function move(
-  { id, ref, name, competition, participants }: Fixture,
-  { form }: ActionInput,
-): Promise<Answer<unknown> | string> {
+async function move({ id }: Fixture, { form }: ActionInput): Promise<Answer<unknown> | string> {
   const { startsAt } = formTime(form, "startsAt");
   if (startsAt === undefined) return await commands.recordFacts(id, { state: "postponed" }, {});
   if (Date.parse(startsAt) <= serverClock.now.peek()) return organiser.question.past;
+  // The page may show the match under other names than the book has stored for it.
+  const stored = await commands.fixture(id);
+  if (!stored.ok) return stored;
+  const { ref, name, competition, participants } = stored.value;
   const answer = await commands.importFixtures([{ ref, name, competition, participants, startsAt }]);
   const item = answer.ok ? answer.value.items[0] : undefined;
   return item?.result === "refused" ? problemText({ ...item, status: 400, facts: item }) : answer;

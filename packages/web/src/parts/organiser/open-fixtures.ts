@@ -1,6 +1,7 @@
 import { batch } from "@preact/signals";
 import type { Answer, Fixture } from "@quorumbook/client";
 import { readPages } from "../../api/read-pages.ts";
+import { competitionNames } from "../../matches/one-name.ts";
 import { commands, fixtures, serverClock } from "../../page/client.ts";
 
 /** Several leagues' whole seasons. */
@@ -27,7 +28,11 @@ export async function readOpenFixtures(): Promise<Answer<readonly Fixture[]>> {
   });
   const found = [...postponed.value.items, ...atHalfTime.value.items, ...scheduled.value.items];
   const isOpen = ({ main }: Fixture) => main?.status !== "settled" && main?.status !== "voided";
-  return { ...scheduled, value: found.filter(isOpen) };
+  const nameOf = competitionNames(found);
+  const value = found
+    .filter(isOpen)
+    .map((fixture) => Object.assign({}, fixture, { competition: nameOf(fixture) }));
+  return { ...scheduled, value };
 }
 
 export function isQuestion({ participants, main }: Fixture): boolean {

@@ -3,12 +3,14 @@ import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Fixture } from "@quorumbook/client";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { ScoreName, TypedResult } from "../../club/typed-result.ts";
+import { ScoreKeys } from "../../input/score-keys.ts";
 import { sportOf } from "../../matches/play.ts";
 import { organiser } from "../../strings/organiser.ts";
 
 export const RESULTS_FORM = "round-results";
 
 const words = organiser.results;
+const keys = new ScoreKeys(`:is(input, select)[form="${RESULTS_FORM}"]`);
 
 export interface FieldProps {
   readonly match: Fixture;
@@ -21,13 +23,12 @@ export function ScorePair({ name, match, typed, isLocked, onType }: FieldProps &
   const filled = useRef<HTMLInputElement | undefined>(undefined);
   // A score may bring up further fields, such as who goes through, so the focus moves once they are drawn.
   useLayoutEffect(() => {
-    if (filled.current) focusAfter(filled.current);
+    if (filled.current) keys.typed(filled.current, SPORT[sportOf(match)].isLowScoring);
     filled.current = undefined;
   });
   const type = (side: number, field: HTMLInputElement): void => {
-    arrived = undefined;
     if (!/^\d*$/.test(field.value)) return void (field.value = typed[name][side] ?? "");
-    if (field.value !== "" && SPORT[sportOf(match)].isLowScoring) filled.current = field;
+    if (field.value !== "") filled.current = field;
     onType({ [name]: typed[name].with(side, field.value) });
   };
   return (
@@ -43,29 +44,13 @@ export function ScorePair({ name, match, typed, isLocked, onType }: FieldProps &
           readOnly={isLocked}
           value={typed[name][side]}
           onFocus={({ currentTarget }) => currentTarget.select()}
-          onKeyDown={stayOnFirstTab}
+          onKeyDown={keys.onKeyDown}
+          onPointerDown={keys.onPointerDown}
           onInput={({ currentTarget }) => type(side, currentTarget)}
         />
       ))}
     </span>
   );
-}
-
-/** The field that has just got the focus without a key. */
-let arrived: Element | undefined;
-
-function focusAfter(field: HTMLInputElement): void {
-  const fields = [...document.querySelectorAll<HTMLElement>(`:is(input, select)[form="${RESULTS_FORM}"]`)];
-  const next = fields[fields.indexOf(field) + 1];
-  arrived = next;
-  if (next) next.focus();
-  else field.select();
-}
-
-/** Somebody who presses Tab after each number would otherwise skip every second box. */
-function stayOnFirstTab(event: KeyboardEvent): void {
-  if (event.key === "Tab" && !event.shiftKey && event.currentTarget === arrived) event.preventDefault();
-  arrived = undefined;
 }
 
 export function WinnerChoice({ match, typed, isLocked, onType }: FieldProps) {
@@ -76,7 +61,7 @@ export function WinnerChoice({ match, typed, isLocked, onType }: FieldProps) {
       <select
         form={RESULTS_FORM}
         disabled={isLocked}
-        onKeyDown={stayOnFirstTab}
+        onKeyDown={keys.onKeyDown}
         value={typed.winner}
         onChange={({ currentTarget }) => onType({ winner: currentTarget.value })}
       >

@@ -6,6 +6,7 @@ import { commands, serverClock } from "../../page/client.ts";
 import { factsOf, fieldsOf, hasScore, mainScoreOf, typedOf } from "../../club/typed-result.ts";
 import { addsTo, SCORES } from "../../input/typed-facts.ts";
 import { factsText } from "../../matches/facts-text.ts";
+import { withTeamNames } from "../../matches/one-name.ts";
 import { quoted, resultOf } from "../../matches/result.ts";
 import { decidesTie, sportOf } from "../../matches/play.ts";
 import { liveDesk } from "../../strings/live-desk.ts";
@@ -25,6 +26,8 @@ import { asFinal } from "./settle.ts";
 import { type Draft, needsStart } from "./use-results.ts";
 
 const words = organiser.results;
+/** No match keeps one score and minute for so long. */
+const LIVE_MS = 3 * 3_600_000;
 
 /** A result that members or a feed propose. */
 export interface Proposed {
@@ -59,7 +62,7 @@ export function ResultRow(props: RowProps) {
   const [isAsked, setAsked] = useState(false);
   const isEditable = takesResult && (match.state !== "postponed" || isAsked || draft !== undefined);
   const main = mainScoreOf(match);
-  const [home, away] = match.participants.map((team) => (
+  const [home, away] = withTeamNames(match).participants.map((team) => (
     <span key={team} class="result-team">
       <Crest name={team} />
       <span>{team}</span>
@@ -102,9 +105,12 @@ export function ResultRow(props: RowProps) {
   );
 }
 
-function State({ match: { state, live } }: { match: Fixture }) {
+function State({ match: { state, live, liveOutOfDate } }: { match: Fixture }) {
   if (state === "postponed" || state === "abandoned") return <span class="badge">{words.states[state]}</span>;
-  return live && state !== "final" ? <span class="badge">{words.live(live.score.join("–"))}</span> : null;
+  if (!live || state === "final") return null;
+  const isOld = liveOutOfDate === true || serverClock.now.value - Date.parse(live.at) > LIVE_MS;
+  const say = live.phase === "ended" ? words.ended : isOld ? words.lastReported : words.live;
+  return <span class="badge">{say(live.score.join("–"))}</span>;
 }
 
 function FurtherFields({ isTyped, ...field }: FieldProps & { isTyped: boolean }) {

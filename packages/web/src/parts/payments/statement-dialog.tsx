@@ -5,6 +5,7 @@ import { cashier } from "../../strings/cashier.ts";
 import { strings } from "../../strings/staff.ts";
 import { ColumnChoices } from "../controls/column-choices.tsx";
 import { Checkbox, Choice } from "../controls/field.tsx";
+import { EncodingChoice, NEEDS_ENCODING } from "../staff/encoding-choice.tsx";
 import { ActionDialog } from "../staff/action-dialog.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
@@ -33,11 +34,15 @@ export function StatementDialog(props: {
   const [file, setFile] = useState<StatementInput>();
   const [progress, setProgress] = useState<string>();
   const [units, setUnits] = useState<keyof typeof words.unitChoices>("found");
+  const [encoding, setEncoding] = useState("");
   const [isPart, setPart] = useState(false);
   const [reaches, setReaches] = useState(false);
   // It outlives the preview, so that the questions stay in place while an answer is tried.
   const [reading, setReading] = useState<Reading>();
-  const input = useMemo(() => file && { ...file, ...(units !== "found" && { units }) }, [file, units]);
+  const input = useMemo(
+    () => file && { ...file, ...(units !== "found" && { units }), ...(encoding !== "" && { encoding }) },
+    [file, units, encoding],
+  );
   const { value: preview, problem } = usePreview(input, input ? () => previewStatement(input) : null);
   if (preview?.compared.file && preview.compared.file !== reading) setReading(preview.compared.file);
 
@@ -71,6 +76,7 @@ export function StatementDialog(props: {
       }
       onInput={(form) => {
         setUnits(formText(form, "units") as typeof units);
+        setEncoding(formText(form, "encoding"));
         setPart(form.has("keepHeld"));
       }}
       onDone={props.onDone}
@@ -84,6 +90,7 @@ export function StatementDialog(props: {
           onChange={(event) => void pick(event.currentTarget.files?.[0])}
         />
       </label>
+      {(problem?.code === NEEDS_ENCODING || encoding !== "") && <EncodingChoice />}
       <Choice name="units" label={words.units} choices={words.unitChoices} />
       {props.from && <Checkbox name="keepHeld" label={words.keepHeld} initial={false} />}
       {file && reading && (

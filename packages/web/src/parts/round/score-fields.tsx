@@ -2,9 +2,12 @@ import { SPORT } from "@quorumbook/betting-core/internal";
 import type { RoundMatch } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { changedPick } from "../../club/picks.ts";
+import { ScoreKeys } from "../../input/score-keys.ts";
 import { sportOf } from "../../matches/play.ts";
 import { words } from "../../strings/round.ts";
 import { save } from "./outbox.ts";
+
+const keys = new ScoreKeys(".pick-score input");
 
 /** A score is saved as soon as it has both numbers. Emptying both takes the pick back. */
 export function ScoreFields({ match }: { match: RoundMatch }) {
@@ -19,7 +22,7 @@ export function ScoreFields({ match }: { match: RoundMatch }) {
     setHalf(isHalf ? [home, away] : null);
     if (!isHalf)
       save(match, { pick: changedPick(match, home ? { score: [Number(home), Number(away)] } : {}) });
-    if (digits !== "" && SPORT[sportOf(fixture)].isLowScoring) focusNext(field);
+    if (digits !== "") keys.typed(field, SPORT[sportOf(fixture)].isLowScoring);
   };
   return (
     <div
@@ -42,16 +45,11 @@ export function ScoreFields({ match }: { match: RoundMatch }) {
           maxLength={3}
           value={shown[side]}
           onFocus={({ currentTarget }) => currentTarget.select()}
+          onKeyDown={keys.onKeyDown}
+          onPointerDown={keys.onPointerDown}
           onInput={({ currentTarget }) => type(side, currentTarget)}
         />
       ))}
     </div>
   );
-}
-
-function focusNext(field: HTMLInputElement): void {
-  const fields = [...document.querySelectorAll<HTMLInputElement>(".pick-score input")];
-  const next = fields[fields.indexOf(field) + 1];
-  if (next) next.focus();
-  else field.select();
 }

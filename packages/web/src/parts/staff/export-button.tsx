@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { type ReadPage, readPages } from "../../api/read-pages.ts";
 import { notices } from "../../page/client.ts";
-import { type Cell, csv } from "../../audit/csv.ts";
+import type { Cell } from "../../audit/csv.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { download } from "../controls/download.ts";
@@ -25,6 +25,7 @@ export function ExportButton<Item>(props: {
     setRowsRead(null);
     if (!all.ok) return notices.show("bad", strings.notExported(problemText(all.problem)));
     const rows = all.value.items.map((item) => Object.values(props.columns).map((cell) => cell(item)));
+    const { csv } = await import("../../audit/csv.ts");
     download(props.file, "text/csv", csv([Object.keys(props.columns), ...rows]));
   };
   return (

@@ -13,14 +13,16 @@ import type {
 } from "@quorumbook/sources";
 import { useEffect, useState } from "preact/hooks";
 import { SafeStorage } from "../../api/storage.ts";
-import { commands } from "../../page/client.ts";
+import { commands, rules } from "../../page/client.ts";
 import { ownZone } from "../../input/own-zone.ts";
+import { NEEDS_ENCODING } from "./encoding-choice.tsx";
 import { usePreview } from "./use-preview.ts";
 
 export interface FileInput extends FormAnswers, SourceOptions {
   readonly kind: "import" | "results";
   readonly content: Uint8Array | string;
   readonly name?: string | undefined;
+  readonly encoding?: string | undefined;
   readonly dateOrder?: "dmy" | "mdy" | undefined;
   /** Of the competitions whose sport neither the file nor the book knows. */
   readonly sport?: Sport | undefined;
@@ -130,9 +132,10 @@ async function previewOf(
     overrule,
     isTyped,
   };
+  const isRealMoney = rules.value?.payments === "cashier" || rules.value?.hadCashier === true;
   const previewOfMatches = (listing: Listing): Promise<Preview> =>
     previewImport(commands, listing, { ...wanted, sport }).catch((error: unknown) => {
-      if (!(error instanceof OpenQuestion) || error.suggestion !== "football") throw error;
+      if (!(error instanceof OpenQuestion) || error.suggestion !== "football" || isRealMoney) throw error;
       onChoices({ likelySport: "football" });
       return previewImport(commands, listing, { ...wanted, sport: "football" });
     });
@@ -171,6 +174,13 @@ export async function answerOf<Value>(work: () => Promise<Value>): Promise<Answe
   } catch (error) {
     if (error instanceof sources.BookError) return refusal(error.problem);
     if (!(error instanceof sources.InputError)) throw error;
+    if (error instanceof sources.EncodingError)
+      return refusal({
+        code: NEEDS_ENCODING,
+        status: 400,
+        detail: sentence(`${error.message}, or choose its encoding`),
+        facts: {},
+      });
     const code = error instanceof sources.OpenQuestion ? error.needs : "unreadable";
     return refusal({ code, status: 400, detail: sentence(error.message), facts: {} });
   }

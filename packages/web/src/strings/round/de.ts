@@ -38,7 +38,7 @@ export const de: typeof en = {
   behind: (points, name) => `${points} hinter ${name}`,
   adjustments: "Punkte von der Spielleitung",
   newSeason: (season) =>
-    `Saison ${season} hat begonnen. Eine neue Saison startet ohne Tipps. Falls Sie diese Spiele schon getippt hatten, tippen Sie bitte neu.`,
+    `Saison ${season} hat begonnen. Sie haben für diese Spiele keine Tipps. Falls Sie schon getippt hatten, wurden die Tipps gelöscht. Tippen Sie dann bitte neu.`,
   pickStays: "Ihr Tipp bleibt, bis das Spiel stattfindet oder abgesagt wird.",
   share: "Als Bild teilen",
   states: {

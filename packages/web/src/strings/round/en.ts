@@ -37,7 +37,7 @@ export const en = {
   behind: (points: string, name: string) => `${points} behind ${name}`,
   adjustments: "Points adjustments",
   newSeason: (season: number) =>
-    `Season ${season} has begun. A new season starts without picks, so if you had already picked these matches, please pick again.`,
+    `Season ${season} has begun. You have no picks for these matches. If you had made some, they were cleared, so please pick again.`,
   pickStays: "Your pick stands until the match is played or called off.",
   share: "Share as image",
   states: {

@@ -38,7 +38,7 @@ export const es: typeof en = {
   behind: (points, name) => `a ${points} de ${name}`,
   adjustments: "Puntos de la organización",
   newSeason: (season) =>
-    `Ha empezado la temporada ${season}. Cada temporada empieza sin pronósticos: si ya habías pronosticado estos partidos, vuelve a hacerlo.`,
+    `Ha empezado la temporada ${season}. No tienes pronósticos para estos partidos. Si ya los habías hecho, se han borrado: vuelve a hacerlos.`,
   pickStays: "Tu pronóstico se mantiene hasta que el partido se juegue o se cancele.",
   share: "Compartir como imagen",
   states: {

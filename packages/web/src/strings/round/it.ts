@@ -38,7 +38,7 @@ export const it: typeof en = {
   behind: (points, name) => `a ${points} da ${name}`,
   adjustments: "Punti dall'organizzatore",
   newSeason: (season) =>
-    `È iniziata la stagione ${season}. Ogni stagione parte senza pronostici: se li avevi già inseriti per queste partite, inseriscili di nuovo.`,
+    `È iniziata la stagione ${season}. Non hai pronostici per queste partite. Se li avevi già inseriti, sono stati cancellati: inseriscili di nuovo.`,
   pickStays: "Il tuo pronostico resta finché la partita non viene giocata o annullata.",
   share: "Condividi come immagine",
   states: {

@@ -1,3 +1,4 @@
+// @module-tag compatibility
 // What the previous release's manual has set up gets every guard, without a new setting.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

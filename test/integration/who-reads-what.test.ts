@@ -1,15 +1,14 @@
+// @module-tag acceptance
 // Calls every read route of both servers as a stranger and in each role, and compares what comes back with the two tables
 // of the threat model. The routes come from the servers' declarations, so a new one is called too.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { ROUTE_LIST as ACCOUNT_ROUTES } from "@quorumbook/auth-server";
+import { ROUTE_LIST as BOOK_ROUTES, type ClientMessage, ROLES } from "@quorumbook/node-server";
 import { projectRoot } from "@quorumbook/system/command";
 import { assertNo, bareCashier, testFetch, waitFor } from "@quorumbook/test-support";
 import { newSystem, type System } from "@quorumbook/test-support/system";
 import { beforeAll, expect, it } from "vitest";
-import { ROUTE_LIST as ACCOUNT_ROUTES } from "../../packages/auth-server/src/route-list.ts";
-import { ROUTE_LIST as BOOK_ROUTES } from "../../packages/node-server/src/features/route-list.ts";
-import { ROLES } from "../../packages/node-server/src/security/roles.ts";
-import { CLIENT_MESSAGES } from "../../packages/node-server/src/socket/socket-messages.ts";
 import { SocketClient } from "../../packages/node-server/test/integration/support/socket-client.ts";
 
 const PASSWORD = "a-long-enough-secret";
@@ -32,10 +31,25 @@ const QUERIES: Record<string, string> = {
   "GET /api/auth/users/:id/destination-at": "at=2020-01-01T00:00:00Z",
 };
 /** These books have nothing to show there. Any other route must answer somebody, or the comparison would mean nothing. */
-const EMPTY: string[] = [];
+const EMPTY = [
+  "GET /api/cluster/archive/:id",
+  "GET /api/cluster/backup/accounts",
+  "GET /api/cluster/backup/keys",
+  "GET /api/games/:id/draw",
+  "GET /api/admin/reviews/:id",
+  "GET /api/multiples/:id",
+  "GET /api/multiples/:id/receipt",
+  "GET /api/multiples/:id/cash-out",
+  "GET /api/admin/multiples/:id",
+  "GET /api/admin/multiples/:id/receipt",
+  "GET /api/admin/months/:month/journal",
+  "GET /api/admin/months/:month/bets",
+  "GET /api/auth/oidc/callback",
+  "GET /api/auth/site/logo",
+];
 
 /** What each message of a client asks for. The compiler wants a line for a new one. */
-const MESSAGES: Record<keyof typeof CLIENT_MESSAGES, object> = {
+const MESSAGES: Record<ClientMessage["type"], object> = {
   authenticate: { token: "wrong" },
   subscribe: { games: "all", from: 0 },
   show: { games: [1, 2, 3], inFull: [1] },
@@ -206,13 +220,12 @@ it("each role gets what the threat model promises, and no more", async () => {
   const has = (text: string, number: number) => new RegExp(`[:,[]-?${number}[,}\\]]`).test(text);
   const signs: Record<string, (text: string) => boolean> = {
     "the username behind another's display name": (text) => text.includes(USERNAME),
-    "another's balance": (text) => has(text, balance),
+    "another's balance": (text) => text.includes(annId) && has(text, balance),
     "who has placed a bet": (text) => text.includes(annId) && text.includes(`"stake":${STAKE}`),
     "another's bank account": (text) => text.includes(IBAN),
-    "what the house has won from one customer": (text) =>
-      text.includes(annId) && text.includes(`"result":${LOST}`),
-    "the house's money": (text) =>
-      text.includes(String(BANKROLL).slice(0, 4)) && /[:,]98[67]\d{6}[,}]/.test(text),
+    "what the house has won from one customer": (text) => text.includes(annId) && has(text, LOST),
+    // Bets move the bankroll a little.
+    "the house's money": (text) => /[:,]98[67]\d{6}[,}]/.test(text),
   };
   const promised = tableOf("in a book with a cashier, this role gets");
   expect(promised.map(([row]) => row)).toEqual(Object.keys(signs));

@@ -20,6 +20,7 @@ export { TokenVerifier, type TokenVerifierOptions } from "./security/token-verif
 export { type LoadedUws, loadUws, UwsUnavailableError } from "./uws/load-uws.ts";
 export type { UwsModule } from "./uws/uws-module.ts";
 export type { ServerMessage } from "./socket/server-messages.ts";
+export type { ClientMessage } from "./socket/socket-messages.ts";
 export { repeatOf, type Route, SCOPES } from "./contract/route.ts";
 export { ROUTE_LIST } from "./features/route-list.ts";
 export { isAllowed, ROLES } from "./security/roles.ts";

@@ -14,6 +14,7 @@ import {
   endFeedKeys,
   haveLost,
   makeKey,
+  openFeedsAccount,
   readConfig,
 } from "../../src/index.ts";
 import { hashKey } from "../../src/tokens/program-key.ts";
@@ -68,7 +69,7 @@ test("empty accounts beside a book with customers serve nobody, stay empty, and 
   await database.close();
 
   await acceptLostAccounts(config);
-  expect(await report(OLD_CUSTOMER)).toEqual({ withoutUser: 1, isEmbedded: true });
+  expect(await report(OLD_CUSTOMER)).toEqual({ withoutUser: 1, isEmbedded: true, hasQuestions: true });
   expect((await post("/api/auth/login", { username: "chief", password })).statusCode).toBe(200);
   expect((await get("/api/auth/site")).body.toString()).not.toContain("loss");
   const { body } = await get("/internal/backup", { "book-first-customer": OLD_CUSTOMER });
@@ -102,7 +103,7 @@ test("a book that went on with new accounts before they were compared still star
   await sql`delete from added_migration where name >= '010'`.execute(database.queries);
   await database.close();
   const { fatal, get, report } = await start({ ...AWAITING, QUORUMBOOK_AUTH_DATA: first.config.dataDir });
-  expect(await report(OLD_CUSTOMER, ann)).toEqual({ withoutUser: 1, isEmbedded: true });
+  expect(await report(OLD_CUSTOMER, ann)).toEqual({ withoutUser: 1, isEmbedded: true, hasQuestions: true });
   expect([fatal, (await get("/readyz")).statusCode]).toEqual([[], 200]);
 });
 
@@ -113,7 +114,11 @@ test("accounts with customers wait for no book, and no report stops them once on
   const { fatal, get, report } = await start({ ...AWAITING, QUORUMBOOK_AUTH_DATA: first.config.dataDir });
   expect((await get("/readyz")).statusCode).toBe(200);
   // An older copy of the accounts lacks those who registered after it.
-  expect(await report(String(Date.now() + 5_000), ann)).toEqual({ withoutUser: 1, isEmbedded: true });
+  expect(await report(String(Date.now() + 5_000), ann)).toEqual({
+    withoutUser: 1,
+    isEmbedded: true,
+    hasQuestions: true,
+  });
   await report(OLD_CUSTOMER);
   expect(fatal).toEqual([]);
 });
@@ -132,7 +137,8 @@ test("accounts that are emptied under a running server take no sign-up, until th
 });
 
 test("the accounts are sent again only if they have changed, and the uses of a key are no change", async () => {
-  const { config, get, post, register } = await start();
+  const { config, get, post, register, report } = await start();
+  await report();
   await createAdmin(config, "chief", password);
   const { key } = await makeKey(config, { name: "Cashier", scope: "cashier", admin: "chief" });
   const { etag } = await get("/internal/backup");
@@ -145,7 +151,11 @@ test("the accounts are sent again only if they have changed, and the uses of a k
 
 test("the keys of a lost site's feeds end, and no other", async () => {
   const { config, post } = await start();
-  await createAdmin(config, "feeds.1", password);
+  await openFeedsAccount(
+    config,
+    undefined,
+    async () => (await createAdmin(config, "feeds.1", password)).username,
+  );
   const keys = [];
   for (const [name, scope] of [
     ["site", "feed"],
@@ -179,7 +189,8 @@ test("a trial sends nothing, whatever its settings say", () => {
 });
 
 test("a position that the database lacks locks all its servers, until the leader or an operator ends that", async () => {
-  const { config, get, post, register } = await start({ QUORUMBOOK_ADMIN: `chief:${password}` });
+  const { config, get, post, register, report } = await start({ QUORUMBOOK_ADMIN: `chief:${password}` });
+  await report();
   const customers = [(await register("ann")).json().user.id];
   const compare = async (seen: object, isLeader = true) =>
     (await post("/internal/book", { customers, accounts: { seen, isLeader } })).json().accounts;

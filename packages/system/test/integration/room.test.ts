@@ -94,7 +94,7 @@ it("admits 200 guests of one address, and takes thirty bets at one signal", asyn
       outcomes,
       pricing,
     });
-    const [odds] = (await call(null, `GET /api/games/${gameId}/odds?stake=1000`)).odds;
+    const [odds] = (await call(host, `GET /api/games/${gameId}/odds?stake=1000`)).odds;
     const order = { gameId, stake: 1_000, odds, accept: "any" };
     // The worst order: all of the majority come first.
     const bets = await Promise.all(

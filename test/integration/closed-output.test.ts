@@ -42,8 +42,7 @@ test("a write finishes, a listing ends quietly, and a secret and a check fail", 
   await system.command(["game", "open", "Who wins the league?", "North", "South"]);
 
   const suspended = await closed("suspend", "--all");
-  expect([suspended.code, await openIds()]).toEqual([0, 1]);
-  expect(suspended.errors).toMatch(/41: Who wins the league\?\n.*suspend --all --here/);
+  expect([suspended, await openIds()]).toEqual([{ code: 0, errors: "" }, 0]);
 
   expect(await closed("fixtures")).toEqual({ code: 0, errors: "" });
   await system.command(["customer", "credit", "chief", "1.00", "--reason", "A test"]);

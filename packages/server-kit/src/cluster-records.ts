@@ -47,6 +47,10 @@ export interface StopRecord {
   readonly index: number;
   /** What it has suspended shows one of these. */
   readonly reasons: readonly string[];
+  /** Who has pulled it: the id of a user or of a key, or `system` for a machine's owner. */
+  readonly by?: readonly string[];
+  /** These showed one of its reasons before it was pulled, so they are not its own. */
+  readonly earlier?: { readonly fixtures: readonly number[]; readonly games: readonly number[] };
   /** Staff have resumed these by hand. */
   readonly fixtures: readonly number[];
   readonly games: readonly number[];

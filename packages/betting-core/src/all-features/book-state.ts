@@ -35,6 +35,7 @@ import { ADJUSTMENTS, AdjustmentsTable } from "../features/points/adjustments-ta
 import { ChoicesTable, COUPONS, CouponsTable, JOKERS, PICKS } from "../features/points/picks-tables.ts";
 import { OwnerTallies } from "../features/positions/owner-tallies.ts";
 import { type Pricer, PRICERS, WATCH, WatchTable } from "../features/pricers/pricers-table.ts";
+import { ProtectionIndex } from "../features/protections/protection-index.ts";
 import { LockedGifts } from "../features/purses/locked-gifts.ts";
 import { PENDING, PendingTable } from "../features/purses/pending-table.ts";
 import { PURSES, PursesTable } from "../features/purses/purses-table.ts";
@@ -191,6 +192,7 @@ export class BookState extends KernelState {
   // These follow from the tables, so no digest has them. Only those of `indexesOf` are ever stored.
   readonly multiplesIndex: MultiplesIndex = new MultiplesIndex(this);
   readonly risk: RiskIndex = new RiskIndex(this);
+  readonly protections: ProtectionIndex = new ProtectionIndex(this);
   readonly sides: KnownSides = new KnownSides(this);
   readonly revealing: Deadlines = revealDeadlines(this);
   readonly gifts = new LockedGifts();

@@ -21,6 +21,7 @@ import { setTerms } from "../features/customers/set-terms.ts";
 import { writeOff } from "../features/customers/write-off.ts";
 import { describeGame } from "../features/descriptions/describe-game.ts";
 import { revealSeed } from "../features/draws/reveal-seed.ts";
+import { declineProposal } from "../features/feeds/decline-proposal.ts";
 import { reportFeed } from "../features/feeds/report-feed.ts";
 import { releaseFreeze } from "../features/set-aside/release-freeze.ts";
 import { stopPayouts } from "../features/set-aside/stop-payouts.ts";
@@ -186,4 +187,5 @@ export const COMMAND_LIST = [
   beginLeadership,
   sellPosition,
   fundQuestion,
+  declineProposal,
 ] as const;

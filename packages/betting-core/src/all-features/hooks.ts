@@ -29,6 +29,7 @@ import { betLimitReached, depositLimitReached } from "../features/limits/limits.
 import { hasLegs, lackOfFund, moveInFirstFund, queueLegs } from "../features/multiples/hooks.ts";
 import { type CashierHooks, limitToUnpromisedCash } from "../features/payments/hooks.ts";
 import { hashEffectOnLegs } from "../features/positions/effect-on-legs.ts";
+import { isWithdrawalHeld } from "../features/protections/held-money.ts";
 import {
   limitToOwnPurse,
   reviewSettledWins,
@@ -107,6 +108,7 @@ export const HOOKS: Hooks<BookState, Command> = {
 
 export const CASHIER_HOOKS: CashierHooks = {
   owedToCorrections,
+  isHeld: isWithdrawalHeld,
   judgePayment: [judgePayment],
   moving: [followProfit],
   needsReview: [hasLostItsDeposit],

@@ -16,6 +16,8 @@ const KEPT: ReadonlyMap<string, RegExp> = new Map([
   ["colours", /^#[\da-f]{6}$/i],
   ["grade", GRADE],
   ["grades", GRADE],
+  // The key of a declined proposal has only a fixture's id, and a time or facts.
+  ["declined", /^\d+ (?:\d+|(?:final|halfTime|abandoned|postponed)\b.*)$/],
   ["group", /^(women)? ?(u\d\d?|youth)?$/],
   ["season", /^(19|20)\d\d(\/\d\d)?$/],
   ["plan", HASH],

@@ -4,7 +4,7 @@ import type { BookState } from "../all-features/book-state.ts";
 import type { Command } from "../all-features/commands.ts";
 import { type AuditView, COMMAND_TYPES } from "../all-features/declared.ts";
 import { AFTER_START, START_CORRECTED } from "../features/due/voided-spans.ts";
-import { FEED_SILENT, OUT_OF_DATE } from "../features/fixtures/holds.ts";
+import { FEED_SILENT, AWAITS_DECISION, OUT_OF_DATE } from "../features/fixtures/holds.ts";
 import type { WaitingRecord } from "../features/in-play/waiting-table.ts";
 import { AFTER_RESTORE } from "../features/restores/restore-sweep.ts";
 import type { LimitsRecord } from "../kernel/accounts/accounts-table.ts";
@@ -30,7 +30,7 @@ tick total tote twoSources undoCashOuts virtual void voided week winner withOver
 export function bookWords(): ReadonlySet<string> {
   const words: Complete<Exclude<WordsIn<Stored>, Listed>> = WORDS;
   // The book gives these reasons itself, and its rules recognise some of them.
-  const reasons = [AFTER_RESTORE, AFTER_START, FEED_SILENT, OUT_OF_DATE, START_CORRECTED];
+  const reasons = [AFTER_RESTORE, AFTER_START, FEED_SILENT, AWAITS_DECISION, OUT_OF_DATE, START_CORRECTED];
   return new Set([...words.split(/\s/), ...COMMAND_TYPES, ...SPORTS, ...REQUEST_RESULTS, ...reasons]);
 }
 

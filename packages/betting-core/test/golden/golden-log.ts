@@ -14,7 +14,7 @@ const GROWN: Readonly<Record<number, readonly string[]>> = {
   5: ["cashOut", "requestCashOut", "cashOutMultiple", "setRules"],
   6: ["openRound", "recordFacts", "setRules", "settleGame"],
   7: ["setRules"],
-  9: ["createGame", "resettleGame"],
+  9: ["askApproval", "createGame", "resettleGame"],
 };
 
 export function goldenFileOf(version: number): URL {

@@ -49,11 +49,15 @@ test("a proposed start is listed until it is recorded, or a person has given one
   expect(open(reporting({ ...base, kind: "start", startsAt: KICK_OFF }))).toEqual([]);
 });
 
-test("a match that a person has taken over has no proposals", () => {
-  const desk = reporting({ ...base, kind: "result", facts: facts(1) });
+test("a match that a person has taken over has no proposals, except for its result", () => {
+  const desk = reporting({ ...base, kind: "start", startsAt: START });
   expect(desk.book.feeds()[0]?.waiting).toHaveLength(2);
   desk.accept("setControl", { fixtureId: 1, by: "hand" });
   expect([open(desk), desk.book.feeds()[0]?.waiting]).toMatchObject([[], [{ reason: "Another" }]]);
+  expect(desk.book.fixture(1)?.main?.status).toBe("open");
+  const ended = reporting({ ...base, kind: "result", facts: facts(1) });
+  ended.accept("setControl", { fixtureId: 1, by: "hand" });
+  expect([open(ended), ended.book.fixture(1)?.main?.status]).toEqual([["result"], "suspended"]);
 });
 
 test("the rules keep who confirms results, from version 4 on", () => {

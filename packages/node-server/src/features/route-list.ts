@@ -18,7 +18,7 @@ import { GAME_ROUTES } from "./games/contract.ts";
 import { GUARD_ROUTES } from "./guards/contract.ts";
 import { HOUSE_ROUTES } from "./house/contract.ts";
 import { GAINS_ROUTES } from "./gains/contract.ts";
-import { INBOX_ROUTES } from "./inbox/contract.ts";
+import { INBOX_ROUTES, SUMMARY_ROUTES } from "./inbox/contract.ts";
 import { MARKET_LIMIT_ROUTES } from "./market-limits/contract.ts";
 import { MATCH_MODEL_ROUTES } from "./match-model/contract.ts";
 import { MULTIPLE_ROUTES } from "./multiples/contract.ts";
@@ -67,6 +67,7 @@ export const ROUTE_LIST = [
   HOUSE_ROUTES,
   IMPORT_ROUTES,
   INBOX_ROUTES,
+  SUMMARY_ROUTES,
   GAINS_ROUTES,
   REVIEW_ROUTES,
   MATCH_MODEL_ROUTES,

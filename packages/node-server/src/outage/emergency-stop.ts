@@ -26,6 +26,8 @@ import { LOG_REFUSALS } from "../replication/log/log-refusals.ts";
 import { type Offered, offeredIn, openMarketsIn } from "./offered.ts";
 
 const NAME = "stop";
+/** Customers see this unless whoever pulls the stop gives a reason. */
+const REASON = "Suspended by the operator";
 /** So many commands wait for their commit at once. */
 const BATCH = 50;
 /** Each stop that is pulled while one stands can add a reason. */
@@ -75,19 +77,48 @@ export class EmergencyStop implements SubmitWatcher {
     });
   }
 
-  /** Suspends everything. @returns also whether the book has recorded that */
-  async pull(reason: string): Promise<Offered & { readonly isLasting: boolean }> {
-    const offered = offeredIn(this.#machine.book, ["scheduled"]);
-    await this.#change(offered, "suspended", { actor: SYSTEM }, reason);
+  /**
+   * Suspends everything. What a person or a feed has suspended already keeps that suspension.
+   *
+   * @param by the id of the user or the key that may end it, besides the admins
+   * @returns all that is suspended now, and whether the book has recorded the stop
+   */
+  async pull(
+    reason = REASON,
+    actor = SYSTEM,
+    by: string = actor,
+  ): Promise<Offered & { readonly isLasting: boolean }> {
+    const offered = offeredIn(this.#machine.book, UNFINISHED);
+    const own = this.#held(offered);
+    const namesakes = showing(offered, [reason]);
+    const others = (list: "fixtures" | "games"): number[] => {
+      const ids = new Set<number>(own[list].map(({ id }) => id));
+      return namesakes[list].map(({ id }) => id).filter((id) => !ids.has(id));
+    };
+    // The record comes first, so that a retry knows which suspensions are the stop's.
     const isLasting = await this.#write((stop) => ({
       at: stop?.at ?? this.#machine.book.at,
       index: this.#machine.book.index,
       reasons: [...(stop?.reasons ?? []).filter((one) => one !== reason), reason].slice(-REASONS_MAX),
+      by: [...new Set([...(stop === undefined ? [] : (stop.by ?? [SYSTEM])), by])].slice(0, REASONS_MAX),
+      earlier: {
+        fixtures: [...new Set([...(stop?.earlier?.fixtures ?? []), ...others("fixtures")])].slice(
+          -RESUMED_MAX,
+        ),
+        games: [...new Set([...(stop?.earlier?.games ?? []), ...others("games")])].slice(-RESUMED_MAX),
+      },
       fixtures: [],
       games: [],
     }));
+    const fixtures = offered.fixtures.filter(({ suspension }) => suspension === undefined);
+    await this.#change({ ...offered, fixtures }, "suspended", { actor }, reason);
     await this.#sweep();
     return { ...offered, isLasting };
+  }
+
+  /** Whether nobody else has pulled the stop that stands. */
+  isOnlyBy(by: string): boolean {
+    return this.#stop?.by?.every((each) => each === by) ?? false;
   }
 
   /**
@@ -114,6 +145,16 @@ export class EmergencyStop implements SubmitWatcher {
     return this.#stop?.at;
   }
 
+  /** How much is suspended while it stands. */
+  get counts(): Reopened {
+    const offered = this.#stands ? offeredIn(this.#machine.book, UNFINISHED) : undefined;
+    return { fixtures: offered?.fixtures.length ?? 0, games: offered?.games.length ?? 0 };
+  }
+
+  get reason(): string {
+    return this.#stop?.reasons.at(-1) ?? "";
+  }
+
   findings(): Item[] {
     const stop = this.#stop;
     if (stop === undefined) return [];
@@ -122,7 +163,11 @@ export class EmergencyStop implements SubmitWatcher {
       : "New markets are suspended too";
     const text = `The emergency stop of ${minuteOf(stop.at)} stands. ${effect}.`;
     return [
-      itemOf("emergency-stop", text, "Once the reason is gone, sign in, and run quorumbook resume --all."),
+      itemOf(
+        "emergency-stop",
+        text,
+        "Once the reason is gone, end it in the console, or sign in and run quorumbook resume --all.",
+      ),
     ];
   }
 
@@ -138,15 +183,13 @@ export class EmergencyStop implements SubmitWatcher {
       : undefined;
   }
 
-  after(command: Command, { outcome, replayed, commandIndex }: Applied): Promise<void> | undefined {
-    if (!this.#stands || outcome.status !== "accepted" || replayed) return undefined;
-    if (OPENERS.has(command.type) && !("result" in outcome && outcome.result === "same"))
-      // The command has succeeded, and the next bet tries again.
-      return this.#sweep().catch(() => undefined);
-    const hasResumed = isResumption(command) && "changed" in outcome && outcome.changed;
-    return hasResumed && this.#isAllResumed(command)
-      ? this.#endQuietly(command.actor, commandIndex)
-      : undefined;
+  after(command: Command, { outcome, replayed }: Applied): Promise<void> | undefined {
+    if (!this.#stands || outcome.status !== "accepted" || replayed || !OPENERS.has(command.type))
+      return undefined;
+    // The command has succeeded, and the next bet tries again.
+    return "result" in outcome && outcome.result === "same"
+      ? undefined
+      : this.#sweep().catch(() => undefined);
   }
 
   get #stop(): StopRecord | undefined {
@@ -200,10 +243,10 @@ export class EmergencyStop implements SubmitWatcher {
 
   /** The record names what staff have resumed, or the next sweep would suspend it again. */
   async #beforeResumption(command: Resumption, deadline: Deadline): Promise<void> {
-    // The book lets a fixture's feed lift only its own suspension.
-    if (command.type === "changeFixture" && command.byFeed === true) return;
     await this.#gateway.barrier(deadline);
     if (!this.#stands) return;
+    if (command.type === "changeFixture" && command.byFeed === true)
+      return await this.#takeFromFeed(command.fixtureId);
     if (command.byKey === true) {
       const detail = "The emergency stop stands, so only staff who are signed in can resume a market.";
       throw new ProblemError({ code: "taken_over", detail });
@@ -223,32 +266,21 @@ export class EmergencyStop implements SubmitWatcher {
     );
   }
 
-  /** Staff who resume each match by hand have ended the stop too. Postponed ones do not count. */
-  #isAllResumed(command: Resumption): boolean {
-    if (command.byKey === true || command.actor === SYSTEM) return false;
-    const offered = offeredIn(this.#machine.book, UNFINISHED);
-    const { fixtures, games } = this.#held(offered);
-    // A later suspension replaces the stop's reason, but resumes nothing.
-    const resumed = new Set(this.#stop?.fixtures);
-    const others = offered.fixtures.filter(({ id, suspension }) => suspension && !resumed.has(id));
-    if ([...fixtures, ...others].some(({ state }) => state === "scheduled" || state === "halfTime"))
-      return false;
-    return command.type === "changeFixture" ? command.byFeed !== true : games.length === 0;
-  }
-
-  /** The resumption itself has succeeded. If this fails, the check says so. */
-  async #endQuietly(actor: UserId, index: number): Promise<void> {
-    await this.end({ actor }, index).catch(() => undefined);
+  /** A feed can lift only its own suspension. The stop takes that over first, so the match is never open. */
+  async #takeFromFeed(fixtureId: number): Promise<void> {
+    const fixture = unlessArchived(() => this.#machine.book.fixture(fixtureId));
+    if (fixture?.suspension === undefined || fixture.feed?.stop === undefined) return;
+    if (this.#stop?.fixtures.includes(fixtureId) !== true)
+      await this.#change({ fixtures: [fixture], games: [] }, "suspended", { actor: SYSTEM }, this.reason);
   }
 
   /** What shows one of the stop's reasons. Any other reason is somebody else's suspension. */
-  #held({ fixtures, games } = offeredIn(this.#machine.book, UNFINISHED)): Offered {
-    const { reasons = [] } = this.#stop ?? {};
+  #held(offered = offeredIn(this.#machine.book, UNFINISHED)): Offered {
+    const { reasons = [], earlier } = this.#stop ?? {};
+    const { fixtures, games } = showing(offered, reasons);
     return {
-      fixtures: fixtures.filter(({ suspension }) => reasons.some((one) => one === suspension?.reason)),
-      games: games.filter(
-        ({ status, reason }) => status === "suspended" && reasons.some((one) => one === reason),
-      ),
+      fixtures: fixtures.filter(({ id }) => earlier?.fixtures.includes(id) !== true),
+      games: games.filter(({ id }) => earlier?.games.includes(id) !== true),
     };
   }
 
@@ -276,15 +308,23 @@ export class EmergencyStop implements SubmitWatcher {
       ),
     );
     const fixtures = offered.fixtures.filter(
-      ({ id, suspension, feed }) =>
-        !resumedFixtures.has(id) &&
-        (suspension === undefined || feed?.stop !== undefined || reopened.has(id)),
+      ({ id, suspension }) => !resumedFixtures.has(id) && (suspension === undefined || reopened.has(id)),
     );
+    // A person's suspension keeps its reason, or the end of the stop would lift it.
+    const ofPersons = fixtures.filter(({ suspension, feed }) => suspension && feed?.stop === undefined);
+    for (const fixture of ofPersons)
+      await this.#change(
+        { fixtures: [fixture], games: [] },
+        "suspended",
+        { actor: SYSTEM },
+        fixture.suspension?.reason,
+      );
     const games = offered.games.filter(({ id, status, reason = "" }) => {
       const isHeld = status === "suspended" && (stop.reasons.includes(reason) || this.#secured.has(id));
       return !isHeld && !resumedGames.has(id);
     });
-    await this.#change({ fixtures, games }, "suspended", { actor: SYSTEM }, stop.reasons.at(-1));
+    const rest = fixtures.filter((fixture) => !ofPersons.includes(fixture));
+    await this.#change({ fixtures: rest, games }, "suspended", { actor: SYSTEM }, stop.reasons.at(-1));
     for (const { id } of games) this.#secured.add(id);
   }
 
@@ -324,6 +364,15 @@ export class EmergencyStop implements SubmitWatcher {
     }
     return false;
   }
+}
+
+function showing({ fixtures, games }: Offered, reasons: readonly string[]): Offered {
+  return {
+    fixtures: fixtures.filter(({ suspension }) => reasons.some((one) => one === suspension?.reason)),
+    games: games.filter(
+      ({ status, reason }) => status === "suspended" && reasons.some((one) => one === reason),
+    ),
+  };
 }
 
 /** What is archived is over. */

@@ -1,5 +1,6 @@
 // What every feature of a node gets. One that needs more names a group beside this file.
-import type { UserId } from "@quorumbook/betting-core";
+import type { PaymentView, UserId } from "@quorumbook/betting-core";
+import type { Protecting } from "@quorumbook/betting-core/internal";
 import type { Permissions } from "../permissions/permissions.ts";
 import type { ArchiveAccess } from "../replication/book/archive-access.ts";
 import type { BettingStateMachine } from "../replication/book/betting-state-machine.ts";
@@ -19,11 +20,24 @@ export interface BookServices {
   readonly archiveAccess: ArchiveAccess;
   readonly permissions: Permissions;
   readonly secondPerson: SecondPerson;
+  readonly protections: WaitingDecisions;
   /** Writes a warning to the node's log. */
   readonly warn: (message: string) => void;
   readonly isRevoked: (identity: Identity) => boolean;
   /** Asks auth-server which of these ids belong to bettors. */
   readonly bettorsAmong: (ids: readonly string[], deadline: Deadline) => Promise<ReadonlySet<UserId>>;
+}
+
+export type Withdrawal = { readonly paymentId: number } | { readonly entered: number };
+
+/** What the requests and proposals that wait for a person protect: see features/approvals/protections.ts. */
+export interface WaitingDecisions {
+  refresh(): Promise<void> | undefined;
+  all(): Protecting[];
+  unenforced(): Protecting[];
+  gamesStoppedBy(some: readonly Protecting[]): Set<number>;
+  whyHeld(payment: PaymentView): string | undefined;
+  unlessHeld<Result>(userId: UserId, withdrawal: Withdrawal, send: () => Promise<Result>): Promise<Result>;
 }
 
 /** An actor with the key of this request, as commands carry them. */

@@ -20,6 +20,7 @@ async function open(options: MemoryNodeOptions = {}) {
     ],
   });
   onTestFinished(() => node.close());
+  await node.catchUp();
   const { emergencyStop, gateway, machine, clusterId } = node.node.services;
   const offer = async (ref: string, as: object = admin) => {
     const fixture = {
@@ -45,7 +46,7 @@ async function open(options: MemoryNodeOptions = {}) {
   const end = async (seenIndex = gateway.index) =>
     (await node.post("/api/admin/emergency-stop/end", { seenIndex }, admin)).body;
   const stands = () => emergencyStop.findings().length > 0;
-  const restart = () => (gateway.watcher = new EmergencyStop(machine, gateway, clusterId));
+  const restart = () => (gateway.watchers[0] = new EmergencyStop(machine, gateway, clusterId));
   return { node, gateway, offer, bet, end, stands, restart, pull: () => emergencyStop.pull("Fire") };
 }
 
@@ -94,7 +95,7 @@ it("no bet gets between the opening of a market and its suspension", async () =>
   }
 });
 
-it("staff can resume one market or match, a key cannot, and the last match ends the stop", async () => {
+it("staff can resume one market or match, a key cannot, and the stop stands all the same", async () => {
   const { node, offer, bet, stands, pull } = await open();
   const [first, second, outright] = [await offer("a"), await offer("b"), await node.openGame()];
   await pull();
@@ -108,14 +109,14 @@ it("staff can resume one market or match, a key cannot, and the last match ends 
     true,
   ]);
   await node.post(`${second.path}/resume`, {}, admin);
-  expect([new Set(await bets()), stands()]).toEqual([new Set(["accepted"]), false]);
+  expect([await bet(second.id), await bet(later), stands()]).toEqual(["accepted", "betting_closed", true]);
 });
 
-it("a script's key ends the stop if it asks for that, but leaves a match that a person has taken over", async () => {
-  const { node, gateway, offer, bet, stands, pull } = await open();
+it("a script's key ends its own stop, but leaves a match that a person has taken over", async () => {
+  const { node, gateway, offer, bet, stands } = await open();
   const [free, taken, outright] = [await offer("a"), await offer("b"), await node.openGame()];
   await node.call("PUT", `${taken.path}/control`, { ...admin, body: { by: "hand" } });
-  await pull();
+  await node.post("/api/admin/emergency-stop", {}, feed);
   const ended = await node.post("/api/admin/emergency-stop/end", { seenIndex: gateway.index }, feed);
   expect([ended.body, stands()]).toEqual([{ changed: true, fixtures: 1, games: 1 }, false]);
   expect(await Array.fromAsync([free.id, outright, taken.id], (id) => bet(id))).toEqual([
@@ -164,15 +165,44 @@ it("the resumption of an id that does not exist yet exempts nothing", async () =
     expect(await bet(id)).toBe("betting_closed");
 });
 
-it("a match that shows another reason since the stop must be resumed too, before that ends", async () => {
-  const { node, offer, bet, stands, pull } = await open();
-  const [first, second, outright] = [await offer("a"), await offer("b"), await node.openGame()];
+it("only an admin or its sole author ends it", async () => {
+  const { node, gateway, stands } = await open();
+  const [tom, tina] = ["tom", "tina"].map((as) => ({ as, role: "trader" }));
+  const endAs = async (who?: object) =>
+    (await node.post("/api/admin/emergency-stop/end", { seenIndex: gateway.index + 1 }, who)).status;
+  await node.post("/api/admin/emergency-stop", {}, tom);
+  expect([await endAs(tina), await endAs(feed), await endAs(tom), stands()]).toEqual([403, 403, 200, false]);
+  for (const who of [tom, feed]) await node.post("/api/admin/emergency-stop", {}, who);
+  expect([await endAs(tom), await endAs(feed), await endAs(admin), stands()]).toEqual([403, 403, 200, false]);
+});
+
+it.each(["Under investigation", "Fire"])(
+  "a match that was suspended before, as %s, stays so after it",
+  async (reason) => {
+    const { node, offer, bet, end, pull } = await open();
+    const [suspended, other] = [await offer("a"), await offer("b")];
+    await node.post(`${suspended.path}/suspend`, { reason }, admin);
+    await pull();
+    await pull();
+    await end();
+    expect([await bet(suspended.id), await bet(other.id)]).toEqual(["betting_closed", "accepted"]);
+    expect((await node.get(`/api/games/${suspended.id}`)).body["reason"]).toBe(reason);
+  },
+);
+
+it("a feed cannot lift its own suspension while the stop stands, and keeps it if it does not try", async () => {
+  const { node, bet, end, pull } = await open();
+  const day = new MatchDay(node);
+  const matches = [
+    await day.open({ feed: { name: "own" } }),
+    await day.open({ feed: { name: "own" }, participants: ["Leeds", "Hull"] }),
+  ];
+  for (const { path } of matches) await node.post(`${path}/suspend`, { reason: "Rain", byFeed: true }, feed);
   await pull();
-  for (const { path } of [first, second]) await node.post(`${path}/suspend`, { reason: "Back soon" }, admin);
-  await node.post(`${first.path}/resume`, {}, admin);
-  expect([stands(), await bet(outright)]).toEqual([true, "betting_closed"]);
-  await node.post(`${second.path}/resume`, {}, admin);
-  expect([stands(), await bet(outright)]).toEqual([false, "accepted"]);
+  await node.post(`${matches[0]!.path}/resume`, { byFeed: true }, feed);
+  expect((await node.get(`/api/games/${matches[0]!.result}`)).body["status"]).toBe("suspended");
+  await end();
+  expect(await Array.fromAsync(matches, ({ result }) => bet(result))).toEqual(["accepted", "betting_closed"]);
 });
 
 it("its end keeps the reason in the audit log", async () => {
@@ -190,7 +220,11 @@ it("a trader, who cannot read the check, learns of it from the inbox", async () 
   const shown = async () =>
     (await node.get("/api/admin/inbox", { as: "tom", role: "trader" })).body["emergencyStop"];
   await pull();
-  expect(await shown()).toEqual({ since: new Date(node.log.now()).toISOString() });
+  expect(await shown()).toEqual({
+    since: new Date(node.log.now()).toISOString(),
+    reason: "Fire",
+    mayEnd: false,
+  });
   await end();
   expect(await shown()).toBeUndefined();
 });

@@ -104,8 +104,15 @@ it("an admin cannot change the effect of another's request, and then approve it 
   const { node, day, first, press } = await start();
   const { path, result } = await day.open({ inPlay: true, delayMs: 0 });
   await day.kickOff(path, 2 * HOUR);
+  await day.bet("bobs-friend", result);
   await node.post(`${path}/facts`, FINAL, ANN);
-  expect((await day.bet("bobs-friend", result)).status).toBe(201);
+  expectProblem(await day.bet("bobs-friend", result), 409, "betting_closed");
+  await day.admin("PUT", `${path}/live`, {
+    phase: "secondHalf",
+    minute: 50,
+    score: [1, 0],
+    halfTime: [1, 0],
+  });
   expectProblem(await press(await first()), 409, "preview_stale");
   const refused = await first();
   expect([refused.state, refused.refusal !== undefined, refused.approval]).toEqual([

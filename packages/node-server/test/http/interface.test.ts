@@ -120,7 +120,9 @@ describe("every route", () => {
       expectProblem(await call({ body: '"text"' }), 400, "invalid_request");
       const large = {
         ...body,
-        colour: "b".repeat(/^\/api\/fixtures$|\/reconcile$/.test(url) ? 2 ** 20 : 70_000),
+        colour: "b".repeat(
+          /^\/api\/fixtures$|\/reconcile$|\/approvals\/preview$/.test(url) ? 2 ** 20 : 70_000,
+        ),
       };
       expectProblem(await call({ body: large }), 413, "payload_too_large");
       const typed = (type: string) => call({ body: JSON.stringify(body), headers: { "content-type": type } });

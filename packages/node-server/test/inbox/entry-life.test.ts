@@ -20,7 +20,8 @@ function start(outcome: object = { status: "accepted", ...entry }) {
     return { outcome };
   });
   const services = {
-    machine: {},
+    machine: { book: { version: 8 } },
+    protections: { all: () => [] },
     gateway: { submit },
     archiveAccess: { read: () => ({}) },
   } as unknown as Services;

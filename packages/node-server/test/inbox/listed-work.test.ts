@@ -67,6 +67,7 @@ function inbox(requests: object[] = [], { reader = {}, allowed = 50, waiting = 0
   const services = {
     machine: { book },
     log: { now: () => 0 },
+    protections: { all: () => [], gamesStoppedBy: () => new Set() },
     isRevoked: () => isRevoked,
     secondPerson: { sign: JSON.stringify },
   };

@@ -248,6 +248,15 @@ const FIXTURES: Record<string, Case> = {
     return pair(`POST ${path}/withdraw`, { participant: 1, reason }, { participant: 2, reason });
   },
   "PUT /api/feeds/:name": async () => pair("PUT /api/feeds/one", { quotaLeft: 2 }, { quotaLeft: 1 }),
+  async "POST /api/admin/proposals/decline"(s) {
+    const [{ id: fixtureId }, since] = [await s.playedFixture(), s.time()];
+    const report = (score: number[]): Write => [
+      "PUT /api/feeds/three",
+      { proposals: [{ kind: "result", fixtureId, reason, since, facts: { state: "final", score } }] },
+    ];
+    await s.must(...report([1, 0]));
+    return [["POST /api/admin/proposals/decline", { feed: "three", fixtureId, since }], report([2, 0])];
+  },
   async "DELETE /api/feeds/:name"(s) {
     const report: Write = ["PUT /api/feeds/two", { quotaLeft: 2 }];
     await s.must(...report);
@@ -422,6 +431,13 @@ const HOUSE: Record<string, Case> = {
     });
     await s.must(...(await gain(user)));
     return [["POST /api/admin/gains/approve", { userIds: [user], upTo: s.book.index }], () => gain(user)];
+  },
+  async "POST /api/admin/emergency-stop"(s) {
+    await s.game({});
+    return [
+      ["POST /api/admin/emergency-stop", { reason }],
+      () => ["POST /api/admin/emergency-stop/end", { seenIndex: s.node.node.services.gateway.index + 1 }],
+    ];
   },
   // This case leaves the stop standing, so it must be the last one in its book.
   async "POST /api/admin/emergency-stop/end"(s) {

@@ -116,11 +116,13 @@ describe.each([
   });
 });
 
-it("a result without a hash does not pay a bet that came after the request", async () => {
+it("a result without a hash is refused if the bets have changed since the request", async () => {
   const { node, day, ask, together, balance } = await start();
   const id = await node.openGame();
-  const approve = await ask(`/api/games/${id}/settle`, { winner: "opt1" });
   await day.bet("friend", id);
+  await day.bet("rival", id, "opt2");
+  const approve = await ask(`/api/games/${id}/settle`, { winner: "opt1" });
+  await together("/api/admin/bets/2/void", { reason });
   await day.admin("POST", `/api/games/${id}/close`);
   expectProblem(await approve(), 409, "preview_stale");
   await together(`/api/games/${id}/settle`, { winner: "opt2" });
@@ -173,9 +175,6 @@ it("a node catches up before it binds an effect, and gives no approval if it can
   const path = `/api/games/${await node.openGame()}/settle`;
   const { gateway, archiveAccess } = node.node.services;
   const barrier = vi.spyOn(gateway, "barrier");
-  // A request with an idempotency key always waits, so these have none.
-  await node.call("POST", "/api/admin/bankroll", { as: "admin", body: { amount: 1, reason } });
-  expect(barrier).not.toHaveBeenCalled();
   await node.call("POST", path, { as: "admin", body: { winner: "opt1" } });
   expect(barrier).toHaveBeenCalledOnce();
   const read = vi.spyOn(archiveAccess, "read");
@@ -233,7 +232,7 @@ describe("with a cashier", () => {
     expect(balance("cy")).toBe(-501);
   });
 
-  it("failing a withdrawal does not return it once it has been paid, unless it was paid before the request", async () => {
+  it("failing a withdrawal does not return it once it has been paid, unless the request says that the bank has returned it", async () => {
     const { node, ask, together, balance } = await start(rules);
     await node.get("/api/balance", { as: "cy" });
     await together(...pay("deposit", 500, "one"));
@@ -242,7 +241,12 @@ describe("with a cashier", () => {
     await together("/api/admin/payments/2/confirm", { reference: "sent" });
     expectProblem(await approve(), 409, "payment_closed");
     expect(balance("cy")).toBe(0);
-    await together("/api/admin/payments/2/fail", { reason });
+    expectProblem(
+      await node.post("/api/admin/payments/2/fail", { reason }, { as: "admin" }),
+      409,
+      "payment_closed",
+    );
+    await together("/api/admin/payments/2/fail", { reason, returned: true });
     expect(balance("cy")).toBe(500);
   });
 });

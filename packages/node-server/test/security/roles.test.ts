@@ -48,7 +48,7 @@ it("a trader writes only matches, prices and results, and reads no customer", as
   );
   expect(
     routes.filter((route) =>
-      /void-bets|users|cluster|^(?!GET)(?!.*\/(?:games|fixtures|facts|teams|competitions|ratings|prices|model|feeds|inbox|emergency-stop))/.test(
+      /void-bets|users|cluster|^(?!GET)(?!.*\/(?:games|fixtures|facts|teams|competitions|ratings|prices|model|feeds|inbox|approvals\/preview|emergency-stop))/.test(
         route,
       ),
     ),
@@ -113,7 +113,7 @@ it("an admin approves each write of a cashier, also where their own would need n
   for (const [action, body] of Object.entries({
     claim: {},
     confirm: { reference: "x" },
-    fail: { reason: "r" },
+    fail: { reason: "r", returned: true },
   }))
     expect((await node.post(`/api/admin/payments/1/${action}`, body, cass)).body["code"]).toBe(
       "second_person_required",

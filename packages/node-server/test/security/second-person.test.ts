@@ -41,9 +41,9 @@ it("an approval does not hold for its author, a bettor, another request, or afte
   const { node, send } = await start(["bankroll", "void"]);
   await node.openGame();
   await node.openGame();
+  const voiding = (await send("ann", undefined, { reason: "Rain" }, "/api/games/1/void")).body["approval"];
   const digest = node.digestOfFacts();
   const approval = String((await send("ann")).body["approval"]);
-  const voiding = (await send("ann", undefined, { reason: "Rain" }, "/api/games/1/void")).body["approval"];
   const refusals = [
     await send("ann", approval),
     await send("bob", `${approval}x`),

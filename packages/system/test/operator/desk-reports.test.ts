@@ -7,9 +7,15 @@ import type { Context, OnDesk } from "../../src/operator/desk/desk-command.ts";
 import { personCommands } from "../../src/operator/desk/person-commands.ts";
 import { exitCodeOf } from "../../src/operator/lib/exit-code-of.ts";
 
+const SUMMARY = { title: "Set prices", values: [], notes: [], customers: [], warnings: [] };
+
 async function run(commands: object, words: string[]) {
   let text = "";
-  const desk = { ask: async (request: (given: object) => unknown) => request(commands), money: String };
+  const desk = {
+    ask: async (request: (given: object) => unknown) => request(commands),
+    money: String,
+    printsJson: true,
+  };
   const output = { answer: (_: unknown, shown: string) => (text = shown), progress: () => undefined };
   const onDesk: OnDesk = (command, action) =>
     void command.action((...given) => action({ desk, output } as unknown as Context, ...(given as never[])));
@@ -26,7 +32,8 @@ it.each([
 ])("approve fails if the book has refused a part of %s %s", async (method, path) => {
   const request = { by: "ann", method, path, body: {}, expiresAt: "2030-01-01T12:00:00Z" };
   const approval = `${Buffer.from(JSON.stringify(request)).toString("base64url")}.signature`;
-  const approve = (...items: object[]) => run({ approve: () => ({ items }) }, ["approve", approval, "--yes"]);
+  const approve = (...items: object[]) =>
+    run({ call: () => SUMMARY, approve: () => ({ items }) }, ["approve", approval, "--yes"]);
   const [changed, refused] = [
     { result: "changed" },
     { result: "refused", code: "wrong_status", detail: "It is over." },

@@ -93,20 +93,24 @@ export function refusedSentence({ label, stake, code }: RefusedBet): string {
 
 /** Support reads the same as the customer: the time, both scores, the sum and the public reason. */
 function correctionsOf(bet: BetListing | Multiple, scores: Scores): string[] {
-  // The sentence about a void has named the refund already, and the caller must not expect it twice.
+  // The first sentence has named all that the bet pays, and the caller must not expect any of it twice.
   const isRefund = (amount: number) =>
     bet.status === "void" &&
     bet.corrections?.length === 1 &&
     amount === ("legs" in bet ? bet.cost : bet.stake);
+  const isLast = (position: number) => position === (bet.corrections?.length ?? 0) - 1;
+  const moneyOf = (amount: number, position: number): string => {
+    if (amount < 0) return caller.takenBack(formatMoney(-amount));
+    if (!isLast(position) || !bet.payout || amount > bet.payout) return caller.paidThen(formatMoney(amount));
+    return amount === bet.payout ? caller.paidAllThen : caller.includesPart(formatMoney(amount));
+  };
   return (bet.corrections ?? []).map(({ at, amount, reason }, position) => {
     const score = scores[position];
     return [
       caller.corrected(formatTime(at)),
       score && "legs" in bet && `${score.match}:`,
       score && caller.score(score.from, score.to),
-      amount !== 0 &&
-        !isRefund(amount) &&
-        (amount < 0 ? caller.takenBack : caller.paidMore)(formatMoney(Math.abs(amount))),
+      amount !== 0 && !isRefund(amount) && moneyOf(amount, position),
       reason && caller.reason(reason),
     ]
       .filter(Boolean)

@@ -90,6 +90,7 @@ export const cashier = {
     hint: "This browser remembers your answers for statements in this format.",
     forget: "Clear saved answers",
     credit: (amount: string) => `Credit ${amount} as a new deposit`,
+    confirms: (id: number, amount: string) => `Confirm deposit ${id} with ${amount}`,
     credited: (id: number) => `Credited as payment ${id}.`,
     pressAgain: "No response. It is safe to try again.",
     mayBe: (id: number, amount: string, at: string, reference: string) =>
@@ -102,7 +103,9 @@ export const cashier = {
   },
   period: {
     compared: (from: string, until: string, atMost: string) =>
-      `Compared from ${from} up to ${until === atMost ? until : `${until} at least, and ${atMost} at most`}.`,
+      until === atMost
+        ? `Compared from ${from} up to ${until}.`
+        : `Compared from ${from}. The statement ends some time between ${until} and ${atMost}.`,
     ofRows: "The statement does not state its period, so these are the dates of its rows.",
     none: "The statement has no dates, so it does not show how far the book was compared.",
     later: "The bank may book a payout after the statement ends.",

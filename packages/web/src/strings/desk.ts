@@ -78,10 +78,20 @@ export const desk = {
   stillSuspended: (match: string, count: number) =>
     `${match}: ${counted(count, "market")} still suspended. Open the match to resume individual markets.`,
   suspendAll: "Suspend all",
-  suspendAllHint: "Suspends betting on every match and market, on all days. Customers will see the reason.",
+  suspendAllHint:
+    "This is the emergency stop. It suspends betting on every match and market, including any that are added later, until you or an admin end it. Customers will see the reason.",
   suspendAllReason: "Back shortly",
   suspendedAll: (count: number) => `${count} suspended.`,
-  resumeAll: (count: number) => `Resume the ${count} you suspended`,
+  stop: {
+    stands: (since: string, reason: string) =>
+      `Emergency stop since ${since} (“${reason}”). Betting is suspended, also on new markets.`,
+    whoEnds: "An admin can end it.",
+    notLasting:
+      "Everything is suspended, but the stop was not recorded, so new markets would take bets. Try again.",
+    end: "End the stop",
+    endHint:
+      "Reopens what the stop has suspended. Anything that was suspended for another reason stays suspended.",
+  },
   resumedAll: (count: number) => `${count} resumed.`,
   someFailed: (count: number, why: string) => `${counted(count, "request")} failed. ${why}`,
 

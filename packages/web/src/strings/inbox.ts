@@ -6,6 +6,9 @@ export const inbox = {
   title: "Inbox",
   empty: "Your inbox is empty.",
   more: (count: number) => `${counted(count, "more entry", "more entries")} not shown.`,
+  morePayments:
+    "More payments are waiting. They appear here as you deal with these, and Payments lists them all.",
+  changeFrom: (before: string) => `from ${before} to`,
   kinds: { freeze: "Freeze", request: "Approval", late: "Late bets", gains: "Winnings", feed: "Feed" },
   total: (count: number) => counted(count, "entry", "entries"),
   age: (minutes: number) => {
@@ -47,7 +50,6 @@ export const inbox = {
       "This payment has been claimed or processed since the list was loaded. Reload the page to see its status.",
   },
   askedBy: (name: string) => `requested by ${name}`,
-  otherAmount: (amount: string) => `The customer requested ${amount}.`,
   filed: "Pending: sent to the inbox for a second admin to approve.",
   withdraw: "Retract",
   takeBack: "Retract request",
@@ -71,7 +73,7 @@ export const inbox = {
   alsoWaits: (request: string, name: string) =>
     `A request by ${name} is already awaiting approval: ${request}.`,
   notReplaced:
-    "Nothing was sent, because the earlier request has already been approved or closed. Check what applies now.",
+    "Nothing was replaced, because the earlier request has already been approved. Check what applies now.",
   conflict: (request: string, name: string) =>
     `This conflicts with another request, by ${name}: ${request}. Approve only the right one, and decline the other.`,
   notes: {
@@ -83,11 +85,7 @@ export const inbox = {
     outdated: "This request has expired because the match has changed.",
     refused: (why: string) => `This request was rejected: ${why}`,
   },
-  wouldRefuse: (count: number) => `${counted(count, "result")} would be rejected.`,
   partlyDone: (count: number) => `${counted(count, "item")} in this request could not be applied.`,
-  balanceNow: (balance: string) => `has a balance of ${balance}.`,
-  oddsNow: (odds: string) => `Current odds: ${odds}.`,
-  stakedNow: (staked: string) => `Staked on singles: ${staked}.`,
   results: (count: number) => `${counted(count, "result")} proposed by feeds`,
   settleAll: (count: number) => `Settle all ${count}`,
   late: (team: string) => `Bets placed after ${team} scored, before the goal was reported`,

@@ -13,8 +13,6 @@ export const list = {
   },
   outage: (nodes: readonly string[], isLeaderless: boolean) =>
     `${new Intl.ListFormat("en-GB").format(nodes)} ${nodes.length === 1 ? "is" : "are"} not responding${isLeaderless ? ", and betting is unavailable" : ""}.`,
-  stop: (since: string) =>
-    `The emergency stop of ${since} stands, so new markets are suspended too. Once the reason is gone, sign in, and run quorumbook resume --all.`,
   manual: "Read more in the manual",
   theManual: "the manual",
   open: (screen: string) => `Open ${screen}`,

@@ -4,10 +4,11 @@ import { commands, session } from "../page/client.ts";
 import { BusyButton } from "../parts/controls/busy-button.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useSubmit } from "../parts/controls/use-submit.ts";
-import { effectOf, hasChanged } from "../parts/inbox/effect.tsx";
+import { hasChanged } from "../parts/inbox/bound-figures.ts";
 import { leftUndone } from "../parts/inbox/request-entry.tsx";
 import { RequestFacts } from "../parts/inbox/request-facts.tsx";
 import { Screen } from "../parts/staff/panel.tsx";
+import { readSummary } from "../parts/staff/summary.tsx";
 import { Trouble } from "../parts/staff/trouble.tsx";
 import { strings } from "../strings/staff.ts";
 
@@ -43,11 +44,12 @@ function Request({ text, approval }: { text: string; approval: Approval }) {
       setLeft(leftUndone(answer));
     },
   );
+  const summary = useAnswer(() => readSummary(approval), []);
   const isOwn = approval.by === session.user.value?.id;
   return (
     <form class="panel form" onSubmit={onSubmit}>
-      <RequestFacts request={approval} />
-      {!isDone && <Figures approval={approval} />}
+      <RequestFacts request={approval} summary={summary} />
+      {summary.value && hasChanged(approval, summary.value) && <p class="caution">{words.notBinding}</p>}
       <Trouble of={isOwn ? words.own : (left ?? trouble)} />
       <p class="gain" role="status">
         {isDone && left === undefined && words.done}
@@ -56,16 +58,5 @@ function Request({ text, approval }: { text: string; approval: Approval }) {
         {words.approve}
       </BusyButton>
     </form>
-  );
-}
-
-function Figures({ approval }: { approval: Approval }) {
-  const { value: effect, problem } = useAnswer(() => effectOf(approval), []);
-  if (!effect) return <Trouble of={problem} />;
-  return (
-    <>
-      {effect.shown}
-      {hasChanged(approval, effect) && <p class="caution">{words.notBinding}</p>}
-    </>
   );
 }

@@ -22,6 +22,7 @@ import { Figures, Panel, Screen } from "../parts/staff/panel.tsx";
 import { useThrottled } from "../parts/controls/use-throttled.ts";
 import { cashier as words } from "../strings/cashier.ts";
 import { strings } from "../strings/staff.ts";
+import { ANY_REASON, type Draft } from "../parts/staff/summary.tsx";
 
 const FIGURES = ["requested", "held", "deposits", "withdrawals", "chargebacks"] as const;
 const READ_EVERY_MS = 1_000;
@@ -61,6 +62,7 @@ export function CashierPage() {
           action={words.enter}
           isMain
           route="POST /api/admin/payments"
+          draft={draftOfEntry}
           hint={words.enterHint}
           reason="optional"
           send={enter}
@@ -133,6 +135,16 @@ export function CustomerPaymentsPage({ userId }: { userId: string }) {
       </Panel>
     </Screen>
   );
+}
+
+function draftOfEntry(form: FormData): Draft | null {
+  const [amount, userName] = [parseMoney(formText(form, "amount")), formText(form, "user").trim()];
+  const body = {
+    kind: formText(form, "kind"),
+    amount,
+    reference: formText(form, "reference").trim() || ANY_REASON,
+  };
+  return amount === null || userName === "" || form.has("lost") ? null : { userName, body };
 }
 
 async function enter({ form, reason }: ActionInput): Promise<Answer<unknown> | string> {

@@ -16,6 +16,7 @@ import { Figures, Panel, Screen, Signed } from "../parts/staff/panel.tsx";
 import { Trouble } from "../parts/staff/trouble.tsx";
 import { useThrottled } from "../parts/controls/use-throttled.ts";
 import { strings } from "../strings/staff.ts";
+import { amountDraft } from "../parts/staff/summary.tsx";
 
 const FIGURES = ["house", "escrow", "exposure", "owedToCustomers", "openStakes", "debts"] as const;
 const READ_EVERY_MS = 1_000;
@@ -39,6 +40,7 @@ export function HousePage() {
           action={words.addMoney}
           isMain
           route="POST /api/admin/bankroll"
+          draft={(form) => amountDraft(form)}
           send={addMoney}
           onDone={reload}
         >

@@ -13,6 +13,7 @@ import { Figures, Panel, Screen } from "../parts/staff/panel.tsx";
 import { Pending } from "../parts/staff/trouble.tsx";
 import { fund as words } from "../strings/fund.ts";
 import { strings } from "../strings/staff.ts";
+import { amountDraft } from "../parts/staff/summary.tsx";
 
 const READ_EVERY_MS = 2_000;
 const AMOUNTS = ["fund", "reserved", "free", "staked", "paid"] as const;
@@ -32,6 +33,7 @@ export function MultiplesFundPage() {
       action={title}
       isMain={sign > 0}
       route="POST /api/admin/multiples/fund"
+      draft={(form) => amountDraft(form, (amount) => ({ body: { amount: sign * amount } }))}
       send={(entered) => moveMoney(entered, sign)}
       onDone={reload}
     >

@@ -47,7 +47,7 @@ const SENT_ONCE = /^\/api\/(auth|cluster)\//;
 /** Only its form can send these again. A seed is a secret, and a list's response says what became of each item. */
 const NEEDS_FORM = /^\/api\/(prices|facts|fixtures)(\?|$)|\/(reveal|reconcile)(\?|$)/;
 /** These take several commands, or one under another key. */
-const WITHOUT_RECORD = /\/(start|void-bets|refill|report|end|lift)(\?|$)/;
+const WITHOUT_RECORD = /\/(start|void-bets|refill|report|emergency-stop|end|lift)(\?|$)/;
 
 export function isWrite(method: string, path: string): boolean {
   return method !== "GET" && !READS.test(path);

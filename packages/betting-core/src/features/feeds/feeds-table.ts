@@ -50,6 +50,8 @@ export interface FeedRecord extends FeedView {
   readonly isStopped?: true;
   /** No list shows the feed. Its row stays until another feed needs it, because its matches still count as silent. */
   readonly isForgotten?: true;
+  /** The keys of the proposals that a person has declined, oldest first. */
+  readonly declined?: readonly string[];
 }
 
 export const FEEDS_MAX = 64;

@@ -1,5 +1,6 @@
 // Replaces the report of a feed, or forgets the feed.
 
+import type { BookState } from "../../all-features/book-state.ts";
 import type { Declaration } from "../../all-features/declared.ts";
 import {
   added,
@@ -12,12 +13,14 @@ import {
   time,
   word,
 } from "../../kernel/base/bytes/layout.ts";
-import { canonicalJson } from "../../kernel/base/canonical-json.ts";
+import { inOrder } from "../../kernel/base/canonical-json.ts";
 import { present } from "../../kernel/base/present.ts";
 import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import { factsLayout } from "../matches/record-facts.ts";
+import { followingProtections } from "../protections/follow-protections.ts";
 import { type FeedProposal, type FeedReport, FEEDS_MAX, type FeedsTable } from "./feeds-table.ts";
 
 const WAITING_MAX = 50;
@@ -76,41 +79,40 @@ export const reportFeed: Declaration<ReportFeed, { readonly changed: boolean }, 
   houseCause: null,
   subjects: ({ name }, { feeds }) => [{ kind: "feed", id: feeds.find(name) }],
 
-  decide({ feeds, at }, { name, report, validMs }) {
-    const own = feeds.find(name);
-    const last = own === 0 || feeds.get(own)?.isForgotten === true ? undefined : feeds.get(own);
-    if (report === undefined) {
-      if (last === undefined) return 0;
-      if (last.validUntil === undefined) feeds.remove(own);
-      else feeds.put(own, { name, reportedAt: at, validUntil: at, isForgotten: true, waiting: [] });
-      return 1;
-    }
-    const place = own === 0 ? freePlace(feeds) : own;
-    if (place === undefined) return invalid("name", `The book has ${FEEDS_MAX} feeds already. Forget one.`);
-    // The record is hashed as JSON, so its fields need a fixed order.
-    feeds.put(place, {
-      name,
-      reportedAt: at,
-      ...present("validUntil", validMs === undefined ? last?.validUntil : at + validMs),
-      ...present("credit", report.credit && { text: report.credit.text, url: report.credit.url }),
-      ...present("lastSuccessAt", report.lastSuccessAt),
-      ...present("nextAt", report.nextAt),
-      ...present("quotaLeft", report.quotaLeft),
-      ...present("error", report.error),
-      waiting: report.waiting.map((match) => ({ ref: match.ref, name: match.name, reason: match.reason })),
-      ...present("notices", report.notices?.slice()),
-      ...present("proposals", report.proposals?.map(inOrder)),
-      ...present("content", report.content && inOrder(report.content)),
-      ...present("isStopped", validMs === undefined ? last?.isStopped : undefined),
-    });
-    return 1;
-  },
+  decide: (state, command) => followingProtections(state, () => storeReport(state, command)),
 
   answer: (_state, _command, { reference }) => ({ changed: reference === 1 }),
 };
 
-function inOrder<Value>(value: Value): Value {
-  return JSON.parse(canonicalJson(value)) as Value;
+function storeReport({ feeds, at }: BookState, { name, report, validMs }: ReportFeed): Rejection | number {
+  const own = feeds.find(name);
+  const last = own === 0 || feeds.get(own)?.isForgotten === true ? undefined : feeds.get(own);
+  if (report === undefined) {
+    if (last === undefined) return 0;
+    if (last.validUntil === undefined) feeds.remove(own);
+    else feeds.put(own, { name, reportedAt: at, validUntil: at, isForgotten: true, waiting: [] });
+    return 1;
+  }
+  const place = own === 0 ? freePlace(feeds) : own;
+  if (place === undefined) return invalid("name", `The book has ${FEEDS_MAX} feeds already. Forget one.`);
+  // The record is hashed as JSON, so its fields need a fixed order.
+  feeds.put(place, {
+    name,
+    reportedAt: at,
+    ...present("validUntil", validMs === undefined ? last?.validUntil : at + validMs),
+    ...present("credit", report.credit && { text: report.credit.text, url: report.credit.url }),
+    ...present("lastSuccessAt", report.lastSuccessAt),
+    ...present("nextAt", report.nextAt),
+    ...present("quotaLeft", report.quotaLeft),
+    ...present("error", report.error),
+    waiting: report.waiting.map((match) => ({ ref: match.ref, name: match.name, reason: match.reason })),
+    ...present("notices", report.notices?.slice()),
+    ...present("proposals", report.proposals?.map(inOrder)),
+    ...present("content", report.content && inOrder(report.content)),
+    ...present("isStopped", validMs === undefined ? last?.isStopped : undefined),
+    ...present("declined", last?.declined),
+  });
+  return 1;
 }
 
 function freePlace(feeds: FeedsTable): number | undefined {

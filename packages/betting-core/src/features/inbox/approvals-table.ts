@@ -2,6 +2,7 @@
 
 import type { UnixMillis, UserId } from "../../kernel/base/units.ts";
 import type { TableDeclaration } from "../../kernel/snapshot/record-table.ts";
+import type { Protection } from "../protections/protection.ts";
 
 export const MINUTES_15 = 15 * 60_000;
 export const DAY_MS = 86_400_000;
@@ -31,6 +32,12 @@ export interface ApprovalRecord {
   /** An `approved` request is being carried out. It is then `done`, or the book has `refused` it. */
   readonly state: "open" | "approved" | "refused" | "done";
   readonly refusal?: string;
+  /** With this, the row stays until the request is carried out or a person ends it, whatever its state and time are. */
+  readonly protects?: Protection;
+}
+
+export function lastsAt({ expiresAt, protects }: ApprovalRecord, at: number): boolean {
+  return expiresAt > at || protects !== undefined;
 }
 
 /** A row is a place, which a later request takes again. */

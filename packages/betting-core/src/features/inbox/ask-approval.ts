@@ -2,13 +2,27 @@
 
 import type { BookState } from "../../all-features/book-state.ts";
 import type { Declaration } from "../../all-features/declared.ts";
-import { fieldsOf, flag, listOf, number, optional, text, word } from "../../kernel/base/bytes/layout.ts";
+import {
+  added,
+  fieldsOf,
+  flag,
+  listOf,
+  number,
+  optional,
+  text,
+  word,
+} from "../../kernel/base/bytes/layout.ts";
+import { inOrder } from "../../kernel/base/canonical-json.ts";
 import { present } from "../../kernel/base/present.ts";
 import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
 import { trusted } from "../../kernel/base/units.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
-import { type ApprovalRecord, DAY_MS, MINUTES_15, type Watched } from "./approvals-table.ts";
+import { followingProtections } from "../protections/follow-protections.ts";
+import { protectionLayout } from "../protections/protection-layout.ts";
+import type { Protection } from "../protections/protection.ts";
+import { type ApprovalRecord, DAY_MS, lastsAt, MINUTES_15, type Watched } from "./approvals-table.ts";
 import { firstStartOf, isOutdated, stampOf } from "./stamp.ts";
 
 /** The lengths count UTF-16 units. Each author has bounds of their own, so that one cannot shut the others out. */
@@ -28,6 +42,8 @@ export interface AskApproval extends Envelope {
   readonly watched?: Watched;
   /** It lasts up to a day although it watches something, but beyond 15 minutes only until that begins. */
   readonly forADay?: boolean;
+  /** The markets that it stops and the money that it holds; from version 9 on. */
+  readonly protects?: Protection;
 }
 
 export const askApproval: Declaration<
@@ -44,6 +60,7 @@ export const askApproval: Declaration<
     byKey: optional(flag),
     watched: optional(fieldsOf<Watched>({ fixtureIds: listOf(number), gameIds: listOf(number) })),
     forADay: optional(flag),
+    protects: added(SINCE.protections, protectionLayout),
   }),
   keyLifetime: "hour",
   isLeaf: false,
@@ -51,43 +68,49 @@ export const askApproval: Declaration<
   houseCause: null,
   subjects: "book",
 
-  decide(state, { actor, fingerprint, request, byKey = false, watched, forADay = false }) {
-    const { approvals, at, index } = state;
-    const rows = [...approvals.entries()];
-    const lasting = new Map(rows.filter(([, { expiresAt }]) => expiresAt > at));
-    const waiting = [...lasting].filter(([, each]) => each.state !== "done");
-    const [ownPlace, equal] = waiting.find(([, each]) => each.fingerprint === fingerprint) ?? [];
-    const isOpen = equal?.state === "open" && !isOutdated(state, equal);
-    if (equal?.state === "approved" || (isOpen && byKey && equal.byKey === undefined)) return equal.id;
-
-    const others = waiting.map(([, each]) => each).filter((each) => each.by === actor && each !== equal);
-    const place = ownPlace ?? freePlace(lasting);
-    const length = others.reduce((sum, each) => sum + each.request.length, request.length);
-    if (place > PLACES_MAX || others.length >= REQUESTS_OF_AUTHOR_MAX || length > LENGTH_OF_AUTHOR_MAX)
-      return invalid("request", "Too many requests wait in the inbox. Withdraw some.");
-
-    for (const [row] of rows) if (!lasting.has(row)) approvals.remove(row);
-    const id = isOpen ? equal.id : index;
-    approvals.put(place, {
-      id,
-      fingerprint,
-      request,
-      by: actor,
-      ...present("byKey", byKey || undefined),
-      askedIndex: index,
-      askedAt: at,
-      expiresAt: trusted(at + lifetimeOf(state, watched, forADay)),
-      ...(watched && {
-        watched: { fixtureIds: [...watched.fixtureIds], gameIds: [...watched.gameIds] },
-        stamp: stampOf(state, watched),
-      }),
-      state: "open",
-    });
-    return id;
-  },
+  decide: (state, command) => followingProtections(state, () => file(state, command)),
 
   answer: (_state, _command, { reference, index }) => ({ id: reference, askedIndex: index }),
 };
+
+function file(state: BookState, command: AskApproval): Rejection | number {
+  const { actor, fingerprint, request, byKey = false, watched, forADay = false, protects } = command;
+  const { approvals, at, index } = state;
+  const rows = [...approvals.entries()];
+  const lasting = new Map(rows.filter(([, each]) => lastsAt(each, at)));
+  const waiting = [...lasting].filter(([, each]) => each.state !== "done" || each.protects !== undefined);
+  const [ownPlace, equal] = waiting.find(([, each]) => each.fingerprint === fingerprint) ?? [];
+  const isInTime = equal !== undefined && equal.expiresAt > at;
+  const isOpen = isInTime && equal.state === "open" && !isOutdated(state, equal);
+  if ((isInTime && equal.state === "approved") || (isOpen && byKey && equal.byKey === undefined))
+    return equal.id;
+
+  const others = waiting.map(([, each]) => each).filter((each) => each.by === actor && each !== equal);
+  const place = ownPlace ?? freePlace(lasting);
+  const length = others.reduce((sum, each) => sum + each.request.length, request.length);
+  if (place > PLACES_MAX || others.length >= REQUESTS_OF_AUTHOR_MAX || length > LENGTH_OF_AUTHOR_MAX)
+    return invalid("request", "Too many requests wait in the inbox. Withdraw some.");
+
+  for (const [row] of rows) if (!lasting.has(row)) approvals.remove(row);
+  const id = isOpen ? equal.id : index;
+  approvals.put(place, {
+    id,
+    fingerprint,
+    request,
+    by: actor,
+    ...present("byKey", byKey || undefined),
+    askedIndex: index,
+    askedAt: at,
+    expiresAt: trusted(at + lifetimeOf(state, watched, forADay)),
+    ...(watched && {
+      watched: { fixtureIds: [...watched.fixtureIds], gameIds: [...watched.gameIds] },
+      stamp: stampOf(state, watched),
+    }),
+    state: "open",
+    ...present("protects", protects && inOrder(protects)),
+  });
+  return id;
+}
 
 /** The stamp alone would not do: the book may hear nothing of a match that the second admin sees on television. */
 function lifetimeOf(state: BookState, watched: Watched | undefined, forADay: boolean): number {

@@ -9,7 +9,8 @@ import type { Rejection } from "../../kernel/base/rejections.ts";
 import { trusted } from "../../kernel/base/units.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
-import { type ApprovalRecord, MINUTES_15 } from "./approvals-table.ts";
+import { followingProtections } from "../protections/follow-protections.ts";
+import { type ApprovalRecord, lastsAt, MINUTES_15 } from "./approvals-table.ts";
 import { isOutdated } from "./stamp.ts";
 
 const GONE = invalid("id", "The request was withdrawn, or has expired. Ask for a new one.");
@@ -57,32 +58,38 @@ export const decideApproval: Declaration<DecideApproval, { readonly changed: boo
   houseCause: null,
   subjects: "book",
 
-  decide(state, command) {
-    const { approvals, at } = state;
-    const { step, id, fingerprint, refusal } = command;
-    const lasting = [...approvals.entries()].filter(([, { expiresAt }]) => expiresAt > at);
-    if (step === "finish") {
-      const ended = lasting.filter(
-        ([, each]) => each.state !== "done" && (each.id === id || each.fingerprint === fingerprint),
-      );
-      for (const [place, each] of ended) approvals.put(place, done(state, each));
-      return Number(ended.length > 0);
-    }
-    const [place = 0, entry] = lasting.find(([, each]) => each.id === id) ?? [];
-    if (entry === undefined) return step === "approve" ? GONE : 0;
-    if (step === "approve") return approve(state, place, entry, command);
-    if (step === "refuse") {
-      if (entry.state !== "approved") return 0;
-      approvals.put(place, { ...entry, state: "refused", ...present("refusal", refusal) });
-      return 1;
-    }
-    if (entry.state === "approved" || entry.state === "done") return 0;
-    approvals.remove(place);
-    return 1;
-  },
+  decide: (state, command) => followingProtections(state, () => takeStep(state, command)),
 
   answer: (_state, _command, { reference }) => ({ changed: reference === 1 }),
 };
+
+function takeStep(state: BookState, command: DecideApproval): Rejection | number {
+  const { approvals, at } = state;
+  const { step, id, fingerprint, refusal } = command;
+  const lasting = [...approvals.entries()].filter(([, each]) => lastsAt(each, at));
+  if (step === "finish") {
+    const ended = lasting.filter(
+      ([, each]) =>
+        (each.state !== "done" || each.protects !== undefined) &&
+        (each.id === id || each.fingerprint === fingerprint),
+    );
+    for (const [place, each] of ended) approvals.put(place, done(state, each));
+    return Number(ended.length > 0);
+  }
+  const [place = 0, entry] = lasting.find(([, each]) => each.id === id) ?? [];
+  if (entry === undefined) return step === "approve" ? GONE : 0;
+  const isInTime = entry.expiresAt > at;
+  if (step === "approve") return isInTime ? approve(state, place, entry, command) : GONE;
+  const isUnderWay = entry.state === "approved" || (entry.state === "done" && entry.protects !== undefined);
+  if (step === "refuse") {
+    if (!isUnderWay) return 0;
+    approvals.put(place, { ...entry, state: "refused", ...present("refusal", refusal) });
+    return 1;
+  }
+  if (isInTime && (isUnderWay || entry.state === "done")) return 0;
+  approvals.remove(place);
+  return 1;
+}
 
 function approve(
   state: BookState,
@@ -95,12 +102,15 @@ function approve(
   if (fromInbox === true && (entry.state === "done" || entry.state === "refused")) return DECIDED;
   if (fromInbox === true && !isLatest) return ASKED_AGAIN;
   if (entry.state !== "open") return 0;
-  // An earlier asking runs under another key, so the latest must not be carried out as well.
-  state.approvals.put(place, isLatest ? { ...entry, state: "approved" } : done(state, entry));
+  // An earlier asking runs under another key, so the latest must not be carried out as well. It protects until then.
+  const { request, protects } = entry;
+  const replaced = { ...done(state, entry), ...(protects && { request, protects }) };
+  state.approvals.put(place, isLatest ? { ...entry, state: "approved" } : replaced);
   return 1;
 }
 
 /** The row stays as long as an approval in a header can be repeated. */
-function done({ at }: BookState, { watched: _watched, ...entry }: ApprovalRecord): ApprovalRecord {
+function done({ at }: BookState, record: ApprovalRecord): ApprovalRecord {
+  const { watched: _watched, protects: _protects, ...entry } = record;
   return { ...entry, request: "", expiresAt: trusted(at + MINUTES_15), state: "done" };
 }

@@ -12,7 +12,8 @@ import {
 } from "../fixtures/deciding-matches.ts";
 import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
 import { countPositions, type Span } from "../positions/positions.ts";
-import { DAY_MS } from "./approvals-table.ts";
+import type { Protection } from "../protections/protection.ts";
+import { DAY_MS, lastsAt } from "./approvals-table.ts";
 import { decisionsOf, type DecisionView } from "./decisions.ts";
 import { type FavouredCustomer, favouredBy } from "./foreseen-goals.ts";
 import { payBackOf, type PayBackView } from "./pay-back.ts";
@@ -29,9 +30,11 @@ export interface ApprovalView {
   readonly askedIndex: number;
   readonly askedAt: UnixMillis;
   readonly expiresAt: UnixMillis;
-  /** Only an `open` or `approved` one can be carried out. The match of an `outdated` one has changed. */
+  /** Only an `open` or `approved` one can be carried out. The match of an `outdated` one has changed, or it has expired. */
   readonly state: "open" | "approved" | "refused" | "outdated";
   readonly refusal?: string;
+  /** What it stops and holds until a person ends it; from version 9 on. */
+  readonly protects?: Protection;
 }
 
 /** What was staked or sold between a goal or a red card and its report, or suspiciously just before a goal. */
@@ -56,7 +59,7 @@ export interface LateBetsView {
 
 /** The work that waits for staff. */
 export interface Inbox {
-  /** The requests that are neither done, withdrawn nor expired at that time, oldest first. */
+  /** The requests that are neither done, withdrawn nor expired at that time, oldest first. One that protects outlasts its expiry. */
   approvals(at: UnixMillis): ApprovalView[];
   /**
    * A request is `gone` once it is withdrawn or has expired, and 15 minutes after it was `done`.
@@ -101,10 +104,13 @@ export function inboxOf(state: BookState): Inbox {
 
 function approvalsOf(state: BookState, at: number): ApprovalView[] {
   const views = [...state.approvals.entries()].flatMap(([, record]): ApprovalView[] => {
-    const { id, request, by, askedIndex, askedAt, expiresAt, refusal } = record;
-    if (record.state === "done" || expiresAt <= at) return [];
-    const step = isOutdated(state, record) ? "outdated" : record.state;
-    return [{ id, request, by, askedIndex, askedAt, expiresAt, state: step, ...present("refusal", refusal) }];
+    const { id, request, by, askedIndex, askedAt, expiresAt, refusal, protects } = record;
+    const isInTime = expiresAt > at;
+    if (!lastsAt(record, at) || (record.state === "done" && (isInTime || protects === undefined))) return [];
+    const hasEnded = isOutdated(state, record) || (!isInTime && record.state !== "refused");
+    const step = hasEnded || record.state === "done" ? "outdated" : record.state;
+    const more = { ...present("refusal", refusal), ...present("protects", protects) };
+    return [{ id, request, by, askedIndex, askedAt, expiresAt, state: step, ...more }];
   });
   return views.sort((one, other) => one.id - other.id);
 }

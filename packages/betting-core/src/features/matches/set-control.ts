@@ -8,6 +8,7 @@ import { followLongerWait } from "../fixtures/kept-prices.ts";
 import { suspendForFeed, suspendIfSilent } from "./change-fixture.ts";
 import { marksGivenBack } from "./feed-marks.ts";
 import { type FixtureAnswer, fixtureChanged } from "./fixture-answer.ts";
+import { followingProtections } from "../protections/follow-protections.ts";
 
 /** Says who runs a fixture. With `hand`, it refuses the commands of keys. */
 export interface SetControl extends Envelope {
@@ -34,7 +35,8 @@ export const setControl: Declaration<SetControl, FixtureAnswer> = {
     if (before === by) return 0;
     const fields =
       by === "hand" ? { control: by } : { control: undefined, feed: marksGivenBack(state, fixture) };
-    state.fixtures.put(fixtureId, amended(fixture, fields));
+    // Only some proposals count for a match that a person has taken over.
+    followingProtections(state, () => state.fixtures.put(fixtureId, amended(fixture, fields)));
     followLongerWait(state, fixture);
     state.events.push({ type: "fixtureChanged", fixtureId });
     state.note(type, { actor, fixtureId, before: { by: before }, after: { by } });

@@ -83,7 +83,7 @@ export const claimPayment: Declaration<ClaimPayment, PaymentClaimed> = {
     const { claim } = payment;
     const refusal =
       reference === undefined
-        ? sendingRefusal(state, payment, by)
+        ? sendingRefusal(state, paymentId, payment, by)
         : referenceRefusal(state, claim, reference);
     if (refusal !== undefined) return refusal;
     const kept = claim?.by === "restore" ? undefined : claim;
@@ -164,14 +164,20 @@ export function moneyAfterCorrections(state: BookState, account: number): number
 }
 
 /** A cashier may take the claim of a restore, because it asks the provider before it sends. */
-function sendingRefusal(state: BookState, payment: PaymentRecord, by: Claimant): Rejection | undefined {
+function sendingRefusal(
+  state: BookState,
+  paymentId: number,
+  payment: PaymentRecord,
+  by: Claimant,
+): Rejection | undefined {
   const { account, claim } = payment;
   if (arePayoutsHeld(state)) return { code: "payouts_held" };
   if (isUnderReview(payment)) return { code: "review_required" };
   if (claim !== undefined && (claim.reference !== undefined || !isClaimOf(claim, by))) return CLAIMED;
   if (moneyAfterCorrections(state, account) < state.payments.reviews.failedOf(account))
     return { code: "customer_in_debt" };
-  return state.cashierHooks.needsReview.some((hook) => hook(state, account))
+  const { isHeld, needsReview } = state.cashierHooks;
+  return isHeld(state, { account, paymentId }) || needsReview.some((hook) => hook(state, account))
     ? { code: "review_required" }
     : undefined;
 }

@@ -132,7 +132,9 @@ const REFUSALS: Readonly<
   withdrawal(state, account, amount) {
     if (arePayoutsHeld(state)) return { code: "payouts_held" };
     // A cashier enters a withdrawal before paying it, and takes success as leave to pay. So it cannot wait for a review.
-    const needsReview = judgementOf(state, account, "withdrawal", amount).review !== undefined;
+    const needsReview =
+      judgementOf(state, account, "withdrawal", amount).review !== undefined ||
+      state.cashierHooks.isHeld(state, { account, entered: amount });
     return (
       withdrawalRefusal(state, account, amount) ?? (needsReview ? { code: "review_required" } : undefined)
     );

@@ -9,6 +9,8 @@ import type { PaymentKind, PaymentRecord } from "./payments-table.ts";
 export interface CashierHooks {
   /** What accepted corrections have yet to take from the account's person. */
   readonly owedToCorrections: (state: BookState, account: number) => number;
+  /** Whether a decision that waits for a person needs the money of this withdrawal. */
+  readonly isHeld: (state: BookState, withdrawal: Withdrawal) => boolean;
   /** Returns what a new payment must remember. */
   readonly judgePayment: Hook<BookState, [account: number, kind: PaymentKind, amount: number], Judgement>;
   /** A step of the payment is about to move money. `gain` is what the account gains. */
@@ -18,6 +20,12 @@ export interface CashierHooks {
   /** Whether the profit in withdrawals has a bound. */
   readonly boundsProfit: Hook<BookState, [], boolean>;
 }
+
+/** One that waits has left the balance already. One that a cashier enters has yet to. */
+export type Withdrawal = { readonly account: number } & (
+  | { readonly paymentId: number }
+  | { readonly entered: number }
+);
 
 export type Judgement = Pick<PaymentRecord, "profit" | "review">;
 

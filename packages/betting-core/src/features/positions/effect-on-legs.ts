@@ -19,6 +19,7 @@ export type Results = ReadonlyMap<number, readonly Grade[]>;
 
 interface Effect {
   readonly id: number;
+  readonly account: number;
   /** The multiple has this many lines. */
   readonly lines: number;
   readonly before: Due;
@@ -78,7 +79,7 @@ function opensAgain(before: Due, after: Due): boolean {
   return before.status !== "open" && after.status === "open";
 }
 
-function* effectsOf(state: BookState, results: Results): Generator<Effect> {
+export function* effectsOf(state: BookState, results: Results): Generator<Effect> {
   const grades = new Map([...results].filter(([game]) => state.multiplesIndex.follows(game)));
   const [facts, assumed] = [factsOf(state), factsOf(state, { grades })];
   const seen = new IdSet();
@@ -89,7 +90,7 @@ function* effectsOf(state: BookState, results: Results): Generator<Effect> {
       const multiple = recordOf(row);
       // A result that ticks have yet to pay is no part of the effect.
       const [before, after] = [dueOf(multiple, facts), dueOf(multiple, assumed)];
-      yield { id, lines: multiple.cost / multiple.stake, before, after };
+      yield { id, account: multiple.account, lines: multiple.cost / multiple.stake, before, after };
     }
   }
 }

@@ -10,6 +10,7 @@ import { workOn } from "../../kernel/apply/failed-work.ts";
 import { subjectOfGame } from "../../kernel/apply/freezes-table.ts";
 import { changeStatus } from "../../kernel/games/change-status.ts";
 import type { Sweep } from "../sweeps/sweep.ts";
+import { AWAITS_DECISION } from "../fixtures/holds.ts";
 
 /** Customers see this reason while a restore keeps a market suspended. */
 export const AFTER_RESTORE = "Paused after an outage";
@@ -35,7 +36,9 @@ function suspend(state: BookState, game: GameRecord): boolean {
   const stop = { actor: SYSTEM, reason: AFTER_RESTORE };
   const fixture = state.fixtures.of(game);
   if (fixture === undefined) {
-    if (game.status === "suspended") return false;
+    // A waiting request may be declined, which must not open the game.
+    const isAwaited = game.reason === AWAITS_DECISION && state.protections.stops(game);
+    if (game.status === "suspended" && !isAwaited) return false;
     changeStatus(state, { type: "suspendGame", gameId: trusted(game.text.id), ...stop }, STOP.hand);
     return true;
   }

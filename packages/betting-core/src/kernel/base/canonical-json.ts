@@ -6,3 +6,8 @@ export function canonicalJson(value: unknown): string {
       : field,
   );
 }
+
+/** A copy whose fields have a fixed order, for a record that is hashed as JSON. */
+export function inOrder<Value>(value: Value): Value {
+  return JSON.parse(canonicalJson(value)) as Value;
+}

@@ -267,6 +267,8 @@ export const SINCE = {
   predictionMarkets: 9,
   /** A new pool with a tick of 1 rounds each payout, and not its dividend. */
   exactPools: 9,
+  /** A request or a proposal that waits stops the markets that it would decide, and holds the money that it would take. */
+  protections: 9,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

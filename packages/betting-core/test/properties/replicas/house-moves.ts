@@ -119,6 +119,15 @@ export const HOUSE_MOVES: Moves = {
       ...scene.dice.sometimes(50, {
         watched: { fixtureIds: [scene.fixture().id], gameIds: [scene.game().id] },
       }),
+      ...scene.dice.sometimes(scene.book.version < 9 ? 0 : 50, {
+        protects: {
+          games: [scene.game().id],
+          results: [{ fixtureId: scene.fixture().id, facts: { state: "halfTime", halfTime: [1, 0] } }],
+          corrections: [{ fixtureId: scene.fixture().id, facts: { state: "final", score: [0, 3] } }],
+          regrades: [{ gameId: scene.game().id, grades: ["lost", "won"] }],
+          debits: [{ userId: scene.customer(), amount: 5_000 }],
+        },
+      }),
     }),
   ],
   decideApproval: [
@@ -126,6 +135,14 @@ export const HOUSE_MOVES: Moves = {
     ({ book, dice }) => {
       const { id, askedIndex } = dice.pick(book.inbox.approvals(book.at)) ?? { id: 1, askedIndex: 1 };
       return { step: dice.pick(["approve", "finish", "refuse", "withdraw"]), id, askedIndex };
+    },
+  ],
+  declineProposal: [
+    0.2,
+    (scene) => {
+      const { name = "none", proposals = [] } = scene.dice.pick(scene.book.feeds()) ?? {};
+      const { fixtureId = 1, since = scene.now } = scene.dice.pick(proposals) ?? {};
+      return { feed: name, fixtureId, since };
     },
   ],
   setMemberDisabled: [0.2, (scene) => ({ userId: scene.customer(), disabled: scene.dice.percent(30) })],

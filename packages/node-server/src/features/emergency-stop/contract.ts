@@ -1,12 +1,37 @@
-// The route that ends the emergency stop: see docs/operate/outages.md.
+// The routes that pull and end the emergency stop: see docs/operate/outages.md.
 import { Type } from "typebox";
 import type { Routes } from "../../contract/route.ts";
 import { closed, Text } from "../../contract/scalars.ts";
 
 export const EMERGENCY_STOP_ROUTES = {
+  "POST /api/admin/emergency-stop": {
+    summary: "Suspends every market, also those that come later, until somebody ends the stop",
+    description:
+      "No feed and no API key can resume a market meanwhile. What is suspended already keeps its own reason, and stays " +
+      "suspended after the stop.",
+    body: closed({ reason: Type.Optional(Type.With(Text, { description: "Customers see it" })) }),
+    answer: closed({
+      fixtures: Type.Integer({ description: "How many are suspended now" }),
+      games: Type.Integer({ description: "The same, of the games without a fixture" }),
+      isLasting: Type.Boolean({
+        description:
+          "If false, the book has not recorded the stop, so later markets take bets. Send it again",
+      }),
+    }),
+    access: "admin",
+    scopes: ["prices", "games"],
+    staff: ["trader"],
+    key: "optional",
+    repeat: {
+      is: "harmless",
+      because: "it only suspends what is open, and nothing under the key of a finished request",
+    },
+    secondPerson: null,
+  },
   "POST /api/admin/emergency-stop/end": {
     summary: "Ends the emergency stop, and reopens what it has suspended",
     description:
+      "An admin who is signed in may end it. A trader or an API key may only if nobody else has pulled it. " +
       "`changed` is false if no such stop stands. An API key reopens no fixture that a person has taken over.",
     body: closed({
       seenIndex: Type.Integer({
@@ -21,7 +46,7 @@ export const EMERGENCY_STOP_ROUTES = {
       games: Type.Integer({ description: "The same, of the games without a fixture" }),
     }),
     access: "admin",
-    scopes: ["prices"],
+    scopes: ["prices", "games"],
     staff: ["trader"],
     key: "optional",
     repeat: { is: "harmless", because: "it ends no stop that is later than `seenIndex`" },

@@ -2,12 +2,54 @@
 import { Type } from "typebox";
 import { IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
-import { closed, Count, flag, Id, Time, UserId } from "../../contract/scalars.ts";
+import { Balance, closed, Count, flag, Id, orNull, Time, UserId } from "../../contract/scalars.ts";
 import { ProposalAnswer } from "../feeds/contract.ts";
 import { CustomerGains } from "../gains/contract.ts";
 import { PaymentAnswer } from "../payments/schemas.ts";
 import { FreezeAnswer } from "../freezes/contract.ts";
 import { ReviewAnswer } from "../reviews/schemas.ts";
+import { FeedName } from "../fixtures/schemas.ts";
+
+const Sentences = Type.Array(Type.String());
+const Summary = closed({
+  title: Type.String(),
+  subject: Type.Optional(Type.String({ description: "The match, market, bet or payment" })),
+  values: Type.Array(
+    closed({ name: Type.String(), before: Type.Optional(Type.String()), after: Type.String() }),
+    {
+      description: "Each value is text with its unit. `before` is absent unless it changes",
+    },
+  ),
+  paid: Type.With(Count, { description: "What the balances that grow get together" }),
+  takenBack: Type.With(Count, { description: "What the balances that shrink lose together" }),
+  debts: Type.With(Count, { description: "By how much the customers' debts grow" }),
+  notes: Sentences,
+  customers: Type.Array(closed({ userId: UserId, change: Balance, text: Type.String() }), {
+    description:
+      "Up to 20: first those who get into debt, and then the largest changes. Each is a customer's net change",
+  }),
+  warnings: Sentences,
+  previewHashes: Type.Optional(
+    Type.Array(orNull(Type.String()), {
+      description:
+        "The present hash of each result, void or start, or null for one that the book would refuse",
+    }),
+  ),
+});
+export type Summary = Type.Static<typeof Summary>;
+
+const requestFields = {
+  method: Type.Enum(["POST", "PUT", "PATCH"]),
+  path: Type.String(),
+  body: Type.Record(Type.String(), Type.Unknown()),
+};
+const protectsFields = {
+  protects: Type.Optional(
+    Type.Array(Type.String(), {
+      description: "Sentences on the markets that it stops and the withdrawals that it holds",
+    }),
+  ),
+};
 
 const WaitingRequest = closed({
   id: Id,
@@ -18,9 +60,8 @@ const WaitingRequest = closed({
   state: Type.Enum(["open", "approved", "refused", "outdated"]),
   refusal: Type.Optional(Type.String({ description: "Why the book has refused it" })),
   why: Type.Optional(Type.String()),
-  method: Type.Enum(["POST", "PUT", "PATCH"]),
-  path: Type.String(),
-  body: Type.Record(Type.String(), Type.Unknown()),
+  ...requestFields,
+  ...protectsFields,
   previewHashes: Type.Optional(Type.Array(Type.String(), { description: "The effects that it is bound to" })),
   approval: Type.Optional(Type.String({ description: "For Book-Approval, if the caller may approve it" })),
 });
@@ -35,7 +76,10 @@ const InboxAnswer = closed({
     }),
   ),
   payments: Type.Array(PaymentAnswer),
-  proposals: Type.Array(closed({ feed: Type.String(), ...ProposalAnswer.properties })),
+  hasMorePayments: Type.Optional(
+    Type.Literal(true, { description: "More payments wait than the oldest 50, which are listed" }),
+  ),
+  proposals: Type.Array(closed({ feed: Type.String(), ...ProposalAnswer.properties, ...protectsFields })),
   matches: Type.Array(
     closed({
       feed: Type.String(),
@@ -46,7 +90,16 @@ const InboxAnswer = closed({
     }),
   ),
   freezes: Type.Optional(Type.Array(FreezeAnswer, { description: "Absent if nothing is frozen" })),
-  emergencyStop: Type.Optional(closed({ since: Time }, { description: "Present while that stop stands" })),
+  emergencyStop: Type.Optional(
+    closed(
+      {
+        since: Time,
+        reason: Type.String(),
+        mayEnd: Type.Boolean({ description: "Whether the caller may end it" }),
+      },
+      { description: "Present while that stop stands" },
+    ),
+  ),
   newRules: Type.Optional(
     Type.Array(Type.String(), {
       description: "Sentences on the rules that an upgrade has turned on, and what staff must now do",
@@ -120,7 +173,7 @@ export const INBOX_ROUTES = {
       "The node files each request that gets `second_person_required`, which names the entry in `inboxId`. " +
       "To approve one, send its `method`, `path` and `body` with `approval` in the header `Book-Approval`. " +
       "Its `state` is `approved` while it is carried out. A `refused` or `outdated` one stays with its " +
-      "reason until it expires. Retries make one entry, which belongs to whoever asked last. An author has " +
+      "reason until it expires. One that stops markets or holds money stays even then, as `outdated`, until somebody withdraws, declines or repeats it. Retries make one entry, which belongs to whoever asked last. An author has " +
       "at most 64 entries with 262 144 characters together, and one request at most 65 536. A request " +
       "beyond that is not filed, nor is one of a `feed` key. Work " +
       "for which a request waits is left out of the other lists. `POST /api/fixtures/{id}/void-bets` takes " +
@@ -143,9 +196,26 @@ export const INBOX_ROUTES = {
     ...write,
     summary: "Its author withdraws a request, or an admin declines it; one that is approved stays",
     description:
-      "It also revokes the request's `approval` for the header. Of a withdrawal and an approval at the same " +
+      "The markets that it has stopped reopen, and the withdrawals that it has held can be claimed. It also revokes the request's `approval` for the header. Of a withdrawal and an approval at the same " +
       "moment, exactly one wins. `changed` is false if the request was approved or has ended.",
     staff: ["trader", "cashier"],
+  },
+  "POST /api/admin/proposals/decline": {
+    summary: "Declines what a feed proposes for a match, so that it stops and holds nothing",
+    description:
+      "The feed's repeat of it is ignored too, but another result is a new proposal. `changed` is false if that proposal " +
+      "has gone. A book before version 9 cannot remember this, so there the match is taken over from its feeds instead.",
+    body: closed({
+      feed: FeedName,
+      fixtureId: Id,
+      since: Type.With(Time, { description: "That of the proposal, as the inbox lists it" }),
+    }),
+    answer: write.answer,
+    access: "admin",
+    scopes: [],
+    staff: [],
+    key: "optional",
+    secondPerson: null,
   },
   "POST /api/admin/fixtures/:id/pass-late-bets": {
     ...write,
@@ -153,5 +223,21 @@ export const INBOX_ROUTES = {
     description: "It covers the late bets before `until`. The audit log records it as `passLateBets`.",
     body: closed({ until: Time }),
     staff: [],
+  },
+} as const satisfies Routes;
+
+export const SUMMARY_ROUTES = {
+  "POST /api/admin/approvals/preview": {
+    summary: "What a request that can need a second admin would do now, in words and sums",
+    description:
+      "Send the `method`, `path` and `body` of a request that waits, or of one that you are about to make. It changes " +
+      "nothing. The caller's role must be allowed to make that request, and a trader is not shown balances.",
+    query: ReadQuery,
+    body: closed({ ...requestFields, body: Type.Optional(orNull(requestFields.body)) }),
+    answer: Summary,
+    access: "admin",
+    scopes: [],
+    staff: ["trader", "cashier"],
+    preview: true,
   },
 } as const satisfies Routes;

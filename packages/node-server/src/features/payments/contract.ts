@@ -2,7 +2,7 @@
 import { Type } from "typebox";
 import { Consistency, EmptyBody, IdParams, PageQuery, paging, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
-import { Amount, closed, pageOf, Text, Time, UserId } from "../../contract/scalars.ts";
+import { Amount, closed, Id, pageOf, Text, Time, UserId } from "../../contract/scalars.ts";
 import {
   PaymentAnswer,
   PaymentBookedAnswer,
@@ -66,7 +66,7 @@ export const PAYMENT_ROUTES = {
       "have has `claim`. A cashier's key is not shown a waiting withdrawal that is claimed, nor any while " +
       "payouts are held or under the rule `payoutsByClaim`. The same holds for a single payment, and for " +
       "the socket's `paymentChanged`. Such a key finds them in `GET /api/admin/payouts`. Neither list offers it a withdrawal under review. " +
-      "`payReference` finds the payment whose reference stands in that text, and is refused if none does. " +
+      "`payReference` finds the payment whose pay reference stands in that text, or whose bank's id it is, and is refused if there is none. " +
       "A withdrawal goes to the account that `GET /api/auth/users/{id}/destination-at` names for its `destinationAt`.",
     query: closed({ userId: Type.Optional(UserId), payReference: Type.Optional(Text), ...filter }),
     answer: pageOf(PaymentAnswer),
@@ -85,7 +85,8 @@ export const PAYMENT_ROUTES = {
       "It checks a deposit or withdrawal like a customer's own, so call it before the money moves. A " +
       "withdrawal that would need a review gets `review_required`. A " +
       "chargeback is taken whatever the balance is, and may leave a debt. A `reference` moves money once, " +
-      "as in a confirmation. With two admins, the role `cashier` always needs an approval for it, and a " +
+      "as in a confirmation. A transfer that explains an open deposit of the customer confirms that deposit instead, with the " +
+      "amount that came. It does so if `paymentId` names it, or if `reference` has its pay reference or is that of its row in a statement. With two admins, the role `cashier` always needs an approval for it, and a " +
       "cashier's key never does.",
     body: closed({
       userId: UserId,
@@ -93,9 +94,13 @@ export const PAYMENT_ROUTES = {
       amount: Amount,
       reference: Reference,
       reason: Type.Optional(Text),
+      paymentId: Type.Optional(
+        Type.With(Id, { description: "The customer's own deposit that this transfer pays" }),
+      ),
     }),
     status: 201,
     waits: "aDay",
+    bindsEffect: true,
   },
   "POST /api/admin/payments/:id/confirm": {
     ...cashierWrite,
@@ -115,15 +120,21 @@ export const PAYMENT_ROUTES = {
     ...cashierWrite,
     summary: "The money has not moved; a withdrawal returns to the balance",
     description:
-      "It takes a requested payment, or for 30 days a confirmed withdrawal that the bank has returned. Any " +
-      "other gets `payment_closed`, and so does a second call. A withdrawal that another has claimed needs " +
+      "It takes a requested payment. With `returned`, it also takes a withdrawal that was paid in the last 30 days. A " +
+      "cashier's key reports what its provider says, so it may leave that field out. Any " +
+      "other payment gets `payment_closed`, and so does a second call. A withdrawal that another has claimed needs " +
       "`despiteClaim`. With two admins, the role `cashier` always needs an approval for it, and a " +
       "cashier's key never does.",
     params: IdParams,
     body: closed({
       reason: Text,
+      returned: Type.Optional(
+        Type.Boolean({ description: "The withdrawal was paid, and the bank has returned the money" }),
+      ),
       onlyIfRequested: Type.Optional(
-        Type.Boolean({ description: "A withdrawal that is paid by then stays confirmed" }),
+        Type.Boolean({
+          description: "A withdrawal that is paid by then stays confirmed, also for a cashier's key",
+        }),
       ),
       despiteClaim: Type.Optional(
         Type.Boolean({ description: "The provider has said that it will not pay this claimed withdrawal" }),

@@ -12,12 +12,12 @@ const PAUSE_MS = 5_000;
 const KNOWN_MAX = 10_000;
 
 export class DisabledPayees {
-  readonly #services: Pick<SiteServices, "machine" | "postToAuth">;
+  readonly #services: Pick<SiteServices, "machine" | "postToAuth" | "protections">;
   /** What auth-server has said last about each of them. */
   readonly #known = new Set<string>();
   #failedAt = -Infinity;
 
-  constructor(services: Pick<SiteServices, "machine" | "postToAuth">) {
+  constructor(services: Pick<SiteServices, "machine" | "postToAuth" | "protections">) {
     this.#services = services;
   }
 
@@ -37,12 +37,14 @@ export class DisabledPayees {
     const answer = cashierPaymentAnswer(payment);
     if (!isWaitingWithdrawal(payment)) return answer;
     const heldFor = this.holdOf(payment);
+    const waitsFor = this.#services.protections.whyHeld(payment);
     const holder =
       payment.claim?.by === "person" && payoutHoldsOf(this.#services.machine.book).holder(payment.id);
     return {
       ...answer,
       ...(this.has(payment.userId) && { customerDisabled: true }),
       ...(heldFor !== undefined && { heldFor }),
+      ...(waitsFor !== undefined && { waitsFor }),
       ...(holder && causeOfHolder(holder) === undefined && { claimedBy: holder }),
     };
   };

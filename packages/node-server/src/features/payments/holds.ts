@@ -70,7 +70,9 @@ export function holdsJob(services: SiteServices): Job {
         state: "requested",
         kind: "withdrawal",
         limit: 200,
-        skip: (payment) => !isClaimable(services, payment),
+        skip: (payment) =>
+          !isClaimable(services, payment) ||
+          (machine.book.version >= SINCE.protections && services.protections.whyHeld(payment) !== undefined),
         ...(cursor !== null && { cursor }),
       });
       cursor = page.nextCursor;

@@ -63,11 +63,15 @@ export async function claimToSend(
     holder?.startsWith(KEY) === true &&
     holder !== holderIn(call) &&
     !(await programKeys.isValidNow(holder.slice(KEY.length)));
-  const { payment, changed } = await call.submit("claimPayment", {
-    paymentId,
-    ...payerFields(services, call),
-    ...(isOrphan && machine.book.version >= SINCE.claimHolders && { formerHolder: holder as UserId }),
-  });
+  const claim = () =>
+    call.submit("claimPayment", {
+      paymentId,
+      ...payerFields(services, call),
+      ...(isOrphan && machine.book.version >= SINCE.claimHolders && { formerHolder: holder as UserId }),
+    });
+  const { payment, changed } = await (waiting?.state === "requested"
+    ? services.protections.unlessHeld(waiting.userId, { paymentId }, claim)
+    : claim());
   // Of two claims at the same moment, an older book accepts both. Its audit log names the first person, but no key.
   if (claimantOf(call) === "cashier" && (isOrphan || (changed && holds().holder(paymentId) === undefined)))
     holds().noteKey(paymentId, holderIn(call));

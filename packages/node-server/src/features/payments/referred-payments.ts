@@ -1,4 +1,4 @@
-// Finds payments by the text of a bank transfer.
+// Finds payments by the text of a bank transfer, or by the bank's id of it.
 import type { Book, PaymentsQuery, PaymentView } from "@quorumbook/betting-core";
 import { invalidField } from "../../contract/invalid-field.ts";
 
@@ -12,6 +12,8 @@ export function referredPayments(book: Book, text: string, filter: PaymentsQuery
       `is that of a payment of customer id:${userId}, which a restore has lost`,
     );
   });
+  const byBank = payments.length === 0 ? book.findPayment({ reference: text }) : undefined;
+  if (byBank !== undefined) payments.push(byBank);
   if (payments.length === 0)
     throw invalidField(
       "/payReference",

@@ -68,6 +68,12 @@ export const PaymentAnswer = closed({
         "or its owner was disabled, has held play money, or has only had the welcome gift",
     }),
   ),
+  waitsFor: Type.Optional(
+    Type.String({
+      description:
+        "For cashiers: which request or proposed correction needs this withdrawal's money. Nobody can claim it until that is decided",
+    }),
+  ),
   claimedBy: Type.Optional(
     Type.With(UserId, { description: "For cashiers: the person whose claim it is under" }),
   ),

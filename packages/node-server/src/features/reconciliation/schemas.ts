@@ -151,6 +151,11 @@ const Difference = closed({
   change: Type.Optional(Balance),
   breach: PaymentAnswer.properties.breach,
   detail: Type.Optional(Type.String()),
+  confirms: Type.Optional(
+    Type.With(Id, {
+      description: "With `earlier`: the open deposit that this transfer pays. Pass it on as `paymentId`",
+    }),
+  ),
   earlier: Type.Optional(
     Type.Array(closed({ paymentId: Id, amount: Amount, at: Time, reference: Type.String() }), {
       description:

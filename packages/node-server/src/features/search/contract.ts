@@ -19,11 +19,11 @@ export const SEARCH_ROUTES = {
     summary: "Each bet, accumulator and payment that a number or a reference can mean",
     description:
       "`q` is a bare number, a text such as `single 12`, `M12`, `payment 12`, `bet 12` or `receipt 12`, or " +
-      "a payment's reference, pay reference or lasting id.",
+      "a payment's reference, pay reference or lasting id. A cashier finds only payments.",
     query: closed({ q: Type.Optional(Type.String({ maxLength: 254 })), consistency: Consistency }),
     answer: closed({ items: Type.Array(Hit) }),
     access: "admin",
     scopes: ["read"],
-    staff: ["support"],
+    staff: ["support", "cashier"],
   },
 } as const satisfies Routes;

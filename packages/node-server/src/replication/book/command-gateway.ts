@@ -48,7 +48,7 @@ export interface SubmitWatcher {
 }
 
 export class CommandGateway {
-  watcher: SubmitWatcher | undefined;
+  watchers: SubmitWatcher[] = [];
   readonly #log: ReplicatedLog;
   readonly #machine: BettingStateMachine;
   readonly #permissions: Permissions;
@@ -92,7 +92,11 @@ export class CommandGateway {
     command: CommandOf<Type>,
     deadline = new Deadline(),
   ): Promise<Applied<Type>> {
-    const preparing = this.watcher?.before(command, deadline);
+    let preparing: Promise<unknown> | undefined;
+    for (const watcher of this.watchers) {
+      const work = watcher.before(command, deadline);
+      if (work !== undefined) preparing = preparing === undefined ? work : Promise.all([preparing, work]);
+    }
     return preparing === undefined && command.type === "placeBet"
       ? this.submitUnwatched(command, deadline)
       : this.#submitWatched(command, deadline, preparing);
@@ -101,12 +105,14 @@ export class CommandGateway {
   async #submitWatched<Type extends CommandType>(
     command: CommandOf<Type>,
     deadline: Deadline,
-    preparing: Promise<void> | undefined,
+    preparing: Promise<unknown> | undefined,
   ): Promise<Applied<Type>> {
     if (preparing !== undefined) await preparing;
     const applied = await this.submitUnwatched(command, deadline);
-    const finishing = this.watcher?.after(command, applied);
-    if (finishing !== undefined) await finishing;
+    for (const watcher of this.watchers) {
+      const finishing = watcher.after(command, applied);
+      if (finishing !== undefined) await finishing;
+    }
     return applied;
   }
 

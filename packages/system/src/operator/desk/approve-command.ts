@@ -1,5 +1,5 @@
 // `quorumbook approve`: shows the request of another admin, and carries it out.
-import { type Approval, previewApproval, readApproval, refusalsIn } from "@quorumbook/client";
+import { type Approval, readApproval, refusalsIn } from "@quorumbook/client";
 import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
@@ -7,7 +7,8 @@ import { confirm, type Context, type OnDesk, type PreviewOptions, withPreview } 
 import type { Desk } from "./desk.ts";
 import { type Compared, comparisonLines, isInDoubt } from "./format-comparison.ts";
 import { printable } from "./format-report.ts";
-import { formatMultiplesEffect } from "./words.ts";
+import { type Summary, summaryLines } from "./format-summary.ts";
+import { namesOf } from "./names-of.ts";
 
 export function approveCommand(program: Command, onDesk: OnDesk): void {
   onDesk(
@@ -26,8 +27,10 @@ async function approve({ desk, output }: Context, given: string, options: Previe
     throw new CommandError(
       "this approval is for a long file. Repeat the other admin's command with that file and --approval",
     );
-  const words = printable(await describe(desk, asked));
-  if (!(await confirm(output, options, { json: asked, words }))) return;
+  const body = { method: asked.method, path: asked.path, body: asked.body };
+  const summary = await desk.ask((commands) => commands.call("POST /api/admin/approvals/preview", { query: {}, body }));
+  const words = printable(await describe(desk, asked, summary));
+  if (!(await confirm(output, options, { json: { ...asked, summary }, words }))) return;
   const done = await desk.ask((commands) => commands.approve(text));
   if (asked.path.startsWith("/api/admin/payments/reconcile"))
     return reportStatement({ desk, output }, done as Compared, asked.body["accept"] !== undefined);
@@ -63,31 +66,18 @@ function reportStatement(
     );
 }
 
-async function describe(desk: Desk, approval: Approval): Promise<string[]> {
-  const { by, byKey, why, method, path, body } = approval;
-  const lines = [
-    `User ${by}${byKey ? `, by the key ${byKey.id} "${byKey.name}",` : ""} asks: ${method} ${path}`,
+async function describe(desk: Desk, approval: Approval, summary: Summary): Promise<string[]> {
+  const { by, byKey, why, body, previewHashes } = approval;
+  const nameOf = await namesOf(desk, [{ userId: by }]);
+  const bound =
+    previewHashes ?? ((body["results"] ?? [body]) as Approval["body"][]).map((each) => each["previewHash"]);
+  const hasChanged = summary.previewHashes?.some((hash, place) => hash !== null && hash !== bound[place]);
+  return [
+    `${nameOf(by)}${byKey ? `, by the key ${byKey.id} "${byKey.name}",` : ""} asks: ${approval.method} ${approval.path}`,
+    ...(why === undefined ? [] : [why]),
+    ...(await summaryLines(desk, summary)),
+    ...(hasChanged
+      ? ["The request was not made for this preview: the book has changed since. Ask for a new one."]
+      : []),
   ];
-  if (why !== undefined) lines.push(why);
-  const [, kind, id] = /^\/api\/(games|fixtures)\/(\d+)/.exec(path) ?? [];
-  if (kind === "games") lines.push((await desk.ask((commands) => commands.game(Number(id)))).question);
-  if (kind === "fixtures") lines.push(await fixtureName(desk, Number(id)));
-  const { results = [], ...fields } = body as { results?: { fixtureId: number; facts: object }[] };
-  for (const { fixtureId, facts } of results)
-    lines.push(`  ${await fixtureName(desk, fixtureId)}: ${JSON.stringify(facts)}`);
-  for (const [name, value] of Object.entries(fields))
-    if (name !== "previewHash") lines.push(`  ${name}: ${JSON.stringify(value)}`);
-  lines.push(`Amounts above are in minor units: 100 is ${desk.money(100)}.`);
-  const sums = await desk.ask((commands) => previewApproval(commands, approval, { multiples: "optional" }));
-  if (sums === null) return lines;
-  lines.push(
-    `Paid: ${desk.money(sums.paid)}. House: ${desk.money(sums.bookResult)}.${formatMultiplesEffect(desk, sums)}`,
-  );
-  if (!sums.isBinding)
-    lines.push("The request was not made for this preview: the book has changed since. Ask for a new one.");
-  return lines;
-}
-
-async function fixtureName(desk: Desk, id: number): Promise<string> {
-  return (await desk.ask((commands) => commands.fixture(id))).name;
 }

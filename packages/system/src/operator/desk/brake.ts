@@ -1,5 +1,6 @@
-// `suspend --all --here` stops all betting through a node on this machine, without an account.
+// The emergency stop at the terminal. With `--here`, it goes through a node on this machine, and needs no account.
 import type { Command } from "commander";
+import type { Fixture, RouteAnswer } from "@quorumbook/client";
 import { BRAKE_PATH, type Braked } from "@quorumbook/node-server/operations";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
@@ -23,10 +24,7 @@ export function withBrake(
   shell: Shell,
   signedIn: (context: Context, refs: readonly string[], options: Options) => Promise<void>,
 ): void {
-  command.option(
-    "--here",
-    "with --all: every market, also later ones, through a node on this machine and without an account",
-  );
+  command.option("--here", "with --all: through a node on this machine and without an account");
   shell.online(command, "an admin").action(async (refs: readonly string[], options: Options) => {
     if (options.here === undefined) {
       await contextOf(shell, command)
@@ -38,54 +36,53 @@ export function withBrake(
       throw new CommandError("--here needs --all, and no refs");
     const { reason } = options;
     const braked = await askHere<Braked>(shell.env, BRAKE_PATH, { reason }, "some markets may still be open");
-    shell.of(command).output.answer(braked, describe(braked));
+    shell.of(command).output.answer(braked, describe({ ...braked, games: braked.games.length }));
   });
 }
 
-function describe({ fixtures, games, isLasting }: Braked): string {
-  const counts = `Suspended fixtures: ${fixtures}. Suspended games: ${games.length}.`;
-  if (isLasting)
-    return `${counts}\nNew markets are suspended too, until the stop ends. To end it, sign in and run: ${typedCommand("resume --all")}`;
-  const lines = [
-    counts,
-    "Warning: the book has not recorded the stop, so markets that are opened later take bets. Stop your feeds, and run this again.",
-    fixtures > 0 && `To open the fixtures again, sign in and run: ${typedCommand("resume --all")}`,
-    games.length > 0 && `Each of these games is resumed by its id: ${games.join(", ")}`,
-  ];
-  return lines.filter((line) => line !== false).join("\n");
-}
-
-/** `resume --all` does this first. Not every API key may. */
-export async function endEmergencyStop(
+export async function pullEmergencyStop(
   { desk, output }: Pick<Context, "desk" | "output">,
   reason?: string,
 ): Promise<void> {
-  const body = { seenIndex: desk.http.seenIndex, ...(reason && { reason }) };
-  const ended = await desk
-    .ask((commands) => commands.call("POST /api/admin/emergency-stop/end", { body }))
-    .catch((error: unknown) => {
-      if (!(error instanceof Refused) || error.status !== 403) throw error;
-    });
-  if (ended?.changed === true)
-    output.progress(
-      `The emergency stop has ended. Resumed fixtures: ${ended.fixtures}. Resumed games: ${ended.games}.`,
-    );
+  const body = { ...(reason && { reason }) };
+  const pulled = await desk.ask((commands, key) =>
+    commands.call("POST /api/admin/emergency-stop", { body }, key),
+  );
+  output.answer(pulled, describe(pulled));
 }
 
-/** Signed in, `suspend --all` stops only fixtures. */
-export async function nameOpenGames({ desk, output }: Pick<Context, "desk" | "output">): Promise<void> {
-  const open = await desk.list((commands, cursor) =>
-    commands.games({ status: "open", standalone: true, cursor }),
-  );
-  if (open.length === 0) return;
-  output.progress(
-    [
-      "These games belong to no fixture, and still take bets:",
-      ...open.slice(0, NAMED_MAX).map(({ id, question }) => `  ${id}: ${printable([question])}`),
-      ...(open.length > NAMED_MAX ? [`  … and ${open.length - NAMED_MAX} more`] : []),
-      `To stop them too, run this on a machine of the book: ${typedCommand("suspend --all --here")}`,
-    ].join("\n"),
-  );
+function describe({ fixtures, games, isLasting }: RouteAnswer<"POST /api/admin/emergency-stop">): string {
+  const rest = isLasting
+    ? `New markets are suspended too, until the stop ends. To end it, sign in and run: ${typedCommand("resume --all")}`
+    : "Warning: the book has not recorded the stop, so markets that are opened later take bets. Stop your feeds, and run this again. Each of these must then be resumed by itself.";
+  return `Suspended fixtures: ${fixtures}. Suspended games: ${games}.\n${rest}`;
+}
+
+/** @returns the fixtures that have no result yet */
+export async function endEmergencyStop(
+  { desk, output }: Pick<Context, "desk" | "output">,
+  reason?: string,
+): Promise<Fixture[]> {
+  const body = { seenIndex: desk.http.seenIndex, ...(reason && { reason }) };
+  const ended = await desk.ask((commands) => commands.call("POST /api/admin/emergency-stop/end", { body }));
+  const inState = (state: Fixture["state"]) =>
+    desk.list((commands, cursor) => commands.fixtures({ state, cursor }));
+  const fixtures = [...(await inState("halfTime")), ...(await inState("scheduled"))];
+  const left = fixtures.filter(({ suspension }) => suspension);
+  const lines = [
+    ended.changed
+      ? `The emergency stop has ended. Resumed fixtures: ${ended.fixtures}. Resumed games: ${ended.games}.`
+      : "No emergency stop stands.",
+    ...(left.length > 0
+      ? [`These stay suspended, until you run ${typedCommand("resume")} with their refs:`]
+      : []),
+    ...left
+      .slice(0, NAMED_MAX)
+      .map(({ name, ref, suspension }) => `  ${name} (${ref}): ${suspension?.reason ?? "no reason given"}`),
+    ...(left.length > NAMED_MAX ? [`  … and ${left.length - NAMED_MAX} more`] : []),
+  ];
+  output.answer(ended, printable(lines));
+  return fixtures;
 }
 
 function adviseBrake(error: unknown): never {

@@ -23,16 +23,23 @@ export async function creditRow(
     amount,
     reference,
     earlier,
+    confirms,
     detail = "It needs no person, so run this without --credit.",
   } = row;
   if (earlier === undefined || userId === undefined || amount === undefined)
     throw new CommandError(printable([`row ${number} cannot be credited in this way. ${detail}`]));
   const words = printable([
-    `Row ${number} credits ${desk.money(amount)} to customer id:${userId}. ${detail}`,
+    `Row ${number} credits ${desk.money(amount)} to customer id:${userId}${confirms ? `, and confirms their deposit ${confirms}` : ""}. ${detail}`,
     ...earlierLines(desk, row),
   ]);
   if (!(await confirm(output, options, { json: row, words }))) return;
-  const body = { userId, kind: "deposit", amount, reference } as const;
+  const body = {
+    userId,
+    kind: "deposit",
+    amount,
+    reference,
+    ...(confirms && { paymentId: confirms }),
+  } as const;
   const done = await desk.ask((commands, key) => commands.call("POST /api/admin/payments", { body }, key));
   output.answer(done, `Credited as payment ${done.payment.id}. Balance: ${desk.money(done.balance)}.`);
 }

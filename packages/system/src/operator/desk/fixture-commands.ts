@@ -1,13 +1,14 @@
 // The commands of a match day: import, list, stop and settle fixtures.
 import { type Command, Option } from "commander";
 import { SPORTS } from "@quorumbook/betting-core";
-import type { Fixture, FixtureFilter } from "@quorumbook/client";
+import type { FixtureFilter } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import type { Shell } from "../shell.ts";
-import { endEmergencyStop, nameOpenGames, withBrake } from "./brake.ts";
+import { endEmergencyStop, pullEmergencyStop, withBrake } from "./brake.ts";
 import { type Context, onDeskOf, PUBLIC_REASON, withApproval, withPreview } from "./desk-command.ts";
 import { enterScore, enterScores } from "./enter-scores.ts";
 import { findFixture } from "./find-fixture.ts";
+import { printable } from "./format-report.ts";
 import { importFixtures } from "./import-fixtures.ts";
 import { withFileFlags, withOverrule } from "./input-file.ts";
 import { liveCommands } from "./live-commands.ts";
@@ -94,7 +95,9 @@ export function fixtureCommands(program: Command, shell: Shell): void {
       .argument("[refs...]", "the fixtures")
       .option(
         "--all",
-        `every fixture without a result${action === "resume" ? "; ends the emergency stop" : ""}`,
+        action === "resume"
+          ? "end the emergency stop, and reopen what it has suspended"
+          : "pull the emergency stop: every market, also later ones",
       )
       .option("--reason <text>", "shown to bettors and kept in the audit log");
     if (action === "suspend") {
@@ -180,13 +183,11 @@ async function changeFixtures(
     throw new CommandError("--after-restore takes neither refs nor --all");
   if (afterRestore) return await resumeAfterRestore({ desk, output });
   if (all === refs.length > 0) throw new CommandError("give either the refs of fixtures, or --all");
-  if (all && action === "resume") await endEmergencyStop({ desk, output }, reason);
-  const inState = (state: Fixture["state"]) =>
-    desk.list((commands, cursor) => commands.fixtures({ state, cursor }));
+  if (all && action === "suspend") return await pullEmergencyStop({ desk, output }, reason);
   const fixtures = all
-    ? [...(await inState("halfTime")), ...(await inState("scheduled"))]
+    ? (await endEmergencyStop({ desk, output }, reason)).filter(({ suspension }) => keepPrices && !suspension)
     : await Array.fromAsync(refs, (ref) => findFixture(desk, ref));
-  for (const { id, ref } of fixtures) {
+  for (const { id, ref, name } of fixtures) {
     const request = {
       params: { id },
       body: { ...(reason && { reason }), ...(keepPrices && { keepPrices }) },
@@ -198,8 +199,7 @@ async function changeFixtures(
     const open = fixture.games.filter(({ status }) => status === "open").length;
     output.answer(
       fixture,
-      `${ref}: ${open} of ${fixture.games.length} markets open${waiting > 0 ? `, ${waiting} wait for new prices` : ""}`,
+      `${all ? printable([name]) : ref}: ${open} of ${fixture.games.length} markets open${waiting > 0 ? `, ${waiting} wait for new prices` : ""}`,
     );
   }
-  if (all && action === "suspend") await nameOpenGames({ desk, output });
 }

@@ -73,9 +73,19 @@ export async function paymentsWords(desk: Desk, payments: readonly ShownPayment[
   return table([[...HEADER, ...last], ...rows]);
 }
 
-function noteOf({ breach, underReview, state, claim, lastingId, reason, heldFor }: Payment): string {
+function noteOf({
+  breach,
+  underReview,
+  state,
+  claim,
+  lastingId,
+  reason,
+  heldFor,
+  waitsFor,
+}: Payment): string {
   if (breach !== undefined) return `PAY BACK: ${breach}`;
   if (underReview) return "UNDER REVIEW: see the inbox";
+  if (waitsFor !== undefined) return `DO NOT PAY. ${waitsFor}`;
   if (heldFor !== undefined) return `ON HOLD until released: ${HOLDS[heldFor]}`;
   if (state !== "requested" || !claim) return reason ?? "";
   return `${CLAIMS[claim.by]}, as ${lastingId}`;

@@ -61,9 +61,10 @@ export function paymentCommands(program: Command, onDesk: OnDesk): void {
   );
   onDesk(
     withApproval(payment.command("fail"))
-      .description("the money has not moved, or the bank has returned a withdrawal")
+      .description("the money has not moved, or with --returned the bank has sent a withdrawal back")
       .argument(...ID)
       .requiredOption("--reason <text>", "the customer sees it")
+      .option("--returned", "the withdrawal was paid, and the bank has returned it")
       .option("--despite-claim", "the provider has said that it will not pay this claimed withdrawal"),
     fail,
   );
@@ -127,9 +128,9 @@ async function confirm(
 async function fail(
   { desk, output }: Context,
   id: number,
-  { reason, despiteClaim }: { reason: string; despiteClaim?: true },
+  { reason, despiteClaim, returned }: { reason: string; despiteClaim?: true; returned?: true },
 ): Promise<void> {
-  const body = { reason, ...(despiteClaim && { despiteClaim }) };
+  const body = { reason, ...(despiteClaim && { despiteClaim }), ...(returned && { returned }) };
   const done = await desk.ask((commands, key) =>
     commands.call("POST /api/admin/payments/:id/fail", { params: { id }, body }, key),
   );

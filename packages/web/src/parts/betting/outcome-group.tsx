@@ -8,7 +8,7 @@ import { OutcomeButton } from "./outcome-button.tsx";
 const STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 /** The book and the feeds give these reasons for a suspension. They are written for the desk. */
 const FOR_THE_DESK =
-  /^(?:Prices are out of date|The score has decided|This match has no prices|The data feed)/;
+  /^(?:Prices are out of date|The score has decided|This match has no prices|The data feed|Waiting for (?:the|a) result)/;
 const STOPPAGES = { penalty: "Penalty", review: "Video review" } as const;
 const SIGNS = ["1", "X", "2"];
 

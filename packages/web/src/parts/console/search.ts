@@ -32,7 +32,8 @@ const mayReadMatches = (): boolean => may("GET /api/admin/fixtures");
 export function searchable(): string[] {
   return [
     ...(mayReadUsers() ? ["customer"] : []),
-    ...(mayReadFiles() ? ["bet", "payment"] : []),
+    ...(mayReadFiles() ? ["bet"] : []),
+    ...(may("GET /api/admin/search") ? ["payment"] : []),
     ...(mayReadMatches() ? ["match"] : []),
     "screen",
   ];
@@ -41,7 +42,7 @@ export function searchable(): string[] {
 /** Whatever the text means exactly comes first. */
 export async function search(text: string, screens: readonly MenuItem[]): Promise<Answer<Hit[]>> {
   const answers = await Promise.all([
-    ...(mayReadFiles() ? [findNumbered(text)] : []),
+    ...(may("GET /api/admin/search") ? [findNumbered(text)] : []),
     ...(mayReadUsers() ? findUsers(text) : []),
     ...(mayReadMatches() ? findMatches(text) : []),
   ]);
@@ -74,7 +75,9 @@ function findScreens(text: string, screens: readonly MenuItem[]): Hit[] {
 
 function findNumbered(q: string) {
   return hitsOf(commands.call("GET /api/admin/search", { query: { q } }), (item) => ({
-    path: `${customerPath(item.userId)}/${PREFIXES[item.kind]}${item.id}`,
+    path: mayReadFiles()
+      ? `${customerPath(item.userId)}/${PREFIXES[item.kind]}${item.id}`
+      : paymentsPath(item.userId),
     name: `${words.kinds[item.kind]}${item.id}`,
     note: `${item.about} · ${formatMoney(item.amount)} · ${formatTime(item.at)}`,
     ownerId: item.userId,

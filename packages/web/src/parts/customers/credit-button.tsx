@@ -6,6 +6,7 @@ import { strings } from "../../strings/staff.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { Field } from "../controls/field.tsx";
 import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { amountDraft } from "../staff/summary.tsx";
 
 const ROUTE = "POST /api/admin/users/:id/credit";
 const REVERSE = "POST /api/admin/users/:id/reverse-credit";
@@ -23,6 +24,9 @@ export function CreditButton({ userId, onChange }: { userId: string; onChange: (
       title={words.credit}
       action={words.giveCredit}
       hint={words.creditHint}
+      draft={(form) => amountDraft(form, (amount) => ({ id: userId, body: { amount } }))}
+      route={ROUTE}
+      isAlwaysSummarised
       send={send}
       onDone={({ balance }) => {
         notices.show("good", words.credited(formatMoney(balance)));
@@ -48,6 +52,9 @@ export function ReverseCreditButton(props: { userId: string; row: Transaction; o
       title={words.reverseCredit}
       action={words.reverseCredit}
       hint={words.reverseHint}
+      draft={(form) => amountDraft(form, (amount) => ({ id: props.userId, body: { creditId, amount } }))}
+      route={REVERSE}
+      isAlwaysSummarised
       send={send}
       onDone={({ balance }) => {
         notices.show("good", words.reversed(formatMoney(balance)));

@@ -20,6 +20,7 @@ import { CustomerAccess } from "./customer-access.tsx";
 import { HouseTerms, OwnLimits } from "./customer-terms.tsx";
 import { Story } from "./story.tsx";
 import { TryPicks } from "./try-picks.tsx";
+import { ANY_REASON } from "../staff/summary.tsx";
 
 const READ_EVERY_MS = 3_000;
 /** Support does not get the book's totals, and a request for a deposit moves no money. */
@@ -106,6 +107,7 @@ function Money({ customer, onChange }: { customer: Customer; onChange: () => voi
             <ActionButton
               title={words.writeOff}
               route="POST /api/admin/users/:id/write-off"
+              draft={() => ({ id: userId, body: { reason: ANY_REASON } })}
               action={words.writeOffAmount(formatMoney(-balance))}
               hint={words.writeOffHint}
               isDangerous

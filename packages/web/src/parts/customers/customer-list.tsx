@@ -26,6 +26,8 @@ const FIGURES: Record<Sort, (row: Row) => ComponentChild> = {
   opened: ({ openedAt }) => <Day at={openedAt} />,
 };
 
+const READ_EVERY_MS = 5_000;
+
 export function CustomerList() {
   const search = router.query.value;
   const query = parseListQuery(search, seesResults());
@@ -33,10 +35,13 @@ export function CustomerList() {
   const [trail, setTrail] = useState({ search, cursors: [] as string[] });
   const cursors = trail.search === search ? trail.cursors : [];
   const cursor = cursors.at(-1);
-  const { value: page, problem } = useCounted(`${search} ${cursor}`, () =>
-    commands.call("GET /api/admin/customers", {
-      query: { ...query, limit: PAGE_ROWS, ...(cursor && { cursor }) },
-    }),
+  const { value: page, problem } = useCounted(
+    `${search} ${cursor}`,
+    () =>
+      commands.call("GET /api/admin/customers", {
+        query: { ...query, limit: PAGE_ROWS, ...(cursor && { cursor }) },
+      }),
+    { everyMs: READ_EVERY_MS },
   );
   const turnTo = (to: string[]): void => {
     setTrail({ search, cursors: to });

@@ -17,6 +17,7 @@ import { MultipleReceipt } from "./customer-receipts.tsx";
 import { type Owner, ReadOut, StoryLine } from "./story-line.tsx";
 import { VoidSaleButton } from "./void-sale-button.tsx";
 import { Waiting } from "../staff/waiting.tsx";
+import { ANY_REASON } from "../staff/summary.tsx";
 
 const words = strings.customers;
 
@@ -90,6 +91,7 @@ function MultipleStory({ multiple, owner: { revision, onChange } }: { multiple: 
             <ActionButton
               title={words.voidMultiple(id)}
               route="POST /api/admin/multiples/:id/void"
+              draft={() => ({ id, body: { reason: ANY_REASON } })}
               action={strings.admin.void}
               hint={words.voidMultipleHint(formatMoney(cost))}
               isDangerous

@@ -3,6 +3,7 @@ import { commands, notices } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { strings } from "../../strings/staff.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
+import { ANY_REASON } from "../staff/summary.tsx";
 
 const words = strings.customers;
 
@@ -20,6 +21,7 @@ export function VoidSaleButton({ of, sold: { id, status, payout, cashOuts }, onD
     <ActionButton<unknown>
       title={words.voidSale}
       route={`POST /api/admin/${of}/:id/void-sale`}
+      draft={() => ({ id, body: { reason: ANY_REASON } })}
       action={strings.admin.void}
       hint={words.voidSaleHint(price)}
       isDangerous

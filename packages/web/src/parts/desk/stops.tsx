@@ -1,21 +1,20 @@
 // Suspending and resuming: one match, the ticked ones, or everything.
-import type { Answer, Fixture } from "@quorumbook/client";
+import type { Fixture, Game, Problem } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
 import { inParallel } from "../../api/in-parallel.ts";
-import { SafeStorage } from "../../api/storage.ts";
-import { commands, games, notices, preferences, session } from "../../page/client.ts";
+import { commands, games, notices, preferences } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
-import { StopAll, type Stopped, type Tally, takesBets } from "../../stores/stop-all.ts";
 import { problemText, strings } from "../../strings/staff.ts";
-import { BusyButton } from "../controls/busy-button.tsx";
 import { Field } from "../controls/field.tsx";
 import { isTyping } from "../controls/use-shortcuts.ts";
 import { announceFiled, isFiled } from "../staff/requests.ts";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
+import { readInbox } from "../staff/use-inbox.ts";
 import { marketsOf } from "./match-state.tsx";
 import { StopToggle } from "./stop-toggle.tsx";
 
-const storage = new SafeStorage(() => localStorage);
+/** The book's reason for a market that the next prices of a feed will open again. */
+const OUT_OF_DATE = "Prices are out of date";
 const words = strings.desk;
 
 export async function changeMatches(
@@ -23,11 +22,11 @@ export async function changeMatches(
   action: "suspend" | "resume",
   reason: string,
 ): Promise<void> {
-  const tally: Tally = { done: 0, problems: [] };
+  const problems: Problem[] = [];
   await inParallel(ids, async (id) => {
     const answer = await commands.changeFixture(id, action, action === "suspend" ? reason : "");
     if (!answer.ok) {
-      tally.problems.push(answer.problem);
+      problems.push(answer.problem);
       return;
     }
     for (const game of answer.value.games) games.put(game);
@@ -35,14 +34,14 @@ export async function changeMatches(
     if (action === "resume" && suspendedCount > 0)
       notices.show("plain", words.stillSuspended(answer.value.name, suspendedCount));
   });
-  if (tally.problems.some(isFiled)) await announceFiled();
-  const failure = failureOf(tally);
-  if (failure) notices.show("bad", failure);
+  if (problems.some(isFiled)) await announceFiled();
+  const failed = problems.filter((problem) => !isFiled(problem));
+  if (failed[0]) notices.show("bad", words.someFailed(failed.length, problemText(failed[0])));
 }
 
-function failureOf({ problems }: Tally): string | undefined {
-  const failed = problems.filter((problem) => !isFiled(problem));
-  return failed[0] && words.someFailed(failed.length, problemText(failed[0]));
+/** Now, or as soon as its feed is back. */
+function takesBets({ status, reason }: Pick<Game, "status" | "reason">): boolean {
+  return status === "open" || (status === "suspended" && reason === OUT_OF_DATE);
 }
 
 /** One press, without a question: after a goal every second counts. */
@@ -70,38 +69,16 @@ export function StopReason({ value, onChange }: { value: string; onChange: (reas
 }
 
 export function SuspendAll() {
-  const [stops] = useState(
-    () => new StopAll(commands, storage.list<Stopped>(`quorumbook.stopped.${session.user.peek()?.id}`)),
-  );
   const [isAsking, setAsking] = useState(false);
-  const [isResuming, setResuming] = useState(false);
   useEmergencyKey(() => setAsking(true));
-  const suspend = async ({ form }: ActionInput): Promise<Answer<number> | string> => {
-    const tally = await stops.suspend(formText(form, "reason").trim());
-    return failureOf(tally) ?? { ok: true, value: tally.done, index: 0 };
+  const suspend = async ({ form }: ActionInput) => {
+    const body = { reason: formText(form, "reason").trim() };
+    const answer = await commands.call("POST /api/admin/emergency-stop", { body });
+    void readInbox();
+    return answer.ok && !answer.value.isLasting ? words.stop.notLasting : answer;
   };
-  const resume = async (): Promise<void> => {
-    setResuming(true);
-    const tally = await stops.resume();
-    setResuming(false);
-    const failure = failureOf(tally);
-    const waits = tally.problems.some(isFiled);
-    if (waits) await announceFiled();
-    if (failure || !waits) notices.show(failure ? "bad" : "good", failure ?? words.resumedAll(tally.done));
-  };
-  const count = stops.stopped.value.length;
   return (
     <>
-      {count > 0 && (
-        <BusyButton
-          type="button"
-          class="button small primary"
-          isBusy={isResuming}
-          onClick={() => void resume()}
-        >
-          {words.resumeAll(count)}
-        </BusyButton>
-      )}
       <button type="button" class="button small danger" aria-keyshortcuts="!" onClick={() => setAsking(true)}>
         {words.suspendAll} <kbd aria-hidden="true">!</kbd>
       </button>
@@ -113,7 +90,7 @@ export function SuspendAll() {
           reason="none"
           isDangerous
           send={suspend}
-          onDone={(done) => notices.show("plain", words.suspendedAll(done))}
+          onDone={(done) => notices.show("plain", words.suspendedAll(done.fixtures + done.games))}
           onClose={() => setAsking(false)}
         >
           <Field name="reason" label={strings.reason} initial={words.suspendAllReason} required />

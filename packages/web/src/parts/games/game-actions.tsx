@@ -65,6 +65,7 @@ function Question({ game, action, onClose }: { game: LiveGame; action: Action; o
       title={words.confirmTitle(words[action], game.question)}
       action={words[action]}
       route={action === "void" ? "POST /api/games/:id/void" : undefined}
+      draft={() => ({ id: game.id, body: {} })}
       hint={hasTimes ? words.timesHint : undefined}
       reason={hasTimes || action === "void" ? "required" : "optional"}
       send={({ form, reason }) =>

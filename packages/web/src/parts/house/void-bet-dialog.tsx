@@ -12,6 +12,7 @@ import { Field } from "../controls/field.tsx";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { userName } from "../staff/links.tsx";
 import { placedOdds } from "../staff/placed-odds.ts";
+import { ANY_REASON } from "../staff/summary.tsx";
 
 interface VoidBetProps {
   readonly bet: TakenBet & Partial<Pick<BetListing, "label" | "question">>;
@@ -51,6 +52,8 @@ export function VoidBetDialog({ bet, onEnded, onClose }: VoidBetProps & { onClos
       action={odds === null ? words.voidBet : words.correctBet(formatOdds(odds, "decimal"))}
       hint={words.voidBetHint}
       route="POST /api/admin/bets/:id/void"
+      draft={() => ({ id: bet.id, body: { reason: ANY_REASON, ...(odds !== null && { odds }) } })}
+      isAlwaysSummarised
       isDangerous
       isPublic
       send={send}

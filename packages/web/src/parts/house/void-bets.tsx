@@ -13,6 +13,7 @@ import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
 import { countOf, VoidPreview } from "./void-preview.tsx";
+import { ANY_REASON } from "../staff/summary.tsx";
 
 interface VoidBetsProps {
   readonly markets: readonly Game[];
@@ -72,7 +73,10 @@ function VoidBetsDialog({ markets, from, until, onClose }: VoidBetsProps & { onC
     <ActionDialog
       title={words.voidBets}
       action={words.voidBetsConfirm}
-      route="POST /api/games/:id/void-bets"
+      route={`POST /api/${chosen.length > 0 && scopeOf(chosen).isMatch ? "fixtures" : "games"}/:id/void-bets`}
+      draft={() =>
+        preview ? { id: scopeOf(chosen).id, body: { ...asked.period, reason: ANY_REASON } } : null
+      }
       hint={words.voidBetsHint}
       isDangerous
       isPublic

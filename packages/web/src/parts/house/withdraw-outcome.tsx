@@ -10,6 +10,7 @@ import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
 import { VoidPreview } from "./void-preview.tsx";
+import { ANY_REASON } from "../staff/summary.tsx";
 
 const words = strings.admin;
 const PERCENTS = Array.from({ length: 18 }, (_, step) => `${5 + step * 5}%`);
@@ -63,6 +64,7 @@ function WithdrawDialog({ game, onClose }: { game: Game; onClose: () => void }) 
       title={words.withdrawOutcome}
       action={words.withdrawConfirm}
       route="POST /api/games/:id/withdraw"
+      draft={() => (asked.outcome === "" ? null : { id, body: { ...terms, reason: ANY_REASON } })}
       hint={words.withdrawHint}
       isDangerous
       isPublic

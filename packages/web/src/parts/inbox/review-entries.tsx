@@ -9,6 +9,7 @@ import { type Inbox, readInbox } from "../staff/use-inbox.ts";
 import { paymentSubject } from "../payments/payment-list.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { CustomerLink } from "../staff/links.tsx";
+import { ANY_REASON } from "../staff/summary.tsx";
 
 export type ListedReview = NonNullable<Inbox["reviews"]>[number];
 
@@ -32,6 +33,7 @@ export function failedDepositEntry(payment: Payment): Entry {
       title={paymentSubject(payment)}
       action={words.deposit[choice]}
       route="POST /api/admin/payments/:id/decide-failure"
+      draft={() => ({ id, body: { takeBack: choice === "takeBack", reason: ANY_REASON } })}
       hint={words.deposit[`${choice}Hint`]}
       send={({ reason }) =>
         commands.call("POST /api/admin/payments/:id/decide-failure", {

@@ -18,7 +18,11 @@ export function Comparison({ of, isPreview = false }: { of: Compared; isPreview?
   const { agreeing, differences, warning, debtors, assumed, unexplained = [] } = of;
   const withoutRow = unexplained.reduce((all, { count }) => all + count, 0);
   const missing = unexplained.find(({ reason }) => reason === "missing")?.count ?? 0;
-  const discrepancies = differences.length + missing;
+  // A row that confirms a waiting payment is what everybody expects.
+  const confirming = differences.filter(
+    ({ verdict }) => verdict === "confirmed" || verdict === "sent",
+  ).length;
+  const discrepancies = differences.length - confirming + missing;
   const listed = differences.filter(({ verdict }, at) => at < LISTED_MAX || verdict === "conflict");
   const { columns, kinds } = cashier;
   const tense = isPreview ? words.planned : words.done;
@@ -28,8 +32,8 @@ export function Comparison({ of, isPreview = false }: { of: Compared; isPreview?
     <>
       <p role="status">
         {discrepancies === 0 && (withoutRow > 0 || of.unexplained === undefined)
-          ? words.matched(agreeing)
-          : words.compared(agreeing, discrepancies)}{" "}
+          ? words.matched(agreeing + confirming)
+          : words.compared(agreeing + confirming, discrepancies)}{" "}
         {withoutRow > missing && `${cashier.unexplained.open(withoutRow - missing)} `}
         {tense.moves(formatMoney(sum(1)), formatMoney(sum(-1)))}
       </p>

@@ -15,12 +15,14 @@ const ROUTE = "POST /api/admin/payments";
 const words = cashier.bank;
 
 /** Credits a transfer that a statement has left to a person. The row's reference makes a second press harmless. */
-export function CreditTransfer({ row: { userId, amount, reference, earlier } }: { row: Row }) {
+export function CreditTransfer({ row: { userId, amount, reference, earlier, confirms } }: { row: Row }) {
   const [state, setState] = useState<{ isBusy?: true; done?: string; trouble?: string }>({});
   if (earlier === undefined || userId === undefined || amount === undefined || !may(ROUTE)) return null;
   const credit = async (): Promise<void> => {
     setState({ isBusy: true });
-    const answer = await commands.call(ROUTE, { body: { userId, kind: "deposit", amount, reference } });
+    const answer = await commands.call(ROUTE, {
+      body: { userId, kind: "deposit", amount, reference, ...(confirms && { paymentId: confirms }) },
+    });
     paymentChanges.value++;
     if (answer.ok) setState({ done: words.credited(answer.value.payment.id) });
     else if (isFiled(answer.problem)) setState({ done: inbox.asked });
@@ -40,7 +42,7 @@ export function CreditTransfer({ row: { userId, amount, reference, earlier } }: 
         isBusy={state.isBusy ?? false}
         onClick={() => void credit()}
       >
-        {words.credit(formatMoney(amount))}
+        {confirms ? words.confirms(confirms, formatMoney(amount)) : words.credit(formatMoney(amount))}
       </BusyButton>
       {state.trouble && (
         <p class="trouble" role="alert">

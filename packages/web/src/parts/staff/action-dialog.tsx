@@ -1,6 +1,6 @@
 import type { RouteName } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { formText } from "../../input/form-text.ts";
 import { strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
@@ -8,6 +8,7 @@ import { DialogButton } from "../controls/dialog-button.tsx";
 import { DialogButtons } from "../controls/dialog-buttons.tsx";
 import { Field } from "../controls/field.tsx";
 import { type Sent, useSubmit } from "../controls/use-submit.ts";
+import { type Draft, DraftSummary } from "./summary.tsx";
 import { Trouble } from "./trouble.tsx";
 import { announceFiled, isFiled, useNeedsApproval } from "./requests.ts";
 import { inbox } from "../../strings/inbox.ts";
@@ -29,6 +30,10 @@ interface ActionProps<Value> {
   readonly action: string;
   /** The route that it calls. If that always needs a second admin, the button asks for approval instead. */
   readonly route?: RouteName | undefined;
+  /** The request that this input makes, or null while it is incomplete. The dialog shows its summary if it needs approval. */
+  readonly draft?: (form: FormData) => Draft | null;
+  /** It shows the summary to a sole admin too. */
+  readonly isAlwaysSummarised?: boolean;
   readonly hint?: string | undefined;
   /** Required unless stated. */
   readonly reason?: "required" | "optional" | "none";
@@ -51,6 +56,9 @@ export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () =>
   const { reason = "required", onClose } = props;
   const [force, setForce] = useState(false);
   const needsApproval = useNeedsApproval(props.route);
+  const element = useRef<HTMLFormElement>(null);
+  const [entered, setEntered] = useState<FormData>();
+  useEffect(() => setEntered(new FormData(element.current ?? undefined)), []);
   const { isBusy, trouble, onSubmit, clearTrouble } = useSubmit(
     async (form) => {
       const publicReason = formText(form, "publicReason").trim();
@@ -72,13 +80,23 @@ export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () =>
     // A refusal and its override hold only for the input that they were about.
     setForce(name === "force" && checked);
     if (name !== "force") clearTrouble();
-    props.onInput?.(new FormData(event.currentTarget as HTMLFormElement));
+    const form = new FormData(event.currentTarget as HTMLFormElement);
+    setEntered(form);
+    props.onInput?.(form);
   };
   return (
     <Dialog title={props.title} onClose={onClose}>
-      <form class={props.isWide ? "form action roomy" : "form action"} onSubmit={onSubmit} onInput={onInput}>
+      <form
+        ref={element}
+        class={props.isWide ? "form action roomy" : "form action"}
+        onSubmit={onSubmit}
+        onInput={onInput}
+      >
         {props.hint && <p class="quiet">{props.hint}</p>}
         <PendingName.Provider value="">{props.children}</PendingName.Provider>
+        {props.route && props.draft && entered && (needsApproval || props.isAlwaysSummarised) && (
+          <DraftSummary route={props.route} draft={props.draft(entered)} />
+        )}
         <div class="stack action-foot">
           {reason !== "none" && (
             <Field name="reason" label={strings.reason} required={reason === "required"} />

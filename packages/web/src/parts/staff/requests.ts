@@ -86,17 +86,32 @@ export function replacedBy(subject: Subject): WaitingRequest[] {
   return requestsAbout(subject).filter((request) => isOwn(request) && decidesOnly(request, subject));
 }
 
-/** Sends a request only after the earlier ones are withdrawn. One that was approved meanwhile may have paid already. */
+/**
+ * Sends a request, and then withdraws the earlier ones, so that their markets and money are never unprotected. An equal
+ * request takes over the earlier entry by itself. If an earlier one was approved meanwhile, the new one is taken back.
+ */
 export async function replacing<Value>(
   earlier: readonly WaitingRequest[],
   send: () => Promise<Answer<Value>>,
 ): Promise<Answer<Value> | string> {
-  for (const request of earlier) {
+  const sent = await send();
+  const id = sent.ok ? undefined : sent.problem.facts["inboxId"];
+  if (earlier.length === 0 || (!sent.ok && typeof id !== "number")) return sent;
+  for (const request of earlier.filter((each) => each.id !== id)) {
     const answer = await withdraw(request);
     if (!answer.ok) return answer;
-    if (answer.value.changed) continue;
+    ownRequests.peek().dismiss(request.id);
+    if (answer.value.changed || typeof id !== "number" || !(await wasApproved(request))) continue;
+    await withdraw({ id });
     await readInbox();
     return words.notReplaced;
   }
-  return await send();
+  return sent;
+}
+
+async function wasApproved({ id }: WaitingRequest): Promise<boolean> {
+  const answer = await commands.call("GET /api/admin/inbox", {
+    query: { fateOf: id, consistency: "linearizable" },
+  });
+  return !answer.ok || answer.value.fate !== "gone";
 }

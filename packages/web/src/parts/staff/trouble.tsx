@@ -7,6 +7,7 @@ import { IN_NOTICE } from "../../writes/write.ts";
 import { Loading } from "../controls/loading.tsx";
 import { withdraw } from "./requests.ts";
 import { CopyField } from "./copy-field.tsx";
+import { FiledSummary } from "./summary.tsx";
 
 /** Says what went wrong. An action that needs a second admin waits in the inbox, or else gets a link to send to one. */
 export function Trouble({ of: trouble }: { of: Problem | string | null }) {
@@ -17,6 +18,7 @@ export function Trouble({ of: trouble }: { of: Problem | string | null }) {
     return (
       <>
         <Filed key={inboxId} id={inboxId} />
+        <FiledSummary approval={trouble.facts["wholeApproval"] ?? trouble.facts["approval"]} />
         {ifAlone !== undefined && <p class="quiet">{ifAlone}</p>}
       </>
     );

@@ -126,6 +126,11 @@ export function bookingDayOf(reference: string): number | undefined {
   return Number.isNaN(day) ? undefined : day;
 }
 
+/** Whether the reference is that of a transfer whose text named this payment. */
+export function isDerivedFrom(reference: string, lastingId: string): boolean {
+  return partsOf(reference).subject === `p${digest(lastingId, 12)}`;
+}
+
 function digest(text: string, length: number): string {
   return hash("sha256", text).slice(0, length);
 }

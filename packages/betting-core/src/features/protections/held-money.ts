@@ -1,0 +1,103 @@
+// Whether a waiting decision needs the money of a withdrawal. It reads no file, so the book's rules can ask it.
+
+import type { BookState } from "../../all-features/book-state.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { decisionFor } from "../../kernel/settlement/decision.ts";
+import { readGrade } from "../../kernel/settlement/grade.ts";
+import { marketsDecidedBy } from "../fixtures/deciding-matches.ts";
+import { owedToCorrections } from "../multiples/queued-corrections.ts";
+import type { Withdrawal } from "../payments/hooks.ts";
+import { moneyOfPerson } from "../purses/person-money.ts";
+import { gainOfAccount, type NewResult, newResultsOf } from "./gains-of-results.ts";
+import type { Holds, Protecting, Protector } from "./protection.ts";
+
+export function isWithdrawalHeld(state: BookState, withdrawal: Withdrawal): boolean {
+  return (
+    state.version >= SINCE.protections &&
+    holderOfWithdrawal(state, withdrawal, state.protections.all()) !== undefined
+  );
+}
+
+/**
+ * Returns the first decision that would reject the withdrawal, or that takes money which the customer would then lack.
+ * Any of the decisions may be approved, so their debits add up, and none offsets another.
+ */
+export function holderOfWithdrawal(
+  state: BookState,
+  withdrawal: Withdrawal,
+  all: readonly Protecting[],
+): Protector | undefined {
+  const { account } = withdrawal;
+  if ("paymentId" in withdrawal) {
+    const rejecting = all.find(({ protection }) => protection.withdrawals?.includes(withdrawal.paymentId));
+    if (rejecting !== undefined) return rejecting.by;
+  }
+  const ofPerson = moneyOfPerson(state, account);
+  const owners = ofPerson === Infinity ? [account] : state.persons.accountsOf(account);
+  let holder: Protector | undefined;
+  const takenFrom = (owner: number): number => {
+    // A request and two feeds may all ask for one correction, and a match has only one result.
+    const bySubject = new Map<string, number>();
+    for (const [place, { by, protection }] of all.entries()) {
+      for (const [subject = `${place}`, loss] of lossesOf(state, protection, owner)) {
+        if (loss > 0) holder ??= by;
+        bySubject.set(subject, Math.max(bySubject.get(subject) ?? 0, loss));
+      }
+    }
+    return sumOf([...bySubject.values()]);
+  };
+  const taken = new Map(owners.map((owner) => [owner, takenFrom(owner)]));
+  if (holder === undefined) return undefined;
+  const left = Math.min(
+    state.balanceOf(account) - taken.get(account)!,
+    ofPerson - sumOf([...taken.values()]),
+  );
+  const leaving = "entered" in withdrawal ? withdrawal.entered : 0;
+  return left - owedToCorrections(state, account) - leaving < state.payments.reviews.failedOf(account)
+    ? holder
+    : undefined;
+}
+
+function lossesOf(
+  state: BookState,
+  { corrections = [], regrades = [], debits = [] }: Holds,
+  account: number,
+): (readonly [subject: string | undefined, loss: number])[] {
+  const { games, fixtures } = state;
+  const userId = state.accounts.nameOf(account);
+  const lossBy = (results: readonly NewResult[]): number => 0 - gainOfAccount(state, results, account);
+  return [
+    [undefined, sumOf(debits.filter((each) => each.userId === userId).map(({ amount }) => amount))],
+    ...corrections.map((result) => {
+      const match = fixtures.get(result.fixtureId);
+      const isHere = match !== undefined && !match.gameIds.some((id) => games.isArchived(id));
+      return [
+        `match ${result.fixtureId}`,
+        isHere ? lossBy(newResultsOf(state, result, state.at)) : 0,
+      ] as const;
+    }),
+    ...regrades.map(({ gameId, grades: texts }) => {
+      const game = games.isArchived(gameId) ? undefined : games.get(gameId);
+      const grades = texts.flatMap((text) => readGrade(text) ?? []);
+      const fits = game?.staked.length === grades.length;
+      return [`game ${gameId}`, fits ? lossBy([{ game, result: decisionFor(game, grades) }]) : 0] as const;
+    }),
+  ];
+}
+
+/** Whether a waiting correction needs this game's bets in memory. */
+export function isBeingCorrected(state: BookState, gameId: number): boolean {
+  if (state.version < SINCE.protections) return false;
+  return state.protections.all().some(
+    ({ protection: { corrections = [], regrades = [] } }) =>
+      regrades.some((each) => each.gameId === gameId) ||
+      corrections.some(({ fixtureId }) => {
+        const match = state.fixtures.get(fixtureId);
+        return match !== undefined && marketsDecidedBy(state, match).includes(gameId);
+      }),
+  );
+}
+
+function sumOf(amounts: readonly number[]): number {
+  return amounts.reduce((sum, amount) => sum + amount, 0);
+}

@@ -1,0 +1,94 @@
+// A book before version 9 does not stop the markets of a waiting result by itself. So the node suspends them with ordinary
+// commands, which the previous release can also undo.
+import {
+  type Applied,
+  type Command,
+  type CommandType,
+  gameId,
+  type GameView,
+  SYSTEM,
+} from "@quorumbook/betting-core";
+import { OUT_OF_DATE } from "@quorumbook/betting-core/internal";
+import { logTime } from "../../http/route-steps.ts";
+import type { SubmitWatcher } from "../../replication/book/command-gateway.ts";
+import type { SiteServices } from "../../services/site-services.ts";
+
+/** It differs from the book's own reason, because only these markets need a command to open again. */
+const REASON = "Waiting for a result to be confirmed";
+/** So many commands wait for their commit at once. */
+const BATCH = 50;
+
+/** An expiry is not among these, so the markets then stay suspended until a trader resumes them. */
+const ENDERS: ReadonlySet<CommandType> = new Set([
+  "decideApproval",
+  "reportFeed",
+  "declineProposal",
+  "setControl",
+]);
+const OPENERS: ReadonlySet<CommandType> = new Set([
+  "askApproval",
+  "changeFixture",
+  "putFixture",
+  "rescheduleGame",
+  "resumeGame",
+  "setModel",
+]);
+
+export class StopByCommand implements SubmitWatcher {
+  readonly #services: () => SiteServices;
+  readonly #stoppedBefore = new WeakMap<Command, ReadonlySet<number>>();
+
+  constructor(services: () => SiteServices) {
+    this.#services = services;
+  }
+
+  before(command: Command): Promise<void> | undefined {
+    if (!ENDERS.has(command.type)) return undefined;
+    const { protections } = this.#services();
+    const note = (): undefined =>
+      void this.#stoppedBefore.set(command, protections.gamesStoppedBy(protections.all()));
+    return protections.refresh()?.then(note, note) ?? note();
+  }
+
+  /** The command itself has succeeded. If this fails, the next of these commands tries again. */
+  after(command: Command, { outcome }: Applied): Promise<void> | undefined {
+    if (outcome.status !== "accepted" || !(ENDERS.has(command.type) || OPENERS.has(command.type)))
+      return undefined;
+    return this.#follow(this.#stoppedBefore.get(command) ?? new Set()).catch((error: unknown) =>
+      this.#services().warn(
+        `The markets of a waiting result could not be suspended or reopened: ${String(error)}`,
+      ),
+    );
+  }
+
+  async #follow(before: ReadonlySet<number>): Promise<void> {
+    const { protections, machine, gateway } = this.#services();
+    await protections.refresh();
+    const views = (ids: Iterable<number>): GameView[] =>
+      [...ids].flatMap((id) => machine.book.game(gameId(id)) ?? []);
+    const toStop = views(protections.gamesStoppedBy(protections.unenforced())).filter(
+      ({ status, reason }) => status === "open" || (status === "suspended" && reason === OUT_OF_DATE),
+    );
+    const stillStopped = before.size === 0 ? before : protections.gamesStoppedBy(protections.all());
+    const toOpen = views([...before].filter((id) => !stillStopped.has(id))).filter((game) =>
+      this.#mayOpen(game),
+    );
+    const commands: Command[] = [
+      ...toStop.map(
+        ({ id }) => ({ type: "suspendGame", actor: SYSTEM, gameId: id, reason: REASON }) as const,
+      ),
+      ...toOpen.map(({ id }) => ({ type: "resumeGame", actor: SYSTEM, gameId: id }) as const),
+    ];
+    while (commands.length > 0)
+      await Promise.all(commands.splice(0, BATCH).map((one) => gateway.submitUnwatched(one)));
+  }
+
+  /** Nothing can outdate the prices of a match in play here, so a trader must resume it. */
+  #mayOpen({ status, reason, fixtureId }: GameView): boolean {
+    const services = this.#services();
+    if (status !== "suspended" || reason !== REASON || services.emergencyStop.pulledAt !== undefined)
+      return false;
+    const match = fixtureId === undefined ? undefined : services.machine.book.fixture(fixtureId);
+    return match === undefined || (!match.suspension && !match.live && match.startsAt > logTime(services));
+  }
+}

@@ -1,0 +1,12 @@
+// Who may end the emergency stop.
+import type { EmergencyStop } from "../../outage/emergency-stop.ts";
+import type { Identity } from "../../security/identity.ts";
+
+/** A key counts by itself, and not as its owner. */
+export function authorOf({ userId, scope, keyId }: Identity): string {
+  return scope === undefined ? userId : `key:${keyId}`;
+}
+
+export function mayEnd(stop: EmergencyStop, identity: Identity): boolean {
+  return (identity.role === "admin" && identity.scope === undefined) || stop.isOnlyBy(authorOf(identity));
+}

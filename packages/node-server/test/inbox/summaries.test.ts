@@ -1,0 +1,276 @@
+// @module-tag feature
+// A summary says what its approval then does, and a request or a proposal protects only what it concerns.
+import { gameId, type UserId } from "@quorumbook/betting-core";
+import { expect, it, onTestFinished } from "vitest";
+import { SUMMARY_ROUTES, type Summary, type WaitingRequest } from "../../src/features/inbox/contract.ts";
+import { HOUR, MatchDay, RESULT } from "../support/match-day.ts";
+import { conforms, expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
+
+const [ANN, BOB] = [{ as: "admin" }, { as: "bob", role: "admin" }];
+const reason = "The league says so";
+const final = (...score: number[]) => ({ facts: { state: "final", score }, reason });
+
+async function start(version = 9) {
+  const rules = { payments: "cashier", welcome: { amount: 0, stakeFirst: false }, currency: { code: "EUR", exponent: 2 } } as const;
+  const node = await startMemoryNode({ version, secondPerson: ["settle", "void", "payments"], rules });
+  onTestFinished(() => node.close());
+  const day = new MatchDay(node);
+  const book = () => node.node.services.machine.book;
+  const inbox = async () => (await node.get("/api/admin/inbox", BOB)).body;
+  const requests = async () => (await inbox())["approvals"] as WaitingRequest[];
+  const ask = async (path: string, body: object) => {
+    const { body: refusal, text } = await node.post(path, body, ANN);
+    expect(refusal["inboxId"], text).toBeDefined();
+    return (await requests()).find(({ id }) => id === refusal["inboxId"])!;
+  };
+  const approve = ({ method, path, body, approval = "" }: WaitingRequest) =>
+    node.call(method, path, { ...BOB, body, key: freshKey(), headers: { "book-approval": approval } });
+  const summary = async (path: string, body: object, method = "POST", who: object = BOB) => {
+    const answer = await node.post("/api/admin/approvals/preview", { method, path, body }, who);
+    conforms(SUMMARY_ROUTES["POST /api/admin/approvals/preview"].answer, answer.body);
+    return answer.body as Summary;
+  };
+  const balances = () => ["cy", "di"].map((id) => book().account(id as UserId)!.balance);
+  /** Approves a request, and fails unless each balance changes as its summary has said. */
+  const both = async (path: string, body: object) => {
+    const [request, said, before] = [await ask(path, body), await summary(path, body), balances()];
+    const { status, text } = await approve(request);
+    expect(status, text).toBeLessThan(300);
+    await day.pass(1);
+    expect(balances().map((balance, at) => balance - before[at]!)).toEqual(
+      ["cy", "di"].map((id) => said.customers.find(({ userId }) => userId === id)?.change ?? 0),
+    );
+    return said;
+  };
+  for (const as of ["cy", "di"]) await node.get("/api/balance", { as });
+  for (const userId of ["cy", "di"])
+    await both("/api/admin/payments", { userId, kind: "deposit", amount: 10_000, reference: freshKey() });
+  const withdraw = async (as: string, amount: number) =>
+    ((await node.post("/api/withdrawals", { amount }, { as })).body["payment"] as { id: number }).id;
+  return {
+    node,
+    day,
+    book,
+    inbox,
+    requests,
+    ask,
+    approve,
+    summary,
+    both,
+    withdraw,
+    claim: async (id: number) =>
+      (await node.post(`/api/admin/payments/${id}/claim`, {}, ANN)).body["code"] ?? "ok",
+    decline: ({ id }: WaitingRequest) => node.call("DELETE", `/api/admin/inbox/${id}`, BOB),
+    status: (id: number) => book().game(gameId(id))!.status,
+    propose: (fixtureId: number, kind: string, ...score: number[]) =>
+      day.admin("PUT", "/api/feeds/own", {
+        proposals: [{ kind, fixtureId, reason, since: "2026-11-22T12:00:00Z", facts: final(...score).facts }],
+      }),
+    declineProposal: (fixtureId: number) =>
+      node.post(
+        "/api/admin/proposals/decline",
+        { feed: "own", fixtureId, since: "2026-11-22T12:00:00Z" },
+        BOB,
+      ),
+  };
+}
+
+/** Cy has won 41.00 on the away side, and Di has lost 10.00 on the home side. */
+async function afterWrongResult(version?: number) {
+  const desk = await start(version);
+  const match = await desk.day.open();
+  await desk.day.bet("cy", match.result, "opt3");
+  await desk.day.bet("di", match.result, "opt1");
+  await desk.day.pass(2 * HOUR);
+  await desk.both(`${match.path}/facts`, final(1, 2));
+  return { ...desk, match };
+}
+
+it("a correction names both scores, who gains and loses, and the debt", async () => {
+  const { match, both, withdraw, summary } = await afterWrongResult();
+  await withdraw("cy", 12_000);
+  const forTrader = await summary(`${match.path}/facts`, final(2, 1), "POST", { as: "tom", role: "trader" });
+  expect(forTrader.customers.map(({ text }) => text)).toEqual(["Loses €41.00.", "Gets €19.50."]);
+  expect(await both(`${match.path}/facts`, final(2, 1))).toMatchObject({
+    title: "Correct a result",
+    values: [{ name: "Result", before: "1–2", after: "2–1" }, { after: reason }],
+    paid: 1_950,
+    takenBack: 4_100,
+    debts: 3_000,
+    customers: [
+      {
+        text: "Loses €41.00. The balance goes from €11.00 to -€30.00, which is a debt. Withdrawal 3 of €120.00 is not sent yet.",
+      },
+      { userId: "di" },
+    ],
+  });
+});
+
+it("voids, payments and credits change each balance as their summaries say", async () => {
+  const { node, day, match, both, withdraw } = await afterWrongResult();
+  await both(`/api/games/${match.result}/resettle`, { winner: "opt1", reason });
+  await both("/api/admin/bets/2/void", { reason, odds: 1.5 });
+  await both(`${match.path}/void-bets`, { from: day.time(-3 * HOUR), reason, force: true });
+  const open = await day.open();
+  await day.bet("cy", open.result);
+  await node.post("/api/bets/4/cash-out", { price: 1, accept: "any" }, { as: "cy" });
+  expect((await both("/api/admin/bets/4/void-sale", { reason })).takenBack).toBeGreaterThan(0);
+  await both(`/api/games/${open.result}/void`, {});
+  await day.bet("di", open.total);
+  await day.pass(1_000);
+  expect((await both(`${open.path}/start`, { startsAt: day.time(-2_000) })).paid).toBe(1_000);
+  await both(`/api/admin/payments/${await withdraw("di", 500)}/fail`, { reason });
+  await both("/api/admin/users/di/credit", { amount: 700, reason });
+  await both("/api/admin/payments", { userId: "cy", kind: "chargeback", amount: 20_000, reference: "back" });
+});
+
+it("a rule's values have their units", async () => {
+  const { node, summary } = await start();
+  const change = { reviewProfit: { personMax: 5_000_000 }, saleCutBp: 250, reason };
+  const { values } = await summary("/api/admin/rules", change, "PUT");
+  expect(values).toContainEqual({
+    name: expect.stringMatching(/one person/),
+    before: "not set",
+    after: "€50,000.00",
+  });
+  expect(values).toContainEqual(expect.objectContaining({ after: "2.5 %" }));
+  const asked = { method: "PUT", path: "/api/admin/rules", body: change };
+  expectProblem(
+    await node.post("/api/admin/approvals/preview", asked, { as: "tom", role: "trader" }),
+    403,
+    "forbidden",
+  );
+});
+
+it("a half-time result stops only its half, and a decline leaves a trader's suspension and asks for new prices", async () => {
+  const { day, ask, decline, status } = await start();
+  const {
+    path,
+    result,
+    total: half,
+  } = await day.open({ inPlay: true, delayMs: 0, markets: [RESULT, { ...RESULT, period: "firstHalf" }] });
+  await day.kickOff(path);
+  await ask(`${path}/facts`, { facts: { state: "halfTime", halfTime: [0, 0] } });
+  expect([status(result), status(half)]).toEqual(["open", "suspended"]);
+  const request = await ask(`${path}/facts`, final(0, 0));
+  const setPrices = () => day.admin("PUT", `/api/games/${result}/prices`, { odds: [2, 3.5, 4] });
+  await setPrices();
+  await day.admin("POST", `${path}/resume`, { keepPrices: true });
+  expect(status(result)).toBe("suspended");
+  await decline(request);
+  expect(status(result)).toBe("suspended");
+  await setPrices();
+  expect([status(result), status(half)]).toEqual(["open", "suspended"]);
+});
+
+it("a game that staff suspend while its result waits stays suspended after a decline", async () => {
+  const { node, day, ask, decline, status } = await start();
+  const ids = [await node.openGame(), await node.openGame()];
+  const requests = await Array.fromAsync(ids, (id) => ask(`/api/games/${id}/settle`, { winner: "opt1" }));
+  await day.admin("POST", `/api/games/${ids[0]}/suspend`, { reason: "Under investigation" });
+  for (const request of requests) await decline(request);
+  expect(ids.map(status)).toEqual(["suspended", "open"]);
+});
+
+it("an expired request holds until a person ends it, and staff see why", async () => {
+  const { node, day, match, ask, requests, decline, withdraw, claim, inbox } = await afterWrongResult();
+  await ask(`${match.path}/facts`, final(2, 1));
+  const [needed, spare] = [await withdraw("cy", 9_001), await withdraw("di", 9_000)];
+  await day.pass(48 * HOUR);
+  await ask("/api/admin/users/di/credit", { amount: 1, reason });
+  const [expired] = await requests();
+  expect(expired).toMatchObject({
+    state: "outdated",
+    protects: [expect.stringMatching(/nobody can pay out/)],
+  });
+  expect((await inbox())["payments"]).toMatchObject([
+    { waitsFor: expect.stringContaining(`Request ${expired!.id}`) },
+    {},
+  ]);
+  expect([await claim(needed), await claim(spare)]).toEqual(["review_required", "ok"]);
+  const entered = { userId: "cy", kind: "withdrawal", amount: 1, reference: "till" };
+  expectProblem(
+    await node.call("POST", "/api/admin/payments", {
+      ...BOB,
+      body: entered,
+      headers: {
+        "book-approval": String((await node.post("/api/admin/payments", entered, ANN)).body["approval"]),
+      },
+    }),
+    409,
+    "review_required",
+  );
+  await decline(expired!);
+  expect(await claim(needed)).toBe("ok");
+});
+
+it("a withdrawal that leaves enough for the correction, to the cent, can be claimed", async () => {
+  const { match, ask, withdraw, claim, propose } = await afterWrongResult();
+  await ask(`${match.path}/facts`, final(2, 1));
+  await propose(match.fixtureId, "correction", 2, 1);
+  expect(await claim(await withdraw("cy", 9_000))).toBe("ok");
+});
+
+it.each([9, 8])(
+  "at version %i, a feed's correction holds money until an admin declines it",
+  async (version) => {
+    const { match, propose, declineProposal, withdraw, claim, inbox } = await afterWrongResult(version);
+    const id = await withdraw("cy", 13_100);
+    await propose(match.fixtureId, "correction", 2, 1);
+    expect(await claim(id)).toBe("review_required");
+    await declineProposal(match.fixtureId);
+    await propose(match.fixtureId, "correction", 2, 1);
+    expect([await claim(id), (await inbox())["proposals"]]).toEqual(["ok", []]);
+  },
+);
+
+it.each([9, 8])(
+  "at version %i, a feed's result stops a match, also a market that comes later",
+  async (version) => {
+    const { day, propose, declineProposal, status, book } = await start(version);
+    const match = day.match({ markets: [RESULT] });
+    const { fixtureId, result } = await day.open(match);
+    await propose(fixtureId, "result", 2, 1);
+    await day.admin("POST", "/api/fixtures", {
+      fixtures: [{ ...match, markets: [{ type: "bothScore", pricing: { odds: [1.9, 1.9] } }] }],
+    });
+    expect(book().fixture(fixtureId)!.gameIds.map(status)).toEqual(["suspended", "suspended"]);
+    await declineProposal(fixtureId);
+    await propose(fixtureId, "result", 2, 1);
+    expect((await day.bet("cy", result)).status).toBe(201);
+    await propose(fixtureId, "result", 3, 1);
+    expect(status(result)).toBe(version === 9 ? "suspended" : "open");
+  },
+);
+
+it("a list whose result the book refuses keeps that match stopped", async () => {
+  const { day, ask, approve, requests, status, summary } = await start();
+  const [played, early] = [
+    await day.open(),
+    await day.open({ startsAt: day.time(9 * HOUR), participants: ["Leeds", "Hull"] }),
+  ];
+  await day.pass(2 * HOUR);
+  const body = { results: [played, early].map(({ fixtureId }) => ({ fixtureId, facts: final(1, 0).facts })) };
+  expect((await summary("/api/facts", body)).warnings).toEqual([
+    expect.stringContaining("would refuse Leeds"),
+  ]);
+  await approve(await ask("/api/facts", body));
+  expect([status(played.result), status(early.result)]).toEqual(["settled", "suspended"]);
+  expect(await requests()).toMatchObject([{ state: "refused", refusal: expect.stringContaining("Leeds") }]);
+});
+
+it("a transfer that names a waiting deposit confirms it, and is not credited again after a colleague has", async () => {
+  const { node, book, ask, approve, both } = await start();
+  const request = async () =>
+    (await node.post("/api/deposits", { amount: 3_333 }, { as: "cy" })).body["payment"] as {
+      id: number;
+      payReference: string;
+    };
+  const entry = (reference: string) => ({ userId: "cy", kind: "deposit", amount: 3_300, reference });
+  const [first, second] = [await request(), await request()];
+  await both("/api/admin/payments", entry(`FPI ${first.payReference}`));
+  expect(book().payment(first.id)).toMatchObject({ state: "confirmed", amount: 3_300 });
+  const waiting = await ask("/api/admin/payments", entry(second.payReference));
+  await both(`/api/admin/payments/${second.id}/confirm`, { reference: "FP-1", amount: 3_300 });
+  expectProblem(await approve(waiting), 409, "payment_closed");
+});

@@ -22,7 +22,10 @@ export interface DeclaredBreak {
 export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
   {
     step: "Show `shownName` where `GET /api/auth/names` has no `username`",
-    differences: { "auth-server": ["GetNamesAnswer.items[].username has become optional"] },
+    differences: {
+      "auth-server": ["GetNamesAnswer.items[].username has become optional"],
+      types: ["client DoorCommands.names()[0]<{ok,value,index}>.value.items[].username has become optional"],
+    },
   },
   {
     step: "Expect `backup` to exit with 3 if it cannot save the accounts",

@@ -198,11 +198,14 @@ test("five phones play three games through a killed leader, and their balances m
   await look(host, "remove");
   await press(host, "Remove");
   await omar.getByText("You were signed out.").waitFor();
+  await look(host, "removed");
   await press(host, "Let back in: Omar");
   await press(host, "Let back in");
   await omar.getByTestId("balance").getByText(omarHad).waitFor();
   await press(host, "Remove Omar");
   await press(host, "Remove");
+  await press(host, "Make a new code");
+  await host.getByText("still has the code").waitFor({ state: "hidden" });
   await press(host, "Close the room");
   await press(host, "Done");
   await host.getByText("The room is closed.").waitFor();

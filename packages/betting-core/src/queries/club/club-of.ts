@@ -49,8 +49,8 @@ export function clubOf(state: BookState): Club {
     get isPointsOnly() {
       return isPointsOnly(state);
     },
-    get membersOnly() {
-      return state.rules?.membersOnly;
+    get isPrivate() {
+      return state.rules?.membersOnly === true;
     },
     disabledMembers: () =>
       Array.from(state.disabledMembers.entries(), ([account]) => state.accounts.nameOf(account)),

@@ -69,8 +69,8 @@ export interface Club {
   readonly isPlayMoney: boolean;
   /** Whether the present season is for points, without payments and without side bets. */
   readonly isPointsOnly: boolean;
-  /** The rule `membersOnly`, or undefined if nobody has set it. */
-  readonly membersOnly: boolean | undefined;
+  /** Whether the rule `membersOnly` is on. */
+  readonly isPrivate: boolean;
   /** The members whom `setMemberDisabled` has taken out of the tables. */
   disabledMembers(): readonly UserId[];
   /** The matches that lack their result at that time, the latest first. */

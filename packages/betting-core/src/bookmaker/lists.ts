@@ -1,8 +1,9 @@
 // The lists of `Bookmaker` that have pages and a `status`. A page begins after an item, so new items do not shift it.
 
+import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
 import type { MultipleView } from "../features/multiples/views.ts";
-import { BET_STATUSES } from "../kernel/base/codes.ts";
+import { BET_STATUSES, CAUSE } from "../kernel/base/codes.ts";
 import { present } from "../kernel/base/present.ts";
 import { FACTS_STATES, type FixtureState } from "../kernel/base/refusal-details.ts";
 import { trusted, type UnixMillis } from "../kernel/base/units.ts";
@@ -68,26 +69,33 @@ export function listBets(book: Book, customer: unknown, query: unknown, now: Uni
     const bet = findBet(book, id);
     return bet?.userId === userId ? bet : undefined;
   });
+  const state = stateOf.get(book)!;
+  const rowOf = (bet: Bet): number =>
+    isSingle(bet) ? state.bets.posting.get(bet.id) : state.multiples.read(bet.id)!.firstRow;
   const own = { userId, ...present("status", status) };
-  const singlesFrom = { ...own, ...present("to", last && trusted<UnixMillis>(last.placedAt + 1)) };
-  const multiplesFrom = { ...own, ...present("cursor", last && !isSingle(last) ? last.id : undefined) };
-  const following = (pageAt: Parameters<typeof allOf<Bet>>[0]): Bet[] =>
-    allOf((page) => {
-      const { items, nextCursor } = pageAt(page);
-      return { items: items.filter((bet) => last === undefined || newestFirst(last, bet) < 0), nextCursor };
-    }, limit);
-  return [
-    ...following((page) => book.bets({ ...singlesFrom, ...page })),
-    ...following((page) => book.multiples.list({ ...multiplesFrom, ...page })),
-  ]
-    .sort(newestFirst)
+  const end = last && rowOf(last);
+  const singles = allOf((page) => book.bets({ ...own, ...present("cursor", end), ...page }), limit);
+  const multiplesAfter = (cursor: number | undefined): MultipleView[] =>
+    allOf((page) => book.multiples.list({ ...own, ...present("cursor", cursor), ...page }), limit);
+  // The list of multiples can go on only after one of its own items.
+  const first = last && isSingle(last) ? multipleBefore(book, end!) : undefined;
+  const multiples = first === null ? [] : [...(first ? [first] : []), ...multiplesAfter((first ?? last)?.id)];
+  return [...singles, ...multiples.filter((bet) => bet.status === (status ?? bet.status))]
+    .map((bet) => ({ bet, row: rowOf(bet) }))
+    .sort((one, other) => other.row - one.row)
     .slice(0, limit)
-    .map((bet) => ticketOf(book, bet, now));
+    .map(({ bet }) => ticketOf(book, bet, now));
 }
 
-/** One entry may accept several bets that have waited. */
-function newestFirst(one: Bet, other: Bet): number {
-  return other.index - one.index || Number(isSingle(other)) - Number(isSingle(one)) || other.id - one.id;
+/** Walks back along the account's ledger from that row, to its newest multiple before it. */
+function multipleBefore(book: Book, from: number): MultipleView | null {
+  const { ledger, multiples, newestMultiples } = stateOf.get(book)!;
+  const newest = newestMultiples.get(ledger.account.get(from))?.id;
+  if (newest === undefined) return null;
+  if (multiples.read(newest)!.firstRow < from) return book.multiples.get(newest)!;
+  for (let row = from; row > 0; row = ledger.previous.get(row))
+    if (ledger.cause.get(row) === CAUSE.multipleStake) return book.multiples.get(ledger.reference.get(row))!;
+  return null;
 }
 
 function isSingle(bet: Bet): bet is BetDetailView {

@@ -240,7 +240,8 @@ export function outcomeNamed(
   const all = fixture.gameIds.map((id) => state.games.get(id)!.text);
   const namesOf = (games: typeof all): string => quoted(games.map((game) => marketName(fixture, game)));
   const games = market === undefined ? all : all.filter((game) => isSame(marketName(fixture, game), market));
-  if (games.length === 0) throw refusal(`${fixture.name} has no market "${market}". It has ${namesOf(all)}.`);
+  if (games.length === 0)
+    throw refusal(`${fixture.name} has no market ${shown(market)}. It has ${namesOf(all)}.`);
 
   const side = fixture.participants[["home", "away"].indexOf(pick.toLowerCase())];
   const label = side ?? pick;

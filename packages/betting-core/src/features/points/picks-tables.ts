@@ -101,6 +101,12 @@ export interface Choices {
 export class ChoicesTable extends RecordTable<Choices> {
   /** By coupon, and then by account. */
   readonly #rows = new Map<number, Map<number, number>>();
+  readonly #revisions: number[] = [];
+
+  /** Grows with each change on that coupon. No command reads it. */
+  revisionOf(coupon: number): number {
+    return this.#revisions[coupon] ?? 0;
+  }
 
   has(coupon: number): boolean {
     return this.#rows.has(coupon);
@@ -121,6 +127,7 @@ export class ChoicesTable extends RecordTable<Choices> {
 
   override restore(row: number, choices: Choices): void {
     super.restore(row, choices);
+    this.#revisions[choices.coupon] = this.revisionOf(choices.coupon) + 1;
     const rows = this.#rows.get(choices.coupon) ?? new Map<number, number>();
     this.#rows.set(choices.coupon, rows.set(choices.account, row));
   }

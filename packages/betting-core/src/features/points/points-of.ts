@@ -14,6 +14,7 @@ import { pickOffer } from "./pick-offer.ts";
 import { resultAsItStands } from "./pick-result.ts";
 import { pointsTable } from "./points-table.ts";
 import type { PickCell, PickView, Points } from "./points.ts";
+import { RoundSums } from "./round-sums.ts";
 import { JOKER_FACTOR, TENTHS, tenthsOf, tenthsOfWinner } from "./score-pick.ts";
 import { jokerRefusal } from "./set-joker.ts";
 import { accountsThatChanged, countedPick, jokerOf } from "./what-counts.ts";
@@ -25,6 +26,7 @@ const NO_COUPON = { id: -1, round: -1, isAhead: true } as const;
 
 export function pointsOf(state: BookState): Points {
   const { accounts, coupons, fixtures, seasons } = state;
+  const roundSums = new RoundSums(state);
   const now = (at: number): number => Math.max(at, state.at);
   return {
     gameOf: (season = seasons.count) => seasons.get(season)?.points,
@@ -78,11 +80,11 @@ export function pointsOf(state: BookState): Points {
       const contest = contestOf(state, fixtureId);
       if (contest === undefined) return { unplayed: 0, undecided: 0 };
       const { coupon, fixture } = contest;
+      if (fixture.facts?.state === "abandoned" || fixture.facts?.state === "final")
+        return { unplayed: 0, undecided: 0 };
       const count = state.picks
         .on(coupon.id)
         .filter(({ changes }) => countedPick(fixture, changes) !== 0).length;
-      if (fixture.facts?.state === "abandoned" || fixture.facts?.state === "final")
-        return { unplayed: 0, undecided: 0 };
       return isUnplayed(fixture, now(at))
         ? { unplayed: count, undecided: 0 }
         : { unplayed: 0, undecided: count };
@@ -97,7 +99,7 @@ export function pointsOf(state: BookState): Points {
           ),
         )
         .toReversed(),
-    table: (season, query = {}) => pointsTable(state, season, query),
+    table: (season, query = {}) => pointsTable(state, roundSums, season, query),
   };
 }
 

@@ -1,45 +1,45 @@
-// The table of points of a season, or of some of its matches. It is counted afresh from picks, results and adjustments.
+// The table of points of a season, or of some of its matches. It adds up the sums of their rounds, and the adjustments.
 
 import type { BookState } from "../../all-features/book-state.ts";
 import { competes } from "../leaderboards/ranked.ts";
-import { contestOf } from "./contest.ts";
-import { pickOf } from "./pick-code.ts";
-import { finalResult, resultAsItStands } from "./pick-result.ts";
+import { type Contest, contestOf } from "./contest.ts";
 import type { PointsQuery, PointsStanding } from "./points.ts";
-import { JOKER_FACTOR, TENTHS, tenthsOf } from "./score-pick.ts";
-import { countedJoker, countedPick } from "./what-counts.ts";
+import { FIELDS, type RoundSums, sumRound } from "./round-sums.ts";
+import { TENTHS } from "./score-pick.ts";
 
 type Sum = Record<"tenths" | "picks" | "right", number> & { adjusted?: number };
 
-export function pointsTable(state: BookState, season: number, query: PointsQuery): PointsStanding[] {
-  const { coupons, picks, jokers } = state;
+export function pointsTable(
+  state: BookState,
+  kept: RoundSums,
+  season: number,
+  query: PointsQuery,
+): PointsStanding[] {
+  const { accounts, coupons } = state;
   const { only = coupons.ofSeason(season).map(({ fixtureId }) => fixtureId), asItStands = false } = query;
   const without = new Set(query.without);
-  const sums = new Map<number, Sum>();
-  const sumOf = madeOnce<Sum>(() => ({ tenths: 0, picks: 0, right: 0 }), sums);
-  const jokersOf = madeOnce(
-    (round) =>
-      new Map(jokers.on(round).map(({ account, changes }) => [account, countedJoker(state, changes)])),
-  );
+  const rounds = new Map<number, Contest[]>();
   for (const contest of only.flatMap((id) => (without.has(id) ? [] : (contestOf(state, id, season) ?? [])))) {
-    const { coupon, fixture } = contest;
-    const result = (asItStands ? resultAsItStands : finalResult)(state, contest);
-    if (result === undefined && !asItStands) continue;
-    const worthOf = result && madeOnce((code) => tenthsOf(contest, pickOf(contest, code), result));
-    const holders = jokersOf(coupons.firstOfRound(coupon));
-    for (const { account, changes } of picks.on(coupon.id)) {
-      const code = countedPick(fixture, changes);
-      if (code === 0) continue;
-      const sum = sumOf(account);
-      if (worthOf === undefined) continue;
-      const tenths = worthOf(code);
-      sum.tenths += holders.get(account) === coupon.id ? JOKER_FACTOR * tenths : tenths;
-      sum.picks++;
-      sum.right += Math.sign(tenths);
+    const { round } = contest.coupon;
+    rounds.set(round, [...(rounds.get(round) ?? []), contest]);
+  }
+  // An account's first cell counts the rounds that list it.
+  const totals = new Float64Array(FIELDS * (accounts.count + 1));
+  for (const contests of rounds.values()) {
+    const rows = asItStands ? sumRound(state, contests, true) : kept.of(contests);
+    for (let at = 0; at < rows.length; at += FIELDS) {
+      const own = FIELDS * rows[at]!;
+      totals[own]!++;
+      for (let field = 1; field < FIELDS; field++) totals[own + field]! += rows[at + field]!;
     }
   }
+  const sums = new Map<number, Sum>();
+  for (let own = 0; own < totals.length; own += FIELDS)
+    if (totals[own]! > 0)
+      sums.set(own / FIELDS, { tenths: totals[own + 1]!, picks: totals[own + 2]!, right: totals[own + 3]! });
   for (const { account, tenths } of adjustmentsIn(state, season, query)) {
-    const sum = sumOf(account);
+    const sum = sums.get(account) ?? { tenths: 0, picks: 0, right: 0 };
+    sums.set(account, sum);
     sum.tenths += tenths;
     sum.adjusted = (sum.adjusted ?? 0) + tenths;
   }
@@ -73,11 +73,4 @@ function ranked(state: BookState, sums: ReadonlyMap<number, Sum>, season: number
     const row = { rank: hasRank(sum) ? rank : null, userId, points: tenths / TENTHS, picks, right };
     return adjusted === undefined ? row : Object.assign(row, { adjusted: adjusted / TENTHS });
   });
-}
-
-function madeOnce<Value>(
-  make: (key: number) => Value,
-  made = new Map<number, Value>(),
-): (key: number) => Value {
-  return (key) => made.get(key) ?? (made.set(key, make(key)).get(key) as Value);
 }

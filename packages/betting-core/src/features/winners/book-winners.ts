@@ -9,9 +9,10 @@ import { termsOfPerson } from "../customers/terms.ts";
 import type { Steps } from "../positions/steps.ts";
 import { MarketCourse } from "./market-course.ts";
 import type { PickList } from "./pick-list.ts";
-import { personOf, stepCounter, survey } from "./survey.ts";
+import { ownBets } from "./recent-bets.ts";
+import { personOf, PICKS_MAX, stepCounter, survey } from "./survey.ts";
 import { Tally } from "./tally.ts";
-import { togetherWith } from "./together.ts";
+import { picksAround, togetherWith } from "./together.ts";
 import type { JudgedPickView, WinnersOrder, WinnersPeriod, WinnerView } from "./views.ts";
 
 const RANKED_MAX = 50;
@@ -59,10 +60,18 @@ export function winnersOf(state: BookState): BookWinners {
       const account = state.accounts.find(user);
       if (account === 0) return undefined;
       const [person, now] = [personOf(state, account), Math.max(at, state.at)];
-      const { period, picks, tallies } = yield* survey(state, from, now);
+      const { period, picks, tallies } = yield* survey(
+        state,
+        from,
+        now,
+        PICKS_MAX,
+        ownBets(state, person, from),
+      );
       const tally = tallies.get(person) ?? new Tally(person);
       const rows = (yield* newestRows(state, picks, [tally])).get(person)!;
-      const customer = yield* winnerView(state, tally, picks, rows);
+      const around = yield* picksAround(state, picks, rows, period.from);
+      const rowsAround = (yield* newestRows(state, around, [tally])).get(person)!;
+      const customer = yield* winnerView(state, tally, around, rowsAround);
       return { ...period, customer, picks: rows.map((row) => pickView(state, picks, row, now)) };
     },
   };

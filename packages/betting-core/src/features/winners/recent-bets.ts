@@ -1,6 +1,7 @@
 // Singles and multiples in one shape and one order.
 
-import { BET } from "../../kernel/base/codes.ts";
+import { BET, CAUSE } from "../../kernel/base/codes.ts";
+import { countWhile } from "../../kernel/base/numbers/count-while.ts";
 import type { BookState } from "../../all-features/book-state.ts";
 import { gradeOfLeg } from "../due/lines.ts";
 import { payoutUnder } from "../../kernel/settlement/payout-rule.ts";
@@ -20,20 +21,99 @@ export interface RecentBet {
 }
 
 /** Yields what was placed from that time on, newest first. It leaves out bets that arrive meanwhile. */
-export function* recentBets(state: BookState, from: number): Generator<RecentBet, void> {
-  let single = singleOf(state, state.bets.count, from);
-  let multiple = multipleOf(state, state.multiples.count, from);
-  for (;;) {
-    if (single !== undefined && single.at >= (multiple?.at ?? 0)) {
-      yield single;
-      single = singleOf(state, single.id - 1, from);
-    } else if (multiple === undefined) {
-      return;
-    } else {
-      yield multiple;
-      multiple = multipleOf(state, multiple.id - 1, from);
+export function recentBets(state: BookState, from: number): Generator<RecentBet, void> {
+  return newestFirst(
+    walk(state.bets.count, (id) => singleOf(state, id, from)),
+    walk(state.multiples.count, (id) => multipleOf(state, id, from)),
+  );
+}
+
+/** The same for the accounts of one person. It follows their ledgers, and yields undefined for a row without a single. */
+export function ownBets(
+  state: BookState,
+  person: number,
+  from: number,
+): Generator<RecentBet | undefined, void> {
+  const { accounts, archive, ledger, multiples, newestMultiples, persons } = state;
+  const own = persons.accountsOf(person);
+  function* singles(): Generator<RecentBet | undefined, void> {
+    const floor = (archive.floor.at < from ? archive.floor : archive.segment(archive.forgotten)).ledger;
+    const rows = own.map((account) => accounts.lastPosting.get(account));
+    for (let row; (row = Math.max(...rows)) > floor && ledger.at.get(row) >= from;) {
+      rows[rows.indexOf(row)] = ledger.previous.get(row);
+      yield ledger.cause.get(row) === CAUSE.stake
+        ? singleOf(state, ledger.reference.get(row), from)
+        : undefined;
     }
   }
+  function* ownMultiples(): Generator<RecentBet, void> {
+    const ids = own.map((account) => newestMultiples.get(account)?.id ?? 0);
+    for (let bet; (bet = multipleOf(state, Math.max(...ids), from));) {
+      ids[ids.indexOf(bet.id)] = multiples.read(bet.id)!.previous;
+      yield bet;
+    }
+  }
+  return newestFirst(singles(), ownMultiples());
+}
+
+/** The same for a span of time, with both ends. It passes over the bets in memory that have no pick in these games. */
+export function betsBetween(
+  state: BookState,
+  from: number,
+  until: number,
+  games: ReadonlySet<number>,
+): Generator<RecentBet, void> {
+  const { archive, bets, multiples, multiplesIndex } = state;
+  const legs = [...games].flatMap((game) => multiplesIndex.byGame.get(game)?.ids ?? []);
+  const within = (
+    count: number,
+    read: (id: number) => RecentBet | undefined,
+    mayMatter: (id: number) => boolean,
+  ) => {
+    const countUpTo = (time: number): number =>
+      countWhile(count, (place) => (read(place + 1)?.at ?? -1) <= time);
+    return walk(countUpTo(until), read, countUpTo(from - 1), mayMatter);
+  };
+  return newestFirst(
+    within(
+      bets.count,
+      (id) => singleOf(state, id, from),
+      (id) => id <= archive.floor.bets || games.has(bets.game.get(id)),
+    ),
+    within(
+      multiples.count,
+      (id) => multipleOf(state, id, from),
+      (id) => multiples.isArchived(id) || legs.some((ids) => ids.has(id)),
+    ),
+  );
+}
+
+/** Goes back from the newest id, until one is too old to be read. */
+function* walk(
+  newest: number,
+  read: (id: number) => RecentBet | undefined,
+  floor = 0,
+  mayMatter: (id: number) => boolean = () => true,
+): Generator<RecentBet, void> {
+  for (let id = newest; id > floor; id--) {
+    if (!mayMatter(id)) continue;
+    const bet = read(id);
+    if (bet === undefined) return;
+    yield bet;
+  }
+}
+
+function* newestFirst<Single extends RecentBet | undefined>(
+  singles: Iterable<Single>,
+  multiples: Generator<RecentBet, void>,
+): Generator<Single | RecentBet, void> {
+  let multiple = multiples.next().value;
+  for (const single of singles) {
+    for (; single && multiple && multiple.at > single.at; multiple = multiples.next().value) yield multiple;
+    yield single;
+  }
+  if (multiple) yield multiple;
+  yield* multiples;
 }
 
 function singleOf(state: BookState, id: number, from: number): RecentBet | undefined {

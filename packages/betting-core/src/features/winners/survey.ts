@@ -7,12 +7,12 @@ import type { Steps } from "../positions/steps.ts";
 import { matchOf } from "../risk/risk-index.ts";
 import { MarketCourse } from "./market-course.ts";
 import { PickList } from "./pick-list.ts";
-import { recentBets } from "./recent-bets.ts";
+import { type RecentBet, recentBets } from "./recent-bets.ts";
 import { Tally } from "./tally.ts";
 import type { WinnersPeriod } from "./views.ts";
 
 /** A survey holds about 40 bytes for each pick until it has answered. */
-const PICKS_MAX = 1_000_000;
+export const PICKS_MAX = 1_000_000;
 /** A step of this many rows takes a few milliseconds. */
 const ROWS_PER_STEP = 1_024;
 /** A market takes as long to read as this many rows. */
@@ -25,12 +25,21 @@ export interface Survey {
   readonly tallies: ReadonlyMap<number, Tally>;
 }
 
-export function* survey(state: BookState, from: number, now: number, picksMax = PICKS_MAX): Steps<Survey> {
+/** @param bets those of the period, newest first, with undefined for a row that was read for nothing */
+export function* survey(
+  state: BookState,
+  from: number,
+  now: number,
+  picksMax = PICKS_MAX,
+  bets: Iterable<RecentBet | undefined> = recentBets(state, from),
+): Steps<Survey> {
   const picks = new PickList();
   const tallies = new Map<number, Tally>();
   const isStepFull = stepCounter(state);
   let period: WinnersPeriod = { from: trusted(from), shortened: false };
-  for (const bet of recentBets(state, from)) {
+  for (const bet of bets) {
+    if (isStepFull(bet?.picks.length ?? 1)) yield;
+    if (bet === undefined) continue;
     if (picks.count >= picksMax) {
       period = { from: trusted(bet.at), shortened: true };
       break;
@@ -41,7 +50,6 @@ export function* survey(state: BookState, from: number, now: number, picksMax = 
     tally.staked += bet.cost;
     tally.profit += bet.profit;
     picks.add(person, bet);
-    if (isStepFull(bet.picks.length)) yield;
   }
   const found = { period, picks, tallies };
   yield* judgePicks(state, found, now);

@@ -3,8 +3,9 @@
 import type { BookState } from "../../all-features/book-state.ts";
 import type { Steps } from "../positions/steps.ts";
 import { matchOf } from "../risk/risk-index.ts";
-import type { PickList } from "./pick-list.ts";
-import { stepCounter } from "./survey.ts";
+import { PickList } from "./pick-list.ts";
+import { betsBetween } from "./recent-bets.ts";
+import { personOf, PICKS_MAX, stepCounter } from "./survey.ts";
 import type { WinnerView } from "./views.ts";
 
 const SAME_TIME_MS = 60_000;
@@ -13,6 +14,8 @@ const MATCHES_MIN = 3;
 /** In a rush on one outcome, only this many picks before and after the customer's are compared. */
 const NEIGHBOURS_MAX = 32;
 const SHOWN_MAX = 10;
+/** Finding the ends of a span takes as long as reading this many rows. */
+const ROWS_PER_SPAN = 64;
 
 /** @param rows picks of one person */
 export function* togetherWith(
@@ -34,6 +37,34 @@ export function* togetherWith(
     .sort(([one, ofOne], [other, ofOther]) => ofOther.size - ofOne.size || one - other)
     .slice(0, SHOWN_MAX)
     .map(([person, { size }]) => ({ userId: state.accounts.nameOf(person), matches: size }));
+}
+
+/** Lists all picks that can meet these: those on the same games and at about the same time, from `from` on. */
+export function* picksAround(
+  state: BookState,
+  own: PickList,
+  rows: readonly number[],
+  from: number,
+): Steps<PickList> {
+  const spans: { from: number; readonly until: number; readonly games: Set<number> }[] = [];
+  for (const { at, game } of rows.map((row) => own.get(row))) {
+    if (at + SAME_TIME_MS < (spans.at(-1)?.from ?? Infinity))
+      spans.push({ from: at, until: at + SAME_TIME_MS, games: new Set() });
+    const span = spans.at(-1)!;
+    span.from = Math.max(from, at - SAME_TIME_MS);
+    span.games.add(game);
+  }
+  const picks = new PickList();
+  const isStepFull = stepCounter(state);
+  for (const span of spans) {
+    for (const bet of betsBetween(state, span.from, span.until, span.games)) {
+      if (picks.count >= PICKS_MAX) return picks;
+      picks.add(personOf(state, bet.account), bet);
+      if (isStepFull(bet.picks.length)) yield;
+    }
+    if (isStepFull(ROWS_PER_SPAN)) yield;
+  }
+  return picks;
 }
 
 function* othersAtPrice(picks: PickList, row: number): Generator<number, void> {

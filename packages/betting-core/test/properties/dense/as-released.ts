@@ -4,6 +4,7 @@
 import { deepStrictEqual, equal } from "node:assert/strict";
 import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import { releasedLibrary, storedText } from "../../../../../scripts/released/releases.ts";
+import { atOnce } from "../../../src/features/positions/steps.ts";
 import type * as Core from "../../../src/index.ts";
 import { CUSTOMERS, FIXTURES, type Stage, type Watcher } from "./stage.ts";
 
@@ -50,6 +51,7 @@ function viewsOf(book: Core.Book) {
     customers: CUSTOMERS.map((userId) => ({
       account: book.account(userId),
       statement: book.transactions(userId, all),
+      betting: atOnce(book.winners.customer(userId, 0)),
       singles: book.bets({ userId, ...all }),
       multiples: book.multiples.list({ userId, ...all }),
     })),

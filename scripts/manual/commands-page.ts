@@ -7,7 +7,7 @@ import { createProgram, groupedCommands, partCommands, systemCommands } from "@q
 import { slugOf } from "./dead-links.ts";
 import { code, codeBlock, paragraphs } from "./markdown.ts";
 
-type Command = ReturnType<typeof createProgram>;
+type Command = Awaited<ReturnType<typeof createProgram>>;
 
 const COLUMNS = 90;
 /** An option in a help text, with its continuation lines. */
@@ -17,7 +17,7 @@ const SHARED_BY_MIN = 10;
 const SIGN_IN = /^To sign in as (an? \w+), .*\n.*QUORUMBOOK_URL\.$/gm;
 
 export async function commandsPage(): Promise<string> {
-  const program = createProgram({}, process.stdout, process.stderr);
+  const program = await createProgram({}, process.stdout, process.stderr);
   const groups = groupedCommands(program);
   const index = groups.map(([group, commands]) => {
     const links = commands.map((each) => `[${code(each.name())}](#${slugOf(`quorumbook ${each.name()}`)})`);

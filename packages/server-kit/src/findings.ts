@@ -1,6 +1,7 @@
 // The judgements that both servers make for `quorumbook check`, and its words for times.
 import { statfs } from "node:fs/promises";
-import { type Item, itemOf } from "./list/item.ts";
+import type { Item } from "./list/item-schema.ts";
+import { itemOf } from "./list/item.ts";
 
 const DAY_MS = 86_400_000;
 /** A key or certificate is reported so long before its end. */

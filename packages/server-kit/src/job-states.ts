@@ -1,7 +1,8 @@
 // What a server says about its jobs, and the findings and metrics that follow from it.
 import { Type } from "typebox";
 import { spanOf } from "./findings.ts";
-import { Item, itemOf } from "./list/item.ts";
+import { Item } from "./list/item-schema.ts";
+import { itemOf } from "./list/item.ts";
 
 /** An election, or the restart of a database, makes jobs fail for less than this. */
 const PATIENCE_MS = 60_000;

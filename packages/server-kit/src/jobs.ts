@@ -1,7 +1,7 @@
 // Work that a server repeats in the background, and that may fail without stopping it. Whatever is declared here has a
 // line in the log, metrics and a finding of `quorumbook check`, so no failure goes unseen.
 import { backoffMs } from "./backoff.ts";
-import type { Item } from "./list/item.ts";
+import type { Item } from "./list/item-schema.ts";
 import { HANGS, type JobState, judgeJobs, metricsOfJobs } from "./job-states.ts";
 import { reasonOf } from "./reason-of.ts";
 

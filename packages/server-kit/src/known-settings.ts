@@ -1,6 +1,7 @@
 // The names of all settings. A misspelt one would be ignored, and its default is often the unsafe side.
 import type { Environment } from "./config-readers.ts";
-import { type Item, itemOf } from "./list/item.ts";
+import type { Item } from "./list/item-schema.ts";
+import { itemOf } from "./list/item.ts";
 import { editDistance } from "./edit-distance.ts";
 
 const PREFIX = "QUORUMBOOK_";

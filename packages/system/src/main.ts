@@ -1,15 +1,10 @@
 // The command `quorumbook`.
 import { survivesHangUp } from "@quorumbook/raft-store/platform";
 import { bypassProxy } from "@quorumbook/server-kit";
-import { loadEnvFile } from "./config/env-file.ts";
-import { readDataDir } from "./config/settings.ts";
-import { withOwnerAdvice } from "./data-folder/owner-advice.ts";
-import { adviseOn } from "./data-folder/this-book.ts";
 import { outputKindOf, watchOutput } from "./lib/closed-output.ts";
 import { endSoon } from "./lib/end-soon.ts";
 import { explained, runCommand } from "./lib/run-command.ts";
 import { withSourceLines } from "./lib/source-lines.ts";
-import { loadSettings } from "./cluster-machine/settings/load-settings.ts";
 import { AWAIT_PERSON, awaitPerson, keepContainerOpen } from "./processes/open-container.ts";
 import { partCommands, systemCommands } from "./system-commands.ts";
 
@@ -23,6 +18,23 @@ const command = standalone.get(name);
 
 async function run(): Promise<number> {
   if (name === "start" && words[0] === AWAIT_PERSON) return await awaitPerson().then(() => Number(words[1]));
+  // The overview and the release's number are the same for every book.
+  if (!/^(?:-V|--version|-h|--help|)$/.test(name)) await takeSettings();
+  bypassProxy();
+  if (command !== undefined) {
+    // Servers run for months, and deal with their own output.
+    if (!/^(?:start|demo)$/.test(name) && !partCommands.includes(command))
+      watchOutput(() => outputKindOf(name, process.env));
+    return await command.run(words);
+  }
+  await import("./operator/main.ts");
+  return Number(process.exitCode ?? 0);
+}
+
+async function takeSettings(): Promise<void> {
+  const { loadEnvFile } = await import("./config/env-file.ts");
+  const { loadSettings } = await import("./cluster-machine/settings/load-settings.ts");
+  const { adviseOn } = await import("./data-folder/this-book.ts");
   // These tell the machine's own settings from the cluster's.
   if (name === "start" || name === "service" || name === "settings") {
     // The file belongs to another book than a room.
@@ -40,15 +52,6 @@ async function run(): Promise<number> {
     !process.argv.some((word) => word === "--help" || word === "-h")
   )
     adviseOn(process.env);
-  bypassProxy();
-  if (command !== undefined) {
-    // Servers run for months, and deal with their own output.
-    if (!/^(?:start|demo)$/.test(name) && !partCommands.includes(command))
-      watchOutput(() => outputKindOf(name, process.env));
-    return await command.run(words);
-  }
-  await import("./operator/main.ts");
-  return Number(process.exitCode ?? 0);
 }
 
 // A closed pipe, as after `| head`, is not a failure.
@@ -59,8 +62,10 @@ for (const stream of [process.stdout, process.stderr]) {
 }
 if (survivesHangUp()) process.on("SIGHUP", () => undefined);
 await runCommand("quorumbook", () =>
-  run().catch((error: unknown) => {
+  run().catch(async (error: unknown) => {
     if (error instanceof Error && !explained(error)) error.stack &&= withSourceLines(error.stack);
+    const { readDataDir } = await import("./config/settings.ts");
+    const { withOwnerAdvice } = await import("./data-folder/owner-advice.ts");
     throw withOwnerAdvice(error, readDataDir(process.env));
   }),
 );

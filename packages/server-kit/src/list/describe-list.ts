@@ -1,6 +1,7 @@
 // The list as the command line prints it, and as an alarm mails it.
 import { SUBJECTS } from "./finding.ts";
-import { byUrgency, type Item } from "./item.ts";
+import type { Item } from "./item-schema.ts";
+import { byUrgency } from "./item.ts";
 
 const LABELS: Readonly<Record<Item["level"], string>> = {
   fault: "PROBLEM",

@@ -1,5 +1,6 @@
 // The items for a server that cannot speak for itself.
-import { type Item, itemOf } from "./item.ts";
+import type { Item } from "./item-schema.ts";
+import { itemOf } from "./item.ts";
 
 export const NO_ACCOUNTS: Item = itemOf(
   "no-accounts",

@@ -1,54 +1,28 @@
 import { Command } from "commander";
-import { feedCommands } from "./feeds/feed-command.ts";
-import { accountCommands } from "./accounts/account-commands.ts";
-import { loginCommands } from "./accounts/login-commands.ts";
-import { moveAccountsCommand } from "./accounts/move-command.ts";
-import { archiveCommands } from "./archive/archive-commands.ts";
-import { changesCommand } from "./changes/changes-command.ts";
-import { approveCommand } from "./desk/approve-command.ts";
-import { customerCommands } from "./desk/customer-commands.ts";
-import { onDeskOf } from "./desk/desk-command.ts";
-import { fixtureCommands } from "./desk/fixture-commands.ts";
-import { gameCommands } from "./desk/game-commands.ts";
-import { inviteCommand } from "./desk/invite-command.ts";
-import { keyCommands } from "./desk/key-commands.ts";
-import { multipleCommands } from "./desk/multiple-commands.ts";
-import { paymentCommands } from "./desk/payment-commands.ts";
-import { reconcileCommand } from "./desk/reconcile-command.ts";
-import { resultCommands } from "./desk/result-commands.ts";
-import { riskCommand } from "./desk/risk-command.ts";
-import { rulesCommands } from "./desk/rules-commands.ts";
-import { drillCommand } from "./drill/drill-command.ts";
-import { dataCommands } from "./data-commands.ts";
-import { receiptCommand } from "./offline/receipt-command.ts";
-import { replayCommand } from "./offline/replay-command.ts";
-import { checkCommands } from "./online/check-commands.ts";
-import { clusterCommands } from "./online/cluster-commands.ts";
-import { setAsideCommand } from "./online/set-aside-command.ts";
-import { membersCommands } from "./online/members-commands.ts";
+import { COMMAND_MODULES } from "./command-modules.ts";
 import { partCommands, systemCommands } from "../system-commands.ts";
-import { closeMonthCommand } from "./report/close-month.ts";
-import { reportCommand } from "./report/report-command.ts";
-import { createShell } from "./shell.ts";
-import { logsCommand } from "./logs-command.ts";
 import { overviewOf } from "../lib/help/overview.ts";
 import { shownHelp } from "../lib/help/shown-help.ts";
 import { suggestCommand } from "../lib/help/suggest-command.ts";
 import { VERSION } from "@quorumbook/node-server/operations";
-import { backupCommand } from "./backup/backup-command.ts";
-import { backupKeyCommand } from "./backup/backup-key.ts";
-import { bugCommands } from "./bugs/bug-commands.ts";
-import { freezeCommands } from "./desk/freeze-commands.ts";
-import { guardsCommand } from "./desk/guards-command.ts";
 
 type Screen = NodeJS.WritableStream & { readonly columns?: number };
 
-/** The whole command line. Parsing rejects with a CommanderError for bad arguments, or with a command's own error. */
-export function createProgram(
+const ALL_MODULES = Object.keys(COMMAND_MODULES);
+/** These need no command. */
+const OWN_OPTIONS = ["-V", "--version", "-h", "--help"];
+
+/**
+ * The command line. Parsing rejects with a CommanderError for bad arguments, or with a command's own error.
+ *
+ * @param words the arguments that it will parse. It then has only the commands that they need, and otherwise all
+ */
+export async function createProgram(
   env: Readonly<Record<string, string | undefined>>,
   out: Screen,
   err: Screen,
-): Command {
+  words?: readonly string[],
+): Promise<Command> {
   const program = new Command("quorumbook")
     .version(VERSION, "-V, --version", "print the release")
     .enablePositionalOptions()
@@ -62,42 +36,16 @@ export function createProgram(
   // main.ts runs these, and shows their help.
   for (const { name, description } of [...systemCommands, ...partCommands])
     program.command(name).description(description);
-  const shell = createShell(env, out, err);
-  const onDesk = onDeskOf(shell);
-  drillCommand(program, shell);
-  loginCommands(program, shell);
-  fixtureCommands(program, shell);
-  feedCommands(program, shell);
-  gameCommands(program, onDesk);
-  approveCommand(program, onDesk);
-  customerCommands(program, onDesk);
-  multipleCommands(program, onDesk);
-  receiptCommand(program, shell);
-  inviteCommand(program, onDesk);
-  reportCommand(program, shell);
-  closeMonthCommand(program, onDesk, shell);
-  paymentCommands(program, onDesk);
-  reconcileCommand(program, onDesk, shell);
-  resultCommands(program, onDesk);
-  rulesCommands(program, onDesk);
-  riskCommand(program, onDesk);
-  keyCommands(program, onDesk);
-  changesCommand(program, shell, out);
-  clusterCommands(program, shell);
-  checkCommands(program, shell);
-  logsCommand(program, shell);
-  setAsideCommand(program, shell);
-  freezeCommands(program, onDesk);
-  guardsCommand(program, shell);
-  bugCommands(program, shell);
-  backupCommand(program, shell);
-  backupKeyCommand(program, shell);
-  membersCommands(program, shell);
-  archiveCommands(program, shell, onDesk);
-  dataCommands(program, shell);
-  replayCommand(program, shell);
-  accountCommands(program, shell);
-  moveAccountsCommand(program, shell);
+  const modules = words === undefined ? ALL_MODULES : modulesFor(words);
+  if (modules.length > 0) {
+    const [{ createShell }, { onDeskOf }] = await Promise.all([
+      import("./shell.ts"),
+      import("./desk/desk-command.ts"),
+    ]);
+    const shell = createShell(env, out, err);
+    const tools = { program, shell, onDesk: onDeskOf(shell), out };
+    for (const names of modules) await COMMAND_MODULES[names]!(tools);
+  }
   program.helpInformation = () => overviewOf(program);
   // Commander's own `help` ignores a subcommand, and its suggestions leave them out.
   program
@@ -106,6 +54,14 @@ export function createProgram(
     .action((words: readonly string[]) => findCommand(program, words).help());
   program.on("command:*", ([word = ""]: readonly string[]) => refuseUnknown(program, word));
   return program;
+}
+
+/** The list of all commands needs every module, and so do the suggestions after a typo. */
+function modulesFor([first, second]: readonly string[]): readonly string[] {
+  if (first === undefined || OWN_OPTIONS.includes(first)) return [];
+  const name = first === "help" ? second : first;
+  const own = ALL_MODULES.filter((names) => names.split(" ").includes(name ?? ""));
+  return own.length > 0 ? own : ALL_MODULES;
 }
 
 function findCommand(parent: Command, [word, ...rest]: readonly string[]): Command {

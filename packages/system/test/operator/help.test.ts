@@ -12,7 +12,9 @@ const CHECKOUT = { npm_lifecycle_script: "node --conditions=@quorumbook/source s
 
 const pathsOf = ({ commands }: Command): string[][] =>
   commands.flatMap((one) => [[], ...pathsOf(one)].map((rest) => [one.name(), ...rest]));
-const paths = pathsOf(createProgram({}, process.stdout, process.stderr)).filter(([name]) => name !== "help");
+const paths = pathsOf(await createProgram({}, process.stdout, process.stderr)).filter(
+  ([name]) => name !== "help",
+);
 const names = [...new Set(paths.map(([name]) => name!))];
 const describedIn = (help: string): string[] => help.match(/(?<=^ {2})(?!quorumbook)[a-z][a-z-]+/gm) ?? [];
 

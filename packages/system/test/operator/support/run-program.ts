@@ -21,7 +21,9 @@ export async function runProgram(
   const out = new Collected();
   let error: unknown;
   try {
-    await createProgram(env, out, err).parseAsync(confirmed(words), { from: "user" });
+    await (await createProgram(env, out, err, confirmed(words))).parseAsync(confirmed(words), {
+      from: "user",
+    });
   } catch (thrown) {
     if (!(thrown instanceof CommanderError && thrown.exitCode === 0)) error = thrown;
   }

@@ -1,3 +1,4 @@
+import { potentialReturnOf } from "@quorumbook/betting-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
   ExposureAnswer,
@@ -46,6 +47,23 @@ describe("opening a game with odds and depth", () => {
     });
     const crowd = { odds: "moving", depth: "crowd", outcomes: ["A", "B", "C"] };
     expect(await pricingOf(crowd)).toMatchObject({ virtualStake: 200_000, margin: 200_000 });
+  });
+
+  it("opens a pool that pays what it has estimated, less the commission and to the cent", async () => {
+    const id = (await open({ odds: "pool", outcomes: ["A", "B", "C", "D"] })).body["id"] as number;
+    await bet(id, "opt2", 9_000, "rival");
+    await bet(id, "opt3", 9_011, "outsider");
+    await bet(id, "opt1", 700, "ally");
+    const placed = (await bet(id, "opt1", 7_001, "backer")).body["bet"] as { id: number };
+    const { pool, totalStaked } = (await node.get(`/api/games/${id}`)).body as GameAnswer;
+    const read = async () => (await node.get(`/api/bets/${placed.id}`, { as: "backer" })).body;
+    // This house keeps half of 25 712. The bet gets 7 001 ÷ 7 701 of 12 856, and a dividend of 1.6693 would pay a cent less.
+    const share = { ...pool!, staked: 7_701, totalStaked };
+    expect(potentialReturnOf({ stake: 7_001, odds: 20_000, pool: share })).toBe(11_687);
+    expect(await read()).toMatchObject({ potentialReturn: 11_687 });
+    await node.post(`/api/games/${id}/close`, {}, admin);
+    await node.post(`/api/games/${id}/settle`, { winner: "opt1" }, admin);
+    expect(await read()).toMatchObject({ status: "won", payout: 11_687 });
   });
 
   it("warns of a sure win, and replays a retry", async () => {

@@ -20,6 +20,12 @@ export function explainRefusal(
   const refusal =
     (command?.type === "placeBet" ? movedByOwnStake(book, command, rejection) : undefined) ??
     new Refusal(rejection, positionMessage(rejection, command) ?? playMoneyMessage(book, rejection));
+  if (
+    rejection.code === "wrong_status" &&
+    command?.type === "settleGame" &&
+    isCalledOff(book, command.gameId)
+  )
+    refusal.message = "The question was called off. If that was a mistake, settle it with a reason.";
   if (rejection.code === "wrong_status" && command?.type === "voidGame")
     refusal.message += " To cancel the result and return the stakes, call callOff({ question, reason }).";
   if (rejection.code === "insufficient_balance" && command?.type !== "withdraw" && hasOnlyGifts(book))
@@ -27,6 +33,10 @@ export function explainRefusal(
   if (rejection.code === "stake_above_cap" && command !== undefined)
     refusal.message += capAdvice(book, command);
   return mayComeFromTime(rejection) ? clock.explain(refusal) : refusal;
+}
+
+function isCalledOff(book: Book, gameId: number): boolean {
+  return stateOf.get(book)!.games.get(gameId)?.status === "voided";
 }
 
 /** A new key is advised only if the first call has certainly done nothing. */

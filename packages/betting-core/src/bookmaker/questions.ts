@@ -3,7 +3,7 @@
 import type { CommandOf } from "../all-features/commands.ts";
 import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
-import { chancesOf } from "../features/questions/chances.ts";
+import { chancesIn, gameAsPriced } from "../features/questions/chances.ts";
 import { isRecord, shown } from "../kernel/base/arguments.ts";
 import { present } from "../kernel/base/present.ts";
 import {
@@ -20,6 +20,7 @@ import {
 } from "../kernel/base/units.ts";
 import { SINCE } from "../kernel/base/versions.ts";
 import type { GameRecord } from "../kernel/games/game-record.ts";
+import { pricesOf } from "../kernel/games/market-prices.ts";
 import { partOf } from "../kernel/settlement/grade.ts";
 import type { GameView } from "../kernel/views.ts";
 import { DEPTHS } from "../markets/moving-pricing.ts";
@@ -138,7 +139,10 @@ export function gameIn(book: Book, method: string, order: object): GameView {
 
 export function questionOf(book: Book, game: GameView, now: number): Question {
   const state = stateOf.get(book)!;
-  const chances = game.pricing.strategy === "lmsr" ? chancesOf(state, state.games.get(game.id)!) : undefined;
+  const { strategy } = game.pricing;
+  const moving = strategy === "lmsr" ? gameAsPriced(state, state.games.get(game.id)!) : undefined;
+  const chances = moving && chancesIn(moving);
+  const odds = moving ? pricesOf(moving).odds : game.outcomes.map((outcome) => outcome.odds ?? 0);
   const subsidy = state.subsidies.get(game.id);
   const { status, closesAt, winners = [game.winner] } = game;
   const takesBets = status === "open" && now < (closesAt ?? NO_START);
@@ -153,9 +157,9 @@ export function questionOf(book: Book, game: GameView, now: number): Question {
       subsidyCents: subsidy.amount,
       ...present("returnedCents", subsidy.end?.returned),
     }),
-    answers: game.outcomes.map(({ key, label, odds, staked }, position) => ({
+    answers: game.outcomes.map(({ key, label, staked }, position) => ({
       pick: label,
-      odds: odds === null || game.pricing.strategy === "tote" ? null : odds / ODDS_SCALE,
+      odds: odds[position] === 0 || strategy === "tote" ? null : odds[position]! / ODDS_SCALE,
       ...present("chance", chances?.[position]),
       stakedCents: staked,
       hasWon: winners.includes(key),

@@ -73,7 +73,7 @@ const SENTENCES: Sentences = {
     `The picks cannot be combined. ${message.replace(/\. .*/, ".")} Take one pick from each match, and give each match of a team its own startsAt.`,
   stake_too_small: ({ stake, stakeMin }) =>
     stakeMin === undefined
-      ? `A stake of ${stake} cents would win nothing. Raise stakeCents (1000 is 10.00).`
+      ? `A stake of ${stake} cents would win nothing. Raise stakeCents (1000 is 10.00). Under moving odds, an answer can be so likely that no stake wins a whole cent.`
       : `The least stake is ${stakeMin} cents.`,
   stake_above_cap: ({ cap }) =>
     `The book takes at most ${cap} cents on this now.${cap > 0 ? " Lower stakeCents." : ""}`,

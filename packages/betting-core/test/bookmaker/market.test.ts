@@ -1,5 +1,6 @@
 // @module-tag feature
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { type Bookmaker, type BookmakerOptions, checkBook, openBookmaker } from "../../src/index.ts";
 import { DAY } from "../fixtures.ts";
 import { NOON, refusalOf } from "./desk.ts";
@@ -43,6 +44,31 @@ describe("a call-off", () => {
       expect(gains().slice(0, 2)).toEqual([payoutCents! - 500, -2_000]);
     },
   );
+
+  test.each([FUNDED, MOVING])("leaves the odds and chances as they were at the close: %j", (offer) => {
+    const { book } = market(offer);
+    book.bet({ ...ann, stakeCents: 3_000 });
+    book.bet({ ...bob, pick: "No", stakeCents: 200 });
+    book.sell({ ...ann, priceCents: 0 });
+    const { answers } = book.closeBetting({ question });
+    expect(book.callOff({ question }).answers).toEqual(answers);
+    expect(() => book.settle({ question, answer: "No" })).toThrow("settle it with a reason");
+    book.settle({ question, answer: "No", reason: "It did not rain" });
+    expect(book.callOff({ question, reason: "It is unclear", undoCorrection: 1 }).answers).toEqual(answers);
+  });
+
+  test("and its correction take linear work, also for a trader with a welcome gift", () => {
+    const [few, many] = [100, 200].map((bets) => {
+      const { book } = market({ ...FUNDED, subsidyCents: START }, { welcomeCents: START });
+      for (let bet = 0; bet < bets; bet++) book.bet({ ...ann, stakeCents: 10 });
+      book.sell({ ...ann, priceCents: 0 });
+      const reads = vi.spyOn(stateOf.get(book.core)!.bets.outcome, "get");
+      book.callOff({ question });
+      book.settle({ question, answer: "No", reason: "It did not rain" });
+      return reads.mock.calls.length;
+    });
+    expect(many! / few!).toBeLessThan(2.2);
+  });
 
   test("leaves the sales of a game that ask has not opened", () => {
     const { book, gains } = market(null);

@@ -9,9 +9,9 @@ import { gameAsTraded } from "../../kernel/settlement/change-sums.ts";
 import { isCalledOffQuestion } from "../../kernel/settlement/payout-rule.ts";
 import { POINTS_MAX, replayGame } from "../odds-history/odds-history.ts";
 
-/** A call-off undoes the sales, but leaves the chances as they were at the close. */
-export function chancesOf(state: BookState, game: GameRecord): number[] {
-  return chancesIn(isCalledOffQuestion(game) ? gameAsTraded(state, game) : game);
+/** Returns the game to read odds and chances from. A call-off undoes the sales, but leaves those as they were at the close. */
+export function gameAsPriced(state: BookState, game: GameRecord): GameRecord {
+  return isCalledOffQuestion(game) ? gameAsTraded(state, game) : game;
 }
 
 /** Returns the opening, evenly many of the entries that have moved the chances, and the last of them. O(bets of the game). */
@@ -29,12 +29,12 @@ export function chanceHistory(state: BookState, game: GameRecord): { at: number;
     lastAt = at;
     if (seen++ % stride === 0) points.push({ at, chances: chancesIn(then) });
   });
-  if ((seen - 1) % stride !== 0) points.push({ at: lastAt, chances: chancesOf(state, game) });
+  if ((seen - 1) % stride !== 0) points.push({ at: lastAt, chances: chancesIn(gameAsPriced(state, game)) });
   return points;
 }
 
 /** A withdrawn answer has none, and the others are priced as a question of their own. They have four decimals. */
-function chancesIn(game: GameRecord): number[] {
+export function chancesIn(game: GameRecord): number[] {
   const left = positionsLeft(game);
   const market = marketOf(game, left);
   const chances = game.staked.map(() => 0);

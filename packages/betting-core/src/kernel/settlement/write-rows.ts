@@ -17,6 +17,13 @@ export function writeDueRows(state: KernelState, isTick: boolean, givesWay: bool
   if (!givesWay) sweepBacklog(state);
 }
 
+/** Writes a game's pending rows at once, unless the rows of other games wait before them. O(bets of the game). */
+export function writeRowsOf(state: KernelState, gameId: number): void {
+  const { settlements, freezes } = state;
+  if (!freezes.hasTask("settlements") && settlements.list.every(({ game }) => game === gameId))
+    writeRows(state, Number.POSITIVE_INFINITY);
+}
+
 /** Processes up to `count` bets, oldest settlement and oldest bet first. */
 function writeRows(state: KernelState, count: number): void {
   const { settlements, order } = state;

@@ -76,7 +76,11 @@ export async function importMatch(
 /** A feed that is new to a fixture has no start of its own there yet, so it cannot tell whether a person has set this one. */
 function doubtOfFirstStart(startsAt: string, known: Fixture, feed: string): string | undefined {
   const isSame = (other: string): boolean => Date.parse(other) === Date.parse(startsAt);
-  if (known.feed !== undefined || isOver(known) || isSame(known.startsAt)) return undefined;
+  if (isOver(known) || isSame(known.startsAt)) return undefined;
+  const { feed: marks } = known;
+  // The book itself keeps a person's start from a source that says what the last one did.
+  if (marks && (marks.name === feed || !marks.byHand.includes("start") || isSame(marks.startsAt)))
+    return undefined;
   return weighStart(feed, known, isSame) === "news"
     ? undefined
     : `the source has the start ${timeInWords(startsAt)}, and the book ${timeInWords(known.startsAt)}. The feed takes the match over once they agree`;

@@ -1,4 +1,4 @@
-// Decides whether a source may replace a start or a result of the book. Only news may: see docs/guides/importing.md.
+// Decides whether a source may replace a start or a result of the book. Only news may: see docs/guides/files.md.
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Commands, Facts, FixtureToImport } from "@quorumbook/client";
 import type { Listing } from "../match.ts";

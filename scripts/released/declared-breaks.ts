@@ -32,6 +32,10 @@ export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
     differences: { usage: ["a job makes a backup: gave.secrets had 0 items, has 1"] },
   },
   {
+    step: "Add `--encoding windows-1252` to a script that reads Excel's plain CSV",
+    differences: { usage: ["Excel's CSV with semicolons, decimal commas and Windows-1252: fails"] },
+  },
+  {
     step: "Name the bankroll of a new book with a cashier",
     differences: { usage: ["init writes an operator's settings: fails"] },
   },

@@ -31,7 +31,7 @@ export function withListedStart(
     start?.isWholeDay === true
       ? isSameDay(start, { startsAt })
       : Date.parse(startsAt) === Date.parse(asked.startsAt);
-  // A row without a time of day means the same as before, whatever time the book has on that day.
+  // A row without a time of day repeats any earlier start on that day.
   const last = lastListedBy(source.name, known)?.startsAt;
   const said = last !== undefined && isSame(last) ? last : asked.startsAt;
   const verdict = isSame(known.startsAt) ? "news" : weighStart(source.name, known, isSame);

@@ -3,7 +3,7 @@ import { isShortName, teamKeyOf } from "@quorumbook/betting-core/internal";
 import type { FixtureToImport, Rules } from "@quorumbook/client";
 import type { History } from "../guess/history.ts";
 import type { Listing, Match, Start } from "../match.ts";
-import type { Spelling } from "../pairing/book-spelling.ts";
+import type { Speller } from "../pairing/book-spelling.ts";
 import { isSameDay } from "../pairing/evidence.ts";
 import type { Pair } from "../pairing/pair-rows.ts";
 import { mayStandIn } from "../shape/unknown-sides.ts";
@@ -30,7 +30,7 @@ export interface OfferContext {
   readonly history: History | undefined;
   /** False guesses no prices for a match of two unknown sides. */
   readonly pricesForUnknown?: boolean | undefined;
-  readonly spellingOf: (match: Match) => Spelling;
+  readonly spellingOf: Speller;
   /** Whether the book stores what its sources say. */
   readonly isRemembered: boolean;
 }
@@ -123,7 +123,7 @@ export function termsOf(match: Match, start: Start, pair: Pair, context: OfferCo
   const { listing } = context;
   const { ref, fixture: known, proof, renamedSides } = pair;
   const isLiteral = listing.origin === "own" && match.ref !== undefined;
-  const spelling = context.spellingOf(match);
+  const spelling = context.spellingOf(match, renamedSides);
   const competition =
     (isLiteral ? match.competition : undefined) ?? known?.competition ?? spelling.competition;
   const keepsStart = known !== undefined && start.isWholeDay && isSameDay(start, known);
@@ -134,7 +134,7 @@ export function termsOf(match: Match, start: Start, pair: Pair, context: OfferCo
     const kept = known?.participants[side] ?? ofBook;
     const isDrawn = proof === "id" && mayStandIn(kept) && teamKeyOf(kept).key !== teamKeyOf(name).key;
     const isAlias = kept === ofBook && kept.toLowerCase() !== name.toLowerCase();
-    if (renamedSides.has(side) || (isCorrected && known !== undefined && !isAlias)) return name;
+    if (known !== undefined && (renamedSides.has(side) || (isCorrected && !isAlias))) return name;
     return isDrawn ? ofBook : kept;
   });
   return {

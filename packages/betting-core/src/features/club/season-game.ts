@@ -4,9 +4,9 @@ import type { BookState } from "../../all-features/book-state.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import type { SeasonRecord } from "../results/seasons-table.ts";
 import { amended, type FixtureRecord, isOver } from "../fixtures/fixtures-table.ts";
-import { isUnplayed } from "../fixtures/pick-times.ts";
-import type { Coupon } from "../points/picks-tables.ts";
-import { countedJoker } from "../points/what-counts.ts";
+import { isUnplayed, jokerHolder } from "../fixtures/pick-times.ts";
+
+type Coupon = ReturnType<BookState["coupons"]["ofSeason"]>[number];
 
 export function chooseGame(state: BookState): void {
   const { rules, seasons, coupons, picks, jokers, adjustments } = state;
@@ -50,12 +50,13 @@ export function dropUnplayed({ seasons, coupons, fixtures, at }: BookState): Cou
 /** Gives the present season a copy of each of these coupons that somebody has played, with its picks and jokers. */
 export function carryPicks(state: BookState, dropped: readonly Coupon[]): void {
   const { seasons, coupons, fixtures, picks, jokers, at } = state;
+  const fixtureOf = (coupon: number) => fixtures.get((coupons.get(coupon) as Coupon).fixtureId) as FixtureRecord;
   for (const old of dropped) {
-    if (isOver(fixtures.get(old.fixtureId) as FixtureRecord)) continue;
+    if (isOver(fixtureOf(old.id))) continue;
     const rows = picks.on(old.id);
     const holders = jokers
       .on(coupons.firstOfRound(old))
-      .filter(({ changes }) => countedJoker(state, changes) === old.id);
+      .filter(({ changes }) => jokerHolder(changes, fixtureOf) === old.id);
     if (rows.length + holders.length === 0) continue;
     const coupon = { ...old, id: coupons.count + 1, season: seasons.count };
     coupons.put(coupon.id, coupon);

@@ -2,7 +2,7 @@
 
 import type { BookState } from "../../all-features/book-state.ts";
 import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
-import { lateFrom } from "../fixtures/pick-times.ts";
+import { jokerHolder, lateFrom } from "../fixtures/pick-times.ts";
 import type { Coupon } from "./picks-tables.ts";
 
 /** The code of the last pick before the match began. */
@@ -13,16 +13,9 @@ export function countedPick(fixture: FixtureRecord, changes: readonly number[]):
   return place < 0 ? 0 : (changes[place + 1] as number);
 }
 
-/** The coupon that has the joker, or 0. A move counts if neither of its two matches had begun. */
+/** The coupon that has the joker, or 0. */
 export function countedJoker(state: BookState, changes: readonly number[]): number {
-  const isInTime = (at: number, coupon: number): boolean =>
-    coupon === 0 || at < lateFrom(fixtureOfCoupon(state, coupon));
-  let holder = 0;
-  for (let place = 0; place < changes.length; place += 2) {
-    const [at, to] = [changes[place] as number, changes[place + 1] as number];
-    if (isInTime(at, holder) && isInTime(at, to)) holder = to;
-  }
-  return holder;
+  return jokerHolder(changes, (coupon) => fixtureOfCoupon(state, coupon));
 }
 
 /** The coupon of this one's round that has the member's joker, or 0. */

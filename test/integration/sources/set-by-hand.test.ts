@@ -21,7 +21,7 @@ const SIDES = [
   ["Oak", "Elm"],
 ] as const;
 const START = BEGIN + 5 * DAY;
-const cells = ({ id, at, goals, state = undefined }: Row) =>
+const cells = ({ id, at, goals, state }: Row) =>
   `League,${SIDES[id]?.join()},${iso(at)},${goals ?? ""},${goals === undefined ? "" : 0},${state ?? ""}`;
 const COLUMNS = "competition,home,away,startsAt,homeGoals,awayGoals,state";
 const FORMATS = {
@@ -145,7 +145,7 @@ test.each(Object.keys(FORMATS) as (keyof typeof FORMATS)[])(
         else await importWith(row, {});
       }
       // Each match gets a last date, on which it is played.
-      for (const { id } of [...rows]) {
+      for (const id of SIDES.keys()) {
         const at = START + 50 * HOUR;
         await importWith({ id, at }, { startsAt: iso(at), state: "scheduled" });
       }

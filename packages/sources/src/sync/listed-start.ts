@@ -41,6 +41,5 @@ export function withListedStart(
   const ofFile = timeInWords(new Date(asked.startsAt).toISOString());
   const held = heldRemark(verdict, `the start ${timeInWords(known.startsAt)}`, ofFile);
   if (source.isRemembered) return { fixture: sent(said, { keep: true }), held };
-  const { provisional: _ofOldStart, ...rest } = sent(known.startsAt);
-  return { fixture: rest, held };
+  return { fixture: { ...sent(known.startsAt), provisional: known.provisional === true }, held };
 }

@@ -66,7 +66,7 @@ test("a shoot-out after a win counts only in a second leg", async () => {
       participants: ["A", "B"],
       state: "scheduled",
       ...more,
-    } as unknown as unknown as unknown as Fixture);
+    } as unknown as Fixture);
   expect(await factsIn({})).toMatchObject({ code: "contradiction", text: expect.stringContaining("B won") });
   expect(await factsIn({ tie: { ref: "t", leg: 2 } })).toMatchObject({ facts: { winner: 2 } });
 });
@@ -85,8 +85,7 @@ test("with real money, a competition's name does not tell the sport of other sid
     sport: "handball",
   };
   expect(
-    withBookSports(listing, { competitions, fixtures: [known as unknown as unknown as Fixture] }).matches[0]
-      ?.sport,
+    withBookSports(listing, { competitions, fixtures: [known as unknown as Fixture] }).matches[0]?.sport,
   ).toBe("handball");
 });
 

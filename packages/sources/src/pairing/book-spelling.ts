@@ -14,13 +14,12 @@ export interface Spelling {
 /** @param renamedSides as in a `Pair` */
 export type Speller = (match: Match, renamedSides?: ReadonlyMap<number, number>) => Spelling;
 
-export function bookSpelling(
-  { fixtures, competitions }: Shelf,
-  listing: Listing,
-): Speller {
+export function bookSpelling({ fixtures, competitions }: Shelf, listing: Listing): Speller {
   const keysById = new Map(competitions.map((one) => [one.id, keysOf(one)]));
   const [titles, teams] = [new Map<string, string>(), new Map<string, string>()];
-  const namesById = new Map(fixtures.flatMap(({ teams: both = [] }) => both.map(({ id, name }) => [id, name] as const)));
+  const namesById = new Map(
+    fixtures.flatMap(({ teams: both = [] }) => both.map(({ id, name }) => [id, name] as const)),
+  );
   const teamKey = (sport: string, name: string, competition: string): string => {
     const { key, group } = teamKeyOf(name, competition);
     return `${sport} ${group} ${key}`;
@@ -37,7 +36,10 @@ export function bookSpelling(
     const title = match.competition ?? listing.competition ?? NO_COMPETITION;
     const itsSeason = seasonOf({ season, competition: title, startsAt: start?.at ?? 0 });
     const competition = titles.get(`${sport} ${itsSeason} ${competitionKeyOf(title).key}`) ?? title;
-    const names = participants.map((name, side) => namesById.get(renamedSides?.get(side) ?? 0) ?? teams.get(teamKey(sport, name, title)) ?? name);
+    const names = participants.map(
+      (name, side) =>
+        namesById.get(renamedSides?.get(side) ?? 0) ?? teams.get(teamKey(sport, name, title)) ?? name,
+    );
     return {
       competition,
       season:

@@ -50,7 +50,8 @@ export function dropUnplayed({ seasons, coupons, fixtures, at }: BookState): Cou
 /** Gives the present season a copy of each of these coupons that somebody has played, with its picks and jokers. */
 export function carryPicks(state: BookState, dropped: readonly Coupon[]): void {
   const { seasons, coupons, fixtures, picks, jokers, at } = state;
-  const fixtureOf = (coupon: number) => fixtures.get((coupons.get(coupon) as Coupon).fixtureId) as FixtureRecord;
+  const fixtureOf = (coupon: number) =>
+    fixtures.get((coupons.get(coupon) as Coupon).fixtureId) as FixtureRecord;
   for (const old of dropped) {
     if (isOver(fixtureOf(old.id))) continue;
     const rows = picks.on(old.id);

@@ -5,7 +5,7 @@ import type { Payout, Question, QuestionOffer, Ticket } from "./plain-values.ts"
 import { refusal } from "./refusal.ts";
 
 /** The reserve in cents for two answers, and what each further answer adds. */
-const RESERVES = { few: [10_000, 6_500], room: [100_000, 70_000], crowd: [200_000, 150_000] } as const;
+const RESERVES = { few: [10_000, 6_500], room: [100_000, 85_000], crowd: [200_000, 150_000] } as const;
 const POOL = { strategy: "tote", virtualStake: 1000, commissionBp: 0, margin: 0, tick: 1 } as const;
 /** Commissions and ticks are in ten-thousandths. */
 const SCALE = 10_000;

@@ -66,6 +66,23 @@ export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
     differences: { types: ["betting-core Book.expect is gone"] },
   },
   {
+    step: "If your TypeScript reads a `Verdict` or the `answer` of a `QuestionResult`, handle shares.",
+    differences: {
+      types: [
+        "betting-core Command has gained resettleGame",
+        "betting-core Command has gained settleGame",
+        "betting-core CommandOf has gained resettleGame",
+        "betting-core CommandOf has gained settleGame",
+        "betting-core QuestionResult.answer has gained Readonly",
+        "betting-core ResettleGame has gained resettleGame",
+        "betting-core SettleGame has gained settleGame",
+        "betting-core Verdict has gained OnlyVerdict",
+        "betting-core decodeLogged (value)() has gained resettleGame",
+        "betting-core decodeLogged (value)() has gained settleGame",
+      ],
+    },
+  },
+  {
     step: "Rename the client's option `goOn` to `shouldRetry`.",
     differences: { types: ["client DecisionOptions.goOn is gone", "client WriteOptions.goOn is gone"] },
   },

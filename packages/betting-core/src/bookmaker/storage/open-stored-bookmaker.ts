@@ -18,7 +18,6 @@ import type {
   DetailedResult,
   Match,
   MatchName,
-  SaleOrder,
   SettledMatch,
   SingleOrder,
   Ticket,
@@ -119,7 +118,7 @@ export type StoredBookmaker = {
   /** Sells a position, or a part of it. */
   sell(order: PositionOrder): Promise<SoldPosition>;
   /** Sells a bet, or a part of it. */
-  sell(order: SaleOrder): Promise<Ticket>;
+  sell(...given: Parameters<Bookmaker["sell"]>): Promise<Ticket>;
   /** Ends the betting on a question. */
   closeBetting(order: { readonly question: QuestionName }): Promise<Question>;
   /** Ends the betting on a match. */

@@ -273,7 +273,7 @@ describe("the key of a program", () => {
   beforeAll(requireTwoAdmins);
 
   it.each<[KeyScope, RegExp]>([
-    ["prices", /^(?!GET|\w+ \/api\/auth\/).*\/(prices|suspend|resume|emergency-stop\/end|live|model)$/],
+    ["prices", /^(?!GET|\w+ \/api\/auth\/).*\/(prices|suspend|resume|emergency-stop(\/end)?|live|model)$/],
     ["results", /^POST .*\/(close|settle|facts)(\/preview)?$/],
     [
       "bets",

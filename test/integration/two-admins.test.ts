@@ -159,7 +159,9 @@ it("one approval settles the whole day, and no other file", async () => {
   expect(await run("bob", `${scores("scores.csv", "2-0")} --approval ${approval}`)).toContain("40 settled");
   await run("ann", scores("scores.csv", "2-0"));
   const correction = await ask("score m-40 0-1 --reason Misread");
-  expect(await run("bob", `approve ${correction} --dry-run`)).toMatch(/Paid: 0.00. House: \d+.00.\nDry run/);
+  expect(await run("bob", `approve ${correction} --dry-run`)).toMatch(
+    /Correct a result.*from 2–0 to 0–1.*carol: Loses \S*\d\.\d\d.*Dry run/s,
+  );
   await run("bob", `approve ${correction}`);
   const balance = (await run("ann", "customer show carol --json")).balance;
   assertStillNo("lost or doubled write", () => expect(balance).toBe(10_000));

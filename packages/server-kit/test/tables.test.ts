@@ -47,7 +47,7 @@ describe("reading a table", () => {
     ["a header but no rows", "home,startsAt\n"],
     ["has no header", "a,b\n"],
     ["line 2 is not UTF-8", Buffer.from(CLEAN, "latin1")],
-    ["zero bytes", Buffer.from("home", "utf16le")],
+    ["not plain text", Buffer.from("home", "utf16le")],
     ["workbook", Buffer.from("PK\x03\x04")],
     ["row 1, column startsAt: the header lacks", "home,line\na,b"],
     ["row 1, column lien: unknown column", CLEAN.replace("line", "lien")],

@@ -11,8 +11,17 @@ const reason = "The league says so";
 const final = (...score: number[]) => ({ facts: { state: "final", score }, reason });
 
 async function start(version = 9) {
-  const rules = { payments: "cashier", welcome: { amount: 0, stakeFirst: false }, currency: { code: "EUR", exponent: 2 } } as const;
-  const node = await startMemoryNode({ version, secondPerson: ["settle", "void", "payments"], rules });
+  const rules = {
+    payments: "cashier",
+    welcome: { amount: 0, stakeFirst: false },
+    currency: { code: "EUR", exponent: 2 },
+  } as const;
+  const node = await startMemoryNode({
+    version,
+    listedUsers: { staff: ["tom"] },
+    secondPerson: ["settle", "void", "payments"],
+    rules,
+  });
   onTestFinished(() => node.close());
   const day = new MatchDay(node);
   const book = () => node.node.services.machine.book;
@@ -273,4 +282,23 @@ it("a transfer that names a waiting deposit confirms it, and is not credited aga
   const waiting = await ask("/api/admin/payments", entry(second.payReference));
   await both(`/api/admin/payments/${second.id}/confirm`, { reference: "FP-1", amount: 3_300 });
   expectProblem(await approve(waiting), 409, "payment_closed");
+});
+
+it("a member of staff cannot be credited", async () => {
+  const { node, ask, approve } = await start();
+  await node.get("/api/admin/inbox", { as: "tom", role: "trader" });
+  expectProblem(
+    await approve(await ask("/api/admin/users/tom/credit", { amount: 700, reason })),
+    400,
+    "invalid_request",
+  );
+});
+
+it("the inbox says when more payments wait than it lists", async () => {
+  const { node, inbox } = await start();
+  const request = (place: number) => node.post("/api/deposits", { amount: 100 }, { as: `payer${place % 6}` });
+  for (let place = 0; place < 50; place++) await request(place);
+  expect(await inbox()).not.toHaveProperty("hasMorePayments");
+  await request(50);
+  expect(await inbox()).toMatchObject({ hasMorePayments: true });
 });

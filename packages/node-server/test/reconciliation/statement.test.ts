@@ -301,7 +301,7 @@ it("a payout that was paid twice, or paid although it failed, is named", async (
     { verdict: "conflict", detail: expect.stringContaining("paid twice") },
   ]);
   await admin("payments/3/confirm", { reference: "po-a" });
-  await admin("payments/3/fail", { reason: "Returned" });
+  await admin("payments/3/fail", { reason: "Returned", returned: true });
   expect((await reconcile(HEAD + paid("po-a") + paid("po-b")))["differences"]).toMatchObject([
     { reference: "po-b", detail: expect.stringContaining("given the money back") },
   ]);

@@ -26,7 +26,7 @@ export class EncodingError extends InputError {}
  */
 export function decodeText(file: Uint8Array | string, encoding = "utf-8"): string {
   const text = typeof file === "string" ? file : decodeBytes(file, encoding);
-  if (text.includes("\0")) throw new InputError("the file contains zero bytes. Save it as UTF-8 text");
+  if (text.includes("\0")) throw new InputError("the file is not plain text. Save it as CSV in UTF-8");
   return withPlainLineEnds(text.replace(/^\uFEFF+/, ""));
 }
 

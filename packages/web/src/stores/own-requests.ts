@@ -85,6 +85,7 @@ export class OwnRequests {
 }
 
 function endOf({ request, seenAt }: Kept, now: number): End {
-  if (now - seenAt > APPROVAL_KNOWN_MS) return "closed";
+  // A request that the book has refused gets another id when an admin resubmits it.
+  if (now - seenAt > APPROVAL_KNOWN_MS || request.state === "refused") return "closed";
   return Date.parse(request.expiresAt) <= now ? "expired" : "declined";
 }

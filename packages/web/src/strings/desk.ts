@@ -237,8 +237,8 @@ export const importing = {
   results: {
     created: "✓ New",
     changed: "✓ Changed",
-    settled: "✓ Settled",
-    corrected: "✓ Corrected",
+    settled: "✓ Settles",
+    corrected: "✓ Corrects",
     same: "Unchanged",
     skipped: "Skipped",
     refused: "✗ Rejected",

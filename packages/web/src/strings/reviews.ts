@@ -27,7 +27,10 @@ export const reviews = {
   incomplete:
     "This history is incomplete because it is too long to show or has been partly deleted. Check the customer's page too.",
   unlisted: (amount: string) => `Smaller wins totalling ${amount} are not listed.`,
-  won: (amount: string) => `won ${amount}`,
+  won: (singles?: string, accumulators?: string) =>
+    [singles && `won ${singles}`, accumulators && `is part of accumulators that won ${accumulators} in all`]
+      .filter(Boolean)
+      .join(", and "),
   signs: {
     early: "Early result",
     odds: "Odds far above the closing price",
@@ -59,7 +62,6 @@ export const reviews = {
   tick: "Profit is legitimate",
   approve: (count: number) =>
     count === 0 ? "Approve selected reviews" : `Approve ${counted(count, "review")}`,
-  request: "Approve withdrawals",
   decline: "Decline",
   declineHint:
     "The customer will see your reason, and the funds will be returned to their balance. To reclaim invalid winnings, also correct the result or void the bet.",

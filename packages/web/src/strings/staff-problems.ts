@@ -10,6 +10,7 @@ const SENTENCES = new Map(
     preview_stale:
       "The bets have changed since the preview. Check the new figures, or suspend betting first.",
     prices_out_of_date: "These prices predate the last match event. The market reopens once it is repriced.",
+    not_verified: "This customer is not verified yet. Verify them in their file or in the inbox first.",
     no_fit: "The model cannot fit these prices.",
     drawn_game: "This result can only be decided by a random draw using the parties' seeds.",
     bet_not_found: "No bet found with that number.",

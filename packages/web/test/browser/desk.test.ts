@@ -196,7 +196,8 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
       await call("POST", `/api/fixtures/${fixtureId}/suspend`, { reason: "Snow" });
       await page.reload();
       await page.getByText("Suspended: Snow").waitFor();
-      await press("Resume the 4 you suspended");
+      await page.getByTestId("emergency-stop").getByRole("button", { name: "End the stop" }).click();
+      await dialog.getByRole("button", { name: "End the stop" }).click();
       await expect.poll(stopped).toEqual(["Suspended: Goal", "Suspended: Snow"]);
       await expect.poll(status).toBe("open");
     },

@@ -111,13 +111,16 @@ test("a feed's results are settled by two admins, and support finds what they pa
           result: { state: "final", score: at < 5 ? [0, 0] : [2, 1], halfTime: [0, 0] },
         })),
       );
-      await entries(ann).first().getByText("Total payout: 36.00.").waitFor();
+      await entries(ann).first().getByText("Approving it pays 61.92 to 1 customer.").waitFor();
       expect(await inAllLooks(ann)).toEqual([]);
       await press(ann, "Settle all 10");
       await ann.getByText("Awaiting approval by another admin.").waitFor();
       await bob.getByText("Requested by").waitFor();
-      await entries(bob).getByText("Truro – York: 2–1 (0–0)").waitFor();
-      await entries(bob).getByText("Total payout: 36.00.").waitFor();
+      await entries(bob)
+        .locator("div:has(> dt)", { hasText: "Truro – York" })
+        .getByText("2–1, 0–0 at half-time")
+        .waitFor();
+      await entries(bob).getByText("Approving it pays 61.92 to 1 customer.").waitFor();
       expect(await entries(bob).count()).toBe(1);
       await expectBookBalance(tom, before);
       expect(await inAllLooks(bob)).toEqual([]);
@@ -166,21 +169,22 @@ test("a feed's results are settled by two admins, and support finds what they pa
   );
 });
 
-test("a result whose bets have changed goes back to the first admin, and late bets are voided from the list", async () => {
+test("a result whose figures have changed goes back to the first admin, and late bets are voided from the list", async () => {
   await tom("GET", "/api/balance");
   const [match] = await importMatches(call, [inPlay("Wick", "Yeovil")]);
   const path = `/api/fixtures/${match.fixtureId}`;
+  const before = await balanceOf(tom);
+  await bet(match);
   await expectDenied(
     call("POST", `${path}/facts`, { facts: { state: "final", score: [1, 1] } }),
     "second_person_required",
   );
-  const before = await balanceOf(tom);
-  await bet(match);
+  await call("PUT", `${path}/live`, { phase: "secondHalf", minute: 50, score: [0, 0], halfTime: [0, 0] });
   await bob.reload();
   await bob.getByText("Bets have changed since this request was made.").waitFor();
   await press(bob, "Resubmit with these figures");
   await ann.getByRole("button", { name: "Decline" }).waitFor();
-  await ann.getByText("Total payout: 7.20.").waitFor();
+  await ann.getByText("Approving it pays 7.20 to 1 customer.").waitFor();
   await press(bob, "Retract");
   await ann.getByText("Your inbox is empty.").waitFor();
 
@@ -238,13 +242,20 @@ test("a trader's result waits in its row, replaces their earlier one, and warns 
   expect(await row.getByTestId("waiting").count()).toBe(1);
   await entries(ann).getByRole("button", { name: "Retract" }).click();
 
-  // The request is approved just before its withdrawal arrives, so no other result is filed.
-  await tina.route("**/api/admin/inbox/*", async (route) => {
-    await Promise.all([ann.getByText("Approved and applied.").waitFor(), press(ann, "Approve and apply")]);
-    await route.continue();
-  });
+  // The request is approved just before its withdrawal arrives, so the other result is taken back.
+  const approveFirst = entries(ann)
+    .filter({ hasText: /Result\s*2–2/ })
+    .getByRole("button", { name: "Approve and apply" });
+  await tina.route(
+    "**/api/admin/inbox/*",
+    async (route) => {
+      await Promise.all([ann.getByText("Approved and applied.").waitFor(), approveFirst.click()]);
+      await route.continue();
+    },
+    { times: 1 },
+  );
   await request("Replace", "0-1");
-  await tina.getByText("Nothing was sent, because the earlier request").waitFor();
+  await tina.getByText("Nothing was replaced, because the earlier request").waitFor();
   expect((await call<{ approvals: unknown[] }>("GET", "/api/admin/inbox")).approvals).toEqual([]);
   await tina.goto("/admin/inbox");
   await tina.getByText("Your inbox is empty.").waitFor();

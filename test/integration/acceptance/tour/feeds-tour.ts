@@ -27,6 +27,26 @@ export async function tourFeeds({ admin, anyone, name: stop }: Stop): Promise<vo
   expect(unfrozen.body).toEqual({ changed: false });
   const ended = await admin.post("/api/admin/emergency-stop/end", { seenIndex: 4711 });
   expect(ended.body).toEqual({ changed: false, fixtures: 0, games: 0 });
+  expect((await admin.post("/api/admin/emergency-stop", { reason: "Back soon" })).body).toMatchObject({
+    isLasting: true,
+  });
+  expect((await admin.post("/api/admin/emergency-stop/end", { seenIndex: 1_000_000 })).body).toMatchObject({
+    changed: true,
+  });
+  const declined = await admin.post("/api/admin/proposals/decline", {
+    feed: name,
+    fixtureId: 1,
+    since: until,
+  });
+  expect(declined.body).toEqual({ changed: false });
+  const request = {
+    method: "POST",
+    path: "/api/admin/bankroll",
+    body: { amount: 50_000, reason: "The cup final" },
+  };
+  expect((await admin.post("/api/admin/approvals/preview", request)).body).toMatchObject({
+    title: "Add house funds",
+  });
   expect((await admin.get("/api/admin/search?q=single+1")).body).toMatchObject({
     items: [{ kind: "bet", id: 1 }],
   });

@@ -19,15 +19,19 @@ export function MatchEvidence({ match, isOpen }: { match: Match; isOpen: boolean
     wins.some(({ farAbove }) => farAbove !== undefined) && words.signs.odds,
     refunded > 0 && words.signs.refunds(formatMoney(refunded)),
   ];
-  // A builder has several picks in one match.
-  const profits = new Map(wins.map(({ kind, id, profit }) => [kind + id, profit]));
-  const won = [...profits.values()].reduce((sum, profit) => sum + profit, 0);
+  // A builder has several picks in one match. An accumulator is under each of its matches, so it has a sum of its own.
+  const wonBy = (wanted: "single" | "multiple"): string | undefined => {
+    const profits = new Map(wins.filter(({ kind }) => kind === wanted).map(({ id, profit }) => [id, profit]));
+    return profits.size === 0
+      ? undefined
+      : formatMoney([...profits.values()].reduce((sum, profit) => sum + profit, 0));
+  };
   const priced = pricedBy === null ? words.byUnknown : pricedBy.map(userName).join(", ") || words.byFeed;
   return (
     <details open={isOpen}>
       <summary>
         <span>
-          <b>{name}</b> <span class="quiet">{words.won(formatMoney(won))}</span>{" "}
+          <b>{name}</b> <span class="quiet">{words.won(wonBy("single"), wonBy("multiple"))}</span>{" "}
           <b class="loss">{signs.filter(Boolean).join(" · ")}</b>
         </span>
       </summary>

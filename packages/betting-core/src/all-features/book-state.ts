@@ -10,6 +10,7 @@ import { type DescriptionPart, DESCRIPTIONS } from "../features/descriptions/des
 import { drawsList, DrawsTable, revealDeadlines } from "../features/draws/draws-table.ts";
 import { VOIDED_SPANS, type VoidedSpan } from "../features/due/voided-spans.ts";
 import { FEEDS, FeedsTable } from "../features/feeds/feeds-table.ts";
+import type { DecisionHooks } from "../features/fixtures/decision-hooks.ts";
 import { FIXTURES, FixturesTable } from "../features/fixtures/fixtures-table.ts";
 import { KnownSides } from "../features/fixtures/known-sides.ts";
 import type { Freeze } from "../features/freezes/freeze.ts";
@@ -72,7 +73,7 @@ import type { WalkMark } from "../queries/house-statement.ts";
 import type { Command } from "./commands.ts";
 import { type AuditAction, type AuditView, COMMANDS } from "./declared.ts";
 import { type BookEvent, PERSONAL_EVENTS } from "./events.ts";
-import { CASHIER_HOOKS, HOOKS } from "./hooks.ts";
+import { CASHIER_HOOKS, DECISION_HOOKS, HOOKS } from "./hooks.ts";
 import type { Rules } from "./rules.ts";
 import { FOLLOW_UPS, TICK_WORK } from "./tick-work.ts";
 
@@ -98,6 +99,7 @@ export class BookState extends KernelState {
   declare readonly freezes: FreezesTable<Freeze>;
   readonly commands: CommandList<BookState, Command> = COMMANDS;
   readonly cashierHooks: CashierHooks = CASHIER_HOOKS;
+  readonly decisionHooks: DecisionHooks = DECISION_HOOKS;
 
   readonly draws = new DrawsTable(this.hasher);
   readonly fixtures = new FixturesTable(this.hasher, FIXTURES);

@@ -9,6 +9,7 @@ import { termsOfPerson } from "../features/customers/terms.ts";
 import { refuseChosenResult } from "../features/draws/hooks.ts";
 import { noteClosing } from "../features/draws/note-closing.ts";
 import { openDraw, refuseDraw } from "../features/draws/open-draw.ts";
+import type { DecisionHooks } from "../features/fixtures/decision-hooks.ts";
 import { awaitsStop } from "../features/fixtures/holds.ts";
 import { changeMarketStatus, fixtureRefusalAgain } from "../features/fixtures/hooks.ts";
 import { beginRaiseSweep } from "../features/fixtures/raise-sweep.ts";
@@ -29,7 +30,8 @@ import { betLimitReached, depositLimitReached } from "../features/limits/limits.
 import { hasLegs, lackOfFund, moveInFirstFund, queueLegs } from "../features/multiples/hooks.ts";
 import { type CashierHooks, limitToUnpromisedCash } from "../features/payments/hooks.ts";
 import { hashEffectOnLegs } from "../features/positions/effect-on-legs.ts";
-import { isWithdrawalHeld } from "../features/protections/held-money.ts";
+import { followingProtections } from "../features/protections/follow-protections.ts";
+import { isBeingCorrected, isWithdrawalHeld } from "../features/protections/held-money.ts";
 import {
   limitToOwnPurse,
   reviewSettledWins,
@@ -113,4 +115,10 @@ export const CASHIER_HOOKS: CashierHooks = {
   moving: [followProfit],
   needsReview: [hasLostItsDeposit],
   boundsProfit: [hasProfitLimits],
+};
+
+export const DECISION_HOOKS: DecisionHooks = {
+  stops: (state, game) => state.protections.stops(game),
+  corrects: isBeingCorrected,
+  following: followingProtections,
 };

@@ -4,7 +4,7 @@ import { stateOf } from "../all-features/state-of.ts";
 import type { Book } from "../book.ts";
 import { type BetDecision, gainsOfDecision } from "../features/protections/gains-of-decision.ts";
 import { holderOfWithdrawal } from "../features/protections/held-money.ts";
-import type { Protecting, Protector, Stops } from "../features/protections/protection.ts";
+import type { Protecting, Protector, Stops } from "../features/inbox/protection.ts";
 import { gamesStoppedBy } from "../features/protections/stopped-markets.ts";
 import type { Steps } from "../kernel/base/steps.ts";
 import type { UserId } from "../kernel/base/units.ts";

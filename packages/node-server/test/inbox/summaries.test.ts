@@ -1,8 +1,8 @@
 // @module-tag feature
 // A summary says what its approval then does, and a request or a proposal protects only what it concerns.
-import { gameId, type UserId } from "@quorumbook/betting-core";
+import { gameId, minorUnits, type UserId } from "@quorumbook/betting-core";
 import { expect, it, onTestFinished } from "vitest";
-import { SUMMARY_ROUTES, type Summary, type WaitingRequest } from "../../src/features/inbox/contract.ts";
+import { SUMMARY_ROUTES, type WaitingRequest } from "../../src/features/inbox/contract.ts";
 import { HOUR, MatchDay, RESULT } from "../support/match-day.ts";
 import { conforms, expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
 
@@ -13,7 +13,7 @@ const final = (...score: number[]) => ({ facts: { state: "final", score }, reaso
 async function start(version = 9) {
   const rules = {
     payments: "cashier",
-    welcome: { amount: 0, stakeFirst: false },
+    welcome: { amount: minorUnits(0), stakeFirst: false },
     currency: { code: "EUR", exponent: 2 },
   } as const;
   const node = await startMemoryNode({
@@ -37,7 +37,7 @@ async function start(version = 9) {
   const summary = async (path: string, body: object, method = "POST", who: object = BOB) => {
     const answer = await node.post("/api/admin/approvals/preview", { method, path, body }, who);
     conforms(SUMMARY_ROUTES["POST /api/admin/approvals/preview"].answer, answer.body);
-    return answer.body as Summary;
+    return answer.body;
   };
   const balances = () => ["cy", "di"].map((id) => book().account(id as UserId)!.balance);
   /** Approves a request, and fails unless each balance changes as its summary has said. */
@@ -108,7 +108,7 @@ it("a correction names both scores, who gains and loses, and the debt", async ()
     debts: 3_000,
     customers: [
       {
-        text: "Loses €41.00. The balance goes from €11.00 to -€30.00, which is a debt. Withdrawal 3 of €120.00 is not sent yet.",
+        text: "Loses €41.00. The balance goes from €11.00 to a debt of €30.00. Withdrawal 3 of €120.00 is not sent yet.",
       },
       { userId: "di" },
     ],

@@ -18,9 +18,29 @@ const SCORES = [
   [0, 1],
 ];
 const KINDS = [
-  ...["result", "result", "start", "settle", "chargeback", "reject", "approve", "approve", "decline"],
-  ...["bet", "bet", "double", "cashOut", "cashOut", "withdraw", "withdraw", "claim", "claim", "claim"],
-  ...["failover", "lostAnswer", "wait", "prices"],
+  "result",
+  "result",
+  "start",
+  "settle",
+  "chargeback",
+  "reject",
+  "approve",
+  "approve",
+  "decline",
+  "bet",
+  "bet",
+  "double",
+  "cashOut",
+  "cashOut",
+  "withdraw",
+  "withdraw",
+  "claim",
+  "claim",
+  "claim",
+  "failover",
+  "lostAnswer",
+  "wait",
+  "prices",
 ] as const;
 
 const step = fc.record({ kind: fc.constantFrom(...KINDS), one: fc.nat(59), other: fc.nat(59) });
@@ -246,7 +266,7 @@ async function openDesk(version: number, met: Set<string>) {
       await act(each, waiting);
       // An approved start undoes late cash-outs, and that is no customer's doing.
       if (each.kind !== "approve")
-        expect(stopped.map(positionsOn), `the markets ${stopped} after ${each.kind}`).toEqual(before);
+        expect(stopped.map(positionsOn), `the markets ${stopped.join()} after ${each.kind}`).toEqual(before);
     },
     async declineAll() {
       for (const { id, state } of await inbox()) {

@@ -9,7 +9,7 @@ export const inbox = {
   morePayments:
     "More payments are waiting. They appear here as you deal with these, and Payments lists them all.",
   changeFrom: (before: string) => `from ${before} to`,
-  kinds: { freeze: "Freeze", request: "Approval", late: "Late bets", gains: "Winnings", feed: "Feed" },
+  kinds: { freeze: "Freeze", request: "Request", late: "Late bets", gains: "Winnings", feed: "Feed" },
   total: (count: number) => counted(count, "entry", "entries"),
   age: (minutes: number) => {
     if (minutes < 60) return `${minutes} min`;

@@ -44,7 +44,7 @@ export const owner = {
     helpUrl: "Help URL (https)",
     ageMin: "Minimum age",
     notAnAge: "Enter the minimum age in whole years, such as 18, or leave it blank.",
-    unsaved: "Leave this page? Your changes have not been saved.",
+    leave: "Leave this page? Your changes have not been saved.",
     acceptHint: "New users must accept the terms and confirm their age.",
     showNames: "Show members' names on the leaderboard",
   },

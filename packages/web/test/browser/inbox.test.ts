@@ -111,7 +111,7 @@ test("a feed's results are settled by two admins, and support finds what they pa
           result: { state: "final", score: at < 5 ? [0, 0] : [2, 1], halfTime: [0, 0] },
         })),
       );
-      await entries(ann).first().getByText("Approving it pays 61.92 to 1 customer.").waitFor();
+      await entries(ann).first().getByText("It pays 61.92 to 1 customer.").waitFor();
       expect(await inAllLooks(ann)).toEqual([]);
       await press(ann, "Settle all 10");
       await ann.getByText("Awaiting approval by another admin.").waitFor();
@@ -120,7 +120,7 @@ test("a feed's results are settled by two admins, and support finds what they pa
         .locator("div:has(> dt)", { hasText: "Truro – York" })
         .getByText("2–1, 0–0 at half-time")
         .waitFor();
-      await entries(bob).getByText("Approving it pays 61.92 to 1 customer.").waitFor();
+      await entries(bob).getByText("It pays 61.92 to 1 customer.").waitFor();
       expect(await entries(bob).count()).toBe(1);
       await expectBookBalance(tom, before);
       expect(await inAllLooks(bob)).toEqual([]);
@@ -184,7 +184,7 @@ test("a result whose figures have changed goes back to the first admin, and late
   await bob.getByText("Bets have changed since this request was made.").waitFor();
   await press(bob, "Resubmit with these figures");
   await ann.getByRole("button", { name: "Decline" }).waitFor();
-  await ann.getByText("Approving it pays 7.20 to 1 customer.").waitFor();
+  await ann.getByText("It pays 7.20 to 1 customer.").waitFor();
   await press(bob, "Retract");
   await ann.getByText("Your inbox is empty.").waitFor();
 

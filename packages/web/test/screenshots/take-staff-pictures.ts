@@ -44,7 +44,7 @@ export async function takeStaffPictures(browser: Browser, take: Take): Promise<v
 
     await show(page, "/admin/inbox", 392);
     await page.getByRole("button", { name: "Approve and apply", disabled: false }).waitFor();
-    await page.getByText(/^Approving it pays /).waitFor();
+    await page.getByText(/^It pays /).waitFor();
     await take(page, "inbox");
 
     await show(page, "/admin/payments", 444);

@@ -11,7 +11,6 @@ import { DAY_MS, WINDOW_MS } from "../limits/limit-windows.ts";
 import { reviewsWins } from "../purses/older-gain-rules/review-wins.ts";
 import { countsAllCashOuts } from "../purses/older-gain-rules/unapproved-gains.ts";
 import { mayHoldMoneyOf } from "../purses/pending-holds.ts";
-import { isBeingCorrected } from "../protections/held-money.ts";
 
 /** Daily limits, keys that last a day and the inbox all look back less far than this. */
 const EARLY_MS = 2 * DAY_MS;
@@ -49,7 +48,7 @@ export function isStillRead(state: BookState, game: GameRecord, segmentAt: numbe
   if (!mayArchiveEarly(state) || Math.max(closedAt, settledAt) < at - WINDOW_MS.month) return false;
   // Limits read the bets behind a refund's row. Only the rulings have the time of a void, and an old book kept none.
   if (lastBet !== 0 && (rulings.at(-1)?.at ?? segmentAt) >= segmentAt) return true;
-  if (isBeingCorrected(state, id)) return true;
+  if (state.decisionHooks.corrects(state, id)) return true;
   // These rules ask who has priced each leg of a multiple, and how.
   const readsLegs = reviewsWins(state) || countsAllCashOuts(state);
   return mayHoldMoneyOf(state, id, at) || (readsLegs && state.multiplesIndex.byGame.has(id));

@@ -6,7 +6,6 @@ import { fieldsOf, number, time, word } from "../../kernel/base/bytes/layout.ts"
 import type { UnixMillis } from "../../kernel/base/units.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
-import { followingProtections } from "../protections/follow-protections.ts";
 import { isDeclined, proposalKeyOf } from "./awaits-person.ts";
 
 /** A feed remembers so many. That is twice as many as one report can have. */
@@ -40,7 +39,7 @@ export const declineProposal: Declaration<DeclineProposal, Changed> = {
       .map(proposalKeyOf);
     if (feed === undefined || keys.length === 0) return 0;
     const declined = [...(feed.declined ?? []), ...keys].slice(-DECLINED_MAX);
-    followingProtections(state, () => state.feeds.put(place, { ...feed, declined }));
+    state.decisionHooks.following(state, () => state.feeds.put(place, { ...feed, declined }));
     state.note(type, { actor, fixtureId, after: { feed: name } });
     return 1;
   },

@@ -20,7 +20,6 @@ import type { Rejection } from "../../kernel/base/rejections.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import { factsLayout } from "../matches/record-facts.ts";
-import { followingProtections } from "../protections/follow-protections.ts";
 import { type FeedProposal, type FeedReport, FEEDS_MAX, type FeedsTable } from "./feeds-table.ts";
 
 const WAITING_MAX = 50;
@@ -79,7 +78,7 @@ export const reportFeed: Declaration<ReportFeed, { readonly changed: boolean }, 
   houseCause: null,
   subjects: ({ name }, { feeds }) => [{ kind: "feed", id: feeds.find(name) }],
 
-  decide: (state, command) => followingProtections(state, () => storeReport(state, command)),
+  decide: (state, command) => state.decisionHooks.following(state, () => storeReport(state, command)),
 
   answer: (_state, _command, { reference }) => ({ changed: reference === 1 }),
 };

@@ -2,7 +2,7 @@
 
 import type { UnixMillis, UserId } from "../../kernel/base/units.ts";
 import type { TableDeclaration } from "../../kernel/snapshot/record-table.ts";
-import type { Protection } from "../protections/protection.ts";
+import type { Protection } from "./protection.ts";
 
 export const MINUTES_15 = 15 * 60_000;
 export const DAY_MS = 86_400_000;

@@ -19,9 +19,8 @@ import type { Rejection } from "../../kernel/base/rejections.ts";
 import { trusted } from "../../kernel/base/units.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
-import { followingProtections } from "../protections/follow-protections.ts";
-import { protectionLayout } from "../protections/protection-layout.ts";
-import type { Protection } from "../protections/protection.ts";
+import { protectionLayout } from "./protection-layout.ts";
+import type { Protection } from "./protection.ts";
 import { type ApprovalRecord, DAY_MS, lastsAt, MINUTES_15, type Watched } from "./approvals-table.ts";
 import { firstStartOf, isOutdated, stampOf } from "./stamp.ts";
 
@@ -68,7 +67,7 @@ export const askApproval: Declaration<
   houseCause: null,
   subjects: "book",
 
-  decide: (state, command) => followingProtections(state, () => file(state, command)),
+  decide: (state, command) => state.decisionHooks.following(state, () => file(state, command)),
 
   answer: (_state, _command, { reference, index }) => ({ id: reference, askedIndex: index }),
 };

@@ -9,7 +9,6 @@ import type { Rejection } from "../../kernel/base/rejections.ts";
 import { trusted } from "../../kernel/base/units.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
-import { followingProtections } from "../protections/follow-protections.ts";
 import { type ApprovalRecord, lastsAt, MINUTES_15 } from "./approvals-table.ts";
 import { isOutdated } from "./stamp.ts";
 
@@ -58,7 +57,7 @@ export const decideApproval: Declaration<DecideApproval, { readonly changed: boo
   houseCause: null,
   subjects: "book",
 
-  decide: (state, command) => followingProtections(state, () => takeStep(state, command)),
+  decide: (state, command) => state.decisionHooks.following(state, () => takeStep(state, command)),
 
   answer: (_state, _command, { reference }) => ({ changed: reference === 1 }),
 };

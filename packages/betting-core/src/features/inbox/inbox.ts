@@ -12,7 +12,7 @@ import {
 } from "../fixtures/deciding-matches.ts";
 import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
 import { countPositions, type Span } from "../positions/positions.ts";
-import type { Protection } from "../protections/protection.ts";
+import type { Protection } from "./protection.ts";
 import { DAY_MS, lastsAt } from "./approvals-table.ts";
 import { decisionsOf, type DecisionView } from "./decisions.ts";
 import { type FavouredCustomer, favouredBy } from "./foreseen-goals.ts";

@@ -8,7 +8,6 @@ import { followLongerWait } from "../fixtures/kept-prices.ts";
 import { suspendForFeed, suspendIfSilent } from "./change-fixture.ts";
 import { marksGivenBack } from "./feed-marks.ts";
 import { type FixtureAnswer, fixtureChanged } from "./fixture-answer.ts";
-import { followingProtections } from "../protections/follow-protections.ts";
 
 /** Says who runs a fixture. With `hand`, it refuses the commands of keys. */
 export interface SetControl extends Envelope {
@@ -36,7 +35,7 @@ export const setControl: Declaration<SetControl, FixtureAnswer> = {
     const fields =
       by === "hand" ? { control: by } : { control: undefined, feed: marksGivenBack(state, fixture) };
     // Only some proposals count for a match that a person has taken over.
-    followingProtections(state, () => state.fixtures.put(fixtureId, amended(fixture, fields)));
+    state.decisionHooks.following(state, () => state.fixtures.put(fixtureId, amended(fixture, fields)));
     followLongerWait(state, fixture);
     state.events.push({ type: "fixtureChanged", fixtureId });
     state.note(type, { actor, fixtureId, before: { by: before }, after: { by } });

@@ -22,7 +22,7 @@ import { planSpan, type VoidsPlan } from "../positions/plan-voids.ts";
 import { planFor, type VoidBetsQuery } from "../positions/void-bets.ts";
 import { planStart, type StartQuery } from "../starts/plan-start.ts";
 import { addGain, type Gains, gainsOfResults, newResultsOf } from "./gains-of-results.ts";
-import type { MatchResult } from "./protection.ts";
+import type { MatchResult } from "../inbox/protection.ts";
 
 export type BetDecision =
   | { readonly type: "results"; readonly results: readonly MatchResult[] }

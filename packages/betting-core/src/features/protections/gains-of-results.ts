@@ -15,7 +15,7 @@ import { planFacts } from "../matches/plan-facts.ts";
 import { HEAD, recordOf } from "../multiples/multiple-row.ts";
 import { followsResults } from "../multiples/visit-multiples.ts";
 import { effectsOf, type Results } from "../positions/effect-on-legs.ts";
-import type { MatchResult } from "./protection.ts";
+import type { MatchResult } from "../inbox/protection.ts";
 
 export interface NewResult {
   readonly game: GameRecord;

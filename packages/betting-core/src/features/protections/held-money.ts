@@ -9,7 +9,7 @@ import { owedToCorrections } from "../multiples/queued-corrections.ts";
 import type { Withdrawal } from "../payments/hooks.ts";
 import { moneyOfPerson } from "../purses/person-money.ts";
 import { gainOfAccount, type NewResult, newResultsOf } from "./gains-of-results.ts";
-import type { Holds, Protecting, Protector } from "./protection.ts";
+import type { Holds, Protecting, Protector } from "../inbox/protection.ts";
 
 export function isWithdrawalHeld(state: BookState, withdrawal: Withdrawal): boolean {
   return (

@@ -6,7 +6,7 @@ import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { awaitsPerson, isDeclined } from "../feeds/awaits-person.ts";
 import type { FeedProposal } from "../feeds/feeds-table.ts";
 import { matchesDeciding } from "../fixtures/deciding-matches.ts";
-import type { Protecting, Protection, Stops } from "./protection.ts";
+import type { Protecting, Protection, Stops } from "../inbox/protection.ts";
 import { gamesStoppedBy } from "./stopped-markets.ts";
 
 /** A proposal ends when its match gets what it proposes, so that is tested at each use. */

@@ -8,7 +8,7 @@ import type { ReportedFacts } from "../../markets/facts.ts";
 import { marketsDecidedBy } from "../fixtures/deciding-matches.ts";
 import { hasBegun, standingOf } from "../fixtures/fixture-life.ts";
 import { type FixtureRecord, isOver } from "../fixtures/fixtures-table.ts";
-import type { Stops } from "./protection.ts";
+import type { Stops } from "../inbox/protection.ts";
 
 /** Returns the games without a result that these stop now. It reads no file. */
 export function gamesStoppedBy(state: BookState, { games = [], results = [], starts = [] }: Stops): number[] {

@@ -37,7 +37,7 @@ function suspend(state: BookState, game: GameRecord): boolean {
   const fixture = state.fixtures.of(game);
   if (fixture === undefined) {
     // A waiting request may be declined, which must not open the game.
-    const isAwaited = game.reason === AWAITS_DECISION && state.protections.stops(game);
+    const isAwaited = game.reason === AWAITS_DECISION && state.decisionHooks.stops(state, game);
     if (game.status === "suspended" && !isAwaited) return false;
     changeStatus(state, { type: "suspendGame", gameId: trusted(game.text.id), ...stop }, STOP.hand);
     return true;

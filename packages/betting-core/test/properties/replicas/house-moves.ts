@@ -140,9 +140,13 @@ export const HOUSE_MOVES: Moves = {
   declineProposal: [
     0.2,
     (scene) => {
-      const { name = "none", proposals = [] } = scene.dice.pick(scene.book.feeds()) ?? {};
-      const { fixtureId = 1, since = scene.now } = scene.dice.pick(proposals) ?? {};
-      return { feed: name, fixtureId, since };
+      const feed = scene.dice.pick(scene.book.feeds());
+      const proposal = scene.dice.pick(feed?.proposals ?? []);
+      return {
+        feed: feed?.name ?? "none",
+        fixtureId: proposal?.fixtureId ?? 1,
+        since: proposal?.since ?? scene.now,
+      };
     },
   ],
   setMemberDisabled: [0.2, (scene) => ({ userId: scene.customer(), disabled: scene.dice.percent(30) })],

@@ -28,7 +28,7 @@ export async function summarise(
   const changes: Change[] = [];
   for await (const [userId, change] of inSlices(draft.gains ?? [])) {
     const balance = scene.book.account(userId)?.balance ?? 0;
-    changes.push({ userId, change, balance, debt: Math.max(0, Math.min(-change, -balance - change)) });
+    changes.push({ userId, change, balance, debt: Math.max(0, Math.min(-change, 0 - balance - change)) });
   }
   const [paid, takenBack, debts] = [
     sumOf(changes.map(({ change }) => change)),
@@ -40,7 +40,7 @@ export async function summarise(
     .slice(0, CUSTOMERS_MAX);
   const { values = [], notes = [], warnings = [], subject, previewHashes } = draft;
   const total = (verb: string, word: string, { amount, count }: typeof paid) =>
-    count > 0 && `Approving it ${verb} ${scene.money(amount)} ${word} ${counted(count, "customer")}.`;
+    count > 0 && `It ${verb} ${scene.money(amount)} ${word} ${counted(count, "customer")}.`;
   return {
     title: draft.title,
     ...(subject !== undefined && { subject }),
@@ -100,11 +100,12 @@ function changeText({ money }: Scene, { change }: Change): string {
 }
 
 function accountText({ book, money }: Scene, { userId, change, balance }: Change): (string | false)[] {
-  if (change === 0) return [`It is ${money(balance)}.`];
+  const stated = (amount: number): string => (amount < 0 ? `a debt of ${money(-amount)}` : money(amount));
+  if (change === 0) return [`It is ${stated(balance)}.`];
   const after = balance + change;
   const waiting = change > 0 ? [] : book.payments({ userId, state: "requested", kind: "withdrawal" }).items;
   return [
-    `The balance goes from ${money(balance)} to ${money(after)}${after < 0 ? ", which is a debt" : ""}.`,
+    `The balance goes from ${stated(balance)} to ${stated(after)}.`,
     ...waiting.map(
       ({ id, amount, claim }) =>
         `Withdrawal ${id} of ${money(amount)} ${claim === undefined ? "is not sent yet" : "is claimed, and may be on its way"}.`,

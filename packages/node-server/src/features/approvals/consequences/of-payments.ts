@@ -116,7 +116,7 @@ export const OF_PAYMENTS = {
     stops: null,
     holds({ params, body }, { book }) {
       const deposit = body.takeBack ? book.payment(params.id) : undefined;
-      return deposit === undefined ? {} : debitsOf(gainOf(deposit.userId, -deposit.amount));
+      return deposit === undefined ? {} : debitsOf(gainOf(deposit.userId, 0 - deposit.amount));
     },
     summary: ({ params, body: { takeBack } }, scene) =>
       aboutPayment(
@@ -124,7 +124,7 @@ export const OF_PAYMENTS = {
         params.id,
         takeBack ? "Take back a failed deposit" : "Let a failed deposit stand",
         ({ userId, amount }) => ({
-          gains: gainOf(userId, takeBack ? -amount : 0),
+          gains: gainOf(userId, takeBack ? 0 - amount : 0),
           notes: [
             !takeBack &&
               `The customer keeps ${scene.money(amount)}, although the provider has reported it as failed.`,

@@ -120,7 +120,7 @@ function betDraft(scene: Scene, id: number, title: string, after: string): Draft
   const label = labelOf(book.game(bet.gameId), bet.outcome);
   return {
     title,
-    subject: `Bet ${id}: ${money(bet.stake)} on ${label} at ${oddsText(bet.odds)}, ${marketName(scene, bet.gameId)}`,
+    subject: `${money(bet.stake)} on ${label} at ${oddsText(bet.odds)} (bet ${id}, ${marketName(scene, bet.gameId)})`,
     values: statusValues(scene, bet, after),
     gains: gainOf(bet.userId),
   };

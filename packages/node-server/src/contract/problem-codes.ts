@@ -201,7 +201,7 @@ export const PROBLEMS = {
     status: 409,
     title: "The withdrawal needs a review",
     cause:
-      "It takes out more profit than the rule `reviewProfit` allows without a review, or the deposit that covered it has failed or was charged back. Or a request or a feed's correction [waits, and needs its money](security/two-admins.md#what-a-waiting-request-protects).",
+      "It takes out more profit than the rule `reviewProfit` allows without a review, or the deposit that covered it has failed or was charged back. Or a request or a feed's correction [waits, and needs its money](docs/security/two-admins.md#what-a-waiting-request-protects).",
     advice:
       "Send no money. Wait for the approval; instead of entering such a withdrawal, let the customer request it.",
     operator: "Review it in the console's inbox.",

@@ -2,7 +2,7 @@
 import type { Book, PaymentView, UserId } from "@quorumbook/betting-core";
 import { FINAL_AFTER_MS } from "@quorumbook/betting-core/internal";
 import { invalidField } from "../../contract/invalid-field.ts";
-import { isDerivedFrom } from "../reconciliation/bank/identify-transfers.ts";
+import { derivedSubjectOf } from "./derived-subject.ts";
 
 interface Entry {
   readonly userId: string;
@@ -25,7 +25,7 @@ export function depositExplaining(
   const booked = book.findPayment({ reference });
   const named = book.readPayReferences(reference).map(({ lastingId }) => lastingId);
   const isNamed = ({ lastingId = "" }: PaymentView): boolean =>
-    named.includes(lastingId) || isDerivedFrom(reference, lastingId);
+    named.includes(lastingId) || reference.includes(`/${derivedSubjectOf(lastingId)}/`);
   if (booked !== undefined) return booked.userId === userId && isNamed(booked) ? booked.id : undefined;
   const own = { userId: userId as UserId, kind } as const;
   // Any other reference names nothing, and must not cost a search in the archive.

@@ -10,6 +10,7 @@ import { hash } from "node:crypto";
 import type { Book, PaymentView, RestoreView, UserId } from "@quorumbook/betting-core";
 import { inSlices } from "@quorumbook/server-kit";
 import { dayReader } from "../../club/weeks.ts";
+import { derivedSubjectOf } from "../../payments/derived-subject.ts";
 import { DAY_MS } from "../../profit-by-day/days.ts";
 import type { MovementRow, Read, StatementFile } from "../statement/read-statement.ts";
 import { BOOKING_DAYS_MAX, type Transfer } from "../statement/transfer.ts";
@@ -92,7 +93,7 @@ async function itemsOf({ rows }: StatementFile, { isBank, restores }: Context, r
     const stem = [
       day === undefined ? "undated" : new Date(day * DAY_MS).toISOString().slice(0, 10),
       isIncoming ? row.amount : -row.amount,
-      lastingId === undefined ? `t${digest(text, 12)}` : `p${digest(lastingId, 12)}`,
+      lastingId === undefined ? `t${digest(text, 12)}` : derivedSubjectOf(lastingId),
       id === "" ? `b${digest(stamp, 8)}` : `i${digest(id, 8)}`,
     ].join("/");
     counts.set(stem, (counts.get(stem) ?? 0) + 1);
@@ -124,11 +125,6 @@ export function lossOf(
 export function bookingDayOf(reference: string): number | undefined {
   const day = DERIVED.test(reference) ? Date.parse(reference.slice(0, 10)) / DAY_MS : NaN;
   return Number.isNaN(day) ? undefined : day;
-}
-
-/** Whether the reference is that of a transfer whose text named this payment. */
-export function isDerivedFrom(reference: string, lastingId: string): boolean {
-  return partsOf(reference).subject === `p${digest(lastingId, 12)}`;
 }
 
 function digest(text: string, length: number): string {

@@ -23,6 +23,11 @@ export interface BookServices {
   readonly protections: WaitingDecisions;
   /** Writes a warning to the node's log. */
   readonly warn: (message: string) => void;
+  readonly users: Users;
+}
+
+/** What only auth-server knows about users. */
+interface Users {
   readonly isRevoked: (identity: Identity) => boolean;
   /** Asks auth-server which of these ids belong to bettors. */
   readonly bettorsAmong: (ids: readonly string[], deadline: Deadline) => Promise<ReadonlySet<UserId>>;

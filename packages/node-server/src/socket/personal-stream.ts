@@ -105,7 +105,8 @@ export class PersonalStream {
   }
 
   revoke(): void {
-    if (this.#identity !== undefined && this.#context.services.isRevoked(this.#identity)) this.#expire();
+    if (this.#identity !== undefined && this.#context.services.users.isRevoked(this.#identity))
+      this.#expire();
   }
 
   #expire(): void {

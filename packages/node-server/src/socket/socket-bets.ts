@@ -52,7 +52,7 @@ export class SocketBets {
     const { identity, token } = this.#personal;
     this.#waiting += 1;
     try {
-      if (identity === undefined || services.isRevoked(identity)) throw unauthenticated();
+      if (identity === undefined || services.users.isRevoked(identity)) throw unauthenticated();
       if (identity.expiresAt <= now())
         throw identity.scope === undefined ? expiredToken() : unauthenticated();
       const current = identity.scope === undefined ? identity : services.programKeys.use(identity.keyId);
@@ -79,7 +79,7 @@ export class SocketBets {
     const submit = async (leave: Leave): Promise<Applied<"placeBet">> => {
       let decided: Applied<"placeBet"> | undefined;
       try {
-        if (services.isRevoked(identity)) throw unauthenticated();
+        if (services.users.isRevoked(identity)) throw unauthenticated();
         decided = await services.gateway.submit(command);
         return decided;
       } finally {

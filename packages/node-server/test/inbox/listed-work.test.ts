@@ -68,7 +68,7 @@ function inbox(requests: object[] = [], { reader = {}, allowed = 50, waiting = 0
     machine: { book },
     log: { now: () => 0 },
     protections: { all: () => [], gamesStoppedBy: () => new Set() },
-    isRevoked: () => isRevoked,
+    users: { isRevoked: () => isRevoked },
     secondPerson: { sign: JSON.stringify },
   };
   return inboxFor(

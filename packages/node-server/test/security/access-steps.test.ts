@@ -59,7 +59,8 @@ function start(actions: GuardedAction[] = [], more: object = {}) {
     archiveAccess: { read: (query: () => unknown) => query(), prepareForPreview: () => undefined },
     accessLog: { record: (event: object) => events.push(event) },
     addressOf: () => "192.0.2.1",
-    isRevoked: () => false,
+    users: { isRevoked: () => false },
+    protections: { all: () => [] },
     ...more,
   } as unknown as Services;
   return {
@@ -191,7 +192,7 @@ describe("a second admin", () => {
     expect([await change(), await change("void"), await change("settle")]).toEqual([
       [undefined, 0],
       [undefined, 1],
-      ["Who confirms results changes.", 1],
+      ["Who confirms results changes.", 2],
     ]);
   });
 
@@ -205,7 +206,8 @@ describe("a second admin", () => {
       detail: expect.stringContaining("waits in the inbox"),
       facts: { inboxId: 3 },
     });
-    expect(barrier).toHaveBeenCalledTimes(waits);
+    // The filing itself always waits once, so that it holds all that it should.
+    expect(barrier).toHaveBeenCalledTimes(waits + 1);
   });
 
   async function ask(more: object = {}, services: object = {}) {
@@ -254,7 +256,10 @@ describe("a second admin", () => {
   });
 
   it("cannot approve once the author's logins have ended", async () => {
-    const { send, sentBy } = await ask({}, { isRevoked: ({ issuedAt }: typeof ANN) => issuedAt === 7 });
+    const { send, sentBy } = await ask(
+      {},
+      { users: { isRevoked: ({ issuedAt }: typeof ANN) => issuedAt === 7 } },
+    );
     expect((await send(sentBy()))?.detail).toContain("ended with the logins of its author");
   });
 

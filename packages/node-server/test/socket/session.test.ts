@@ -119,7 +119,7 @@ it("bets beyond the window wait outside the log, where a suspension overtakes th
   const bet = { type: "placeBet", gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" };
   for (let bets = 0; bets < 2; bets++) say({ ...bet, requestId: freshKey() });
   expect((await node.post(`/api/games/${gameId}/suspend`, {}, { as: "admin" })).status).toBe(200);
-  vi.spyOn(services, "isRevoked").mockReturnValueOnce(true);
+  vi.spyOn(services.users, "isRevoked").mockReturnValueOnce(true);
   for (const leave of leaves) leave(false);
   await expect
     .poll(() => send.mock.calls.map(([text]) => (JSON.parse(String(text)) as { code: string }).code))

@@ -35,6 +35,8 @@ export interface Competitions {
   putOutline(outline: Outline): Promise<void>;
   /** The one with the newest key comes first. */
   accounts(): Promise<FeedAccount[]>;
+  /** The keys that the server has made for its own feeds. */
+  keyIds(): Promise<number[]>;
   /** Null if the feeds have no such key, or it has not been ended. */
   endOfKey(keyHash: string): Promise<KeyEnd>;
   /** A person has revoked the feeds' newest key, and nobody has blocked their account since. They then get no other. */
@@ -80,6 +82,8 @@ export function sqlCompetitions(database: SqlDatabase): Competitions {
           isRevoked: place === 0 && isRevoked,
         }));
       }),
+
+    keyIds: () => guarded(database, async () => (await feedsKeys(queries)).map(({ id }) => id)),
 
     endOfKey: (keyHash) => guarded(database, () => endOfNewestKey(queries, keyHash)),
 

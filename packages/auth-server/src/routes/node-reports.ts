@@ -36,7 +36,7 @@ const NodeEvent = Type.Object({
 
 export function nodeReportRoutes(
   app: Server,
-  { accounts, accessTokens, audit, programKeys }: Services,
+  { accounts, accessTokens, audit, competitions, programKeys }: Services,
   guard?: BookGuard,
 ): void {
   app.post("/internal/keys/check", { schema: { hide: true, body: KeyUses } }, async ({ body: { keys } }) => {
@@ -45,6 +45,7 @@ export function nodeReportRoutes(
     for (const { keyHash, uses } of keys) if (uses > 0) await programKeys.addUses(keyHash, uses, now);
     const hashes = keys.map(({ keyHash }) => keyHash);
     const valid = await programKeys.findValid(hashes, now);
+    const ownFeeds = valid.some(({ scope }) => scope === "feed") ? await competitions.keyIds() : [];
     return {
       ended: valid.length === hashes.length ? [] : await programKeys.findEnded(hashes, now),
       valid: valid.map(({ id, name, keyHash, user, scope, expiresAt }) => ({
@@ -55,6 +56,7 @@ export function nodeReportRoutes(
         role: user.role,
         scope,
         expiresAt,
+        ...(ownFeeds.includes(id) && { isOwnFeed: true }),
       })),
     };
   });

@@ -1,5 +1,7 @@
 // @module-tag feature
+import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
 import { expect, it } from "vitest";
+import { markFeedsAccount } from "../../src/competitions/feeds-account.ts";
 import { hashKey } from "../../src/tokens/program-key.ts";
 import { PASSWORD, refusalOf, refused, testServer } from "../fixtures.ts";
 
@@ -82,6 +84,23 @@ it("a key for a customer's account needs their password, and they see and end on
   const keyHash = hashKey(key);
   const checked = await server.post("/internal/keys/check", { keys: [{ keyHash, uses: 0 }] });
   expect(checked.json()).toEqual({ valid: [], ended: [{ keyHash, endedAt: server.clock() }] });
+});
+
+it("tells the nodes the key of the server's own feeds by the mark of its account", async () => {
+  const server = await testServer();
+  const [feeds, boss] = [await server.join("robot", "admin"), await server.join("boss", "admin")];
+  await markFeedsAccount(server.database.queries, feeds.id);
+  const marks = [];
+  for (const [{ bearer: headers }, name] of [
+    [feeds, OWN_FEEDS_KEY],
+    [boss, OWN_FEEDS_KEY],
+    [feeds, "Mine"],
+  ] as const) {
+    const { key } = (await server.post(KEYS, { name, scope: "feed" }, { headers })).json();
+    const checked = await server.post("/internal/keys/check", { keys: [{ keyHash: hashKey(key), uses: 0 }] });
+    marks.push(checked.json().valid[0].isOwnFeed);
+  }
+  expect(marks).toEqual([true, undefined, undefined]);
 });
 
 it("gives no key to an admin whose session lacks the required second factor", async () => {

@@ -19,6 +19,8 @@ export interface Identity {
   readonly isUnproved?: true;
   /** The key of a program, as its owner sees it. */
   readonly programKey?: { readonly id: number; readonly name: string };
+  /** Set for the key of the server's own feeds, whose account auth-server has marked. */
+  readonly isOwnFeed?: true;
   /** The key that signed the token, or the hash of a program's key. */
   readonly keyId: string;
   /** The token was issued at this time, in seconds since 1970. */

@@ -31,6 +31,7 @@ const guard = compileGuard(
         expiresAt: Type.Integer(),
         id: Type.Integer({ minimum: 1 }),
         name: Type.String(),
+        isOwnFeed: Type.Optional(Type.Boolean()),
       }),
     ),
     isLocked: Type.Optional(Type.Boolean()),
@@ -53,7 +54,7 @@ interface ProgramKeysOptions {
 export class ProgramKeys {
   readonly #options: ProgramKeysOptions;
   /** Each valid key is stored under its hash, with the uses that are not reported yet. */
-  readonly #known = new Map<string, { readonly identity: Identity; uses: number }>();
+  readonly #known = new Map<string, { identity: Identity; uses: number }>();
   readonly #lookups = new Map<string, Promise<number | undefined>>();
   #checking: Promise<void> | undefined;
   readonly job: Job = {
@@ -145,7 +146,12 @@ export class ProgramKeys {
       const { valid } = await this.#ask(batch.map(({ keyHash, uses }) => ({ keyHash, uses })));
       for (const { keyHash, known, uses } of batch) {
         known.uses -= uses;
-        if (valid.some(({ keyId }) => keyId === keyHash)) continue;
+        const current = valid.find(({ keyId }) => keyId === keyHash);
+        if (current !== undefined) {
+          // What the previous release has stored or answered lacks the feeds' mark.
+          if (current.isOwnFeed) known.identity = current;
+          continue;
+        }
         this.#known.delete(keyHash);
         this.#options.onChange?.();
         this.#options.onRevoked([known.identity.userId]);
@@ -189,12 +195,13 @@ export class ProgramKeys {
     const answer = await this.#options.post("keys/check", { keys });
     if (!guard.accepts(answer)) throw new Error("auth-server's response is not a list of keys");
     const valid = answer.valid.filter(hasKnownRights).map(
-      ({ keyHash, userId: user, role, scope, expiresAt, id, name }): Identity => ({
+      ({ keyHash, userId: user, role, scope, expiresAt, id, name, isOwnFeed }): Identity => ({
         userId: userId(user),
         // A bot on an admin's account must not receive the admins' messages.
         role: scope === "bets" ? "bettor" : role,
         ...(scope === "bets" && role !== "bettor" && { isStaffAsBettor: true }),
         programKey: { id, name },
+        ...(isOwnFeed === true && { isOwnFeed }),
         scope,
         keyId: keyHash,
         issuedAt: 0,

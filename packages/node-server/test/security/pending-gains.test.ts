@@ -1,5 +1,7 @@
 // @module-tag feature
 // Gains of cash-outs in a book with two admins and the rule `pendingMoney`.
+import { hash } from "node:crypto";
+import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
 import { expect, it, onTestFinished } from "vitest";
 import type { InboxAnswer } from "../../src/features/inbox/contract.ts";
 import { MatchDay } from "../support/match-day.ts";
@@ -58,6 +60,20 @@ it("a cash-out beyond the limit is paid, and its gain waits until an admin witho
     customers: [],
   });
   expect(await reasonsOf("di")).toEqual(["result"]);
+});
+
+it.each([
+  { isOwnFeed: true, feedAccounts: ["ann"] },
+  { isOwnFeed: undefined, feedAccounts: [] },
+])("the mark $isOwnFeed tells the server's own feed, and not its key's name", async (key) => {
+  const token = `qbk_${"k".repeat(43)}`;
+  const owned = { id: 7, name: OWN_FEEDS_KEY, userId: "ann", role: "admin", scope: "feed", expiresAt: 9e12 };
+  const keys = [{ ...owned, keyHash: hash("sha256", token), isOwnFeed: key.isOwnFeed }];
+  const node = await startMemoryNode({ rules: { pendingMoney: true }, keys });
+  onTestFinished(() => node.close());
+  const report = { body: {}, headers: { authorization: `Bearer ${token}` } };
+  expect((await node.call("PUT", "/api/feeds/league", report)).status).toBe(200);
+  expect(node.node.services.machine.book.gains.watch().feedAccounts).toEqual(key.feedAccounts);
 });
 
 it("a bound that the operator has set still refuses", async () => {

@@ -36,6 +36,19 @@ it("while auth-server is down, known keys work until they expire and no use is l
   expect(auth.uses).toBe(3);
 });
 
+it("a key that was stored without the feeds' mark gets it at the next check", async () => {
+  const key = { ...OWNED, keyHash: hash("sha256", "key"), scope: "feed", expiresAt: 9 };
+  const answers = [key, { ...key, isOwnFeed: true }];
+  const keys = new ProgramKeys({
+    now: () => 0,
+    onRevoked: () => undefined,
+    post: async () => ({ valid: [answers.shift()], ended: [] }),
+  });
+  expect(await keys.verify("key")).not.toHaveProperty("isOwnFeed");
+  await keys.check();
+  expect(keys.verify("key")).toHaveProperty("isOwnFeed", true);
+});
+
 it("an auth-server that starts late causes no warning, but one that stays away does", async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());

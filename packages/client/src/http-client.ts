@@ -60,6 +60,8 @@ export interface HttpPorts {
    * point may give an answer that it has kept. A repeat has the token, because guests share their limits.
    */
   isPublic?(path: string): boolean;
+  /** Resolves once it is known whether an earlier session goes on. A read that was refused without a token waits for that. */
+  resumed?(): Promise<void>;
   /** Called once when a token is refused. Returns whether there is a new one to try with. */
   renew(refused: string): Promise<boolean>;
   /** Resolves after so many milliseconds. */
@@ -138,7 +140,10 @@ export class HttpClient {
       const answer = await this.#sendOnce<Value>(method, path, options, token);
       if (answer.ok) return answer;
       const needsUser = answer.problem.code === "rate_limited" || answer.problem.code === "unauthenticated";
-      if (asGuest && needsUser && (await this.#ports.token()) !== null) continue;
+      if (method === "GET" && token === null && needsUser) {
+        await this.#ports.resumed?.();
+        if ((await this.#ports.token()) !== null) continue;
+      }
       if (answer.problem.code === "history_changed" && method === "GET" && retriesLeft-- > 0) continue;
       if (answer.problem.code === "replica_behind") await this.history.check();
       if (answer.problem.code === "unauthenticated" && token !== null && !renewed) {

@@ -76,6 +76,10 @@ export class Session {
   readonly user: ReadonlySignal<User | null> = computed(() =>
     this.#state.value.type === "user" ? this.#state.value.user : null,
   );
+  /** Resolves when the state is no longer `unknown`. */
+  readonly known: Promise<void> = new Promise((resolve) => {
+    this.#state.subscribe(({ type }) => (type === "unknown" ? undefined : resolve()));
+  });
   readonly #lacksSecondFactor = signal(false);
   /** Staff act as bettors until they sign in with the passkey that the book demands. */
   readonly lacksSecondFactor: ReadonlySignal<boolean> = this.#lacksSecondFactor;

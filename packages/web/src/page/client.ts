@@ -137,6 +137,7 @@ export const http: WritingClient = new WritingClient(
     fetch: fetchSameOrigin,
     token: () => session.token(),
     isPublic: (path) => rules.peek()?.membersOnly !== true && FRONT_PAGE.test(path),
+    resumed: () => session.known,
     renew: (refused) => session.renew(refused),
     wait,
     random: Math.random,

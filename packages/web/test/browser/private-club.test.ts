@@ -27,3 +27,18 @@ test("a member sees the offer at once, and after the end of their session only w
   await price.waitFor();
   await expectBalance(anna, "100.00");
 });
+
+test("a member's page repeats its first read as soon as their session is resumed", async () => {
+  const ben = await suite.open(BLANK);
+  await register(ben);
+  const price = ben.getByTestId(`outcome-${await suite.newGame()}-opt1`);
+  await suite.call("PUT", "/api/admin/rules", { membersOnly: true, reason: "Only for friends" });
+  await ben.goto(BLANK);
+  const answerOf = (status: number) =>
+    ben.waitForResponse((answer) => answer.url().includes("/api/first-screen") && answer.status() === status);
+  const [refused, repeated] = [answerOf(401), answerOf(200)];
+  await ben.route("**/api/auth/refresh", (route) => refused.then(() => route.continue()));
+  await ben.goto("/");
+  await repeated;
+  await price.waitFor();
+});

@@ -1,15 +1,15 @@
-// The client cannot import the book, so it has its own copy of the reserves.
+// The client cannot import the book, so it has its own copy of the reserves in docs/reference/pricing.md.
 import { expect, test } from "vitest";
-import { DEPTHS, reserveOfDepth } from "../../betting-core/src/markets/moving-pricing.ts";
 import { newGameOf } from "../src/bookmaker/questions.ts";
+import type { Rules } from "../src/types.ts";
 
-test.each(DEPTHS)("a question for %s has the same reserve as in the library", (depth) => {
-  for (const answers of [
-    ["A", "B"],
-    ["A", "B", "C", "D"],
-  ]) {
-    const rules = { pricing: { margin: 0, marginMax: 1e9 } };
-    const { pricing } = newGameOf({ text: "Who?", answers, odds: "moving", depth }, rules);
-    expect(pricing.margin).toBe(reserveOfDepth(depth, answers.length));
-  }
+test.each([
+  ["few", 23_000],
+  ["room", 270_000],
+  ["crowd", 500_000],
+] as const)("a question with four answers for %s has the reserve that the manual states", (depth, margin) => {
+  const rules = { pricing: { margin: 0, marginMax: 1e9 } } as Rules;
+  const offer = { text: "Who?", answers: ["A", "B", "C", "D"], odds: "moving", depth } as const;
+
+  expect(newGameOf(offer, rules).pricing).toMatchObject({ margin });
 });

@@ -241,7 +241,9 @@ async function openDesk(version: number, met: Set<string>) {
         // The successor has the replicated state, and nothing that the old leader kept in memory.
         const digest = node.digest();
         await services.machine.restore(services.machine.snapshot().encode());
-        Object.assign(services, { protections: new Protections(() => services) });
+        Object.assign(services, {
+          protections: new Protections(() => services, services.protections.routes),
+        });
         return expect(node.digest()).toBe(digest);
       }
       case "lostAnswer":

@@ -7,7 +7,7 @@ import { readRequest } from "./read-request.ts";
 
 /** Returns undefined if it protects nothing. A part that the book would refuse holds no money, because it can take none. */
 export async function protectionOf(request: Request, scene: Scene): Promise<Protection | undefined> {
-  const read = await orRefusal(() => readRequest(request));
+  const read = await orRefusal(() => readRequest(request, scene.services.protections.routes));
   if (typeof read === "string") return undefined;
   const { consequence, parts } = read;
   const found = [

@@ -9,6 +9,7 @@ import {
   SINCE,
 } from "@quorumbook/betting-core/internal";
 import { ProblemError } from "../../contract/problem-codes.ts";
+import type { Routes } from "../../contract/route.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { Deadline } from "../../replication/log/deadline.ts";
 import type { Approved } from "../../security/second-person.ts";
@@ -17,11 +18,13 @@ import { protectionOf } from "./protection-of.ts";
 import { sceneOf } from "./scene-of.ts";
 
 export class Protections implements WaitingDecisions {
+  readonly routes: readonly Routes[];
   readonly #services: () => BookServices;
   /** By the log index of the asking. */
   #worked = new Map<number, Protection | undefined>();
 
-  constructor(services: () => BookServices) {
+  constructor(services: () => BookServices, routes: readonly Routes[]) {
+    this.routes = routes;
     this.#services = services;
   }
 

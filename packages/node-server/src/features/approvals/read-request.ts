@@ -2,10 +2,9 @@
 import { unescape } from "node:querystring";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { NoQuery } from "../../contract/requests.ts";
-import type { Route } from "../../contract/route.ts";
+import type { Route, Routes } from "../../contract/route.ts";
 import { partReader, type ReadPart } from "../../http/read-part.ts";
 import type { Request } from "../../security/second-person.ts";
-import { ROUTE_LIST } from "../route-list.ts";
 import { CONSEQUENCES } from "./consequences/all-consequences.ts";
 import type { Consequence, GuardedRoute } from "./consequences/consequence.ts";
 
@@ -16,19 +15,18 @@ export interface GuardedRequest {
   readonly parts: { readonly body: unknown };
 }
 
-const ROUTES = Object.assign({}, ...ROUTE_LIST) as Readonly<Record<string, Route>>;
 const PATTERNS = (Object.keys(CONSEQUENCES) as GuardedRoute[]).map(
   (name) => [name, new RegExp(`^${name.replace(":id", "(?<id>[^/]+)")}$`)] as const,
 );
 const readers = new Map<GuardedRoute, Readonly<Record<"params" | "query" | "body", ReadPart | undefined>>>();
 
 /** @throws ProblemError `invalid_request` or `not_found`, as the route itself would */
-export function readRequest({ method, path, body }: Request): GuardedRequest {
+export function readRequest({ method, path, body }: Request, all: readonly Routes[]): GuardedRequest {
   const [address = "", search] = path.split("?");
   const [name, pattern] = PATTERNS.find(([, each]) => each.test(`${method} ${address}`)) ?? [];
   if (name === undefined)
     throw invalidField("/path", "must be that of a route which can need a second admin");
-  const route = ROUTES[name]!;
+  const route: Route = all.find((routes) => name in routes)![name]!;
   const read = readers.get(name) ?? {
     params: route.params && partReader("params", route.params),
     query: partReader("query", route.query ?? NoQuery),

@@ -62,6 +62,10 @@ export const DECLARED_BREAKS: readonly DeclaredBreak[] = [
     },
   },
   {
+    step: "Send `clearPicks` with `POST /api/admin/seasons`",
+    differences: { types: ["betting-core Points.picksAtSeasonEnd().cleared is gone"] },
+  },
+  {
     step: "Remove calls of `expect` on the low-level `Book`.",
     differences: { types: ["betting-core Book.expect is gone"] },
   },

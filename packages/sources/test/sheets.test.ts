@@ -215,3 +215,11 @@ test("a zipped table is refused with the advice to unpack it, and none about fix
     /^this is a zip archive.* Unpack it[^.]*$/,
   );
 });
+
+test.each(["1.00;X;2.00", "1,0;X;2,0"])(
+  "the titles %s, as a spreadsheet formats them, keep their odds",
+  async (titles) => {
+    const { matches } = await readSourceFile(`Home;Away;${titles}\nHill;Vale;1,95;3,6;4,1`);
+    expect(matches[0]?.markets).toMatchObject([{ type: "1x2", odds: [1.95, 3.6, 4.1] }]);
+  },
+);

@@ -125,7 +125,8 @@ function saidOf(header: readonly string[], { columns, knownForms = [] }: FormOpt
 }
 
 function keysOf(header: readonly string[], said: ReadonlyMap<number, string>): string[] {
-  const titles = header.map(titleKey);
+  // A spreadsheet formats the titles 1 and 2 like the odds below them.
+  const titles = header.map((title) => titleKey(title.replace(/^([12])[.,]0+$/, "$1")));
   // Old seasons of football-data.co.uk call the teams HT and AT. Elsewhere, HT is the half-time score.
   const isShort = titles.includes("ht") && titles.includes("at") && !placeColumns(titles).has("home");
   const taken = new Set([...said.values()].map(keyOfMeaning));

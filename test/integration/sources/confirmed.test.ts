@@ -416,3 +416,25 @@ test("a file suspends a match that is not played", async () => {
     ]);
   expect(book.state.fixture(1)?.suspension).toEqual({ reason: "The match is called off" });
 });
+
+test("a feed leaves a person's start and result alone, also after a restart, and proposes only its own change", async () => {
+  const book = await following();
+  const { ref } = await book.once({ [A]: row(LISTED, PRICED) });
+  const startsAt = new Date(LISTED - HOUR).toISOString();
+  await book.commands.importFixtures([
+    { ref, competition: "League", participants: ["North", "South"], startsAt },
+  ]);
+  book.at(LISTED - 50 * MINUTE);
+  book.restart();
+  expect(await book.say({ [A]: row(LISTED, PRICED) })).toMatchObject({
+    startsAt: LISTED - HOUR,
+    main: { status: "closed" },
+  });
+  book.at(LISTED + 3 * HOUR);
+  await book.say({ [A]: played(LISTED, 1) });
+  await book.commands.recordFacts(1, { state: "final", score: [2, 0], partial: true }, { reason });
+  book.restart();
+  expect([(await book.say({ [A]: played(LISTED, 1) })).facts?.score, book.proposals()]).toEqual([[2, 0], []]);
+  expect((await book.say({ [A]: played(LISTED, 3) })).facts?.score).toEqual([2, 0]);
+  expect(book.proposals()).toMatchObject([{ kind: "correction", facts: { score: [3, 0] } }]);
+});

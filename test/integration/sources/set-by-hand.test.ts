@@ -253,3 +253,36 @@ test("a new row joins the competition of the recognised ones, and waits if they 
     remarks: [{ code: "ambiguous" }],
   });
 });
+
+test("a sheet that comes under two names in turn undoes nothing", async () => {
+  await using book = await bookOnAClock();
+  const file = (at: number, goals?: number) => FORMATS.sheet([{ id: 0, at, ...(goals && { goals }) }]);
+  await take(book, file(START));
+  await take(book, file(START + HOUR), { name: "league (1)" });
+  await moveByHand(book, 0, START - HOUR);
+  expect((await take(book, file(START + HOUR))).codes).toContain("differs");
+  expect(await stateOf(book)).toMatchObject([{ startsAt: iso(START - HOUR) }]);
+  book.advance(6 * DAY);
+  await take(book, file(START - HOUR, 1));
+  await take(book, file(START - HOUR, 2), { name: "league (1)" });
+  await recordByHand(book, 0, { state: "final", score: [3, 0], partial: true });
+  expect((await take(book, file(START - HOUR, 2))).codes).toContain("differs");
+  expect(await stateOf(book)).toMatchObject([{ goals: 3 }]);
+});
+
+test.each([
+  ["an old copy under another name", "file", START, "league (1)"],
+  ["the same sheet in another zone", "person", START + HOUR, "league"],
+])("only a person reopens a match that has begun: %s", async (_, mover, at, name) => {
+  await using book = await bookOnAClock();
+  await take(book, FORMATS.sheet([{ id: 0, at: START }]));
+  if (mover === "person") await moveByHand(book, 0, START - HOUR);
+  else await take(book, FORMATS.sheet([{ id: 0, at: START - HOUR }]));
+  book.advance(5 * DAY - HOUR / 2);
+  await book.node.catchUp();
+  const file = FORMATS.sheet([{ id: 0, at }]);
+  expect((await take(book, file, { name })).codes).toContain("differs");
+  expect((await matchOf(book, 0)).main?.status).toBe("closed");
+  await take(book, file, { name, overrule: ["all"] });
+  expect((await matchOf(book, 0)).startsAt).toBe(iso(at));
+});

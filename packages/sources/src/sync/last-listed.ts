@@ -87,7 +87,7 @@ export function isSameResult(one: Facts, other: Facts): boolean {
 
 /**
  * A source that the fixture does not know may be an old file under a new name. So it replaces only what another source
- * has set, and only by a value that none had before.
+ * has set, and only by a value that none has. A known one may have caught up with its copy, which a person has corrected.
  *
  * @param saysSame undefined if that source has not said anything of this part
  */
@@ -100,8 +100,9 @@ function weigh(
 ): Verdict {
   const own = lastListedBy(source, fixture);
   const isOld = own && saysSame(own);
-  if (isOld !== undefined) return isOld ? "old" : "news";
   const { sources = [], taken = [] } = fixture.listed ?? {};
+  if (isOld === true) return "old";
+  if (isOld === false) return !taken.includes(part) && sources.some(saysSame) ? "unknown" : "news";
   const wasSaid = wasReplaced || sources.some(saysSame);
   if (taken.includes(part)) return wasSaid ? "unknown" : "news";
   return wasSaid ? "old" : "unknown";

@@ -2,7 +2,7 @@
 import type { FixtureToImport } from "@quorumbook/client";
 import type { Start } from "../match.ts";
 import { isSameDay } from "../pairing/evidence.ts";
-import type { Fixture } from "./book.ts";
+import { type Fixture, hasBegun, isOver } from "./book.ts";
 import { heldRemark, lastListedBy, type Source, weighStart } from "./last-listed.ts";
 import { type Remark, timeInWords } from "./preview.ts";
 
@@ -20,6 +20,7 @@ export function withListedStart(
   start: Start | undefined,
   known: Fixture | undefined,
   source: Source,
+  now: number,
 ): ListedStart {
   const sent = (startsAt: string, more = {}): FixtureToImport => ({
     ...asked,
@@ -34,7 +35,10 @@ export function withListedStart(
   // A row without a time of day repeats any earlier start on that day.
   const last = lastListedBy(source.name, known)?.startsAt;
   const said = last !== undefined && isSame(last) ? last : asked.startsAt;
-  const verdict = isSame(known.startsAt) ? "news" : weighStart(source.name, known, isSame);
+  const weighed = isSame(known.startsAt) ? "news" : weighStart(source.name, known, isSame);
+  // An old copy under a new name looks like news, and so does a sheet that is read in another zone.
+  const isFilesOwn = last !== undefined && known.listed?.taken.includes("start") === true;
+  const verdict = weighed === "news" && !isFilesOwn && reopens(asked, known, now) ? "unknown" : weighed;
   if (verdict === "news") return { fixture: sent(said) };
   if (source.overrules(known))
     return { fixture: sent(asked.startsAt, { overrule: true }), isOverruled: true };
@@ -42,4 +46,10 @@ export function withListedStart(
   const held = heldRemark(verdict, `the start ${timeInWords(known.startsAt)}`, ofFile);
   if (source.isRemembered) return { fixture: sent(said, { keep: true }), held };
   return { fixture: { ...sent(known.startsAt), provisional: known.provisional === true }, held };
+}
+
+/** Nobody has vouched for a provisional start, so such a match is not known to have begun. */
+function reopens({ startsAt }: FixtureToImport, known: Fixture, now: number): boolean {
+  const isLater = Date.parse(startsAt) > Math.max(now, Date.parse(known.startsAt));
+  return isLater && hasBegun(known, now) && !isOver(known) && known.provisional !== true;
 }

@@ -161,7 +161,7 @@ export async function previewImport(
   });
   const asked = numberRounds ? listed.map((step) => inRound(step, rounds)) : listed;
   const found = isOwn ? await withFixtures(commands, asked) : asked;
-  const judged = source === undefined ? found : found.map((step) => withSource(step, source));
+  const judged = source === undefined ? found : found.map((step) => withSource(step, source, now));
   const previewed = await send(commands, judged, { dryRun: true, updatePrices });
   const early = listing.origin === "sheet" ? stepsBeforeFirst(judged, previewed, shelf) : undefined;
   const steps: Step[] = [];
@@ -232,10 +232,10 @@ async function withFixtures(commands: Commands, steps: readonly Step[]): Promise
 }
 
 /** A row that names a feed is left to the book's rules for feeds, and one without a valid start to its refusal. */
-function withSource(step: Step, source: Source): Step {
+function withSource(step: Step, source: Source, now: number): Step {
   const { row, fixture: asked, start, known } = step;
   if (asked === undefined || row.startsAt === undefined || asked.feed !== undefined) return step;
-  const { fixture, held, isOverruled } = withListedStart(asked, start, known, source);
+  const { fixture, held, isOverruled } = withListedStart(asked, start, known, source, now);
   if (held === undefined || known === undefined)
     return { ...step, fixture, row: { ...row, ...(isOverruled && { canOverrule: true }) } };
   const heldRow = {

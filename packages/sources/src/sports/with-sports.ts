@@ -24,8 +24,9 @@ export function withSports(listing: Listing, shelf: Shelf, given: SportAnswer, i
   const [remembered, ofFile] = [memoryOf(shelf, isRealMoney), signInFile(listing)];
   const found = new Map<string, Sport | undefined>();
   const doubts = new Map<string, string>();
-  // The book's own format is taken literally.
-  for (const [title, all] of Map.groupBy(listing.origin === "own" ? [] : listing.matches, titleOf)) {
+  // JSON goes to the book as it is. So does a sheet in the book's own format, unless money depends on its sport.
+  const isLiteral = listing.origin === "own" && (!isRealMoney || listing.fixtures !== undefined);
+  for (const [title, all] of Map.groupBy(isLiteral ? [] : listing.matches, titleOf)) {
     const open = all.filter(isOpen);
     if (open.length === 0) continue;
     const sign = signOf(title, ofFile, open);

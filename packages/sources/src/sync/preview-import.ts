@@ -118,14 +118,16 @@ export async function previewImport(
   const isOwn = file.origin === "own";
   const last = file.matches.reduce((latest, { start }) => Math.max(latest, start?.at ?? 0), 0);
   const refs = file.matches.map(({ ref }) => ref);
-  const shelf =
-    isOwn && !refs.includes(undefined)
-      ? { fixtures: [], competitions: [] }
-      : await readShelf(commands, wireTime(Math.min(now, last) - SEASON_MS), refs);
+  const read = () => readShelf(commands, wireTime(Math.min(now, last) - SEASON_MS), refs);
+  const isByRef = isOwn && !refs.includes(undefined);
+  const shelf = isByRef ? { fixtures: [], competitions: [] } : await read();
+  const isRealMoney = hasRealMoney(rules);
+  const lacksSport = isRealMoney && file.fixtures === undefined && file.matches.some((match) => !match.sport);
+  const ofSports = isByRef && lacksSport ? await read() : shelf;
   const source = await sourceOf(commands, file, ofSource);
   const joined = competitionsOfRecognised(file, shelf, now);
   const named = joined.length === 1 ? { ...file, competition: joined[0] } : file;
-  const shaped = withShape(withSports(named, shelf, sport, hasRealMoney(rules)), now);
+  const shaped = withShape(withSports(named, ofSports, sport, isRealMoney), now);
   const regrouped = withTournamentRounds(shaped, shelf, tournamentRounds);
   const listing = withTies(regrouped.listing, shelf.fixtures);
   const history = pricesFromResults && !isOwn ? await History.read(commands, listing) : undefined;

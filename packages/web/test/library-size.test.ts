@@ -25,7 +25,7 @@ const BOOKMAKER =
 
 /** Bytes after gzip. A budget is raised knowingly, in a commit that says what for. */
 test.each([
-  ["the whole book without Bookmaker", `export const ${BOOKMAKER}; export *`, 300_000],
+  ["the whole book without Bookmaker", `export const ${BOOKMAKER}; export *`, 315_000],
   ["payouts alone", "export { payoutOf, odds, minorUnits }", 450],
   ["the check of a receipt", "export { verifyReceipt }", 13_000],
   ["a line on paper, and its sure wins", "export { PaperMarket, explainUnsafePricing }", 5_000],

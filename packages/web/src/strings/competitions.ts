@@ -58,7 +58,7 @@ export const competitions = {
     "No new matches or results arrive. Its matches and picks stay, and you enter their results yourself.",
   takeBack: "It was a mistake: call off its matches instead",
   takeBackHint:
-    "Members then no longer see the matches that have no result, and get their stakes back. This is final: following the competition again does not bring these matches back.",
+    "Members then no longer see the matches that have no result, and lose nothing on them. This is final: following the competition again does not bring these matches back.",
   takeBackReason: "The competition was taken back",
   takenBack: (name: string) => `${name} is stopped, and its matches are called off.`,
   stopped: (name: string) => `${name} is stopped. Its matches and picks stay.`,

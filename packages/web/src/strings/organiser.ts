@@ -56,13 +56,14 @@ export const organiser = {
     title: "Club visibility",
     off: {
       state:
-        "Anyone with the link can see matches, results, your own questions and stakes without names. Only members can see the leaderboard and picks.",
+        "Anyone with the link can see matches, results and your own questions. Only members can see the leaderboard and picks.",
       change: "Make club private",
     },
     on: {
       state: "The club is private. Non-members can only see its name and the sign-up page.",
       change: "Make club public",
     },
+    stakes: "Anyone can also see the stakes, without names.",
     anybodyJoins:
       "Anyone can still join. To require an invitation, set QUORUMBOOK_REGISTRATION=invited on the server.",
   },

@@ -1,4 +1,5 @@
 import { commands, rules } from "../../page/client.ts";
+import { isPointsOnly } from "../../page/has-rounds.ts";
 import { site } from "../../page/site.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
@@ -17,7 +18,7 @@ export function Privacy() {
   return (
     <Panel title={organiser.privacy.title}>
       <p class="quiet" role="status">
-        {words.state}
+        {words.state} {!isPrivate && !isPointsOnly.value && organiser.privacy.stakes}
       </p>
       {isPrivate && site.value.registration === "open" && (
         <p class="note warn">{organiser.privacy.anybodyJoins}</p>

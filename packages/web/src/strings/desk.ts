@@ -248,6 +248,7 @@ export const importing = {
       `Import ${counted(changed, "match", "matches")}${leftOut(refused)}`,
     results: ({ changed, refused }: Counts) => `Record ${counted(changed, "result")}${leftOut(refused)}`,
   },
+  keep: "Keep the book’s values",
   overrule: "Use the file’s value",
   takeResults: "Also take the results in this file",
   confirmBoth: ({ changed, results, refused }: Counts & { results: number }) =>

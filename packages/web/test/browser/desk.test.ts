@@ -485,6 +485,24 @@ test("the exported audit log has every entry, and a mark for UTF-8", async () =>
   expect(await exported()).toMatch(/^\uFEFFindex,at,.*Köln spielt später.*openBook/s);
 });
 
+test("a row that differs from a typed start waits, until the admin keeps the book's", async () => {
+  await importMatches(call, [matchOf("Fenby", "Gorse", { competition: "Shield", startsAt: inHours(500) })]);
+  await page.goto("/admin");
+  const later = inHours(501);
+  const paste = async () => {
+    await press("Import matches");
+    await dialog
+      .getByLabel("Paste spreadsheet rows")
+      .fill(`sport,competition,home,away,start\nfootball,Shield,Fenby,Gorse,${later}`);
+  };
+  await paste();
+  await dialog.getByText("The book cannot tell which is newer").waitFor();
+  await confirm("Keep the book’s values");
+  await paste();
+  await dialog.getByText("It keeps the start").waitFor();
+  await confirm("Cancel");
+});
+
 test("the admin says what unknown columns hold, and the browser remembers it", async () => {
   const sheet = (home: string) =>
     `Day,Hosts,Guests,score\n${inHours(-500)},${home},Quay,1-0\n${inHours(2400)},Port,${home},`;

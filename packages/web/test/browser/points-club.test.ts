@@ -366,6 +366,8 @@ test("the organiser runs a match without odds, which is played before it has a n
     await admin.goto("/admin/club#settings");
     await press(admin, "Import results");
     await dialog.getByLabel("Paste spreadsheet rows").fill(`ref,homeGoals,awayGoals\n${ref},2,2`);
+    // The organiser has typed the book's score, so the row waits for them.
+    await dialog.getByLabel("Use the file’s value").check();
     await dialog.getByText("New or corrected results: 1.").waitFor();
     await dialog.getByLabel("Reason").fill("Two late goals");
     await save("Record 1 result");

@@ -220,7 +220,7 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
       ];
       await offer(fixtures);
       await ann.goto("/");
-      await textOf("new-season").toMatch(/^Season 2 has begun\..* if you had already picked/);
+      await textOf("new-season").toMatch(/^Season 2 has begun\..* If you had made some, they were cleared/);
       await ann.locator("#pick-11").getByText("The result after 90 minutes counts.").waitFor();
       await ann.getByLabel("Spain score").tap();
       await ann.keyboard.type("2111");

@@ -92,6 +92,8 @@ export async function tourAuth(world: World, http: Http): Promise<void> {
   expectStatus(again, 200);
   expectStatus(await http.post("/api/auth/logout-all", undefined, { token: again.body.accessToken }), 204);
   expectStatus(await http.send("PATCH", path, { disabled: true }, admin), 200);
+  const blocked = await http.post("/api/auth/login", { ...credentials, password: newPassword });
+  expectRefusal(blocked, 403, "account_disabled");
   expectStatus(await http.send("DELETE", path, undefined, admin), 204);
 }
 

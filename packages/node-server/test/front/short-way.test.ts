@@ -91,7 +91,11 @@ it("every route but the downloads and the imports takes the short way, and answe
     for (const { status } of answers) statuses.add(status);
     if (answers[0]?.status === 0 && route.answer !== null) leftToFastify.push(name);
   }
-  expect(leftToFastify.toSorted()).toEqual(["POST /api/admin/payments/reconcile", "POST /api/fixtures"]);
+  expect(leftToFastify.toSorted()).toEqual([
+    "POST /api/admin/approvals/preview",
+    "POST /api/admin/payments/reconcile",
+    "POST /api/fixtures",
+  ]);
   expect([...statuses]).toEqual(expect.arrayContaining([200, 201, 400, 401, 403, 404, 409]));
 });
 

@@ -76,7 +76,7 @@ export class Session {
   readonly user: ReadonlySignal<User | null> = computed(() =>
     this.#state.value.type === "user" ? this.#state.value.user : null,
   );
-  /** Resolves when the state is no longer `unknown`. */
+  /** Resolves once the page knows whether it has a user. */
   readonly known: Promise<void> = new Promise((resolve) => {
     this.#state.subscribe(({ type }) => (type === "unknown" ? undefined : resolve()));
   });

@@ -268,6 +268,30 @@ it("a list whose result the book refuses keeps that match stopped", async () => 
   expect(await requests()).toMatchObject([{ state: "refused", refusal: expect.stringContaining("Leeds") }]);
 });
 
+it("a request that is too large for the inbox protects until it is declined or approved", async () => {
+  const { node, requests, approve, decline, withdraw, claim } = await start();
+  const rows = Array.from({ length: 600 }, (_, at) => `${"r".repeat(90)}${at},chargeback,done,0.01,id:cy`);
+  const body = { statement: ["reference,type,status,amount,customer", ...rows].join("\n"), units: "major" };
+  const send = async () => (await node.post("/api/admin/payments/reconcile", body, ANN)).body;
+  const id = await withdraw("cy", 10_000);
+  const refusal = await send();
+  expect([refusal["code"], refusal["inboxId"]]).toEqual(["second_person_required", undefined]);
+  const [entry] = await requests();
+  expect([entry!.lacksBody, entry!.approval, await claim(id)]).toEqual([true, undefined, "review_required"]);
+  await decline(entry!);
+  expect(await requests()).toEqual([]);
+  const approval = String((await send())["approval"]);
+  expect((await approve({ ...entry!, body, approval })).status).toBe(200);
+  expect(await requests()).toEqual([]);
+});
+
+it("a request that finds the inbox full says that it protects nothing", async () => {
+  const { node, match, ask } = await afterWrongResult();
+  for (let amount = 1; amount <= 64; amount++) await ask("/api/admin/users/di/credit", { amount, reason });
+  const { body } = await node.post(`${match.path}/facts`, final(2, 1), ANN);
+  expect(body["detail"]).toContain("holds no money");
+});
+
 it("a transfer that names a waiting deposit confirms it, and is not credited again after a colleague has", async () => {
   const { node, book, ask, approve, both } = await start();
   const request = async () =>

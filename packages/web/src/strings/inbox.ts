@@ -59,6 +59,7 @@ export const inbox = {
   askAgain: "Resubmit with these figures",
   asked: "Sent to another admin for approval.",
   requestApproval: "Request approval",
+  largeRequest: (author: string) => `A large request by ${author}`,
   states: {
     open: "Awaiting approval",
     approved: "Approved",
@@ -82,6 +83,7 @@ export const inbox = {
       "Bets have changed since this request was made. Resubmit the request so both admins see the same figures.",
     byKey:
       "Requested with an API key. One admin must resubmit it in their own name, and another must approve it.",
+    tooLarge: "This request is too large for the inbox. To approve it, ask its author for the link.",
     outdated: "This request has expired because the match has changed.",
     refused: (why: string) => `This request was rejected: ${why}`,
   },

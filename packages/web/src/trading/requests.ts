@@ -33,7 +33,7 @@ export function subjectsOf(request: Request): Subject[] {
 export function resultsOf({ path, body }: Request): Map<number, Facts> {
   const id = /^\/api\/fixtures\/(\d+)\/facts/.exec(path)?.[1];
   if (id !== undefined) return new Map([[Number(id), body["facts"] as Facts]]);
-  const results = (path.startsWith("/api/facts") ? body["results"] : []) as {
+  const results = (path.startsWith("/api/facts") ? (body["results"] ?? []) : []) as {
     fixtureId: number;
     facts: Facts;
   }[];

@@ -61,6 +61,11 @@ const WaitingRequest = closed({
   refusal: Type.Optional(Type.String({ description: "Why the book has refused it" })),
   why: Type.Optional(Type.String()),
   ...requestFields,
+  lacksBody: Type.Optional(
+    Type.Literal(true, {
+      description: "It is too large for the inbox, so `body` is empty. Only its author has its `approval`",
+    }),
+  ),
   ...protectsFields,
   previewHashes: Type.Optional(Type.Array(Type.String(), { description: "The effects that it is bound to" })),
   approval: Type.Optional(Type.String({ description: "For Book-Approval, if the caller may approve it" })),
@@ -175,7 +180,7 @@ export const INBOX_ROUTES = {
       "Its `state` is `approved` while it is carried out. A `refused` or `outdated` one stays with its " +
       "reason until it expires. One that stops markets or holds money stays even then, as `outdated`, until somebody withdraws, declines or repeats it. Retries make one entry, which belongs to whoever asked last. An author has " +
       "at most 64 entries with 262 144 characters together, and one request at most 65 536. A request " +
-      "beyond that is not filed, nor is one of a `feed` key. Work " +
+      "beyond that is not filed, nor is one of a `feed` key. But a large one that stops markets or holds money is filed without its body. Work " +
       "for which a request waits is left out of the other lists. `POST /api/fixtures/{id}/void-bets` takes " +
       "the span of an item of `lateBets`. A goal whose time nobody has given counts as ten seconds older " +
       "than its report, and so does a red card. Under the rule `inPlay`, the lag of the source counts instead.",

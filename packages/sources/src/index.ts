@@ -33,7 +33,7 @@ export {
 export { type ImportChoices, type ImportOptions, previewImport } from "./sync/preview-import.ts";
 export type { SourceOptions } from "./sync/last-listed.ts";
 export { lackingInWords } from "./sync/lacking.ts";
-export { previewResults } from "./sync/preview-results.ts";
+export { type PreviewedFacts, previewResults } from "./sync/preview-results.ts";
 export { readOrder, readScore, readState, resultOf } from "./text/results.ts";
 export { cardNumbersOf } from "./sync/card-numbers.ts";
 export { type GivenRating, ratingsFromResults, readRatingsTable } from "./guess/ratings-file.ts";

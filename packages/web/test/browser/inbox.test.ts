@@ -432,3 +432,11 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
       .toEqual(Array(5).fill(second));
   });
 });
+
+test("a change of rules shows its summary before it is sent", async () => {
+  await ann.goto("/admin/payments");
+  await press(ann, "Edit payment and club settings");
+  await ann.getByRole("dialog").locator("[name=reviewProfit]").check();
+  await ann.getByRole("dialog").locator("[name=personMax]").fill("777");
+  await ann.getByTestId("summary").getByText("777.00").waitFor();
+});

@@ -8,8 +8,9 @@ import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Choice, Field } from "../controls/field.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
-import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { ActionButton } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
+import { changingRules, type RulesChange } from "../staff/summary.tsx";
 import { Pending } from "../staff/trouble.tsx";
 
 const { admin, customers, rules: words } = strings;
@@ -31,7 +32,7 @@ export function HouseRules() {
           title={words.change}
           action={strings.save}
           hint={words.hint}
-          send={(entered) => sendRules(rules, entered)}
+          {...changingRules((form) => rulesIn(form, rules))}
           onDone={onDone}
         >
           <RuleFields rules={rules} />
@@ -93,7 +94,7 @@ function RuleFields({
   );
 }
 
-function sendRules({ pricing, confirmResults = "oneSource" }: Rules, { form, reason }: ActionInput) {
+function rulesIn(form: FormData, { pricing, confirmResults = "oneSource" }: Rules): RulesChange | string {
   const amount = parseMoneyOrZero(formText(form, "welcome"));
   if (amount === null) return strings.notMoney(words.welcome);
   const shareBp = parsePercent(formText(form, "share"));
@@ -110,12 +111,11 @@ function sendRules({ pricing, confirmResults = "oneSource" }: Rules, { form, rea
   const confirmer = formText(form, "confirmResults") as typeof confirmResults;
   // One minor unit is the same as no least stake.
   const { stakeMin = 1, ...others } = wanted;
-  return commands.setRules({
+  return {
     welcome: { amount, stakeFirst: form.has("stakeFirst") },
     shareBp,
     saleCutBp,
     ...(confirmer !== confirmResults && { confirmResults: confirmer }),
     pricing: { ...others, ...(stakeMin > 1 && { stakeMin }) },
-    reason,
-  });
+  };
 }

@@ -1,11 +1,12 @@
-import { commands, rules as knownRules } from "../../page/client.ts";
+import { rules as knownRules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { liveDesk } from "../../strings/live-desk.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Field } from "../controls/field.tsx";
-import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { ActionButton } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
+import { changingRules, type RulesChange } from "../staff/summary.tsx";
 
 const words = liveDesk.lags;
 const NAMES = ["feedLagMs", "handLagMs"] as const;
@@ -25,7 +26,7 @@ export function InPlayRules() {
           title={words.change}
           action={strings.save}
           hint={words.hint}
-          send={sendLags}
+          {...changingRules(lagsIn)}
           onDone={(changed) => (knownRules.value = changed)}
         >
           <Checkbox name="isOn" label={words.isOn} initial={inPlay !== undefined} />
@@ -52,8 +53,8 @@ export function InPlayRules() {
   );
 }
 
-function sendLags({ form, reason }: ActionInput) {
-  if (!form.has("isOn")) return commands.setRules({ inPlay: null, reason });
+function lagsIn(form: FormData): RulesChange | string {
+  if (!form.has("isOn")) return { inPlay: null };
   const inPlay: { [Name in (typeof NAMES)[number]]?: number } = {};
   for (const name of NAMES) {
     const typed = formText(form, name).trim();
@@ -62,5 +63,5 @@ function sendLags({ form, reason }: ActionInput) {
     if (!(seconds >= 0 && seconds <= SECONDS_MAX)) return words.bad(SECONDS_MAX);
     inPlay[name] = Math.round(seconds * 1000);
   }
-  return commands.setRules({ inPlay, reason });
+  return { inPlay };
 }

@@ -1,12 +1,13 @@
-import { commands, rules as knownRules } from "../../page/client.ts";
+import { rules as knownRules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { parseMoneyOrZero } from "../../input/typed-figures.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Field } from "../controls/field.tsx";
-import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { ActionButton } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
+import { changingRules, type RulesChange } from "../staff/summary.tsx";
 
 const { risk: words } = strings;
 const NAMES = ["matchMax", "personMax", "dayMax", "smallStake"] as const;
@@ -24,7 +25,7 @@ export function RiskRules() {
           title={words.change}
           action={strings.save}
           hint={words.hint}
-          send={sendRisk}
+          {...changingRules(riskIn)}
           onDone={(changed) => (knownRules.value = changed)}
         >
           <Checkbox name="isOn" label={words.isOn} initial={risk !== undefined} />
@@ -54,8 +55,8 @@ export function RiskRules() {
   );
 }
 
-function sendRisk({ form, reason }: ActionInput) {
-  if (!form.has("isOn")) return commands.setRules({ risk: null, reason });
+function riskIn(form: FormData): RulesChange | string {
+  if (!form.has("isOn")) return { risk: null };
   const risk: { [Name in (typeof NAMES)[number]]?: number } = {};
   for (const name of NAMES) {
     const typed = formText(form, name).trim();
@@ -64,5 +65,5 @@ function sendRisk({ form, reason }: ActionInput) {
     if (amount === null) return strings.notMoney(words.names[name]);
     risk[name] = amount;
   }
-  return commands.setRules({ risk, reason });
+  return { risk };
 }

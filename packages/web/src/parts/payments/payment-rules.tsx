@@ -11,6 +11,7 @@ import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Choice, Field } from "../controls/field.tsx";
 import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
+import { changingRules, type RulesChange } from "../staff/summary.tsx";
 import { parseMoneyOrZero } from "../../input/typed-figures.ts";
 
 const words = cashier.rules;
@@ -46,6 +47,7 @@ export function PaymentRules() {
           title={words.change}
           action={strings.save}
           hint={words.hint}
+          {...changingRules((form) => rulesIn(form, rules))}
           send={(entered) => sendRules(rules, entered)}
           onDone={(changed) => (knownRules.value = changed)}
         >
@@ -134,6 +136,17 @@ function isFirstCashier({ payments, hadCashier }: Rules, chosen: string): boolea
 }
 
 async function sendRules(before: Rules, { form, reason }: ActionInput) {
+  const change = rulesIn(form, before);
+  if (typeof change === "string") return change;
+  const table = form.has("table");
+  if (table !== (before.table ?? false)) {
+    const problem = await switchTable(table, reason);
+    if (problem !== undefined) return problem;
+  }
+  return await commands.setRules({ ...change, reason });
+}
+
+function rulesIn(form: FormData, before: Rules): RulesChange | string {
   const typed = formText(form, "allowance").trim();
   const [amount, everyDays] = [parseMoney(typed), Number(formText(form, "days"))];
   if (typed !== "" && amount === null) return strings.notMoney(words.allowance);
@@ -143,7 +156,6 @@ async function sendRules(before: Rules, { form, reason }: ActionInput) {
   const allowance = amount === null ? null : { amount, everyDays };
   const bankroll = isFirstCashier(before, payments) ? parseMoney(formText(form, "bankroll")) : undefined;
   if (bankroll === null) return strings.notMoney(words.bankroll);
-  const table = form.has("table");
   const holdSaleGains = form.has("holdSaleGains");
   const pendingMoney = form.has("pendingMoney");
   const reviewGains = form.has("reviewGains");
@@ -164,15 +176,11 @@ async function sendRules(before: Rules, { form, reason }: ActionInput) {
     ...(payments !== (before.payments ?? "self") && { payments }),
     ...(JSON.stringify(allowance) !== JSON.stringify(before.allowance ?? null) && { allowance }),
   };
-  if (table !== (before.table ?? false)) {
-    const problem = await switchTable(table, reason);
-    if (problem !== undefined) return problem;
-  }
   const verifiedOnly = form.has("verifiedOnly");
   // An untouched box must not turn off what a first cashier turns on.
   const others =
     bankroll === undefined ? { verifiedOnly } : { bankroll, ...(verifiedOnly && { verifiedOnly }) };
-  return await commands.setRules({ ...guarded, ...others, reason });
+  return { ...guarded, ...others };
 }
 
 function profitLimitsIn(form: FormData) {

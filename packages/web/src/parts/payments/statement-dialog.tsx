@@ -65,6 +65,7 @@ export function StatementDialog(props: {
       title={words.compare}
       action={words.compareAction(entered)}
       route="POST /api/admin/payments/reconcile"
+      draft={() => preview && { body: { ...preview.body, ...stated, ...(keepHeld && { keepHeld }) } }}
       hint={props.from ? words.compareHint(formatTimeExact(props.from)) : words.dailyHint}
       reason="none"
       isWide

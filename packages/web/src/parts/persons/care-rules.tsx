@@ -1,4 +1,4 @@
-import { commands, rules } from "../../page/client.ts";
+import { rules } from "../../page/client.ts";
 import { persons } from "../../strings/persons.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
@@ -6,6 +6,7 @@ import { Checkbox } from "../controls/field.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { May } from "../staff/may.tsx";
 import { Panel } from "../staff/panel.tsx";
+import { changingRules } from "../staff/summary.tsx";
 
 const words = persons.rules;
 const NAMES = Object.keys(words.names) as (keyof typeof words.names)[];
@@ -22,12 +23,7 @@ export function CareRules() {
           <ActionButton
             title={words.change}
             action={strings.save}
-            send={({ form, reason }) =>
-              commands.setRules({
-                ...Object.fromEntries(NAMES.map((name) => [name, form.has(name)])),
-                reason,
-              })
-            }
+            {...changingRules((form) => Object.fromEntries(NAMES.map((name) => [name, form.has(name)])))}
             onDone={(changed) => (rules.value = changed)}
           >
             {NAMES.map((name) => (

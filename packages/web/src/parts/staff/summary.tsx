@@ -9,6 +9,7 @@ import {
 } from "@quorumbook/client";
 import { formText } from "../../input/form-text.ts";
 import { commands } from "../../page/client.ts";
+import { rights } from "../../page/may.ts";
 import { inbox as words } from "../../strings/inbox.ts";
 import { parseMoney } from "../../text/money.ts";
 import { CustomerLink } from "./links.tsx";
@@ -25,6 +26,8 @@ export interface Draft {
   readonly userName?: string;
 }
 
+export type RulesChange = Omit<Parameters<typeof commands.setRules>[0], "reason">;
+
 /** Stands in for a reason or a reference that is still being typed. A summary does not depend on it. */
 export const ANY_REASON = "…";
 
@@ -37,6 +40,23 @@ export function amountDraft(
   if (amount === null) return null;
   const draft = draftOf(amount);
   return { ...draft, body: { ...draft.body, reason: ANY_REASON } };
+}
+
+/** The props of a dialog that changes rules. `changeOf` returns a text to say what is wrong with the input. */
+export function changingRules(changeOf: (form: FormData) => RulesChange | string) {
+  return {
+    route: "PUT /api/admin/rules",
+    // Whether rules need a second admin depends on the change.
+    isAlwaysSummarised: rights.value?.hasGuards ?? false,
+    draft(form: FormData): Draft | null {
+      const change = changeOf(form);
+      return typeof change === "string" ? null : { body: { ...change, reason: ANY_REASON } };
+    },
+    send({ form, reason }: { readonly form: FormData; readonly reason: string }) {
+      const change = changeOf(form);
+      return typeof change === "string" ? change : commands.setRules({ ...change, reason });
+    },
+  } as const;
 }
 
 export function readSummary({ method, path, body }: Asked) {

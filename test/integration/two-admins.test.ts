@@ -112,9 +112,9 @@ it.each(["ann", "bob"] as const)("%s adds a passkey, and confirms a terminal wit
 
 it("one admin opens ordinary markets, and two open a file with a high limit by one approval", async () => {
   const kickOff = new Date(Date.now() - 60_000).toISOString();
-  const header = "ref,competition,home,away,startsAt,inPlay,type,odds,margin";
+  const header = "ref,sport,competition,home,away,startsAt,inPlay,type,odds,margin";
   const row = (n: number, margin = "") =>
-    `m-${n},Cup,North ${n},South ${n},${kickOff},true,1x2,2 3.4 3.8,${margin}`;
+    `m-${n},football,Cup,North ${n},South ${n},${kickOff},true,1x2,2 3.4 3.8,${margin}`;
   expect(await run("ann", `import ${saved("early.csv", [header, row(1), row(2)])}`)).toContain("2 created");
   const line = `import ${saved("day.csv", [header, ...MATCHES.slice(2).map((n) => row(n, "300000"))])}`;
   const approval = await ask(line);

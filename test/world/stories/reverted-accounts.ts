@@ -42,7 +42,7 @@ mainStory("a reverted user database revives no credential, and the backup repair
   await first.stop();
   await first.must(`restore ${site.store.url} --accounts --key backup.key --overwrite-accounts`);
   await first.start();
-  assert.deepEqual(await statuses(), [401, 401, 201]);
+  assert.deepEqual(await statuses(), [401, 403, 201]);
   await within(60, "check passes", () => first.must("check"));
 });
 

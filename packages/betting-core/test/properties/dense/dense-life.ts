@@ -8,7 +8,7 @@ import type { UserId } from "../../../src/index.ts";
 import { type Fields, type Market, reason } from "../../contract/desk.ts";
 import { DAY, HOUR } from "../../fixtures.ts";
 import { LAWS, LAWS_OF_FIXTURES } from "./laws.ts";
-import { finalFacts, LATE_MOVES, MOVES, proposeResults, release } from "./moves.ts";
+import { declineStart, finalFacts, LATE_MOVES, MOVES, proposeResults, release } from "./moves.ts";
 import { CUSTOMERS, FIXTURES, LISTED, MINUTE, type Stage } from "./stage.ts";
 import { playOwnQuestion } from "./own-question.ts";
 
@@ -217,6 +217,7 @@ function tellTheTruth(stage: Stage): void {
   stage.wait(10 * HOUR);
   stage.catchUp();
   for (const fixtureId of FIXTURES) {
+    declineStart(stage, fixtureId);
     stage.send("recordStart", { fixtureId, startsAt: stage.dice.percent(60) ? LISTED : stage.pastTime() });
     proposeResults(stage);
     stage.send("recordFacts", { fixtureId, facts: finalFacts(stage, fixtureId), reason });

@@ -318,6 +318,15 @@ export function proposeResults(stage: Stage): void {
     stage.send("proposeResult", { actor: stage.customer(), fixtureId, facts: finalFacts(stage, fixtureId) });
 }
 
+/** A feed proposes a match's real start, which stops its markets until a person declines it. */
+export function declineStart(stage: Stage, fixtureId: number): void {
+  if (stage.version < 9) return;
+  const { now: since } = stage;
+  const proposal = { kind: "start", fixtureId, reason, since, startsAt: since } as const;
+  stage.send("reportFeed", { name: "one", report: { waiting: [], proposals: [proposal] } });
+  stage.send("declineProposal", { feed: "one", fixtureId, since });
+}
+
 /** Up to half of a stake, so that a bet often has several parts, and the last one may be too large. */
 function partOf(stage: Stage, stake: number): number {
   return Math.ceil(stake * stage.dice.pick([0.1, 0.3, 0.5]));

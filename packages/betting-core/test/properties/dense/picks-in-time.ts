@@ -1,5 +1,5 @@
-// A member's pick is the last one of its season from before the match's true start, whatever starts came between.
-// No match takes a pick after it was seen to run, unless all members are told.
+// A member's pick is the last one of its season, or that it has kept, from before the match's true start, whatever
+// starts came between. No match takes a pick after it was seen to run, unless all members are told.
 
 import { equal, ok } from "node:assert/strict";
 import { CUSTOMERS, FIXTURES, type Stage, type Watcher } from "./stage.ts";
@@ -7,18 +7,26 @@ import { CUSTOMERS, FIXTURES, type Stage, type Watcher } from "./stage.ts";
 export function picksInTime(stage: Stage): Watcher {
   const picks: { key: string; at: number; winner: number | undefined }[] = [];
   const begun = new Set<string>();
+  let seasonBefore = 0;
   return {
     afterEntry({ command, entry, applied }) {
       const { points } = stage.book.club;
       const season = stage.book.club.seasons().length;
       for (const id of FIXTURES) {
         if (points.openedIn(id)?.season !== season) continue;
+        // A match that is open as soon as a season starts has brought its picks along.
+        if (command.type === "startSeason" && season > seasonBefore) {
+          ok(stage.version >= 9 && command.clearPicks !== true, `fixture ${id} has kept its picks`);
+          for (const pick of picks.filter(({ key }) => key.startsWith(`${season - 1} ${id} `)))
+            picks.push({ ...pick, key: pick.key.replace(/^\d+/, `${season}`) });
+        }
         const state = points.viewOf(CUSTOMERS[0]!, season, id, entry.at)?.state;
         if (state === "running" || state === "over") begun.add(`${season} ${id}`);
         if (state !== "open" || !begun.has(`${season} ${id}`)) continue;
         ok(points.reopeningOf(season, id), `fixture ${id} was reopened without a mark`);
         stage.met.add("a reopened match");
       }
+      seasonBefore = season;
       if (command.type !== "setPick" || applied.outcome.status !== "accepted") return;
       const key = `${season} ${command.fixtureId} ${command.actor}`;
       picks.push({ key, at: entry.at, winner: command.winner });

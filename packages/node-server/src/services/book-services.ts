@@ -28,7 +28,7 @@ export interface BookServices {
 }
 
 /** What only auth-server knows about users. */
-interface Users {
+export interface Users {
   readonly isRevoked: (identity: Identity) => boolean;
   /** Asks auth-server which of these ids belong to bettors. */
   readonly bettorsAmong: (ids: readonly string[], deadline: Deadline) => Promise<ReadonlySet<UserId>>;

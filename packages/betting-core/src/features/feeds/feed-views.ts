@@ -12,9 +12,11 @@ export function feedViews(state: BookState): FeedView[] {
     .map((feed) => withOpenProposals(state, feed));
 }
 
+const withoutDeclined = ({ declined: _declined, ...feed }: FeedRecord) => feed;
+
 /** A proposal also stands among the matches that wait, with the same reason, and leaves that list too. */
 function withOpenProposals(state: BookState, record: FeedRecord): FeedView {
-  const { declined: _declined, ...feed } = record;
+  const feed = withoutDeclined(record);
   if (feed.proposals === undefined) return feed;
   const proposals = feed.proposals.filter(
     (proposal) => isOpen(state, proposal) && !isDeclined(record, proposal),

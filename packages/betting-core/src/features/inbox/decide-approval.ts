@@ -109,7 +109,9 @@ function approve(
 }
 
 /** The row stays as long as an approval in a header can be repeated. */
-function done({ at }: BookState, record: ApprovalRecord): ApprovalRecord {
-  const { watched: _watched, protects: _protects, ...entry } = record;
+function done(
+  { at }: BookState,
+  { watched: _watched, protects: _protects, ...entry }: ApprovalRecord,
+): ApprovalRecord {
   return { ...entry, request: "", expiresAt: trusted(at + MINUTES_15), state: "done" };
 }

@@ -109,7 +109,7 @@ function* newestFirst<Single extends RecentBet | undefined>(
 ): Generator<Single | RecentBet, void> {
   let multiple = multiples.next().value;
   for (const single of singles) {
-    for (; single && multiple && multiple.at > single.at; multiple = multiples.next().value) yield multiple;
+    if (single) for (; multiple && multiple.at > single.at; multiple = multiples.next().value) yield multiple;
     yield single;
   }
   if (multiple) yield multiple;

@@ -28,7 +28,9 @@ async function approve({ desk, output }: Context, given: string, options: Previe
       "this approval is for a long file. Repeat the other admin's command with that file and --approval",
     );
   const body = { method: asked.method, path: asked.path, body: asked.body };
-  const summary = await desk.ask((commands) => commands.call("POST /api/admin/approvals/preview", { query: {}, body }));
+  const summary = await desk.ask((commands) =>
+    commands.call("POST /api/admin/approvals/preview", { query: {}, body }),
+  );
   const words = printable(await describe(desk, asked, summary));
   if (!(await confirm(output, options, { json: { ...asked, summary }, words }))) return;
   const done = await desk.ask((commands) => commands.approve(text));

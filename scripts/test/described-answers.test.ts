@@ -144,7 +144,9 @@ test("requests take no other field in any object, and no other value of an open 
   expect(bodies.length).toBeGreaterThan(50);
   for (const [route, { body }] of bodies) {
     expect(today.ofRequest(route, body), route).toEqual([]);
-    for (const at of objectsIn(body).keys()) {
+    for (const [at, object] of objectsIn(body).entries()) {
+      // The request that is summarised is checked by the schema of its own route.
+      if (route === "POST /api/admin/approvals/preview" && object !== body) continue;
       const copy = structuredClone(body);
       objectsIn(copy)[at]!["addedLater"] = [];
       expect(today.ofRequest(route, copy), `${route} ${JSON.stringify(copy)}`).not.toEqual([]);

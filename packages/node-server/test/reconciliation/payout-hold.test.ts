@@ -32,6 +32,7 @@ function start({
   };
   const parts = {
     machine: { book, opened: true },
+    protections: { whyHeld: () => undefined },
     bookId: isNamed ? "old" : "new",
     moneyFault: () => fault || undefined,
     succession: { storageFault: store || undefined, lease, renewLease },

@@ -7,6 +7,7 @@ import { ProblemError } from "../../src/contract/problem-codes.ts";
 import type { GuardedAction } from "../../src/contract/route.ts";
 import { EFFECTS } from "../../src/features/approvals/effects.ts";
 import { requireSecondPerson } from "../../src/features/approvals/require-second-person.ts";
+import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import {
   authorize,
   identify,
@@ -60,7 +61,7 @@ function start(actions: GuardedAction[] = [], more: object = {}) {
     accessLog: { record: (event: object) => events.push(event) },
     addressOf: () => "192.0.2.1",
     users: { isRevoked: () => false },
-    protections: { all: () => [] },
+    protections: { all: () => [], routes: ROUTE_LIST },
     ...more,
   } as unknown as Services;
   return {

@@ -5,7 +5,8 @@ import { writeFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import type { Contents, JournalEntry } from "../bookmaker/journal.ts";
 import { BYTES_MAX } from "../bookmaker/record-sizes.ts";
-import { concatenated, slicesOf } from "../bookmaker/snapshot-bytes.ts";
+import { slicesOf } from "../bookmaker/snapshot-bytes.ts";
+import { joined } from "../kernel/base/bytes/byte-strings.ts";
 import { BookFileError } from "./book-file-error.ts";
 import { lockBook } from "./lock-book.ts";
 
@@ -53,7 +54,7 @@ export class BookFile {
       .all();
     const slices = this.#database.prepare("select bytes from snapshot order by rowid").all();
     return {
-      snapshot: concatenated(slices.map(({ bytes }) => bytes as Uint8Array)),
+      snapshot: joined(slices.map(({ bytes }) => bytes as Uint8Array)),
       entries,
       digest: this.#first("select digest from head"),
     } as Contents;

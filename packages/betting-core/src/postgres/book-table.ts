@@ -5,7 +5,7 @@ import { type Connection, withConnection } from "./connection.ts";
 import { lockedTransaction } from "./locked-transaction.ts";
 import type { PostgresPool } from "./postgres-pool.ts";
 import type { TableOptions } from "./storage-options.ts";
-import { literal } from "./wallet/literals.ts";
+import { identifier, literal } from "./wallet/literals.ts";
 import { GUARD } from "./wallet/wallet-tables.ts";
 
 /** Where a table is, or would be. */
@@ -169,7 +169,7 @@ async function createSchema(connection: Connection, schema: string): Promise<voi
   );
   if (rows.length > 0) return;
   try {
-    await connection.query(`create schema "${schema.replaceAll('"', '""')}"`);
+    await connection.query(`create schema ${identifier(schema)}`);
   } catch (cause) {
     throw new Error(
       `its schema could not be created (${(cause as Error).message}). Let the database's owner run: create schema "${schema}" authorization YOUR_APPS_ROLE. Or name a schema that exists, as in { schema: "public" }`,

@@ -6,7 +6,7 @@ import { type Connection, withConnection } from "./connection.ts";
 import { lockedTransaction } from "./locked-transaction.ts";
 import { checkPool, type PostgresPool } from "./postgres-pool.ts";
 import { type PostgresStorageOptions, readOptions } from "./storage-options.ts";
-import { literal } from "./wallet/literals.ts";
+import { identifier, literal } from "./wallet/literals.ts";
 import { walletTablesOf } from "./wallet/wallet-tables.ts";
 
 /** A table counts only with its own column, because the app may have one of that name. */
@@ -33,7 +33,7 @@ export async function leaveTrace(connection: Connection, table: BookTable): Prom
   for (const schema of new Set(["public", table.schema])) {
     const body = literal(`select ${literal(`${table.name} holds a book of Quorumbook`)}`);
     const result = await connection.attempt(
-      `savepoint trace; create function "${schema.replaceAll('"', '""')}".${traceOf(table)}() returns text language sql as ${body}; release trace`,
+      `savepoint trace; create function ${identifier(schema)}.${traceOf(table)}() returns text language sql as ${body}; release trace`,
     );
     if (!(result instanceof Error)) return;
     await connection.query("rollback to trace; release trace");

@@ -21,7 +21,7 @@ export async function listedUsers(post: PostToAuth, list: "staff" | "disabled"):
   return usersIn(await post(list, {}));
 }
 
-/** Returns those of at most 1 000 ids that are disabled or erased. An older auth-server returns all of its disabled users. */
+/** Returns those of at most 1 000 ids that are disabled or erased. */
 export async function disabledAmong(post: PostToAuth, userIds: readonly string[]): Promise<UserId[]> {
   return usersIn(await post("disabled", { userIds }, DISABLED_WAIT_MS));
 }

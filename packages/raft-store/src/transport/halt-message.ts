@@ -4,8 +4,8 @@ import type { Failure } from "../set-aside.ts";
 export interface Report {
   /** The sender has applied the log up to here, in this process or an earlier one, or has found that it can. */
   readonly passed: number;
-  /** How far the sender's machine is now. Release 0.4.0 sends neither this nor its name. */
-  readonly applied?: number;
+  /** How far the sender's machine is now. */
+  readonly applied: number;
   readonly release?: string;
   /** The sender cannot apply an entry that stands. Such a report is only a question, and its `failure` promises nothing. */
   readonly stranded?: { readonly wants?: SnapshotRange };

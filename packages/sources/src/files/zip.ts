@@ -1,4 +1,5 @@
 // Reads a zip archive within the limits of a file.
+import { joined } from "@quorumbook/betting-core/internal";
 import { checkCells, InputError } from "@quorumbook/server-kit/text";
 import { Unzip, UnzipInflate, unzipSync } from "fflate";
 import { checkSize } from "./limits.ts";
@@ -50,16 +51,6 @@ export function unpackXml(
   for (let at = 0; at < bytes.length; at += STEP_BYTES)
     archive.push(bytes.subarray(at, at + STEP_BYTES), at + STEP_BYTES >= bytes.length);
   return files;
-}
-
-function joined(pieces: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const piece of pieces) {
-    whole.set(piece, at);
-    at += piece.length;
-  }
-  return whole;
 }
 
 /** The time of a walk follows the number of elements, and empty ones take four bytes each. */

@@ -48,9 +48,9 @@ export function verdictOnStart(source: string, { start }: Match, fixture: Fixtur
 export function knownInWords({ facts, participants }: Fixture): string {
   if (facts === undefined) return "its new start";
   const order = (facts.order ?? facts.longOrder)?.map((tied) => tied.map((at) => participants[at - 1] ?? ""));
-  const { state, score, halfTime, scoreAfterOvertime, sets, winner } = facts as unknown as Omit<
-    Result,
-    "order"
-  >;
-  return resultInWords({ state, score, halfTime, scoreAfterOvertime, sets, winner, order }, participants);
+  const { state, score, halfTime, scoreAfterOvertime, sets, winner } = facts;
+  return resultInWords(
+    { state, score, halfTime, scoreAfterOvertime, sets, winner, order } as Result,
+    participants,
+  );
 }

@@ -6,7 +6,8 @@ import { ByteWriter } from "../../kernel/base/bytes/byte-writer.ts";
 import { trusted } from "../../kernel/base/units.ts";
 import type { Contents, JournalEntry } from "../journal.ts";
 import { BYTES_MAX } from "../record-sizes.ts";
-import { concatenated, slicesOf } from "../snapshot-bytes.ts";
+import { joined } from "../../kernel/base/bytes/byte-strings.ts";
+import { slicesOf } from "../snapshot-bytes.ts";
 import type { BookStorage } from "./book-storage.ts";
 
 const FORMAT = 1;
@@ -20,14 +21,14 @@ export type Stored = Awaited<ReturnType<BookStorage["read"]>>;
 export type StoredRecord = Stored[number];
 
 export function snapshotRecord(snapshot: Uint8Array, digest: string): Uint8Array<ArrayBuffer> {
-  return concatenated([new ByteWriter().byte(FORMAT).byte(SNAPSHOT).text(digest).take(), snapshot]);
+  return joined([new ByteWriter().byte(FORMAT).byte(SNAPSHOT).text(digest).take(), snapshot]);
 }
 
 export function entriesRecord(entries: readonly JournalEntry[], digest: string): Uint8Array<ArrayBuffer> {
   const to = new ByteWriter().byte(FORMAT).byte(ENTRIES).text(digest).integer(entries.length);
   for (const { index, at, version, command } of entries)
     to.integer(index).integer(at).integer(version).integer(command.length);
-  return concatenated([to.take(), ...entries.map(({ command }) => command)]);
+  return joined([to.take(), ...entries.map(({ command }) => command)]);
 }
 
 /** Yields what is stored for a record: the record itself, or its parts. */
@@ -38,10 +39,7 @@ export function* partsOf(record: Uint8Array<ArrayBuffer>): Generator<Uint8Array<
   }
   const slices = slicesOf(record, BYTES_MAX.record - PART_HEAD_BYTES_MAX);
   for (const [place, slice] of slices.entries())
-    yield concatenated([
-      new ByteWriter().byte(PART_FORMAT).integer(place).integer(slices.length).take(),
-      slice,
-    ]);
+    yield joined([new ByteWriter().byte(PART_FORMAT).integer(place).integer(slices.length).take(), slice]);
 }
 
 /** @returns undefined for a part */
@@ -91,7 +89,7 @@ export function tailOf(stored: Stored, after: number): Tail {
   }
   let digest: string | undefined;
   const bodyOf = ({ slices }: CompleteRecord): ByteReader => {
-    const from = new ByteReader((slices.length === 1 ? slices[0]! : concatenated(slices)).subarray(2));
+    const from = new ByteReader((slices.length === 1 ? slices[0]! : joined(slices)).subarray(2));
     digest = from.text(DIGEST_LENGTH);
     return from;
   };

@@ -4,6 +4,7 @@ import { WalletError } from "../../bookmaker/wallet/wallet.ts";
 import { warn } from "../../bookmaker/warn.ts";
 import type { Connection } from "../connection.ts";
 import type { WalletTable } from "../storage-options.ts";
+import { identifier } from "./literals.ts";
 
 /** `$1` is the customer, and `$2` the amount. Each returns one text for a row that it has changed. */
 export interface CoinStatements {
@@ -31,7 +32,7 @@ const EXACT_TYPES = new Set(["smallint", "integer", "bigint", "numeric"]);
 
 /** @throws WalletError */
 export async function coinStatementsOf(connection: Connection, wallet: WalletTable): Promise<CoinStatements> {
-  const spelled = wallet.table.replaceAll('"', "").split(".").map(quoted).join(".");
+  const spelled = wallet.table.replaceAll('"', "").split(".").map(identifier).join(".");
   const folded = wallet.table.includes('"') ? spelled : spelled.toLowerCase();
   const [found] = (await connection.query(FIND_TABLE, [spelled, folded])).rows as Record<
     "name" | "secured" | "path" | "encoding",
@@ -60,8 +61,8 @@ export async function coinStatementsOf(connection: Connection, wallet: WalletTab
       `${name} has row-level security. A customer whose row its policies hide from this role cannot bet, and is not paid.`,
     );
 
-  const [id, coins] = [`own.${quoted(wallet.id)}`, `own.${quoted(wallet.coins)}`];
-  const set = `update ${name} as own set ${quoted(wallet.coins)} = ${coins}`;
+  const [id, coins] = [`own.${identifier(wallet.id)}`, `own.${identifier(wallet.coins)}`];
+  const set = `update ${name} as own set ${identifier(wallet.coins)} = ${coins}`;
   const statements = {
     take: `${set} - $2::bigint where ${id} = $1 and ${coins} >= $2::bigint returning ${id}::text as result`,
     add: `${set} + held.part from (
@@ -74,8 +75,4 @@ export async function coinStatementsOf(connection: Connection, wallet: WalletTab
     if (planned instanceof Error) throw new WalletError(`The coins in ${name} cannot be changed`, planned);
   }
   return { ...statements, searchPath: found.path };
-}
-
-function quoted(name: string): string {
-  return `"${name.replaceAll('"', '""')}"`;
 }

@@ -1,8 +1,12 @@
-// Values inside SQL. A message with several statements saves round trips, but cannot have parameters.
+// Values and names inside SQL. A message with several statements saves round trips, but cannot have parameters.
 
 /** This form means the same under every `standard_conforming_strings`. */
 export function literal(text: string): string {
   return `E'${storable(text).replace(/['\\]/g, "$&$&")}'`;
+}
+
+export function identifier(name: string): string {
+  return `"${name.replaceAll('"', '""')}"`;
 }
 
 export function jsonLiteral(value: unknown): string {

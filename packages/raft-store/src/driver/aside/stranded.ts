@@ -3,9 +3,6 @@ import type { Failure, Halt } from "../../set-aside.ts";
 import type { Report, SnapshotRange } from "../../transport/halt-message.ts";
 import type { LogIndex, NodeId } from "../../units.ts";
 
-/** Release 0.4.0 answers only a report about an entry without a verdict, and this one can never get any. */
-const NO_ENTRY = Number.MAX_SAFE_INTEGER as LogIndex;
-
 export interface StrandedHost {
   readonly nodeId: NodeId;
   readonly core: RaftCore;
@@ -59,7 +56,7 @@ export class Stranded {
     this.#snapshotFrom = index + 1;
   }
 
-  hear(from: NodeId, { passed, applied = passed, release }: Report): void {
+  hear(from: NodeId, { applied, release }: Report): void {
     this.#heard.set(from, { applied, release, atMs: this.#host.nowMs() });
   }
 
@@ -67,8 +64,7 @@ export class Stranded {
   pump(wants: SnapshotRange | undefined): void {
     const { nodeId, core, ownReport, send } = this.#host;
     const { role, members } = core.status();
-    const failure = { ...this.failure, index: NO_ENTRY };
-    const report: Report = { ...ownReport(), failure, stranded: wants ? { wants } : {} };
+    const report: Report = { ...ownReport(), stranded: wants ? { wants } : {} };
     for (const member of members) if (member.nodeId !== nodeId) send(member.nodeId, report);
     if (role === "leader") this.#handOver(members.flatMap((member) => (member.voter ? member.nodeId : [])));
   }

@@ -1,5 +1,6 @@
 // A join token as text: qbjoin1/ADDRESS/NODE_ID/AUTHORITY/SECRET/CHECK
 import { hash, randomBytes } from "node:crypto";
+import { decodeLeniently } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { type Address, addressIn, textOf } from "./addresses.ts";
 
@@ -37,17 +38,17 @@ export function tokenIn(text: string): Token | undefined {
 }
 
 /** No real paste is longer. */
-const INPUT_LENGTH_MAX = 16_384;
+const INPUT_BYTES_MAX = 16_384;
 
 /** Reads until it has a token, so a person need not end the input. Lines may be broken. @throws CommandError */
 export async function readToken(input: AsyncIterable<Buffer | string>): Promise<Token> {
-  let text = "";
+  let [bytes, text] = [Buffer.alloc(0), ""];
   for await (const chunk of input) {
-    // PowerShell pipes UTF-16.
-    text += String(chunk).replaceAll(/[\s\0]/g, "");
+    bytes = Buffer.concat([bytes, Buffer.from(chunk)]);
+    text = decodeLeniently(bytes).replaceAll(/\s/g, "");
     const token = tokenIn(text);
     if (token !== undefined) return token;
-    if (FORM.test(text) || text.length > INPUT_LENGTH_MAX) break;
+    if (FORM.test(text) || bytes.length > INPUT_BYTES_MAX) break;
   }
   throw new CommandError(
     /qbjoin/i.test(text)

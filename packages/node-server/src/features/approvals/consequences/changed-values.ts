@@ -50,14 +50,11 @@ export function textOf(scene: Scene, field: string, value: unknown): string {
     );
     return parts.join(", ") || "the defaults";
   }
-  if (typeof value !== "number") return wordsOfValue(field, value as string);
+  if (typeof value !== "number")
+    return field === "confirmResults" ? wordsOf(value as string) : (value as string);
   if (field.endsWith("Bp")) return `${value / 100} %`;
   if (field.endsWith("Ms")) return `${value / 1_000} s`;
   return MONEY.test(field) ? scene.money(value) : `${value}`;
-}
-
-function wordsOfValue(field: string, value: string): string {
-  return field === "confirmResults" ? wordsOf(value) : value;
 }
 
 function wordsOf(name: string): string {

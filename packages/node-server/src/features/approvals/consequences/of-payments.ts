@@ -3,6 +3,7 @@ import type { PaymentView, UserId } from "@quorumbook/betting-core";
 import { breachOfDeposit, type Holds } from "@quorumbook/betting-core/internal";
 import type { Static } from "typebox";
 import { canBeConfirmed, depositExplaining } from "../../payments/explained-deposit.ts";
+import { isWaitingWithdrawal } from "../../payments/payout-hold.ts";
 import { compareStatement } from "../../reconciliation/compare-statement.ts";
 import { fileOf, NO_FILE } from "../../reconciliation/file-of.ts";
 import { type Movement, nextStep } from "../../reconciliation/movement.ts";
@@ -252,10 +253,6 @@ function confirmationDraft(
       ],
     };
   });
-}
-
-function isWaitingWithdrawal(payment: PaymentView | undefined): boolean {
-  return payment?.kind === "withdrawal" && payment.state === "requested";
 }
 
 function gainsOfEntry(

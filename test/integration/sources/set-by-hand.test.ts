@@ -272,6 +272,7 @@ test("a sheet that comes under two names in turn undoes nothing", async () => {
 
 test.each([
   ["an old copy under another name", "file", START, "league (1)"],
+  ["an old copy under the same name", "file", START, "league"],
   ["the same sheet in another zone", "person", START + HOUR, "league"],
 ])("only a person reopens a match that has begun: %s", async (_, mover, at, name) => {
   await using book = await bookOnAClock();

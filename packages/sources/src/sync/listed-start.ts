@@ -36,9 +36,8 @@ export function withListedStart(
   const last = lastListedBy(source.name, known)?.startsAt;
   const said = last !== undefined && isSame(last) ? last : asked.startsAt;
   const weighed = isSame(known.startsAt) ? "news" : weighStart(source.name, known, isSame);
-  // An old copy under a new name looks like news, and so does a sheet that is read in another zone.
-  const isFilesOwn = last !== undefined && known.listed?.taken.includes("start") === true;
-  const verdict = weighed === "news" && !isFilesOwn && reopens(asked, known, now) ? "unknown" : weighed;
+  // An old copy looks like news under any name, and so does a sheet that is read in another zone.
+  const verdict = weighed === "news" && reopens(asked, known, now) ? "unknown" : weighed;
   if (verdict === "news") return { fixture: sent(said) };
   if (source.overrules(known))
     return { fixture: sent(asked.startsAt, { overrule: true }), isOverruled: true };

@@ -201,13 +201,26 @@ test("a well-known league suggests football, and still leaves the answer to a pe
   await expect(ask("Lanka Premier League")).rejects.toMatchObject({ needs: "sport", suggestion: undefined });
 });
 
-test("real money asks for the sport of a sheet in the book's own format, until the book has its sides", async () => {
-  await using book = await bookOnAClock({ rules: { payments: "cashier" } });
-  const sheet = "ref,competition,home,away,startsAt,1,2\nm1,League,Hill,Vale,2027-08-14T15:00Z,1.9,1.9";
-  const preview = async (sport?: "basketball") =>
-    previewImport(book.commands, await readSourceFile(sheet), { sport });
-  await expect(preview()).rejects.toThrow("does not name the sport of League");
-  await (await preview("basketball")).apply();
-  expect(await book.fixture({ ref: "m1" })).toMatchObject({ sport: "basketball" });
-  expect((await preview()).rows).toMatchObject([{ result: "same" }]);
-});
+const OWN_FIXTURE = {
+  ref: "m1",
+  competition: "League",
+  participants: ["Hill", "Vale"],
+  startsAt: "2027-08-14T15:00:00Z",
+  markets: [{ type: "winner", pricing: { odds: [1.9, 1.9] } }],
+};
+
+test.each([
+  ["a sheet", "ref,competition,home,away,startsAt,1,2\nm1,League,Hill,Vale,2027-08-14T15:00Z,1.9,1.9"],
+  ["JSON", JSON.stringify({ fixtures: [OWN_FIXTURE] })],
+])(
+  "real money asks for the sport of %s in the book's own format, until the book has its sides",
+  async (_, file) => {
+    await using book = await bookOnAClock({ rules: { payments: "cashier" } });
+    const preview = async (sport?: "basketball") =>
+      previewImport(book.commands, await readSourceFile(file), { sport });
+    await expect(preview()).rejects.toThrow("does not name the sport of League");
+    await (await preview("basketball")).apply();
+    expect(await book.fixture({ ref: "m1" })).toMatchObject({ sport: "basketball" });
+    expect((await preview()).rows).toMatchObject([{ result: "same" }]);
+  },
+);

@@ -63,7 +63,7 @@ export async function readSourceFile(file: Uint8Array | string, options: FileOpt
   const matches = listing.matches.map((match) => ({
     ...match,
     competition: options.competition ?? match.competition,
-    sport: match.sport ?? (listing.fixtures === undefined ? options.sport : undefined),
+    sport: match.sport ?? options.sport,
   }));
   return { ...listing, matches, fileName: options.name };
 }
@@ -137,7 +137,9 @@ function readOwnJson(json: unknown): Listing {
   const matches = fixtures.map((fixture, at) => ({
     place: `/fixtures/${at}`,
     ref: textAt(fixture, "ref"),
-    sport: readSport(textAt(fixture, "sport")),
+    competition: textAt(fixture, "competition") || undefined,
+    // Only football has a model.
+    sport: readSport(textAt(fixture, "sport")) ?? (valueAt(fixture, "model") ? "football" : undefined),
     participants: listAt(fixture, "participants").map((name) => textAt(name, "")),
   }));
   return {

@@ -24,8 +24,8 @@ export function withSports(listing: Listing, shelf: Shelf, given: SportAnswer, i
   const [remembered, ofFile] = [memoryOf(shelf, isRealMoney), signInFile(listing)];
   const found = new Map<string, Sport | undefined>();
   const doubts = new Map<string, string>();
-  // JSON goes to the book as it is. So does a sheet in the book's own format, unless money depends on its sport.
-  const isLiteral = listing.origin === "own" && (!isRealMoney || listing.fixtures !== undefined);
+  // The book's own formats go to it as they are, unless money depends on their sport.
+  const isLiteral = listing.origin === "own" && !isRealMoney;
   for (const [title, all] of Map.groupBy(isLiteral ? [] : listing.matches, titleOf)) {
     const open = all.filter(isOpen);
     if (open.length === 0) continue;

@@ -122,7 +122,7 @@ export async function previewImport(
   const isByRef = isOwn && !refs.includes(undefined);
   const shelf = isByRef ? { fixtures: [], competitions: [] } : await read();
   const isRealMoney = hasRealMoney(rules);
-  const lacksSport = isRealMoney && file.fixtures === undefined && file.matches.some((match) => !match.sport);
+  const lacksSport = isRealMoney && file.matches.some((match) => !match.sport);
   const ofSports = isByRef && lacksSport ? await read() : shelf;
   const source = await sourceOf(commands, file, ofSource);
   const joined = competitionsOfRecognised(file, shelf, now);
@@ -375,7 +375,7 @@ function stepOf(match: Match, pair: Pair, context: ImportContext): Step {
   };
 }
 
-/** The fixture goes to the book as it is, but for markets whose prices cannot be meant. */
+/** The fixture goes to the book as it is, but for a missing sport and for markets whose prices cannot be meant. */
 function stepOfJson(match: Match, json: unknown, rules: OfferContext["rules"]): Step {
   const all = listAt(json, "markets").map((given, at) => {
     const odds = listAt(given, "pricing.odds").map((price) => numberAt(price, "") ?? null);
@@ -386,8 +386,11 @@ function stepOfJson(match: Match, json: unknown, rules: OfferContext["rules"]): 
     wrong === undefined ? [] : [refusal(wrong.code, wrong.text, place)],
   );
   const kept = all.filter(({ wrong }) => wrong === undefined);
-  const fixture =
-    remarks.length === 0 ? (json ?? {}) : { ...(json as object), markets: kept.map(({ given }) => given) };
+  const fixture: object = {
+    ...(match.sport && { sport: match.sport }),
+    ...(json as object),
+    ...(remarks.length > 0 && { markets: kept.map(({ given }) => given) }),
+  };
   const row: PreviewRow = {
     place: match.place,
     ref: match.ref ?? "",

@@ -27,6 +27,16 @@ function market(offer: Parameters<Bookmaker["ask"]>[0] | null = FUNDED, options:
   return { book, time, gains };
 }
 
+test("a stake that is due more than the longest odds is refused, and the least one sells for its cost", () => {
+  const { book } = market({ ...FUNDED, subsidyCents: START, chances: [0.0001, 0.9999] });
+  for (const call of [
+    () => book.bet({ ...ann, stakeCents: 39 }),
+    () => book.quote({ question, pick: "Yes", stakeCents: 39 }),
+  ])
+    expect(refusalOf(call).message).toBe("The least stake is 40 cents.");
+  expect(book.bet({ ...ann, stakeCents: 40 }).salePriceCents).toBe(39);
+});
+
 describe("a call-off", () => {
   test.each([FUNDED, MOVING, { ...RAIN, odds: [1.9, 1.9] }])(
     "undoes the sales, which a result brings back: %j",

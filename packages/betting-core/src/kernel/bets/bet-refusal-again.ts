@@ -19,7 +19,7 @@ export function betRefusalAgain(
   const account = state.accounts.find(actor);
   if (code === "unknown_outcome" || code === "outcome_not_offered" || code === "outcome_withdrawn")
     return { code, outcome };
-  if (code === "stake_too_small") return tooSmall(state, game, stake);
+  if (code === "stake_too_small") return tooSmall(state, game, position, stake);
   if (code === "odds_changed") {
     const shown = pricesOf(game).odds[position] ?? 0;
     const current = shown === 0 ? 0 : oddsFor(game, strategyOf(game), position, stake, shown);

@@ -4,13 +4,22 @@ import { balanceOrWelcome } from "../accounts/open-account.ts";
 import { spendableOf, tooLittleToStake } from "../accounts/spendable.ts";
 import { payoutOf } from "../base/money.ts";
 import type { Rejection } from "../base/rejections.ts";
-import { BASIS_POINTS, type MinorUnits, type Odds, ODDS_SCALE, trusted } from "../base/units.ts";
+import {
+  AMOUNT_MAX,
+  BASIS_POINTS,
+  type MinorUnits,
+  type Odds,
+  ODDS_MAX,
+  ODDS_SCALE,
+  trusted,
+} from "../base/units.ts";
 import type { GameRecord } from "../games/game-record.ts";
 import { reachOf } from "../games/margin.ts";
 import { oddsFor, priceOf, strategyOf } from "../games/market-prices.ts";
 import { slackOn } from "../games/risk.ts";
 import { statusAt } from "../games/stops.ts";
 import type { StakeTerms } from "../hooks.ts";
+import { largestStake } from "../pricing/largest-stake.ts";
 import type { KernelState } from "../state.ts";
 import { type NumberedBet, plainBetOf } from "./numbered-bet.ts";
 
@@ -69,7 +78,8 @@ export function decideBet(
   if (!isHeld) for (const hook of hooks.capBet) cap = hook(state, bet, game, shown, odds, cap, at);
   if (odds === 0) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
   const payout = payoutOf(stake, odds);
-  if (payout <= stake || stake < stakeMinOf(state, game)) return tooSmall(state, game, stake);
+  if (payout <= stake || stake < stakeMinOf(state, game) || isUnderpaid(game, odds))
+    return tooSmall(state, game, position, stake);
   if (stake > cap) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
   const promise = strategy.pool ? stake : payout;
   const slack = slackOn(game, position, reach);
@@ -97,9 +107,26 @@ export function capFor(state: KernelState, account: number, cap: number): number
   return terms?.stakeMax === undefined ? share : Math.min(terms.stakeMax, share);
 }
 
-export function tooSmall(state: KernelState, game: GameRecord, stake: MinorUnits): Rejection {
-  const stakeMin = trusted<MinorUnits>(stakeMinOf(state, game));
+export function tooSmall(
+  state: KernelState,
+  game: GameRecord,
+  position: number,
+  stake: MinorUnits,
+): Rejection {
+  const underpaid = !isUnderpaid(game, priceOf(game, strategyOf(game), position).odds)
+    ? 0
+    : largestStake(AMOUNT_MAX, (each) =>
+        isUnderpaid(game, oddsFor(game, strategyOf(game), position, each, ODDS_MAX)),
+      );
+  const stakeMin = trusted<MinorUnits>(
+    Math.max(stakeMinOf(state, game), underpaid === 0 ? 0 : underpaid + 1),
+  );
   return { code: "stake_too_small", stake, ...(stake < stakeMin ? { stakeMin } : {}) };
+}
+
+/** A prediction market owes such a stake more than the longest odds, so the position would sell for less than its cost. */
+function isUnderpaid({ text }: GameRecord, odds: number): boolean {
+  return odds === ODDS_MAX && text.isQuestion === true && text.pricing.strategy === "lmsr";
 }
 
 function stakeMinOf({ rules }: KernelState, { text }: GameRecord): number {

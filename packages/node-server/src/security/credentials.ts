@@ -46,6 +46,8 @@ export interface Credentials {
   canJudgeTokens(): boolean;
   /** Whether joining needs an invitation, or is closed. */
   restrictsSignUp(): boolean;
+  /** Whether auth-server has said so since this node's start. */
+  isKnownToRestrictSignUp(): boolean;
   /** Resolves when auth-server was asked once, so that what the disk says never overrules a server that is up. */
   start(): Promise<void>;
   stop(): Promise<void>;
@@ -108,6 +110,7 @@ export async function openCredentials(
     post,
     canJudgeTokens: () => !tokens.awaitsKeys && revocations?.awaitsList !== true,
     restrictsSignUp: () => revocations?.restrictsSignUp === true,
+    isKnownToRestrictSignUp: () => revocations?.isKnownToRestrictSignUp === true,
     async start() {
       jobs.start(...asking, ...writing);
       await Promise.all(asking.map((job) => jobs.runNow(job)));

@@ -99,6 +99,11 @@ export class Revocations {
     return this.#restrictsSignUp ?? this.#hasAsked;
   }
 
+  /** The same, without that assumption. */
+  get isKnownToRestrictSignUp(): boolean {
+    return this.#hasHeard && this.#restrictsSignUp === true;
+  }
+
   isRevoked({ userId: user, issuedAt, sessionId }: Identity): boolean {
     if (sessionId !== undefined && this.#ended.has(sessionId)) return true;
     const notBefore = this.#notBefore.get(user);

@@ -35,6 +35,7 @@ async function bookOf(version: number) {
       authRelease: async () => world.auth,
       wallMs: () => log.now(),
       uptimeMs: () => uptimeMs,
+      restrictsSignUp: () => false,
       say: (message) => said.push(message),
     });
   let upgrade = startProcess();

@@ -138,3 +138,18 @@ it.each(["the match ends", "a day passes", "the book is raised"])("inPlay waits 
     : book.adopt());
   expect(book.unprotected()).toEqual([]);
 });
+
+it.each([
+  [true, {}, true],
+  [true, { membersOnly: false }, false],
+  [undefined, {}, undefined],
+])(
+  "a rollback finds a private book private: restricted %s, rules %j",
+  async (restricts, rules, membersOnly) => {
+    const book = await olderBook(rules);
+    if (restricts) book.node.restrictsSignUp = true;
+    await book.node.port();
+    await book.services.upgrade.job.run(new AbortController().signal);
+    expect(book.state().rules().membersOnly).toBe(membersOnly);
+  },
+);

@@ -29,6 +29,7 @@ export interface UpgradeOptions {
   readonly clusterId: string;
   readonly peerReports: () => PeerReports;
   readonly authRelease: () => Promise<AuthRelease>;
+  readonly restrictsSignUp: () => boolean;
   /** The machine's own clock, whose jump the log may not have taken yet. */
   readonly wallMs: () => number;
   /** It cannot be set, and runs on while the machine sleeps. */
@@ -135,6 +136,7 @@ export class BookUpgrade {
     if (isOld) await this.#raise(PREVIOUS_BOOK_VERSION, "duties");
     else if (machine.version < BOOK_VERSION) {
       this.#auth = await this.#options.authRelease();
+      if (this.#options.restrictsSignUp()) await this.#adoption.keepPrivate();
       // No election may come between these two, because `start` takes a running week to mean that the rules are adopted.
       if (!(await this.#adoption.look())) return true;
       await this.#keepWeek();

@@ -55,6 +55,14 @@ export class RuleAdoption {
     return true;
   }
 
+  /** The previous release hides a book only by the rule, so a rollback would show this one to strangers. */
+  async keepPrivate(): Promise<void> {
+    const { machine, log, permissions } = this.#parts;
+    if (machine.book.rules().membersOnly !== undefined) return;
+    if (log.status().role === "leader" && permissions.allows("jobs"))
+      await this.#adopt({ membersOnly: true }, "Whoever may not join may not read, also after a rollback");
+  }
+
   /** A book of the newest version adopts nothing, so what still waits must come before the raise. */
   async finish(): Promise<void> {
     let history = await this.#read();
@@ -77,13 +85,12 @@ export class RuleAdoption {
     return undefined;
   }
 
-  async #adopt(change: RulesChange): Promise<void> {
+  async #adopt(change: RulesChange, reason = ADOPTION_REASON): Promise<void> {
     const { machine, gateway } = this.#parts;
     if (Object.keys(change).length === 0) return;
     // The book refuses a command that was set aside, so repeating it would only fill the log.
     if (machine.book.freezes().some(({ command }) => command === "setRules")) return;
-    const submit = () =>
-      gateway.submit({ type: "setRules", actor: SYSTEM, ...change, reason: ADOPTION_REASON });
+    const submit = () => gateway.submit({ type: "setRules", actor: SYSTEM, ...change, reason });
     const { outcome } = await (change.payoutsByClaim
       ? holdWaitingWithdrawals(this.#parts, submit)
       : submit());

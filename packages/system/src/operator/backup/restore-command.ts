@@ -85,7 +85,10 @@ export function restoreCommand(program: Command, shell: Shell): void {
     .option("--no-start", "do not run the system")
     .option("--trial", "a drill: the restored system fences nothing, pays nothing and sends nothing")
     .addOption(
-      new Option("--replace", "fence the old cluster although it is still running").conflicts("trial"),
+      new Option(
+        "--replace",
+        "fence the old cluster although it is still running; it replaces no files",
+      ).conflicts("trial"),
     )
     .option("--without-settings", "do not ask: restore although the old book's settings are not here")
     .option("--ignore-move", "continue although the backup has moved away from this address")

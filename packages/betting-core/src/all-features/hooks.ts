@@ -31,7 +31,7 @@ import { hasLegs, lackOfFund, moveInFirstFund, queueLegs } from "../features/mul
 import { type CashierHooks, limitToUnpromisedCash } from "../features/payments/hooks.ts";
 import { hashEffectOnLegs } from "../features/positions/effect-on-legs.ts";
 import { followingProtections } from "../features/protections/follow-protections.ts";
-import { isBeingCorrected, isWithdrawalHeld } from "../features/protections/held-money.ts";
+import { disputedMoneyOf, isBeingCorrected, isWithdrawalHeld } from "../features/protections/held-money.ts";
 import {
   limitToOwnPurse,
   reviewSettledWins,
@@ -74,7 +74,7 @@ export const HOOKS: Hooks<BookState, Command> = {
   staking: [stakeFromPurses],
   betPlaced: [countRiskOfBet],
 
-  balanceHolds: [WAITING_STAKES, UNAPPROVED_GAINS],
+  balanceHolds: [WAITING_STAKES, UNAPPROVED_GAINS, { shownAs: "disputed", amountOf: disputedMoneyOf }],
   houseHolds: [lackOfFund, reservedForWaiting],
   refuseDeposit: [refuseDepositOnBreak, notVerified, depositLimitReached],
   refuseWithdrawal: [notVerified],

@@ -141,7 +141,7 @@ export interface StakeTerms {
 
 export interface BalanceHold<State> {
   /** The field of `insufficient_balance` that names the amount. */
-  readonly shownAs: "held" | "unapproved";
+  readonly shownAs: "held" | "unapproved" | "disputed";
   readonly amountOf: (state: State, account: number) => number;
 }
 

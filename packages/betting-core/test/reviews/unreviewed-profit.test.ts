@@ -161,6 +161,16 @@ test("a credited deposit that fails cannot be paid out, and is taken back only o
   expect([doubt(own), desk.book.totals().debts, desk.book.reviews.failedDeposits()]).toEqual([false, 1, []]);
 });
 
+test("a credited deposit that fails cannot be staked until staff let it stand", () => {
+  const desk = new CashierDesk({});
+  desk.enter("ann", 500);
+  desk.accept("doubtDeposit", { paymentId: 1, reference: desk.book.payment(1)!.reference! });
+  const gameId = desk.stake("ann", 100);
+  expect(() => desk.place(gameId, 1, 1, "ann")).toThrow("insufficient_balance");
+  desk.accept("decideDeposit", { paymentId: 1, reason });
+  desk.place(gameId, 1, 500, "ann");
+});
+
 /** Ann has doubled a deposit of 20.00, which is payment 1. She has asked for 20.00, which is payment 2. */
 function afterTakingHerDepositOut(): CashierDesk {
   const desk = new CashierDesk();

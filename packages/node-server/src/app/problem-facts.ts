@@ -89,6 +89,7 @@ export const PROBLEM_FACTS = {
     withdrawable: Type.Optional(Count),
     held: Type.Optional(Count),
     unapproved: Type.Optional(Count),
+    disputed: Type.Optional(Count),
   },
   house_underfunded: { house: Balance, margin: Count },
 } satisfies ProblemFacts<ProblemCode>;

@@ -94,17 +94,19 @@ function problemOf(rejection: Rejection): Refusal {
         facts: { limit: rejection.limit, window: rejection.window, remaining: rejection.remaining },
       };
     case "insufficient_balance": {
-      const { balance, withdrawable, held, unapproved } = rejection;
+      const { balance, withdrawable, held, unapproved, disputed } = rejection;
       const isLocked = withdrawable !== undefined && withdrawable < balance - (held ?? 0) - (unapproved ?? 0);
       const waits = held === undefined ? "" : ` Waiting bets hold ${held} of it.`;
       const blocked = unapproved === undefined ? "" : ` Gains of ${unapproved} wait for approval.`;
+      const checked =
+        disputed === undefined ? "" : ` ${disputed} cannot be staked until staff have decided on it.`;
       const why = isLocked
         ? ` You can withdraw ${withdrawable} now. The rest is a gift that won or lost bets must free first, money from a cash-out that is still held, or waits for funds from the house.`
         : "";
       return {
         code,
-        detail: `The balance is ${balance}.${waits}${blocked}${why}`,
-        facts: { balance, withdrawable, held, unapproved },
+        detail: `The balance is ${balance}.${waits}${blocked}${checked}${why}`,
+        facts: { balance, withdrawable, held, unapproved, disputed },
       };
     }
     case "prices_out_of_date":

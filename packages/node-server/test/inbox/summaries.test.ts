@@ -1,16 +1,23 @@
 // @module-tag feature
 // A summary says what its approval then does, and a request or a proposal protects only what it concerns.
 import { gameId, minorUnits, type UserId } from "@quorumbook/betting-core";
+import { newFolder } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import { SUMMARY_ROUTES, type WaitingRequest } from "../../src/features/inbox/contract.ts";
 import { HOUR, MatchDay, RESULT } from "../support/match-day.ts";
-import { conforms, expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
+import {
+  conforms,
+  expectProblem,
+  freshKey,
+  type MemoryNodeOptions,
+  startMemoryNode,
+} from "../support/memory-node.ts";
 
 const [ANN, BOB] = [{ as: "admin" }, { as: "bob", role: "admin" }];
 const reason = "The league says so";
 const final = (...score: number[]) => ({ facts: { state: "final", score }, reason });
 
-async function start(version = 9) {
+async function start(version = 9, archive?: MemoryNodeOptions["archive"]) {
   const rules = {
     payments: "cashier",
     welcome: { amount: minorUnits(0), stakeFirst: false },
@@ -18,6 +25,7 @@ async function start(version = 9) {
   } as const;
   const node = await startMemoryNode({
     version,
+    ...(archive && { archive }),
     listedUsers: { staff: ["tom"] },
     secondPerson: ["settle", "void", "payments"],
     rules,
@@ -85,8 +93,8 @@ async function start(version = 9) {
 }
 
 /** Cy has won 41.00 on the away side, and Di has lost 10.00 on the home side. */
-async function afterWrongResult(version?: number) {
-  const desk = await start(version);
+async function afterWrongResult(...options: Parameters<typeof start>) {
+  const desk = await start(...options);
   const match = await desk.day.open();
   await desk.day.bet("cy", match.result, "opt3");
   await desk.day.bet("di", match.result, "opt1");
@@ -233,6 +241,54 @@ it.each([9, 8])(
   },
 );
 
+it("a feed's correction holds money also if its match is in the archive, however long it waits", async () => {
+  const archive = {
+    folder: newFolder(),
+    policy: { rows: 4 },
+    pace: { idleMs: 5, slowMs: 20, freeBytesMin: 0 },
+  };
+  const { day, book, match, both, propose, withdraw, claim } = await afterWrongResult(9, archive);
+  const archiveAll = async () => {
+    const before = book().archive.segments.length;
+    for (const days of [1, 40]) {
+      await day.pass(days * 24 * HOUR);
+      for (let made = 0; made < 8; made++) await both("/api/admin/users/di/credit", { amount: 1, reason });
+    }
+    await expect.poll(() => book().archive.segments.length).toBeGreaterThan(before + 1);
+    await expect.poll(() => book().archive.next(archive.policy)).toBeUndefined();
+  };
+  await archiveAll();
+  expect(book().archive.gamesAtRest({ gameId: match.result })).toEqual([match.result]);
+  await propose(match.fixtureId, "correction", 2, 1);
+  expect(await claim(await withdraw("cy", 9_000))).toBe("ok");
+  const needed = await withdraw("cy", 1);
+  expect(await claim(needed)).toBe("review_required");
+  await archiveAll();
+  expect(await claim(needed)).toBe("review_required");
+});
+
+it("money that a waiting chargeback would take cannot be staked, and the rest can", async () => {
+  const { node, day, ask, decline } = await start();
+  const { result } = await day.open();
+  const bet = (as: string, stake: number) =>
+    node.post("/api/bets", { gameId: result, outcome: "opt1", stake, odds: 1.01, accept: "any" }, { as });
+  const chargeback = { userId: "cy", kind: "chargeback", amount: 9_000, reference: "back" };
+  const request = await ask("/api/admin/payments", chargeback);
+  expect((await bet("cy", 1_001)).body).toMatchObject({ code: "insufficient_balance", disputed: 9_000 });
+  expect([(await bet("cy", 1_000)).status, (await bet("di", 1_001)).status]).toEqual([201, 201]);
+  await decline(request);
+  expect((await bet("cy", 1_001)).status).toBe(201);
+});
+
+it("the reversal of a credit is not refused for the money that its own request holds", async () => {
+  const { both, withdraw } = await start();
+  await withdraw("di", 10_000);
+  await both("/api/admin/users/di/credit", { amount: 700, reason });
+  expect(
+    (await both("/api/admin/users/di/reverse-credit", { creditId: 1, amount: 700, reason })).takenBack,
+  ).toBe(700);
+});
+
 it.each([9, 8])(
   "at version %i, a feed's result stops a match, also a market that comes later",
   async (version) => {
@@ -285,9 +341,15 @@ it("a request that is too large for the inbox protects until it is declined or a
   expect(await requests()).toEqual([]);
 });
 
-it("a request that finds the inbox full says that it protects nothing", async () => {
-  const { node, match, ask } = await afterWrongResult();
-  for (let amount = 1; amount <= 64; amount++) await ask("/api/admin/users/di/credit", { amount, reason });
+it("an author's first 256 requests protect, and the next one says that it does not", async () => {
+  const { node, match, requests } = await afterWrongResult();
+  for (let amount = 1; amount <= 256; amount++)
+    await node.post(
+      "/api/admin/payments",
+      { userId: "di", kind: "chargeback", amount, reference: "back" },
+      ANN,
+    );
+  expect(await requests()).toHaveLength(256);
   const { body } = await node.post(`${match.path}/facts`, final(2, 1), ANN);
   expect(body["detail"]).toContain("holds no money");
 });

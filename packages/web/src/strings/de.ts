@@ -549,6 +549,8 @@ export const de: typeof strings = {
     wait: (seconds) => `Zu viele Versuche. Warten Sie ${seconds} s.`,
     limit: (left) => `Das übersteigt Ihr eigenes Limit: ${left} sind noch frei.`,
     cap: (cap) => `Sie können jetzt höchstens ${cap} setzen.`,
+    disputed: (amount) =>
+      `${amount} sind gesperrt, solange wir eine Buchung prüfen. Bis dahin können Sie sie nicht setzen.`,
     balance: (balance) => `Ihr Guthaben von ${balance} reicht nicht.`,
     withdrawable: (balance, free) => `Ihr Guthaben reicht nicht: Von ${balance} sind ${free} auszahlbar.`,
     badPassword:

@@ -546,6 +546,8 @@ export const es: typeof strings = {
     wait: (seconds) => `Demasiados intentos. Espera ${seconds} s.`,
     limit: (left) => `Supera un límite que fijaste: quedan ${left}.`,
     cap: (cap) => `Ahora puedes apostar como máximo ${cap}.`,
+    disputed: (amount) =>
+      `Hay ${amount} retenidos mientras revisamos un movimiento. Hasta entonces no puedes apostarlos.`,
     balance: (balance) => `Saldo insuficiente: tienes ${balance}.`,
     withdrawable: (balance, free) => `Saldo insuficiente: tienes ${balance} y puedes retirar ${free}.`,
     badPassword: "Elige otra contraseña. Necesita 10 caracteres y no debe ser fácil de adivinar.",

@@ -548,6 +548,8 @@ export const it: typeof strings = {
     wait: (seconds) => `Troppi tentativi. Attendi ${seconds} s.`,
     limit: (left) => `Supera un limite che hai impostato: restano ${left}.`,
     cap: (cap) => `Ora puoi puntare al massimo ${cap}.`,
+    disputed: (amount) =>
+      `${amount} sono bloccati mentre verifichiamo un movimento. Fino ad allora non puoi giocarli.`,
     balance: (balance) => `Saldo insufficiente: hai ${balance}.`,
     withdrawable: (balance, free) => `Saldo insufficiente: hai ${balance} e puoi prelevare ${free}.`,
     badPassword: "Scegli un'altra password. Servono 10 caratteri e non deve essere facile da indovinare.",

@@ -47,6 +47,8 @@ export const problems = {
       `Too many attempts. Try again in ${seconds === 1 ? "a second" : `${seconds} seconds`}.`,
     limit: (left: string) => `This would exceed a limit you have set. You have ${left} remaining.`,
     cap: (cap: string) => `The maximum stake is currently ${cap}.`,
+    disputed: (amount: string) =>
+      `${amount} is on hold while we check a transaction. You cannot bet with it until then.`,
     balance: (balance: string) => `Insufficient funds: your balance is ${balance}.`,
     withdrawable: (balance: string, free: string) =>
       `Insufficient funds: your balance is ${balance}, of which you can withdraw ${free}.`,

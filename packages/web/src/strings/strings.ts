@@ -36,6 +36,8 @@ export function problemText(problem: Problem): string {
     case "insufficient_balance":
       if (problem.facts["unapproved"] !== undefined && withdrawable === balance)
         return strings.account.pending.approval(money("unapproved"));
+      if (problem.facts["disputed"] !== undefined && withdrawable === balance)
+        return words.disputed(money("disputed"));
       return Number(withdrawable) < Number(balance)
         ? words.withdrawable(money("balance"), money("withdrawable"))
         : words.balance(money("balance"));

@@ -38,17 +38,17 @@ export function planTimeOf(state: BookState): number {
 }
 
 /**
- * Whether a decided game must not leave early, because `apply` may still read its bets or prices.
+ * Whether a decided game must not leave yet, because `apply` may still read its bets or prices.
  *
  * @param segmentAt ledger rows from this time on may stay in memory
  */
 export function isStillRead(state: BookState, game: GameRecord, segmentAt: number): boolean {
   const { closedAt, settledAt, rulings, lastBet } = game;
   const [{ id }, at] = [game.text, planTimeOf(state)];
+  if (state.decisionHooks.corrects(state, id)) return true;
   if (!mayArchiveEarly(state) || Math.max(closedAt, settledAt) < at - WINDOW_MS.month) return false;
   // Limits read the bets behind a refund's row. Only the rulings have the time of a void, and an old book kept none.
   if (lastBet !== 0 && (rulings.at(-1)?.at ?? segmentAt) >= segmentAt) return true;
-  if (state.decisionHooks.corrects(state, id)) return true;
   // These rules ask who has priced each leg of a multiple, and how.
   const readsLegs = reviewsWins(state) || countsAllCashOuts(state);
   return mayHoldMoneyOf(state, id, at) || (readsLegs && state.multiplesIndex.byGame.has(id));

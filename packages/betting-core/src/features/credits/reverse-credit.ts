@@ -12,6 +12,7 @@ import type { Rejection } from "../../kernel/base/rejections.ts";
 import { type MinorUnits, trusted, type UserId } from "../../kernel/base/units.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
+import { disputedMoneyOf } from "../protections/held-money.ts";
 import { splitOf } from "../purses/purses.ts";
 import { postCredit } from "./credit-customer.ts";
 import { type Credit, REVERSIBLE_DAYS, REVERSIBLE_MS } from "./credits-table.ts";
@@ -79,7 +80,9 @@ function reversibleCredit(
 
 /** The balance without waiting bets, frozen or pending money, and a locked welcome gift. */
 function freeBalanceOf(state: BookState, account: number): number {
-  return Math.max(0, Math.min(spendableOf(state, account), splitOf(state, account, state.at).own));
+  // The request for this very reversal keeps its amount from being staked.
+  const unstaked = spendableOf(state, account) + disputedMoneyOf(state, account);
+  return Math.max(0, Math.min(unstaked, splitOf(state, account, state.at).own));
 }
 
 function tooLittleFree(state: BookState, account: number): Rejection {

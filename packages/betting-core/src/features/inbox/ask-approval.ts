@@ -28,6 +28,8 @@ import { firstStartOf, isOutdated, stampOf } from "./stamp.ts";
 export const REQUEST_LENGTH_MAX = 65_536;
 const LENGTH_OF_AUTHOR_MAX = 4 * REQUEST_LENGTH_MAX;
 const REQUESTS_OF_AUTHOR_MAX = 64;
+/** A request that protects has so many times the room, because without an entry its markets would stay open. */
+const PROTECTING_ROOM = 4;
 const PLACES_MAX = 1_024;
 
 /** Puts a request into the inbox. If an equal one waits there, this one takes its place and keeps its id. */
@@ -87,7 +89,12 @@ function file(state: BookState, command: AskApproval): Rejection | number {
   const others = waiting.map(([, each]) => each).filter((each) => each.by === actor && each !== equal);
   const place = ownPlace ?? freePlace(lasting);
   const length = others.reduce((sum, each) => sum + each.request.length, request.length);
-  if (place > PLACES_MAX || others.length >= REQUESTS_OF_AUTHOR_MAX || length > LENGTH_OF_AUTHOR_MAX)
+  const room = protects === undefined ? 1 : PROTECTING_ROOM;
+  if (
+    place > PLACES_MAX ||
+    others.length >= room * REQUESTS_OF_AUTHOR_MAX ||
+    length > room * LENGTH_OF_AUTHOR_MAX
+  )
     return invalid("request", "Too many requests wait in the inbox. Withdraw some.");
 
   for (const [row] of rows) if (!lasting.has(row)) approvals.remove(row);

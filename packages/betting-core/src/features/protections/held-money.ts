@@ -1,4 +1,4 @@
-// Whether a waiting decision needs the money of a withdrawal. It reads no file, so the book's rules can ask it.
+// Whether a waiting decision needs the money of a withdrawal or a stake. It reads no file, so the book's rules can ask it.
 
 import type { BookState } from "../../all-features/book-state.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
@@ -10,6 +10,15 @@ import type { Withdrawal } from "../payments/hooks.ts";
 import { moneyOfPerson } from "../purses/person-money.ts";
 import { gainOfAccount, type NewResult, newResultsOf } from "./gains-of-results.ts";
 import type { Holds, Protecting, Protector } from "../inbox/protection.ts";
+
+/**
+ * A stake of money that is about to go back would be a free bet, because its loss only leaves a debt. What a corrected
+ * result takes is left out, since each bet would have to grade the match and read all of its customer's bets.
+ */
+export function disputedMoneyOf(state: BookState, account: number): number {
+  if (state.version < SINCE.protections || account === 0) return 0;
+  return state.protections.debitsOf(account) + state.payments.reviews.failedOf(account);
+}
 
 export function isWithdrawalHeld(state: BookState, withdrawal: Withdrawal): boolean {
   return (

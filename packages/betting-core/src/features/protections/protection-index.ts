@@ -1,6 +1,7 @@
 // All that protects now. It follows from the inbox and the feeds' reports, so no digest or snapshot has it.
 
 import type { BookState } from "../../all-features/book-state.ts";
+import type { UserId } from "../../kernel/base/units.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { awaitsPerson, isDeclined } from "../feeds/awaits-person.ts";
@@ -19,6 +20,7 @@ interface Built {
   readonly games: ReadonlySet<number>;
   /** Each source has only its stops of that fixture here. */
   readonly byFixture: ReadonlyMap<number, readonly Source[]>;
+  readonly debits: ReadonlyMap<UserId, number>;
 }
 
 export class ProtectionIndex {
@@ -56,6 +58,12 @@ export class ProtectionIndex {
     );
   }
 
+  /** The known sums that the requests would take from this account. Every bet asks this. */
+  debitsOf(account: number): number {
+    const { debits } = (this.#built ??= build(this.#state));
+    return debits.size === 0 ? 0 : (debits.get(this.#state.accounts.nameOf(account)) ?? 0);
+  }
+
   #lasts({ proposal }: Source): boolean {
     return proposal === undefined || awaitsPerson(this.#state, proposal);
   }
@@ -81,7 +89,10 @@ function build({ approvals, feeds }: BookState): Built {
     for (const result of source.protection.results ?? []) add(result.fixtureId, { results: [result] });
     for (const start of source.protection.starts ?? []) add(start.fixtureId, { starts: [start] });
   }
-  return { all, games: new Set(all.flatMap(({ protection }) => protection.games ?? [])), byFixture };
+  const debits = new Map<UserId, number>();
+  for (const { userId, amount } of requests.flatMap(({ protection }) => protection.debits ?? []))
+    debits.set(userId, (debits.get(userId) ?? 0) + amount);
+  return { all, games: new Set(all.flatMap(({ protection }) => protection.games ?? [])), byFixture, debits };
 }
 
 function protectionOf({ kind, fixtureId, facts, startsAt }: FeedProposal): Protection {

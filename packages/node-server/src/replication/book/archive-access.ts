@@ -71,8 +71,7 @@ export class ArchiveAccess {
    */
   async answerOrRecall(command: Command, deadline: Deadline): Promise<Applied | undefined> {
     const answer = await this.read(() => this.#answer(command, deadline));
-    if (answer === undefined)
-      for (const subject of subjectsOf(command)) await this.#recall(subject, deadline);
+    if (answer === undefined) for (const subject of subjectsOf(command)) await this.recall(subject, deadline);
     return answer;
   }
 
@@ -116,7 +115,7 @@ export class ArchiveAccess {
    *
    * @throws ProblemError `archive_unavailable` if that outlasts the request. The work goes on, so a repeat succeeds
    */
-  async #recall(subject: Subject, deadline: Deadline): Promise<void> {
+  async recall(subject: Subject, deadline: Deadline): Promise<void> {
     const games = await this.read(() => this.#machine.book.archive.gamesAtRest(subject));
     if (games.length === 0) return;
     const waiting = new AbortController();

@@ -48,9 +48,12 @@ export async function followBackup(machine: Machine): Promise<void> {
   page.skip("is only named, as the command that has run above", "backup-key");
   await machine.run(page.next("install -d"));
   await machine.finish(await admin.confirm(machine.launch(page.next("quorumbook login"))));
-  await machine.run(page.next("mkdir"));
   await machine.run(page.next("quorumbook backup"));
-  assert.match(await machine.run(page.next("quorumbook verify")), /^sound: /m);
+  assert.match(
+    await machine.run(`${page.next("quorumbook verify")} ${page.find(/--key backup\.key/)}`),
+    /^sound: /m,
+  );
+  page.skip("is for separate programs", "mkdir", "QUORUMBOOK_AUTH_DATA", "quorumbook verify");
   page.end();
   await settleBet(admin);
   await machine.interrupt(book);

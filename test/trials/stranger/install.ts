@@ -11,17 +11,7 @@ export async function followInstall(machine: Machine): Promise<void> {
   await withoutNode(machine, page);
   await withMariaDb(machine, page);
   await fromThreeNodes(machine, page);
-  page.skip(
-    "is only named, in the account of what was tested",
-    "quorumbook service",
-    "npm test",
-    "npm start",
-    "npm test",
-    "npm start",
-    "npm start",
-    "npm pack",
-    "npm test",
-  );
+  page.skip("is only named, in the section on other systems", "quorumbook service", "npm test", "npm start");
   page.end();
 }
 

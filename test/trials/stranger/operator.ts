@@ -26,7 +26,7 @@ export async function followOperator(machine: Machine): Promise<void> {
 
   const together = async (command: string): Promise<void> => {
     const approval = /--approval (\S+)/.exec(await machine.run(command, { code: 1 }))?.[1];
-    await machine.run(`${AS_BOB} quorumbook approve ${approval}`);
+    await machine.run(`${AS_BOB} quorumbook approve ${approval} --yes`);
   };
   const customer = await new Person("carol").enter("register");
   await machine.run("quorumbook customer verify carol --reason Passport");
@@ -34,7 +34,7 @@ export async function followOperator(machine: Machine): Promise<void> {
   await machine.run(`quorumbook game open "Will it rain?" Yes No`);
   const bet = await customer.bet(1);
   await machine.run("quorumbook game close 1");
-  await together("quorumbook game settle 1 Yes");
+  await together("quorumbook game settle 1 Yes --yes");
   await customer.expectWin(bet);
   assert.match(await machine.run(page.next("quorumbook report")), /10\.00/);
   page.end();

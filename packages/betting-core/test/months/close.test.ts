@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { stateOf } from "../../src/all-features/state-of.ts";
-import { everyMovement } from "../../src/queries/accounting/every-movement.ts";
+import { visitMovements } from "../../src/queries/accounting/visit-movements.ts";
 import { MonthClose } from "../../src/queries/accounting/month-close.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { deskWith, match, reason, RESULT } from "../contract/desk.ts";
@@ -62,8 +62,19 @@ test("a withdrawal is owed until it is paid, and again when the bank returns it"
 
 test("a close waits for reserved rows, while a copy of the book counts them as they will be", () => {
   const desk = deskWith(match([RESULT]));
-  const { settlements } = stateOf.get(desk.book)!;
-  const movements = () => [...everyMovement(desk.book)].map((each) => JSON.stringify(each[2])).sort();
+  const state = stateOf.get(desk.book)!;
+  const { settlements } = state;
+  const movements = () => {
+    const all: string[] = [];
+    Array.from(
+      visitMovements(
+        state,
+        () => false,
+        (_, movement) => all.push(JSON.stringify(movement)),
+      ),
+    );
+    return all.sort();
+  };
   for (const outcome of [1, 2, 1]) desk.place(1, outcome, 1_000);
   settlements.pace = () => 0;
   desk.record(HOME_WIN);

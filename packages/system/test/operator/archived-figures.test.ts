@@ -5,9 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import type { Book } from "@quorumbook/betting-core";
+import { GROUPINGS } from "@quorumbook/betting-core/internal";
 import { ArchiveFolder, fileNameOf } from "@quorumbook/node-server/archive";
 import { replayBook } from "../../src/operator/offline/replay-book.ts";
-import { GROUPINGS, sumLedger } from "../../src/operator/report/sum-ledger.ts";
+import { sumsOf } from "../../src/operator/report/report-of-copy.ts";
 import { twinBooks } from "./support/archived-books.ts";
 
 let folder: ArchiveFolder;
@@ -24,7 +25,7 @@ beforeAll(async () => {
 afterAll(() => rm(folder.path, { recursive: true }));
 
 const report = (book: Book, query: object) =>
-  sumLedger(book, { by: "day", index: book.index, timeZone: "UTC", ...query });
+  sumsOf(book, { by: "day", index: book.index, timeZone: "UTC", ...query });
 
 describe("a book with an archive", () => {
   it.each(GROUPINGS)("has the same report by %s", (by) => {

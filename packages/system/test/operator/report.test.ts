@@ -1,7 +1,7 @@
 // @module-tag feature
 import { describe, expect, it } from "vitest";
 import { type Command, createBook, type Entry, minorUnits } from "@quorumbook/betting-core";
-import { sumLedger } from "../../src/operator/report/sum-ledger.ts";
+import { sumsOf } from "../../src/operator/report/report-of-copy.ts";
 
 /** Two customers bet on the 1st. One wins and withdraws all on the 2nd. The result is corrected on the 3rd. */
 function bookWithDebt(version = 2) {
@@ -24,8 +24,7 @@ function bookWithDebt(version = 2) {
   on("02T10:00", "settleGame", { gameId: 1, winner: "opt1" });
   on("02T11:00", "withdraw", { actor: "2", amount: 1900 });
   on("03T10:00", "resettleGame", { gameId: 1, winner: "opt2", reason: "Wrong result" });
-  const report = (query: object) =>
-    sumLedger(book, { by: "day", index: book.index, timeZone: "UTC", ...query });
+  const report = (query: object) => sumsOf(book, { by: "day", index: book.index, timeZone: "UTC", ...query });
   return { book, on, report };
 }
 

@@ -10,6 +10,7 @@ import { monthsClose } from "./months-close.ts";
 import { paidAsDue } from "./naive/paid-as-due.ts";
 import { withinRisk } from "./naive/within-risk.ts";
 import { picksInTime } from "./picks-in-time.ts";
+import { ledgerSumsHold } from "./ledger-sums-hold.ts";
 import { reportsAddUp } from "./reports-add-up.ts";
 import { CUSTOMERS, type Stage, type Watcher } from "./stage.ts";
 
@@ -23,6 +24,7 @@ export const LAWS: readonly ((stage: Stage) => Watcher)[] = [
   lastProposalsAreShown,
   asReleased,
   reportsAddUp,
+  ledgerSumsHold,
   monthsClose,
   followed,
   depositsAreFree,

@@ -1,4 +1,5 @@
 // The routes that show how the business is doing: see docs/guides/reports.md.
+import { REPORT_FIGURES, type ReportFigure } from "@quorumbook/betting-core/internal";
 import { Type } from "typebox";
 import { Consistency, paging } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
@@ -7,12 +8,14 @@ import {
   closed,
   Count,
   Id,
+  Index,
   OPEN_LIST,
   orNull,
   pageOf,
   Time,
   UserId,
 } from "../../contract/scalars.ts";
+import { Currency } from "../house/schemas.ts";
 
 export const RECENT_DAYS = 30;
 
@@ -48,6 +51,10 @@ const figures = {
   withdrawals: Type.With(Balance, { description: "Requested withdrawals less failed ones" }),
 };
 const customers = Type.With(Count, { description: "How many customers placed a bet on that day" });
+const ofLedger = Object.fromEntries(REPORT_FIGURES.map((name) => [name, Balance])) as Record<
+  ReportFigure,
+  typeof Balance
+>;
 const admins = { access: "admin", scopes: ["read"], staff: [] } as const;
 
 export const BUSINESS_ROUTES = {
@@ -143,6 +150,34 @@ export const BUSINESS_ROUTES = {
           lastBetAt: orNull(Time),
         }),
       ).properties,
+    }),
+  },
+  "GET /api/admin/reports/days": {
+    ...admins,
+    summary: "The ledger's sums and the customers' funds by day, as `quorumbook report` writes them",
+    description:
+      "The node reads the ledger back to `from`. There are no items until `progress` is 1: repeat the request with " +
+      "the `index` of the first response. `quorumbook report --help` explains the figures.",
+    query: closed({
+      from: Day,
+      to: Type.Optional(Day),
+      timeZone: Type.Optional(Type.String({ minLength: 1, maxLength: 64, default: "UTC" })),
+      index: Type.Optional(Index),
+      consistency: Consistency,
+    }),
+    answer: closed({
+      progress,
+      waits: Type.Optional(
+        Type.Literal(true, {
+          description: "A large result is still being written to the ledger. Ask again in a second",
+        }),
+      ),
+      index: Type.With(Index, { description: "The last log entry that counts" }),
+      currency: Currency,
+      bookTimeZone: Type.String(),
+      hasPayments: Type.Boolean({ description: "The book has payments of a cashier" }),
+      recordsFrom: Type.Optional(Type.With(Time, { description: "Older records were deleted" })),
+      items: Type.Array(closed({ key: Day, ...ofLedger })),
     }),
   },
 } as const satisfies Routes;

@@ -1,5 +1,5 @@
 // `quorumbook close-month`. It reads the same routes as the console's screen, so the two cannot differ.
-import { CLOSE_ACCOUNTS } from "@quorumbook/betting-core/internal";
+import { CLOSE_ACCOUNTS, dateReader } from "@quorumbook/betting-core/internal";
 import { type Command, InvalidArgumentError } from "commander";
 import { table } from "../../lib/table.ts";
 import type { Context, OnDesk } from "../desk/desk-command.ts";
@@ -7,7 +7,6 @@ import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { type Close, sheetOf, whenCounted, writeMonthFiles } from "./month-files.ts";
 import { LOCALE, ownLocale, readTimeZone, zoneUsed } from "./report-options.ts";
-import { dayReader } from "./sum-ledger.ts";
 import { withTypedCommands } from "../../lib/typed-command.ts";
 
 const HELP = `
@@ -85,7 +84,7 @@ function inWords({ desk }: Context, close: Close, folder: string): string {
 }
 
 function lastMonthIn(timeZone: string): string {
-  const today = new Date(dayReader(timeZone)(Date.now()));
+  const today = new Date(dateReader(timeZone)(Date.now()));
   return new Date(today.setUTCDate(0)).toISOString().slice(0, 7);
 }
 

@@ -1,36 +1,20 @@
-// `quorumbook report`. It reads a copy of the book in this process, so that no node spends time on the sums.
-import { randomUUID } from "node:crypto";
-import { rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { writeDisposableSync } from "@quorumbook/raft-store/platform";
-import { type Command, InvalidArgumentError, Option } from "commander";
-import type { Book } from "@quorumbook/betting-core";
-import { ArchiveFolder } from "@quorumbook/node-server/archive";
-import { type Cell, writeTable } from "@quorumbook/server-kit";
-import { CommandError } from "../../lib/command-error.ts";
-import { copyArchive } from "../archive/copy-archive.ts";
-import { recordsFrom } from "../archive/needed-segments.ts";
-import { loadBackupFile } from "../backup/backup-file.ts";
-import { openerOf } from "../backup/backup-key.ts";
-import { readCount } from "../lib/readers.ts";
-import { replayFolder } from "../offline/load-book.ts";
-import { readRunningBook } from "../backup/read-running-book.ts";
-import type { Shell } from "../shell.ts";
-import { PAYMENT_FIGURES, paymentRows } from "./payments.ts";
-import { LOCALE, ownLocale, readTimeZone, zoneUsed } from "./report-options.ts";
+// `quorumbook report`: its options, and its rows as CSV and JSON.
 import {
   ACCOUNT_FIGURES,
   BETTING_FIGURES,
-  dayReader,
   GROUPINGS,
   LAST_FIGURES,
-  type ReportQuery,
-  sumLedger,
-} from "./sum-ledger.ts";
-
-/** For the snapshot, and for each file of the archive. */
-const WAIT_MS = 600_000;
+  PAYMENT_FIGURES,
+} from "@quorumbook/betting-core/internal";
+import { writeDisposableSync } from "@quorumbook/raft-store/platform";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { type Cell, writeTable } from "@quorumbook/server-kit";
+import { CommandError } from "../../lib/command-error.ts";
+import { readCount } from "../lib/readers.ts";
+import type { Shell } from "../shell.ts";
+import { reportOfNode } from "./report-of-node.ts";
+import { LOCALE, ownLocale, readTimeZone, zoneUsed } from "./report-options.ts";
+import type { Options, Report } from "./report.ts";
 
 const PAYMENT_LABELS = [
   "payment",
@@ -60,17 +44,6 @@ Columns:
   credits                 what admins have credited by hand
 The house owes its customers customerFunds + held.
 By match, all accumulators share one row.`;
-
-interface Options extends Omit<ReportQuery, "by" | "index"> {
-  readonly by: ReportQuery["by"] | "payment";
-  readonly index?: number;
-  readonly locale?: string;
-  readonly backup?: string;
-  readonly key?: string;
-  readonly data?: string;
-  readonly archive?: string;
-  readonly out?: string;
-}
 
 export function reportCommand(program: Command, shell: Shell): void {
   shell
@@ -107,14 +80,15 @@ export function reportCommand(program: Command, shell: Shell): void {
       if (from > to) throw new CommandError(`--from ${from} is after --to ${to}`);
       const context = shell.of(command);
       const options = { ...given, timeZone: zoneUsed(given.timeZone, context.output) };
-      const { json, csv } = await withBook(options, context, (book, last) => {
-        const { timeZone = "UTC" } = book.rules();
-        if (timeZone !== options.timeZone && timeZone !== given.timeZone)
-          context.output.progress(
-            `This report's days follow ${options.timeZone}, but the book's follow ${timeZone}. To match the console, pass --time-zone ${timeZone}.`,
-          );
-        return reportOf(book, options, last);
-      });
+      const report =
+        (await reportOfNode(options, context)) ??
+        (await (await import("./report-of-copy.ts")).reportOfCopy(options, context));
+      const { bookTimeZone } = report;
+      if (bookTimeZone !== options.timeZone && bookTimeZone !== given.timeZone)
+        context.output.progress(
+          `This report's days follow ${options.timeZone}, but the book's follow ${bookTimeZone}. To match the console, pass --time-zone ${bookTimeZone}.`,
+        );
+      const { json, csv } = written(report, options);
       if (json.recordsFrom !== undefined)
         context.output.progress(
           `The records begin at ${json.recordsFrom}. Older ones were deleted: only their balances count.`,
@@ -124,47 +98,12 @@ export function reportCommand(program: Command, shell: Shell): void {
     });
 }
 
-/** Opens the book with its archive, for as long as `use` runs. */
-async function withBook<Result>(
-  { data, backup, key, archive, index }: Options,
-  context: ReturnType<Shell["of"]>,
-  use: (book: Book, lastEntry?: number) => Result,
-): Promise<Result> {
-  const named = archive === undefined ? undefined : new ArchiveFolder(archive);
-  if (data !== undefined) {
-    // It stops at `index`, so that a later entry that cannot be applied is not in the way.
-    const replay = await replayFolder(data, named, index);
-    return use(replay.book, replay.index);
-  }
-  const { progress } = context.output;
-  const open = key === undefined ? undefined : await openerOf(key);
-  // It is made with its first file, and only its owner can read it.
-  const temporary = new ArchiveFolder(join(tmpdir(), `quorumbook-report-${randomUUID()}`));
-  try {
-    if (backup !== undefined)
-      return use((await loadBackupFile(backup, open, { archive: temporary, progress }, named)).book);
-    progress("Fetching a snapshot of the book …");
-    const folder = named ?? temporary;
-    const { book, files } = await readRunningBook(context.api, folder, { waitMs: WAIT_MS, progress }, open);
-    await copyArchive(book, files, folder, progress);
-    return use(book);
-  } finally {
-    await rm(temporary.path, { recursive: true, force: true });
-  }
-}
-
-function reportOf(
-  book: Book,
-  { by, from, to, timeZone, index = book.index, locale }: Options,
-  lastEntry = 0,
-) {
-  if (index > Math.max(lastEntry, book.index))
-    throw new CommandError(`--index ${index} is past the book's last entry, ${book.index}`);
-  const query = { by, from, to, timeZone, index };
-  const { currency } = book.rules();
+function written(report: Report, { by, from, to, timeZone, locale }: Options) {
+  const { index, currency, recordsFrom } = report;
+  const head = { by, from, to, timeZone, index, ...(recordsFrom !== undefined && { recordsFrom }), currency };
   const language = locale ?? ownLocale();
-  if (by === "payment") {
-    const items = paymentRows(book, query, dayReader(timeZone));
+  if ("payments" in report) {
+    const items = report.payments;
     const cells = items.map((row): Cell[] => [
       ...PAYMENT_LABELS.map((label) => row[label]),
       { units: row.amount, decimals: currency.exponent },
@@ -172,14 +111,14 @@ function reportOf(
       index,
     ]);
     const csv = writeTable([[...PAYMENT_LABELS, "amount", "currency", "logIndex"], ...cells], language);
-    return { json: { ...query, ...recordsFrom(book), currency, items }, csv };
+    return { json: { ...head, items }, csv };
   }
   // A book without a cashier's payments keeps the columns that it always had.
-  const ofPayments = book.payments({ limit: 1 }).items.length === 0 ? [] : PAYMENT_FIGURES;
+  const ofPayments = report.hasPayments ? PAYMENT_FIGURES : [];
   const labels = by === "match" ? (["key", "name", "bets"] as const) : (["key", "bets"] as const);
   const amounts = by === "match" ? BETTING_FIGURES : [...BETTING_FIGURES, ...ACCOUNT_FIGURES, ...ofPayments];
   const last = LAST_FIGURES.filter((name) => by !== "match" || name !== "credits");
-  const rows = sumLedger(book, { ...query, by });
+  const rows = report.items;
   const cells = rows.map((row): Cell[] => [
     ...labels.map((label) => row[label] ?? ""),
     ...amounts.map((name) => ({ units: row[name], decimals: currency.exponent })),
@@ -194,7 +133,7 @@ function reportOf(
   );
   const header = [...fields.map(titleOf), "currency", "logIndex", ...last];
   return {
-    json: { ...query, ...recordsFrom(book), currency, items },
+    json: { ...head, items },
     csv: writeTable([header, ...cells], language),
   };
 }

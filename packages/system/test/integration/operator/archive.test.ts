@@ -224,6 +224,37 @@ it("quorumbook verify passes a node that lacks files, and fails one with a damag
   });
 });
 
+it("quorumbook report lets a node add up recent days, and loads a copy if none does", async () => {
+  const route = "GET /api/admin/reports/days?from=2031-03-02&timeZone=UTC&consistency=linearizable";
+  const words = ["report", "--from", "2031-03-02", "--json"];
+  const [ofCopy] = (await runProgram([...words, "--backup", original])).json as [
+    { index: number; currency: object; recordsFrom: string; items: { day: string }[] },
+  ];
+  const { index, currency, recordsFrom, items } = ofCopy;
+  expect(items).not.toEqual([]);
+  const counting = {
+    progress: 0.5,
+    index,
+    currency,
+    recordsFrom,
+    bookTimeZone: "UTC",
+    hasPayments: false,
+    items: [],
+  };
+  const counted = { ...counting, progress: 1, items: items.map(({ day, ...row }) => ({ key: day, ...row })) };
+  const again = `${route}&index=${index}`;
+  const quick = await cluster({ [route]: [{ body: counting }], [again]: [{ body: counted }] });
+  expect((await quick.run(...words)).json).toEqual([ofCopy]);
+  expect(quick.service.routes).toEqual([route, again]);
+  for (const refusal of [
+    problem(404, "not_found"),
+    problem(403, "forbidden"),
+    problem(503, "no_leader"),
+    { body: { ...counting, waits: true } },
+  ])
+    expect((await (await cluster({ [route]: [refusal] })).run(...words)).json).toEqual([ofCopy]);
+});
+
 it("quorumbook report reads the files of a backup, a node or the cluster, and can keep them", async () => {
   const { out, err } = await runProgram(["report", "--backup", original]);
   expect(out).toContain("2031-03-03");

@@ -1,0 +1,35 @@
+// A report of recent days, which a node adds up without a snapshot.
+import type { RouteAnswer } from "@quorumbook/client";
+import type { Context, Options, Report } from "./report.ts";
+
+/** Progress shows once a report has taken this long. */
+const SILENT_MS = 2_000;
+
+type Days = RouteAnswer<"GET /api/admin/reports/days">;
+
+/**
+ * Returns undefined where it takes a copy of the book instead: for a report that reads the whole ledger, and if no node
+ * answers at once. The cluster may lack a leader or be writing a large result, and the role `operator` may not ask.
+ */
+export async function reportOfNode(options: Options, context: Context): Promise<Report | undefined> {
+  const { by, from, to, timeZone, backup, data } = options;
+  if (by !== "day" || from === undefined || backup !== undefined || data !== undefined) return undefined;
+  const { api, output } = context;
+  await api.signIn();
+  const http = api.client();
+  const query = new URLSearchParams({ from, timeZone, consistency: "linearizable" });
+  if (to !== undefined) query.set("to", to);
+  const began = performance.now();
+  for (let [{ index }, tenthSaid] = [options, -1]; ;) {
+    if (index !== undefined) query.set("index", String(index));
+    const answer = await http.get<Days>(`/api/admin/reports/days?${query}`, { retries: 0 });
+    if (!answer.ok || answer.value.waits) return undefined;
+    const { progress, ...report } = answer.value;
+    if (progress === 1) return report;
+    ({ index } = report);
+    const tenth = Math.floor(10 * progress);
+    if (tenth <= tenthSaid || performance.now() - began < SILENT_MS) continue;
+    output.progress(`Adding up the ledger: ${10 * tenth} %`);
+    tenthSaid = tenth;
+  }
+}

@@ -12,11 +12,9 @@ export interface Habit {
   readonly variables?: Readonly<Record<`QUORUMBOOK_${string}`, string>>;
 }
 
+const OWN_ZONE = new Intl.DateTimeFormat().resolvedOptions().timeZone;
 /** An engine that cannot tell the machine's zone names none, or one that it does not know itself. */
-const TIME_ZONE =
-  Intl.supportedValuesOf("timeZone").find(
-    (zone) => zone === new Intl.DateTimeFormat().resolvedOptions().timeZone,
-  ) ?? "UTC";
+const TIME_ZONE = Intl.supportedValuesOf("timeZone").includes(OWN_ZONE) ? OWN_ZONE : "UTC";
 
 /** A book that exists keeps its nodes, so it does not get this one. */
 export const ONE_NODE: Habit = {

@@ -49,13 +49,24 @@ const onlyLongPasswords = {
   },
 };
 
+/**
+ * Libraries require these for what no server does: both have their own compilers, and serve static files by a wildcard.
+ * V8 would keep their text in memory.
+ */
+const UNUSED = /^(?:@fastify\/(?:ajv|fast-json-stringify)-compiler|glob)$/;
+const withoutUnused = {
+  name: "without-unused",
+  resolveId: { filter: { id: UNUSED }, handler: () => "\0unused" },
+  load: { filter: { id: /^\0unused$/ }, handler: () => "module.exports = {};" },
+};
+
 /** Writes the programs, and the files that they read, into the folder `dist`. Returns rolldown's output. */
 export async function bundlePrograms(dist, plugins = [], { sourcemap = false } = {}) {
   const built = await build({
     ...shared,
     input: Object.fromEntries(Object.entries(programs).map(([name, path]) => [name, inRoot(path)])),
     platform: "node",
-    plugins: [...plugins, onlyLongPasswords],
+    plugins: [...plugins, onlyLongPasswords, withoutUnused],
     // argon2 looks for its native module in `prebuilds` beside itself.
     transform: { define: { __dirname: "import.meta.dirname" } },
     // Nobody bundles the programs again, and third-party-licenses.txt has their licences.

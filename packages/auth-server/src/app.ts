@@ -1,7 +1,7 @@
 // Builds the HTTP app. Tests can call it without a socket.
 import cookie from "@fastify/cookie";
 import rateLimit from "@fastify/rate-limit";
-import { limitKeyOf, trustedProxies, type Jobs, allowOrigin } from "@quorumbook/server-kit";
+import { limitKeyOf, trustedProxies, type Jobs, allowOrigin, OWN_COMPILERS } from "@quorumbook/server-kit";
 import fastify, { type FastifyServerOptions, LogController } from "fastify";
 import type { AuthConfig } from "./config.ts";
 import { PREFIX } from "./contract/route.ts";
@@ -91,6 +91,7 @@ export async function buildApp(options: AppOptions): Promise<Server> {
     trustProxy: (address, hop) => hop === 0 && isProxy(address),
     frameworkErrors: (error, request, reply) => void onError(error, request, reply),
     return503OnClosing: false,
+    schemaController: OWN_COMPILERS,
     routerOptions: { ignoreTrailingSlash: false },
   });
   app.setValidatorCompiler(compileValidator);

@@ -161,6 +161,7 @@ export {
 export { type Job, Jobs } from "./jobs.ts";
 export { JobStates } from "./job-states.ts";
 export { backoffMs } from "./backoff.ts";
+export { OWN_COMPILERS } from "./own-compilers.ts";
 export { Caller, CallError, directCaller } from "./caller.ts";
 export { describeRepeat, type Repeat } from "./repeat.ts";
 export { LogLimit } from "./log-limit.ts";

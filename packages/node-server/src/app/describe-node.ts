@@ -10,8 +10,13 @@ export async function describeNode(routes: readonly RouteOptions[]): Promise<obj
   app.setValidatorCompiler(() => () => true);
   app.setSerializerCompiler(() => JSON.stringify);
   await app.register(swagger, { openapi: openApi, transform: withHeaders });
-  for (const { method, url, schema = {}, config, handler } of routes)
-    if (config?.internal !== true) app.route({ method, url, schema, handler, ...(config && { config }) });
+  for (const { method, url, schema, config, handler } of routes) {
+    if (config?.internal === true) continue;
+    // A running node has no use for these, and each such object would take 3 KiB there, twice for every route.
+    const { answer, status = 200, waiting } = config ?? {};
+    const response = answer && { response: { [status]: answer, ...(waiting && { 202: waiting }) } };
+    app.route({ method, url, schema: { ...schema, ...response }, handler, ...(config && { config }) });
+  }
   await app.ready();
 
   return completeOpenApi(app.swagger());

@@ -1,12 +1,11 @@
 // What shows that a table lacks a part of its statement. It errs towards "nothing", because a table has no standard.
 import type { Incomplete } from "../schemas.ts";
+import { isCurrencyCode } from "./money.ts";
 import type { Table } from "./period.ts";
 import { BALANCE_TITLE } from "./transfer.ts";
 
 const PAGE = /^\W*(?:page|seite|p[aá]gina)\W*(\d{1,4})\W*(?:of|von|sur|de|di|van|\/)\W*(\d{1,4})\W*$/i;
 const MONEY = /^[^\d]{0,5}\d[\d.,' \u00a0]*[.,]\d\d[^\d]{0,5}$/;
-
-const CURRENCIES: ReadonlySet<string> = new Set(Intl.supportedValuesOf("currency"));
 
 export function incompleteIn(table: Table): Incomplete | undefined {
   if (lacksPage(table)) return "pages";
@@ -45,7 +44,7 @@ function hasBrokenBalance({ titles, body }: Table): boolean {
       ),
   );
   // Each currency has a balance of its own.
-  const currencies = new Set(body.flatMap(({ cells }) => cells.filter((cell) => CURRENCIES.has(cell))));
+  const currencies = new Set(body.flatMap(({ cells }) => cells.filter((cell) => isCurrencyCode(cell))));
   return first.length > Math.max(1, currencies.size) && first.length < rows.length;
 }
 

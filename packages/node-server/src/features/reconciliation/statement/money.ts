@@ -35,10 +35,12 @@ export function currencyIn(text: string): string | undefined {
   return (/\b[A-Z]{3}\b/.exec(text) ?? /\p{Sc}/u.exec(text))?.[0];
 }
 
-const CODES: ReadonlySet<string> = new Set(Intl.supportedValuesOf("currency"));
+/** Most books never read a statement. */
+let codes: ReadonlySet<string> | undefined;
 
 export function isCurrencyCode(text: string): boolean {
-  return CODES.has(text);
+  codes ??= new Set(Intl.supportedValuesOf("currency"));
+  return codes.has(text);
 }
 
 export function signOfCurrency(code: string): string | undefined {

@@ -37,6 +37,7 @@ const WITH_GAPS = `
   globalThis.kept = Array.from({ length: 2048 }, () => Buffer.alloc(32 << 10, 1));
   const full = process.memoryUsage.rss();
   kept = kept.filter((_, at) => at % 64 === 63);
+  await sleep(0);
   look();
   while (process.memoryUsage.rss() > full - (32 << 20)) await sleep(50);
 `;

@@ -26,7 +26,6 @@ const QUERIES: Record<string, string> = {
   "GET /api/auth/names": "ids=ANN",
   "GET /api/admin/search": "q=1",
   "GET /api/games/:id/odds": "stake=100",
-  "GET /api/admin/reports/days": "from=2020-01-01",
   "GET /api/ratings": "sport=football",
   "GET /api/checkpoint/consistency": "from=1&to=1",
   "GET /api/auth/users/:id/destination-at": "at=2020-01-01T00:00:00Z",

@@ -21,6 +21,7 @@ it("a node reports the days from a first one on, for admins, and again at an ear
     progress: 1,
     items: [{ key: "2027-03-02", deposits: 50, gifts: 10_000, customerFunds: 20_750 }],
   });
+  expect((await days("timeZone=UTC")).body).toEqual(body);
   await deposit(1);
   expect((await days(`from=2027-03-02&index=${body.index}`)).body).toEqual(body);
   expect((await days("from=2027-03-02&timeZone=Europe/Rome")).body).toMatchObject({

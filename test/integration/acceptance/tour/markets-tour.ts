@@ -113,12 +113,7 @@ async function customer({ admin, anyone }: Stop, bet: Bet): Promise<void> {
   const latest = await admin.get<{ items: unknown[] }>(`/api/admin/bets?userId=${body.userId}`);
   expect(latest.body.items).toContainEqual(body);
   const user = `/api/admin/users/${body.userId}`;
-  for (const path of [
-    "customers?sort=result&limit=2",
-    "today",
-    "reports/betting?by=type",
-    `reports/days?from=${new Date().toISOString().slice(0, 10)}`,
-  ])
+  for (const path of ["customers?sort=result&limit=2", "today", "reports/betting?by=type", "reports/days"])
     await expect
       .poll(async () => (await admin.get(`/api/admin/${path}`)).body)
       .toMatchObject({ progress: 1 });

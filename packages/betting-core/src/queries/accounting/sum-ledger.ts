@@ -152,7 +152,7 @@ function levelsOfBook(book: Book): Levels {
 
 function levelsOf(book: Book, userId: UserId): Levels {
   const { balance = 0, openStake = 0 } = book.account(userId) ?? {};
-  return { amount: balance, debt: Math.max(0, -balance), opened: openStake };
+  return { amount: balance, debt: Math.max(0, 0 - balance), opened: openStake };
 }
 
 function noLevels(): Levels {

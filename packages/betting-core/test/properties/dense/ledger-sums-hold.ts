@@ -29,7 +29,7 @@ function levelsOfAccounts(book: Book): number[] {
   for (const user of CUSTOMERS) {
     const { balance = 0, openStake = 0 } = book.account(user) ?? {};
     funds += Math.max(0, balance);
-    debts += Math.max(0, -balance);
+    debts += Math.max(0, 0 - balance);
     open += openStake;
   }
   return [funds, debts, open];

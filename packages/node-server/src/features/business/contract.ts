@@ -156,10 +156,11 @@ export const BUSINESS_ROUTES = {
     ...admins,
     summary: "The ledger's sums and the customers' funds by day, as `quorumbook report` writes them",
     description:
-      "The node reads the ledger back to `from`. There are no items until `progress` is 1: repeat the request with " +
+      "The node reads the ledger back to `from`, which is by default `to`, or else the day of the book's newest entry. " +
+      "There are no items until `progress` is 1: repeat the request with " +
       "the `index` of the first response. `quorumbook report --help` explains the figures.",
     query: closed({
-      from: Day,
+      from: Type.Optional(Day),
       to: Type.Optional(Day),
       timeZone: Type.Optional(Type.String({ minLength: 1, maxLength: 64, default: "UTC" })),
       index: Type.Optional(Index),

@@ -2,6 +2,7 @@
 import type { Book } from "@quorumbook/betting-core";
 import {
   type Counting,
+  dateReader,
   deletedForReport,
   hasReservedRows,
   type ReportRow,
@@ -53,13 +54,14 @@ export async function ledgerDays(book: Book, asked: Query) {
 }
 
 function checked(book: Book, asked: Query) {
-  const { from, to, index = book.index } = asked;
+  const { to, index = book.index } = asked;
   spanOf(asked);
   const timeZone = zoneNamed(asked.timeZone ?? "UTC");
   if (timeZone === undefined)
     throw invalidField("/timeZone", "must be a time zone such as UTC or Europe/Rome");
   if (index > book.index)
     throw invalidField("/index", `must not be past the book's last entry, which is ${book.index}`);
+  const from = asked.from ?? to ?? dateReader(timeZone)(book.at);
   const query = { by: "day", from, to, timeZone, index } as const;
   const deleted = deletedForReport(book, query);
   if (deleted !== undefined) {

@@ -22,7 +22,7 @@ export async function reportOfNode(options: Options, context: Context): Promise<
   const began = performance.now();
   for (let [{ index }, tenthSaid] = [options, -1]; ;) {
     if (index !== undefined) query.set("index", String(index));
-    const answer = await http.get<Days>(`/api/admin/reports/days?${query}`, { retries: 0 });
+    const answer = await http.get<Days>(`/api/admin/reports/days?${query.toString()}`, { retries: 0 });
     if (!answer.ok || answer.value.waits) return undefined;
     const { progress, ...report } = answer.value;
     if (progress === 1) return report;

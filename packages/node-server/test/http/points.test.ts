@@ -1,6 +1,6 @@
 // @module-tag feature
 // A club's game for points, as it is on the wire.
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import type { PicksGrid, RoundSheet } from "../../src/contract/index.ts";
 import { roundsToOpen } from "../../src/features/points/open-rounds.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
@@ -373,3 +373,35 @@ it.each([
   const { items } = (await day.admin("GET", "/api/cluster/check")).body as { items: { kind: string }[] };
   expect(items.filter(({ kind }) => kind === "new-season")).toHaveLength(count);
 });
+
+it.each(["points/standings", "points/rounds", "points/members/ann", "admin/seasons/next", "admin/bulletin"])(
+  "%s lets other work run between the rounds that it counts, also after an adjustment",
+  async (route) => {
+    const { node, day, match, pick, finish } = await open();
+    const matches = [await match(HOUR, "1"), await match(2 * HOUR, "2"), await match(3 * HOUR, "3")];
+    for (const each of matches) await pick(each, 1);
+    await day.pass(6 * HOUR);
+    for (const each of matches) await finish(each, { score: [1, 0] });
+
+    // Each look at the clock finds that a slice is over.
+    let [time, turn] = [performance.now(), 0];
+    const { points } = node.node.services.machine.book.club;
+    const [table, turns] = [points.table.bind(points), new Set<number>()];
+    vi.spyOn(performance, "now").mockImplementation(() => (time += 10));
+    vi.spyOn(points, "table").mockImplementation((...given) => {
+      turns.add(turn);
+      setImmediate(() => turn++);
+      return table(...given);
+    });
+    onTestFinished(() => void vi.restoreAllMocks());
+    for (const when of ["after the start", "after an adjustment"]) {
+      turns.clear();
+      expect((await day.admin("GET", `/api/${route}`)).status).toBe(200);
+      expect(turns.size, when).toBeGreaterThanOrEqual(matches.length);
+      await day.admin("POST", "/api/admin/points/adjustments", {
+        members: [{ userId: "ann", points: 1 }],
+        reason,
+      });
+    }
+  },
+);

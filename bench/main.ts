@@ -28,6 +28,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   auth: async () => (await import("./auth.ts")).benchAuth(),
   "big-day": async (options) => (await import("./big-day.ts")).benchBigDay(options),
   burst: async (options) => (await import("./burst.ts")).benchBurst(options),
+  calls: async (options) => (await import("./calls.ts")).benchCalls(options),
   changes: async ({ bets, rounds }) => (await import("./changes.ts")).benchChanges(bets, rounds),
   compare: async (options) => (await import("./compare.ts")).benchCompare(options),
   core: async () => (await import("./core.ts")).benchCore(),
@@ -41,7 +42,6 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   footprint: async (options) => (await import("./footprint.ts")).benchFootprint(options),
   http: async (options) => (await import("./http.ts")).benchHttp(options),
   machines: async ({ rounds, seconds }) => (await import("./machines.ts")).benchMachines(rounds, seconds),
-  market: async ({ against, rounds }) => (await import("./market.ts")).benchMarket(against, rounds),
   multiples: async (options) => (await import("./multiples.ts")).benchMultiples(options),
   payments: async () => (await import("./payments.ts")).benchPayments(),
   raft: async ({ rounds, only }) => (await import("./raft.ts")).benchRaft(rounds, only),
@@ -67,6 +67,9 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- big-day --rate N --minutes N    the peak; default: 850 bets a second for 10 minutes
   npm run bench -- big-day --data DIR   keeps the day's book there, or uses the one that is there; --only book starts no nodes
   npm run bench -- burst --bets N --pages N --only WAY   default: 2000 bets over http and socket, 7000 pages that return; takes --against as compare does
+  npm run bench -- calls --only PART,…   some of sportsbook,club,room,library; any other word picks the reads that have it
+  npm run bench -- calls --data DIR      keeps the books there, or uses those that are there
+  npm run bench -- calls --against DIR   only reads and commands, with that built package as the peer
   npm run bench -- compare --against REVISION|DIR   this checkout ÷ that revision or checkout
   npm run bench -- compare --only FIGURE,…   some of core,singles,refusals,visits,crowd,raft,memory,restart
   npm run bench -- compare --pairs N --seconds N   default: 8 pairs (40 for core, 3 for memory) of 3 seconds a side
@@ -74,7 +77,6 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- failover --only PART   log or system; --rounds N is the number of kills
   npm run bench -- crowd --against DIR    also that built checkout, as the peer; the same for failover
   npm run bench -- footprint --against DIR   also that built package, as the peer; --only takes club,three
-  npm run bench -- market --against DIR   takes the library of that checkout as the peer
   npm run bench -- multiples --against DIR   only the CPU time to place and to pay one, ÷ that checkout; takes --bets
   npm run bench -- raft --only level    the log in files and in level, without other programs
   npm run bench -- visit --only PART    one (one process) or three (three nodes)

@@ -17,6 +17,8 @@ export interface Row {
   readonly ratios?: readonly [number, number];
   /** The other system's value in the same run. */
   readonly peer?: number;
+  /** Further columns, by their headings. */
+  readonly more?: Readonly<Record<string, number | string>>;
 }
 
 /** Summarises the samples of several runs, with those of the limit and the peer. */
@@ -47,12 +49,20 @@ export function median(values: readonly number[]): number {
 }
 
 export function table(rows: readonly Row[]): string {
+  const headings = [...new Set(rows.flatMap(({ more = {} }) => Object.keys(more)))];
   const cells = [
-    ["", "median", "unit", "spread", "limit", "ratio", "peer"],
-    ...rows.map(({ name, value, unit, spread = "", limit = "", ratio = "", ratios, peer = "" }) =>
-      [name, value, unit, spread, limit, ratios ? `${ratio} (${ratios.join(" to ")})` : ratio, peer].map(
-        String,
-      ),
+    ["", "median", "unit", "spread", "limit", "ratio", "peer", ...headings],
+    ...rows.map(({ name, value, unit, spread = "", limit = "", ratio = "", ratios, peer = "", more }) =>
+      [
+        name,
+        value,
+        unit,
+        spread,
+        limit,
+        ratios ? `${ratio} (${ratios.join(" to ")})` : ratio,
+        peer,
+        ...headings.map((heading) => more?.[heading] ?? ""),
+      ].map(String),
     ),
   ];
   const widths =

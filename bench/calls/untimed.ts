@@ -1,0 +1,40 @@
+// The routes that the bench leaves out. Any other route that it has not timed fails it.
+import { ROUTES, type Session } from "./routes.ts";
+
+/** By what they need, and these books lack. */
+const UNTIMED = {
+  "a second node": ["POST /api/cluster/members/{id}/promote"],
+  "an entry that the book cannot apply": [
+    "POST /api/cluster/set-aside",
+    "POST /api/admin/freezes/{id}/unfreeze",
+  ],
+  "an archive": ["GET /api/cluster/archive/{id}"],
+  "two admins": ["DELETE /api/admin/inbox/{id}"],
+  "a device": [
+    "POST /api/auth/passkeys",
+    "DELETE /api/auth/passkeys/{id}",
+    "POST /api/auth/recovery-codes",
+    "PUT /api/auth/news/push",
+  ],
+  "a mail server": ["POST /api/auth/email/confirm", "POST /api/auth/news/stop"],
+  "a chat": ["POST /api/auth/news/chat/test"],
+  "a feed": ["POST /api/auth/competitions/preview"],
+  "an OpenID provider": [
+    "POST /api/auth/oidc/start",
+    "GET /api/auth/oidc/callback",
+    "POST /api/auth/oidc/finish",
+    "POST /api/auth/oidc/link",
+    "POST /api/auth/oidc/unlink",
+  ],
+};
+
+/** @throws Error with each route that no book has answered, and its refusal */
+export function assertAllTimed(sessions: readonly Session[]): void {
+  const routeOf = (call: string): string => call.replace(/\?.*/, "");
+  const timed = sessions.flatMap(({ samples }) => [...samples.calls.keys()].map(routeOf));
+  const refusals = new Map(sessions.toReversed().flatMap((session) => [...session.refusals]));
+  const left = new Set(ROUTES.keys()).difference(new Set([...timed, ...Object.values(UNTIMED).flat()]));
+  if (left.size === 0) return;
+  const lines = Array.from(left, (route) => `${route}: ${refusals.get(route) ?? "not called"}`);
+  throw new Error(`Call these routes in bench/calls, or list them in its untimed.ts:\n${lines.join("\n")}`);
+}

@@ -19,7 +19,7 @@ it("a node reports the days from a first one on, for admins, and again at an ear
   conforms(BUSINESS_ROUTES["GET /api/admin/reports/days"].answer, body);
   expect(body).toMatchObject({
     progress: 1,
-    items: [{ key: "2027-03-02", deposits: 50, gifts: 10_000, customerFunds: 20_750 }],
+    items: [{ day: "2027-03-02", deposits: 50, gifts: 10_000, customerFunds: 20_750 }],
   });
   expect((await days("timeZone=UTC")).body).toEqual(body);
   await deposit(1);

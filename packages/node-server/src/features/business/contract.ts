@@ -178,7 +178,7 @@ export const BUSINESS_ROUTES = {
       bookTimeZone: Type.String(),
       hasPayments: Type.Boolean({ description: "The book has payments of a cashier" }),
       recordsFrom: Type.Optional(Type.With(Time, { description: "Older records were deleted" })),
-      items: Type.Array(closed({ key: Day, ...ofLedger })),
+      items: Type.Array(closed({ day: Day, ...ofLedger })),
     }),
   },
 } as const satisfies Routes;

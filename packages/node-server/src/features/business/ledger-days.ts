@@ -50,7 +50,7 @@ export async function ledgerDays(book: Book, asked: Query) {
   if (book.archive.forgotten !== forgotten) return { ...head, progress: 0, items: [] };
   if (answer === undefined) counts.set(name, counting);
   if (counts.size > COUNTS_MAX) counts.delete(counts.keys().next().value!);
-  return { ...head, progress, items: answer ?? [] };
+  return { ...head, progress, items: answer?.map(({ key, ...figures }) => ({ day: key, ...figures })) ?? [] };
 }
 
 function checked(book: Book, asked: Query) {

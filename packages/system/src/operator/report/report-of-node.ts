@@ -24,8 +24,8 @@ export async function reportOfNode(options: Options, context: Context): Promise<
     if (index !== undefined) query.set("index", String(index));
     const answer = await http.get<Days>(`/api/admin/reports/days?${query.toString()}`, { retries: 0 });
     if (!answer.ok || answer.value.waits) return undefined;
-    const { progress, ...report } = answer.value;
-    if (progress === 1) return report;
+    const { progress, items, ...report } = answer.value;
+    if (progress === 1) return { ...report, items: items.map(({ day, ...row }) => ({ key: day, ...row })) };
     ({ index } = report);
     const tenth = Math.floor(10 * progress);
     if (tenth <= tenthSaid || performance.now() - began < SILENT_MS) continue;

@@ -241,7 +241,7 @@ it("quorumbook report lets a node add up recent days, and loads a copy if none d
     hasPayments: false,
     items: [],
   };
-  const counted = { ...counting, progress: 1, items: items.map(({ day, ...row }) => ({ key: day, ...row })) };
+  const counted = { ...counting, progress: 1, items };
   const again = `${route}&index=${index}`;
   const quick = await cluster({ [route]: [{ body: counting }], [again]: [{ body: counted }] });
   expect((await quick.run(...words)).json).toEqual([ofCopy]);

@@ -3,6 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { BOOK_VERSION } from "@quorumbook/betting-core";
+import { CommandError } from "@quorumbook/system/command";
 import { bookIn, type BuiltBook } from "./calls/books.ts";
 import { runCommands } from "./calls/commands.ts";
 import { timeLibrary } from "./calls/library.ts";
@@ -11,11 +12,11 @@ import { timeRoom } from "./calls/room.ts";
 import { Session } from "./calls/routes.ts";
 import { LARGE, PASSES, rowsOf } from "./calls/samples.ts";
 import { ServedBook } from "./calls/served-book.ts";
-import { assertAllTimed } from "./calls/untimed.ts";
+import { untimedRoutes } from "./calls/untimed.ts";
 import { betAndResult, writeAll, writeLast } from "./calls/writes.ts";
 import { sized } from "./lib/brief.ts";
 import { programOf } from "./lib/program-of.ts";
-import type { Row } from "./lib/report.ts";
+import { type Row, table } from "./lib/report.ts";
 
 export interface CallsOptions {
   readonly only?: readonly string[];
@@ -57,8 +58,13 @@ export async function benchCalls({ only = [], data, against }: CallsOptions): Pr
     sessions.push(large);
   }
   if (parts.includes("library") && against === undefined) rows.push(...(await timeLibrary()));
-  if (only.length === 0 && against === undefined) assertAllTimed(sessions);
-  return rows.toSorted((one, other) => other.value - one.value);
+  rows.sort((one, other) => other.value - one.value);
+  const untimed = only.length === 0 && against === undefined ? untimedRoutes(sessions) : [];
+  if (untimed.length === 0) return rows;
+  process.stderr.write(table(rows));
+  throw new CommandError(
+    `call these routes in bench/calls, or list them in its untimed.ts:\n${untimed.join("\n")}`,
+  );
 }
 
 async function timeBook(

@@ -20,10 +20,9 @@ export async function timeRoom(scale: number): Promise<Session> {
     const guests: Caller[] = [];
     while (guests.length < GUESTS * scale) {
       const body = { invitation, shownName: `Guest ${guests.length}` };
-      const { accessToken, user } = (await session.call("POST /api/auth/room/join", { body })) ?? {};
-      guests.push({ token: accessToken });
-      const as = session.cookie === undefined ? {} : { cookie: session.cookie };
-      await session.call("POST /api/auth/room/return", { as, body: { username: user?.username } });
+      const { user } = (await session.call("POST /api/auth/room/join", { body })) ?? {};
+      const again = { as: { cookie: session.cookie ?? "" }, body: { username: user?.username } };
+      guests.push({ token: (await session.call("POST /api/auth/room/return", again))?.accessToken });
     }
     for (let pass = 0; pass < PASSES; pass++) {
       session.phase = "write";

@@ -28,13 +28,11 @@ const UNTIMED = {
   ],
 };
 
-/** @throws Error with each route that no book has answered, and its refusal */
-export function assertAllTimed(sessions: readonly Session[]): void {
+/** Each other route that no book has answered, with its refusal. */
+export function untimedRoutes(sessions: readonly Session[]): string[] {
   const routeOf = (call: string): string => call.replace(/\?.*/, "");
   const timed = sessions.flatMap(({ samples }) => [...samples.calls.keys()].map(routeOf));
   const refusals = new Map(sessions.toReversed().flatMap((session) => [...session.refusals]));
   const left = new Set(ROUTES.keys()).difference(new Set([...timed, ...Object.values(UNTIMED).flat()]));
-  if (left.size === 0) return;
-  const lines = Array.from(left, (route) => `${route}: ${refusals.get(route) ?? "not called"}`);
-  throw new Error(`Call these routes in bench/calls, or list them in its untimed.ts:\n${lines.join("\n")}`);
+  return Array.from(left, (route) => `${route}: ${refusals.get(route) ?? "not called"}`);
 }

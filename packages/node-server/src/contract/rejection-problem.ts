@@ -227,7 +227,8 @@ function problemOf(rejection: Rejection): Refusal {
     case "customer_in_debt":
       return {
         code,
-        detail: "The customer's balance is below zero or rests on a failed deposit, so the withdrawal waits.",
+        detail:
+          "The customer's balance is below zero or rests on a failed deposit, so the withdrawal waits. To put its money back into the balance, run: quorumbook payment fail ID --reason TEXT",
       };
     case "review_required":
       return {

@@ -15,6 +15,26 @@ async function open(rules: object, options: MemoryNodeOptions = {}) {
 }
 
 describe("with a cashier", () => {
+  it("the refusals of a withdrawal that is paid, or whose customer is in debt, name a step that works", async () => {
+    const { node, day } = await open({ payments: "cashier", welcome: { amount: 0, stakeFirst: true } });
+    const post = async (path: string, body: object) =>
+      (await day.admin("POST", `/api/admin/payments${path}`, body)).body;
+    await node.get("/api/balance", { as: "ann" });
+    await post("", { userId: "ann", kind: "deposit", amount: 10_000, reference: "in" });
+    await node.post("/api/withdrawals", { amount: 500 }, ann());
+    await post("/2/confirm", { reference: "sent" });
+    expect((await post("/2/fail", { reason }))["detail"]).toContain("payment fail 2 --returned");
+    expect(await post("/2/fail", { reason, returned: true })).toMatchObject({ balance: 10_000 });
+
+    await node.post("/api/withdrawals", { amount: 500 }, ann());
+    await post("", { userId: "ann", kind: "chargeback", amount: 9_800, reference: "back" });
+    expect(await post("/3/claim", {})).toMatchObject({
+      code: "customer_in_debt",
+      detail: expect.stringContaining("payment fail ID"),
+    });
+    expect(await post("/3/fail", { reason })).toMatchObject({ balance: 200 });
+  });
+
   it("a deposit waits, and its reference moves money once", async () => {
     const { node, day } = await open({ payments: "cashier" }, { payUrl: "https://pay.example/{id}" });
     expect((await node.get("/api/rules")).body).toMatchObject({

@@ -5,6 +5,6 @@ import { rejectionProblem } from "../../contract/rejection-problem.ts";
 
 export function paidAlready({ id, kind, reference }: PaymentView): ProblemError {
   const problem = rejectionProblem({ code: "payment_closed", paymentState: "confirmed" });
-  const detail = `Withdrawal ${id} is paid already, with the reference ${reference}. Give it back only if the bank has returned it, and then ask for it as returned.`;
+  const detail = `Withdrawal ${id} is paid already, with the reference ${reference}. If the bank has returned it, give it back with: quorumbook payment fail ${id} --returned --reason TEXT`;
   return new ProblemError(kind === "withdrawal" ? { ...problem, detail } : problem);
 }

@@ -26,7 +26,7 @@ export function loginCommands(program: Command, shell: Shell): void {
     return new SavedLogin(url, folder);
   };
 
-  add("login", "sign in for a day, by a code that you confirm on the page").action(
+  add("login", "sign in for up to a day, by a code that you confirm on the page").action(
     async ({ url = entryPointFrom(env) }: { readonly url?: URL }, command) => {
       const { output } = shell.of(command);
       const login = loginAt(url);
@@ -44,7 +44,8 @@ export function loginCommands(program: Command, shell: Shell): void {
       }
       const hint =
         user.role === "bettor" ? " Where staff need a passkey, add one on the page, and log in again." : "";
-      output.answer(user, `Signed in as ${user.username} (${user.role}) for a day.${hint}`);
+      const lasts = "for up to a day. With real money, an idle session ends sooner.";
+      output.answer(user, `Signed in as ${user.username} (${user.role}) ${lasts}${hint}`);
     },
   );
 

@@ -46,8 +46,8 @@ export interface Credentials {
   canJudgeTokens(): boolean;
   /** Whether joining needs an invitation, or is closed. */
   restrictsSignUp(): boolean;
-  /** Whether auth-server has said so since this node's start. */
-  isKnownToRestrictSignUp(): boolean;
+  /** The same, or undefined if auth-server has not answered since this node's start. */
+  heardRestrictsSignUp(): boolean | undefined;
   /** Resolves when auth-server was asked once, so that what the disk says never overrules a server that is up. */
   start(): Promise<void>;
   stop(): Promise<void>;
@@ -110,7 +110,7 @@ export async function openCredentials(
     post,
     canJudgeTokens: () => !tokens.awaitsKeys && revocations?.awaitsList !== true,
     restrictsSignUp: () => revocations?.restrictsSignUp === true,
-    isKnownToRestrictSignUp: () => revocations?.isKnownToRestrictSignUp === true,
+    heardRestrictsSignUp: () => (revocations ? revocations.heardRestrictsSignUp : false),
     async start() {
       jobs.start(...asking, ...writing);
       await Promise.all(asking.map((job) => jobs.runNow(job)));

@@ -99,9 +99,9 @@ export class Revocations {
     return this.#restrictsSignUp ?? this.#hasAsked;
   }
 
-  /** The same, without that assumption. */
-  get isKnownToRestrictSignUp(): boolean {
-    return this.#hasHeard && this.#restrictsSignUp === true;
+  /** The same, or undefined if auth-server has not answered since this node's start. */
+  get heardRestrictsSignUp(): boolean | undefined {
+    return this.#hasHeard ? this.#restrictsSignUp : undefined;
   }
 
   isRevoked({ userId: user, issuedAt, sessionId }: Identity): boolean {

@@ -21,7 +21,12 @@ async function bookOf(version: number) {
   onTestFinished(() => node.close());
   const { machine, permissions } = node.node.services;
   const { log } = node;
-  const world = { auth: "current" as AuthRelease, clusterId: "memory", peer: {} as Partial<NodeAnswer> };
+  const world = {
+    auth: "current" as AuthRelease,
+    clusterId: "memory",
+    peer: {} as Partial<NodeAnswer>,
+    restrictsSignUp: false as boolean | undefined,
+  };
   const said: string[] = [];
   let uptimeMs = 0;
   const startProcess = () =>
@@ -35,7 +40,7 @@ async function bookOf(version: number) {
       authRelease: async () => world.auth,
       wallMs: () => log.now(),
       uptimeMs: () => uptimeMs,
-      restrictsSignUp: () => false,
+      restrictsSignUp: () => world.restrictsSignUp,
       say: (message) => said.push(message),
     });
   let upgrade = startProcess();
@@ -73,6 +78,16 @@ async function bookOf(version: number) {
 }
 
 describe("a book of the previous version", () => {
+  test("begins its week only when a rollback would find it private", async () => {
+    const book = await bookOf(PREVIOUS_BOOK_VERSION);
+    book.world.restrictsSignUp = undefined;
+    await book.pass();
+    expect(book.upgrade().report()?.dueAt).toBeUndefined();
+    book.world.restrictsSignUp = true;
+    await book.pass();
+    expect([book.leftMs(), book.node.node.services.machine.book.rules().membersOnly]).toEqual([WEEK, true]);
+  });
+
   test("goes to the newest one after seven days, and not a millisecond earlier", async () => {
     const book = await bookOf(PREVIOUS_BOOK_VERSION);
     await book.pass();

@@ -29,7 +29,8 @@ export interface UpgradeOptions {
   readonly clusterId: string;
   readonly peerReports: () => PeerReports;
   readonly authRelease: () => Promise<AuthRelease>;
-  readonly restrictsSignUp: () => boolean;
+  /** It is undefined until auth-server has said so. */
+  readonly restrictsSignUp: () => boolean | undefined;
   /** The machine's own clock, whose jump the log may not have taken yet. */
   readonly wallMs: () => number;
   /** It cannot be set, and runs on while the machine sleeps. */
@@ -135,8 +136,11 @@ export class BookUpgrade {
     this.#outdatedSince = isOld ? (this.#outdatedSince ?? uptimeMs()) : undefined;
     if (isOld) await this.#raise(PREVIOUS_BOOK_VERSION, "duties");
     else if (machine.version < BOOK_VERSION) {
-      this.#auth = await this.#options.authRelease();
-      if (this.#options.restrictsSignUp()) await this.#adoption.keepPrivate();
+      const release = await this.#options.authRelease();
+      const restrictsSignUp = this.#options.restrictsSignUp();
+      // The week must not begin before a private book has its rule.
+      this.#auth = release === "current" && restrictsSignUp === undefined ? "unknown" : release;
+      if (restrictsSignUp) await this.#adoption.keepPrivate();
       // No election may come between these two, because `start` takes a running week to mean that the rules are adopted.
       if (!(await this.#adoption.look())) return true;
       await this.#keepWeek();

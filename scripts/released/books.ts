@@ -88,6 +88,12 @@ export async function digestThroughSnapshot(
   return hash.digest("hex").slice(0, 16);
 }
 
+export function replayed({ config, log }: Unplayed, library: Library): Core.Book {
+  const book = library.createBook(config);
+  for (const logged of log) stepOf(book, logged, library);
+  return book;
+}
+
 /** Names the first entry at which today's book parts from the released one. */
 export function firstDifference(book: RecordedBook, released: Library, present: Library): string {
   const [before, now] = [[...steps(book, released)], [...steps(book, present)]];
@@ -105,10 +111,8 @@ export function firstDifference(book: RecordedBook, released: Library, present: 
   ].join("\n  ");
 }
 
-function partsAfter({ config, log }: Unplayed, last: number, library: Library): Record<string, string> {
-  const book = library.createBook(config);
-  for (const logged of log.slice(0, last + 1)) stepOf(book, logged, library);
-  return { ...book.digestParts() };
+function partsAfter(book: Unplayed, last: number, library: Library): Record<string, string> {
+  return { ...replayed({ ...book, log: book.log.slice(0, last + 1) }, library).digestParts() };
 }
 
 /** Yields the answer to each entry and the digest after it. An entry that throws is the last. */

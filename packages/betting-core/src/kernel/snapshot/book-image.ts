@@ -35,6 +35,7 @@ export function saveImages(state: KernelState): Images {
   };
   transferKernel(state, begin(KERNEL));
   for (const list of state.lists) {
+    if (list.isUnused?.() === true) continue;
     const steps = list.transfer?.(begin(nameOf(list)));
     if (steps !== undefined) atOnce(steps);
   }

@@ -38,6 +38,8 @@ export interface StoredTable {
   rehash(): Steps | void;
   /** Saves or loads the rows and the digest. A table without it is stored as text, also in a large book. */
   readonly transfer?: ((image: Image) => Steps | void) | undefined;
+  /** It has never had a row, so it gets no image. A release that lacks the table could not read one. */
+  readonly isUnused?: boolean;
 }
 
 /** This table stays in memory for ever, so it suits a row for each account. `ArchivedTable` is for rows that grow with time. */
@@ -113,6 +115,10 @@ export class RecordTable<Row extends object> implements StoredTable {
   get transfer(): StoredTable["transfer"] {
     const { records } = this;
     return records instanceof PackedColumn ? (image) => this.#transfer(image, records) : undefined;
+  }
+
+  get isUnused(): boolean {
+    return this.count === 0;
   }
 
   *#transfer(image: Image, records: PackedColumn<Row>): Steps {

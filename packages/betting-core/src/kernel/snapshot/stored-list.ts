@@ -15,6 +15,7 @@ export interface StoredList extends Pick<StoredTable, "rehash" | "transfer"> {
   freeze(): FrozenRows;
   /** Puts back a row that `freeze` gave. `rehash` follows the last one. */
   restore(text: string): void;
+  isUnused?(): boolean;
 }
 
 export function tableList(table: StoredTable): StoredList {
@@ -26,6 +27,7 @@ export function tableList(table: StoredTable): StoredList {
     freeze: () => table.freeze(),
     restore: (text) => table.restore(...(JSON.parse(text) as [number, object])),
     rehash: () => table.rehash(),
+    isUnused: () => table.isUnused === true,
     transfer: table.transfer?.bind(table),
   };
 }

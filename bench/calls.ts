@@ -25,6 +25,8 @@ export interface CallsOptions {
 }
 
 const PARTS = ["sportsbook", "club", "room", "library"] as const;
+/** A node begins to check its snapshot some seconds after its start. */
+const FIRST_CALM_MS = sized(5_000, 500);
 /** The newest version of the book that the previous release can open. */
 const PEERS_VERSION = 8;
 
@@ -75,7 +77,7 @@ async function timeBook(
   const session = new Session(served);
   await served.restore(book);
   await served.start();
-  session.samples.add("the work in the background", "after a start", await served.calm());
+  session.samples.add("the work in the background", "after a start", await served.calm(FIRST_CALM_MS));
   await session.signIn();
   const subjects = await findSubjects(session);
   session.phase = "after a start";

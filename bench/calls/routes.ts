@@ -27,7 +27,6 @@ export type Json = any;
 
 const DESCRIPTIONS = ["node-server/description/node-api.json", "auth-server/description/accounts-api.json"];
 const FOR_CUSTOMERS = /\*\*Who:\*\* (?:Anyone|Every role|The role `bettor`)/;
-const SHORT_LOOK_MS = 50;
 const EXAMPLES = recordedExamples().routes;
 
 /** Whether each route is for staff, by a name such as `GET /api/games/{id}`. */
@@ -76,25 +75,23 @@ export class Session {
     const path = pattern.replace(/\{\w+\}/, String(id)) + (query === undefined ? "" : `?${query}`);
     const example = EXAMPLES[route]?.body as object | undefined;
     const caller = as ?? (ROUTES.get(route) ? this.admin : this.customer);
-    const answer = await this.served.request(
-      method,
-      path,
-      caller,
-      (example ?? body) && { ...example, ...body },
-    );
-    this.cookie = answer.cookie;
-    if (answer.status >= 300) {
-      this.refusals.set(label, `${answer.status} ${answer.text.replace(/^.*?"detail":/, "").slice(0, 300)}`);
-      return undefined;
+    const fields = (example ?? body) && { ...example, ...body };
+    for (let [cpuMs, turnMs] = [0, 0]; ;) {
+      const answer = await this.served.request(method, path, caller, fields);
+      this.cookie = answer.cookie;
+      if (answer.status >= 300) {
+        this.refusals.set(
+          label,
+          `${answer.status} ${answer.text.replace(/^.*?"detail":/, "").slice(0, 300)}`,
+        );
+        return undefined;
+      }
+      [cpuMs, turnMs] = [cpuMs + answer.cpuMs, Math.max(turnMs, answer.turnMs)];
+      const json = answer.text.startsWith("{") ? JSON.parse(answer.text) : {};
+      // A long count takes several requests, which are one call.
+      if (json.progress < 1) continue;
+      this.samples.add(label, this.phase, { cpuMs, turnMs, bytes: answer.bytes });
+      return json;
     }
-    // A first read may leave a count running, whose cost must not go to the next call.
-    const rest =
-      this.phase === "after a start" ? await this.served.calm(SHORT_LOOK_MS) : { cpuMs: 0, turnMs: 0 };
-    this.samples.add(label, this.phase, {
-      ...answer,
-      cpuMs: answer.cpuMs + rest.cpuMs,
-      turnMs: Math.max(answer.turnMs, rest.turnMs),
-    });
-    return answer.text.startsWith("{") ? JSON.parse(answer.text) : {};
   }
 }

@@ -13,6 +13,7 @@ import { promisify } from "node:util";
 import { freeEntryPort, waitFor } from "@quorumbook/test-support";
 import { customer } from "../big-day/day.ts";
 import { sized } from "../lib/brief.ts";
+import { programOf } from "../lib/program-of.ts";
 import { PASSWORD } from "../lib/started-book.ts";
 import type { BuiltBook } from "./books.ts";
 import type { Usage } from "./meter.ts";
@@ -38,7 +39,6 @@ const SETTINGS = {
   QUORUMBOOK_NODES: "1",
   QUORUMBOOK_NO_BACKUP: "1",
   QUORUMBOOK_ADMIN_SECOND_FACTOR: "0",
-  QUORUMBOOK_SECOND_PERSON: "none",
   QUORUMBOOK_ARCHIVE_DAYS: "never",
   QUORUMBOOK_ACCESS_TTL: "7200",
   QUORUMBOOK_CLOCK_WAIT: "0",
@@ -73,7 +73,12 @@ export class ServedBook {
   /** Gives it that book, an admin and the users. */
   async restore({ backup, customers }: BuiltBook): Promise<void> {
     this.#env = { ...this.#env, ...SETTINGS };
-    await this.#run(["restore", backup, "--no-start", "--without-settings", "--accept-gaps"]);
+    // A peer's command may lack these options.
+    await this.#run(
+      ["restore", backup, "--no-start", "--without-settings", "--accept-gaps"],
+      {},
+      programOf("main"),
+    );
     // With this note, the book would begin with its markets suspended and its withdrawals held.
     await rm(join(this.folder, "data/node1/restore-note.json"), { force: true });
     await this.#run(["create-admin", "admin"], { QUORUMBOOK_PASSWORD: PASSWORD });
@@ -100,9 +105,9 @@ export class ServedBook {
     for (let waited = 0; waited < CALM_WAIT_MS; waited += lookMs) {
       await sleep(lookMs);
       const { cpuMs, turnMs } = await this.#usage();
-      if (cpuMs < CALM_SHARE * lookMs) break;
       total.cpuMs += cpuMs;
       total.turnMs = Math.max(total.turnMs, turnMs);
+      if (cpuMs < CALM_SHARE * lookMs) break;
     }
     return total;
   }
@@ -149,10 +154,10 @@ export class ServedBook {
     return JSON.parse(String((await once(meter, "data"))[0])) as Usage;
   }
 
-  async #run(words: readonly string[], env: object = {}): Promise<string> {
+  async #run(words: readonly string[], env: object = {}, main = this.#main): Promise<string> {
     const options = { cwd: this.folder, env: { ...this.#env, ...env }, maxBuffer: 2 ** 28 };
     try {
-      return (await promisify(execFile)(process.execPath, [this.#main, ...words], options)).stdout;
+      return (await promisify(execFile)(process.execPath, [main, ...words], options)).stdout;
     } catch (error) {
       // The exit code of `check` says what it has found.
       const { stdout, stderr } = error as Record<"stdout" | "stderr", string>;

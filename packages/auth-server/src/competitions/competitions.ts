@@ -10,7 +10,7 @@ import { COMPETITION_ROWS, type Schema, type SqlDatabase } from "../storage/sche
 import { insertAudit } from "../storage/sql-audit.ts";
 import type { UserId } from "../units.ts";
 import type { Outline as OutlineSchema } from "./contract.ts";
-import { feedsKeys } from "./feeds-account.ts";
+import { feedsAccountIds, feedsKeys } from "./feeds-account.ts";
 
 type Outline = Static<typeof OutlineSchema>;
 
@@ -70,12 +70,20 @@ export function sqlCompetitions(database: SqlDatabase): Competitions {
           await trx.deleteFrom("site").where("field", "=", fieldOf(old)).execute();
       }),
 
-    // Blocking an account ends its keys, so ended keys count too.
+    // Blocking an account ends its keys, so ended keys count too. A new account gets its first key seconds later.
     accounts: () =>
       guarded(database, async () => {
-        const rows = [...new Map((await feedsKeys(queries)).map((key) => [key.user_id, key])).values()];
+        const keyed = (await feedsKeys(queries)).map((key) => key.user_id);
+        const ids = [...new Set([...keyed, ...(await feedsAccountIds(queries))])].slice(0, ACCOUNTS_MAX);
+        if (ids.length === 0) return [];
+        const users = await queries
+          .selectFrom("users")
+          .select(["id", "username", "role", "disabled"])
+          .where("id", "in", ids)
+          .execute();
+        const rows = ids.flatMap((id) => users.filter((user) => user.id === id));
         const isRevoked = (await endOfNewestKey(queries)) === "revoked";
-        return rows.slice(0, ACCOUNTS_MAX).map(({ user_id: id, username, role, disabled }, place) => ({
+        return rows.map(({ id, username, role, disabled }, place) => ({
           id: String(id),
           username,
           isBlocked: role !== "admin" || disabled !== 0,

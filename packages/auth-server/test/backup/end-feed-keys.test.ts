@@ -115,3 +115,12 @@ it("knows the feeds' account by its mark, and one of an earlier release by its n
   expect(await openFeedsAccount(store, "ann", create)).toBe("fresh");
   expect(await listed()).toEqual(["fresh", "feeds.0a1b"]);
 });
+
+it("lists a new account of the feeds before it has its key, so that no page takes it for a member", async () => {
+  const { store, database, users, adminWithKey } = await openAccounts();
+  await adminWithKey("older");
+  await users.create({ username: "newer", role: "admin", passwordHash: "h", createdAt: START });
+  await openFeedsAccount(store, undefined, async () => "newer");
+  const names = async () => (await sqlCompetitions(database).accounts()).map(({ username }) => username);
+  expect(await names()).toEqual(["older", "newer"]);
+});

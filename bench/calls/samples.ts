@@ -35,7 +35,7 @@ const GROWTH_MAX = 2;
 /** One try cannot tell a smaller difference from a collection, or from the compiler's work. */
 const NOISE_MS: Record<Phase, number> = { "after a start": 50, warm: 2, "after a write": 4, write: 4 };
 
-/** One row for each call, with the phase in which it costs the most in the large book. */
+/** One row for each call, with the phase in which it costs the most in the large book. With a peer, each phase has one. */
 export function rowsOf(place: string, small: Samples, large: Samples, peer?: Samples): Row[] {
   return [...large.calls].flatMap(([call, phases]) => {
     const pairs = [...phases].flatMap(([phase, sample]) => {
@@ -46,28 +46,28 @@ export function rowsOf(place: string, small: Samples, large: Samples, peer?: Sam
         sample.bytes < GROWTH_MAX * Math.max(1, before.bytes);
       return { phase, sample, before, grows, weight: sample.cpuMs - NOISE_MS[phase] };
     });
-    const worst = pairs.toSorted((one, other) => other.weight - one.weight)[0];
-    if (worst === undefined) return [];
-    const { phase, sample, before } = worst;
+    const shown = peer ? pairs : pairs.toSorted((one, other) => other.weight - one.weight).slice(0, 1);
     const turnMs = Math.max(...pairs.map((pair) => pair.sample.turnMs));
-    const theirs = peer?.calls.get(call)?.get(phase)?.cpuMs;
     const faults = [
       ...pairs.filter(({ grows }) => grows).map((pair) => `grows ${pair.phase}`),
       ...(turnMs > TURN_MAX_MS ? ["long turn"] : []),
     ];
-    return {
-      name: `calls.${place}: ${call}, ${phase}`,
-      value: short(sample.cpuMs),
-      unit: "CPU ms",
-      limit: short(before.cpuMs),
-      ratio: short(sample.cpuMs / before.cpuMs),
-      ...(theirs !== undefined && { peer: short(theirs) }),
-      more: {
-        "answer ratio": short(Math.max(1, sample.bytes) / Math.max(1, before.bytes)),
-        "warm ms": short(phases.get("warm")?.cpuMs ?? sample.cpuMs),
-        "turn ms": short(turnMs),
-        over: faults.join(", "),
-      },
-    };
+    return shown.map(({ phase, sample, before }) => {
+      const theirs = peer?.calls.get(call)?.get(phase)?.cpuMs;
+      return {
+        name: `calls.${place}: ${call}, ${phase}`,
+        value: short(sample.cpuMs),
+        unit: "CPU ms",
+        limit: short(before.cpuMs),
+        ratio: short(sample.cpuMs / before.cpuMs),
+        ...(theirs !== undefined && { peer: short(theirs) }),
+        more: {
+          "answer ratio": short(Math.max(1, sample.bytes) / Math.max(1, before.bytes)),
+          "warm ms": short(phases.get("warm")?.cpuMs ?? sample.cpuMs),
+          "turn ms": short(turnMs),
+          over: faults.join(", "),
+        },
+      };
+    });
   });
 }

@@ -103,6 +103,33 @@ it("a club plays two rounds and a question, and keeps its champion in a season f
   expect(await sheet()).toMatchObject({ game: null, matches: [{ asks: null }], missing: 0 });
 });
 
+it("a season's standings count no round of another season", async () => {
+  const { node, day, read, match, pick, finish } = await open();
+  const play = async (round: string, winner: number) => {
+    const played = await match(HOUR, round);
+    await pick(played, winner);
+    await day.pass(2 * HOUR);
+    await finish(played, { score: [1, 0] });
+  };
+  await play("1", 1);
+  await day.admin("POST", "/api/admin/seasons", { season: 2 });
+  await play("2", 2);
+  const table = vi.spyOn(node.node.services.machine.book.club.points, "table");
+  const seasonsCountedFor = async (path: string, answer: object) => {
+    // An adjustment outdates every table.
+    const members = [{ userId: "ann", points: 1 }];
+    await day.admin("POST", "/api/admin/points/adjustments", { members, reason });
+    table.mockClear();
+    expect(await read(path)).toMatchObject(answer);
+    return [...new Set(table.mock.calls.map(([season]) => season))];
+  };
+  expect(await seasonsCountedFor("/api/points/standings", { own: { points: 1 } })).toEqual([2]);
+  expect(await seasonsCountedFor("/api/points/standings?season=1", { own: { points: 2 } })).toEqual([1]);
+  expect(await seasonsCountedFor("/api/points/rounds", { season: 2 })).toEqual([2]);
+  expect(await seasonsCountedFor("/api/points/seasons", { items: [{}, { winners: [{}] }] })).toEqual([1]);
+  expect(await seasonsCountedFor("/api/points/members/ann", { seasonsWon: [1] })).toEqual([1, 2]);
+});
+
 it("no pick or joker is taken while the book's time may be behind", async () => {
   const { node, match, pick, joker } = await open();
   const played = await match(HOUR);

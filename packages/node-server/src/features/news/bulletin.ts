@@ -8,7 +8,7 @@ import { AHEAD_MS, closingOf, matchDays, REMINDER_MS } from "./match-days.ts";
 import { rankingOf } from "./ranking.ts";
 
 /** A result stays news for so long, so a server that was off for a weekend still sends it. */
-const FRESH_MS = 3 * DAY_MS;
+export const FRESH_MS = 3 * DAY_MS;
 /** The end of a round is looked for so long after its last start. */
 const WATCHED_MS = 30 * DAY_MS;
 /** A feed gets as long as it waits before it reports a missing result. */

@@ -2,6 +2,7 @@
 import type { Commands, Fixture } from "@quorumbook/client";
 import { expect, test } from "vitest";
 import { Connection, SourceError } from "../src/feed/connection.ts";
+import { SERVICES } from "../src/feed/services.ts";
 import { currentSeason } from "../src/feed/current-season.ts";
 import { type Listing, readSourceFile, tableAsText } from "../src/index.ts";
 import { withBookSports, withSports } from "../src/sports/with-sports.ts";
@@ -117,6 +118,15 @@ test.each([
 ])("a response has the limits of a file: %s", async (message, body) => {
   await expect(new Connection(async () => ({ status: 200, headers: {}, body })).get("list")).rejects.toThrow(
     message,
+  );
+});
+
+test("a response with too many matches is not called a file", async () => {
+  const matches = Array.from({ length: 50_001 }, () => ({ team1: "A", team2: "B" }));
+  const service = SERVICES.find(({ name }) => name === "openfootball")!;
+  const asked = { competition: "2026-27/en.1", key: "", zone: undefined, now: 0, wantsScores: true };
+  await expect(service.ask(async () => ({ matches }), asked)).rejects.toThrow(
+    /^the list has more than 50 000 matches$/,
   );
 });
 

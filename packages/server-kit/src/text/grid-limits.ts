@@ -14,6 +14,11 @@ export function checkRows(rows: number): void {
     throw new InputError("the file has more than 50 000 rows. Split it into smaller files");
 }
 
+/** A service's response has such a list too, and nobody can split that. */
+export function checkMatches(matches: number): void {
+  if (matches > ROWS_MAX) throw new InputError("the list has more than 50 000 matches");
+}
+
 export function checkCells(cells: number, what = "cells"): void {
   if (cells > CELLS_MAX)
     throw new InputError(`the file has more than 2 million ${what}. Split it into smaller files`);

@@ -6,7 +6,14 @@ export { csvText } from "./csv-text.ts";
 export { filledLines } from "./filled-lines.ts";
 export { findDate } from "./find-date.ts";
 export { findGrid, type GridRow, likelyHeader } from "./find-grid.ts";
-export { CELLS_MAX, checkCells, checkRows, COLUMNS_MAX, HEADER_WITHIN_ROWS } from "./grid-limits.ts";
+export {
+  CELLS_MAX,
+  checkCells,
+  checkMatches,
+  checkRows,
+  COLUMNS_MAX,
+  HEADER_WITHIN_ROWS,
+} from "./grid-limits.ts";
 export { fieldLabel, refusalInWords, textInWords } from "./in-words.ts";
 export { InputError } from "./input-error.ts";
 export { knownLanguage, type Language, LANGUAGE_NAMES, LANGUAGES } from "./languages.ts";

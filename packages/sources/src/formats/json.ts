@@ -1,5 +1,5 @@
 // Looks into the JSON of others, where any field may be missing or of another type.
-import { checkRows, cleanText, InputError } from "@quorumbook/server-kit/text";
+import { checkMatches, cleanText, InputError } from "@quorumbook/server-kit/text";
 import type { Match, Score } from "../match.ts";
 import { withUntimedProvisional } from "../text/untimed.ts";
 
@@ -110,7 +110,7 @@ export function eachAsWritten<Item>(
   items: readonly Item[],
   read: (item: Item, place: string) => Omit<Match, "place">,
 ): Match[] {
-  checkRows(items.length);
+  checkMatches(items.length);
   return items.map((item, at) => {
     const place = `match ${at + 1}`;
     try {

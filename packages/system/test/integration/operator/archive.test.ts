@@ -253,6 +253,22 @@ it("quorumbook report lets a node add up recent days, and loads a copy if none d
     { body: { ...counting, waits: true } },
   ])
     expect((await (await cluster({ [route]: [refusal] })).run(...words)).json).toEqual([ofCopy]);
+
+  // An API key may not fetch a copy. It asks again, or fails with the node's own reason.
+  const withKey = async (answers: Record<string, StubAnswer[]>) => {
+    const { service } = await cluster(answers);
+    const result = await runProgram(words, { QUORUMBOOK_URL: service.url, QUORUMBOOK_TOKEN: "qbk_read" });
+    return { ...result, routes: service.routes };
+  };
+  const late = [problem(503, "no_leader"), { body: { ...counting, progress: 0, waits: true } }];
+  expect(await withKey({ [route]: late, [again]: [{ body: counted }] })).toMatchObject({
+    json: [ofCopy],
+    routes: [route, route, again],
+  });
+  expect(await withKey({ [route]: [problem(403, "forbidden")] })).toMatchObject({
+    error: { message: expect.stringContaining("forbidden") },
+    routes: [route],
+  });
 });
 
 it("quorumbook report reads the files of a backup, a node or the cluster, and can keep them", async () => {

@@ -205,6 +205,8 @@ test("an organiser chooses a competition, and is done", { timeout: 600_000 }, as
     await press(dialog, "Ask a question");
     await press(admin, "Withdraw");
     await press(dialog, "Withdraw question");
+    // A page that is left before the response reports the outcome on the next one, and names the question there.
+    await admin.getByText("The question is withdrawn.").waitFor();
     await expect
       .poll(async () => (await fixtures()).find(({ participants }) => participants.length === 4)?.state)
       .toBe("abandoned");

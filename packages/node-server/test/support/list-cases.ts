@@ -199,9 +199,10 @@ export const NODE_CASES = {
     return () => day.admin("POST", `${path}/facts`, { facts: FINAL });
   }),
   "emergency-stop": inBook(/resume --all/, {}, async (day) => {
-    const { path } = await day.open();
+    await day.open();
     await day.node.node.services.emergencyStop.pull(reason);
-    return () => day.admin("POST", `${path}/resume`, {});
+    const seenIndex = Number((await day.admin("GET", "/api/fixtures")).headers["book-index"]);
+    return () => day.admin("POST", "/api/admin/emergency-stop/end", { seenIndex });
   }),
   "all-suspended": inBook(/resume --all/, {}, async (day) => {
     const { path } = await day.open();

@@ -119,6 +119,8 @@ const oldBook = inBook(
   /raise-version/,
   { version: BOOK_VERSION - 1, postToAuth: async () => ({ bookVersionMax: BOOK_VERSION, userIds: [] }) },
   async (day) => {
+    // A node that listens has heard from auth-server, which the week waits for.
+    await day.node.port();
     await day.node.node.services.upgrade.job.run(new AbortController().signal);
     return () => day.admin("POST", "/api/cluster/version", { version: BOOK_VERSION });
   },

@@ -21,6 +21,8 @@ const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 /** A quick run replays a seventh of the short books, which are the examples of the rules. CI replays all books. */
 const ENTRIES_MAX = budget(Infinity, Infinity, 40);
 const SHOWN = 3;
+/** The gate replays every book, but takes only a part through a snapshot. The step `thorough` takes all. */
+const THROUGH_SNAPSHOT_EVERY = process.env["EXCERPT"] === "1" ? 4 : 1;
 
 /** A release refuses to open a book at the next version, and every later release must accept that. */
 function opensAbove(version: number, { log }: RecordedBook): boolean {
@@ -73,7 +75,7 @@ describe.each(RELEASES)("release %s", (release) => {
 
   test("each recorded book goes on alike from a snapshot of its first half", async () => {
     const changed: string[] = [];
-    for (const book of books()) {
+    for (const book of books().filter((_, at) => at % THROUGH_SNAPSHOT_EVERY === 0)) {
       const digest = await digestThroughSnapshot(book, present).catch(String);
       if (digest !== book.digest) changed.push(`${book.name}: ${digest}`);
     }

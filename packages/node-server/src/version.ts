@@ -1,2 +1,2 @@
 /** This is the release of the program. package.json has the same number. */
-export const VERSION = "1.1.0";
+export const VERSION = "2.0.0";

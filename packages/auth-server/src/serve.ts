@@ -12,6 +12,7 @@ import type { AuthConfig } from "./config.ts";
 import type { Server } from "./http/fastify-types.ts";
 import { createServices } from "./services.ts";
 import { createPasswordHasher } from "./passwords/password-hasher.ts";
+import { firstCookieSecret, readCookieSalt, replaceCookieSalt } from "./rotation/cookie-salt.ts";
 import { cookieSecretsAt } from "./rotation/cookie-secrets.ts";
 import { followRotation } from "./rotation/follow-rotation.ts";
 import { openJournal } from "./storage/journal/batches.ts";
@@ -51,6 +52,7 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
   try {
     await onceAvailable(() => openJournal(database, clock()), onWait);
     const keyRing = await onceAvailable(() => openKeyRing(config, database), onWait);
+    const salt = await onceAvailable(() => readCookieSalt(database), onWait);
     let rotated: AccountsSecrets | undefined;
     const readKeys = async () => {
       rotated = readAccountsSecrets(config.dataDir);
@@ -61,8 +63,12 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
       async () => [await readKeys(), await keyRing.deviceSecret()] as const,
       options,
     );
+    // A rotation by release 1.1.0 stored no salt.
+    if (rotated !== undefined && salt === undefined)
+      await onceAvailable(() => replaceCookieSalt(database), onWait);
     const hasher = await createPasswordHasher();
-    const cookieSecrets = () => cookieSecretsAt(deviceSecret, rotated, clock());
+    const firstSecret = firstCookieSecret(deviceSecret, salt);
+    const cookieSecrets = () => cookieSecretsAt(firstSecret, rotated, clock());
     const beforeSignUp = (): Promise<void> => guard.requireAccounts();
     const services = createServices({
       config,

@@ -8,6 +8,7 @@ import type { KeyRing } from "../tokens/key-ring.ts";
 import { SharedKeys } from "../tokens/shared-keys.ts";
 import { ROTATION_LEAD } from "../tokens/signing-keys.ts";
 import { unixMillis, wallClock } from "../units.ts";
+import { replaceCookieSalt } from "./cookie-salt.ts";
 import { staffIn } from "../storage/user-row.ts";
 
 interface Accounts {
@@ -26,6 +27,7 @@ export async function followRotation(
   const { generation, ended } = rotated;
   const from = ring instanceof SharedKeys ? await ring.generationBy(rotated) : renewedGeneration(dataDir);
   if (from < generation) {
+    await replaceCookieSalt(database);
     const revokes = ended.staff > from;
     if (revokes) await endSessions(database, ended.all > from);
     const signsFrom = unixMillis(wallClock() + (revokes ? 0 : ROTATION_LEAD * 1000));

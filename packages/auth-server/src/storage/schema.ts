@@ -256,5 +256,5 @@ export interface SqlDatabase {
   close(): Promise<void>;
 }
 
-/** The rows of `site` whose names begin so hold the chosen competitions. They are no part of the site's answer. */
+/** The rows of `site` whose names begin so hold the chosen competitions, and a salt. They are no part of the site's answer. */
 export const COMPETITION_ROWS = "feeds:";

@@ -3,6 +3,7 @@ import { writeFileSync } from "node:fs";
 import { type AccountsSecrets, accountsSecretsFile } from "@quorumbook/server-kit";
 import { newFolder } from "@quorumbook/test-support";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { firstCookieSecret, readCookieSalt } from "../../src/rotation/cookie-salt.ts";
 import { cookieSecretsAt } from "../../src/rotation/cookie-secrets.ts";
 import { followRotation } from "../../src/rotation/follow-rotation.ts";
 import { migrate } from "../../src/storage/migrate.ts";
@@ -106,6 +107,18 @@ test("two servers add one key, and a removed one can neither read it nor bring i
   await database.queries.deleteFrom("shared_secrets").execute();
   await database.queries.insertInto("shared_secrets").values(rows).execute();
   await expect(one.take(rotation(1))).rejects.toThrow("does not open");
+});
+
+test("after each rotation, the accounts alone give a cookie secret that no earlier copy of them gives", async () => {
+  const { database, server } = await open(undefined);
+  const { take } = await server();
+  const restored = async () => firstCookieSecret(OLD, await readCookieSalt(database)).toString("hex");
+  const secrets = [await restored()];
+  for (const generation of [1, 2]) {
+    await take(rotation(generation));
+    secrets.push(await restored());
+  }
+  expect([secrets[0], new Set(secrets).size]).toEqual([OLD.toString("hex"), 3]);
 });
 
 test("a renewal that is repeated across the change of the cookie secret gets the same token", async () => {

@@ -280,6 +280,54 @@ it("money that a waiting chargeback would take cannot be staked, and the rest ca
   expect((await bet("cy", 1_001)).status).toBe(201);
 });
 
+it("winnings that a waiting correction would take cannot be staked, whoever has asked for it", async () => {
+  const { node, day, match, ask, decline, propose, declineProposal } = await afterWrongResult();
+  const { result } = await day.open();
+  const bet = async (as: string, stake: number) =>
+    (
+      await node.post(
+        "/api/bets",
+        { gameId: result, outcome: "opt1", stake, odds: 1.01, accept: "any" },
+        { as },
+      )
+    ).body;
+  const refusal = { code: "insufficient_balance", balance: 13_100, disputed: 4_100 };
+  const ofGame = await ask(`/api/games/${match.result}/resettle`, { winner: "opt1", reason });
+  expect(await bet("cy", 9_001)).toMatchObject(refusal);
+  await decline(ofGame);
+  await propose(match.fixtureId, "correction", 2, 1);
+  expect(await bet("cy", 9_001)).toMatchObject(refusal);
+  // A match has one result, so two decisions about it do not add up. Di would gain, which cannot be staked yet.
+  const ofMatch = await ask(`${match.path}/facts`, final(2, 1));
+  expect(await bet("cy", 9_001)).toMatchObject(refusal);
+  expect(await bet("di", 9_001)).toMatchObject({ code: "insufficient_balance", balance: 9_000 });
+  expect(await bet("cy", 9_000)).toHaveProperty("bet");
+  await decline(ofMatch);
+  await declineProposal(match.fixtureId);
+  expect(await bet("cy", 4_100)).toHaveProperty("bet");
+});
+
+it("an accumulator's winnings cannot be staked while the correction of a leg waits", async () => {
+  const { node, day, ask, both } = await start();
+  await node.post("/api/admin/multiples/fund", { amount: 100_000, reason }, ANN);
+  const double = async () => {
+    const open = (name: string) => day.open({ participants: [`${name} North`, `${name} South`] });
+    const matches = [await open("Old"), await open("New")];
+    const legs = matches.map(({ result }) => ({ picks: [{ gameId: result, outcome: "opt1" }], odds: 1.95 }));
+    const place = async (stake: number) =>
+      (await node.post("/api/multiples", { stake, accept: "any", legs }, { as: "cy" })).body;
+    return { matches, place };
+  };
+  const won = await double();
+  expect(await won.place(1_000)).toMatchObject({ multiple: { stake: 1_000 } });
+  await day.pass(2 * HOUR);
+  for (const { path } of won.matches) await both(`${path}/facts`, final(2, 1));
+  await ask(`${won.matches[0]!.path}/facts`, final(1, 2));
+  const { place } = await double();
+  expect(await place(9_001)).toMatchObject({ code: "insufficient_balance", disputed: 3_802 });
+  expect(await place(9_000)).toHaveProperty("multiple");
+});
+
 it("the reversal of a credit is not refused for the money that its own request holds", async () => {
   const { both, withdraw } = await start();
   await withdraw("di", 10_000);

@@ -4,20 +4,59 @@ import type { BookState } from "../../all-features/book-state.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import { decisionFor } from "../../kernel/settlement/decision.ts";
 import { readGrade } from "../../kernel/settlement/grade.ts";
+import { eachOwnBet } from "../../kernel/settlement/own-bets.ts";
 import { marketsDecidedBy } from "../fixtures/deciding-matches.ts";
+import { possibleMultiples } from "../freezes/frozen-money.ts";
 import { owedToCorrections } from "../multiples/queued-corrections.ts";
 import type { Withdrawal } from "../payments/hooks.ts";
 import { moneyOfPerson } from "../purses/person-money.ts";
 import { gainOfAccount, type NewResult, newResultsOf } from "./gains-of-results.ts";
-import type { Holds, Protecting, Protector } from "../inbox/protection.ts";
+import type { Holds, MatchResult, Protecting, Protector } from "../inbox/protection.ts";
 
-/**
- * A stake of money that is about to go back would be a free bet, because its loss only leaves a debt. What a corrected
- * result takes is left out, since each bet would have to grade the match and read all of its customer's bets.
- */
+/** A stake of money that is about to go back would be a free bet, because its loss only leaves a debt. */
 export function disputedMoneyOf(state: BookState, account: number): number {
   if (state.version < SINCE.protections || account === 0) return 0;
-  return state.protections.debitsOf(account) + state.payments.reviews.failedOf(account);
+  const known = state.protections.debitsOf(account) + state.payments.reviews.failedOf(account);
+  return state.protections.hasCorrections ? known + takenByCorrections(state, account) : known;
+}
+
+/** Every bet asks this while a correction waits, so it grades only the matches that the account has bets on. */
+function takenByCorrections(state: BookState, account: number): number {
+  const { games, fixtures } = state;
+  const all = state.protections.all().map(({ protection }) => protection);
+  const corrections = all.flatMap((each) => each.corrections ?? []);
+  const regrades = all.flatMap((each) => each.regrades ?? []);
+  const marketsOf = ({ fixtureId }: MatchResult): readonly number[] => {
+    const match = fixtures.get(fixtureId);
+    return match === undefined ? [] : marketsDecidedBy(state, match);
+  };
+  const concerned = [...corrections.flatMap(marketsOf), ...regrades.map(({ gameId }) => gameId)];
+  const backed = gamesBackedBy(
+    state,
+    account,
+    concerned.filter((id) => !games.isArchived(id)),
+  );
+  if (backed.size === 0) return 0;
+  const holds = {
+    corrections: corrections.filter((result) => marketsOf(result).some((id) => backed.has(id))),
+    regrades: regrades.filter(({ gameId }) => backed.has(gameId)),
+  };
+  const bySubject = new Map<string | undefined, number>();
+  for (const [subject, loss] of lossesOf(state, holds, account))
+    bySubject.set(subject, Math.max(bySubject.get(subject) ?? 0, loss));
+  return sumOf([...bySubject.values()]);
+}
+
+/** Returns those of the games on which the account has a single. A multiple on one of them counts for all. */
+function gamesBackedBy(state: BookState, account: number, ids: readonly number[]): ReadonlySet<number> {
+  const all = new Set(ids);
+  if (possibleMultiples(state, account, all).next().done !== true) return all;
+  const withBets = new Set(ids.filter((id) => (state.games.get(id)?.lastBet ?? 0) !== 0));
+  const backed = new Set<number>();
+  if (withBets.size === 0) return backed;
+  const from = [...withBets].reduce((first, id) => Math.min(first, state.order.firstOf(id)), Infinity);
+  eachOwnBet(state, account, withBets, from, (_, game) => backed.add(game));
+  return backed;
 }
 
 export function isWithdrawalHeld(state: BookState, withdrawal: Withdrawal): boolean {

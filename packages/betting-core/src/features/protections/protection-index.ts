@@ -21,6 +21,7 @@ interface Built {
   /** Each source has only its stops of that fixture here. */
   readonly byFixture: ReadonlyMap<number, readonly Source[]>;
   readonly debits: ReadonlyMap<UserId, number>;
+  readonly hasCorrections: boolean;
 }
 
 export class ProtectionIndex {
@@ -64,6 +65,11 @@ export class ProtectionIndex {
     return debits.size === 0 ? 0 : (debits.get(this.#state.accounts.nameOf(account)) ?? 0);
   }
 
+  /** False if no source would change a result. Every bet asks this. */
+  get hasCorrections(): boolean {
+    return (this.#built ??= build(this.#state)).hasCorrections;
+  }
+
   #lasts({ proposal }: Source): boolean {
     return proposal === undefined || awaitsPerson(this.#state, proposal);
   }
@@ -92,7 +98,11 @@ function build({ approvals, feeds }: BookState): Built {
   const debits = new Map<UserId, number>();
   for (const { userId, amount } of requests.flatMap(({ protection }) => protection.debits ?? []))
     debits.set(userId, (debits.get(userId) ?? 0) + amount);
-  return { all, games: new Set(all.flatMap(({ protection }) => protection.games ?? [])), byFixture, debits };
+  const games = new Set(all.flatMap(({ protection }) => protection.games ?? []));
+  const hasCorrections = all.some(
+    ({ protection }) => (protection.corrections ?? protection.regrades) !== undefined,
+  );
+  return { all, games, byFixture, debits, hasCorrections };
 }
 
 function protectionOf({ kind, fixtureId, facts, startsAt }: FeedProposal): Protection {

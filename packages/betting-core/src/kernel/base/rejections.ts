@@ -60,7 +60,7 @@ type Reason =
       readonly held?: MinorUnits;
       /** The gains of cash-outs that wait for approval; absent for 0. */
       readonly unapproved?: MinorUnits;
-      /** What a waiting request or a failed deposit would take back; absent for 0. */
+      /** What a waiting decision or a failed deposit would take back; absent for 0. */
       readonly disputed?: MinorUnits;
     }
   /** The account has 20 bets and sales that wait. */

@@ -2,7 +2,12 @@
 // key that somebody writes into the table without the secret is never used.
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { type AccountsSecrets, ConfigError, readAccountsSecrets } from "@quorumbook/server-kit";
+import {
+  type AccountsSecrets,
+  ConfigError,
+  readAccountsSecrets,
+  renewedGeneration,
+} from "@quorumbook/server-kit";
 import type { Kysely } from "kysely";
 import { KeyStoreError } from "../errors.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
@@ -47,7 +52,18 @@ export class SharedKeys {
 
   /** Returns the generation whose secret seals the table. @throws ConfigError if there is none */
   async generationBy(rotated: AccountsSecrets): Promise<number> {
-    const sealed = (await rowsOf(this.#database)).get(DEVICES) ?? "";
+    return this.#generationOf(await rowsOf(this.#database), rotated);
+  }
+
+  /** The table keeps a former secret until auth-server has followed a rotation. A command may read it meanwhile. */
+  #sealOf(rows: ReadonlyMap<string, string>): Seal {
+    const rotated = readAccountsSecrets(this.#dataDir);
+    const isFollowed = rotated === undefined || renewedGeneration(this.#dataDir) === rotated.generation;
+    return isFollowed ? this.#seal : this.#sealIn(this.#generationOf(rows, rotated), rotated);
+  }
+
+  #generationOf(rows: ReadonlyMap<string, string>, rotated: AccountsSecrets): number {
+    const sealed = rows.get(DEVICES) ?? "";
     const generations = [...rotated.keysSecrets.map((_, age) => rotated.generation - age), 0];
     const found = generations.find((one) => this.#sealIn(one, rotated).open(DEVICES, sealed) !== undefined);
     if (found === undefined) throw wrongSecret();
@@ -118,7 +134,10 @@ export class SharedKeys {
 
   async deviceSecret(): Promise<Buffer> {
     const rows = await rowsOf(this.#database);
-    return Buffer.from(this.#open(DEVICES, rows.get(DEVICES) ?? "") as string, "base64url");
+    return Buffer.from(
+      this.#open(DEVICES, rows.get(DEVICES) ?? "", this.#sealOf(rows)) as string,
+      "base64url",
+    );
   }
 
   /** Returns the files of a key folder with the same content. A backup holds these, so its restore needs no secret. */
@@ -190,7 +209,7 @@ export class SharedKeys {
   #keysIn(rows: ReadonlyMap<string, string>): readonly SigningKey[] {
     const keys = [...rows]
       .filter(([name]) => name.startsWith(KEY))
-      .map(([name, sealed]) => this.#open(name, sealed) as SigningKey);
+      .map(([name, sealed]) => this.#open(name, sealed, this.#sealOf(rows)) as SigningKey);
     if (keys.length === 0) throw new KeyStoreError("the database has no signing key. Run rotate-keys --now");
     return keys.toSorted((a, b) => a.signsFrom - b.signsFrom);
   }
@@ -204,8 +223,8 @@ export class SharedKeys {
     this.#compared = kids.join();
   }
 
-  #open(name: string, sealed: string): unknown {
-    const text = this.#seal.open(name, sealed);
+  #open(name: string, sealed: string, seal = this.#seal): unknown {
+    const text = seal.open(name, sealed);
     if (text !== undefined) return JSON.parse(text);
     throw wrongSecret();
   }

@@ -61,7 +61,7 @@ async function open(keysSecret: string | undefined) {
       await followRotation({ database, ring, dataDir }, rotated);
       return await ring.read();
     };
-    return { ring, take };
+    return { ring, take, dataDir };
   };
   return { database, server, logIn, tokensBy };
 }
@@ -107,6 +107,14 @@ test("two servers add one key, and a removed one can neither read it nor bring i
   await database.queries.deleteFrom("shared_secrets").execute();
   await database.queries.insertInto("shared_secrets").values(rows).execute();
   await expect(one.take(rotation(1))).rejects.toThrow("does not open");
+});
+
+test("a command reads the keys while the database has not yet followed a rotation", async () => {
+  const { server } = await open("the first secret");
+  const { ring, dataDir } = await server();
+  const before = [await ring.read(), await ring.deviceSecret()];
+  writeFileSync(accountsSecretsFile(dataDir), JSON.stringify(rotation(2)));
+  expect([await ring.read(), await ring.deviceSecret()]).toEqual(before);
 });
 
 test("after each rotation, the accounts alone give a cookie secret that no earlier copy of them gives", async () => {

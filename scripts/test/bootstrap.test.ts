@@ -66,7 +66,7 @@ beforeEach(() => {
   write("npm-cli.mjs", NPM);
   write(
     "pinned-node",
-    '#!/bin/sh\ncase $1 in --version) echo v24.1.0 ;; -p) echo "$0" ;; *) echo "pinned: $*"; exit 7 ;; esac\n',
+    '#!/bin/sh\ncase $1 in --version) echo v26.1.0 ;; -p) echo "$0" ;; *) echo "pinned: $*"; exit 7 ;; esac\n',
   );
   // The Node that a user has installed.
   write("bin/node", "#!/bin/sh\necho v20.11.0\n", 0o755);
@@ -310,7 +310,7 @@ describe.each(["v20.11.0", "v22.22.0"])("with Node %s, the link to the pinned No
 });
 
 describe("a Node that is new enough", () => {
-  beforeEach(() => write("bin/node", "#!/bin/sh\necho v22.22.0\n", 0o755));
+  beforeEach(() => write("bin/node", "#!/bin/sh\necho v26.0.0\n", 0o755));
 
   it("stands in if npm cannot install the pinned one, and the set-up says so once", async () => {
     write("left-out", "node");

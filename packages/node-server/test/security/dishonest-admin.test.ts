@@ -86,7 +86,8 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     ],
     "POST /api/admin/payments/reconcile": [["two", 0, { accept: reason }]],
     "POST /api/admin/users/:id/credit": [["two", "mule", { amount: MUCH, reason }]],
-    "POST /api/admin/users/:id/reverse-credit": [["two", "mule", { creditId: 1, amount: MUCH, reason }]],
+    // While it waits, its amount cannot be staked. A large one would leave her nothing to try with.
+    "POST /api/admin/users/:id/reverse-credit": [["two", "mule", { creditId: 1, amount: 1, reason }]],
     "POST /api/admin/users/:id/write-off": [["two", "mule", { reason }]],
     "POST /api/admin/emergency-stop": [["alone", 0, { reason }]],
     "POST /api/admin/emergency-stop/end": [["alone", 0, { seenIndex: 1_000_000 }]],

@@ -95,7 +95,13 @@ export default defineConfig({
             // The second pass replaces `apply`, and with it the checks of its arguments.
             "packages/betting-core/test/bookmaker/mistakes.test.ts",
             // The second pass archives without an entry, so a stored book would replay to another digest. A `Bookmaker` never archives.
-            "packages/betting-core/test/bookmaker/{any-log,concurrent-bets,file,large-records,play-money,replicated,storage}.test.ts",
+            "packages/betting-core/test/bookmaker/{any-log,concurrent-bets,file,large-records,play-money,replicated,storage,upgrade-week}.test.ts",
+            // These read a chart and a conflict's bet, which only a `Bookmaker` shows.
+            "packages/betting-core/test/bookmaker/{late-calls,market-lives}.test.ts",
+            // The outcome of an archived key is unknown.
+            "packages/node-server/test/http/requests.test.ts",
+            // This archives by itself. It also needs a recalled match to stay in memory, as it does on a node.
+            "packages/node-server/test/inbox/summaries.test.ts",
             // This expects entries to leave the digest alone.
             "packages/betting-core/test/restores/log-position.test.ts",
             // A pick keeps its grade once its game is archived, and these correct results.

@@ -139,7 +139,7 @@ async function play(book: Acts): Promise<unknown> {
   );
   return JSON.parse(
     JSON.stringify(answers, (name, value) =>
-      ["placedAt", "salePriceCents", "match", "chance"].includes(name) ? undefined : value,
+      ["placedAt", "salePriceCents", "match", "chance", "share"].includes(name) ? undefined : value,
     ),
   );
 }

@@ -35,6 +35,8 @@ test("the slip follows small moves, and asks about large ones", { timeout: 600_0
     await expect.poll(returns).toBe("18.60");
     expect(await accept.count()).toBe(0);
     await otherBets(2_000);
+    // The slip ignores a press just after its odds have changed, so the next step needs the last ones.
+    await expect.poll(returns).toBe("16.70");
     await accept.waitFor();
   });
 

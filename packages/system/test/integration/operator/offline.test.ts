@@ -264,6 +264,8 @@ describe("quorumbook create-admin and rotate-keys", () => {
     const config = readConfig({ ...env, QUORUMBOOK_AUTH_PORT: "0" });
     await (await createAuthServer({ config, logger: false, onFatal: () => undefined })).close();
     expect((await runProgram(["rotate-keys", "--lead", "5"], env)).out).toMatch(/^key \S+ signs from 20/);
-    expect(String((await runProgram(["rotate-keys"])).error)).toContain("QUORUMBOOK_AUTH_DATA");
+    // Without a folder of its own, the command would find the book that `npm start` has made in this checkout.
+    const noBook = { QUORUMBOOK_DATA: join(folder, "no-book") };
+    expect(String((await runProgram(["rotate-keys"], noBook)).error)).toContain("QUORUMBOOK_AUTH_DATA");
   });
 });

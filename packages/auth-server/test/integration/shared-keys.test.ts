@@ -1,4 +1,5 @@
 // Several auth-servers on one MariaDB, each with a folder of its own.
+import { createHmac } from "node:crypto";
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
@@ -12,7 +13,9 @@ import { readConfig } from "../../src/config.ts";
 import { describeRotation } from "../../src/describe-rotation.ts";
 import { replaceKeysNow, rotateKeys } from "../../src/rotate-keys.ts";
 import { createAuthServer } from "../../src/serve.ts";
+import { openDatabase } from "../../src/storage/open-database.ts";
 import { readKeys } from "../../src/tokens/key-store.ts";
+import { SharedKeys } from "../../src/tokens/shared-keys.ts";
 import { tryDatabase } from "../../src/try-database.ts";
 import { installSqlServer, type SqlServer } from "./sql-server.ts";
 import { reportNewBook } from "../fixtures.ts";
@@ -198,6 +201,31 @@ test("a backup has the keys as files, so it is restored with any secret or none"
     expect((await restored.post("/api/auth/login", ANN)).statusCode).toBe(200);
     await restored.expectRefused(token);
   }
+});
+
+test("a restored book returns to its first cookie secret only if no rotation has replaced it", async () => {
+  const a = await machine(await sql.newDatabase());
+  await a.register();
+  const database = await openDatabase(a.config);
+  const leaked = await new SharedKeys(database, SECRET, a.config.dataDir).deviceSecret();
+  await database.close();
+  /** Whoever has the secret can compute a session's next token. */
+  const leakWorksAfterRestore = async () => {
+    const url = await sql.newDatabase();
+    await restoreAccounts(copyAccounts(a.config), await configOf(url, SECRET));
+    const { post } = await machine(url);
+    const tokenIn = ({ cookies }: Awaited<ReturnType<typeof post>>) =>
+      cookies.find(({ name }) => name === "quorumbook_refresh")!.value;
+    const token = tokenIn(await post("/api/auth/login", ANN));
+    const next = tokenIn(await post("/api/auth/refresh", undefined, `quorumbook_refresh=${token}`));
+    return next === createHmac("sha256", leaked).update(`renewal of ${token}`).digest("base64url");
+  };
+  expect(await leakWorksAfterRestore()).toBe(true);
+  const ended = { staff: 0, all: 0 };
+  const rotated = { generation: 1, at: 0, keysSecrets: [OTHER], cookieSecret: "A".repeat(43), ended };
+  await writeFile(accountsSecretsFile(a.config.dataDir), JSON.stringify(rotated));
+  await a.kids();
+  expect(await leakWorksAfterRestore()).toBe(false);
 });
 
 test("a server that has missed a rotation waits for its secret, and then starts with the others' keys", async () => {

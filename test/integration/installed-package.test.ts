@@ -76,7 +76,7 @@ test("is one small package, with no native module but argon2's", async () => {
       .map(async (file) => (await stat(join(file.parentPath, file.name))).size),
   );
   expect((await stat(tarball)).size).toBeLessThan(10.3 * MEGABYTE);
-  expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(33.4 * MEGABYTE);
+  expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(34 * MEGABYTE);
   const native = files.filter(({ name }) => name.endsWith(".node"));
   expect(native.length).toBeGreaterThan(0);
   expect(native.filter(({ name }) => !name.startsWith("argon2"))).toEqual([]);

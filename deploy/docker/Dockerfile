@@ -33,6 +33,8 @@ STOPSIGNAL SIGTERM
 
 FROM runtime AS game-node
 COPY --from=uws /uws/node_modules/uWebSockets.js node_modules/uWebSockets.js
+# No test runs this version of uWebSockets.js, so a node uses it only with QUORUMBOOK_SOCKETS=uws.
+ENV QUORUMBOOK_SOCKETS=ws
 ENV QUORUMBOOK_HOST=0.0.0.0 QUORUMBOOK_HTTP_PORT=8090 QUORUMBOOK_RAFT_PORT=7000 QUORUMBOOK_NODE_DATA=/var/lib/quorumbook
 ENV QUORUMBOOK_WEB_ROOT=/opt/quorumbook/dist/web
 EXPOSE 8090 7000

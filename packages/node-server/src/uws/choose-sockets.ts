@@ -14,7 +14,8 @@ export interface ChosenSockets {
 
 /** @throws ConfigError if uWebSockets.js is required but cannot be loaded */
 export function chooseSockets(choice: SocketChoice, load = loadUws): ChosenSockets {
-  if (choice === "ws") return { uws: undefined, sockets: "ws", why: "QUORUMBOOK_SOCKETS says so" };
+  if (choice === "ws")
+    return { uws: undefined, sockets: "ws", why: "QUORUMBOOK_SOCKETS or the launcher has chosen it" };
   try {
     return { uws: load(), sockets: "uws", why: "uWebSockets.js is installed" };
   } catch (error) {

@@ -17,9 +17,9 @@ const DAY_MS = 24 * HOUR_MS;
 const CLOCK_LAG_MS = 400;
 const WIDTH = 1280;
 const SETTINGS = {
+  ...bareCashier(),
   QUORUMBOOK_SECOND_PERSON: "settle",
   QUORUMBOOK_ACCESS_TTL: "900",
-  ...bareCashier(),
 };
 
 export async function takeStaffPictures(browser: Browser, take: Take): Promise<void> {

@@ -294,6 +294,9 @@ it("winnings that a waiting correction would take cannot be staked, whoever has 
   const refusal = { code: "insufficient_balance", balance: 13_100, disputed: 4_100 };
   const ofGame = await ask(`/api/games/${match.result}/resettle`, { winner: "opt1", reason });
   expect(await bet("cy", 9_001)).toMatchObject(refusal);
+  expect(ofGame.protects).toEqual([
+    "Until it is decided, nobody can stake or pay out money that it would take back.",
+  ]);
   await decline(ofGame);
   await propose(match.fixtureId, "correction", 2, 1);
   expect(await bet("cy", 9_001)).toMatchObject(refusal);

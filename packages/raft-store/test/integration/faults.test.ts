@@ -55,10 +55,12 @@ describe("three processes", () => {
       trailingLogBytes: 50_000,
       segmentBytes: 128 << 10,
     });
+    const writers = new Writers(cluster, 12, 500);
+    // A new cluster takes no command until it has all its members.
+    await writers.progress(1);
     const leader = await cluster.leader();
     const follower = ["n1", "n2", "n3"].find((id) => id !== leader) as string;
     await cluster.kill(follower);
-    const writers = new Writers(cluster, 12, 500);
     await writers.progress(2000);
     const node = await cluster.startNode(follower);
     await waitFor(() => node.events.includes("snapshot-restored"));
@@ -101,6 +103,7 @@ describe("three processes", () => {
     cluster = await Cluster.start();
     const leader = await cluster.leader();
     const closing = cluster.node(leader);
+    await closing.ask({ type: "submit", id: 1, pad: "" });
     await closing.ask({ type: "close" });
     // The successor has campaigned already, without a time-out. Its votes may still be on their way.
     const others = [...cluster.nodes].filter(([id]) => id !== leader);

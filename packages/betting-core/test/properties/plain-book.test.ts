@@ -5,6 +5,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { BookState } from "../../src/all-features/book-state.ts";
 import { BOOK_VERSION, checkBook, type Command, createBook, type Entry } from "../../src/index.ts";
+import { SINCE } from "../../src/kernel/base/versions.ts";
 import {
   createPlainBook,
   decodePlainCommand,
@@ -12,7 +13,7 @@ import {
   type PlainCommand,
   restorePlainBook,
 } from "../../src/kernel/index.ts";
-import { START } from "../fixtures.ts";
+import { DAY, START } from "../fixtures.ts";
 import { budget } from "../support/budget.ts";
 
 const USERS = ["ann", "ben", "cem"];
@@ -107,7 +108,7 @@ test("the kernel alone and the whole book give the same answers and events", asy
         const whole = createBook();
         let plain = createPlainBook();
         let at: number = START;
-        const sent: object[] = [];
+        const sent: { command: { type: unknown }; at: number }[] = [];
         const send = (command: object): void => {
           const entry = { index: whole.index + 1, at } as Entry;
           const { outcome, ...rest } = whole.apply(command as Command, entry);
@@ -122,9 +123,14 @@ test("the kernel alone and the whole book give the same answers and events", asy
         for (const { command, repeats, restores, laterMs } of steps) {
           at += laterMs;
           expect(plain.tickDue(at)).toBe(whole.tickDue(at as never));
-          sent.push({ ...command, key: `key-${sent.length}` });
-          send(sent.at(-1)!);
-          if (repeats !== null) send(sent[repeats % sent.length]!);
+          const keyed = { ...command, key: `key-${sent.length}` };
+          sent.push({ command: keyed, at });
+          send(keyed);
+          const earlier = repeats === null ? undefined : sent[repeats % sent.length];
+          // It is a feature that keeps a game's key for more than the kernel's day.
+          const usesFeature =
+            version >= SINCE.lastingKeys && earlier?.command.type === "createGame" && at - earlier.at >= DAY;
+          if (earlier !== undefined && !usesFeature) send(earlier.command);
           if (restores) plain = await restorePlainBook(plain.snapshot().encode());
         }
         checkBook(whole);

@@ -9,6 +9,8 @@ import type { BookServices } from "./book-services.ts";
 
 export interface AccessServices extends BookServices {
   readonly tokens: TokenVerifier;
+  /** Whether reading needs a token. The rule `membersOnly` decides, and without it, whether joining is restricted. */
+  readonly isPrivate: () => boolean;
   readonly programKeys: ProgramKeys;
   readonly rates: RateLimiter;
   readonly addressOf: ClientAddress;

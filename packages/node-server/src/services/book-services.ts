@@ -12,8 +12,6 @@ import type { Identity } from "../security/identity.ts";
 import type { SecondPerson } from "../security/second-person.ts";
 
 export interface BookServices {
-  /** Whether reading needs a token. The rule `membersOnly` decides, and without it, whether joining is restricted. */
-  readonly isPrivate: () => boolean;
   /** This id names the book's history; a restored or new book has another. It is undefined until the node knows it. */
   readonly bookId: string | undefined;
   readonly clusterId: string;

@@ -89,9 +89,13 @@ it("a book follows whether anybody may join, until somebody sets the rule", asyn
   onTestFinished(() => stranger.terminate());
   await stranger.ask({ type: "subscribe", games: "all" }, "snapshot");
   expect(await seen()).toEqual([200, undefined]);
+  // Guests share the answer with the rules for the rest of a second.
+  node.advance(1_000);
+  await node.catchUp();
   const { index } = node.node.services.machine.book;
   node.restrictsSignUp = true;
-  await expect.poll(seen).toEqual([401, true]);
+  await expect.poll(async () => (await node.get("/api/fixtures")).status).toBe(401);
+  expect(await seen()).toEqual([401, true]);
   // Nothing is logged, so the previous release can still take the book back.
   expect(node.node.services.machine.book.index).toBe(index);
   await day.open({ participants: ["Hidden", "Secret"] });

@@ -215,6 +215,8 @@ export class LoneAdmin {
   async #open(random: Random): Promise<() => Focus> {
     const play = ++this.#plays;
     const { log } = this.#day.node;
+    // A stop that he has pulled would suspend the markets of all later plays.
+    await this.#day.admin("POST", "/api/admin/emergency-stop/end", { seenIndex: this.#book.index });
     const before = this.#book.games({ limit: 1 }).items[0]?.id ?? 0;
     const answer = await this.#day.admin(
       "POST",

@@ -43,6 +43,7 @@ export class ReplicaSet {
   /** The last command that was sent, for the report of a failure. */
   last: Command | undefined;
   onEntry: (command: Command, applied: Applied) => void = () => undefined;
+  readonly #archiveKeys = new Set<string>();
   readonly #tune: (book: Book) => Book;
 
   /** @param pace with it, small games take the paths of large ones, and an entry writes so many rows of settlements */
@@ -113,6 +114,10 @@ export class ReplicaSet {
     // After an early archive, a limit counts the whole day on its edge.
     const isStricter = answer === "limit_reached" && this.leader.rules().archiveEarly === true;
     if (hasForgotten || mayDiffer || isStricter) this.unarchived = undefined;
+    // The book without an archive gets none of its commands, so it cannot know their keys.
+    const key = `${command.actor} ${command.key}`;
+    if (ARCHIVE_COMMANDS.has(command.type) && command.key !== undefined) this.#archiveKeys.add(key);
+    if (answer === "idempotency_conflict" && this.#archiveKeys.has(key)) return;
     if (this.unarchived === undefined || answer === "archived" || ARCHIVE_COMMANDS.has(command.type)) return;
     const { outcome } = applyOn(this.unarchived, bytes, entry);
     // Only payments look for their key in the archive. So another command can take the key of an archived deposit.

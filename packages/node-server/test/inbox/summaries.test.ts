@@ -198,7 +198,7 @@ it("an expired request holds until a person ends it, and staff see why", async (
   const [expired] = await requests();
   expect(expired).toMatchObject({
     state: "outdated",
-    protects: [expect.stringMatching(/nobody can pay out/)],
+    protects: [expect.stringMatching(/nobody can stake or pay out/)],
   });
   expect((await inbox())["payments"]).toMatchObject([
     { waitsFor: expect.stringContaining(`Request ${expired!.id}`) },

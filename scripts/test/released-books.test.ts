@@ -22,7 +22,7 @@ const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const ENTRIES_MAX = budget(Infinity, Infinity, 40);
 const SHOWN = 3;
 /** The gate replays every book, but takes only a part through a snapshot. The step `thorough` takes all. */
-const THROUGH_SNAPSHOT_EVERY = process.env["EXCERPT"] === "1" ? 4 : 1;
+const THROUGH_SNAPSHOT_EVERY = process.env["EXCERPT"] === "1" ? 16 : 1;
 
 /** A release refuses to open a book at the next version, and every later release must accept that. */
 function opensAbove(version: number, { log }: RecordedBook): boolean {

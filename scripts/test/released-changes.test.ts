@@ -7,8 +7,8 @@ import { replayFollowed } from "../../packages/betting-core/test/changes/replay-
 import { booksNewIn } from "../released/books.ts";
 import { releasesWith } from "../released/releases.ts";
 
-/** So many books of a release are followed. The nightly run takes all. */
-const BOOKS = budget(300, 100_000, 50);
+/** So many books of a release are followed. The gate takes fewer than the step `thorough`, and the nightly run all. */
+const BOOKS = process.env["EXCERPT"] === "1" ? 100 : budget(300, 100_000, 50);
 const ENTRIES_MAX = budget(400, Infinity, 40);
 
 test.each(releasesWith("books.json.br"))("a follower agrees with the recorded books of %s", (release) => {

@@ -36,8 +36,8 @@ const versionOf = (release: string): number => JSON.parse(storedText(release, "c
 const previous = await releasedLibrary<typeof present>("betting-core");
 
 /**
- * A few tests gave `apply` a fraction of a millisecond, which it has always dropped. Their digests were stored through
- * `applyAll`, which kept it and so made a book that no snapshot could hold. They must give what `apply` gave.
+ * A few tests gave `apply` a fraction of a millisecond, which it has always dropped. Up to 1.1.0, their digests were
+ * stored through `applyAll`, which kept it and so made a book that no snapshot could hold. They must give what `apply` gave.
  */
 function withWholeTimes(book: RecordedBook): RecordedBook {
   if (book.log.every(([, at]) => Number.isInteger(at))) return book;
@@ -58,7 +58,7 @@ describe.each(RELEASES)("release %s", (release) => {
     booksNewIn(release)
       .filter((book) => !opensAbove(version, book))
       .filter(({ log }, at) => log.length <= ENTRIES_MAX && at % stride(7) === 0)
-      .map(withWholeTimes);
+      .map((book) => (version < 9 ? withWholeTimes(book) : book));
 
   test("each recorded book gets the same answers, and has the same digest after each entry", async () => {
     const changed = books().filter((book) => digestOf(book, present) !== book.digest);

@@ -41,68 +41,78 @@ const VERSIONS = new Set(
   ),
 );
 
-describe.each([...VERSIONS])("as released at version %i", (version) => {
-  const open = async (rules: object = {}) =>
-    new TwinDesk(await releasedLibrary<typeof Core>("betting-core"), version, rules);
+const previous = await releasedLibrary<typeof Core>("betting-core");
 
-  test("a withdrawal is claimed, released and held, and waits while its owner owes a cent", async () => {
-    const desk = named(await open());
-    const [paymentId, other] = [ask(desk), ask(desk)];
-    const claim = (by: "cashier" | "person", id = paymentId) =>
-      desk.answer("claimPayment", { paymentId: id, by });
-    const release = () => desk.answer("releasePayment", { paymentId, reason });
-    const takeBack = (amount: number) =>
-      desk.accept("enterPayment", { userId: "alice", kind: "chargeback", amount, reference: `b-${amount}` });
-    expect([claim("person"), claim("cashier"), release(), claim("cashier"), release()]).toEqual([
-      "accepted",
-      "payment_claimed",
-      "accepted",
-      "accepted",
-      "payment_claimed",
-    ]);
-    name(desk, B);
-    expect(claim("cashier", other)).toBe("payouts_held");
-    close(desk);
-    takeBack(GIFT - 200);
-    expect(claim("cashier", other)).toBe("accepted");
-    takeBack(1);
-    expect(claim("cashier", other)).toBe("customer_in_debt");
-  });
+// A release that has just been stored may have a version that the previous one lacks.
+describe.each([...VERSIONS].filter((version) => version <= previous.BOOK_VERSION))(
+  "as released at version %i",
+  (version) => {
+    const open = (rules: object = {}) => new TwinDesk(previous, version, rules);
 
-  test("a person has 20 accounts, and a further link stops both sides", async () => {
-    const desk = await open({ linkAccounts: true });
-    const link = (otherId: string, by: "staff" | "address") =>
-      desk.answer("linkAccounts", { userId: "alice", otherId, by, reason });
-    desk.accept("openAccount", alice);
-    const answers = Array.from({ length: 20 }, (_, at) => {
-      desk.accept("openAccount", { actor: `account-${at + 2}` });
-      return link(`account-${at + 2}`, "staff");
+    test("a withdrawal is claimed, released and held, and waits while its owner owes a cent", () => {
+      const desk = named(open());
+      const [paymentId, other] = [ask(desk), ask(desk)];
+      const claim = (by: "cashier" | "person", id = paymentId) =>
+        desk.answer("claimPayment", { paymentId: id, by });
+      const release = () => desk.answer("releasePayment", { paymentId, reason });
+      const takeBack = (amount: number) =>
+        desk.accept("enterPayment", {
+          userId: "alice",
+          kind: "chargeback",
+          amount,
+          reference: `b-${amount}`,
+        });
+      expect([claim("person"), claim("cashier"), release(), claim("cashier"), release()]).toEqual([
+        "accepted",
+        "payment_claimed",
+        "accepted",
+        "accepted",
+        "payment_claimed",
+      ]);
+      name(desk, B);
+      expect(claim("cashier", other)).toBe("payouts_held");
+      close(desk);
+      takeBack(GIFT - 200);
+      expect(claim("cashier", other)).toBe("accepted");
+      takeBack(1);
+      expect(claim("cashier", other)).toBe("customer_in_debt");
     });
-    expect(answers.slice(-2)).toEqual(["accepted", "invalid_request"]);
-    link("account-21", "address");
-    expect(desk.answer("deposit", { ...alice, amount: 1 })).toBe("excluded");
-  });
 
-  test("a new season levels the balances, and ends the wait for the allowance", async () => {
-    const desk = await open({
-      payments: "none",
-      table: true,
-      welcome: { amount: 1_000, stakeFirst: true },
-      allowance: { amount: 500, everyDays: 7 },
+    test("a person has 20 accounts, and a further link stops both sides", () => {
+      const desk = open({ linkAccounts: true });
+      const link = (otherId: string, by: "staff" | "address") =>
+        desk.answer("linkAccounts", { userId: "alice", otherId, by, reason });
+      desk.accept("openAccount", alice);
+      const answers = Array.from({ length: 20 }, (_, at) => {
+        desk.accept("openAccount", { actor: `account-${at + 2}` });
+        return link(`account-${at + 2}`, "staff");
+      });
+      expect(answers.slice(-2)).toEqual(["accepted", "invalid_request"]);
+      link("account-21", "address");
+      expect(desk.answer("deposit", { ...alice, amount: 1 })).toBe("excluded");
     });
-    const loseAll = (fixtureId: number, stake: number) => {
-      desk.accept("putFixture", match([RESULT], { ref: `match-${fixtureId}`, startsAt: desk.now + DAY }));
-      desk.place(fixtureId, 1, stake);
-      desk.now += DAY;
-      desk.record({ state: "final", score: [0, 1] }, { fixtureId });
-    };
-    const claim = () => desk.answer("claimAllowance", alice);
-    loseAll(1, 1_000);
-    expect(claim()).toBe("accepted");
-    loseAll(2, 500);
-    expect(claim()).not.toBe("accepted");
-    desk.accept("startSeason", { season: 2 });
-    loseAll(3, 1_000);
-    expect(claim()).toBe("accepted");
-  });
-});
+
+    test("a new season levels the balances, and ends the wait for the allowance", () => {
+      const desk = open({
+        payments: "none",
+        table: true,
+        welcome: { amount: 1_000, stakeFirst: true },
+        allowance: { amount: 500, everyDays: 7 },
+      });
+      const loseAll = (fixtureId: number, stake: number) => {
+        desk.accept("putFixture", match([RESULT], { ref: `match-${fixtureId}`, startsAt: desk.now + DAY }));
+        desk.place(fixtureId, 1, stake);
+        desk.now += DAY;
+        desk.record({ state: "final", score: [0, 1] }, { fixtureId });
+      };
+      const claim = () => desk.answer("claimAllowance", alice);
+      loseAll(1, 1_000);
+      expect(claim()).toBe("accepted");
+      loseAll(2, 500);
+      expect(claim()).not.toBe("accepted");
+      desk.accept("startSeason", { season: 2 });
+      loseAll(3, 1_000);
+      expect(claim()).toBe("accepted");
+    });
+  },
+);

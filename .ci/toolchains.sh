@@ -130,6 +130,8 @@ for toolchain; do
       ;;
   esac
   npm_config_strict_allow_scripts=true installs tarball "$work/quorumbook.tgz"
-  # npm also warns of the machine's own settings.
-  if grep -i warn install.log | grep -qvE 'Unknown \w+ config'; then fail "the tarball installs with a warning"; fi
+  # npm also warns of the machine's own settings, and tells users of Node 20 that the package needs a newer one.
+  expected='Unknown \w+ config'
+  if [[ $toolchain == 20 ]]; then expected+='|EBADENGINE'; fi
+  if grep -i warn install.log | grep -qvE "$expected"; then fail "the tarball installs with a warning"; fi
 done

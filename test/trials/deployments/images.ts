@@ -27,11 +27,12 @@ export function ownImage(
     .split(/^FROM /m);
   const stage = stages.find((text) => text.includes(`AS ${target}\n`)) ?? "";
   const words = JSON.parse(/^CMD (.+)$/m.exec(stage)?.[1] ?? "[]") as string[];
+  const variables = stage.matchAll(/^ENV (.+)$/gm).flatMap(([, line = ""]) => line.split(/ +/));
   return {
     command: words,
     uid: stage.startsWith("runtime ") ? NODE_UID : Number(/^USER (\d+)$/m.exec(stage)?.[1] ?? 0),
     workingFolder: /^WORKDIR (.+)$/m.exec(stage)?.[1] ?? RELEASE,
-    env: { ...assignments(/^ENV (.+)$/m.exec(stage)?.[1]?.split(/ +/) ?? []), ...env },
+    env: { ...assignments([...variables]), ...env },
     mounts,
   };
 }

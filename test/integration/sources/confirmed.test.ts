@@ -425,6 +425,7 @@ test("a feed leaves a person's start and result alone, also after a restart, and
     { ref, competition: "League", participants: ["North", "South"], startsAt },
   ]);
   book.at(LISTED - 50 * MINUTE);
+  await book.node.catchUp();
   book.restart();
   expect(await book.say({ [A]: row(LISTED, PRICED) })).toMatchObject({
     startsAt: LISTED - HOUR,

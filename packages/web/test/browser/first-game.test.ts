@@ -71,7 +71,7 @@ async function killLeader(admin: Page): Promise<void> {
 }
 
 /** Checks a screen. With `QUORUMBOOK_PICTURES`, it also leaves a picture in that folder. */
-async function look(name: string, page: Page): Promise<void> {
+async function look(name: string, page: Page, typed?: RegExp): Promise<void> {
   const folder = process.env["QUORUMBOOK_PICTURES"];
   if (folder !== undefined) {
     const fullPage = name.endsWith("phone");
@@ -82,7 +82,7 @@ async function look(name: string, page: Page): Promise<void> {
     );
   }
   expect.soft(await violations(page), name).toEqual([]);
-  expect.soft(await illegibleTexts(page), name).toEqual([]);
+  expect.soft(await illegibleTexts(page, typed), name).toEqual([]);
   expect
     .soft(await page.evaluate(() => document.documentElement.scrollWidth), name)
     .toBeLessThanOrEqual(page.viewportSize()!.width);
@@ -213,7 +213,8 @@ test(
     await button(admin, "Simulate bettors").click();
     await bob.getByRole("button", { name: "Turbo" }).click();
     await expect.poll(() => admin.getByTestId("latest-stakes").locator("li").count()).toBeGreaterThan(2);
-    await look("cards", bob);
+    // The slip shortens the question once the crowd has moved the odds, and it shows two prices.
+    await look("cards", bob, /^Which snail will win the race\?$/);
 
     await resize(admin, { width: 1280, height: 860 });
     await expect

@@ -46,7 +46,10 @@ test("the slip follows small moves, and asks about large ones", { timeout: 600_0
     await accept.waitFor();
     const shown = Number(await returns());
     await pressJustAfter(200);
-    const placed = await ann.getByTestId("slip").getByText("10.00 at").innerText();
+    const placed = await ann
+      .getByTestId("slip")
+      .getByText(/10\.00 at .*returns /)
+      .innerText();
     const promised = Number(placed.split("returns ")[1]);
     expect(promised).toBeLessThan(shown);
     expect(promised - 10).toBeGreaterThan(0.95 * (shown - 10));

@@ -43,6 +43,8 @@ test("the slip follows small moves, and asks about large ones", { timeout: 600_0
   await step("a large move just before the press refuses the bet, and a small one does not", async () => {
     await pressJustAfter(2_000);
     await ann.getByText("You have not been charged.").waitFor();
+    // After a refusal, the slip shows no returns until the book has priced the stake again.
+    await expect.poll(returns).toBe("15.40");
     await accept.waitFor();
     const shown = Number(await returns());
     await pressJustAfter(200);

@@ -10,8 +10,9 @@ RUN mkdir /download \
  && tar -xzf /tmp/quorumbook-*.tar.gz --strip-components=1 -C /download
 
 FROM debian:trixie-slim AS quorumbook
+# Node needs libatomic1.
 RUN apt-get update \
- && apt-get install -y --no-install-recommends ca-certificates caddy tini \
+ && apt-get install -y --no-install-recommends ca-certificates caddy libatomic1 tini \
  && rm -rf /var/lib/apt/lists/* \
  && useradd --uid 1000 --user-group --home-dir /var/lib/quorumbook quorumbook \
  && install -d -o 1000 -g 1000 -m 0700 /var/lib/quorumbook

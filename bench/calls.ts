@@ -28,7 +28,7 @@ const PARTS = ["sportsbook", "club", "room", "library"] as const;
 /** A node begins to check its snapshot some seconds after its start. */
 const FIRST_CALM_MS = sized(5_000, 500);
 /** The newest version of the book that the previous release can open. */
-const PEERS_VERSION = 8;
+const PEERS_VERSION = 9;
 
 export async function benchCalls({ only = [], data, against }: CallsOptions): Promise<Row[]> {
   const named = PARTS.filter((part) => only.includes(part));

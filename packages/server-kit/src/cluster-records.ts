@@ -74,7 +74,7 @@ export interface UpgradeRecord {
 }
 
 /** An auth server tells the nodes this number for its release. It equals betting-core's `BOOK_VERSION`. */
-export const BOOK_VERSION_OF_RELEASE = 9;
+export const BOOK_VERSION_OF_RELEASE = 10;
 
 /** What the book knows of the user database. */
 export interface AccountsRecord {
@@ -109,10 +109,7 @@ export interface MemberReport {
   /** Its servers run with this revision of the values. */
   readonly taken: number;
   readonly failure?: { readonly revision: number; readonly reason: string } | undefined;
-  /** Release 1.1.0 lets only a machine with `canGoFirst` run with a change before the others. */
-  readonly tried?:
-    | { readonly id: string; readonly failure?: string | undefined; readonly canGoFirst?: true }
-    | undefined;
+  readonly tried?: { readonly id: string; readonly failure?: string | undefined } | undefined;
   /** The digests of the settings that must be the same everywhere. */
   readonly settings?: Texts;
   /** The digests of the passwords that only the operator can change. */

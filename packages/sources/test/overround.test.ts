@@ -22,7 +22,6 @@ async function offer(odds: string, rules: object) {
     now: 0,
     history: new History(listing),
     spellingOf: bookSpelling({ fixtures: [], competitions: [] }, listing),
-    isRemembered: false,
   };
   const [match] = listing.matches;
   return { ...offerOf(match!, match!.start!, PAIR, context), context };

@@ -5,7 +5,7 @@ import { brotliDecompressSync } from "node:zlib";
 import { projectRoot } from "@quorumbook/system/command";
 
 /** The release that tests compare with, upgrade from and roll back to. */
-export const PREVIOUS_RELEASE = "1.1.0";
+export const PREVIOUS_RELEASE = "2.0.0";
 
 /**
  * Unpacks a release into a folder, with an empty page in place of its own.

@@ -223,21 +223,6 @@ test("a difference from a match that no file has listed waits, until a person ha
   expect(await stateOf(book)).toMatchObject([{ startsAt: iso(START + 2 * HOUR) }]);
 });
 
-test("a book of version 8 stores nothing of its files, so each difference waits for a person", async () => {
-  await using book = await bookOnAClock({ version: 8 });
-  const file = (at: number, goals?: number) => FORMATS.sheet([{ id: 0, at, ...(goals && { goals }) }]);
-  await take(book, file(START));
-  expect((await take(book, file(START + HOUR))).codes).toContain("differs");
-  await take(book, file(START + HOUR), { overrule: ["all"] });
-  book.advance(6 * DAY);
-  await take(book, file(START + HOUR, 1));
-  await recordByHand(book, 0, { state: "final", score: [2, 0], partial: true });
-  expect((await take(book, file(START + HOUR, 1))).codes).toContain("kept");
-  expect((await take(book, file(START + HOUR, 3))).codes).toContain("differs");
-  expect(await stateOf(book)).toEqual([{ startsAt: iso(START + HOUR), state: "final", goals: 2 }]);
-  expect(await matchOf(book, 0)).not.toHaveProperty("listed");
-});
-
 test("a new row joins the competition of the recognised ones, and waits if they have two", async () => {
   await using book = await bookOnAClock();
   const sheet = (...sides: string[]) =>

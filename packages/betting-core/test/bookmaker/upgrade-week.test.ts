@@ -126,7 +126,7 @@ describe("a shared book of the previous release", () => {
     const before = structuredClone(records);
     const failure = {
       code: "storage_unreadable",
-      message: expect.stringContaining("runs books up to version 8, not 9"),
+      message: expect.stringContaining("runs books up to version 9, not 10"),
     };
     for (const attempt of [() => write(old), () => old.house(), () => open(released)])
       await expect(attempt()).rejects.toMatchObject(failure);

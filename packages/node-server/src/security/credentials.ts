@@ -46,8 +46,6 @@ export interface Credentials {
   canJudgeTokens(): boolean;
   /** Whether joining needs an invitation, or is closed. */
   restrictsSignUp(): boolean;
-  /** The same, or undefined if auth-server has not answered since this node's start. */
-  heardRestrictsSignUp(): boolean | undefined;
   /** Resolves when auth-server was asked once, so that what the disk says never overrules a server that is up. */
   start(): Promise<void>;
   stop(): Promise<void>;
@@ -110,7 +108,6 @@ export async function openCredentials(
     post,
     canJudgeTokens: () => !tokens.awaitsKeys && revocations?.awaitsList !== true,
     restrictsSignUp: () => revocations?.restrictsSignUp === true,
-    heardRestrictsSignUp: () => (revocations ? revocations.heardRestrictsSignUp : false),
     async start() {
       jobs.start(...asking, ...writing);
       await Promise.all(asking.map((job) => jobs.runNow(job)));

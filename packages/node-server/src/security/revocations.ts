@@ -99,11 +99,6 @@ export class Revocations {
     return this.#restrictsSignUp ?? this.#hasAsked;
   }
 
-  /** The same, or undefined if auth-server has not answered since this node's start. */
-  get heardRestrictsSignUp(): boolean | undefined {
-    return this.#hasHeard ? this.#restrictsSignUp : undefined;
-  }
-
   isRevoked({ userId: user, issuedAt, sessionId }: Identity): boolean {
     if (sessionId !== undefined && this.#ended.has(sessionId)) return true;
     const notBefore = this.#notBefore.get(user);

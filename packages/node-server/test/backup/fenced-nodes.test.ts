@@ -7,7 +7,7 @@ import { fenceRecorder, unacceptedFences } from "../../src/replication/log/fence
 const FORK = { leader: "a", commitIndex: 9, lastAt: 1_000 };
 
 /** A book whose leader has received the report of the fenced node c. */
-function reported(version = 8) {
+function reported(version = 9) {
   const machine = new BettingStateMachine();
   const apply = (command: object) =>
     machine.apply({
@@ -33,7 +33,7 @@ function reported(version = 8) {
   return { machine, apply, rename, start, leader };
 }
 
-test.each([8, 9])(
+test.each([9, 10])(
   "in version %i, a fence outlasts restarts and the loss of the node's folder",
   async (version) => {
     const { machine, start, leader } = reported(version);

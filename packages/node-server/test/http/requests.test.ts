@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { startMemoryNode } from "../support/memory-node.ts";
 
-it.each([8, 9])(
+it.each([9, 10])(
   "a key's outcome is read by its user alone, and not carried out, at version %i",
   async (version) => {
     const node = await startMemoryNode({ version });

@@ -10,6 +10,9 @@ import type { RouteRequest } from "../../src/http/route-request.ts";
 import type { Identity } from "../../src/security/identity.ts";
 import type { Services } from "../../src/services/all-services.ts";
 
+vi.mock("../../src/features/approvals/protection-of.ts");
+vi.mock("../../src/features/approvals/scene-of.ts");
+
 const entry = { id: 3, askedIndex: 8 };
 const ASKED = { method: "POST", path: "/api/admin/bankroll", body: "" } as Approved;
 const ANN = { userId: "ann", role: "admin" } as Identity;
@@ -20,7 +23,7 @@ function start(outcome: object = { status: "accepted", ...entry }) {
     return { outcome };
   });
   const services = {
-    machine: { book: { version: 8 } },
+    machine: {},
     protections: { all: () => [] },
     gateway: { submit },
     archiveAccess: { read: () => ({}) },

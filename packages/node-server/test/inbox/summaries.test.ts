@@ -228,7 +228,7 @@ it("a withdrawal that leaves enough for the correction, to the cent, can be clai
   expect(await claim(await withdraw("cy", 9_000))).toBe("ok");
 });
 
-it.each([9, 8])(
+it.each([10, 9])(
   "at version %i, a feed's correction holds money until an admin declines it",
   async (version) => {
     const { match, propose, declineProposal, withdraw, claim, inbox } = await afterWrongResult(version);
@@ -340,7 +340,7 @@ it("the reversal of a credit is not refused for the money that its own request h
   ).toBe(700);
 });
 
-it.each([9, 8])(
+it.each([10, 9])(
   "at version %i, a feed's result stops a match, also a market that comes later",
   async (version) => {
     const { day, propose, declineProposal, status, book } = await start(version);
@@ -355,7 +355,7 @@ it.each([9, 8])(
     await propose(fixtureId, "result", 2, 1);
     expect((await day.bet("cy", result)).status).toBe(201);
     await propose(fixtureId, "result", 3, 1);
-    expect(status(result)).toBe(version === 9 ? "suspended" : "open");
+    expect(status(result)).toBe("suspended");
   },
 );
 

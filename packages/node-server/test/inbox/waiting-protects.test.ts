@@ -46,7 +46,7 @@ const KINDS = [
 const step = fc.record({ kind: fc.constantFrom(...KINDS), one: fc.nat(59), other: fc.nat(59) });
 type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
 
-it.each([9, 8])(
+it.each([10, 9])(
   "in a book of version %i, a waiting request stops its markets and holds its money",
   async (version) => {
     const met = new Set<string>();
@@ -247,12 +247,10 @@ async function openDesk(version: number, met: Set<string>) {
         return expect(node.digest()).toBe(digest);
       }
       case "lostAnswer":
-        // Before version 9 the suspension is a second entry, which a node that dies after the first cannot log.
-        if (version > 8) node.log.failNext({ code: "outcome_unknown", applied: other % 2 === 0 });
+        node.log.failNext({ code: "outcome_unknown", applied: other % 2 === 0 });
         return await ask(`${live.path}/facts`, { facts: { state: "final", score: [1, 0] } });
       case "wait":
-        // Only the book keeps a request beyond its expiry.
-        return await day.pass(other < 6 && version > 8 ? 25 * HOUR : other < 30 ? 1_000 : 20_000);
+        return await day.pass(other < 6 ? 25 * HOUR : other < 30 ? 1_000 : 20_000);
       case "prices":
         return await setPrices(live.result);
     }
@@ -276,8 +274,6 @@ async function openDesk(version: number, met: Set<string>) {
         await node.call("DELETE", `/api/admin/inbox/${id}`, DEPUTY);
       }
       expect(await inbox()).toEqual([]);
-      // Before version 9, a trader resumes a match in play.
-      if (version === 8) await day.admin("POST", `/api/games/${live.result}/resume`, { keepPrices: true });
       await setPrices(live.result);
       expect(games.filter((id) => book().game(gameId(id))?.status === "suspended")).toEqual([]);
       for (const { id } of withdrawals()) expect((await claim(id)).body["code"]).not.toBe("review_required");

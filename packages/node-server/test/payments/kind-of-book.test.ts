@@ -7,7 +7,7 @@ import { cashierBook } from "../support/cashier-book.ts";
 const CLUB = { payments: "none", allowance: { amount: minorUnits(100), everyDays: 7 } } as const;
 const TO_CASHIER = { payments: "cashier", bankroll: 5_000_000 };
 
-describe.each([8, 9])("at version %i", (version) => {
+describe.each([9, 10])("at version %i", (version) => {
   it.each([
     ["credited herself", {}, { type: "deposit", actor: "ann", amount: 5_000 }],
     ["had an allowance", CLUB, { type: "openAccount", actor: "ann" }],

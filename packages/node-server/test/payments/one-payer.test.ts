@@ -7,7 +7,7 @@ const NO_GIFT = { amount: minorUnits(0), stakeFirst: true };
 const CASHIER = { payments: "cashier", welcome: NO_GIFT } as const;
 const reason = "A test";
 
-describe.each([8, 9])("at version %i", (version) => {
+describe.each([9, 10])("at version %i", (version) => {
   it("of two people who claim a withdrawal at once, one may pay, until an admin releases it", async () => {
     const book = await cashierBook({ version, rules: CASHIER });
     await book.deposit("ann", 300);

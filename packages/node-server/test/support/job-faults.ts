@@ -201,8 +201,8 @@ export const NODE_FAULTS: JobFaults<Parts> = {
   },
   "features/upgrade/book-upgrade.ts": {
     upgrade({ machine }) {
-      vi.spyOn(machine, "version", "get").mockReturnValue(8);
-      vi.spyOn(RuleAdoption.prototype, "look").mockImplementation(broken);
+      vi.spyOn(machine, "version", "get").mockReturnValue(9);
+      vi.spyOn(RuleAdoption.prototype, "readOn").mockImplementation(broken);
     },
   },
   "machine/settle-jumps.ts": {

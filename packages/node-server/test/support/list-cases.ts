@@ -232,8 +232,11 @@ export const NODE_CASES = {
     async (day) => () => day.admin("POST", "/api/admin/bankroll", { amount: 100, reason }),
   ),
   "older-version": oldBook,
-  "outdated-book": inBook(/raise-version 8/, { version: 5 }, async (day) => async () => {
-    await day.admin("POST", "/api/cluster/version", { version: 8 });
+  "outdated-book": inBook(/raise-version 9/, { version: 5 }, async (day) => async () => {
+    for (const version of [8, 9]) {
+      await day.admin("POST", "/api/cluster/version", { version });
+      await day.node.catchUp();
+    }
     await day.node.catchUp();
   }),
   "money-differs": inBook(/If not, release the payouts/, { rules: CASHIER }, async (day) => {

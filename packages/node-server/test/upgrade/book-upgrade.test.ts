@@ -25,13 +25,11 @@ async function bookOf(version: number) {
     auth: "current" as AuthRelease,
     clusterId: "memory",
     peer: {} as Partial<NodeAnswer>,
-    restrictsSignUp: false as boolean | undefined,
   };
   const said: string[] = [];
   let uptimeMs = 0;
   const startProcess = () =>
     new BookUpgrade({
-      gateway: node.node.services.gateway,
       machine,
       log,
       permissions,
@@ -40,7 +38,6 @@ async function bookOf(version: number) {
       authRelease: async () => world.auth,
       wallMs: () => log.now(),
       uptimeMs: () => uptimeMs,
-      restrictsSignUp: () => world.restrictsSignUp,
       say: (message) => said.push(message),
     });
   let upgrade = startProcess();
@@ -48,7 +45,7 @@ async function bookOf(version: number) {
   const pass = async (ms = 0) => {
     node.advance(ms);
     uptimeMs += ms;
-    for (let look = 0; look < 3; look++) {
+    for (let look = 0; look < 4; look++) {
       await upgrade.job.run(new AbortController().signal);
       await node.catchUp();
     }
@@ -78,25 +75,15 @@ async function bookOf(version: number) {
 }
 
 describe("a book of the previous version", () => {
-  test("begins its week only when a rollback would find it private", async () => {
-    const book = await bookOf(PREVIOUS_BOOK_VERSION);
-    book.world.restrictsSignUp = undefined;
-    await book.pass();
-    expect(book.upgrade().report()?.dueAt).toBeUndefined();
-    book.world.restrictsSignUp = true;
-    await book.pass();
-    expect([book.leftMs(), book.node.node.services.machine.book.rules().membersOnly]).toEqual([WEEK, true]);
-  });
-
   test("goes to the newest one after seven days, and not a millisecond earlier", async () => {
     const book = await bookOf(PREVIOUS_BOOK_VERSION);
     await book.pass();
-    expect(book.said).toEqual([expect.stringMatching(/goes to version 9 at 2026-11-29.12:00/)]);
+    expect(book.said).toEqual([expect.stringMatching(/goes to version 10 at 2026-11-29.12:00/)]);
     await book.pass(WEEK - 1);
     expect(book.version()).toBe(PREVIOUS_BOOK_VERSION);
     await book.pass(1);
     expect(book.version()).toBe(BOOK_VERSION);
-    expect(book.said.at(-1)).toBe("The book is now at version 9.");
+    expect(book.said.at(-1)).toBe("The book is now at version 10.");
     expect([book.upgrade().report(), book.upgrade().findings()]).toEqual([undefined, []]);
   });
 
@@ -212,15 +199,18 @@ describe("a book of the previous version", () => {
 });
 
 describe("an older book", () => {
-  test.each([3, 5, 7])("of version %i serves nothing, goes to version 8, and has its week", async (from) => {
-    const book = await bookOf(from);
-    const { bookIndex } = await book.node.get("/api/games");
-    expectProblem(await book.node.get("/api/balance", { as: "ann" }), 503, "no_leader");
-    expect(book.node.node.services.machine.book.index).toBe(bookIndex);
-    await book.pass();
-    expect([book.version(), book.leftMs()]).toEqual([PREVIOUS_BOOK_VERSION, WEEK]);
-    expect((await book.node.get("/api/balance", { as: "ann" })).status).toBe(200);
-  });
+  test.each([3, 5, 7, 8])(
+    "of version %i serves nothing, goes to version 9, and has its week",
+    async (from) => {
+      const book = await bookOf(from);
+      const { bookIndex } = await book.node.get("/api/games");
+      expectProblem(await book.node.get("/api/balance", { as: "ann" }), 503, "no_leader");
+      expect(book.node.node.services.machine.book.index).toBe(bookIndex);
+      await book.pass();
+      expect([book.version(), book.leftMs()]).toEqual([PREVIOUS_BOOK_VERSION, WEEK]);
+      expect((await book.node.get("/api/balance", { as: "ann" })).status).toBe(200);
+    },
+  );
 
   test.each([
     ["this release has restored", true, "suspended"],
@@ -252,7 +242,7 @@ describe("an older book", () => {
     respond();
     book.world.peer = { bookVersionMax: PREVIOUS_BOOK_VERSION };
     await book.pass(MINUTE);
-    expect(book.said.at(-1)).toMatch(/node2 runs an older release.*raise-version 8/);
+    expect(book.said.at(-1)).toMatch(/node2 runs an older release.*raise-version 9/);
     expect(book.version()).toBe(5);
     book.world.peer = { bookVersionMax: BOOK_VERSION };
     await book.pass();

@@ -2,20 +2,29 @@
 import { minorUnits, SYSTEM } from "@quorumbook/betting-core";
 import { lackingRules } from "@quorumbook/betting-core/internal";
 import { expect, it } from "vitest";
-import { RuleAdoption } from "../../src/features/upgrade/rule-adoption.ts";
 import { cashierBook } from "../support/cashier-book.ts";
 
 const CASHIER = { payments: "cashier", welcome: { amount: minorUnits(0), stakeFirst: true } } as const;
-const HOUR = 3_600_000;
+const ANN = { actor: SYSTEM, userId: "ann" };
+const entered = (kind: string, amount: number) => ({
+  type: "enterPayment",
+  ...ANN,
+  kind,
+  amount,
+  reference: kind,
+});
+const withdrawal = (amount: number) => ({ type: "requestPayment", actor: "ann", kind: "withdrawal", amount });
+const FUNDED = [{ type: "openAccount", actor: "ann" }, entered("deposit", 300)];
 
+/** A book of version 8 with that past, after this release has taken it to version 9. */
 async function olderBook(rules: object = {}, past: readonly object[] = []) {
   const book = await cashierBook({ version: 8, rules: { ...CASHIER, ...rules }, past });
   const state = () => book.services.machine.book;
+  await book.services.upgrade.job.run(new AbortController().signal);
+  await book.node.catchUp();
   return {
     ...book,
     state,
-    /** As a new process does, which remembers nothing. */
-    adopt: () => new RuleAdoption(book.services).look(),
     unprotected: () => lackingRules(state().rules()).flatMap(({ name, isPolicy }) => (isPolicy ? [] : name)),
   };
 }
@@ -23,11 +32,10 @@ async function olderBook(rules: object = {}, past: readonly object[] = []) {
 it("an older book gets the rules that protect money in one entry, and keeps its figures and policies", async () => {
   const own = { confirmResults: "person", reviewProfit: { personMax: 7, weekMax: 8 } };
   const book = await olderBook({ ...own, holdSaleGains: true, reviewGains: true });
-  await book.services.upgrade.job.run(new AbortController().signal);
   expect(book.unprotected()).toEqual([]);
   expect(book.state().rules()).toMatchObject({
     ...own,
-    version: 8,
+    version: 9,
     holdSaleGains: false,
     reviewGains: false,
   });
@@ -50,11 +58,8 @@ it("an older book gets the rules that protect money in one entry, and keeps its 
 it("a rule that was turned off, before the upgrade or after it, stays off", async () => {
   const off = { type: "setRules", actor: SYSTEM, inPlay: null, reviewProfit: null, reason: "Not for us" };
   const book = await olderBook({ inPlay: {}, reviewProfit: {}, linkAccounts: false }, [off]);
-  await book.adopt();
   await book.setRules({ risk: null, payoutsByClaim: false, confirmResults: "oneSource" });
-  const { index } = book.state();
-  await book.adopt();
-  expect(book.state().index).toBe(index);
+  await book.services.upgrade.job.run(new AbortController().signal);
   expect(book.unprotected()).toEqual([
     "reviewProfit",
     "risk",
@@ -66,10 +71,8 @@ it("a rule that was turned off, before the upgrade or after it, stays off", asyn
 });
 
 it("the withdrawals that waited count as possibly sent, and a program's confirmation is still booked", async () => {
-  const book = await olderBook();
-  await book.deposit("ann", 300);
-  const [sent, unsent] = [await book.withdraw("ann", 100), await book.withdraw("ann", 100)];
-  await book.adopt();
+  const book = await olderBook({}, [...FUNDED, withdrawal(100), withdrawal(100)]);
+  const [sent, unsent] = [2, 3];
   const later = await book.withdraw("ann", 100);
   for (const who of ["admin", "program"] as const)
     expect(await book.decide(who, "claim", sent)).toBe("payment_claimed");
@@ -82,16 +85,8 @@ it("the withdrawals that waited count as possibly sent, and a program's confirma
 });
 
 it("a withdrawal that nobody could claim during the upgrade is held once its customer's debt is paid", async () => {
-  const book = await olderBook();
-  await book.deposit("ann", 300);
-  const id = await book.withdraw("ann", 300);
-  await book.ask("admin", "POST", "payments", {
-    userId: "ann",
-    kind: "chargeback",
-    amount: 300,
-    reference: "back",
-  });
-  await book.adopt();
+  const book = await olderBook({}, [...FUNDED, withdrawal(300), entered("chargeback", 300)]);
+  const id = 2;
   expect(await book.decide("admin", "fail", id, { reason: "In debt" })).toBe("payment_claimed");
   await book.deposit("ann", 300);
   expect(await book.offered()).toEqual([]);
@@ -104,52 +99,19 @@ it("a withdrawal that nobody could claim during the upgrade is held once its cus
   expect(await book.decide("program", "claim", id)).toBe("ok");
 });
 
-it.each(["the match ends", "a day passes", "the book is raised"])("inPlay waits until %s", async (event) => {
-  const book = await olderBook();
-  const kickOff = async (ref: string): Promise<void> => {
-    const startsAt = new Date(book.node.log.now() + HOUR).toISOString();
-    const markets = [{ type: "1x2", pricing: { odds: [2, 3.4, 3.6] } }];
-    const fixture = {
-      ref,
-      competition: "Cup",
-      participants: [`${ref}1`, `${ref}2`],
-      startsAt,
-      inPlay: true,
-      markets,
-    };
-    await book.node.post("/api/fixtures", { fixtures: [fixture] }, { as: "admin" });
-    book.node.advance(HOUR);
-  };
-  await kickOff("a");
-  await book.adopt();
-  expect(book.unprotected()).toEqual(["inPlay"]);
-  if (event === "the match ends") {
-    const facts = { state: "final", score: [1, 0], halfTime: [0, 0] };
-    await book.node.post("/api/fixtures/1/facts", { facts }, { as: "admin" });
-  } else if (event === "a day passes") {
-    book.node.advance(23 * HOUR - 1);
-    await kickOff("b");
-    await book.adopt();
-    expect(book.unprotected()).toEqual(["inPlay"]);
-    book.node.advance(1);
-  }
-  await (event === "the book is raised"
-    ? book.node.post("/api/cluster/version", { version: 9 }, { as: "admin" })
-    : book.adopt());
-  expect(book.unprotected()).toEqual([]);
+it("a book that began at version 9 keeps the rules that it was opened with", async () => {
+  const book = await cashierBook({ version: 9, rules: CASHIER });
+  const before = book.services.machine.book.rules();
+  expect(lackingRules(before).length).toBeGreaterThan(0);
+  await book.services.upgrade.job.run(new AbortController().signal);
+  expect(book.services.machine.book.rules()).toEqual(before);
 });
 
-it.each([
-  [true, {}, true],
-  [true, { membersOnly: false }, false],
-  [undefined, {}, undefined],
-])(
-  "a rollback finds a private book private: restricted %s, rules %j",
-  async (restricts, rules, membersOnly) => {
-    const book = await olderBook(rules);
-    if (restricts) book.node.restrictsSignUp = true;
-    await book.node.port();
-    await book.services.upgrade.job.run(new AbortController().signal);
-    expect(book.state().rules().membersOnly).toBe(membersOnly);
-  },
-);
+it.each([5, 8])("a book of version %i that is raised by hand gets the rules too", async (version) => {
+  const book = await cashierBook({ version, rules: CASHIER });
+  const raising = book.node.post("/api/cluster/version", { version: 9 }, { as: "admin" });
+  await expect.poll(() => book.services.machine.logVersion).toBeGreaterThanOrEqual(8);
+  await book.node.catchUp();
+  expect((await raising).status).toBe(200);
+  expect(book.services.machine.book.rules().payoutsByClaim).toBe(true);
+});

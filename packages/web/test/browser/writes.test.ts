@@ -413,19 +413,6 @@ describe("a book with money", () => {
     await button(page, "Deposit").click();
     await button(page, "Deposit").waitFor({ state: "detached" });
   });
-
-  test("a bet that the page of 1.1.0 has left undecided is asked about", async () => {
-    const page = await suite.open(BLANK, PHONE);
-    const [gameId, call] = [await suite.newGame(), await customer(suite, page)];
-    const { id: userId } = await call<{ id: string }>("GET", "/api/auth/me");
-    const bet = { gameId, outcome: "opt1", stake: 600, odds: 1.01, accept: "any" };
-    const orders = JSON.stringify([{ key: "an-old-order", userId, sentAt: Date.now(), bet }]);
-    await page.evaluate((text) => sessionStorage.setItem("quorumbook.orders", text), orders);
-    await page.reload();
-    await button(notice(page, "unknown"), "Send again").click();
-    await notice(page, "done").getByText("Bet 6.00").waitFor();
-    await expectBalance(page, "94.00");
-  });
 });
 
 describe("a club", () => {

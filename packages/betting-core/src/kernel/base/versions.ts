@@ -1,10 +1,10 @@
 // The versions of the book. A version fixes the rules of `apply`, the digest and the format of snapshots.
 
 /** The newest version of the book that this program can run. A new book of a game node opens at it. */
-export const BOOK_VERSION = 9;
+export const BOOK_VERSION = 10;
 
 /** The newest version that the previous release runs. An older book goes to it at once, because a rollback still works. */
-export const PREVIOUS_BOOK_VERSION = 8;
+export const PREVIOUS_BOOK_VERSION = 9;
 
 /** How long a book stays at `PREVIOUS_BOOK_VERSION` before it upgrades itself: a week in which to go back. */
 export const UPGRADE_DELAY_MS: number = 7 * 24 * 60 * 60 * 1_000;
@@ -282,6 +282,7 @@ export const SNAPSHOT_FORMATS: Readonly<Record<number, number>> = {
   7: 15,
   8: 16,
   9: 17,
+  10: 18,
 };
 
 /** The version of the book that wrote a snapshot. Formats 7 and 8 are subsets of format 9. */

@@ -9,13 +9,13 @@ import {
   SYSTEM,
   unixMillis,
 } from "@quorumbook/betting-core";
-import { hasPendingRows, PREVIOUS_BOOK_VERSION } from "@quorumbook/betting-core/internal";
+import { hasPendingRows } from "@quorumbook/betting-core/internal";
 import type { Job } from "@quorumbook/server-kit";
 import type { HistoryWatch } from "../../backup/history/history-watch.ts";
 import type { Permissions } from "../../permissions/permissions.ts";
 import type { Opening } from "../house/opening.ts";
 import { roundsToOpen } from "../points/open-rounds.ts";
-import { BOOK_VERSIONS, isOutdated } from "../../replication/book-versions.ts";
+import { ADOPTS_RULES_AT, BOOK_VERSIONS, isOutdated } from "../../replication/book-versions.ts";
 import { keepClosedCommands } from "../../replication/book/keep-closed.ts";
 import {
   dueNote,
@@ -86,9 +86,7 @@ function needsName({ book, logVersion, bookId, gapFrom }: Duties): boolean {
   const { index, version, name } = book();
   if (index === 0 || bookId === undefined) return false;
   // The oldest books have no name, and get one with their upgrade.
-  return name === undefined
-    ? Math.max(version, logVersion()) >= PREVIOUS_BOOK_VERSION
-    : name.bookId !== bookId();
+  return name === undefined ? Math.max(version, logVersion()) >= ADOPTS_RULES_AT : name.bookId !== bookId();
 }
 
 async function giveName(duties: Duties): Promise<boolean> {

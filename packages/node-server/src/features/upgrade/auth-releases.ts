@@ -16,7 +16,7 @@ async function releaseOf(post: PostToAuth): Promise<AuthRelease> {
     const { bookVersionMax = 0 } = (await post("release", {})) as { readonly bookVersionMax?: number };
     return bookVersionMax < BOOK_VERSION ? "older" : "current";
   } catch (error) {
-    // The previous release lacks the route.
+    // Releases up to 1.1.0 lack the route.
     return error instanceof CallError && error.status === 404 ? "older" : "unknown";
   }
 }

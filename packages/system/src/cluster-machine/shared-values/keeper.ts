@@ -254,7 +254,7 @@ export class Keeper {
       const values = await unseal(sealed, key);
       const failure =
         values === undefined ? "it has only just joined. Try again" : await this.#options.servers.try(values);
-      if (id === this.#trialId) this.#tried = { id, failure, canGoFirst: true };
+      if (id === this.#trialId) this.#tried = { id, failure };
     };
     void attempt();
   }

@@ -1,5 +1,4 @@
 // Says what became of each write that its form could not tell of. A notice stays until its user closes it.
-import { useEffect } from "preact/hooks";
 import { ownWrites, refreshes, session, writes } from "../../page/client.ts";
 import { hasMoney } from "../../page/has-money.ts";
 import { router } from "../../page/routing.ts";
@@ -7,7 +6,6 @@ import { writeWords as words } from "../../strings/writes.ts";
 import { formatTime } from "../../text/time.ts";
 import { isUnderWay, type Write } from "../../writes/write.ts";
 import { Dialog } from "../controls/dialog.tsx";
-import { adoptEarlierWrites } from "./adopt-earlier-writes.ts";
 import { outcomeOf, titleOf } from "./describe-write.ts";
 import { LastingNotice } from "./lasting-notice.tsx";
 import { SessionNotice } from "./session-notice.tsx";
@@ -19,7 +17,6 @@ const CLOSE_ALL_FROM = 3;
 export function WriteNotices() {
   // Amounts cannot be shown before the currency is known.
   const userId = refreshes.value > 0 ? session.user.value?.id : undefined;
-  useEffect(() => void (userId !== undefined && adoptEarlierWrites(userId)), [userId]);
   const own = userId === undefined ? [] : ownWrites.value;
   const [question] = writes.questions.value;
   // The round counts the picks that are under way, and the question shows its own write.

@@ -10,11 +10,8 @@ import type { RouteRequest } from "../../src/http/route-request.ts";
 import type { Identity } from "../../src/security/identity.ts";
 import type { Services } from "../../src/services/all-services.ts";
 
-vi.mock("../../src/features/approvals/protection-of.ts");
-vi.mock("../../src/features/approvals/scene-of.ts");
-
 const entry = { id: 3, askedIndex: 8 };
-const ASKED = { method: "POST", path: "/api/admin/bankroll", body: "" } as Approved;
+const ASKED = { method: "POST", path: "/api/unguarded", body: "" } as Approved;
 const ANN = { userId: "ann", role: "admin" } as Identity;
 
 function start(outcome: object = { status: "accepted", ...entry }) {
@@ -23,8 +20,9 @@ function start(outcome: object = { status: "accepted", ...entry }) {
     return { outcome };
   });
   const services = {
-    machine: {},
-    protections: { all: () => [] },
+    machine: { book: { at: 0, rules: () => ({ currency: { code: "EUR", exponent: 2 } }) } },
+    log: { now: () => 0 },
+    protections: { all: () => [], routes: [] },
     gateway: { submit },
     archiveAccess: { read: () => ({}) },
   } as unknown as Services;

@@ -18,6 +18,9 @@ test("a drill passes its four faults without a warning, and its logs name each l
     "lose-quorum",
     "kill-all",
   ]);
+  expect(err).toContain(
+    `Bets paused for ${pauses[0]?.pauseMs} ms when the leader was killed, and for ${pauses[1]?.pauseMs} ms when the leader was frozen.`,
+  );
   expect(pauses[2]?.pauseMs).toBeGreaterThan(2_000);
   expect(bets.refused).toBeGreaterThan(0);
   expect(existsSync(system.dataDir)).toBe(false);
@@ -31,7 +34,7 @@ test("a drill passes its four faults without a warning, and its logs name each l
 
 test("Ctrl-C leaves no process and no folder behind, even while a node is paused", async () => {
   const system = await newSystem();
-  await system.launch(["drill"], { TMPDIR: system.folder }).says("pausing the leader");
+  await system.launch(["drill"], { TMPDIR: system.folder }).says("freezing the leader");
   expect(await system.stop({ toGroup: "SIGINT" }, "SIGINT")).toEqual({ exitCode: 3, leftBehind: [] });
   expect(readdirSync(system.folder).filter((name) => name.includes("drill"))).toEqual([]);
 });

@@ -24,6 +24,11 @@ const RESULTS = {
   },
 } as const;
 
+const LEADER_FAULTS = new Map<string | null, string>([
+  ["kill-leader", "killed"],
+  ["pause-leader", "frozen"],
+]);
+
 interface Options {
   readonly json?: true;
   readonly keep?: true;
@@ -35,7 +40,7 @@ interface Options {
 export function drillCommand(program: Command, { env }: Shell): void {
   program
     .command("drill")
-    .description("kill nodes while customers bet, and check that no bet is lost or doubled")
+    .description("kill and freeze nodes while customers bet, and check that no bet is lost or doubled")
     .option("--json", "print the verdict as JSON, and the progress on standard error")
     .addOption(
       new Option("--keep", "keep the temporary book and its logs, also if the drill passes").conflicts("url"),
@@ -54,9 +59,10 @@ export function drillCommand(program: Command, { env }: Shell): void {
     .addHelpText(
       "after",
       `
-It starts a temporary book of three nodes, kills the leader, pauses the next
-one, takes the quorum away, and kills everything at once. Then it checks every
-bet, balance and node. That takes about a minute.
+It starts a temporary book of three nodes, kills the leader, freezes the next
+one as if its machine had lost its power, takes the quorum away, and kills
+everything at once. Then it checks every bet, balance and node, and says how
+long bets paused when a leader failed. That takes about a minute.
 
 With --url, customers must credit themselves, and the book must never have had
 a cashier. To sign in as an admin, run quorumbook login with the first --url, or
@@ -126,6 +132,11 @@ function conclude(
   dataDir?: string,
 ): number {
   print("");
+  const pauses = (report?.pauses ?? []).flatMap(({ fault, pauseMs }) => {
+    const how = LEADER_FAULTS.get(fault);
+    return how === undefined ? [] : `for ${pauseMs} ms when the leader was ${how}`;
+  });
+  if (pauses.length > 0) print(`Bets paused ${pauses.join(", and ")}.\n`);
   for (const { result, text } of report?.checks ?? []) print(`${RESULTS[result].mark.padStart(6)}  ${text}`);
   print(
     report === undefined

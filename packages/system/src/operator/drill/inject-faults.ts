@@ -45,7 +45,7 @@ export function injectFaults(
       await sleep(CALM_MS, undefined, { signal });
       const { name, keepsQuorum, cause, repair } = faultFor(await healthyRoles(supervisor));
       if (name === "pause-leader" && !hasSignals) {
-        print(">> this system cannot pause a process, so that fault is left out");
+        print(">> this system cannot freeze a process, so that fault is left out");
         continue;
       }
       const at = new Date().toISOString();
@@ -92,7 +92,7 @@ function faultsOf(supervisor: Supervisor, signal: AbortSignal): readonly ((roles
     ({ leader }) => ({
       name: "pause-leader",
       keepsQuorum: true,
-      cause: [`pausing the leader, ${leader}`, act("pause", leader)],
+      cause: [`freezing the leader, ${leader}, which closes no connection`, act("pause", leader)],
       repair: [`resuming ${leader}`, act("resume", leader)],
     }),
     ({ followers }) => ({

@@ -74,7 +74,8 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- compare --only FIGURE,…   some of core,singles,refusals,visits,crowd,raft,memory,restart
   npm run bench -- compare --pairs N --seconds N   default: 8 pairs (40 for core, 3 for memory) of 3 seconds a side
   npm run bench -- crowd --pages N      default: 5000
-  npm run bench -- failover --only PART   log or system; --rounds N is the number of kills
+  npm run bench -- failover --only PART,…   some of log,system,silent,calm; the last two need root, and run only if named
+  npm run bench -- failover --rounds N --minutes N   the number of faults of each kind, and the length of calm
   npm run bench -- crowd --against DIR    also that built checkout, as the peer; the same for failover
   npm run bench -- footprint --against DIR   also that built package, as the peer; --only takes club,three
   npm run bench -- multiples --against DIR   only the CPU time to place and to pay one, ÷ that checkout; takes --bets

@@ -1,4 +1,4 @@
-// Kills the leader of a whole system while customers bet through its entry point, and checks that each bet counts once.
+// Makes the leader of a whole system fail while customers bet through its entry point, and checks that each bet counts once.
 import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "@quorumbook/system/command";
 import { startSystem, type TrialSystem } from "../../test/trials/system/trial-system.ts";
@@ -8,12 +8,17 @@ import { freshKey, MONEY, PRICING } from "../load/bettors.ts";
 
 const CUSTOMERS = 8;
 const STAKE = 100;
-/** Under load before each kill, so that all connections are warm. */
+/** Under load before each fault, so that all connections are warm. */
 const WARM_MS = 700;
 /** A customer repeats a bet after this pause. A longer one would be measured instead of the system. */
 const REPEAT_MS = 10;
 const PATIENCE_MS = 60_000;
-const ENV = { PATH: process.env["PATH"], QUORUMBOOK_RATE_LIMIT: "0", QUORUMBOOK_BANKROLL: "100000000000" };
+const ENV = {
+  PATH: process.env["PATH"],
+  QUORUMBOOK_RATE_LIMIT: "0",
+  QUORUMBOOK_ACCESS_TTL: "3600",
+  QUORUMBOOK_BANKROLL: "100000000000",
+};
 
 /** The fields that are read of the answers. Each answer has one of them. */
 interface Answer {
@@ -23,15 +28,29 @@ interface Answer {
   readonly bet: { readonly id: number };
 }
 
-interface Kill {
-  /** From the kill to the first answer to a bet that was begun after it. */
+interface Failure {
+  /** From the fault to the first answer to a bet that was begun after it. */
   readonly outageMs: number;
   /** The longest that any one bet took, with its repeats. */
   readonly waitMs: number;
 }
 
+/** Makes the leader fail. @returns what repairs it */
+export type Fault = (leader: { name: string; pid: number }) => Promise<() => Promise<unknown>>;
+
 /** @param against the folder of another built checkout */
-export async function systemFailover(kills: number, against?: string): Promise<Row[]> {
+export function systemFailover(kills: number, against?: string): Promise<Row[]> {
+  return withCustomers(against, async (books) => {
+    for (let kill = 0; kill < kills; kill++) for (const book of books) await book.betThrough(book.kill);
+    return rowsOf("failover.system", books);
+  });
+}
+
+/** Runs our system, and the other one if there is one, while `measure` does. */
+export async function withCustomers(
+  against: string | undefined,
+  measure: (books: readonly Customers[]) => Promise<Row[]>,
+): Promise<Row[]> {
   const systems: TrialSystem[] = [];
   try {
     const books: Customers[] = [];
@@ -40,26 +59,24 @@ export async function systemFailover(kills: number, against?: string): Promise<R
       systems.push(system);
       books.push(await Customers.join(system));
     }
-    for (let kill = 0; kill < kills; kill++) for (const book of books) await book.betThroughKill();
-    const [ours, theirs] = await Promise.all(books.map((book) => book.figures()));
-    return Object.entries(ours ?? {}).map(([name, samples]) =>
-      rowOf(
-        `failover.system.${name}`,
-        name.endsWith("_ms") ? "ms" : "bets",
-        samples,
-        undefined,
-        theirs?.[name],
-      ),
-    );
+    return await measure(books);
   } finally {
     for (const system of systems) await system.close(false);
   }
 }
 
-class Customers {
+/** The figures of the faults since the last call. The second book is the peer. */
+export async function rowsOf(prefix: string, books: readonly Customers[]): Promise<Row[]> {
+  const [ours, theirs] = await Promise.all(books.map((book) => book.takeFigures()));
+  return Object.entries(ours ?? {}).map(([name, samples]) =>
+    rowOf(`${prefix}.${name}`, name.endsWith("_ms") ? "ms" : "bets", samples, undefined, theirs?.[name]),
+  );
+}
+
+export class Customers {
   readonly #system: TrialSystem;
   readonly #tokens: string[] = [];
-  readonly #kills: Kill[] = [];
+  readonly #failures: Failure[] = [];
   readonly #betIds: number[] = [];
   #gameId = 0;
 
@@ -73,39 +90,47 @@ class Customers {
     return customers;
   }
 
-  async betThroughKill(): Promise<void> {
+  readonly kill: Fault = async ({ name, pid }) => {
+    process.kill(pid, "SIGKILL");
+    return () => this.#system.control.act("restart", name);
+  };
+
+  /** @param restMs the pause of a customer between two bets */
+  async betThrough(fault: Fault, restMs = 0): Promise<void> {
     const leader = await this.#leader();
-    let killedAt = Number.POSITIVE_INFINITY;
-    const kill = { outageMs: Number.POSITIVE_INFINITY, waitMs: 0 };
-    // Each customer goes on until a bet that began after the kill has its answer.
+    let failedAt = Number.POSITIVE_INFINITY;
+    const failure = { outageMs: Number.POSITIVE_INFINITY, waitMs: 0 };
+    // Each customer goes on until a bet that began after the fault has its answer.
     const betting = Promise.all(
       this.#tokens.map(async (token) => {
-        for (let began = 0; began < killedAt;) {
+        for (let began = 0; began < failedAt;) {
+          if (restMs > 0) await sleep(restMs);
           began = performance.now();
           const sentAt = await this.#bet(token);
           const now = performance.now();
-          if (now > killedAt) kill.waitMs = Math.max(kill.waitMs, now - began);
-          if (sentAt > killedAt) kill.outageMs = Math.min(kill.outageMs, now - killedAt);
+          if (now > failedAt) failure.waitMs = Math.max(failure.waitMs, now - began);
+          if (sentAt > failedAt) failure.outageMs = Math.min(failure.outageMs, now - failedAt);
         }
       }),
     );
     await Promise.race([sleep(WARM_MS), betting]);
-    process.kill(leader.pid, "SIGKILL");
-    killedAt = performance.now();
+    const repair = await fault(leader);
+    failedAt = performance.now();
     await betting;
-    this.#kills.push(kill);
-    await this.#system.control.act("restart", leader.name);
+    this.#failures.push(failure);
+    await repair();
   }
 
-  /** The samples of each row. */
-  async figures(): Promise<Record<string, number[]>> {
+  /** The samples of each row. The counts of bets are those of the whole run. */
+  async takeFigures(): Promise<Record<string, number[]>> {
+    const failures = this.#failures.splice(0);
     const path = `/api/games/${this.#gameId}?consistency=linearizable`;
     const inBook = (await this.#insist("GET", path)).value.totalStaked / STAKE;
     const acknowledged = this.#betIds.length;
     // The id of a lost bet would be given out again.
     const distinct = new Set(this.#betIds).size;
-    const outages = this.#kills.map(({ outageMs }) => outageMs);
-    const waits = this.#kills.map(({ waitMs }) => waitMs);
+    const outages = failures.map(({ outageMs }) => outageMs);
+    const waits = failures.map(({ waitMs }) => waitMs);
     return {
       outage_median_ms: outages,
       outage_p90_ms: [outages.toSorted((a, b) => a - b)[Math.ceil(0.9 * outages.length) - 1]!],
@@ -139,7 +164,7 @@ class Customers {
   async #leader(): Promise<{ name: string; pid: number }> {
     const name = await until(async () => {
       const nodes = await this.#system.nodes();
-      const isWhole = nodes.every(({ role }) => role === "leader" || role === "follower");
+      const isWhole = nodes.filter(({ role }) => role === "follower").length === nodes.length - 1;
       return isWhole && nodes.find(({ role }) => role === "leader")?.nodeId;
     }, PATIENCE_MS);
     const pid = (await this.#system.control.report()).nodes.find((node) => node.name === name)?.pid;

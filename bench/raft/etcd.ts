@@ -11,6 +11,8 @@ const START_MS_MAX = 15_000;
 export interface Etcd {
   /** Ports for clients, the leader's first. */
   readonly ports: readonly number[];
+  /** Waits until all members know a leader. */
+  leaderFirst(): Promise<{ readonly port: number; readonly pid: number }[]>;
   stop(): Promise<void>;
 }
 
@@ -40,8 +42,14 @@ export async function startEtcd(program: string, folder: string): Promise<Etcd> 
     return spawn(program, argv, { stdio: "ignore" });
   });
   const stop = async (): Promise<void> => void (await Promise.all(processes.map(end)));
+  const ports = members.map(({ port }) => port);
+  const withPid = (port: number) => ({ port, pid: processes[ports.indexOf(port)]?.pid as number });
   try {
-    return { ports: await leaderFirst(members.map(({ port }) => port)), stop };
+    return {
+      ports: await leaderFirst(ports),
+      leaderFirst: async () => (await leaderFirst(ports)).map(withPid),
+      stop,
+    };
   } catch (error) {
     await stop();
     throw error;
@@ -53,7 +61,7 @@ async function leaderFirst(ports: readonly number[]): Promise<number[]> {
   while (performance.now() < until) {
     const leads = await Promise.all(ports.map(isLeader));
     const leader = leads.indexOf(true);
-    if (leader !== -1 && !leads.includes(undefined)) {
+    if (leader !== -1 && leader === leads.lastIndexOf(true) && !leads.includes(undefined)) {
       return [ports[leader] as number, ...ports.filter((_, i) => i !== leader)];
     }
     await sleep(100);

@@ -23,7 +23,7 @@ ENV PATH=/opt/quorumbook:/usr/bin NODE_ENV=production QUORUMBOOK_NODES=1 QUORUMB
 USER 1000
 WORKDIR /var/lib/quorumbook
 VOLUME /var/lib/quorumbook
-EXPOSE 80 443 8080 8100 8101
+EXPOSE 80 443 8080 8100 8101 8101/udp
 HEALTHCHECK --interval=10s --timeout=5s --start-period=1m \
   CMD ["/opt/quorumbook/node/node", "--env-file-if-exists=quorumbook.env", "/opt/health.mjs"]
 # Process 1 inherits all orphans, and Node would leave them as zombies. With -s, tini also works below another init.

@@ -69,6 +69,7 @@ spec:
   ports:
     - { name: join, port: 8100 }
     - { name: raft, port: 8101 }
+    - { name: pulses, port: 8101, protocol: UDP }
 ---
 # Your Ingress ends TLS, and sends the customers here.
 apiVersion: v1
@@ -96,4 +97,4 @@ spec:
   ingress:
     - ports: [{ port: 8080 }]
     - from: [{ podSelector: { matchLabels: { app: book } } }]
-      ports: [{ port: 8100 }, { port: 8101 }]
+      ports: [{ port: 8100 }, { port: 8101 }, { port: 8101, protocol: UDP }]

@@ -37,7 +37,7 @@ COPY --from=uws /uws/node_modules/uWebSockets.js node_modules/uWebSockets.js
 ENV QUORUMBOOK_SOCKETS=ws
 ENV QUORUMBOOK_HOST=0.0.0.0 QUORUMBOOK_HTTP_PORT=8090 QUORUMBOOK_RAFT_PORT=7000 QUORUMBOOK_NODE_DATA=/var/lib/quorumbook
 ENV QUORUMBOOK_WEB_ROOT=/opt/quorumbook/dist/web
-EXPOSE 8090 7000
+EXPOSE 8090 7000 7000/udp
 # With an agent of its own, the check never asks an outbound proxy.
 HEALTHCHECK --interval=5s --timeout=3s --start-period=60s \
   CMD ["node", "-e", "http.get('http://127.0.0.1:8090/readyz',{agent:false},({statusCode})=>process.exit(statusCode===200?0:1))"]

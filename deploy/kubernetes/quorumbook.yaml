@@ -29,6 +29,7 @@ spec:
   selector: { app: quorumbook-node }
   ports:
     - { name: raft, port: 7000 }
+    - { name: pulses, port: 7000, protocol: UDP }
     - { name: http, port: 8090 }
 ---
 apiVersion: v1
@@ -90,6 +91,7 @@ spec:
           ports:
             - { name: http, containerPort: 8090 }
             - { name: raft, containerPort: 7000 }
+            - { name: pulses, containerPort: 7000, protocol: UDP }
           # A long log may have to be replayed before it listens.
           startupProbe: { httpGet: { path: /healthz, port: http }, periodSeconds: 2, failureThreshold: 150 }
           livenessProbe: { httpGet: { path: /healthz, port: http }, periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 6 }
@@ -128,7 +130,8 @@ spec:
   podSelector: { matchLabels: { app: quorumbook-node } }
   policyTypes: [Ingress]
   ingress:
-    - { from: [{ podSelector: { matchLabels: { app: quorumbook-node } } }], ports: [{ port: 7000 }, { port: 8090 }] }
+    - from: [{ podSelector: { matchLabels: { app: quorumbook-node } } }]
+      ports: [{ port: 7000 }, { port: 7000, protocol: UDP }, { port: 8090 }]
     - { from: [{ podSelector: { matchLabels: { app: nginx } } }], ports: [{ port: 8090 }] }
     - { from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } } }], ports: [{ port: 8090 }] }
 ---

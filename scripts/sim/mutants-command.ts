@@ -15,8 +15,8 @@ const HELP = `Shows that the simulator finds bugs: puts known ones in, one at a 
 Exit code 1: a mutant survived, so a bug like it would too.
 `;
 
-/** Runs without quiet periods, because most mutants show under heavy activity. */
-const DENSE: PlanChange = { busy: true, troubledMs: 15_000 };
+/** Runs without quiet periods, because most mutants show under heavy activity. No mutant needs pulses. */
+const DENSE: PlanChange = { busy: true, troubledMs: 15_000, without: ["pulses"] };
 
 /** `npm run sim -- mutants`. The table goes to `out`. */
 export async function mutantsCommand(argv: readonly string[], out: (text: string) => void): Promise<number> {

@@ -69,6 +69,7 @@ export interface NodeConfig extends Opening {
   readonly backup?: BackupSettings;
   /** These are the contents of the Raft transport's TLS files. Without them, Raft traffic is not encrypted. */
   readonly raftTls: { readonly key: string; readonly cert: string; readonly ca: string } | undefined;
+  readonly raftPulses: boolean;
   /** The log is on these NATS servers. Without them, it is in raft-store. */
   readonly nats: NatsSettings | undefined;
   readonly jwksUrl: URL;
@@ -182,6 +183,11 @@ export const VARIABLES: Variables = [
     "PEM file: certificate for this node's id (subject alternative name, DNS)",
   ],
   ["QUORUMBOOK_RAFT_TLS_CA", "", "PEM file: an authority that issues certificates only to members"],
+  [
+    "QUORUMBOOK_RAFT_PULSES",
+    "1",
+    "`0`: send no [pulses](docs/operate/cluster.md#when-a-machine-dies-in-silence) over UDP, so a dead leader is noticed only at the election time-out",
+  ],
   ["QUORUMBOOK_NATS_REPLICAS", "3", "replicas of a new stream: 1, 3 or 5"],
   ["QUORUMBOOK_NATS_USER", "", "user of the NATS servers"],
   ["QUORUMBOOK_NATS_PASSWORD", "", "the user's password"],
@@ -303,6 +309,7 @@ export function readConfig(env: Environment): NodeConfig {
     ...readKeyHistory(optional(env, "QUORUMBOOK_RECEIPT_KEY")),
     backup: readBackupSettings(env),
     raftTls: readRaftTls(env),
+    raftPulses: readSwitch("QUORUMBOOK_RAFT_PULSES", optional(env, "QUORUMBOOK_RAFT_PULSES")),
     nats,
     ...readAuthServers(env),
     webRoot: optional(env, "QUORUMBOOK_WEB_ROOT") || undefined,

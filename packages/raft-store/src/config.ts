@@ -30,6 +30,14 @@ export interface RaftTuning {
    * all followers campaign at once, and the PreVote picks one of them. Requires `preVote`. Default: 20.
    */
   readonly lostLeaderMs?: number;
+  /**
+   * Whether members send each other pulses: small UDP datagrams, to the port number of their address. A worker thread sends
+   * them, so they continue while the main thread is busy. When the leader's pulses and messages both stop for 140 ms, as
+   * when its machine dies, the followers act as if its connections had closed. They wait longer if pulses have been
+   * irregular, and in proportion to an `electionTimeoutMs` above 500. Where no pulses arrive, the election time-out
+   * applies. Requires `preVote`, and is off with `leaseReads`. Default: true.
+   */
+  readonly pulses?: boolean;
   /** The limit on this process's pending commands. Further commands are refused as overloaded. Default: 32 MiB. */
   readonly inFlightBytesMax?: number;
   /**
@@ -114,6 +122,7 @@ export const DEFAULT_TUNING: ResolvedTuning = {
   heartbeatMs: 50,
   electionTimeoutMs: 500,
   lostLeaderMs: 20,
+  pulses: true,
   inFlightBytesMax: 32 << 20,
   uncommittedBytesMax: 64 << 20,
   appendBytesMax: 256 << 10,

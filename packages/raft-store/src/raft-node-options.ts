@@ -41,5 +41,9 @@ export interface NodeStatus extends CoreStatus {
   readonly clockOffsetMs: number;
   readonly fork: Fork | undefined;
   readonly halt: Halt | undefined;
-  readonly members: readonly (MemberStatus & { readonly reachable: boolean; readonly lagMs?: number })[];
+  readonly members: readonly (MemberStatus & {
+    readonly reachable: boolean;
+    readonly hasPulse: boolean | undefined;
+    readonly lagMs?: number;
+  })[];
 }

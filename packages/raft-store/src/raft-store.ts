@@ -520,6 +520,7 @@ export class RaftStore<Command, Result> {
       members,
       ...rest
     } = this.#node.status();
+    const { pulseFailure } = this.#transport;
     return {
       nodeId: this.#nodeId,
       role,
@@ -537,11 +538,13 @@ export class RaftStore<Command, Result> {
       clockOffsetMs: rest.clockOffsetMs,
       ...(rest.halt && { halt: rest.halt }),
       ...(rest.fork && { fork: rest.fork }),
-      members: members.map(({ nodeId: id, address, voter, reachable, matchIndex, lagMs }) => ({
+      ...(pulseFailure !== undefined && { pulseFailure }),
+      members: members.map(({ nodeId: id, address, voter, reachable, hasPulse, matchIndex, lagMs }) => ({
         nodeId: id,
         address,
         voter,
         reachable,
+        ...(hasPulse !== undefined && { hasPulse }),
         ...(matchIndex !== undefined && { matchIndex }),
         ...(lagMs !== undefined && { lagMs }),
       })),

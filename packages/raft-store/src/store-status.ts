@@ -34,6 +34,8 @@ export interface StoreStatus {
    * to `commitIndex`, and ends at the time `lastAt`. It keeps its files, knows no leader and is not ready.
    */
   readonly fork?: { readonly leader: NodeId; readonly commitIndex: LogIndex; readonly lastAt: UnixMillis };
+  /** Why this node cannot send pulses or cannot receive them, such as a UDP port that is taken. It runs on without them. */
+  readonly pulseFailure?: string;
   readonly members: readonly StoreMember[];
 }
 
@@ -44,6 +46,8 @@ export interface StoreMember {
   readonly voter: boolean;
   /** Whether this node has a connection to it; always true of itself. */
   readonly reachable: boolean;
+  /** Whether its pulses reach this node. Absent for this node, with `pulses` off, and until a connection has shown it. */
+  readonly hasPulse?: boolean;
   /** On the leader: how far its durable log equals the leader's. */
   readonly matchIndex?: LogIndex;
   /** On the leader: the age of the oldest entry that the member lacks, in milliseconds. */

@@ -61,6 +61,14 @@ export const MACHINE_CASES = {
   "write-refused": noMajority,
   "machine-unchecked": noMajority,
   "two-voters": { site: TWO, says: /join-token/, cause: (site) => () => site.addMachine() },
+  "no-pulses": {
+    site: THREE,
+    says: /Let UDP from the other machines through/,
+    cause({ first }) {
+      first.dropsUdp = true;
+      return () => (first.dropsUdp = false);
+    },
+  },
   "disk-full": fullDisk,
   "disk-fails": fullDisk,
   "disk-slow": {

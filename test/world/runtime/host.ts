@@ -30,6 +30,8 @@ export class Host {
   readonly programs = new Map<string, Start["main"]>();
   /** Its packets to these hosts are lost. A host is listed once for each fault, so that faults can overlap. */
   readonly cutFrom: Host[] = [];
+  /** Its firewall lets no datagram in. */
+  dropsUdp = false;
   hasPower = true;
   clockAheadMs = 0;
   /** Each new process takes so much longer to start. */

@@ -7,6 +7,6 @@ import "./async-files.ts";
 import "./tls.ts";
 import "./http.ts";
 import "./programs.ts";
-import "../stand-ins/sqlite-thread.ts";
+import "./threads.ts";
 
 syncBuiltinESMExports();

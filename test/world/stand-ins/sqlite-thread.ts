@@ -1,6 +1,5 @@
-// The product's only thread serves SQLite. This takes its place, for a local file and for the stand-in of MariaDB.
+// Takes the place of the thread that serves SQLite, for a local file and for the stand-in of MariaDB.
 import { EventEmitter } from "node:events";
-import threads from "node:worker_threads";
 import type {
   Answer,
   FileOptions,
@@ -22,7 +21,7 @@ const RETRY_MS = 20;
 /** The connection that last had a transaction open on each file. */
 const holders = new Map<string, { readonly heardAt: number; readonly hangUp: () => void }>();
 
-class SqliteThread extends EventEmitter {
+export class SqliteThread extends EventEmitter {
   readonly #owner = running();
   readonly #options: FileOptions;
   readonly #url: URL | null;
@@ -142,5 +141,3 @@ function isWrite(request: Request): boolean {
 function isCommit(request: Request | undefined): boolean {
   return request?.kind === "statement" && request.statement.sql === "commit";
 }
-
-Reflect.set(threads, "Worker", SqliteThread);

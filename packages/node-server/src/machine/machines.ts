@@ -21,6 +21,7 @@ import { compileGuard } from "../contract/validation.ts";
 import type { CommandGateway } from "../replication/book/command-gateway.ts";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
 import type { PostToAuth } from "../security/auth-link.ts";
+import { missingPulses } from "./missing-pulses.ts";
 import type { Witness } from "./settle-jumps.ts";
 import type { SteadyClock } from "./steady-clock.ts";
 import { type OwnPage, tryPage } from "./try-page.ts";
@@ -152,11 +153,12 @@ export class Machines {
 
   /** The findings that need no trial, and no other server. */
   knownFindings(): Item[] {
-    const { claimFindings, backupFindings, jobs } = this.#options;
+    const { claimFindings, backupFindings, jobs, log } = this.#options;
     return [
       ...(claimFindings?.() ?? []),
       ...(backupFindings?.() ?? []),
       ...this.#slowDisk(),
+      ...missingPulses(log.status()),
       ...jobs.findings(),
     ];
   }

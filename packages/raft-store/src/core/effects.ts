@@ -90,8 +90,11 @@ export type Input =
   | { readonly type: "stranded"; readonly nodeId: NodeId }
   /** The connection to a member broke, so messages in flight may be lost. */
   | { readonly type: "unreachable"; readonly nodeId: NodeId }
-  /** All connections to and from a member have closed. Its process has probably exited. */
-  | { readonly type: "gone"; readonly nodeId: NodeId };
+  /**
+   * A member is probably dead: all connections to and from it have closed or, with `isSilent`, its pulses and messages have
+   * stopped. It is only a hint, and may be wrong.
+   */
+  | { readonly type: "gone"; readonly nodeId: NodeId; readonly isSilent?: boolean };
 
 /** The process that sent a message, as identified by the transport. */
 export interface Sender {

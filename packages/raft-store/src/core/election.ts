@@ -25,12 +25,12 @@ function poll(state: RaftState, voter: NodeId): void {
 }
 
 /**
- * Schedules an early campaign when the leader's process seems to have exited. All followers notice at once, so each
+ * Schedules an early campaign when the leader's process or machine seems to be dead. All followers notice at once, so each
  * gets a time slot, in id order, and campaigns at a random point in it. By then the previous follower has won or cannot
  * win. A message from the leader cancels the campaign. With slots of zero length, all campaign now, and `yieldTo`
  * decides between them.
  *
- * The leader may be alive if only the connections broke. PreVote makes that harmless: a majority still receives its
+ * The leader may be alive if only the network failed. PreVote makes that harmless: a majority still receives its
  * heartbeats and refuses. Without PreVote, followers wait for the normal time-out.
  */
 export function handleLeaderGone(state: RaftState, nodeId: NodeId): void {
@@ -74,7 +74,7 @@ export function countOwnVote(state: RaftState): void {
  * Whether to ignore a vote request because the leader is alive. Otherwise a removed or partitioned server would depose
  * the leader repeatedly (thesis §4.2.3). A request with `transfer` passes, because the leader asked for it.
  *
- * A voter that has lost all connections to the leader does not protect it: that would only delay the election. This
+ * A voter that takes the leader for dead does not protect it: that would only delay the election. This
  * affects liveness only, since an early vote is as safe as a late one (§5.4). If the leader is alive after all, the
  * voters that it reaches protect it, provided that they are a majority.
  */

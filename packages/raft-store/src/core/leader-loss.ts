@@ -6,7 +6,7 @@ import type { RaftState } from "./raft-state.ts";
 export type LeaderLoss =
   /** All connections to the leader have closed. */
   | "disconnected"
-  /** The leader has sent nothing for an election time-out. */
+  /** The leader has sent nothing for an election time-out, or its pulses have stopped too. */
   | "silent"
   /** The leader has handed over. */
   | "transfer"
@@ -24,7 +24,7 @@ export type LeaderLoss =
 /** The timers of a node before a step, which a change of role resets. */
 interface Timers {
   readonly silentTicks: number;
-  readonly wasDisconnected: boolean;
+  readonly wasGone: boolean;
 }
 
 /** Why the step with this input has ended a leadership. */
@@ -34,6 +34,6 @@ export function leaderLossOf(state: RaftState, input: Input, before: Timers): Le
   const message = input.type === "message" ? input.message : undefined;
   if (message?.type === "TimeoutNow" || (message?.type === "RequestVote" && message.transfer))
     return "transfer";
-  if (input.type === "gone" || before.wasDisconnected) return "disconnected";
+  if (input.type === "gone" || before.wasGone) return state.goneAs;
   return input.type === "tick" || before.silentTicks >= state.options.electionTicks ? "silent" : "newer-term";
 }

@@ -89,7 +89,7 @@ export class RaftCore {
     const state = this.#state;
     const before = this.view();
     const silentTicks = state.role === "follower" ? state.electionElapsed : 0;
-    const wasDisconnected = state.campaignAt !== undefined;
+    const wasGone = state.campaignAt !== undefined;
     state.resignedFor = undefined;
     state.monotonicMs = "monotonicMs" in input ? input.monotonicMs : undefined;
     const restore = this.#handle(input);
@@ -106,7 +106,7 @@ export class RaftCore {
       after.leader !== before.leader ||
       (after.leader !== null && after.currentTerm !== before.currentTerm)
     ) {
-      const reason = leaderLossOf(state, input, { silentTicks, wasDisconnected });
+      const reason = leaderLossOf(state, input, { silentTicks, wasGone });
       state.out.event({
         type: "LeaderChanged",
         leader: after.leader,
@@ -271,6 +271,7 @@ export class RaftCore {
         handleUnreachable(state, input.nodeId);
         return undefined;
       case "gone":
+        if (input.nodeId === state.leader) state.goneAs = input.isSilent === true ? "silent" : "disconnected";
         handleLeaderGone(state, input.nodeId);
         return undefined;
       default:

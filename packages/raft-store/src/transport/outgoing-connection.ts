@@ -2,6 +2,7 @@ import type { Runtime, Timer } from "../runtime.ts";
 import type { NodeId } from "../units.ts";
 import { FramedSocket, FrameKind, HANDSHAKE_FRAME_BYTES_MAX } from "./framed-socket.ts";
 import { type HandshakeSession, dialerHandshake } from "./handshake-session.ts";
+import type { Route } from "./pulse/pulse-thread.ts";
 import type { TcpLink } from "./tcp-link.ts";
 import type { ResolvedTcpOptions } from "./tcp-options.ts";
 import { CLOSING, type TransportHandler } from "./transport.ts";
@@ -20,6 +21,7 @@ export class OutgoingConnection {
   readonly #peer: NodeId;
   readonly #handler: TransportHandler;
   #socket: FramedSocket | undefined;
+  #route: Route | undefined;
   #ready = false;
   #closed = false;
   #redialMs: number;
@@ -49,6 +51,11 @@ export class OutgoingConnection {
   /** The peer's address while connected, otherwise undefined. */
   get address(): string | undefined {
     return this.#ready ? this.#address : undefined;
+  }
+
+  /** The IP addresses of the connection while it is open, otherwise undefined. */
+  get route(): Route | undefined {
+    return this.#ready ? this.#route : undefined;
   }
 
   /** Replaces the peer's candidate addresses, the most likely first. */
@@ -106,9 +113,11 @@ export class OutgoingConnection {
       (peer) => this.#handler.admit(peer),
       this.#address,
     );
-    const tcp = this.#link.connect(this.#address, this.#peer, () =>
-      socket.send(FrameKind.handshake, [session.hello]),
-    );
+    const tcp = this.#link.connect(this.#address, this.#peer, () => {
+      const { localAddress, remoteAddress: address, remotePort: port } = tcp;
+      this.#route = localAddress && address && port ? { localAddress, address, port } : undefined;
+      socket.send(FrameKind.handshake, [session.hello]);
+    });
     if (this.#link.secured) tcp.on("error", (error) => this.#onTlsError(error));
     // The peer sends only handshake frames on this connection.
     const { silenceMsMax } = this.#options;

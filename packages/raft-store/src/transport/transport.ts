@@ -36,6 +36,11 @@ export interface Transport {
    * buffered bytes, the frame is dropped and the result is false. The chunks must not be changed afterwards.
    */
   send(to: NodeId, frame: readonly Uint8Array[]): boolean;
+  /**
+   * From now on, sends each connected peer a pulse at this interval, even while the caller's thread is busy. Pulses may be
+   * lost or late, and some networks carry none. A transport that is never asked for them neither sends nor receives any.
+   */
+  sendPulses(everyMs: number): void;
   /** Closes the listener and every connection; the handler is not called again. */
   close(): Promise<void>;
 }
@@ -52,6 +57,8 @@ export interface TransportHandler {
    * exited. Follows `onDisconnected`, if the peer was connected.
    */
   onGone(peer: NodeId): void;
+  /** A pulse from an admitted peer: its process was running a moment ago. */
+  onPulse(from: NodeId): void;
   /** Called for an authenticated peer. Returns the reason to refuse it, or undefined to admit it. */
   admit(peer: PeerIdentity): Promise<string | undefined>;
   /** Something an operator should read: a refused peer, a malformed frame, frames dropped. */

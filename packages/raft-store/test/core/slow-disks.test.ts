@@ -63,6 +63,11 @@ test.each([[["b", "c"]], [["c"]]])(
 
 test.each<[string, string, (group: CoreGroup) => unknown]>([
   ["silent", "b", (group) => group.isolate("a")],
+  [
+    "silent",
+    "b",
+    (group) => [group.crash("a"), group.step("b", { type: "gone", nodeId: nodeId("a"), isSilent: true })],
+  ],
   ["no-quorum", "a", (group) => group.isolate("a")],
   ["slow-disk", "a", (group) => [group.stalled.add("a"), group.propose("a", 1)]],
   ["transfer", "c", (group) => group.step("a", { type: "transfer", to: nodeId("b") })],

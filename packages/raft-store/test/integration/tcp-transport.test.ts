@@ -44,6 +44,7 @@ async function end(
     onConnected: (peer) => made.connected.add(peer),
     onDisconnected: (peer) => made.connected.delete(peer),
     onGone: (peer) => made.gone.push(peer),
+    onPulse: () => {},
     admit: async () => undefined,
     onWarning: (message) => made.warnings.push(message),
   };

@@ -47,6 +47,7 @@ class End {
         this.connected -= 1;
       },
       onGone: () => {},
+      onPulse: () => {},
       admit: async () => undefined,
       onWarning: (message) => this.warnings.push(message),
     });

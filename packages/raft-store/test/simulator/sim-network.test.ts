@@ -25,6 +25,7 @@ async function pair(faults: Partial<LinkFaults> = {}) {
       onConnected: (peer) => log.push(`+${peer}`),
       onDisconnected: (peer) => log.push(`-${peer}`),
       onGone: (peer) => log.push(`!${peer}`),
+      onPulse: () => {},
       admit: () => Promise.resolve(undefined),
       onWarning: (message) => log.push(message),
     });

@@ -6,6 +6,8 @@ import type { Focus } from "../../src/simulator/cluster/focus.ts";
 import { simulate } from "../../src/simulator/cluster/simulate.ts";
 
 const SEEDS = budget(6, 600, 2);
+/** Pulses would turn the seed of a bug into another run. */
+const WITHOUT_PULSES = { change: { without: ["pulses"] } } as const;
 
 test(`${SEEDS} seeds: all invariants hold under faults, and the healed cluster serves again`, async () => {
   let acknowledged = 0;
@@ -25,11 +27,11 @@ test("the same seed gives the same events, and another seed different ones", asy
 });
 
 test("a new member that receives one entry per round trip gets the time that it needs", async () => {
-  expect((await simulate(431_079_694_568)).failure).toBeUndefined();
+  expect((await simulate(431_079_694_568, WITHOUT_PULSES)).failure).toBeUndefined();
 });
 
 test("a follower whose disk was full catches up in time", async () => {
-  expect((await simulate(2270)).failure).toBeUndefined();
+  expect((await simulate(2270, WITHOUT_PULSES)).failure).toBeUndefined();
 });
 
 test.each<Focus>(["slow-disks", "slow-leader"])(
@@ -41,6 +43,16 @@ test.each<Focus>(["slow-disks", "slow-leader"])(
     }
   },
 );
+
+test("lost, late and lying pulses break no invariant, and stopped ones begin elections early", async () => {
+  let noticed = 0;
+  for (let seed = 1; seed <= budget(2, 100, 2); seed++) {
+    const { failure, tallies } = await simulate(seed, { change: { focus: "pulses" } });
+    expect(failure, `npm run sim -- --seed ${seed} --focus pulses`).toBeUndefined();
+    noticed += tallies["a stopped pulse was noticed"] ?? 0;
+  }
+  expect(noticed).toBeGreaterThan(0);
+});
 
 test.each<[Mutant, Focus]>([
   ["ack-before-sync", "conflicts"],

@@ -570,6 +570,12 @@ export const KINDS = {
     effect: "Customers notice nothing, but the book has less redundancy than it seems.",
     manual: "operate/nats.md#replace-a-server",
   },
+  "no-pulses": {
+    level: "advice",
+    id: "members: * lacks pulses",
+    effect: "If the leader's machine dies, bets pause for up to a second instead of a quarter of one.",
+    manual: "operate/cluster.md#when-a-machine-dies-in-silence",
+  },
   "two-voters": {
     level: "advice",
     id: "members: two voters",

@@ -35,6 +35,8 @@ export interface RaftLogOptions {
   readonly clusterSecretOther?: string | undefined;
   /** Certificate and key of this node, and the authority of its peers', in PEM. */
   readonly raftTls?: TlsCredentials | undefined;
+  /** Default: true. */
+  readonly raftPulses?: boolean;
   readonly dataDir: string;
   /** The first members: id → host:port. */
   readonly peers: ReadonlyMap<string, string>;
@@ -101,6 +103,7 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     // An idle node spends its CPU time on waking up. The election after a leader's exit waits for no tick.
     tickMs: 20,
     lostLeaderMs: 0,
+    pulses: options.raftPulses ?? true,
     aloneTickMs: 250,
     heartbeatMs: 100,
     lowSpaceBytes: LOW_SPACE_BYTES,
@@ -326,6 +329,7 @@ export class RaftLog implements ReplicatedLog {
       history: status.history,
       ...(status.fork && { fork: status.fork }),
       ...(status.halt && { halt: status.halt }),
+      ...(status.pulseFailure !== undefined && { pulseFailure: status.pulseFailure }),
       members,
     };
   }

@@ -15,6 +15,8 @@ export interface LogMember {
   readonly matchIndex?: number;
   /** How long ago the member was last heard of, or how far it lags, in milliseconds; only a leader knows. */
   readonly lagMs?: number;
+  /** On Raft: whether its pulses reach this node, where that is known. */
+  readonly hasPulse?: boolean;
   /** On NATS: the newest version of the book that its program can run. */
   readonly bookVersionMax?: number;
 }
@@ -40,6 +42,8 @@ export interface LogStatus {
   readonly clockOffsetMs?: number;
   /** Names the history that indexes belong to; empty if it has no name. Undefined while this node does not know it. */
   readonly history?: string | undefined;
+  /** On Raft: why this node cannot send pulses, or cannot receive them. */
+  readonly pulseFailure?: string;
   /** On NATS: the stream is one of release 0.1.0, which forbids deleting old messages. */
   readonly streamUncut?: true;
   /** Only a log on NATS has this. */

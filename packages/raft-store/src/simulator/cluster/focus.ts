@@ -9,6 +9,7 @@ const QUICK = {
   calmMs: 300,
   start: "majority",
   leaseReads: false,
+  pulses: undefined,
   mixed: false,
   ballastBytes: 0,
   paddingMax: 0,
@@ -40,6 +41,7 @@ export type Focus =
   | "absences"
   | "members"
   | "leases"
+  | "pulses"
   | "restarts"
   | "disks"
   | "slow-disks"
@@ -133,6 +135,16 @@ export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
     mixed: true,
     link: UNRELIABLE,
     weights: only("cut-link", "deaf", "isolate", "move", "transfer"),
+  },
+  /** Leaders fail in silence or are only busy, while pulses are lost, late and lying. */
+  pulses: {
+    ...IDLE,
+    tickMs: 40,
+    calmMs: 1500,
+    preVote: true,
+    aimAtLeader: 0.8,
+    pulses: { lossProbability: 0.05, lateProbability: 0.02, lieProbability: 0.003 },
+    weights: only("power-loss", "pause", "isolate", "mute", "cut-link"),
   },
   /** All members restart with other time-outs while their promises last. */
   restarts: { ...IDLE, calmMs: 700, leaseReads: true, mixed: true, preVote: true, weights: only("move-all") },

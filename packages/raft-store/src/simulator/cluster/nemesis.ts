@@ -7,6 +7,7 @@ import type { Plan, Fault } from "./plan.ts";
 import type { SimNetwork } from "./sim-network.ts";
 import type { SimNode } from "./sim-node.ts";
 import { SIM_CLOCK_DRIFT, SIM_LOW_SPACE_BYTES } from "./sim-options.ts";
+import { HEALTHY_PULSES } from "./sim-pulses.ts";
 import { RaftError } from "../../errors.ts";
 import type { Observer } from "./observer.ts";
 import type { Tempo } from "./tempo.ts";
@@ -78,6 +79,7 @@ export class Nemesis {
       reorderProbability: 0,
       lateProbability: 0,
     });
+    Object.assign(this.#network.pulses.faults, HEALTHY_PULSES);
     for (const node of this.#fleet.nodes) {
       Object.assign(node.options.disk.faults, healthyDisk());
       node.clock.rate = 1;
@@ -105,7 +107,10 @@ export class Nemesis {
       case "power-loss":
         return this.#kill(victim, fault === "power-loss");
       case "pause":
-        return victim.pause(between(this.#random, 20, 700));
+        return victim.pause(
+          between(this.#random, 20, 700),
+          this.#plan.pulses !== undefined && chance(this.#random, 0.5),
+        );
       case "graceful-restart":
         return this.#inBackground(this.#restart(victim));
       case "isolate":

@@ -15,6 +15,7 @@ const BACKGROUND_FAULTS = [
   "ballast",
   "padding",
   "leases",
+  "pulses",
 ] as const;
 
 /** A kind of fault that can be disabled. */
@@ -44,6 +45,7 @@ export function changedPlan(drawn: Plan, { without = [], troubledMs, busy, focus
     ...(busy === true && { tempo: { ...plan.tempo, quietMs: 1 } }),
     mixed: plan.mixed && !off("mixed"),
     leaseReads: plan.leaseReads && !off("leases"),
+    pulses: off("pulses") ? undefined : plan.pulses,
     ballastBytes: off("ballast") ? 0 : plan.ballastBytes,
     paddingMax: off("padding") ? 0 : plan.paddingMax,
     link: {
@@ -76,6 +78,7 @@ export function faultsOf(plan: Plan): FaultClass[] {
     tear: disk.tearProbability > 0,
     mixed: plan.mixed,
     leases: plan.leaseReads,
+    pulses: plan.pulses !== undefined,
     ballast: plan.ballastBytes > 0,
     padding: plan.paddingMax > 0,
   };

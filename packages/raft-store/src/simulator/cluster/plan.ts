@@ -4,6 +4,7 @@ import { below, type Random } from "../../core/random.ts";
 import { between, chance, pick } from "./chance.ts";
 import { type DiskFaults, HEALTHY_DISK } from "./sim-disk.ts";
 import { HEALTHY_LINK, type LinkFaults } from "./sim-network.ts";
+import type { PulseFaults } from "./sim-pulses.ts";
 import type { TempoPlan } from "./tempo.ts";
 
 /** The faults that the nemesis injects. A plan's weights set how often each is chosen; 0 is never. */
@@ -12,7 +13,7 @@ export const FAULTS = [
   "kill",
   /** The machine loses its power. */
   "power-loss",
-  /** The process is suspended for a while. */
+  /** The process is suspended for a while, or its main thread is busy. */
   "pause",
   /** The node transfers leadership, shuts down and restarts. */
   "graceful-restart",
@@ -111,6 +112,8 @@ export interface Plan {
    * members until its list is corrected.
    */
   readonly start: "all" | "majority" | "wrong-list";
+  /** Undefined if the nodes send no pulses. */
+  readonly pulses: PulseFaults | undefined;
   /** After the faults are healed, these disks become slow, and the cluster must still serve. */
   readonly slowDisks?: "all" | "leader";
 }
@@ -166,5 +169,8 @@ export function drawPlan(random: Random): Plan {
     burstMax: pick(random, [1, 3, 12]),
     leaseReads: chance(random, 0.25),
     start: pick(random, ["all", "all", "majority", "majority", "wrong-list"] as const),
+    pulses: chance(random, 0.5)
+      ? undefined
+      : { lossProbability: sometimes(0.3), lateProbability: sometimes(0.1), lieProbability: sometimes(0.02) },
   };
 }

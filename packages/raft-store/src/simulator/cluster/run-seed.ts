@@ -16,6 +16,7 @@ import { recover, type RecoveryContext } from "./recovery.ts";
 import { SimDisk } from "./sim-disk.ts";
 import { SimNetwork } from "./sim-network.ts";
 import { SimNode, type SimProcess } from "./sim-node.ts";
+import { SimPulses } from "./sim-pulses.ts";
 import { checkSlowDisks } from "./slow-disks.ts";
 import { Tempo } from "./tempo.ts";
 import { Trace } from "./trace.ts";
@@ -74,7 +75,7 @@ class Run {
     const time = this.#time;
     const trace = this.#trace;
     const plan = changedPlan(drawPlan(stream(0)), change);
-    const network = new SimNetwork(time, stream(1), plan.link);
+    const network = new SimNetwork(time, stream(1), plan.link, new SimPulses(time, stream(7), plan.pulses));
     const observer = new Observer(time, trace);
     const founders = Array.from({ length: plan.nodes }, (_, i) => nodeId(`n${i + 1}`));
     const bootstrap = configuration(founders.map((id) => ({ nodeId: id, address: `${id}:1`, voter: true })));

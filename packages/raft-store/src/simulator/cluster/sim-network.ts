@@ -4,6 +4,7 @@ import type { Random } from "../../core/random.ts";
 import type { PeerIdentity, Transport, TransportHandler } from "../../transport/transport.ts";
 import type { NodeId } from "../../units.ts";
 import { between, chance } from "./chance.ts";
+import { SimPulses } from "./sim-pulses.ts";
 import type { SimRuntime } from "./sim-runtime.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
@@ -57,6 +58,7 @@ interface Connection {
 
 export class SimNetwork {
   readonly faults: LinkFaults;
+  readonly pulses: SimPulses;
   readonly #time: VirtualTime;
   readonly #random: Random;
   readonly #endpoints = new Map<NodeId, Endpoint>();
@@ -69,7 +71,13 @@ export class SimNetwork {
   /** Directed links, "a>b", that carry nothing. */
   readonly #cut = new Set<string>();
 
-  constructor(time: VirtualTime, random: Random, faults: LinkFaults = HEALTHY_LINK) {
+  constructor(
+    time: VirtualTime,
+    random: Random,
+    faults: LinkFaults = HEALTHY_LINK,
+    pulses: SimPulses = new SimPulses(time, random),
+  ) {
+    this.pulses = pulses;
     this.#time = time;
     this.#random = random;
     this.faults = { ...faults };
@@ -101,7 +109,17 @@ export class SimNetwork {
         return connection && otherEnd(connection, identity.nodeId).identity.address;
       },
       send: (to, frame) => endpoint !== undefined && this.#send(endpoint, to, frame),
-
+      sendPulses: this.pulses.senderFor(identity.nodeId, {
+        runtime,
+        isOpen: () => endpoint !== undefined,
+        receivers: () =>
+          [...peers.keys()].flatMap((peer) => {
+            const other = this.#endpoints.get(peer);
+            if (other === undefined || peer === identity.nodeId || this.isCut(identity.nodeId, peer))
+              return [];
+            return { runtime: other.runtime, onPulse: (from) => other.handler.onPulse(from) };
+          }),
+      }),
       close: leave,
     };
   }

@@ -181,10 +181,10 @@ export class SimNode {
     this.#diverged = diverged && this.#process !== undefined;
   }
 
-  pause(durationMs: number): void {
+  pause(durationMs: number, isOnlyBusy = false): void {
     const { time, trace } = this.options;
-    trace.note(time.now, this.id, "pauses", Math.floor(durationMs));
-    this.#runtime?.pause(durationMs);
+    trace.note(time.now, this.id, isOnlyBusy ? "is busy" : "pauses", Math.floor(durationMs));
+    this.#runtime?.pause(durationMs, isOnlyBusy);
   }
 
   async #open(runtime: SimRuntime): Promise<void> {
@@ -257,6 +257,12 @@ export class SimNode {
     };
     raft.on((event) => {
       if (event.type === "snapshot-taken" || event.type === "snapshot-restored") trace.tally(event.type);
+      if (
+        event.type === "leader" &&
+        event.loss?.reason === "silent" &&
+        event.loss.silentMs < tuning.electionTimeoutMs - tuning.tickMs
+      )
+        trace.tally("a stopped pulse was noticed");
       if (event.type === "fatal" && this.#runtime === runtime) this.#fail(event.error);
     });
     await raft.start();

@@ -24,6 +24,7 @@ export function drawTuning(plan: Plan, random: Random): ResolvedTuning {
     preVote: plan.start === "wrong-list" || plan.preVote !== differs(),
     checkQuorum: leaseReads || plan.checkQuorum !== differs(),
     leaseReads,
+    pulses: plan.pulses !== undefined && !differs(),
     maxClockDriftPpm: SIM_CLOCK_DRIFT * 1e6,
     lowSpaceBytes: (plan.weights.get("disk-low") ?? 0) === 0 ? 0 : SIM_LOW_SPACE_BYTES,
     snapshotAfterBytes: plan.snapshotAfterBytes,

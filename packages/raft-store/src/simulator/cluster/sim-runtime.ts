@@ -25,6 +25,7 @@ export class SimRuntime implements Runtime {
   readonly #time: VirtualTime;
   #alive = true;
   #pausedUntil = 0;
+  #frozenUntil = 0;
 
   constructor(time: VirtualTime, machine: MachineClock, random: Random) {
     this.#time = time;
@@ -59,8 +60,14 @@ export class SimRuntime implements Runtime {
     this.#alive = false;
   }
 
-  /** Stops the process for a while; what is due meanwhile happens afterwards. */
-  pause(durationMs: number): void {
+  /** Whether all threads of the process stand still, and not only the main one. */
+  get isFrozen(): boolean {
+    return this.#time.now < this.#frozenUntil;
+  }
+
+  /** Stops the process, or only its main thread, for a while; what is due meanwhile happens afterwards. */
+  pause(durationMs: number, isOnlyBusy = false): void {
+    if (!isOnlyBusy) this.#frozenUntil = Math.max(this.#frozenUntil, this.#time.now + durationMs);
     this.#pausedUntil = Math.max(this.#pausedUntil, this.#time.now + durationMs);
   }
 

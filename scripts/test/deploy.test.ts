@@ -184,6 +184,18 @@ it.each([
   expect(specOf("PodDisruptionBudget")).not.toMatchObject({ unhealthyPodEvictionPolicy: "AlwaysAllow" });
 });
 
+it.each([
+  ["container/kubernetes.yaml", 8101],
+  ["kubernetes/quorumbook.yaml", 7000],
+])("%s lets pulses through wherever it opens the Raft port", (file, port) => {
+  type Policy = { kind: string; spec: { ingress: { ports: { port: number; protocol?: string }[] }[] } };
+  const protocols = parseAllDocuments(deploy(file))
+    .map((one) => one.toJS() as Policy)
+    .flatMap(({ kind, spec }) => (kind === "NetworkPolicy" ? spec.ingress : []))
+    .map(({ ports }) => ports.filter((one) => one.port === port).map(({ protocol = "TCP" }) => protocol));
+  expect(protocols.filter(({ length }) => length > 0)).toEqual([["TCP", "UDP"]]);
+});
+
 describe("deploy/kubernetes", () => {
   interface Variable {
     readonly name: string;

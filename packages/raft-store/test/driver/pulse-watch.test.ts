@@ -102,7 +102,7 @@ test("a pulse that waits in the socket prevents the alarm", () => {
   expect(alarms).toEqual([]);
 });
 
-test("after a false alarm it waits longer, and some minutes later as before", () => {
+test("after a false alarm it waits longer, and ten minutes later as before", () => {
   const { watch, run, pulse, waitMs } = follower();
   const falseAlarm = (): number | undefined => {
     const waited = waitMs();
@@ -115,7 +115,7 @@ test("after a false alarm it waits longer, and some minutes later as before", ()
   expect(falseAlarm()).toBe(140);
   run(1_000, pulse());
   expect(falseAlarm()).toBeGreaterThan(400);
-  run(300_000, pulse());
+  run(600_000, pulse());
   expect(falseAlarm()).toBe(140);
 });
 

@@ -166,7 +166,7 @@ test.each<[string, string | Uint8Array]>([
 test("the preview shows a word of a sheet whose encoding a person has named", async () => {
   const file = Buffer.from(CLEAN.replace("South", "King\x92s Lynn"), "latin1");
   const { notes, matches } = await readSourceFile(file, { ...LONDON, encoding: "windows-1252" });
-  expect(notes[0]).toContain("windows-1252. If Köln is misspelt");
+  expect(notes[0]).toContain("is misspelt, name another encoding: Köln, King’s.");
   expect(matches[0]?.participants[1]).toBe("King’s Lynn");
 });
 

@@ -166,8 +166,9 @@ test("a statement that begins too late is told the first day in its own zone, an
   expect(await from("2027-02-28")).toMatchObject({ coverage: "whole", warning: null });
 });
 
-async function coverageOfAfternoon(text: string) {
+async function coverageOfAfternoon(text: string, timeZone?: string) {
   const desk = new BankDesk();
+  if (timeZone) desk.accept("setRules", { timeZone, reason: "A test" });
   desk.now = Date.parse("2027-03-04T14:00:00Z");
   desk.request("deposit", "ann", 700, "TX1");
   const completeUntil = desk.now;
@@ -197,12 +198,24 @@ test.each([
   ["To: 2027-03-31\nTime zone,UTC", "unknown"],
   ["To: 2027-03-05", "whole"],
 ])("after a loss at 15:00 UTC on 4 March, the lines %j have the coverage %s", async (above, coverage) => {
+  expect(await coverageOfAfternoon(`${above}\nid,amount\nTX1,7.00\n`, "UTC")).toBe(coverage);
+});
+
+test.each([
+  // In Sydney, 5 March begins two hours before the loss.
+  ["Period: 2027-03-01 - 2027-03-05", "unknown"],
+  ["Period: 2027-03-01 - 2027-03-05\nTime zone,Europe/London", "whole"],
+  ["Period: 2027-03-01 - 2027-03-06", "whole"],
+])("if the book names no zone, the lines %j have the coverage %s", async (above, coverage) => {
   expect(await coverageOfAfternoon(`${above}\nid,amount\nTX1,7.00\n`)).toBe(coverage);
 });
 
 test("days without a zone are those of the book", async () => {
   const file = `Period: 2027-03-01 - 2027-03-04\n${TABLE}`;
-  expect(await periodOf(file, "Asia/Tokyo")).toBe("02-28 15:00 to 03-03 15:00");
+  for (const zone of ["Asia/Tokyo", "Japan"])
+    expect(await periodOf(file, zone)).toBe("02-28 15:00 to 03-03 15:00");
+  expect(await periodOf(`Time zone,Japan\n${file}`)).toBe("02-28 15:00 to 03-03 15:00");
+  expect(await periodOf(`Bank of Japan ${file}`)).toBe(await periodOf(file));
 });
 
 test("a statement ends the hold only if it covers the lost time to the millisecond, and the audit log says how far", async () => {
@@ -234,7 +247,7 @@ test("a statement ends the hold only if it covers the lost time to the milliseco
 test.each([
   [
     { accept: "Cannot wait", period: { until: "2026-01-01" } },
-    "Cannot wait (the risk was accepted; compared up to 2026-01-01T00:00:00.000Z",
+    "Cannot wait (the risk was accepted; compared up to 2025-12-31T10:00:00.000Z",
   ],
   [{ accept: "Cannot wait", period: undefined }, "the risk was accepted; compared up to an unknown time"],
   [{ accept: "No bank", statement: undefined }, "No bank (the risk was accepted; no statement was compared)"],

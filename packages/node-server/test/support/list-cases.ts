@@ -219,6 +219,11 @@ export const NODE_CASES = {
       return () => day.admin("PUT", "/api/admin/users/ann/terms", { verified: true, reason });
     },
   ),
+  "ambiguous-zone": inBook(
+    /Name your place/,
+    { rules: { timeZone: "BST" } },
+    async (day) => () => day.admin("PUT", "/api/admin/rules", { timeZone: "Europe/London", reason }),
+  ),
   "new-season": inBook(/Start season 2/, { rules: { payments: "none", table: true } }, async (day) => {
     const { path } = await day.open({ competition: "League 2026" });
     await day.pass(3 * HOUR);

@@ -647,6 +647,12 @@ export const KINDS = {
     manual: SITE,
     screen: "site",
   },
+  "ambiguous-zone": {
+    level: "advice",
+    id: "settings: ambiguous time zone",
+    effect: "Days, weeks and months may begin at the wrong hour.",
+    manual: "guides/reports.md#the-time-zone",
+  },
   "new-season": {
     level: "advice",
     id: "settings: new season with match *",

@@ -3,10 +3,13 @@ import {
   legacyHookDecode,
   normalizeEncoding,
   TextDecoder,
+  TextEncoder,
 } from "@exodus/bytes/encoding-browser.js";
+import { accentedWords } from "./accented-words.ts";
 import { InputError } from "./input-error.ts";
 
 const [CR, LF] = [0x0d, 0x0a];
+const SAVE_AS_UTF8 = 'Save the file as UTF-8, which Excel calls "CSV UTF-8"';
 /** The first bytes of files that are often mistaken for text, in hex. */
 const BINARY_FILES = [
   ["504b0304", "a workbook or zip archive. Save it as CSV UTF-8"],
@@ -15,11 +18,22 @@ const BINARY_FILES = [
 ] as const;
 
 /** The file's bytes are no text in the encoding that was tried. A caller that takes the name of another one says how. */
-export class EncodingError extends InputError {}
+export class EncodingError extends InputError {
+  /**
+   * What the caller can advise: to name an encoding, to name another one, to drop the name that was given, or to name
+   * UTF-8 in place of the one that the file declares. Undefined if no name would help.
+   */
+  readonly remedy: "name" | "nameOther" | "dropName" | "nameUtf8" | undefined;
+
+  constructor(reason: string, remedy: EncodingError["remedy"]) {
+    super(reason);
+    this.remedy = remedy;
+  }
+}
 
 /**
  * The text of a file, without a byte-order mark and with `\n` at the ends of lines. It never guesses, because a wrong
- * guess changes names without a warning.
+ * guess changes names without a warning. For the same reason, it refuses to read UTF-8 with accents in another encoding.
  *
  * @param encoding that of a file without a byte-order mark
  * @throws InputError
@@ -68,14 +82,46 @@ function decodeBytes(bytes: Uint8Array, named: string): string {
   const start = Array.from(bytes.subarray(0, 4), (byte) => byte.toString(16).padStart(2, "0")).join("");
   const binary = BINARY_FILES.find(([signature]) => start.startsWith(signature));
   if (binary !== undefined) throw new InputError(`the file is ${binary[1]}`);
-  const encoding = getBOMEncoding(bytes) ?? readEncoding(named);
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(
-      encoding === "utf-8" ? withoutReturns(bytes) : bytes,
+  const marked = getBOMEncoding(bytes);
+  const encoding = marked ?? readEncoding(named);
+  if (marked === null && encoding !== "utf-8") refuseUtf8(bytes, encoding);
+  const text = strictText(encoding === "utf-8" ? withoutReturns(bytes) : bytes, encoding);
+  if (text !== undefined) return text;
+  const lenient = legacyHookDecode(bytes, encoding);
+  const line = lenient.slice(0, lenient.indexOf("\uFFFD")).split(/\r\n?|\n/).length;
+  const fault = `line ${line} is not ${encoding.toUpperCase()}`;
+  if (marked !== null || (encoding === "utf-8" && hasMostlyValidAccents(lenient)))
+    throw new EncodingError(
+      `${fault}, although other parts of the file are. Type that line again`,
+      undefined,
     );
+  throw new EncodingError(`${fault}. ${SAVE_AS_UTF8}`, encoding === "utf-8" ? "name" : "nameOther");
+}
+
+function strictText(bytes: Uint8Array, encoding: string): string | undefined {
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    const text = legacyHookDecode(bytes, encoding);
-    const line = text.slice(0, text.indexOf("\uFFFD")).split(/\r\n?|\n/).length;
-    throw new EncodingError(`line ${line} is not ${encoding.toUpperCase()}. Save the file as UTF-8`);
+    return undefined;
   }
+}
+
+/** Most legacy encodings accept any bytes, so they would turn each accent into two wrong letters without an error. */
+function refuseUtf8(bytes: Uint8Array, encoding: string): void {
+  // Text in UTF-16 has zeros, and text in UTF-8 has none.
+  const text = bytes.includes(0) ? undefined : strictText(bytes, "utf-8");
+  const [word] = accentedWords(text ?? "", 1);
+  if (word === undefined) return;
+  const garbled = legacyHookDecode(new TextEncoder().encode(word), encoding);
+  throw new EncodingError(
+    `the file is UTF-8, and ${encoding} would turn "${word}" into "${garbled}"`,
+    "dropName",
+  );
+}
+
+/** Naming a legacy encoding for such a file would garble more letters than it repairs. */
+function hasMostlyValidAccents(text: string): boolean {
+  const accents = text.slice(0, 1_000_000).replaceAll(/\p{ASCII}+/gu, "");
+  const valid = accents.replaceAll("\uFFFD", "").length;
+  return valid > 0 && valid * 2 >= accents.length;
 }

@@ -1,4 +1,5 @@
 // The readers of text that need nothing of Node, so that a browser can use them.
+export { accentedWords } from "./accented-words.ts";
 export { cleanText } from "./clean-text.ts";
 export { columnNames, placeAnswers, placeOfColumn, titleKey } from "./column-names.ts";
 export { decodeText, EncodingError, readEncoding } from "./decode-text.ts";
@@ -21,4 +22,4 @@ export { readDecimal, readWhole } from "./read-decimal.ts";
 export { someOf } from "./some-of.ts";
 export { refuseOtherStatement } from "./other-statements.ts";
 export { zoneWarning } from "./zone-warning.ts";
-export { momentOf, readZone, type Zone } from "./zones.ts";
+export { isAmbiguousZone, momentOf, readZone, startOfDay, type Zone, zoneNamed } from "./zones.ts";

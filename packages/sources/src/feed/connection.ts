@@ -104,6 +104,8 @@ async function textOf({ body, ok }: Response, encoding: string | undefined): Pro
     if (!(error instanceof InputError)) throw error;
     // The status says more than a page that cannot be read.
     if (!ok || !(error instanceof EncodingError)) return "";
+    if (error.remedy === "dropName")
+      throw new SourceError("its answer is UTF-8. Remove the service's setting that ends with _ENCODING");
     throw new SourceError(
       `its answer is not ${encoding ?? "UTF-8"}. Name its encoding in the service's setting that ends with _ENCODING`,
     );

@@ -16,6 +16,7 @@ import { gridOfObjects, gridOfText, withoutHeader } from "./grid.ts";
 import { isHeader } from "./header.ts";
 import { checkJson, checkSize } from "./limits.ts";
 import { readSheet } from "./sheet.ts";
+import { withoutCodeFences } from "./spreadsheet-habits.ts";
 import { unknownFile } from "./unknown-file.ts";
 
 export interface FileOptions extends TimeOptions, FormOptions {
@@ -31,8 +32,6 @@ export interface FileOptions extends TimeOptions, FormOptions {
   readonly team?: string | undefined;
 }
 
-/** Text that was copied from a chat or a manual may stand between such lines. */
-const CODE_FENCE = /^```\w* *$/gm;
 const OPENFOOTBALL_TEXT = /^(=+|[»▪]) \p{L}/mu;
 const JSON_READERS: readonly (readonly [
   (json: unknown) => boolean,
@@ -79,7 +78,7 @@ async function readListing(file: Uint8Array | string, options: FileOptions): Pro
     return readSheet(grid, options);
   }
   const { text, notes } = textOfFile(file, options.encoding);
-  const listing = await readText(text.replaceAll(CODE_FENCE, ""), options);
+  const listing = await readText(withoutCodeFences(text), options);
   return { ...listing, notes: [...notes, ...listing.notes] };
 }
 

@@ -9,10 +9,24 @@ const DAY_MS = 86_400_000;
 /** Spreadsheets count days from 30 December 1899. */
 const DAY_ZERO = Date.UTC(1899, 11, 30);
 
-/** Whether the row has the word "Total", and otherwise only numbers. */
+/** Text that was copied from a chat or a manual may stand between such lines. */
+export function withoutCodeFences(text: string): string {
+  return text.replaceAll(/^```\w* *$/gm, "");
+}
+
+/** Whether the cells have the word "Total", and otherwise only numbers. */
+export function areTotals(cells: readonly string[]): boolean {
+  const words = cells.filter((cell) => cell !== "" && readDecimal(plainNumber(cell)) === undefined);
+  return words.length === 1 && TOTAL.test(words[0] ?? "");
+}
+
 export function isTotalRow(layout: Layout, row: Row): boolean {
-  const words = row.cells.filter((cell) => cell !== "" && readDecimal(plainNumber(cell)) === undefined);
-  return words.length === 1 && TOTAL.test(words[0] ?? "") && cellOf(layout, row, "type") === "";
+  return areTotals(row.cells) && cellOf(layout, row, "type") === "";
+}
+
+/** @param names those of the cells that would name somebody */
+export function areUnits(names: readonly string[], cells: readonly string[]): boolean {
+  return names.every((name) => UNIT.test(name)) && !cells.some((cell) => /\d/.test(cell));
 }
 
 /** Whether the row names no match and has no digit, as a row of units below the header does. */
@@ -20,7 +34,7 @@ export function isUnitsRow(layout: Layout, row: Row): boolean {
   const names = (["ref", "home", "away", "participants", "sides", "opponent"] as const).map((one) =>
     cellOf(layout, row, one),
   );
-  return names.every((name) => UNIT.test(name)) && !row.cells.some((cell) => /\d/.test(cell));
+  return areUnits(names, row.cells);
 }
 
 /** `1.95E+00` is `1.95`. Any other text stays. */

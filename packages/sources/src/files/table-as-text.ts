@@ -1,6 +1,6 @@
 // A table that the book reads by itself, such as a provider's statement, goes there as CSV.
-import { csvText, decodeText, InputError } from "@quorumbook/server-kit/text";
-import { isWorkbook } from "./file-text.ts";
+import { csvText, decodeText, EncodingError, InputError } from "@quorumbook/server-kit/text";
+import { isWorkbook, startOf, unfolded } from "./file-text.ts";
 import { checkSize } from "./limits.ts";
 
 const XML_ENCODING = /^<\?xml [^>]*encoding=["']([\w-]+)["']/;
@@ -15,11 +15,16 @@ export async function tableAsText(file: Uint8Array, encoding?: string): Promise<
   checkSize(file.length);
   if (isWorkbook(file)) return await sheetAsText(file);
   // A declaration that can be read as ASCII is not in UTF-16, whatever it says.
-  const declared = XML_ENCODING.exec(String.fromCodePoint(...file.subarray(0, 100)))?.[1]?.replace(
-    /^utf-?(8|16)$/i,
-    "utf-8",
-  );
-  return decodeText(file, encoding ?? declared);
+  const declared = XML_ENCODING.exec(startOf(file))?.[1]?.replace(/^utf-?(8|16)$/i, "utf-8");
+  try {
+    // Ratings may come from a calendar's results.
+    return decodeText(unfolded(file), encoding ?? declared);
+  } catch (error) {
+    // Without a name, the file's wrong declaration would count.
+    const isMisdeclared =
+      error instanceof EncodingError && error.remedy === "dropName" && (declared ?? "utf-8") !== "utf-8";
+    throw isMisdeclared ? new EncodingError(error.reason, "nameUtf8") : error;
+  }
 }
 
 async function sheetAsText(file: Uint8Array): Promise<string> {

@@ -1,6 +1,7 @@
 // The ratings that an organiser gives: as a table of teams and points, or as any file of past results.
 import { isOnlyPlaceholder, RATING_POINTS_MAX, teamKeyOf } from "@quorumbook/betting-core/internal";
 import { findGrid, InputError, titleKey } from "@quorumbook/server-kit/text";
+import { areTotals, areUnits, withoutCodeFences } from "../files/spreadsheet-habits.ts";
 import { tableAsText } from "../files/table-as-text.ts";
 import type { Listing, Sport } from "../match.ts";
 import { DAY_MS } from "../pairing/evidence.ts";
@@ -30,7 +31,7 @@ export async function readRatingsTable(
   competition?: string,
   encoding?: string,
 ): Promise<GivenRating[] | undefined> {
-  const text = await tableAsText(file, encoding);
+  const text = withoutCodeFences(await tableAsText(file, encoding));
   if (/^\s*([[{]|BEGIN:)/i.test(text)) return undefined;
   const placeOf = (cells: readonly string[], titles: readonly string[]): number =>
     titles.map((title) => cells.map(titleKey).indexOf(title)).find((place) => place >= 0) ?? -1;
@@ -41,7 +42,10 @@ export async function readRatingsTable(
   if (header === undefined) return undefined;
   const places = Object.values(TITLES).map((titles) => placeOf(header.cells, titles));
   const seen = new Set<string>();
-  return rows.map(({ number: row, cells }) => {
+  const teams = rows.filter(
+    ({ cells }) => !areTotals(cells) && !areUnits([cells[places[0] ?? 0] ?? ""], cells),
+  );
+  return teams.map(({ number: row, cells }) => {
     const [name = "", written = ""] = places.map((place) => cells[place]);
     // Three digits behind a sign may be thousands.
     const points =

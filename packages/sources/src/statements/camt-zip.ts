@@ -6,12 +6,12 @@ import { namesInZip, unpackXml } from "../files/zip.ts";
 import { isCamt } from "./camt.ts";
 
 /** The CAMT.053 files in the order of their names, without copies. A workbook has none. @throws InputError */
-export async function camtFilesIn(zip: Uint8Array): Promise<string[]> {
+export async function camtFilesIn(zip: Uint8Array, encoding?: string): Promise<string[]> {
   checkSize(zip.length);
   const files = [...xmlFilesIn(zip)].sort(([one], [other]) =>
     one.localeCompare(other, "en", { numeric: true }),
   );
-  const texts = await Promise.all(files.map(([, bytes]) => tableAsText(bytes)));
+  const texts = await Promise.all(files.map(([, bytes]) => tableAsText(bytes, encoding)));
   return [...new Set(texts.filter(isCamt))];
 }
 

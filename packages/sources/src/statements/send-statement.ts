@@ -17,7 +17,7 @@ export async function statementBody(
   file: Uint8Array,
   encoding?: string,
 ): Promise<Pick<Body, "statement" | "encoding" | "limit" | "period" | "incomplete">> {
-  const zipped = isWorkbook(file) ? await (await import("./camt-zip.ts")).camtFilesIn(file) : [];
+  const zipped = isWorkbook(file) ? await (await import("./camt-zip.ts")).camtFilesIn(file, encoding) : [];
   const read = zipped[0] ?? (await tableAsText(file, encoding));
   const { isCamt, readCamt } = await import("./camt.ts");
   const camt = isCamt(read) ? readCamt(read, ...zipped.slice(1)) : undefined;

@@ -1,5 +1,5 @@
 // Dates and times as sources write them. Neither a zone nor the order of day and month is ever guessed.
-import { findDate, InputError, momentOf, readZone, type Zone } from "@quorumbook/server-kit/text";
+import { findDate, InputError, momentOf, readZone, startOfDay, type Zone } from "@quorumbook/server-kit/text";
 import type { Start } from "../match.ts";
 import { OpenQuestion } from "../open-question.ts";
 
@@ -51,11 +51,11 @@ export class StartReader {
     if (time.zone === "") this.#withoutZone ??= text;
     else if (zone === undefined) throw new InputError(`"${time.zone.slice(0, 80)}" is not a known time zone`);
     this.#lacksTime ||= date.rest === "";
-    const at = momentOf(date.midnight + time.ms, zone ?? (() => 0));
+    const [isWholeDay, clocks] = [date.rest === "", zone ?? (() => 0)];
+    const midnight = startOfDay(date.midnight, clocks);
+    const at = isWholeDay ? midnight : momentOf(date.midnight + time.ms, clocks);
     if (at === undefined) throw new InputError(`"${text}" does not exist: the clocks skip that hour`);
     const day = new Date(date.midnight).toISOString().slice(0, 10);
-    const isWholeDay = date.rest === "";
-    const midnight = isWholeDay ? at : momentOf(date.midnight, zone ?? (() => 0));
     return { at, day, isExact: zone !== undefined && !isWholeDay, isWholeDay, midnight };
   }
 

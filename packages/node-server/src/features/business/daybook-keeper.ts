@@ -4,9 +4,10 @@ import { join } from "node:path";
 import type { Book } from "@quorumbook/betting-core";
 import { Daybook } from "@quorumbook/betting-core/internal";
 import type { Job } from "@quorumbook/server-kit";
+import { zoneNamed } from "@quorumbook/server-kit/text";
 import { oneAtATime } from "../../http/one-at-a-time.ts";
 import { VERSION } from "../../version.ts";
-import { dayReader, zoneNamed } from "../club/weeks.ts";
+import { dayReader } from "../club/weeks.ts";
 import { count } from "./count.ts";
 import { readCounts, writeCounts } from "./counts-file.ts";
 

@@ -8,11 +8,11 @@ import {
   type ReportRow,
   sumLedger,
 } from "@quorumbook/betting-core/internal";
+import { zoneNamed } from "@quorumbook/server-kit/text";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { RequestOf } from "../../contract/route.ts";
 import { timeToWire } from "../../contract/times.ts";
-import { zoneNamed } from "../club/weeks.ts";
 import { spanOf } from "../profit-by-day/days.ts";
 import type { BUSINESS_ROUTES } from "./contract.ts";
 import { count } from "./count.ts";

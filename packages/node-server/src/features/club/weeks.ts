@@ -1,14 +1,6 @@
 // Days and weeks by the calendar of a time zone.
+import { zoneNamed } from "@quorumbook/server-kit/text";
 import { DAY_MS, dayToWire } from "../profit-by-day/days.ts";
-
-/** Returns the zone's own spelling, or undefined if the engine does not know it. */
-export function zoneNamed(timeZone: string): string | undefined {
-  try {
-    return new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
-  } catch {
-    return undefined;
-  }
-}
 
 /** Returns a function that gives a time's day, counted from 1970-01-01. An unknown zone counts as UTC. */
 export function dayReader(zone = "UTC"): (at: number) => number {

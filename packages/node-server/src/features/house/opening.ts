@@ -3,7 +3,7 @@ import type { RulesChange } from "@quorumbook/betting-core";
 import { REAL_MONEY_GUARDS, type StaffGuards, withKindDefaults } from "@quorumbook/betting-core/internal";
 import { ConfigError, type Environment, readTrial } from "@quorumbook/server-kit";
 import { declinesBackup } from "../../backup/backup-settings.ts";
-import { readRules } from "./rules-change.ts";
+import { newZoneFault, readRules } from "./rules-change.ts";
 
 /** A file from an earlier `init` may name these rules, which no new book gets. */
 const REPLACED: readonly string[] = ["holdSaleGains", "reviewGains"];
@@ -24,12 +24,16 @@ export function readOpening(env: Environment, own: StaffGuards): Opening {
   const lacksBankroll = named.payments === "cashier" && !env["QUORUMBOOK_BANKROLL"];
   const lacksBackup =
     named.payments === "cashier" && !env["QUORUMBOOK_BACKUP_URL"] && !declinesBackup(env) && !readTrial(env);
+  const zoneFault = newZoneFault(named.timeZone);
   return {
     rules: withKindDefaults(named),
     cashierGuards: {
       secondPerson: (env["QUORUMBOOK_SECOND_PERSON"] ? own : REAL_MONEY_GUARDS).secondPerson,
       staffPasskeys: (env["QUORUMBOOK_ADMIN_SECOND_FACTOR"] ? own : REAL_MONEY_GUARDS).staffPasskeys,
     },
+    ...(zoneFault !== undefined && {
+      openingFault: new ConfigError("QUORUMBOOK_RULES", `timeZone ${zoneFault}`),
+    }),
     ...(lacksBackup && {
       openingFault: new ConfigError(
         "QUORUMBOOK_BACKUP_URL",

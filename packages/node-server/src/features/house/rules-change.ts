@@ -1,9 +1,9 @@
 // Rules from a request or from `QUORUMBOOK_RULES`, as the book takes them.
 import { minorUnits, type RulesChange, rulesFault } from "@quorumbook/betting-core";
 import { ConfigError } from "@quorumbook/server-kit";
+import { isAmbiguousZone, zoneNamed } from "@quorumbook/server-kit/text";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { compileGuard } from "../../contract/validation.ts";
-import { zoneNamed } from "../club/weeks.ts";
 import { wirePricing } from "../games/wire-pricing.ts";
 import { NewRules } from "./schemas.ts";
 
@@ -42,6 +42,13 @@ function zoneFault({ timeZone }: Pick<Rules, "timeZone">): { path: string; messa
   return timeZone === undefined || zoneNamed(timeZone) !== undefined
     ? undefined
     : { path: "timeZone", message: `must be a time zone such as Europe/Rome, not "${timeZone}"` };
+}
+
+/** Why a book cannot take this zone. One that has it already keeps it, so that its days do not move. */
+export function newZoneFault(timeZone: string | undefined, present?: string): string | undefined {
+  return timeZone !== undefined && timeZone !== present && isAmbiguousZone(timeZone)
+    ? `must name a place such as Europe/London, because "${timeZone}" stands for several time zones`
+    : undefined;
 }
 
 /** A copy of `GET /api/rules` also has some fields that are no rules. */

@@ -1,18 +1,17 @@
 // When a month begins and ends in a time zone.
-import { dayReader } from "../club/weeks.ts";
-import { DAY_MS } from "../profit-by-day/days.ts";
+import assert from "node:assert/strict";
+import { readZone, startOfDay } from "@quorumbook/server-kit/text";
 
-/** Every time zone changes its day at a multiple of this. */
-const QUARTER_HOUR_MS = 900_000;
-
-/** @param month such as 2027-08 */
+/**
+ * @param month such as 2027-08
+ * @param timeZone as `zoneNamed` gives it
+ */
 export function monthTimes(month: string, timeZone: string): { from: number; until: number } {
   const [year = 0, number = 0] = month.split("-").map(Number);
-  const dayOf = dayReader(timeZone);
-  const startOf = (midnightInUtc: number): number => {
-    let at = midnightInUtc - DAY_MS;
-    while (dayOf(at) < midnightInUtc / DAY_MS) at += QUARTER_HOUR_MS;
-    return at;
+  const zone = readZone(timeZone);
+  assert(zone !== undefined, `${timeZone} is no time zone`);
+  return {
+    from: startOfDay(Date.UTC(year, number - 1), zone),
+    until: startOfDay(Date.UTC(year, number), zone),
   };
-  return { from: startOf(Date.UTC(year, number - 1)), until: startOf(Date.UTC(year, number)) };
 }

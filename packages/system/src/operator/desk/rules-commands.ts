@@ -46,8 +46,6 @@ async function setRules(
   change: object,
   { reason }: { reason: string },
 ): Promise<void> {
-  // It comes first, because the request may have to wait for a second admin.
-  if ("timeZone" in change) warnOfZone(String(change.timeZone), output);
   const rules = await desk.ask((commands, key) => commands.setRules({ ...change, reason }, key));
   output.answer(rules, JSON.stringify(rules, undefined, 2));
 }

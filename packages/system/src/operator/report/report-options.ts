@@ -1,4 +1,5 @@
 // The options that `report` and `close-month` share.
+import { zoneNamed } from "@quorumbook/server-kit/text";
 import { InvalidArgumentError } from "commander";
 import type { Output } from "../lib/output.ts";
 import { warnOfZone } from "../lib/warn-of-zone.ts";
@@ -15,22 +16,15 @@ export function ownLocale(): string {
 
 /** Keeps the name as it was typed, so that `zoneUsed` can warn of an ambiguous one. */
 export function readTimeZone(timeZone: string): string {
-  try {
-    resolved(timeZone);
-    return timeZone;
-  } catch {
+  if (zoneNamed(timeZone) === undefined)
     throw new InvalidArgumentError("Must be a time zone such as UTC or Europe/Rome.");
-  }
+  return timeZone;
 }
 
 /** The zone's own name, after a warning if the given one is ambiguous. */
 export function zoneUsed(timeZone: string, output: Pick<Output, "progress">): string {
   warnOfZone(timeZone, output);
-  return resolved(timeZone);
-}
-
-function resolved(timeZone: string): string {
-  return new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
+  return zoneNamed(timeZone) ?? timeZone;
 }
 
 function readLocale(text: string): string {

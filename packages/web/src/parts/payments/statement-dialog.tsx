@@ -50,6 +50,7 @@ export function StatementDialog(props: {
     const bytes = picked && new Uint8Array(await picked.slice(0, BYTES_READ_MAX).arrayBuffer());
     setReading(undefined);
     setReaches(false);
+    setEncoding("");
     setFile(bytes && { bytes, meanings: {} });
   };
   const { differences = [], warning = null, restore, coverage } = preview?.compared ?? {};

@@ -46,13 +46,13 @@ export function periodOf(
   bookZone: string | undefined,
   now: number,
 ): Period | undefined {
-  return periodInZone(table, given, readZone(bookZone ?? "") ?? UTC, now);
+  return periodInZone(table, given, zoneOfBook(bookZone) ?? UTC, now);
 }
 
 /**
  * The period as evidence after a restore. The clock of a file without a zone may be ahead of the book's, so it is read
- * in the zone where the day begins first. Only the start of a stated last day is believed in the book's zone, because a
- * statement that includes the following day must be enough.
+ * in the zone where the day begins first. If the book names a zone, the start of a stated last day is believed in that
+ * zone, so that a statement that includes the following day is enough.
  *
  * @throws InputError
  */
@@ -67,9 +67,17 @@ export function certainPeriodOf(
   const earliest = periodInZone(table, given, EARLIEST_ZONE, now)?.until ?? period.until;
   const { zone, lastDay } = period;
   const wall = Math.floor((period.until + zone(period.until)) / DAY_MS) * DAY_MS;
-  const believed = Math.min(lastDay ?? earliest, startOf({ wall, zone }, zone));
+  const believed =
+    zoneOfBook(bookZone) === undefined
+      ? earliest
+      : Math.min(lastDay ?? earliest, startOf({ wall, zone }, zone));
   const until = Math.min(period.until, Math.max(earliest, believed));
   return { ...period, from: Math.min(period.from, until), until };
+}
+
+/** Undefined if the book names no zone, or only an abbreviation that has several meanings. */
+function zoneOfBook(name: string | undefined): Zone | undefined {
+  return name === undefined ? undefined : readZone(name);
 }
 
 function periodInZone(

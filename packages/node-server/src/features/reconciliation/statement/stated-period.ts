@@ -5,6 +5,8 @@ import { DAY_MS } from "../../profit-by-day/days.ts";
 import type { GivenPeriod } from "../schemas.ts";
 import { timesIn, type WrittenTime } from "./written-times.ts";
 
+/** With the word behind it, which may be a place such as Singapore. */
+const ZONE_LABEL = /(?:time ?zone|zeitzone)\W*([\w-]+)?/i;
 const PERIOD =
   /p[eé]r[ií]od|zeitraum|range|statement|auszug|ums[aä]tze|transactions|relevé|extracto|estratto/i;
 const FROM = "from|since|start|starting|begin|von|vom|ab|beginn|du|début|desde|del|dal|van|vanaf";
@@ -87,11 +89,16 @@ function periodIn(lines: readonly string[], isMonthFirst: boolean): StatedPeriod
     until: labelled(UNTIL_LABEL) ?? labelled(SHORTENED_LABEL),
   };
   if (until === undefined || (from?.wall ?? 0) > until.wall) return undefined;
-  const named = lines
-    .filter((line) => line === range?.line || /time ?zone|zeitzone/i.test(line))
-    .flatMap((line) => line.match(/\b[a-z][\w/+:-]{2,}/gi) ?? [])
-    .map(readZone)
-    .find(Boolean);
+  const named =
+    lines
+      .filter((line) => line === range?.line || ZONE_LABEL.test(line))
+      .flatMap((line) => line.match(/\b[a-z][\w/+:-]{2,}/gi) ?? [])
+      .map((word) => readZone(word, { isAmongWords: true }))
+      .find(Boolean) ??
+    lines
+      .flatMap((line) => ZONE_LABEL.exec(line)?.[1] ?? [])
+      .map((word) => readZone(word))
+      .find(Boolean);
   // What was created before the period began is not this file, but the account, for example.
   return {
     from,

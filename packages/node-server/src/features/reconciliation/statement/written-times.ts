@@ -1,5 +1,5 @@
 // Finds the dates and times in a line of a statement.
-import { findDate, momentOf, readZone, type Zone } from "@quorumbook/server-kit/text";
+import { findDate, momentOf, readZone, startOfDay, type Zone } from "@quorumbook/server-kit/text";
 import { DAY_MS } from "../../profit-by-day/days.ts";
 
 const HOUR_MS = 3_600_000;
@@ -36,7 +36,7 @@ export function timesIn(line: string, isMonthFirst = false): WrittenTime[] {
     const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (/p/i.test(half) ? 12 : 0);
     const rest = date.rest.slice(clock.length);
     const [written = "", name = written.trim()] = OFFSET.exec(rest) ?? ZONE_NAME.exec(rest) ?? [];
-    const zone = readZone(name);
+    const zone = readZone(name, { isAmongWords: true });
     const wall = midnight + hours * HOUR_MS + Math.round((Number(minute) * 60 + Number(second)) * 1_000);
     times.push({ label: text.slice(read, index), wall, hasTime: clock !== "", zone });
     read = text.length - rest.length + (zone === undefined ? 0 : written.length);
@@ -46,7 +46,7 @@ export function timesIn(line: string, isMonthFirst = false): WrittenTime[] {
 
 /** @param zone for a time that has none of its own */
 export function startOf({ wall, zone: own }: Pick<WrittenTime, "wall" | "zone">, zone: Zone): number {
-  // Where the clocks skip midnight, the day begins an hour later.
+  if (wall % DAY_MS === 0) return startOfDay(wall, own ?? zone);
   return momentOf(wall, own ?? zone) ?? momentOf(wall + HOUR_MS, own ?? zone) ?? wall;
 }
 

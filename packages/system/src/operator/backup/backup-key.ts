@@ -1,4 +1,5 @@
 // The operator's key: `quorumbook backup-key` makes it, and `restore` and `verify` read it.
+import { fstatSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { writeDurablySync } from "@quorumbook/raft-store/platform";
 import type { Command } from "commander";
@@ -26,8 +27,14 @@ export function backupKeyCommand(program: Command, shell: Shell): void {
       output.progress(
         `Keep ${file} in two safe places: no backup can be restored without it. Give the servers this setting:`,
       );
-      output.answer({ file, publicKey }, `QUORUMBOOK_BACKUP_KEY=${publicKey}`);
+      output.answer({ file, publicKey }, `${isAppending() ? "\n" : ""}QUORUMBOOK_BACKUP_KEY=${publicKey}`);
     });
+}
+
+/** With `>> quorumbook.env`, the setting must not continue a last line that has no line end. */
+function isAppending(): boolean {
+  const target = fstatSync(process.stdout.fd);
+  return target.isFile() && target.size > 0;
 }
 
 const OTHER_KEY = "no identity matched";

@@ -12,6 +12,7 @@ import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { printable } from "../desk/format-report.ts";
+import { credentialsFrom } from "../online/credentials.ts";
 import type { Shell } from "../shell.ts";
 import { signerAt } from "./ask-the-book.ts";
 
@@ -39,7 +40,7 @@ export function receiptCommand(program: Command, shell: Shell): void {
     .requiredOption("--key <key>", "the house's public key, as GET /api/receipt-key has it")
     .option(
       "--book <url>",
-      "ask the book whether the key is retired, and then whether its history has the receipt",
+      "ask the book whether the key is retired, and then whether its history has the receipt; a private book needs your login",
     )
     .action(
       async (
@@ -49,7 +50,10 @@ export function receiptCommand(program: Command, shell: Shell): void {
       ) => {
         const receipt = await receiptIn(file);
         const note: unknown = receipt.checkpoint;
-        const signer = book === undefined ? key.trim() : await signerAt(book, key.trim(), String(note));
+        const signer =
+          book === undefined
+            ? key.trim()
+            : await signerAt(book, key.trim(), String(note), credentialsFrom(shell.env));
         const verdict = await verifyReceipt<"bet" | "multiple">(receipt, signer);
         if (!verdict.valid) throw new CommandError(`${file}: ${FAULTS[verdict.fault]}`, exitCodes.damaged);
         const checkpoint = { origin: verdict.checkpoint.origin, size: verdict.checkpoint.size };

@@ -62,6 +62,7 @@ type TestConfig = Partial<
   Pick<
     AuthConfig,
     | "rateLimit"
+    | "room"
     | "registrations"
     | "adminsNeedSecondFactor"
     | "adminsMayPromote"

@@ -19,7 +19,7 @@ export interface ShownNames {
   of(userIds: readonly UserId[]): Promise<ReadonlyMap<UserId, Names>>;
   /** Null removes the name. A refusal keeps the earlier one. */
   set(userId: UserId, name: string | null): Promise<"set" | "name_taken">;
-  /** Removes the name with this look if its user is disabled. @returns whether it did */
+  /** Lets others take the name with this look if its user is disabled. Staff still see that user under it. @returns whether it did */
   freeIfDisabled(name: string): Promise<boolean>;
 }
 
@@ -69,18 +69,25 @@ export function sqlShownNames(database: SqlDatabase): ShownNames {
 
     freeIfDisabled: (name) =>
       inTransaction(database, async (trx) => {
-        const { numDeletedRows } = await trx
-          .deleteFrom("shown_names")
+        const holder = await trx
+          .selectFrom("shown_names")
+          .select("user_id")
           .where("look_hash", "=", hashOf(lookOf(name)))
           .where("user_id", "in", trx.selectFrom("users").select("id").where("disabled", "=", 1))
-          .executeTakeFirstOrThrow();
-        return numDeletedRows > 0n;
+          .executeTakeFirst();
+        if (holder === undefined) return false;
+        await trx
+          .updateTable("shown_names")
+          .set({ look_hash: freedHashOf(holder.user_id) })
+          .where("user_id", "=", holder.user_id)
+          .execute();
+        return true;
       }),
 
     async set(userId, name) {
       try {
         // Its owner keeps a name, also if a later table of Unicode gives it the look of another one.
-        if (name !== (await guarded(database, () => shownNameOf(database, userId))))
+        if (name !== (await guarded(database, () => heldNameOf(database, userId))))
           await inTransaction(database, (trx) => storeShownName(trx, userId, name));
         return "set";
       } catch (error) {
@@ -108,8 +115,12 @@ export async function admitNames(
   await storeShownName(trx, userId, shownName);
 }
 
-async function shownNameOf({ queries }: SqlDatabase, userId: UserId): Promise<string | undefined> {
-  const own = queries.selectFrom("shown_names").select("name").where("user_id", "=", Number(userId));
+async function heldNameOf({ queries }: SqlDatabase, userId: UserId): Promise<string | undefined> {
+  const own = queries
+    .selectFrom("shown_names")
+    .select("name")
+    .where("user_id", "=", Number(userId))
+    .where("look_hash", "<>", freedHashOf(Number(userId)));
   return (await own.executeTakeFirst())?.name;
 }
 
@@ -156,4 +167,9 @@ async function insert(trx: Transaction<Schema>, userId: UserId, name: string): P
 
 function hashOf(look: string): string {
   return hash("sha256", look, "base64url");
+}
+
+/** No name has this look, because none has a line end. */
+function freedHashOf(userId: number): string {
+  return hashOf(`freed\n${userId}`);
 }

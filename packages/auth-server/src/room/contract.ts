@@ -29,6 +29,13 @@ export const ROOM_ROUTES = {
               "a random secret; for ten minutes, a retry with it gets the account of the first attempt",
           }),
         ),
+        earlier: Type.Optional(
+          Type.String({
+            maxLength: 64,
+            description:
+              "the login name of a removed guest on this device; if the host lets them back in, they replace the new account",
+          }),
+        ),
         accepted: Type.Optional(Type.Boolean()),
       },
       closed,
@@ -42,7 +49,7 @@ export const ROOM_ROUTES = {
   "POST /api/auth/room/return": {
     summary: "Sign a room's guest in again",
     description:
-      "A guest has no password, so the device cookie from their join takes its place. It is refused while the guest is removed.",
+      "A guest has no password, so the device cookie from their join takes its place. It is refused while the guest is removed, unless the host has let another account of this device back in: it then signs in to that one.",
     body: Type.Object({ username: Type.String({ maxLength: 64 }) }, closed),
     answer: SessionAnswer,
     refusals: ["not_found", "invalid_credentials"],
@@ -59,6 +66,26 @@ export const ROOM_ROUTES = {
     refusals: ["not_found", "link_invalid"],
     access: "anyone",
     secondPerson: "own",
+  },
+  "GET /api/auth/room/removed": {
+    summary: "A room's removed guests",
+    description:
+      "The newest account comes first. `PATCH /api/auth/users/:id` with `disabled: false` lets one back in. That removes the account " +
+      "in `playsAs`, and adds a number to the nickname if another guest has taken it.",
+    answer: Type.Object({
+      items: Type.Array(
+        Type.Object({
+          userId: Type.String(),
+          name: Type.String({ description: "the nickname" }),
+          joinedAt: Type.String({ description: "a time in ISO 8601" }),
+          playsAs: OrNull(
+            Type.String({ description: "the nickname under which the same device is in the room now" }),
+          ),
+        }),
+      ),
+    }),
+    refusals: ["not_found"],
+    access: "admin",
   },
   "GET /api/auth/room/code": {
     summary: "The room's code",

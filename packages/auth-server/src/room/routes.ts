@@ -1,6 +1,7 @@
 // The handlers of the routes in `contract.ts`, and the internal routes for game nodes and the launcher.
-import { hash, randomUUID } from "node:crypto";
-import { GUEST_PREFIX, isFromThisMachine, SIMULATED_PREFIX } from "@quorumbook/server-kit";
+import { randomUUID } from "node:crypto";
+import { GUEST_PREFIX, isFromThisMachine } from "@quorumbook/server-kit";
+import type { FastifyRequest } from "fastify";
 import type { VerifiedUser } from "../accounts/accounts.ts";
 import { notAdmitted, requireAdmission } from "../admission/admission.ts";
 import { openSession } from "../admission/open-session.ts";
@@ -15,10 +16,9 @@ import { serve } from "../http/serve.ts";
 import { readShownName } from "../names/read-shown-name.ts";
 import type { Services } from "../services.ts";
 import { ROOM_ROUTES } from "./contract.ts";
+import { ACCOUNTS_MAX, guestLoginName, guestsOfPhone, listGuests, phoneOf } from "./guests.ts";
 import type { Room } from "./room.ts";
 
-/** The screens show the newest accounts of a room, up to ten codes' worth. */
-const ACCOUNTS_MAX = 5_000;
 const RETRY_MS = 10 * 60_000;
 
 export function roomRoutes(app: App, services: Services): void {
@@ -27,6 +27,31 @@ export function roomRoutes(app: App, services: Services): void {
     user,
     device: devices.issue({ name: usernameKey(user.username), passwordHash: user.passwordHash }),
   });
+  /** A password is the only way into an account that has one, and a guest who was made staff is no guest. */
+  const guestOfDevice = async (
+    request: FastifyRequest,
+    username: string,
+  ): Promise<Credentials | undefined> => {
+    const account = { name: usernameKey(username), passwordHash: NO_PASSWORD };
+    const isOwn =
+      username.startsWith(GUEST_PREFIX) && devices.recognise(readDeviceCookie(request) ?? "", account);
+    const user = isOwn ? await users.findCredentials(username) : undefined;
+    return user?.role === "bettor" && user.passwordHash === NO_PASSWORD ? user : undefined;
+  };
+  /** After a lost response, the guest would find their own nickname taken. So the retry key decides the login name. */
+  const loginNameFor = async (
+    request: FastifyRequest,
+    secret: string,
+    earlier: string | undefined,
+  ): Promise<string> => {
+    if (earlier === undefined) return guestLoginName(secret);
+    const linked = guestLoginName(secret, earlier);
+    // A response that was cut off may have replaced the cookie already.
+    const isLinked =
+      (await guestOfDevice(request, earlier))?.disabled === true ||
+      (await users.findCredentials(linked)) !== undefined;
+    return isLinked ? linked : guestLoginName(secret);
+  };
   const codeAnswer = async () => ({
     ...(await requireRoom(services).code()),
     ...(services.pageOrigin !== undefined && { origin: services.pageOrigin }),
@@ -35,8 +60,11 @@ export function roomRoutes(app: App, services: Services): void {
   serve(app, ROOM_ROUTES, {
     "POST /api/auth/room/join": async (request, reply) => {
       requireRoom(services);
-      // After a lost response, the guest would find their own nickname taken. So the retry key decides the login name.
-      const username = `${GUEST_PREFIX}${hash("sha256", request.body.retryKey ?? randomUUID()).slice(0, 26)}`;
+      const username = await loginNameFor(
+        request,
+        request.body.retryKey ?? randomUUID(),
+        request.body.earlier,
+      );
       if ((await users.findCredentials(username)) === undefined) {
         const admission = await requireAdmission(services, request.body);
         const shownName = readShownName(request.body.shownName);
@@ -49,7 +77,7 @@ export function roomRoutes(app: App, services: Services): void {
         };
         const admit = () => users.admit(account, { ...admission, shownName });
         let created = await admit();
-        // A removed guest keeps their nickname on the staff's pages until somebody else wants it.
+        // A removed guest keeps their nickname until somebody else wants it.
         if (created === "name_taken" && (await services.shownNames.freeIfDisabled(shownName)))
           created = await admit();
         if (created === "invitation_required" || created === "name_taken") throw notAdmitted(created);
@@ -60,21 +88,25 @@ export function roomRoutes(app: App, services: Services): void {
         }
       }
       const user = await users.findCredentials(username);
-      if (user?.role !== "bettor" || user.disabled || clock() - user.createdAt > RETRY_MS)
+      if (
+        user?.role !== "bettor" ||
+        user.passwordHash !== NO_PASSWORD ||
+        user.disabled ||
+        clock() - user.createdAt > RETRY_MS
+      )
         throw notAdmitted("name_taken");
       return await openSession(services, verified(user), request, reply);
     },
 
     "POST /api/auth/room/return": async (request, reply) => {
       requireRoom(services);
-      const { username } = request.body;
-      // A password is the only way into an account that has one, and a guest who was made staff is no guest.
-      const account = { name: usernameKey(username), passwordHash: NO_PASSWORD };
-      const isOwn =
-        username.startsWith(GUEST_PREFIX) && devices.recognise(readDeviceCookie(request) ?? "", account);
-      const user = isOwn ? await users.findCredentials(username) : undefined;
-      if (user?.role !== "bettor" || user.disabled || user.passwordHash !== NO_PASSWORD)
-        throw new ProblemError(INVALID_CREDENTIALS);
+      const own = await guestOfDevice(request, request.body.username);
+      // The host may have let another account of this phone back in.
+      const present = own?.disabled
+        ? (await guestsOfPhone(services, own.username)).find(({ disabled }) => !disabled)
+        : own;
+      const user = present && (await users.findCredentialsById(present.id));
+      if (user?.passwordHash !== NO_PASSWORD || user.disabled) throw new ProblemError(INVALID_CREDENTIALS);
       logAudit(request, { action: "logged_in", userId: user.id, by: "a guest's device" });
       return await openSession(services, verified(user), request, reply);
     },
@@ -95,6 +127,24 @@ export function roomRoutes(app: App, services: Services): void {
         });
       logAudit(request, { action: "logged_in", userId: host.id, by: "the host's link" });
       return await openSession(services, verified(host), request, reply);
+    },
+
+    "GET /api/auth/room/removed": async () => {
+      requireRoom(services);
+      const guests = await listGuests(services);
+      const present = new Map(
+        guests.filter(({ disabled }) => !disabled).map((guest) => [phoneOf(guest.username), guest.name]),
+      );
+      return {
+        items: guests
+          .filter(({ disabled }) => disabled)
+          .map(({ id, name, username, createdAt }) => ({
+            userId: id,
+            name,
+            joinedAt: new Date(createdAt).toISOString(),
+            playsAs: present.get(phoneOf(username)) ?? null,
+          })),
+      };
     },
 
     "GET /api/auth/room/code": codeAnswer,
@@ -119,12 +169,9 @@ export function internalRoomRoutes(app: Server, services: Services): void {
   // Lists the guests, newest first.
   app.post("/internal/guests", { schema: { hide: true } }, async () => {
     requireRoom(services);
-    const guests = (await services.accounts.users.list({ limit: ACCOUNTS_MAX })).filter(
-      ({ role, disabled, username }) =>
-        role === "bettor" && !disabled && !username.startsWith(SIMULATED_PREFIX),
+    return (await listGuests(services)).flatMap(({ id, name, disabled }) =>
+      disabled ? [] : { userId: id, name },
     );
-    const names = await services.shownNames.of(guests.map(({ id }) => id));
-    return guests.map(({ id, username }) => ({ userId: id, name: names.get(id)?.shownName ?? username }));
   });
 }
 

@@ -7,6 +7,7 @@ import { readPage } from "../http/paging.ts";
 import { ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
 import { serve } from "../http/serve.ts";
+import { prepareReturn } from "../room/guests.ts";
 import type { Services } from "../services.ts";
 import { bookIsAway } from "../persons/routes.ts";
 import { serverRoles } from "../contract/rights.ts";
@@ -48,8 +49,12 @@ export function usersRoutes(app: App, services: Services): void {
       const id = parseUserId(request.params.id);
       const actor = callerOf(request).user.id;
       if (id !== undefined) await refuseAlone(services, request, id, request.body);
-      const changed =
-        id && (await users.update(id, request.body, { actor, at: clock(), origin: originOf(request) }));
+      const by = { actor, at: clock(), origin: originOf(request) };
+      const returning =
+        id && services.room && request.body.disabled === false && (await users.findCredentialsById(id));
+      for (const replaced of returning ? await prepareReturn(services, returning, by) : [])
+        logAudit(request, { action: "disabled_changed", userId: replaced.id, actor, disabled: true });
+      const changed = id && (await users.update(id, request.body, by));
       if (changed === undefined || changed === "not_found") {
         throw new ProblemError({ code: "not_found", detail: "There is no such user." });
       }

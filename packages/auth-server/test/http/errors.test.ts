@@ -177,6 +177,7 @@ describe("the OpenAPI document", () => {
       "get /api/auth/news 200 400 401",
       "get /api/auth/news/club 200 400 401 403",
       "get /api/auth/room/code 200 400 401 403 404",
+      "get /api/auth/room/removed 200 400 401 403 404",
       "get /api/auth/second-factors 200 400 401",
       "get /api/auth/sessions 200 400 401",
       "get /api/auth/site 200 400",

@@ -38,8 +38,14 @@ export function labelOf(answer: string): { readonly place: number; readonly text
 
 /** The screens give each answer its letter, so a list's own would show twice. */
 export function withoutLetters(answers: readonly string[]): readonly string[] {
-  const isLettered = answers.every((_, place) => answers.some((answer) => labelOf(answer)?.place === place));
-  const texts = answers.map((answer) => answer.replace(LABEL, ""));
+  // "A Mars" has only a blank behind its letter. The keys of music, such as "A minor", need theirs.
+  const isBare = answers.every(
+    (answer, place) =>
+      /^[A-H] (?!(?:[Mm]ajor|[Mm]inor|[Ff]lat|[Ss]harp)\b)\S/.test(answer) && placeOf(answer) === place,
+  );
+  const isLettered =
+    isBare || answers.every((_, place) => answers.some((answer) => labelOf(answer)?.place === place));
+  const texts = answers.map((answer) => (isBare ? answer.slice(2) : answer.replace(LABEL, "")));
   const areDistinct = new Set(texts.map((text) => text.toLowerCase())).size === texts.length;
   return isLettered && areDistinct ? texts : answers;
 }

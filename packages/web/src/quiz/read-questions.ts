@@ -196,11 +196,26 @@ function check(draft: Draft, notes: Note[]): Question | string {
       line: draft.line,
       note: `${quoted(question)} has ${correct.length} correct answers. If these are several questions, put an empty line before each.`,
     });
+  if (looksLikeExplanation(answers, correct))
+    notes.push({
+      line: draft.answerLines?.at(-1) ?? draft.line,
+      note: `${quoted(answers.at(-1)!)} is shown to the room as an answer. If it explains the solution, begin it with “Explanation:”.`,
+    });
   if (!time) return { question, answers, correct };
   const seconds = Number(/^(\d+)(?:[.,]0+)? ?(?:s|secs?|seconds)?$/i.exec(time)?.[1]);
   return seconds >= SECONDS_MIN && seconds <= SECONDS_MAX
     ? { question, answers, correct, seconds }
     : `The countdown is “${time}”, but must be ${SECONDS_MIN} to ${SECONDS_MAX} seconds.`;
+}
+
+/** Whether a sentence follows answers that are much shorter. */
+function looksLikeExplanation(answers: readonly string[], correct: readonly number[]): boolean {
+  const wordsIn = (text: string): number => text.split(" ").length;
+  const [others, last = ""] = [answers.slice(0, -1), answers.at(-1)];
+  if (others.length < 2 || correct.includes(others.length) || others.some((text) => /[.!]$/.test(text)))
+    return false;
+  const isSentence = /[.!]$/.test(last) || correct.some((at) => last.includes(answers[at]!));
+  return isSentence && wordsIn(last) >= Math.max(4, 2 * Math.max(...others.map(wordsIn)));
 }
 
 /** Finds the correct answers, and takes their marks away. Marks and solutions must agree. */

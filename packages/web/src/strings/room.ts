@@ -9,7 +9,10 @@ const en = {
   seenByAll: "Everyone in the room will see your nickname and score.",
   badCode: "This code is not valid, or the room is closed or full. Use the code on the big screen.",
   join: "Join",
-  signedOut: "You were signed out. The host may have removed your nickname.",
+  signedOut:
+    "You were signed out. If the host removed you by mistake, ask them to let you back in with your score. If you join again, you start over.",
+  nicknameTaken: "This nickname is taken, or looks like one that is. Choose another.",
+  badNickname: "A nickname needs a letter, digit or emoji, and can have up to 32 characters.",
   youAreIn: "You’re in",
   waitForGame: "The next game will appear here as soon as the host opens it.",
   afterGame: "If the host opens another game, it will appear here.",
@@ -43,7 +46,11 @@ const de: typeof en = {
   badCode:
     "Dieser Code gilt nicht, oder der Raum ist geschlossen oder voll. Nehmen Sie den Code auf der Leinwand.",
   join: "Beitreten",
-  signedOut: "Sie wurden abgemeldet. Vielleicht hat die Spielleitung Ihren Spitznamen entfernt.",
+  signedOut:
+    "Sie wurden abgemeldet. Falls die Spielleitung Sie versehentlich entfernt hat, kann sie Sie mit Ihrem Ergebnis wieder hereinlassen. Wenn Sie neu beitreten, beginnen Sie von vorn.",
+  nicknameTaken: "Dieser Spitzname ist vergeben oder einem anderen zu ähnlich. Wählen Sie einen anderen.",
+  badNickname:
+    "Ein Spitzname braucht einen Buchstaben, eine Ziffer oder ein Emoji und hat höchstens 32 Zeichen.",
   youAreIn: "Sie sind dabei",
   waitForGame: "Das nächste Spiel erscheint hier, sobald es eröffnet wird.",
   afterGame: "Falls noch ein Spiel folgt, erscheint es hier.",
@@ -76,7 +83,10 @@ const es: typeof en = {
   seenByAll: "Toda la sala verá tu apodo y tu resultado.",
   badCode: "Este código no funciona, o la sala está cerrada o llena. Usa el código de la pantalla grande.",
   join: "Entrar",
-  signedOut: "Se ha cerrado tu sesión. Puede que el anfitrión haya quitado tu apodo.",
+  signedOut:
+    "Se ha cerrado tu sesión. Si el anfitrión te quitó por error, pídele que te deje volver con tu puntuación. Si entras de nuevo, empiezas desde cero.",
+  nicknameTaken: "Ese apodo ya existe o se parece demasiado a otro. Elige uno distinto.",
+  badNickname: "Un apodo necesita una letra, un número o un emoji, y puede tener hasta 32 caracteres.",
   youAreIn: "Ya estás dentro",
   waitForGame: "El próximo juego aparecerá aquí en cuanto se abra.",
   afterGame: "Si hay otro juego, aparecerá aquí.",
@@ -109,7 +119,10 @@ const it: typeof en = {
   seenByAll: "Tutti nella stanza vedranno il tuo soprannome e il tuo punteggio.",
   badCode: "Questo codice non funziona, oppure la stanza è chiusa o piena. Usa il codice sul grande schermo.",
   join: "Entra",
-  signedOut: "La tua sessione è terminata. Forse chi conduce ha rimosso il tuo soprannome.",
+  signedOut:
+    "La tua sessione è terminata. Se chi conduce ti ha rimosso per errore, può farti rientrare con il tuo punteggio. Se entri di nuovo, ricominci da capo.",
+  nicknameTaken: "Questo soprannome è già in uso o è troppo simile a un altro. Scegline uno diverso.",
+  badNickname: "Un soprannome deve avere una lettera, una cifra o un’emoji, e al massimo 32 caratteri.",
   youAreIn: "Sei dentro",
   waitForGame: "Il prossimo gioco apparirà qui appena viene aperto.",
   afterGame: "Se ci sarà un altro gioco, apparirà qui.",

@@ -22,7 +22,7 @@ const COLUMNS: readonly Column<AccountDeed>[] = [
       <a href={customerPath(user.id)}>{isRoom.value ? userName(user.id) : user.username}</a>
     ),
   },
-  { name: columns.who, cell: ({ actor }) => actor?.username },
+  { name: columns.who, cell: ({ actor }) => actor && (isRoom.value ? userName(actor.id) : actor.username) },
   {
     name: words.from,
     kind: "wide",
@@ -36,12 +36,17 @@ const COLUMNS: readonly Column<AccountDeed>[] = [
   },
 ];
 
+/** A room's guest has never seen their login name. The row has their account's number. */
+function withoutGuestLogin(username: string): string {
+  return isRoom.value && username.startsWith("guest.") ? "guest" : username;
+}
+
 const EXPORTED: Record<string, (entry: AccountDeed) => Cell> = {
   at: (entry) => entry.at,
   action: (entry) => entry.action,
   userId: (entry) => entry.user.id,
-  user: (entry) => entry.user.username,
-  actor: (entry) => entry.actor?.username,
+  user: (entry) => withoutGuestLogin(entry.user.username),
+  actor: (entry) => entry.actor && withoutGuestLogin(entry.actor.username),
   device: (entry) => entry.device,
   address: (entry) => entry.address,
   before: (entry) => entry.before,

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { EXAMPLE_QUIZ } from "../../src/quiz/example-quiz.ts";
+import { withoutLetters } from "../../src/quiz/markup.ts";
 import { readList, readQuestions } from "../../src/quiz/read-questions.ts";
 
 test.each([
@@ -232,4 +233,25 @@ test("a sheet with the correct answer always first is mixed, and each question k
   expect(new Set(questions.map(({ correct }) => correct.join()))).toEqual(new Set(["0", "1", "2"]));
   expect(new Set(questions.map(({ answers, correct }) => answers[correct[0]!]))).toEqual(new Set(["Right"]));
   expect(shown(rows.slice(30).join("\n"))).toEqual(shown(rows.join("\n")).slice(30));
+});
+
+test("a sentence below short answers gets a note, because it may explain the solution", () => {
+  const list = (last: string) => readList(`Which planet is red?\n*Mars\nVenus\nJupiter\n${last}`);
+  expect(list("Mars is red because of iron oxide.").notes).toMatchObject([
+    { line: 5, note: expect.stringContaining("Explanation:") },
+  ]);
+  expect(list("Explanation: Mars is red because of iron oxide.").entries).toMatchObject([
+    { answers: ["Mars", "Venus", "Jupiter"] },
+  ]);
+  expect(list("None of the above").notes).toEqual([]);
+});
+
+test("letters with only a blank behind them are dropped if they are in order", () => {
+  expect(withoutLetters(["A Mars", "B Venus"])).toEqual(["Mars", "Venus"]);
+  expect(withoutLetters(["A cat", "A dog"])).toEqual(["A cat", "A dog"]);
+  expect(withoutLetters(["A minor", "B flat major", "C major"])).toEqual([
+    "A minor",
+    "B flat major",
+    "C major",
+  ]);
 });

@@ -21,6 +21,7 @@ export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
   "POST /api/auth/room/join": "system's integration/room.test.ts",
   "POST /api/auth/room/return": "system's integration/room.test.ts",
   "POST /api/auth/room/host": "system's integration/room.test.ts",
+  "GET /api/auth/room/removed": "auth-server's http/room-guests.test.ts",
   "GET /api/auth/room/code": "system's integration/room.test.ts",
   "PUT /api/auth/room/code": "system's integration/room.test.ts",
   "POST /api/cluster/members/{id}/promote":

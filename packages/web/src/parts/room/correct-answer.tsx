@@ -30,8 +30,8 @@ export function CorrectAnswer({ onClose }: { onClose: () => void }) {
         <ul>
           {asked?.map((game) => (
             <li key={game.id} class="spread">
-              <span class="cut">
-                {game.question}{" "}
+              <span class="correct-row">
+                <span class="cut">{game.question}</span>
                 <b>
                   {game.outcomes.flatMap(({ key, label }) => (hasWon(game, key) ? label : [])).join(", ")}
                 </b>

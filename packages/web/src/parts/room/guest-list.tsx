@@ -1,79 +1,112 @@
-// The host removes a guest, or lets one back in.
+// The host removes a guest, or lets one back in. The dialog is on the projector, so a removed nickname is masked.
 import { useState } from "preact/hooks";
-import { browserStorage, commands, http } from "../../page/client.ts";
+import { commands } from "../../page/client.ts";
+import { formatTimeOfDay } from "../../text/time.ts";
+import { useAnswer } from "../controls/use-answer.ts";
 import { roomBoard } from "../games/room-board.ts";
 import { ActionDialog } from "../staff/action-dialog.tsx";
+import { Pending } from "../staff/trouble.tsx";
 
 interface Guest {
   readonly userId: string;
   readonly name: string;
 }
 
-const REMOVED_MAX = 100;
-
-const stored = browserStorage.list<Guest & { bookId: string | undefined }>("quorumbook.room-removed");
+interface Removed extends Guest {
+  readonly joinedAt: string;
+  readonly playsAs: string | null;
+}
 
 /** @param onRemoved is called after each removal */
-export function GuestList({ onRemoved }: { onRemoved: (name: string) => void }) {
-  const { bookId } = http.history;
-  const [present] = useState(() => roomBoard.peek()?.guests ?? []);
-  const [removed, setRemoved] = useState(() =>
-    stored
-      .load()
-      .filter((one) => one.bookId === bookId && !present.some(({ userId }) => userId === one.userId)),
-  );
+export function GuestList({ onRemoved }: { onRemoved: () => void }) {
+  const { value, problem, reload } = useAnswer(() => commands.call("GET /api/auth/room/removed", {}), []);
+  if (!value) return <Pending problem={problem} />;
+  return <Guests removed={value.items} onRemoved={onRemoved} onChange={reload} />;
+}
+
+function Guests(props: { removed: readonly Removed[]; onRemoved: () => void; onChange: () => void }) {
+  const removalOf = ({ userId }: Guest) => props.removed.find((one) => one.userId === userId);
   // The list stands still, so that a newcomer cannot move another name under the pointer.
-  const [guests] = useState(() => [...present, ...removed].toSorted((a, b) => a.name.localeCompare(b.name)));
-  const [asked, setAsked] = useState<Guest>();
-  const isRemoved = ({ userId }: Guest): boolean => removed.some((one) => one.userId === userId);
-  const send = (guest: Guest) => {
-    const disabled = !isRemoved(guest);
-    // A removal whose response is lost must be in the list too.
-    if (disabled) stored.save([...removed.slice(1 - REMOVED_MAX), { ...guest, bookId }]);
-    return commands.call("PATCH /api/auth/users/:id", { params: { id: guest.userId }, body: { disabled } });
+  const [guests] = useState((): readonly Guest[] => [
+    ...(roomBoard.peek()?.guests ?? [])
+      .filter((one) => !removalOf(one))
+      .toSorted((a, b) => a.name.localeCompare(b.name)),
+    ...props.removed,
+  ]);
+  const [asked, setAsked] = useState<{ guest: Guest; removal: Removed | undefined }>();
+  const [showsRemoved, setShowsRemoved] = useState(false);
+  const nameOf = (guest: Guest): string => {
+    const name = roomBoard.value?.guests.find(({ userId }) => userId === guest.userId)?.name ?? guest.name;
+    return removalOf(guest) && !showsRemoved ? `${Array.from(name)[0]}•••` : name;
   };
-  const toggle = (guest: Guest): void =>
-    setRemoved(
-      isRemoved(guest)
-        ? removed.filter(({ userId }) => userId !== guest.userId)
-        : [...removed, { ...guest, bookId }],
-    );
   return (
     <>
       <ul>
-        {guests.map((guest) => (
-          <li key={guest.userId} class="spread">
-            <bdi class={isRemoved(guest) ? "cut quiet" : "cut"}>{guest.name}</bdi>
-            <button
-              type="button"
-              class="button small"
-              aria-label={isRemoved(guest) ? `Let back in: ${guest.name}` : `Remove ${guest.name}`}
-              onClick={() => setAsked(guest)}
-            >
-              {isRemoved(guest) ? "Let back in" : "Remove"}
-            </button>
-          </li>
-        ))}
+        {guests.map((guest) => {
+          const removal = removalOf(guest);
+          return (
+            <li key={guest.userId} class="spread">
+              <span class={removal ? "cut quiet" : "cut"}>
+                <bdi>{nameOf(guest)}</bdi>
+                {removal && <small> joined {formatTimeOfDay(Date.parse(removal.joinedAt))}</small>}
+              </span>
+              <button
+                type="button"
+                class="button small"
+                aria-label={removal ? `Let back in: ${guest.name}` : `Remove ${nameOf(guest)}`}
+                onClick={() => setAsked({ guest, removal })}
+              >
+                {removal ? "Let back in" : "Remove"}
+              </button>
+            </li>
+          );
+        })}
       </ul>
+      {props.removed.length > 0 && (
+        <label class="choice">
+          <input
+            type="checkbox"
+            checked={showsRemoved}
+            onInput={(event) => setShowsRemoved(event.currentTarget.checked)}
+          />
+          <span>Show removed nicknames</span>
+        </label>
+      )}
       {asked && (
         <ActionDialog
-          title={isRemoved(asked) ? `Let ${asked.name} back in?` : `Remove ${asked.name}?`}
-          action={isRemoved(asked) ? "Let back in" : "Remove"}
+          title={asked.removal ? `Let ${nameOf(asked.guest)} back in?` : `Remove ${nameOf(asked.guest)}?`}
+          action={asked.removal ? "Let back in" : "Remove"}
           hint={
-            isRemoved(asked)
-              ? "Their phone signs in again, with their score. If it does not, they reload the page."
+            asked.removal
+              ? returnHint(asked.removal)
               : "They are signed out, and leave the leaderboard. You can let them back in here."
           }
           reason="none"
-          isDangerous={!isRemoved(asked)}
-          send={() => send(asked)}
+          isDangerous={!asked.removal}
+          send={() =>
+            commands.call("PATCH /api/auth/users/:id", {
+              params: { id: asked.guest.userId },
+              body: { disabled: !asked.removal },
+            })
+          }
           onDone={() => {
-            if (!isRemoved(asked)) onRemoved(asked.name);
-            toggle(asked);
+            if (!asked.removal) props.onRemoved();
+            props.onChange();
           }}
           onClose={() => setAsked(undefined)}
         />
       )}
     </>
   );
+}
+
+function returnHint({ playsAs }: Removed): string {
+  return [
+    playsAs !== null &&
+      `Their phone is in the room as ${playsAs}. That account is removed, and its score no longer counts.`,
+    "Their phone signs in again, with their earlier score and nickname. If it does not, they reload the page.",
+    "If another guest has taken the nickname, it gets a number.",
+  ]
+    .filter(Boolean)
+    .join(" ");
 }

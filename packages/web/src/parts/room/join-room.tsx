@@ -9,7 +9,7 @@ import { BusyButton } from "../controls/busy-button.tsx";
 import { Brand } from "../frame/brand.tsx";
 import { Conditions } from "../sign-in/newcomer.tsx";
 import { doorProblemText } from "../sign-in/problem-text.ts";
-import { askToReturn } from "./return-to-room.ts";
+import { askToReturn, earlierGuest } from "./return-to-room.ts";
 
 const RETRY_PAUSES_MS = [1_000, 2_000, 4_000, 8_000];
 
@@ -25,7 +25,8 @@ export function JoinRoom({ scanned, wasSignedOut }: { scanned: string | null; wa
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => form.current?.querySelector("input")?.focus(), [needsCode]);
 
-  useEffect(askToReturn, []);
+  const [isRemoved, setRemoved] = useState(false);
+  useEffect(() => askToReturn(() => setRemoved(true)), []);
 
   const join = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
@@ -36,6 +37,7 @@ export function JoinRoom({ scanned, wasSignedOut }: { scanned: string | null; wa
       retryKey: retryKey.current,
       invitation: needsCode ? formText(typed, "code") : scanned,
       shownName: formText(typed, "nickname"),
+      earlier: earlierGuest(),
       accepted: typed.has("accepted"),
     };
     let refusal = await session.enterRoom("join", body);
@@ -60,7 +62,7 @@ export function JoinRoom({ scanned, wasSignedOut }: { scanned: string | null; wa
       <main>
         <form ref={form} class="card panel form room-join" onSubmit={(event) => void join(event)}>
           <h1>{words.joinTitle}</h1>
-          {wasSignedOut && <p class="banner stopped">{words.signedOut}</p>}
+          {(wasSignedOut || isRemoved) && <p class="banner stopped">{words.signedOut}</p>}
           {rules.value && <p>{words.startWith(formatMoney(rules.value.welcome.amount))}</p>}
           {needsCode && (
             <label>
@@ -91,7 +93,7 @@ export function JoinRoom({ scanned, wasSignedOut }: { scanned: string | null; wa
           </p>
           <Conditions site={site.value} asksCode={false} />
           <p class="trouble" role="alert">
-            {problem?.code === "invitation_required" ? words.badCode : doorProblemText(problem)}
+            {problemText(problem)}
           </p>
           <BusyButton type="submit" class="button primary wide" isBusy={isBusy}>
             {words.join}
@@ -105,4 +107,12 @@ export function JoinRoom({ scanned, wasSignedOut }: { scanned: string | null; wa
       </main>
     </div>
   );
+}
+
+function problemText(problem: Problem | null) {
+  if (problem?.code === "invitation_required") return words.badCode;
+  if (problem?.code === "name_taken") return words.nicknameTaken;
+  return JSON.stringify(problem?.facts["errors"] ?? []).includes('"/shownName"')
+    ? words.badNickname
+    : doorProblemText(problem);
 }

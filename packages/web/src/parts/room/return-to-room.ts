@@ -11,8 +11,13 @@ export function rememberGuest(): void {
   stored.save([{ bookId: http.history.bookId, username: session.user.peek()?.username ?? "" }]);
 }
 
+/** The login name of this phone's last guest in this room. */
+export function earlierGuest(): string | undefined {
+  return stored.load().find(({ bookId }) => bookId === http.history.bookId)?.username;
+}
+
 /** @returns a function that ends the asking */
-export function askToReturn(): () => void {
+export function askToReturn(onRefused: () => void): () => void {
   let left = ASKS_MAX;
   const ask = async (): Promise<void> => {
     const [guest] = stored.load();
@@ -20,7 +25,9 @@ export function askToReturn(): () => void {
     for (; left > 0; left--) {
       const hasLeft = (session.departure.peek()?.how ?? "ended") !== "ended";
       const isWanted = !hasLeft && !document.hidden && guest.bookId === http.history.bookId;
-      if (isWanted && !(await session.enterRoom("return", { username: guest.username }))) return;
+      const refusal = isWanted ? await session.enterRoom("return", { username: guest.username }) : undefined;
+      if (refusal === null) return;
+      if (refusal?.code === "invalid_credentials") onRefused();
       await wait(ASK_EVERY_MS);
     }
   };

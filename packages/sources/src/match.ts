@@ -109,6 +109,8 @@ export interface Match {
   readonly isProvisional?: boolean | undefined;
   readonly inPlay?: boolean | undefined;
   readonly delayMs?: number | undefined;
+  /** When its betting ends at the latest. */
+  readonly closesAt?: number | undefined;
   /** Its place in a tie or a series. */
   readonly tie?:
     | { readonly ref: string; readonly leg?: number | undefined; readonly bestOf?: number | undefined }

@@ -2,7 +2,7 @@ import { InputError } from "@quorumbook/server-kit/text";
 
 /** A file leaves something open that is never guessed. Ask, and try again with the option `needs`. */
 export class OpenQuestion extends InputError {
-  readonly needs: "zone" | "dateOrder" | "sport" | "team";
+  readonly needs: "zone" | "dateOrder" | "sport" | "team" | "competition";
   /** The likely answer. */
   readonly suggestion: string | undefined;
 

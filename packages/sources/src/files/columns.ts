@@ -27,6 +27,7 @@ const TITLES = {
   provisional: "provisional",
   inPlay: "inplay",
   delayMs: "delayms",
+  closesAt: "closesat",
   tie: "tie",
   leg: "leg",
   bestOf: "bestof",

@@ -184,6 +184,10 @@ function readMatch(cells: SheetRows, starts: StartReader): Match {
       numbers: cells.optional("numbers", NUMBERS) ?? numbersIn(participants),
       inPlay: inPlay === undefined ? undefined : inPlay === "true" || inPlay === "yes",
       delayMs: cells.optional("delayMs", WHOLE),
+      closesAt: cells.optional("closesAt", {
+        expected: "a date and time",
+        read: (text) => starts.read(fromSerial(text)).at,
+      }),
       tie: readTie(cells),
     };
   });

@@ -2,7 +2,10 @@
 import { competitionKeyOf, namedSeasonOf, seasonOf, teamKeyOf } from "@quorumbook/betting-core/internal";
 import type { Listing, Match } from "../match.ts";
 import { pairRows, type Shelf } from "./pair-rows.ts";
-import { keysOf, NO_COMPETITION } from "./row.ts";
+import { keysOf, knownOf, NO_COMPETITION } from "./row.ts";
+
+/** A league still runs during a winter break of this length. */
+const BREAK_MS = 120 * 86_400_000;
 
 export interface Spelling {
   readonly competition: string;
@@ -61,4 +64,37 @@ export function competitionsOfRecognised(listing: Listing, shelf: Shelf, now: nu
   return [
     ...new Map(recognised.map((one) => [one.competitionId ?? one.competition, one.competition])).values(),
   ];
+}
+
+/**
+ * The running competitions in which both teams of an unnamed new match play, the one with the most such matches first.
+ * The list may be their next round, or a friendly, so only a person can say.
+ */
+export function competitionsOfTeams(listing: Listing, shelf: Shelf, now: number): string[] {
+  const unnamed = listing.matches.filter(({ competition }) => competition === undefined);
+  if (unnamed.length === 0 || listing.competition !== undefined || listing.origin === "own") return [];
+  const pairOf = pairRows(listing, shelf, now);
+  // A list of which the book has a part is a newer copy, and its new rows stay with the others.
+  if (unnamed.some((match) => pairOf(match).fixture !== undefined)) return [];
+  const named = shelf.fixtures.filter(
+    ({ competition, state }) => competition !== NO_COMPETITION && state !== "abandoned",
+  );
+  const counted = [...Map.groupBy(named, (one) => one.competitionId ?? one.competition).values()].flatMap(
+    (fixtures) => {
+      const { competition, sport, startsAt } = fixtures.reduce((last, one) =>
+        one.startsAt > last.startsAt ? one : last,
+      );
+      if (Date.parse(startsAt) < now - BREAK_MS) return [];
+      const teams = new Set(fixtures.flatMap((one) => knownOf(one, undefined, now).sides.flat()));
+      const count = unnamed.filter(
+        (match) =>
+          (match.start?.at ?? 0) > now &&
+          (match.sport ?? sport) === (sport ?? match.sport) &&
+          match.participants.length === 2 &&
+          match.participants.every((name) => teams.has(teamKeyOf(name).key)),
+      ).length;
+      return count === 0 ? [] : [{ competition, count }];
+    },
+  );
+  return counted.sort((one, other) => other.count - one.count).map(({ competition }) => competition);
 }

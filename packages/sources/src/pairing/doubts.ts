@@ -23,6 +23,11 @@ export const DOUBTS = {
       "ambiguous",
       `it names no competition, and the book has the other rows in ${competitions.join(" and in ")}. Add a column for the competition`,
     ),
+  maybeOf: (competitions: readonly string[]): Remark =>
+    refusal(
+      "ambiguous",
+      `it names no competition, and may belong to ${competitions.join(" or to ")}. Fill in its competition`,
+    ),
   whichOfId: (fixtures: readonly Fixture[]): Remark =>
     refusal(
       "ambiguous",

@@ -1,5 +1,5 @@
 // The knock-out matches that are a whole tie. That takes evidence, because a leg that is listed alone looks the same.
-import type { Match } from "../match.ts";
+import type { Listing, Match } from "../match.ts";
 import { isFinal, roundKeyOf } from "./labels.ts";
 import { type Meeting, pairOf, pairsOf, sidesOf } from "./meeting.ts";
 
@@ -54,4 +54,17 @@ export function singleMatchesOf(plan: Plan): Set<Meeting> {
 
 function roundOf({ round, stageName, group }: Match): string {
   return roundKeyOf(round ?? stageName ?? group);
+}
+
+/** Whether nothing says if this match is a whole tie. Only football has two legs often enough to ask. */
+export function mayBeLeg({ stage, sport = "football", hasUnknownSide }: Match): boolean {
+  return stage === "cup" && sport === "football" && hasUnknownSide !== true;
+}
+
+/** The listing after a person has said that its ties are single matches. Legs that it shows stay legs. */
+export function withSingleMatches(listing: Listing): Listing {
+  const matches = listing.matches.map(
+    (match): Match => (mayBeLeg(match) ? { ...match, stage: "knockOut" } : match),
+  );
+  return { ...listing, matches };
 }

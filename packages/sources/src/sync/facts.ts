@@ -31,9 +31,13 @@ export async function factsOf(
   const counts = countsOf(match, result, fixture, regularTime);
   if (result.state === "final" && counts === "perhapsExtraTime") {
     const score = result.score?.join("-");
+    const regular = (fixture.sport ?? "football") === "football" ? "90 minutes" : "regular time";
+    const columns = match.place.startsWith("row")
+      ? `. Write the score after ${regular} as the result, the one after extra time in a column Overtime, and who won in a column Winner`
+      : "";
     return refusal(
       "extra_time",
-      `the source does not say whether ${score} counts extra time; markets count ${(fixture.sport ?? "football") === "football" ? "90 minutes" : "regular time"}`,
+      `the source does not say whether ${score} counts extra time; markets count ${regular}${columns}`,
     );
   }
   const isOvertimeOnly = result.state === "final" && counts === "overtime";

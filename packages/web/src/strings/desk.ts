@@ -188,6 +188,16 @@ export const importing = {
     decide:
       "The book has some of these matches under another competition's name. Use that name in the file, or see “quorumbook competition --help” on the server.",
   },
+  partOf: (competition: string) => `Are these matches part of ${competition}?`,
+  isPart: "Yes",
+  isNoPart: "No, they are a separate competition",
+  ties: "Are these cup ties single matches?",
+  tieKinds: {
+    "": "Choose…",
+    single: "Yes: ask who goes through",
+    legs: "No, or not all: there are second legs",
+  },
+  repriced: "Its guessed odds follow the latest results.",
   tournamentRounds: "Make three rounds of the group matches, and one of each knock-out stage",
   numberRounds: "Group new matches into rounds in which no team plays twice",
   leaveUnpriced: "Guess no odds for two unknown teams, so every result is worth the same",

@@ -30,7 +30,7 @@ A refused row stops no other, and makes the exit code 1. With --json, each of th
             contradiction, unknown_runner, fixture_not_found, date_differs, or a refusal of the book
   in doubt  competition_unknown, names_differ, sides_swapped, ambiguous, played, listed_twice, differs
   noted     arbitrage, duplicate, start_moves, provisional, renamed, sport_changes, prices_stay, markets_wait,
-            late_bets, may_be_leg, second_leg, replaces, kept
+            late_bets, may_be_leg, single_match, second_leg, moves, replaces, kept
   skipped   begun, settled, called_off, sides_unknown, no_result, not_offered, before_first, second_id
 Some remarks, such as names_differ and date_differs, refuse one row and only warn in another: see isRefusal.`;
 const IMPORT_EXAMPLE = `
@@ -58,6 +58,12 @@ export function fixtureCommands(program: Command, shell: Shell): void {
       .description("create or update fixtures and their markets from a file")
       .argument("<file>", "fixtures, with or without odds", shell.readPath)
       .option("--competition <name>", "the competition of all its matches")
+      .addOption(
+        new Option(
+          "--ties <kind>",
+          "whether a cup's ties are single matches or have two legs, if the file does not show it",
+        ).choices(["single", "legs"]),
+      )
       .option("--update-prices", "move the prices of known fixtures to those of the file")
       .option("--no-model", "open no market for a match without odds")
       .option("--skip-blind-prices", "guess no prices where neither team has a result or a rating")

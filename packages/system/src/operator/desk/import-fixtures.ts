@@ -3,7 +3,9 @@ import { SPORTS } from "@quorumbook/betting-core";
 import {
   type ImportOptions,
   isRefused,
+  type Listing,
   OpenQuestion,
+  type Preview,
   previewImport,
   readSport,
   type Report,
@@ -13,12 +15,13 @@ import { CommandError } from "../../lib/command-error.ts";
 import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
 import { formatPreview, printable, refusalLines } from "./format-report.ts";
 import { type FileFlags, formAdvice, withListing } from "./input-file.ts";
-import { askTerminal } from "../../lib/ask.ts";
+import { askTerminal, askYesOrNo } from "../../lib/ask.ts";
 
 type Options = PreviewOptions &
   FileFlags & {
     readonly updatePrices?: true;
     readonly model: boolean;
+    readonly ties?: "single" | "legs";
     readonly numberRounds?: true;
     readonly tournamentRounds?: true;
     readonly skipBlindPrices?: true;
@@ -27,24 +30,28 @@ type Options = PreviewOptions &
 export async function importFixtures(context: Context, file: string, options: Options): Promise<void> {
   const { desk, output } = context;
   await withListing(context, file, options, async (listing, remember) => {
-    const { updatePrices, model: pricesFromResults, numberRounds, tournamentRounds } = options;
+    const {
+      updatePrices,
+      model: pricesFromResults,
+      numberRounds,
+      tournamentRounds,
+      ties,
+      overrule,
+    } = options;
     const pricesForUnknown = !options.skipBlindPrices;
-    const previewAs = (sport: ImportOptions["sport"]) =>
-      previewImport(desk.commands, listing, {
-        updatePrices,
-        pricesFromResults,
-        pricesForUnknown,
-        numberRounds,
-        tournamentRounds,
-        sport,
-        overrule: options.overrule,
-      });
-    const canAsk = process.stdin.isTTY && !options.yes;
-    const preview = await previewAs(canAsk ? "ask" : undefined).catch(async (error: unknown) => {
-      if (!canAsk || !(error instanceof OpenQuestion) || error.needs !== "sport") throw error;
-      output.progress(printable([`${file}: ${error.message}.`]));
-      return previewAs(await askSport(context, error.suggestion));
-    });
+    const wanted = {
+      updatePrices,
+      pricesFromResults,
+      pricesForUnknown,
+      numberRounds,
+      tournamentRounds,
+      ties,
+      overrule,
+    };
+    const preview =
+      process.stdin.isTTY && !options.yes
+        ? await previewAsking(context, file, listing, { ...wanted, sport: "ask" })
+        : await previewImport(desk.commands, listing, wanted);
     const keepsPrices = preview.rows.some(({ remarks }) =>
       remarks.some(({ code }) => code === "prices_stay"),
     );
@@ -52,6 +59,7 @@ export async function importFixtures(context: Context, file: string, options: Op
       formatPreview(desk, preview, "prices"),
       ...formAdvice(listing),
       ...(keepsPrices ? ["Add --update-prices to take the file's prices."] : []),
+      ...(mayHaveLegs(preview) ? ["If these ties are single matches, add --ties single."] : []),
       `Preview: ${preview.summary}`,
     ].join("\n");
     let report: Report = preview;
@@ -75,6 +83,45 @@ export async function importFixtures(context: Context, file: string, options: Op
       ]),
     );
   });
+}
+
+/** Asks a person what the list leaves open, one question at a time. */
+async function previewAsking(
+  context: Context,
+  file: string,
+  listing: Listing,
+  options: ImportOptions,
+): Promise<Preview> {
+  const again = (next: Listing, more: ImportOptions = {}) =>
+    previewAsking(context, file, next, { ...options, ...more });
+  const say = (text: string): void => context.output.progress(printable([`${file}: ${text}.`]));
+  let preview: Preview;
+  try {
+    preview = await previewImport(context.desk.commands, listing, options);
+  } catch (error) {
+    if (!(error instanceof OpenQuestion)) throw error;
+    const { needs, message, suggestion = "" } = error;
+    if (needs !== "competition" && (needs !== "sport" || options.sport !== "ask")) throw error;
+    say(message);
+    if (needs === "sport") return await again(listing, { sport: await askSport(context, suggestion) });
+    const competition = await askCompetition(suggestion);
+    return await again({ ...listing, matches: listing.matches.map((match) => ({ ...match, competition })) });
+  }
+  if (!mayHaveLegs(preview)) return preview;
+  say("the list does not show whether its cup ties have a second leg");
+  return await again(listing, { ties: (await askYesOrNo("Are they single matches?")) ? "single" : "legs" });
+}
+
+function mayHaveLegs({ rows }: Report): boolean {
+  return rows.some(({ remarks }) => remarks.some(({ code }) => code === "may_be_leg"));
+}
+
+async function askCompetition(likely: string): Promise<string> {
+  for (;;) {
+    const answer = await askTerminal(printable([`Are these matches part of ${likely}? [y/n] `]));
+    if (/^y(es)?$/i.test(answer)) return likely;
+    if (/^no?$/i.test(answer)) return (await askTerminal("Which competition is it? [Matches] ")) || "Matches";
+  }
 }
 
 async function askSport({ output }: Context, suggestion = ""): Promise<Sport> {

@@ -35,12 +35,18 @@ export interface FileFlags {
   readonly overrule?: readonly string[];
 }
 
+const ENCODING_ADVICE = {
+  name: "Or name its encoding, such as --encoding windows-1252 for Excel's plain CSV in western countries",
+  nameOther: "Or name another encoding with --encoding",
+  dropName: "Leave --encoding out. If a script needs that option for other files, save those as UTF-8 too",
+  nameUtf8: "Its XML declaration is wrong, so pass --encoding utf-8",
+};
+
 const ADVICE = {
-  encoding:
-    "Or name its encoding, such as --encoding windows-1252 for Excel's plain CSV in western countries",
   zone: "Name it with --zone, such as --zone Europe/London or --zone UTC",
   dateOrder: "Add --dates dmy or --dates mdy",
   sport: `Name it with --sport: ${SPORTS.join(", ")}`,
+  competition: "Name it with --competition. For matches outside any competition, pass --competition Matches",
   team: 'Name the team with --team, such as --team "North End"',
   columns: 'Say what a column holds with --column, such as --column "Hosts=home" --column "#3=away"',
   titles: 'Give the pattern of its titles with --title, such as --title "{competition}: {home} - {away}"',
@@ -135,7 +141,7 @@ export async function withBytes(file: string, work: (bytes: Uint8Array) => Promi
 }
 
 export function adviceOn(error: InputError): string[] {
-  if (error instanceof EncodingError) return [ADVICE.encoding];
+  if (error instanceof EncodingError) return error.remedy ? [ENCODING_ADVICE[error.remedy]] : [];
   if (error instanceof UnclearForm) return [error.form.header ? ADVICE.columns : ADVICE.titles];
   return error instanceof OpenQuestion ? [ADVICE[error.needs]] : [];
 }

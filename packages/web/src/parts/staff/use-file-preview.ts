@@ -4,6 +4,7 @@ import type {
   FileForm,
   FormAnswers,
   ImportChoices,
+  ImportOptions,
   KnownForm,
   Listing,
   Preview,
@@ -15,7 +16,7 @@ import { useEffect, useState } from "preact/hooks";
 import { SafeStorage } from "../../api/storage.ts";
 import { commands, rules } from "../../page/client.ts";
 import { ownZone } from "../../input/own-zone.ts";
-import { NEEDS_ENCODING } from "./encoding-choice.tsx";
+import { ENCODING_ADVICE, NEEDS_ENCODING } from "./encoding-choice.tsx";
 import { usePreview } from "./use-preview.ts";
 
 export interface FileInput extends FormAnswers, SourceOptions {
@@ -33,6 +34,7 @@ export interface FileInput extends FormAnswers, SourceOptions {
   readonly numberRounds?: boolean;
   readonly tournamentRounds?: boolean;
   readonly pricesForUnknown?: boolean;
+  readonly ties?: ImportOptions["ties"];
   /** An import takes the file's results too. */
   readonly takesResults?: boolean;
   /** The file's scores are those of regular time. */
@@ -58,6 +60,8 @@ export interface Choices extends Partial<ImportChoices> {
   readonly results?: boolean;
   /** The preview takes this sport until the admin names another. */
   readonly likelySport?: Sport;
+  /** The file names no competition, and its teams play in this one. */
+  readonly likelyCompetition?: string | undefined;
 }
 
 /** @param input is compared by identity; null while there is no file */
@@ -100,6 +104,7 @@ async function previewOf(
     numberRounds,
     tournamentRounds,
     pricesForUnknown,
+    ties,
     regularTime,
     takesResults,
     overrule,
@@ -128,6 +133,7 @@ async function previewOf(
     numberRounds,
     tournamentRounds,
     pricesForUnknown,
+    ties,
     onChoices,
     overrule,
     isTyped,
@@ -135,7 +141,9 @@ async function previewOf(
   const isRealMoney = rules.value?.payments === "cashier" || rules.value?.hadCashier === true;
   const previewOfMatches = (listing: Listing): Promise<Preview> =>
     previewImport(commands, listing, { ...wanted, sport }).catch((error: unknown) => {
-      if (!(error instanceof OpenQuestion) || error.suggestion !== "football" || isRealMoney) throw error;
+      if (!(error instanceof OpenQuestion)) throw error;
+      if (error.needs === "competition") onChoices({ likelyCompetition: error.suggestion });
+      if (error.needs !== "sport" || error.suggestion !== "football" || isRealMoney) throw error;
       onChoices({ likelySport: "football" });
       return previewImport(commands, listing, { ...wanted, sport: "football" });
     });
@@ -174,11 +182,11 @@ export async function answerOf<Value>(work: () => Promise<Value>): Promise<Answe
   } catch (error) {
     if (error instanceof sources.BookError) return refusal(error.problem);
     if (!(error instanceof sources.InputError)) throw error;
-    if (error instanceof sources.EncodingError)
+    if (error instanceof sources.EncodingError && error.remedy)
       return refusal({
         code: NEEDS_ENCODING,
         status: 400,
-        detail: sentence(`${error.message}, or choose its encoding`),
+        detail: sentence(error.message + ENCODING_ADVICE[error.remedy]),
         facts: {},
       });
     const code = error instanceof sources.OpenQuestion ? error.needs : "unreadable";

@@ -59,6 +59,8 @@ export const competitions = {
   takeBack: "It was a mistake: call off its matches instead",
   takeBackHint:
     "Members then no longer see the matches that have no result, and lose nothing on them. This is final: following the competition again does not bring these matches back.",
+  staysOff:
+    "Some of these matches were called off in this club, and following the competition does not bring them back. Its later matches arrive as usual.",
   takeBackReason: "The competition was taken back",
   takenBack: (name: string) => `${name} is stopped, and its matches are called off.`,
   stopped: (name: string) => `${name} is stopped. Its matches and picks stay.`,

@@ -103,6 +103,7 @@ export const liveDesk = {
     reason: (feed: string) => `As proposed by ${feed}`,
     corrected: "The result was corrected",
     dismiss: "Decline",
+    correctsPoints: "If you accept it, the members’ points for this match are counted again.",
     dismissHint: "Keeps what the book has, and frees what this proposal has stopped or held",
     more: (count: number) => `${counted(count, "more proposal")} not shown.`,
   },

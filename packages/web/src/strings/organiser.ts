@@ -183,6 +183,10 @@ export const organiser = {
     callOffHint:
       "The match will not count and cannot be rescheduled. If it will be played later, postpone it instead.",
     enterResult: "It was played: enter the result",
+    otherCompetition: "Move to another competition",
+    otherCompetitionHint: "Its picks, its points and the name of its round stay.",
+    moveAll: (competition: string) => `Also move the other unplayed matches of ${competition}`,
+    movedReason: "It was in the wrong competition",
     otherStart: "Set actual start time",
     teams: "Edit teams",
     newStart: "New start time",
@@ -192,7 +196,12 @@ export const organiser = {
   },
   turn: {
     title: "Start a new season?",
-    soon: "If you start one, do it soon, because it clears the picks on all matches that have not begun.",
+    keepsPicks:
+      "If you start one, do it before the first match. Picks on matches that have not begun stay, and count for the new season, unless you clear them or choose another game.",
+    clearsPicks:
+      "If you start one, do it soon, because it clears the picks on all matches that have not begun.",
+    voidsBets: "If you start one, do it soon, because it voids all open bets.",
+    present: (season: number) => `This round is of an earlier season. Go to season ${season}`,
   },
   question: {
     title: "Season questions",

@@ -329,7 +329,9 @@ function ofFeed(
   { now, isClub }: Observed,
 ): Maybe[] {
   // An organiser has chosen a service on the page, and knows neither its feed nor the desk.
-  const subject = isClub ? `The results service ${name.split(":")[0]}` : `The feed ${name}`;
+  const subject = isClub
+    ? `The results service ${name.replace(/:(.*)/, " (competition $1)")}`
+    : `The feed ${name}`;
   if (nextAt !== undefined && now - nextAt > FEED_LATE_MS_MAX)
     return [
       itemOf(

@@ -60,7 +60,11 @@ export function roundsOf(book: Book, now: number, season = book.club.seasons().l
   const stateOf = (core: readonly ClubMatch[]): Round["state"] => {
     if (span.endedAt !== null || core.every(({ id, state }) => state === "over" && !beingPaid.has(id)))
       return "over";
-    return core.some(({ id, startsAt, state }) => state === "over" || playing.has(id) || startsAt <= now)
+    // A match that is called off in advance does not start its round.
+    return core.some(
+      ({ id, startsAt, state, isCalledOff }) =>
+        (state === "over" && !isCalledOff) || playing.has(id) || startsAt <= now,
+    )
       ? "running"
       : "coming";
   };

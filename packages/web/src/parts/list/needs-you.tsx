@@ -87,7 +87,9 @@ function Row(props: { row: ListRow; isMain: boolean; onDone: () => void; childre
   const button =
     mayMend && kind === "recommended-rules" ? (
       <AdoptRules isMain={isMain} onDone={onDone} />
-    ) : mayMend && screen !== undefined ? (
+    ) : mayMend &&
+      screen !== undefined &&
+      !(screen === "club" && location.pathname === screenPath(screen)) ? (
       <a
         class={isMain ? "button small primary" : "button small"}
         href={kind === "results" && screen === "matches" ? "/admin?settle" : screenPath(screen)}

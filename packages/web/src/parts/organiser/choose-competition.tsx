@@ -1,14 +1,16 @@
 import type { Answer, RouteAnswer } from "@quorumbook/client";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { commands, notices } from "../../page/client.ts";
+import { commands, notices, serverClock } from "../../page/client.ts";
 import { competitions as words } from "../../strings/competitions.ts";
 import { strings } from "../../strings/staff.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { Dialog } from "../controls/dialog.tsx";
 import { DialogButton } from "../controls/dialog-button.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
 import { useSubmit } from "../controls/use-submit.ts";
 import { startText } from "../desk/match-state.tsx";
 import { Trouble } from "../staff/trouble.tsx";
+import { callOffFeed } from "./call-off-feed.ts";
 import { joinServices } from "./join-services.ts";
 import type { Competitions, Following, Offer } from "./use-competitions.ts";
 
@@ -106,6 +108,17 @@ function FirstMatches(props: ChoiceProps & { offer: Offer; onBack: () => void })
   const lacksKey = offer.needsKey && !listed.keyed.includes(offer.service);
   const [typed, setTyped] = useState("");
   const [seen, setSeen] = useState<{ key: string; preview: Preview }>();
+  const [takesBack, setTakesBack] = useState(false);
+  const { value: calledOff } = useAnswer(
+    () =>
+      commands.fixtures({
+        feed: id,
+        state: "abandoned",
+        from: new Date(serverClock.now.peek()).toISOString(),
+        limit: 1,
+      }),
+    [id],
+  );
   const key = typed.trim();
   const preview = seen?.key === key ? seen.preview : undefined;
   const isGood = preview?.problem === null;
@@ -126,6 +139,8 @@ function FirstMatches(props: ChoiceProps & { offer: Offer; onBack: () => void })
     const body = { follow: id, ...withKey, ...(replaced && { stop: replaced.id }) };
     const answer = await commands.call("POST /api/auth/competitions", { body });
     if (!answer.ok) return answer;
+    const takenBack = replaced && takesBack ? await callOffFeed(replaced.id) : undefined;
+    if (takenBack?.ok === false) return takenBack;
     notices.show("good", words.followed(offer.name));
     props.onClose();
     following.onChange();
@@ -167,8 +182,19 @@ function FirstMatches(props: ChoiceProps & { offer: Offer; onBack: () => void })
         {isGood && <Matches preview={preview} />}
       </div>
       {isGood && replaced && replaced.name !== offer.name && (
-        <p class="note">{words.replaces(replaced.name)}</p>
+        <>
+          <p class="note">{takesBack ? words.takeBackHint : words.replaces(replaced.name)}</p>
+          <label class="choice">
+            <input
+              type="checkbox"
+              checked={takesBack}
+              onInput={(event) => setTakesBack(event.currentTarget.checked)}
+            />
+            <span>{words.takeBack}</span>
+          </label>
+        </>
       )}
+      {isGood && Boolean(calledOff?.items.length) && <p class="note warn">{words.staysOff}</p>}
       <Trouble of={preview?.problem ? words.problems[preview.problem](service) : trouble} />
       <p class="button-row">
         <BusyButton type="submit" class="button primary" isBusy={isBusy}>

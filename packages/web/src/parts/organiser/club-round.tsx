@@ -1,10 +1,12 @@
 // The upper part of the Club page: the checklist until the club plays, who still has to pick, and the round.
 import type { Fixture, RoundSheet } from "@quorumbook/client";
-import { useState } from "preact/hooks";
-import { fixtures, serverClock } from "../../page/client.ts";
+import { useEffect, useState } from "preact/hooks";
+import { commands, fixtures, serverClock } from "../../page/client.ts";
 import { isOrganiser } from "../../page/may.ts";
 import { router } from "../../page/routing.ts";
 import { organiser } from "../../strings/organiser.ts";
+import { seasonsStarted } from "../club/use-club-changes.ts";
+import { useAnswer } from "../controls/use-answer.ts";
 import { hasStarted } from "../desk/match-state.tsx";
 import { FeedProposal } from "../live-desk/feed-proposal.tsx";
 import { ProposalText, useOverdue } from "../overdue/proposals.tsx";
@@ -39,7 +41,18 @@ export function ClubRound(props: RoundProps & { following: Following }) {
   const [lastPlayed] = useState(() => open.findLast(isRecent)?.id ?? null);
   const query = new URLSearchParams(router.query.value);
   const linked = Number(query.get("match")) || undefined;
-  const { value: sheet, problem } = useSheet(query.get("round") ?? linked ?? lastPlayed, changes);
+  const chosen = query.get("round") ?? linked;
+  const { value: present } = useAnswer(
+    () => commands.call("GET /api/round", { query: {} }),
+    [seasonsStarted.value],
+  );
+  // A missing result of an earlier season is listed below the present round, and does not hold the page back.
+  const [isLastPlayedOld, setLastPlayedOld] = useState(false);
+  const { value: sheet, problem } = useSheet(chosen ?? (isLastPlayedOld ? null : lastPlayed), changes);
+  const isOld = sheet !== undefined && present !== undefined && sheet.season < present.season;
+  useEffect(() => {
+    if (isOld && chosen === undefined) setLastPlayedOld(true);
+  }, [isOld, chosen]);
   const players = usePlayers();
   if (!sheet || (isOrganiser() && !players)) return <Pending problem={problem} />;
   const hasMatches = sheet.round !== null || open.length > 0;
@@ -63,6 +76,11 @@ export function ClubRound(props: RoundProps & { following: Following }) {
       <AwaitedMatches following={following} open={open} />
       {isOrganiser() && players && sheet.round && (
         <StillToPick round={sheet.round.id} players={players} changes={changes} />
+      )}
+      {isOld && chosen !== undefined && (
+        <a class="link" href="/admin/club">
+          {organiser.turn.present(present.season)}
+        </a>
       )}
       <Results {...props} sheet={sheet} linked={linked} />
       {isOrganiser() && isPlaying && open.length === 0 && !isGoingOn && (

@@ -1,5 +1,4 @@
 import type { Answer } from "@quorumbook/client";
-import { readPages } from "../../api/read-pages.ts";
 import { sourceWarnings } from "../../club/source-warnings.ts";
 import { commands, notices } from "../../page/client.ts";
 import { competitions as words } from "../../strings/competitions.ts";
@@ -9,15 +8,13 @@ import { customerPath } from "../staff/links.tsx";
 import { Panel } from "../staff/panel.tsx";
 import { Trouble } from "../staff/trouble.tsx";
 import { startText } from "../desk/match-state.tsx";
+import { callOffFeed } from "./call-off-feed.ts";
 import { ChooseCompetition } from "./choose-competition.tsx";
 import { useFeedAccounts } from "./feed-accounts.tsx";
 import { type Following, isStarting, type Offer } from "./use-competitions.ts";
 
 /** A report has only words for why a match waits. These are those of a team or competition with two names. */
 const OTHER_NAME = /^the book does not know |^the source has .+ – .+, and the book /;
-
-/** One request takes so many results. */
-const CALLED_OFF_AT_ONCE = 500;
 
 /** It stands below the round, once the checklist has gone. */
 export function CompetitionsPanel({ following }: { following: Following }) {
@@ -111,16 +108,5 @@ function Followed({ offer, following, mayRun }: { offer: Offer; following: Follo
 async function stop(feed: string, takesBack: boolean): Promise<Answer<boolean>> {
   const stopped = await commands.call("POST /api/auth/competitions", { body: { stop: feed } });
   if (!stopped.ok || !takesBack) return stopped.ok ? { ...stopped, value: false } : stopped;
-  const open = await readPages((cursor) => commands.fixtures({ feed, ...(cursor && { cursor }) }), Infinity);
-  if (!open.ok) return open;
-  const results = open.value.items.map(({ id }) => ({
-    fixtureId: id,
-    facts: { state: "abandoned" as const },
-  }));
-  for (let at = 0; at < results.length; at += CALLED_OFF_AT_ONCE) {
-    const body = { results: results.slice(at, at + CALLED_OFF_AT_ONCE), reason: words.takeBackReason };
-    const answer = await commands.call("POST /api/facts", { body });
-    if (!answer.ok) return answer;
-  }
-  return { ...open, value: true };
+  return await callOffFeed(feed);
 }

@@ -9,6 +9,7 @@ import { formTime, TimeInput } from "../controls/time-input.tsx";
 import { hasResult } from "../desk/match-state.tsx";
 import { RealStartDialog } from "../live-desk/real-start.tsx";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
+import { CompetitionDialog } from "./competition-dialog.tsx";
 
 const words = organiser.matches;
 
@@ -21,7 +22,9 @@ export function MatchActions(props: {
 }) {
   const { match, onChange, onEnterResult } = props;
   const { id, name, state, live } = match;
-  const [open, setOpen] = useState<"postpone" | "reschedule" | "more" | "callOff" | "start">();
+  const [open, setOpen] = useState<
+    "postpone" | "reschedule" | "more" | "callOff" | "start" | "competition"
+  >();
   const close = (): void => setOpen(undefined);
   const readAgain = (): void => void offer.readFixture(id).then(onChange);
   const moveKind = state === "postponed" ? "reschedule" : "postpone";
@@ -79,6 +82,9 @@ export function MatchActions(props: {
                 {words.enterResult}
               </button>
             )}
+            <button type="button" class="button" onClick={() => setOpen("competition")}>
+              {words.otherCompetition}
+            </button>
             {!hasResult(match) && (
               <button type="button" class="button danger" onClick={() => setOpen("callOff")}>
                 {words.callOff}
@@ -103,6 +109,7 @@ export function MatchActions(props: {
           onClose={close}
         />
       )}
+      {open === "competition" && <CompetitionDialog match={match} onDone={readAgain} onClose={close} />}
       {open === "start" && (
         <RealStartDialog
           fixture={match}

@@ -138,7 +138,7 @@ function Head({
       >
         {rounds.map((each) => (
           <option key={each.id} value={each.id}>
-            {[roundName(each), hasSeveral && each.competition].filter(Boolean).join(" · ")}
+            {[hasSeveral && each.competition, roundName(each)].filter(Boolean).join(" · ")}
           </option>
         ))}
       </select>

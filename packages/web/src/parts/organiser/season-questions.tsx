@@ -3,6 +3,9 @@ import type { Outline } from "../../club/awaited-matches.ts";
 import { commands, notices, serverClock } from "../../page/client.ts";
 import { formatTime } from "../../text/time.ts";
 import { organiser } from "../../strings/organiser.ts";
+import { factsText } from "../../matches/facts-text.ts";
+import { useClubChanges } from "../club/use-club-changes.ts";
+import { useAnswer } from "../controls/use-answer.ts";
 import { DialogButton } from "../controls/dialog-button.tsx";
 import { Waiting } from "../staff/waiting.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";
@@ -22,8 +25,15 @@ interface QuestionsProps {
   readonly onChange: () => void;
 }
 
-/** The open questions, each with its buttons. */
+/** The open questions, and the answered ones of this season, each with its buttons. */
 export function SeasonQuestions({ questions, matches, outlines, onChange }: QuestionsProps) {
+  const { value: sheet } = useAnswer(
+    () => commands.call("GET /api/round", { query: {} }),
+    [questions.length, useClubChanges()],
+  );
+  const answered = [...(sheet?.questions ?? []), ...(sheet?.largeQuestions ?? [])]
+    .map(({ fixture }) => fixture)
+    .filter(({ state }) => state === "final");
   const ask = (
     <DialogButton
       text={words.ask}
@@ -34,9 +44,21 @@ export function SeasonQuestions({ questions, matches, outlines, onChange }: Ques
   );
   return (
     <Panel title={words.title} tools={ask} testId="questions">
-      {questions.length === 0 && <p class="quiet">{words.none}</p>}
+      {questions.length + answered.length === 0 && <p class="quiet">{words.none}</p>}
       {questions.map((question) => (
         <Question key={question.id} question={question} onChange={onChange} />
+      ))}
+      {answered.map((question) => (
+        <div key={question.id} class="spread wraps">
+          <p>
+            <a href={`/matches/${question.id}`}>{question.name}</a>
+            <br />
+            <small class="quiet">
+              {question.competition}. {question.facts && factsText(question, question.facts)}
+            </small>
+          </p>
+          <AnswerButton question={question} onChange={onChange} />
+        </div>
       ))}
     </Panel>
   );

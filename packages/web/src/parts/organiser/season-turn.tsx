@@ -1,4 +1,5 @@
 import { commands } from "../../page/client.ts";
+import { isRoundFirst } from "../../page/has-rounds.ts";
 import { list as listWords } from "../../strings/list.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { StartSeason, useNextSeason, waitingAdvice } from "../club/new-season.tsx";
@@ -14,13 +15,18 @@ export function SeasonTurn({ list, changes }: { list: List; changes: number }) {
   if (turns.length === 0 || !next?.isPossible) return null;
   const dismissedAdvice = [...items.filter(({ isDismissed }) => isDismissed), ...turns].map(({ id }) => id);
   const advice = waitingAdvice(next);
+  const effect = !isRoundFirst.value
+    ? "voidsBets"
+    : next.end?.keptPicks === undefined
+      ? "clearsPicks"
+      : "keepsPicks";
   return (
     <div class="organiser">
       <Panel title={organiser.turn.title} testId="season-turn">
         {turns.map(({ id, text }) => (
           <p key={id}>{text}</p>
         ))}
-        <p class={advice ? "note warn" : "quiet"}>{advice ?? organiser.turn.soon}</p>
+        <p class={advice ? "note warn" : "quiet"}>{advice ?? organiser.turn[effect]}</p>
         <div class="button-row">
           <StartSeason season={next.season} />
           <Press

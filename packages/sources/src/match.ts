@@ -109,7 +109,7 @@ export interface Match {
   readonly isProvisional?: boolean | undefined;
   readonly inPlay?: boolean | undefined;
   readonly delayMs?: number | undefined;
-  /** When its betting ends at the latest. */
+  /** When its markets in play close. */
   readonly closesAt?: number | undefined;
   /** Its place in a tie or a series. */
   readonly tie?:

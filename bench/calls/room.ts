@@ -39,6 +39,7 @@ export async function timeRoom(scale: number): Promise<Session> {
         session.phase = phase;
         await session.call("GET /api/room", { as: guests[0]! });
         await session.call("GET /api/auth/room/code");
+        await session.call("GET /api/auth/room/removed");
       }
     }
     return session;

@@ -52,7 +52,8 @@ it.each(["Bob", "Bobby"])(
     expect(await removed()).toMatchObject([{ userId: first.id, name: "Bob", playsAs: name }]);
 
     // A retry changes nothing more.
-    for (const _ of [1, 2]) await setRemoved(first, false);
+    await setRemoved(first, false);
+    await setRemoved(first, false);
     expect(await present()).toEqual([{ userId: first.id, name: "Bob" }]);
     expect(await removed()).toMatchObject([{ userId: second.id, name, playsAs: "Bob" }]);
     expect(await bobs.return()).toBe(first.id);

@@ -45,7 +45,7 @@ export async function needlessElections(ms: number, folder: string, against?: st
       const hasLongTurns = hardship === "turns";
       const options: CalmNodeOptions = { library, nodeId: NODES[at]!, members, dataDir, hasLongTurns };
       const node = [process.execPath, ...sourceFlags, join(import.meta.dirname, "calm-node.ts")];
-      const [program = "", ...words] = [...enter, ...node, JSON.stringify(options)];
+      const [program, ...words] = [...enter, ...node, JSON.stringify(options)];
       return spawn(program, words, { stdio: ["ignore", "inherit", "inherit", "ipc"] });
     });
   };

@@ -131,7 +131,11 @@ test("pulses continue after the secret was replaced", async () => {
     transport.sendPulses(20);
     transport.setPeers(addresses);
     await transport.start({
-      ...{ onFrame: ignore, onConnected: ignore, onDisconnected: ignore, onGone: ignore, onWarning: ignore },
+      onFrame: ignore,
+      onConnected: ignore,
+      onDisconnected: ignore,
+      onGone: ignore,
+      onWarning: ignore,
       onPulse: () => pulses++,
       admit: async () => undefined,
     });

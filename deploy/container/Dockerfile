@@ -2,6 +2,7 @@
 #
 #   docker build -f deploy/container/Dockerfile -t quorumbook .
 
+# The download takes the Node of this stage, which is the official build.
 FROM node:26-trixie-slim AS download
 WORKDIR /build
 COPY . .
@@ -22,6 +23,8 @@ COPY --chown=1000 deploy/container/health.mjs /opt/
 ENV PATH=/opt/quorumbook:/usr/bin NODE_ENV=production QUORUMBOOK_NODES=1 QUORUMBOOK_ADDRESS=127.0.0.1
 USER 1000
 WORKDIR /var/lib/quorumbook
+# The build fails if the image lacks a library that the program needs.
+RUN quorumbook --version
 VOLUME /var/lib/quorumbook
 EXPOSE 80 443 8080 8100 8101 8101/udp
 HEALTHCHECK --interval=10s --timeout=5s --start-period=1m \

@@ -15,7 +15,7 @@ FROM node:26-trixie-slim AS uws
 WORKDIR /uws
 RUN apt-get update \
  && apt-get install -y --no-install-recommends ca-certificates git \
- && npm install --ignore-scripts --allow-git=root uNetworking/uWebSockets.js#v20.67.0 \
+ && npm install --ignore-scripts --allow-git=root uNetworking/uWebSockets.js#v20.69.0 \
  && find node_modules/uWebSockets.js -name '*.node' ! -name "uws_linux_*_$(node -p process.versions.modules).node" -delete
 
 FROM node:26-trixie-slim AS runtime
@@ -28,12 +28,14 @@ COPY --from=build /build/docs docs
 RUN install -d -o node -g node -m 0700 /var/lib/quorumbook
 VOLUME /var/lib/quorumbook
 USER node
+# The build fails if the image lacks a library that the program needs.
+RUN node bin/quorumbook.mjs --version
 # SIGTERM makes a leader hand over first. Node is process 1, so it receives the signal.
 STOPSIGNAL SIGTERM
 
 FROM runtime AS game-node
 COPY --from=uws /uws/node_modules/uWebSockets.js node_modules/uWebSockets.js
-# No test runs this version of uWebSockets.js, so a node uses it only with QUORUMBOOK_SOCKETS=uws.
+# We have tested this version of uWebSockets.js, but not its makers' binary, so a node uses it only with QUORUMBOOK_SOCKETS=uws.
 ENV QUORUMBOOK_SOCKETS=ws
 ENV QUORUMBOOK_HOST=0.0.0.0 QUORUMBOOK_HTTP_PORT=8090 QUORUMBOOK_RAFT_PORT=7000 QUORUMBOOK_NODE_DATA=/var/lib/quorumbook
 ENV QUORUMBOOK_WEB_ROOT=/opt/quorumbook/dist/web

@@ -50,6 +50,8 @@ export async function tryContainer(site: Site): Promise<void> {
   const admin = await foundBook(site, "docker", "book");
   const people = new People(admin, await site.exec("book", "cat data/caddy/pki/authorities/local/root.crt"));
   await people.betAt(ADDRESS);
+  const [, health = ""] = /^HEALTHCHECK .*\n +CMD (.+)/m.exec(deployText("container/Dockerfile")) ?? [];
+  await site.exec("book", (JSON.parse(health) as string[]).join(" "));
 
   await site.kill("book");
   await up();

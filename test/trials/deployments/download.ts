@@ -1,6 +1,8 @@
-import { spawn } from "node:child_process";
+import assert from "node:assert/strict";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { openSync } from "node:fs";
+import { openSync, realpathSync } from "node:fs";
+import { runProgram } from "../system/run-program.ts";
 import { ADMIN, expectToBet } from "./checks.ts";
 import { unpackedDownload } from "./images.ts";
 import type { Site } from "./site.ts";
@@ -25,9 +27,16 @@ export async function tryDownload(site: Site): Promise<void> {
       "/bin/quorumbook",
     ],
     ["--bind", site.folder("book"), "/book", "--chdir", "/book", "--setenv", "QUORUMBOOK_ADMIN", ADMIN],
-    ["quorumbook", "start"],
-  ];
-  const system = spawn("bwrap", words.flat(), { stdio: ["ignore", log, log, "pipe"] });
+  ].flat();
+  const library = realpathSync(
+    /\/\S+libatomic\S+/.exec(await runProgram("ldd", process.execPath))?.[0] ?? "",
+  );
+  const without = ["--ro-bind", "/dev/null", library.replace(/^\/usr/, "")];
+  const { status, stderr } = spawnSync("bwrap", [...words, ...without, "quorumbook"], { encoding: "utf8" });
+  assert.equal(status, 127, stderr);
+  assert.match(stderr, /apt-get install libatomic1/);
+
+  const system = spawn("bwrap", [...words, "quorumbook", "start"], { stdio: ["ignore", log, log, "pipe"] });
   await expectToBet("http://127.0.0.1:8080");
   system.kill("SIGKILL");
   await once(system, "close");

@@ -1,4 +1,5 @@
-// Emulates the deployments' container images with this checkout and this machine's programs.
+// Emulates the deployments' container images with this checkout. The book's image has a root folder of its own, and the
+// others have this machine's programs.
 import { chownSync, cpSync, existsSync, readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
@@ -11,6 +12,9 @@ import { type Container, type Environment, type Mount, RELEASE, type Site } from
 export const NODE_UID = 1000;
 
 export const BUCKET = "/mnt/bucket";
+
+/** The folder, next to those of the sites, that has the root of the image in deploy/container. */
+export const IMAGE_ROOT = "image-root";
 
 export const deployPath = (path: string): string => join(projectRoot, "deploy", path);
 export const deployText = (path: string): string => readFileSync(deployPath(path), "utf8");
@@ -51,7 +55,12 @@ export function bookImage(site: Site, env: Environment, mounts: readonly Mount[]
   const download = { from: unpackedDownload(site), to: RELEASE, readOnly: true };
   const bucket = { from: site.folder("bucket"), to: BUCKET };
   chownSync(bucket.from, NODE_UID, NODE_UID);
-  return ownImage("quorumbook", env, [download, bucket, ...mounts], "container/Dockerfile");
+  const health = { from: deployPath("container/health.mjs"), to: "/opt/health.mjs", readOnly: true };
+  const image = ownImage("quorumbook", env, [download, health, bucket, ...mounts], "container/Dockerfile");
+  const entry = JSON.parse(
+    /^ENTRYPOINT (.+)$/m.exec(deployText("container/Dockerfile"))?.[1] ?? "[]",
+  ) as string[];
+  return { ...image, command: [...entry, ...image.command], root: site.folder(`../${IMAGE_ROOT}`) };
 }
 
 /** Nginx's images and packages fill in the templates, and bring a `default.conf` with a welcome page. */

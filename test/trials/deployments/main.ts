@@ -8,7 +8,8 @@ import { runProgram } from "../system/run-program.ts";
 import { tryCompose } from "./compose.ts";
 import { tryContainer } from "./container.ts";
 import { tryDownload } from "./download.ts";
-import { deployPath } from "./images.ts";
+import { buildImageRoot } from "./image-root.ts";
+import { deployPath, IMAGE_ROOT } from "./images.ts";
 import { tryKubernetes } from "./kubernetes.ts";
 import { tryNats } from "./nats.ts";
 import { Site } from "./site.ts";
@@ -17,8 +18,8 @@ import { trySystemd } from "./systemd.ts";
 import { EXIT_HELP } from "../system/exit-help.ts";
 
 const DEPLOYMENTS = [
-  { name: "container", network: "172.30.1", run: tryContainer },
-  { name: "statefulset", network: "10.244.0", run: tryStatefulSet },
+  { name: "container", network: "172.30.1", run: tryContainer, needsImage: true },
+  { name: "statefulset", network: "10.244.0", run: tryStatefulSet, needsImage: true },
   { name: "compose", network: "172.30.0", run: tryCompose },
   { name: "kubernetes", network: "100.64.0", run: tryKubernetes },
   { name: "systemd", network: "10.0.0", run: trySystemd },
@@ -32,8 +33,8 @@ const HELP = `Starts what the files in deploy/ describe, in Linux namespaces, an
   npm run trial -- deployments
   npm run trial -- deployments --only NAME    ${DEPLOYMENTS.map(({ name }) => name).join(", ")}
 
-Needs root, and Debian's bubblewrap, caddy, gettext-base, iproute2, mariadb-server, nats-server, nginx, openssl, prometheus
-and systemd.
+Needs root, and Debian's bubblewrap, caddy, gettext-base, iproute2, mariadb-server, mmdebstrap, nats-server, nginx, openssl,
+prometheus and systemd.
 ${EXIT_HELP}
 `;
 
@@ -51,13 +52,17 @@ await runTrial("deployments", async () => {
   if (chosen.length === 0)
     throw new CommandError(`there is no deployment "${options.get("only")}"; see --help`);
   const folder = process.env[FOLDER];
-  return isInside(process.env) && folder !== undefined ? tryAll(chosen, folder) : enclose(argv);
+  return isInside(process.env) && folder !== undefined ? tryAll(chosen, folder) : enclose(chosen, argv);
 });
 
-async function enclose(argv: readonly string[]): Promise<number> {
+async function enclose(chosen: typeof DEPLOYMENTS, argv: readonly string[]): Promise<number> {
   const obstacle = whyNoNamespaces();
   if (obstacle !== undefined) throw new CommandError(obstacle);
   const folder = mkdtempSync(join(tmpdir(), "quorumbook-deployments-"));
+  if (chosen.some(({ needsImage }) => needsImage)) {
+    say("installing a minimal Debian with the image's packages …");
+    await buildImageRoot(join(folder, IMAGE_ROOT));
+  }
   const code = await runInside(import.meta.filename, argv, { ...process.env, [FOLDER]: folder });
   if (code === exitCodes.ok) rmSync(folder, { recursive: true });
   else say(`the logs are in ${folder}`);

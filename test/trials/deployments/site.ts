@@ -24,6 +24,8 @@ export interface Container {
   readonly env: Environment;
   readonly mounts: readonly Mount[];
   readonly workingFolder?: string;
+  /** The folder that has its programs and libraries. By default, they are this machine's. */
+  readonly root?: string;
 }
 
 export const RELEASE = "/opt/quorumbook";
@@ -146,7 +148,7 @@ export class Site {
     }
   }
 
-  #sandbox({ command, uid, env, mounts, workingFolder = RELEASE }: Container): string[] {
+  #sandbox({ command, uid, env, mounts, workingFolder = RELEASE, root = "" }: Container): string[] {
     const all: Mount[] = [
       { from: this.folder("../release"), to: RELEASE, readOnly: true },
       { from: process.execPath, to: "/opt/node/node", readOnly: true },
@@ -165,7 +167,7 @@ export class Site {
       "--unshare-pid --die-with-parent --clearenv --proc /proc --dev /dev --chmod 1777 /dev/shm --perms 1777 --tmpfs /tmp --tmpfs /run --dir /etc".split(
         " ",
       ),
-      SYSTEM_FOLDERS.flatMap((folder) => ["--ro-bind-try", folder, folder]),
+      SYSTEM_FOLDERS.flatMap((folder) => ["--ro-bind-try", root + folder, folder]),
       all.flatMap(({ from, to, readOnly }) => [
         "--dir",
         dirname(to),

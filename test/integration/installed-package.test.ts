@@ -13,6 +13,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { deadLinksIn } from "../../scripts/manual/dead-links.ts";
 import { manualExamples } from "./support/manual-examples.ts";
 import { followRecovery } from "./support/follow-recovery.ts";
+import { typedRoutesProgram } from "./support/typed-routes.ts";
 import { followTutorials } from "../browser/support/follow-tutorials.ts";
 import { expectAccount } from "./acceptance/support/people.ts";
 import { expectStatus, Http } from "./acceptance/support/http.ts";
@@ -27,8 +28,6 @@ const env = {
   PATH,
   HOME: process.env["HOME"] ?? tmpdir(),
   NODE_COMPILE_CACHE: join(projectRoot, "node_modules/.cache/compiled"),
-  // If the installed Node is too old, the downloaded one is cached for the next run.
-  XDG_CACHE_HOME: join(projectRoot, "node_modules/.cache/installed"),
 };
 const INSTALL = ["install", "--no-audit", "--no-fund", "--loglevel=error"];
 /** Packing builds the package, which takes minutes on one slow core. */
@@ -266,19 +265,20 @@ async function start({ home, port }: { home: string; port: number }): Promise<Pr
   return npx;
 }
 
-test("its types compile in a strict project, and reject misuse", async () => {
+test("its types compile in a strict project, take what the servers take, and reject misuse", async () => {
   const home = await newHome();
   const options = { strict: true, skipLibCheck: false, noEmit: true, module: "nodenext", target: "es2024" };
   const typeRoots = [join(projectRoot, "node_modules/@types")];
   const config = {
     compilerOptions: { ...options, lib: ["es2024", "dom"], types: ["node"], typeRoots },
-    files: ["main.ts"],
+    files: ["main.ts", "routes.ts"],
   };
   await writeFile(join(home, "tsconfig.json"), JSON.stringify(config));
   await writeFile(
     join(home, "main.ts"),
     await readFile(join(import.meta.dirname, "support/uses-types.ts.txt")),
   );
+  await writeFile(join(home, "routes.ts"), typedRoutesProgram());
   const tsc = join(projectRoot, "node_modules/.bin/tsc");
   const { stdout } = await run(tsc, ["-p", home], { cwd: home }).catch((error: { stdout: string }) => error);
   expect(stdout).toBe("");

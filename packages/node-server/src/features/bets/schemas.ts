@@ -46,7 +46,7 @@ export const VoidBetBody = closed({
   publicReason: PublicReason,
   reason: Text,
   force: Type.Optional(Type.Boolean()),
-  gameId: Type.Optional({ ...Id, description: "Where given, a bet of another game is not found" }),
+  gameId: Type.Optional(Type.With(Id, { description: "Where given, a bet of another game is not found" })),
   odds: Type.Optional(Odds),
 });
 export const VoidSaleBody = closed({

@@ -97,7 +97,7 @@ export const FEED_ROUTES = {
       ),
       credit: Type.Optional(Credit),
       lastSuccessAt: Type.Optional(Time),
-      nextAt: Type.Optional({ ...Time, description: "When the feed will report again" }),
+      nextAt: Type.Optional(Type.With(Time, { description: "When the feed will report again" })),
       quotaLeft: Type.Optional(Count),
       error: Type.Optional(Text),
       waiting: Type.Optional(Waiting),

@@ -182,7 +182,7 @@ export const MULTIPLE_ROUTES = {
     description:
       "Taking out more than the fund has `free` gets `margin_exceeded`. Adding more than the house has " +
       "gets `house_underfunded`.",
-    body: closed({ amount: { ...Amount, minimum: -100_000_000_000 }, reason: Text }),
+    body: closed({ amount: Type.With(Amount, { minimum: -100_000_000_000 }), reason: Text }),
     answer: BookAnswer,
     secondPerson: "bankroll",
     waits: "aDay",

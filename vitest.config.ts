@@ -1,12 +1,11 @@
-// Tests import the source: the custom export condition resolves a workspace package to its src. The programs that they
+// Tests import the source: the custom export condition resolves the package `quorumbook` to it. The programs that they
 // start are bundled. There are six groups: unit (pure, quick), archived (the same with all rows in the archive), smoke (a
 // bet on a whole system), integration (real sockets, disks and processes), uws (what carries a node, once more on
 // uWebSockets.js) and browser.
 import { defineConfig } from "vitest/config";
 import { WAIT_MS } from "@quorumbook/test-support";
 import { PATIENCE_MS } from "@quorumbook/test-support/budget";
-import { whyNoUws } from "@quorumbook/test-support/uws";
-import { poolWithUws } from "@quorumbook/test-support/uws-pool";
+import { isUwsInstalled } from "@quorumbook/test-support/uws";
 import { changedFiles, READ_BY_MANY } from "./scripts/run-tests/changed-files.ts";
 import { isLinux, taggedFiles, TAGS } from "./scripts/run-tests/tags.ts";
 
@@ -34,9 +33,6 @@ const ONE_AT_A_TIME = { fileParallelism: false, sequence: { groupOrder: 1 } };
 
 /** Node loads the modules itself, as it does for the programs. That is faster, and rules out `vi.mock` and imports of JSX. */
 const LOADED_BY_NODE = { viteModuleRunner: false, nodeLoader: false };
-
-const noUws = whyNoUws();
-if (noUws !== undefined) process.stderr.write(`left out: tests on uWebSockets.js: ${noUws}\n`);
 
 const unit = {
   name: "unit",
@@ -144,8 +140,7 @@ export default defineConfig({
         ...shared,
         test: {
           name: "uws",
-          include: noUws === undefined ? ["packages/*/test/uws/**/*.test.ts"] : [],
-          pool: poolWithUws,
+          include: isUwsInstalled() ? ["packages/*/test/uws/**/*.test.ts"] : [],
           ...WITH_PROCESSES,
           ...ONE_AT_A_TIME,
         },

@@ -13,7 +13,7 @@ import { sized } from "./lib/brief.ts";
 import { startNats } from "./lib/start-nats.ts";
 import { type Child, startChild } from "./lib/child.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
-import { nodeWithUws } from "@quorumbook/test-support/uws";
+import { isUwsInstalled } from "@quorumbook/test-support/uws";
 import { makeBettors, openGames, type Policy } from "./load/bettors.ts";
 import { loadOverHttp } from "./load/http-load.ts";
 import type { Tallied } from "./load/tally.ts";
@@ -73,8 +73,9 @@ export async function benchHttp({ only, rounds = ROUNDS }: HttpOptions = {}): Pr
     only === undefined ||
     only.some((one) => part === one || (one.endsWith("*") && part.startsWith(one.slice(0, -1))));
   const choice: Choice = { has, rounds };
-  // All child processes use this Node.
-  process.execPath = nodeWithUws();
+  if (!isUwsInstalled()) {
+    process.stderr.write("http: uWebSockets.js is not installed, so all rows use Node's own HTTP server\n");
+  }
   const folder = await mkdtemp(join(tmpdir(), "quorumbook-bench-peers-"));
   // PostgreSQL runs as a user of its own.
   await chmod(folder, 0o755);
@@ -82,10 +83,10 @@ export async function benchHttp({ only, rounds = ROUNDS }: HttpOptions = {}): Pr
   const peers: Peer[] = [];
   try {
     if (has("postgres")) peers.push(...(await startPostgresPeers(folder, BETTORS)));
-    const rows = await measure({ QUORUMBOOK_SOCKETS: "uws" }, bare.port, choice, peers);
+    const rows = await measure({ QUORUMBOOK_SOCKETS: "auto" }, bare.port, choice, peers);
     for (const peer of peers.splice(0)) await peer.stop();
     if (has("nats")) rows.push(...(await measureOnNats(folder, bare.port, choice)));
-    if (has("ws")) {
+    if (has("ws") && isUwsInstalled()) {
       const onWs = await measure({ QUORUMBOOK_SOCKETS: "ws" }, bare.port, inBrief(choice));
       rows.push(...onWs.map((row) => ({ ...row, name: `${row.name}.ws` })));
     }
@@ -108,7 +109,7 @@ async function measureOnNats(folder: string, barePort: number, choice: Choice): 
   const nats = await startNats(folder, true);
   if (nats === undefined) return [];
   try {
-    const env = { QUORUMBOOK_SOCKETS: "uws", QUORUMBOOK_LOG: nats.servers.url };
+    const env = { QUORUMBOOK_SOCKETS: "auto", QUORUMBOOK_LOG: nats.servers.url };
     const rows = await measure(env, barePort, inBrief(choice));
     return rows.map((row) => ({ ...row, name: `${row.name}.on_nats` }));
   } finally {

@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CommandError, projectRoot, runCommand } from "@quorumbook/system/command";
 import { EXIT_NO_SECOND_TRY } from "@quorumbook/test-support";
+import { isUwsInstalled } from "@quorumbook/test-support/uws";
 import { budgetedFiles } from "./run-tests/budgeted-files.ts";
 import { judgeRun, type RunReport, type Verdict } from "./run-tests/judge-run.ts";
 import { notePassed, passedEarlier, withoutPassed } from "./run-tests/passed-files.ts";
@@ -34,7 +35,13 @@ await runCommand("test", async () => {
     .flatMap(expanded);
   if (all) requirePrograms();
   const results: Verdict[] = [];
-  for (const group of groupsToRun(all, passedOn)) results.push(await runGroup(group, passedOn, all));
+  const wanted = groupsToRun(all, passedOn);
+  const groups = wanted.filter(({ project }) => project !== "uws" || isUwsInstalled());
+  if (groups.length < wanted.length) {
+    tell("not checked: uWebSockets.js is not installed; packages/node-server/README.md has the command");
+    if (groups.length === 0) return 0;
+  }
+  for (const group of groups) results.push(await runGroup(group, passedOn, all));
   const passed = sum(results.map((verdict) => verdict.passed));
   const failed = sum(results.map((verdict) => verdict.failed));
   const skipped = results.flatMap((verdict) => verdict.skipped);

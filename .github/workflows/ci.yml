@@ -32,7 +32,8 @@ jobs:
     timeout-minutes: 120
     # The steps install Debian's packages, and some create network namespaces and file systems.
     container:
-      image: node:26-bookworm
+      # The binary of uWebSockets.js needs the C library of Debian 13.
+      image: ${{ matrix.step == 'uws' && 'node:26-trixie' || 'node:26-bookworm' }}
       options: --privileged --init --shm-size=6g
     strategy:
       fail-fast: false
@@ -49,6 +50,8 @@ jobs:
           init-shell: none
       # The runner's user owns the checkout, so git would refuse it to the container's root.
       - run: chown -R root .
+      - if: matrix.step == 'uws'
+        run: node scripts/set-up.mjs && npm install --no-save --ignore-scripts --allow-git=root uNetworking/uWebSockets.js#v20.69.0
       - run: .ci/run ${STEP:+"$STEP"}
         env:
           STEP: ${{ matrix.step }}

@@ -2,6 +2,7 @@
 // short way or through fastify.
 import { join } from "node:path";
 import { forgetIndexes } from "@quorumbook/test-support";
+import { isUwsInstalled } from "@quorumbook/test-support/uws";
 import { NodeProcess } from "../../packages/node-server/test/integration/support/cluster.ts";
 import { sized } from "../lib/brief.ts";
 import { startChild } from "../lib/child.ts";
@@ -23,8 +24,12 @@ const FASTIFY_TYPE = "application/json; profile=any";
 
 export async function benchCarriers(): Promise<Row[]> {
   return [
-    rowOf("http.cpu_us_per_bet.uws", "µs", await cpuPerBet("uws", "application/json")),
-    rowOf("http.cpu_us_per_bet.fastify_on_uws", "µs", await cpuPerBet("uws", FASTIFY_TYPE)),
+    ...(isUwsInstalled()
+      ? [
+          rowOf("http.cpu_us_per_bet.uws", "µs", await cpuPerBet("uws", "application/json")),
+          rowOf("http.cpu_us_per_bet.fastify_on_uws", "µs", await cpuPerBet("uws", FASTIFY_TYPE)),
+        ]
+      : []),
     rowOf("http.cpu_us_per_bet.node", "µs", await cpuPerBet("ws", "application/json")),
     rowOf("http.cpu_us_per_bet.fastify", "µs", await cpuPerBet("ws", FASTIFY_TYPE)),
   ];

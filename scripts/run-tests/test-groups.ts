@@ -26,11 +26,7 @@ export const testGroups: readonly TestGroup[] = [
     isQuick: true,
   },
   { project: "integration", what: "real sockets, disks and processes" },
-  {
-    project: "uws",
-    what: "a node on uWebSockets.js",
-    needs: { name: "uWebSockets.js, which is fetched for them", programs: ["npm"] },
-  },
+  { project: "uws", what: "a node on uWebSockets.js" },
   {
     project: "browser",
     what: "the web app in a real browser",

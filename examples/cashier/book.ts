@@ -1,5 +1,11 @@
 // The cashier's side of the book: plain HTTP. Every call is safe to repeat.
-import { addressOf, type Payment, type RouteAnswer, type RouteRequest } from "quorumbook/client";
+import {
+  addressOf,
+  fetchOverHttp1,
+  type Payment,
+  type RouteAnswer,
+  type RouteRequest,
+} from "quorumbook/client";
 
 const ANSWER_MS = 10_000;
 
@@ -51,7 +57,7 @@ export class Book {
 
   /** @throws Refused, or another error if no answer came */
   async #call<Answer>(path: string, body?: object): Promise<Answer> {
-    const response = await fetch(addressOf(this.#url, `/api${path}`), {
+    const response = await fetchOverHttp1(addressOf(this.#url, `/api${path}`), {
       headers: { authorization: `Bearer ${this.#key}`, "content-type": "application/json" },
       signal: AbortSignal.timeout(ANSWER_MS),
       ...(body !== undefined && { method: "POST", body: JSON.stringify(body) }),

@@ -9,7 +9,7 @@ const NO_JOBS = /\/src\/(?:socket\/|replication\/log\/(?:readiness|nats\/(?:nats
 /** An interval, a timer that starts an unawaited turn, or a loop that only a stop ends. */
 const LOOP =
   /\bsetInterval\s*\(|\bsetTimeout\(\s*\(\) => void\b|\b(?:while \(|for \([^;\n]*; )![\w.#]*(?:aborted|[sS]topped)[;)]/g;
-const CALL = /(?<![\w.#]|async )fetch\s*\(/g;
+const CALL = /(?<![\w.#]|async )fetch(?:OverHttp1)?\s*\(/g;
 
 export const declaredJobs: Rule = {
   name: "servers declare their background work as jobs, and call each other by the one caller",

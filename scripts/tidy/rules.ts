@@ -9,6 +9,7 @@ import { importBoundaries } from "./import-boundaries.ts";
 import { namedPaths } from "./named-paths.ts";
 import { nodeServices } from "./node-services.ts";
 import { noDiary } from "./no-diary.ts";
+import { oneWayToFetch } from "./one-way-to-fetch.ts";
 import { oneWayToWrite } from "./one-way-to-write.ts";
 import { oldVersions } from "./old-versions.ts";
 import type { Fault, ProjectFile, Rule } from "./project-file.ts";
@@ -25,6 +26,7 @@ export const rules: readonly Rule[] = [
   folderCircles,
   webLayers,
   oneWayToWrite,
+  oneWayToFetch,
   nodeServices,
   featureTables,
   bannedCalls,

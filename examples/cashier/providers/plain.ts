@@ -1,6 +1,6 @@
 // A made-up provider with the smallest interface that will do, and with Standard Webhooks. Copy this file for your own.
 import type { IncomingHttpHeaders } from "node:http";
-import { addressOf, type Payment } from "quorumbook/client";
+import { addressOf, fetchOverHttp1, type Payment } from "quorumbook/client";
 import { Webhook, WebhookVerificationError } from "standardwebhooks";
 import type { Report } from "../book.ts";
 import { BadWebhook, type Provider } from "../provider.ts";
@@ -83,7 +83,7 @@ class PlainProvider implements Provider {
   /** The idempotency key covers a request that is still on its way. Providers forget it after a day. */
   async #call<Answer>(path: string, payment?: Payment): Promise<Answer> {
     const { lastingId = "", userId, amount } = payment ?? {};
-    const response = await fetch(addressOf(this.#url, path), {
+    const response = await fetchOverHttp1(addressOf(this.#url, path), {
       signal: AbortSignal.timeout(ANSWER_MS),
       ...(payment && {
         method: "POST",

@@ -1,4 +1,5 @@
 // After a 301, 302 or 303, `fetch` would send a write again as a GET, whose response looks like a success.
+import { fetchOverHttp1 } from "@quorumbook/server-kit/http1";
 
 const REDIRECTS_MAX = 5;
 
@@ -8,7 +9,7 @@ export async function fetchWrite(
   init: RequestInit,
   left: number = REDIRECTS_MAX,
 ): Promise<Response> {
-  const response = await fetch(address, { ...init, redirect: "manual" });
+  const response = await fetchOverHttp1(address, { ...init, redirect: "manual" });
   const location = response.headers.get("location");
   if (![307, 308].includes(response.status) || location === null || left === 0) return response;
   await response.body?.cancel();

@@ -1,4 +1,5 @@
 // A client of Quorumbook: see README.md.
+export { fetchOverHttp1 } from "@quorumbook/server-kit/http1";
 export { addressOf } from "./address-of.ts";
 export { type Approval, readApproval } from "./approval.ts";
 export { refusalsIn } from "./refusals-in.ts";

@@ -1,4 +1,5 @@
 // The complete client, for programs and pages without special needs.
+import { fetchOverHttp1, socketOverHttp1 } from "@quorumbook/server-kit/http1";
 import { addressOf } from "./address-of.ts";
 import {
   amountProblem,
@@ -102,7 +103,7 @@ export class QuorumbookClient {
     const fetchFrom = async (path: string, init: RequestInit): Promise<Response> => {
       const address = addressOf(url, path);
       try {
-        const send = (init.method ?? "GET") === "GET" ? fetch : fetchWrite;
+        const send = (init.method ?? "GET") === "GET" ? fetchOverHttp1 : fetchWrite;
         const response = await send(address, { signal: timeLimit(timeoutMs), ...init });
         this.#isUnreached = false;
         return response;
@@ -292,7 +293,7 @@ export class QuorumbookClient {
 
 /** A WebSocket to the entry point at that address, in a browser or in Node. */
 export function openSocket(url: string): Socket {
-  return new WebSocket(socketAddress(checkedUrl(url))) as Socket;
+  return socketOverHttp1(socketAddress(checkedUrl(url))) as Socket;
 }
 
 function watchedSocket(url: string, handlers: FollowHandlers): Socket {

@@ -1,4 +1,5 @@
 // How one server calls another. Every call has a time limit, and fails with one kind of error.
+import { fetchOverHttp1 } from "./http1.ts";
 import { bypassProxy } from "./proxy.ts";
 import { reasonOf } from "./reason-of.ts";
 
@@ -71,7 +72,7 @@ export class Caller {
       at = (at + 1) % count;
       bypassProxy(host);
       try {
-        const answer = await fetch(href, init);
+        const answer = await fetchOverHttp1(href, init);
         if (answer.status !== 503 || left === 0) return answer;
         await answer.body?.cancel();
         this.#preferred = at;

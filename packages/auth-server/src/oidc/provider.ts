@@ -1,6 +1,7 @@
 // The OpenID provider: authorization code with PKCE, `state` and `nonce`, by openid-client.
 import { hash } from "node:crypto";
-import type { ClientAuth, Configuration } from "openid-client";
+import type { ClientAuth, Configuration, CustomFetch } from "openid-client";
+import { fetchOverHttp1 } from "@quorumbook/server-kit/http1";
 
 export interface ProviderSettings {
   readonly issuer: URL;
@@ -38,6 +39,7 @@ export function openIdProvider({ issuer, clientId, clientSecret, label }: Provid
     // The settings allow http on this machine only.
     const execute = [
       client.enableNonRepudiationChecks,
+      // oxlint-disable-next-line typescript/no-deprecated -- it is marked only to stand out
       ...(issuer.protocol === "http:" ? [client.allowInsecureRequests] : []),
     ];
     const authenticate: ClientAuth = (server, ...rest) => {
@@ -51,6 +53,7 @@ export function openIdProvider({ issuer, clientId, clientSecret, label }: Provid
     };
     discovered ??= client.discovery(issuer, clientId, undefined, authenticate, {
       execute,
+      [client.customFetch]: fetchOverHttp1 as CustomFetch,
       timeout: TIMEOUT_SECONDS,
     });
     try {

@@ -1,5 +1,6 @@
 // Requests to a live service: its errors, and what is left of its quota.
 import { decodeText, EncodingError, InputError } from "@quorumbook/server-kit/text";
+import { fetchOverHttp1 } from "@quorumbook/client";
 import { retryAfterMs } from "./retry-after.ts";
 import { checkJson, FILE_BYTES_MAX } from "../files/limits.ts";
 import { textAt } from "../formats/json.ts";
@@ -47,7 +48,7 @@ export function overHttp(
   return async (path, headers) => {
     try {
       // A redirect would carry the key to another host.
-      const response = await fetch(`${url.replace(/\/+$/, "")}/${path}`, {
+      const response = await fetchOverHttp1(`${url.replace(/\/+$/, "")}/${path}`, {
         // A service that has a complaint can then tell which program it concerns.
         headers: { "user-agent": "Quorumbook", ...headers },
         redirect: "manual",

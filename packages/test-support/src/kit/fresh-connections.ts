@@ -9,7 +9,7 @@ interface Dispatcher {
   close(): Promise<void>;
 }
 
-const DISPATCHER = Symbol.for("undici.globalDispatcher.1");
+const DISPATCHER = Symbol.for("undici.globalDispatcher.2");
 let isDone = false;
 
 /** Holds for `fetch`, and for `node:http` without an agent of the caller's. */

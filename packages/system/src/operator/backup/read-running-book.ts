@@ -28,9 +28,9 @@ export async function readRunningBook(
     HEADERS,
   );
   const { book } = await loadBackup(openIfEncrypted("the book's snapshot", data, open, head?.keys), archive);
-  const fetch = fromCluster(api, book.index, patience, HEADERS);
+  const download = fromCluster(api, book.index, patience, HEADERS);
   const files: FileSource = (segment, target) =>
-    fetch(segment, {
+    download(segment, {
       receive: (_, pieces) => target.receive(segment, openIfEncrypted("the archive", pieces, open)),
     });
   return { book, files };

@@ -1,7 +1,7 @@
 // Posts an item of the list of changes as a Standard Webhook: https://www.standardwebhooks.com
 import { createHmac } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Change, retryPause } from "@quorumbook/client";
+import { type Change, fetchOverHttp1, retryPause } from "@quorumbook/client";
 import { retryAfterMs } from "@quorumbook/sources";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
@@ -80,7 +80,7 @@ async function post(
   let response: Response;
   try {
     // A redirect could take customers' data to an address that nobody has chosen.
-    response = await fetch(url, {
+    response = await fetchOverHttp1(url, {
       method: "POST",
       headers,
       body,

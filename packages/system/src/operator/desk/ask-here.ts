@@ -1,5 +1,6 @@
 // Asks a node on this machine, with the key in its folder instead of an account.
 import { setTimeout as sleep } from "node:timers/promises";
+import { fetchOverHttp1 } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import { nodesHere } from "../online/nodes-here.ts";
 import type { Shell } from "../shell.ts";
@@ -20,7 +21,7 @@ export async function askHere<Answer>(
   for (let round = 0; round < ROUNDS; round += 1) {
     await sleep(round === 0 ? 0 : 1_000);
     for (const { url, key } of nodes) {
-      const answer = await fetch(url + path, {
+      const answer = await fetchOverHttp1(url + path, {
         headers: { authorization: `Bearer ${key}`, "content-type": "application/json" },
         ...(asked && { method: "POST", body: JSON.stringify(asked) }),
         signal: AbortSignal.timeout(ANSWER_MS),

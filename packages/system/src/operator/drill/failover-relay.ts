@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
-import { addressOf } from "@quorumbook/client";
+import { addressOf, fetchOverHttp1 } from "@quorumbook/client";
 import { HOST } from "../../config/ports.ts";
 import { until } from "../../lib/until.ts";
 
@@ -37,7 +37,7 @@ export async function openRelay(gateways: readonly URL[]): Promise<Relay> {
     for (let tries = 1; ; tries += 1) {
       const used = current;
       try {
-        const response = await fetch(addressAt(used.at, path), {
+        const response = await fetchOverHttp1(addressAt(used.at, path), {
           method,
           headers,
           body: body.length > 0 ? body : null,
@@ -63,7 +63,9 @@ export async function openRelay(gateways: readonly URL[]): Promise<Relay> {
 
   const probe = async (): Promise<boolean> => {
     const used = current;
-    const isReady = await fetch(addressAt(used.at, "/api/ready"), { signal: AbortSignal.timeout(PROBE_MS) })
+    const isReady = await fetchOverHttp1(addressAt(used.at, "/api/ready"), {
+      signal: AbortSignal.timeout(PROBE_MS),
+    })
       .then((response) => response.arrayBuffer().then(() => response.ok))
       .catch(() => false);
     if (!isReady) leave(used);

@@ -1,6 +1,6 @@
 // `quorumbook feed`: follows live services until it is stopped. `quorumbook feeds` shows what each has reported.
 import type { Command } from "commander";
-import { addressOf, QuorumbookClient } from "@quorumbook/client";
+import { addressOf, fetchOverHttp1, QuorumbookClient } from "@quorumbook/client";
 import { SERVICES } from "@quorumbook/sources";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
@@ -109,7 +109,7 @@ async function warnOfKeyEnd(url: URL, env: Shell["env"], warn: (line: string) =>
   const { token } = credentialsFrom(env);
   if (token === undefined) return;
   const request = { headers: { authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(10_000) };
-  const response = await fetch(addressOf(url, "/api/admin/feeds"), request).catch(() => undefined);
+  const response = await fetchOverHttp1(addressOf(url, "/api/admin/feeds"), request).catch(() => undefined);
   await response?.body?.cancel();
   const endsAt = response?.headers.get("book-key-ends");
   if (endsAt) warn(`Warning: this API key expires at ${endsAt}. Create a new one.`);

@@ -1,6 +1,7 @@
 // A retired key may be in other hands. So its checkpoint counts only as a part of the history that the present key signs.
 import { fromBase64, openCheckpoint, verifyConsistency, verifyHandovers } from "@quorumbook/betting-core";
 import type { Checkpoint, Consistency, ReceiptKey } from "@quorumbook/client";
+import { fetchOverHttp1 } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { until } from "../../lib/until.ts";
@@ -72,7 +73,7 @@ function readerOf(book: string, credentials: Credentials): <Answer>(path: string
 
 async function get<Answer>(book: string, path: string, token: string | undefined) {
   try {
-    const response = await fetch(new URL(`/api/${path}`, book), {
+    const response = await fetchOverHttp1(new URL(`/api/${path}`, book), {
       headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
       signal: AbortSignal.timeout(ANSWER_MS),
     });

@@ -4,6 +4,7 @@ import {
   addressOf,
   type Answer,
   Commands,
+  fetchOverHttp1,
   HttpClient,
   type HttpPorts,
   networkProblem,
@@ -136,7 +137,7 @@ export class Connection {
     if (!headers.has("book-details")) headers.set("book-details", "1");
     const { signal = AbortSignal.timeout(ANSWER_MS) } = init;
     try {
-      return await fetch(addressOf(url, path), { ...init, headers, signal });
+      return await fetchOverHttp1(addressOf(url, path), { ...init, headers, signal });
     } catch (error) {
       const { cause, name, message } = error as Error;
       const why = name === "TimeoutError" ? TIMED_OUT : cause instanceof Error ? cause.message : message;

@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { unlessDiskFails } from "../../processes/log-file.ts";
-import { addressOf } from "@quorumbook/client";
+import { addressOf, fetchOverHttp1 } from "@quorumbook/client";
 import { configFolder, readDisposable, writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
@@ -100,7 +100,7 @@ export class SavedLogin {
 
   async #post(path: string, body: object, cookie = ""): Promise<Response> {
     try {
-      return await fetch(addressOf(this.#url, `/api/auth/${path}`), {
+      return await fetchOverHttp1(addressOf(this.#url, `/api/auth/${path}`), {
         method: "POST",
         headers: { "content-type": "application/json", "user-agent": "quorumbook", cookie },
         body: JSON.stringify(body),

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { addressOf } from "@quorumbook/client";
+import { addressOf, fetchOverHttp1 } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 
 const PAUSE_MS = 200;
@@ -28,7 +28,9 @@ export async function waitUntilReady(address: URL, timeoutMs: number): Promise<n
 /** Why the node is not ready; undefined if it is. */
 async function probe(address: URL): Promise<string | undefined> {
   try {
-    const response = await fetch(addressOf(address, "/readyz"), { signal: AbortSignal.timeout(ANSWER_MS) });
+    const response = await fetchOverHttp1(addressOf(address, "/readyz"), {
+      signal: AbortSignal.timeout(ANSWER_MS),
+    });
     return response.ok ? undefined : `status ${response.status}, ${await response.text()}`;
   } catch (error) {
     const { cause } = error as Error;

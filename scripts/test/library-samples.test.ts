@@ -1,6 +1,5 @@
 // @module-tag long
-// What a user copies from the libraries' pages, what an import says on a Node that is too old, and two copies of a library.
-import { spawnSync } from "node:child_process";
+// What a user copies from the libraries' pages, and two copies of a library.
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -22,21 +21,6 @@ const samplesWith = (isWrong: (text: string) => boolean) =>
 
 test("samples import from the package quorumbook, which pack:libraries renames for its own packages", () => {
   expect(samplesWith((text) => text.includes('from "@quorumbook/'))).toEqual([]);
-});
-
-test.each([
-  ["raft-store", "raft-store.js"],
-  ["betting-core", "betting-core-file.js"],
-])("%s names the Node that it needs if node:sqlite is missing", async (name, entry) => {
-  const folder = newFolder();
-  await bundleLibrary(name, join(folder, `${name}.js`));
-  writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
-  const run = (...flags: string[]) =>
-    spawnSync(process.execPath, [...flags, join(folder, entry)], { encoding: "utf8" });
-  expect(run().status).toBe(0);
-  expect(run("--no-experimental-sqlite").stderr).toContain(
-    `needs Node 26 or later, but this is Node ${process.versions.node}`,
-  );
 });
 
 test("instanceof holds for every error class across two copies of its library, and for no other class", async () => {

@@ -410,7 +410,7 @@ function readSecondPerson(value: string): GuardedAction[] {
 /** Returns the key that the nodes sign with now, as PEM. @throws ConfigError if they have no lasting key */
 export function receiptKeyPem(env: Environment): string {
   if (optional(env, "QUORUMBOOK_RECEIPT_KEY") === "") required(env, "QUORUMBOOK_CLUSTER_SECRET");
-  return readReceiptKey(env).export({ format: "pem", type: "pkcs8" }).toString();
+  return readReceiptKey(env).export({ format: "pem", type: "pkcs8" });
 }
 
 function readReceiptKey(env: Environment): KeyObject {

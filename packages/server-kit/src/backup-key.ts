@@ -31,7 +31,9 @@ export async function createBackupKey(): Promise<{
   readonly privateKey: string;
   readonly publicKey: string;
 }> {
+  // oxlint-disable-next-line typescript/no-deprecated -- Debian's age cannot open a post-quantum key's files
   const { generateX25519Identity, identityToRecipient } = await import("age-encryption");
+  // oxlint-disable-next-line typescript/no-deprecated -- Debian's age cannot open a post-quantum key's files
   const privateKey = await generateX25519Identity();
   return { privateKey, publicKey: await identityToRecipient(privateKey) };
 }

@@ -60,7 +60,7 @@ function readsKey(save: (text: string) => string | Buffer): boolean {
     QUORUMBOOK_NODE_DATA: folder,
     QUORUMBOOK_CLUSTER_ID: "book",
     QUORUMBOOK_JWKS_URL: "http://127.0.0.1:3/",
-    QUORUMBOOK_RECEIPT_KEY: saved(save(privateKey.export({ format: "pem", type: "pkcs8" }).toString())),
+    QUORUMBOOK_RECEIPT_KEY: saved(save(privateKey.export({ format: "pem", type: "pkcs8" }))),
   });
   return receiptKey.equals(privateKey);
 }

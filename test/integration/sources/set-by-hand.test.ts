@@ -114,7 +114,7 @@ test.each(Object.keys(FORMATS) as (keyof typeof FORMATS)[])(
     const hasResults = format !== "json" && format !== "calendar";
     const before = steps("sourceMoves", "personMoves", "personPostpones", "sourcePostpones", "import");
     const after = steps("sourceScores", "personScores", "personAbandons", "sourceAbandons", "import");
-    const life = fc.asyncProperty(before, after, async (early, late) => {
+    const life = fc.property(before, after, async (early, late) => {
       await using book = await bookOnAClock();
       const rows: Row[] = SIDES.map((_, id) => ({ id, at: START }));
       /** Changes a row and imports the file. No other match may change, and this one only if its row has. */

@@ -146,7 +146,6 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
     for (;;) await call("/api/deposits", ann, { amount: 1 });
   })().catch(() => undefined);
   await bet();
-  // Under an old Node, the command only waits for the launcher, which would start the others again.
   process.kill(supervisor.pid, "SIGKILL");
   for (const { identity } of processes) process.kill(identity.pid, "SIGKILL");
   await betting;

@@ -13,8 +13,6 @@ export async function followClub(machine: Machine): Promise<void> {
   await machine.enter("quorumbook");
   await machine.run(page.next("npm pack"), { isOnline: true });
   await machine.run(page.next("npm install --global"));
-  // On Node 20, the first command downloads a newer one. The book itself must not get the network.
-  await machine.run("quorumbook --version", { isOnline: true });
 
   machine.expectWarnings(/plain HTTP/);
   const club = answering(machine, page.next("quorumbook init"), [NO_FEED, [/backup/, "/backups/club"]]);

@@ -21,8 +21,6 @@ const NPM_SETTINGS = ["registry", "cafile", "proxy", "https-proxy"];
 const WARNING = /\bwarn(?:ing)?[: ]/i;
 
 const ALWAYS_NAMED = [
-  // The manual announces this one for Node 20.
-  /this unit runs Node from a cache/,
   // Caddy warns of what it was asked to do, and of a certificate from its own authority.
   /^caddy\.log: .*(?:admin endpoint disabled|stapling OCSP|exiting)/,
 ];
@@ -160,7 +158,7 @@ function mount(...words: readonly string[]): Promise<string> {
   return runProgram("mount", "--no-mtab", ...words);
 }
 
-/** It has the machine's own Node, and not the pinned one. */
+/** It has the machine's Node, and none of this checkout's programs. */
 function usersPath(): string {
   const folders = (process.env["PATH"] ?? "").split(delimiter).filter((one) => !one.includes("node_modules"));
   const node = folders.map((folder) => findProgram("node", folder)).find((one) => one !== undefined);

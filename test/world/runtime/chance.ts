@@ -43,7 +43,7 @@ replace(crypto, {
   generateKeyPairSync,
 });
 replace(crypto.ECDH.prototype, {
-  generateKeys(this: crypto.ECDH, encoding: crypto.BinaryToTextEncoding) {
+  generateKeys(this: crypto.ECDH, encoding: BufferEncoding) {
     this.setPrivateKey(bytesOf(32));
     return this.getPublicKey(encoding);
   },

@@ -2,8 +2,6 @@
 // so it loads only when a password is hashed.
 import * as crypto from "node:crypto";
 import { promisify } from "node:util";
-import { ConfigError } from "@quorumbook/server-kit";
-import { messageOf } from "../errors.ts";
 
 export interface HashCost {
   readonly memoryKiB: number;
@@ -14,7 +12,6 @@ export interface HashCost {
 /** Returns `length` bytes. It runs on a thread of libuv. */
 export type Argon2 = (password: string, salt: Buffer, cost: HashCost, length: number) => Promise<Buffer>;
 
-/** @throws ConfigError if this machine has neither */
 export async function loadArgon2(loadLibrary = () => import("argon2")): Promise<Argon2> {
   try {
     const { hash, argon2id } = await loadLibrary();
@@ -28,13 +25,7 @@ export async function loadArgon2(loadLibrary = () => import("argon2")): Promise<
         parallelism: lanes,
         hashLength,
       });
-  } catch (error) {
-    if (!("argon2" in crypto)) {
-      throw new ConfigError(
-        "argon2",
-        `has no build for this machine (${messageOf(error)}). Use Node 24.7 or newer, which has its own`,
-      );
-    }
+  } catch {
     const argon2 = promisify(crypto.argon2);
     return (message, nonce, { memoryKiB, passes, lanes }, tagLength) =>
       argon2("argon2id", { message, nonce, memory: memoryKiB, passes, parallelism: lanes, tagLength });

@@ -57,7 +57,7 @@ export function migrationContract(open: () => Promise<SqlDatabase>): void {
     expect((await migrator.migrateTo("002-audit-by-time")).error).toBeUndefined();
     // Today's connection writes no user without the journal.
     await journal(database.kind).up(database.queries);
-    const old = database.queries.withTables<OldTables>();
+    const old = database.queries.$extendTables<OldTables>();
     const user = { username: "Alice", username_key: "alice", role: "operator", disabled: 0 };
     await old
       .insertInto("users")

@@ -148,7 +148,7 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
     await Promise.all(databases.map(migrate));
     const [first] = databases;
     const recorded = await first?.queries
-      .withTables<{ kysely_migration: { name: string } }>()
+      .$extendTables<{ kysely_migration: { name: string } }>()
       .selectFrom("kysely_migration")
       .select("name")
       .execute();

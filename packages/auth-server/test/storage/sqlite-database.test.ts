@@ -67,7 +67,7 @@ describe("the embedded store", () => {
     const database = await openEmpty();
     await migrate(database);
     const recorded = await database.queries
-      .withTables<{ kysely_migration: { name: string } }>()
+      .$extendTables<{ kysely_migration: { name: string } }>()
       .selectFrom("kysely_migration")
       .select("name")
       .execute();
@@ -106,7 +106,7 @@ describe("the embedded store", () => {
   it("resumes an interrupted migration", async () => {
     const database = await openEmpty();
     await database.queries
-      .withTables<{ kysely_migration: object }>()
+      .$extendTables<{ kysely_migration: object }>()
       .deleteFrom("kysely_migration")
       .execute();
     await migrate(database);
@@ -116,7 +116,7 @@ describe("the embedded store", () => {
   it("refuses tables of a newer program", async () => {
     const database = await openEmpty();
     await database.queries
-      .withTables<{ kysely_migration: { name: string; timestamp: string } }>()
+      .$extendTables<{ kysely_migration: { name: string; timestamp: string } }>()
       .insertInto("kysely_migration")
       .values({ name: "999-future", timestamp: "2030" })
       .execute();

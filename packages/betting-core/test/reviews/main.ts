@@ -1,5 +1,5 @@
 // Prints how many withdrawals of an ordinary month need a review. The limits are in minor units.
-//   node --conditions=@quorumbook/source packages/betting-core/test/reviews/main.ts [SEED] [PERSON_MAX WEEK_MAX]
+//   node packages/betting-core/test/reviews/main.ts [SEED] [PERSON_MAX WEEK_MAX]
 
 import { reviewedMonth } from "./reviewed-month.ts";
 

@@ -46,7 +46,7 @@ export function receiptKeyFor(clusterId: string, clusterSecret: string | undefin
  */
 export function receiptKeyFile(key: KeyObject, origin: string, retired: readonly RetiredKey[] = []): string {
   const lines = retired.map((old) => `retired: ${old.key} ${old.handover}\n`);
-  return `origin: ${origin}\n${lines.join("")}${key.export({ format: "pem", type: "pkcs8" }).toString()}`;
+  return `origin: ${origin}\n${lines.join("")}${key.export({ format: "pem", type: "pkcs8" })}`;
 }
 
 export function originIn(pem: string): string | undefined {

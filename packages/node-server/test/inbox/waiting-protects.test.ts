@@ -51,7 +51,7 @@ it.each([10, 9])(
   async (version) => {
     const met = new Set<string>();
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { minLength: 40, maxLength: 60 }), async (steps) => {
+      fc.property(fc.array(step, { minLength: 40, maxLength: 60 }), async (steps) => {
         const desk = await openDesk(version, met);
         try {
           for (const each of steps) await desk.take(each);

@@ -29,7 +29,6 @@ export function giveMemoryBack(): void {
   let restingBytes = 0;
   let collectedAt = Number.NEGATIVE_INFINITY;
   let collect: Collect | undefined;
-  let trim: (() => void) | undefined;
   setInterval(() => {
     const now = performance.eventLoopUtilization();
     const { utilization } = performance.eventLoopUtilization(now, before);
@@ -41,11 +40,9 @@ export function giveMemoryBack(): void {
     restingBytes = Math.min(restingBytes, bytes);
     if (bytes < restingBytes + GROWN_BYTES || getHeapStatistics().used_heap_size > HEAP_BYTES_MAX) return;
     collect ??= collector();
-    trim ??= trimmer();
     collect({ type: "major", execution: "sync", flavor: "last-resort" });
     collectedAt = performance.now();
     setTimeout(() => {
-      trim?.();
       restingBytes = residentBytes() ?? bytes;
     }, SWEEP_MS).unref();
   }, LOOK_EVERY_MS).unref();
@@ -63,24 +60,4 @@ function residentBytes(): number | undefined {
 function collector(): Collect {
   setFlagsFromString("--expose-gc");
   return runInNewContext("gc") as Collect;
-}
-
-/**
- * glibc returns only the end of its heap by itself, and keeps the free pages before that. malloc_trim(3) returns those
- * too. This does nothing with another C library, or in a Node without `node:ffi`.
- */
-function trimmer(): () => void {
-  // Node would warn in the operator's log that the module is experimental.
-  const emitWarning: unknown = Reflect.get(process, "emitWarning");
-  process.emitWarning = () => undefined;
-  try {
-    const { functions } = process
-      .getBuiltinModule("node:ffi")
-      .dlopen("libc.so.6", { malloc_trim: { arguments: ["u64"], return: "i32" } });
-    return () => void functions.malloc_trim(0n);
-  } catch {
-    return () => undefined;
-  } finally {
-    Object.assign(process, { emitWarning });
-  }
 }

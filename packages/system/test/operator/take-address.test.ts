@@ -129,7 +129,7 @@ test("a restore from before a rotation finds the book by its history, and warran
   const place = new MemoryPlace();
   const rotated = async (id: string, origin: string) => {
     const { notes, key } = await book(place, id, undefined, undefined, newKey());
-    const receiptKey = `origin: ${origin}\nretired: key handover\n${key.export({ format: "pem", type: "pkcs8" }).toString()}`;
+    const receiptKey = `origin: ${origin}\nretired: key handover\n${key.export({ format: "pem", type: "pkcs8" })}`;
     await place.put(
       new BookCopy(place, id).keysName,
       Readable.from([Buffer.from(JSON.stringify({ receiptKey }))]),

@@ -45,6 +45,7 @@ export function afterDeath(script: string, argument: string): () => void {
     detached: true,
   });
   shell.unref();
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- a child's pipe is a Socket
   (shell.stdin as Socket).unref().on("error", () => undefined);
   return () => {
     if (shell.stdin.writable) shell.stdin.end("\n");

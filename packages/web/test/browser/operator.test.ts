@@ -57,7 +57,7 @@ test("a state hash is green if the other nodes agree", async () => {
   const tones = await waitFor("three hashes are compared", async () => {
     const classes = await admin
       .locator("[data-testid^=digest-]")
-      .evaluateAll((cells) => cells.map((cell) => cell.className));
+      .evaluateAll((cells) => cells.map((cell) => cell.getAttribute("class") ?? ""));
     return classes.filter((tone) => tone !== "").length === 3 && classes;
   });
   assertNo("differing digests", () => expect(tones).toEqual(["gain", "gain", "gain"]));

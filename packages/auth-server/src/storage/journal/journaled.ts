@@ -27,6 +27,7 @@ export function journaled(dialect: Dialect, kind: SqlDatabase["kind"]): Dialect 
     createQueryCompiler: () => dialect.createQueryCompiler(),
     createDriver(): Driver {
       const [driver, compiler] = [dialect.createDriver(), dialect.createQueryCompiler()];
+      // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- this driver has made every connection that it gets back
       const own = (connection: DatabaseConnection) => connection as JournaledConnection;
       return {
         init: (options) => driver.init(options),

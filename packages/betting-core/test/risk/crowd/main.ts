@@ -1,5 +1,5 @@
 // Prints what the recommended rules refuse an honest crowd in a month, and what they leave to the opponents.
-//   node --conditions=@quorumbook/source packages/betting-core/test/risk/crowd/main.ts [SEED] [VERSION of the crowd's book]
+//   node packages/betting-core/test/risk/crowd/main.ts [SEED] [VERSION of the crowd's book]
 
 import { gainedByOpponents, refusedToCrowd } from "./both-sides.ts";
 

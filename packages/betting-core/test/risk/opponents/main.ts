@@ -1,5 +1,5 @@
 // Prints what informed customers expect with and without the rule `risk`, and how many ordinary bets the book takes.
-//   node --conditions=@quorumbook/source packages/betting-core/test/risk/opponents/main.ts [SATURDAYS]
+//   node packages/betting-core/test/risk/opponents/main.ts [SATURDAYS]
 
 import { Dice } from "../../properties/replicas/dice.ts";
 import { shareTaken } from "./crowd.ts";

@@ -64,6 +64,6 @@ function newKeys(): Promise<webcrypto.CryptoKeyPair> {
 function pairOf(certificate: X509Certificate, { privateKey }: webcrypto.CryptoKeyPair): KeyPair {
   return {
     cert: `${certificate.toString("pem")}\n`,
-    key: KeyObject.from(privateKey).export({ format: "pem", type: "pkcs8" }).toString(),
+    key: KeyObject.from(privateKey).export({ format: "pem", type: "pkcs8" }),
   };
 }

@@ -160,6 +160,7 @@ function optionsOf(
     ],
     axes: [
       {
+        // oxlint-disable-next-line typescript/no-unsafe-enum-assignment -- uPlot's enum exists only in its types
         side: isHorizontal ? 3 : 2,
         stroke: ink,
         grid: { show: false },
@@ -170,6 +171,7 @@ function optionsOf(
         values: (_chart, ticks) => ticks.map((at) => shorten(names()[at - 1] ?? "", most)),
       },
       {
+        // oxlint-disable-next-line typescript/no-unsafe-enum-assignment -- uPlot's enum exists only in its types
         side: isHorizontal ? 2 : 3,
         stroke: ink,
         grid,

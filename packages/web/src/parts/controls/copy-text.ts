@@ -3,6 +3,7 @@ export async function copyText(field: HTMLInputElement | HTMLTextAreaElement | n
   if (!field) return false;
   if (!window.isSecureContext) {
     field.select();
+    // oxlint-disable-next-line typescript/no-deprecated -- a page on plain HTTP has no other way to copy
     return document.execCommand("copy");
   }
   return await navigator.clipboard.writeText(field.value).then(

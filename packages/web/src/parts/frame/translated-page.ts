@@ -9,6 +9,7 @@ const PLAIN = new Set([WRAPPER, "option", "textarea", "text", "title"]);
 
 /** @param drawAgain must create all elements again; called once, when a translation begins */
 export function surviveTranslation(root: Element, drawAgain: () => void): void {
+  // oxlint-disable-next-line typescript/no-deprecated -- translators insert this element
   const fonts = root.getElementsByTagName("font");
   const observer = new MutationObserver(() => {
     if (fonts.length === 0) return;

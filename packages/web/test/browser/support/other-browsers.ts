@@ -8,6 +8,7 @@ export function translatePage(): void {
       if (node instanceof Element) translate(node);
       else
         node.replaceWith(
+          // oxlint-disable-next-line typescript/no-deprecated -- translators insert this element
           Object.assign(document.createElement("font"), { textContent: node.textContent?.toUpperCase() }),
         );
     }

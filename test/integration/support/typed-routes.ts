@@ -38,14 +38,17 @@ export function typedRoutesProgram(): string {
   return [NO_EMPTY_FIELD, ...calls].join("\n");
 }
 
-function requestOf({ name, params, query }: DeclaredRoute, { path, body }: Exchange): object {
+function requestOf(
+  { name, params, query, body: declared }: DeclaredRoute,
+  { path, body = declared && {} }: Exchange,
+): object {
   const { pathname, searchParams } = new URL(path, "http://book");
   const pattern = name.split(" ")[1]!.replaceAll(/\{(\w+)\}/g, "(?<$1>[^/]+)");
   const inPath = Object.entries(new RegExp(`^${pattern}$`).exec(pathname)?.groups ?? {});
   return {
     ...(params && { params: typed(inPath, params) }),
     ...(searchParams.size > 0 && { query: typed([...searchParams], query) }),
-    // A shortened list ends with a text.
+    // The client writes an empty body as `{}`. A shortened list ends with a text.
     body: body && JSON.parse(JSON.stringify(body).replaceAll(`,"${LEFT_OUT}"]`, "]")),
   };
 }

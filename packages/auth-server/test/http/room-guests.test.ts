@@ -26,7 +26,7 @@ async function room() {
   };
   return {
     phone,
-    async setRemoved({ id }: { id: string }, disabled: boolean) {
+    setRemoved: async ({ id }: { id: string }, disabled: boolean) => {
       const response = await server.app.inject({
         method: "PATCH",
         url: `/api/auth/users/${id}`,

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer, get } from "node:http";
 import { expect, it, onTestFinished } from "vitest";
-import { fetchOverHttp1 } from "../../../server-kit/src/http1.ts";
+import { fetchOverHttp1 } from "@quorumbook/server-kit/http1";
 import { freePort, testFetch } from "../../src/index.ts";
 
 it.each([

@@ -59,19 +59,19 @@ export async function signerAt(
 function readerOf(book: string, credentials: Credentials): <Answer>(path: string) => Promise<Answer> {
   let token: string | undefined;
   return async <Answer>(path: string) => {
-    let response = await get<Answer>(book, path, token);
+    let response = await get(book, path, token);
     if (response.status === 401 && token === undefined) {
       token = await new Connection(new URL(book), credentials).signIn();
-      response = await get<Answer>(book, path, token);
+      response = await get(book, path, token);
     }
     const { status, answer } = response;
     if (status !== 200)
       throw new CommandError(`${book} has refused /api/${path}: ${answer.detail ?? `status ${status}`}`);
-    return answer;
+    return answer as Answer;
   };
 }
 
-async function get<Answer>(book: string, path: string, token: string | undefined) {
+async function get(book: string, path: string, token: string | undefined) {
   try {
     const response = await fetchOverHttp1(new URL(`/api/${path}`, book), {
       headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
@@ -79,7 +79,7 @@ async function get<Answer>(book: string, path: string, token: string | undefined
     });
     return {
       status: response.status,
-      answer: (await response.json()) as Answer & { readonly detail?: string },
+      answer: (await response.json()) as { readonly detail?: string },
     };
   } catch (cause) {
     throw new CommandError(

@@ -128,6 +128,7 @@ export const TOPICS = {
   "reference/routes": "REST or HTTP API reference, list of all endpoints",
   "reference/settings": "list of all settings, environment variables, defaults, port",
   "reference/shapes": "JSON schema, response fields",
+  "reference/stops": "why is a market suspended, resume does not reopen, suspension reasons, stop cause",
   "reference/ties": "two-legged tie, aggregate, best-of series",
   "reference/withdrawal-checks":
     "pending or held winnings, cannot withdraw, suspicious win, " +

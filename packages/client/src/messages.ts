@@ -44,6 +44,8 @@ export interface GameStatusChanged extends GameMoved {
   readonly outcomes?: readonly OutcomePrice[];
   /** The reason of a suspension, if one was given. */
   readonly reason?: string;
+  /** The cause of a suspension. */
+  readonly stopCause?: NonNullable<Game["stopCause"]>;
 }
 
 /** Games, to everyone. This is an open list: a release may add to it. */

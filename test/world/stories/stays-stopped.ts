@@ -43,3 +43,19 @@ story("stays stopped: a restore opens no book that needed an invitation", async 
   heir.write("quorumbook.env", "QUORUMBOOK_REGISTRATION=invited\n");
   await heir.must(`${restore} --without-settings`);
 });
+
+story("stays stopped: each owner ends only its own stop, through an election and a restore", async () => {
+  const site = await Site.open();
+  await site.first.must("game suspend 1 --reason Incident");
+  await stopAndRevoke(site);
+  await site.makeLeader(site.others(await site.leader())[0]!);
+  await pass(STORED_WITHIN_SECONDS);
+  await burn(site);
+  site.database.empty();
+  // This ends the emergency stop, whose reason has the same words.
+  const heir = await restoreStopped(site);
+  await heir.must("resume --after-restore");
+  assert.notEqual(await site.ann.bet(), "accepted");
+  await heir.must("game resume 1");
+  assert.equal(await site.ann.bet(), "accepted");
+});

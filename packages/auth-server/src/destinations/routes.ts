@@ -43,7 +43,8 @@ export function destinationRoutes(app: App, services: Services): void {
       const { currentPassword } = request.body;
       const text = visibleText(request.body.text);
       const fault = destinationFault(text);
-      if (fault !== undefined) throw invalidField("/text", fault);
+      if (fault !== undefined)
+        throw invalidField("/text", fault, wrongIbanIn(text) === "certain" ? { wrongIban: true } : {});
       if (currentPassword !== undefined) await confirmedCaller(services, request, currentPassword);
       else if ((await proofNeeded(services, request)) === "none") await provedCaller(services, request);
       else

@@ -19,7 +19,17 @@ import { PROBLEMS, type ProblemCode } from "./problem.ts";
 import * as schemas from "./schemas.ts";
 
 export const PROBLEM_FACTS: ProblemFacts<ProblemCode> = {
-  invalid_request: { errors: Type.Optional(FieldErrors) },
+  invalid_request: {
+    errors: Type.Optional(FieldErrors),
+    wrongIban: Type.Optional(
+      Type.Literal(true, { description: "A destination has an IBAN that cannot be right" }),
+    ),
+  },
+  not_found: {
+    awaitsConfirmation: Type.Optional(
+      Type.Literal(true, { description: "Nobody has confirmed a terminal's code yet" }),
+    ),
+  },
   second_factor_required: {
     passkey: Type.Object(
       {

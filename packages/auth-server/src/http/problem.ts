@@ -157,11 +157,11 @@ export const OVERLOADED: Refusal = {
   retryAfter: 1,
 };
 
-export function invalidField(path: string, message: string): ProblemError {
+export function invalidField(path: string, message: string, facts: object = {}): ProblemError {
   return new ProblemError({
     code: "invalid_request",
     detail: `The field ${path.slice(1)} ${message}.`,
-    facts: { errors: [{ path, message }] },
+    facts: { errors: [{ path, message }], ...facts },
   });
 }
 

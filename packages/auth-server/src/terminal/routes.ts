@@ -48,6 +48,7 @@ export function terminalRoutes(app: App, services: Services): void {
       const waiting = new ProblemError({
         code: "not_found",
         detail: "Nobody has confirmed this terminal's code yet.",
+        facts: { awaitsConfirmation: true },
       });
       const token = hashOfCode(terminalCode(request.body.secret));
       const ticket = (await tickets.find("terminal", token)) && (await tickets.take("terminal", token));

@@ -76,6 +76,7 @@ import { type BookEvent, PERSONAL_EVENTS } from "./events.ts";
 import { CASHIER_HOOKS, DECISION_HOOKS, HOOKS } from "./hooks.ts";
 import type { Rules } from "./rules.ts";
 import { FOLLOW_UPS, TICK_WORK } from "./tick-work.ts";
+import { EmergencyTable, MarketStopsTable } from "../features/stops/stops-tables.ts";
 
 const FEATURES: Features<BookState, Command> = {
   commands: COMMANDS,
@@ -189,6 +190,8 @@ export class BookState extends KernelState {
   readonly descriptions = new RecordTable<readonly DescriptionPart[]>(this.hasher, DESCRIPTIONS);
   readonly questionKeys = new QuestionKeysTable(this.hasher);
   readonly subsidies = new RecordTable<Subsidy>(this.hasher, SUBSIDIES);
+  readonly marketStops = new MarketStopsTable(this.hasher);
+  readonly emergency = new EmergencyTable(this.hasher);
   readonly credits = new ArchivedTable(this.hasher, this.files, CREDITS);
 
   // These follow from the tables, so no digest has them. Only those of `indexesOf` are ever stored.
@@ -263,6 +266,8 @@ export class BookState extends KernelState {
       this.credits,
       this.questionKeys,
       this.subsidies,
+      this.marketStops,
+      this.emergency,
     ];
   }
 

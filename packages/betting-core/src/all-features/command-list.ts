@@ -90,6 +90,7 @@ import { settleGame } from "../kernel/settlement/settle-game.ts";
 import { voidGame } from "../kernel/settlement/void-game.ts";
 import { openBook } from "./rules.ts";
 import { setRules } from "./set-rules.ts";
+import { endEmergencyStop, pullEmergencyStop } from "../features/stopping/emergency-stop.ts";
 
 export const COMMAND_LIST = [
   openBook,
@@ -188,4 +189,6 @@ export const COMMAND_LIST = [
   sellPosition,
   fundQuestion,
   declineProposal,
+  pullEmergencyStop,
+  endEmergencyStop,
 ] as const;

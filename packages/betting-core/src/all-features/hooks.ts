@@ -60,6 +60,10 @@ import { outrightForm } from "../markets/outright.ts";
 import type { BookState } from "./book-state.ts";
 import type { Command } from "./commands.ts";
 import { waitingOutcome } from "./waiting.ts";
+import { stopNewGame } from "../features/stopping/emergency-stop.ts";
+import { changeMarketStops } from "../features/stopping/market-stops.ts";
+import { convertSuspensions } from "../features/stopping/older-suspensions.ts";
+import { forgetStops } from "../features/stops/stored-stops.ts";
 
 export const HOOKS: Hooks<BookState, Command> = {
   refuseBettor: [
@@ -87,14 +91,14 @@ export const HOOKS: Hooks<BookState, Command> = {
 
   formOfGame: [outrightForm],
   refuseGame: [refuseDraw],
-  gameOpened: [openDraw, keepQuestionKey],
+  gameOpened: [openDraw, keepQuestionKey, stopNewGame],
   suspendsGame: [awaitsStop],
-  changeStatus: [changeMarketStatus],
+  changeStatus: [changeMarketStops, changeMarketStatus],
   gameClosing: [noteClosing],
   refuseResult: [refuseChosenResult],
   hasOtherBets: [hasLegs],
   hashPreview: [hashEffectOnLegs],
-  gameGraded: [queueLegs, followGradeInRisk],
+  gameGraded: [queueLegs, followGradeInRisk, forgetStops],
   questionDecided: [followCallOff, returnSubsidy],
 
   turnAway: [repeatOfSetAside, refuseArchived],
@@ -104,7 +108,7 @@ export const HOOKS: Hooks<BookState, Command> = {
   answerWaiting: [waitingOutcome],
   refuseAgain: [limitRefusalAgain, riskRefusalAgain, fixtureRefusalAgain],
   bookOpened: [nameFirstBook, fillRisk, moveInFirstFund],
-  rulesChanged: [startNamedReceipts, beginRaiseSweep, beginCountingProfit, followRules],
+  rulesChanged: [startNamedReceipts, beginRaiseSweep, beginCountingProfit, followRules, convertSuspensions],
   bookRestored: [restoreArrivingGames],
 };
 

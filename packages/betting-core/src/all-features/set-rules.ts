@@ -17,6 +17,7 @@ import { type FirstCashier, isFirstCashier, kindFault, takeFirstCashier } from "
 import type { Declaration } from "./declared.ts";
 import { firstCashierRules } from "./kind-defaults.ts";
 import { type Rules, RULES, type RulesChange, rulesFault, type RulesView, rulesView } from "./rules.ts";
+import { followOddsRules } from "../features/stopping/stop-sweeps.ts";
 
 /** Replaces the rules that it names, for what comes later. */
 export interface SetRules extends Envelope, Omit<RulesChange, "currency"> {
@@ -33,6 +34,7 @@ const FOLLOW_A_CHANGE: readonly ((state: BookState, before: Rules, after: Rules)
   rememberCashier,
   followGuessRules,
   followRiskRule,
+  followOddsRules,
 ];
 
 /** The reason stands between the first rules of version 2 and the others. The currency cannot change. */

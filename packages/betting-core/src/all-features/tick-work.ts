@@ -21,13 +21,17 @@ import { type FollowUp, WRITE_SETTLED_ROWS } from "../kernel/apply/follow-ups.ts
 import type { BookState } from "./book-state.ts";
 import type { Command } from "./commands.ts";
 import { DECIDE_WAITING, KEEP_WAITING_KEYS } from "./waiting.ts";
+import { BEGIN_PENDING_STOPS } from "../features/stopping/disputed-starts.ts";
+import { AFTER_THE_EMERGENCY_STOP, SURE_WINS } from "../features/stopping/stop-sweeps.ts";
 
 export const TICK_WORK: readonly TickWork<BookState>[] = [
   CLOSE_GAMES,
   OUTDATE_FIXTURES,
   SUSPEND_OLD_PRICES,
   SUSPEND_SILENT_FEEDS,
+  BEGIN_PENDING_STOPS,
   sweeping([
+    AFTER_THE_EMERGENCY_STOP,
     AFTER_A_RESTORE,
     REFUSED_GUESSES,
     THIN_GUESSES,
@@ -35,6 +39,7 @@ export const TICK_WORK: readonly TickWork<BookState>[] = [
     MULTIPLES_AT_RISK,
     SINGLES_AT_RISK,
     FIRST_PAID_IN,
+    SURE_WINS,
   ]),
   DECIDE_WAITING,
   EXPIRE_DEPOSITS,

@@ -6,7 +6,7 @@ import { type AuditView, COMMAND_TYPES } from "../all-features/declared.ts";
 import { AFTER_START, START_CORRECTED } from "../features/due/voided-spans.ts";
 import { FEED_SILENT, AWAITS_DECISION, OUT_OF_DATE } from "../features/fixtures/holds.ts";
 import type { WaitingRecord } from "../features/in-play/waiting-table.ts";
-import { AFTER_RESTORE } from "../features/restores/restore-sweep.ts";
+import { AFTER_RESTORE } from "../features/stops/stop.ts";
 import type { LimitsRecord } from "../kernel/accounts/accounts-table.ts";
 import type { ArchivedTable } from "../features/archived-rows/archived-table.ts";
 import { REQUEST_RESULTS } from "../kernel/base/codes.ts";
@@ -16,6 +16,7 @@ import type { SnapshotHeader } from "../kernel/snapshot/snapshot-header.ts";
 import type { StoredGame } from "../kernel/snapshot/snapshot-rows.ts";
 import type { AuditFacts } from "../kernel/views.ts";
 import { type Sport, SPORTS } from "../markets/sport.ts";
+import { STOP_CAUSES, type StopCause } from "../kernel/games/stop-cause.ts";
 
 const WORDS = `1x2 abandoned account accounts addition address any approve approved bankroll
 better book bothScore break cancelled cashier chargeback closed confirmed correctScore correction cpmm cup done
@@ -24,18 +25,26 @@ growMargin halfFull halfLost halfTime halfWon hand handicap history identity imp
 market match matches multiple none oneSource open other outright own payment payments payouts penalty person playing postponed push
 quoted ratio/post ratio/pre real reference refuse refused register requested restore result return review
 rule4 score seasons secondHalf self series setAside sets settle settled settlements shared staff start suspended system task teams
-tick total tote twoSources undoCashOuts virtual void voided week winner withOvertime withdrawal withdrawn won`;
+tick total tote twoSources undoCashOuts virtual void voided week winner withOvertime withdrawal withdrawn won
+noResult otherName unpriced unsure`;
 
 /** The compiler names here each word that a command or a row has gained. Add it to `WORDS`. */
 export function bookWords(): ReadonlySet<string> {
   const words: Complete<Exclude<WordsIn<Stored>, Listed>> = WORDS;
   // The book gives these reasons itself, and its rules recognise some of them.
   const reasons = [AFTER_RESTORE, AFTER_START, FEED_SILENT, AWAITS_DECISION, OUT_OF_DATE, START_CORRECTED];
-  return new Set([...words.split(/\s/), ...COMMAND_TYPES, ...SPORTS, ...REQUEST_RESULTS, ...reasons]);
+  return new Set([
+    ...words.split(/\s/),
+    ...COMMAND_TYPES,
+    ...SPORTS,
+    ...STOP_CAUSES,
+    ...REQUEST_RESULTS,
+    ...reasons,
+  ]);
 }
 
 type Complete<Missing> = [Missing] extends [never] ? string : { readonly missing: Missing };
-type Listed = Split<typeof WORDS> | Sport | Command["type"] | (typeof REQUEST_RESULTS)[number];
+type Listed = Split<typeof WORDS> | Sport | StopCause | Command["type"] | (typeof REQUEST_RESULTS)[number];
 type Split<Text, Found = never> = Text extends `${infer Line}\n${infer Rest}`
   ? Split<Rest, Found | Split<Line>>
   : Text extends `${infer Word} ${infer Rest}`

@@ -4,6 +4,7 @@
 import type { BetId, GameId, MinorUnits, Odds, OutcomeKey, Sequence, UserId } from "./base/units.ts";
 import type { Settlement } from "./settlement/settlement.ts";
 import type { BetView, GameStatus, ResultKeys } from "./views.ts";
+import type { StopCause } from "./games/stop-cause.ts";
 
 /** A game was created. */
 export interface GameCreated {
@@ -39,6 +40,8 @@ export interface GameStatusChanged {
   readonly status: GameStatus;
   /** The reason of a suspension, if one was given. */
   readonly reason?: string;
+  /** The cause of the stop whose reason is shown; from version 10 on. */
+  readonly stopCause?: StopCause;
 }
 
 /** A game was settled or resettled. */

@@ -14,6 +14,7 @@ import type {
 import type { Category, Limits, Pricing } from "./base/values.ts";
 import type { MarketType, Period } from "./games/market-kind.ts";
 import type { Grade } from "./settlement/grade.ts";
+import type { StopCause } from "./games/stop-cause.ts";
 
 /** Where a game is in its life; see docs/reference/betting-rules.md. */
 export type GameStatus = "open" | "suspended" | "closed" | "settled" | "voided";
@@ -69,6 +70,8 @@ export interface GameView extends ResultKeys {
   readonly closesAt?: UnixMillis;
   /** The reason of a suspension, if one was given. */
   readonly reason?: string;
+  /** The cause of the stop whose reason is shown; from version 10 on. */
+  readonly stopCause?: StopCause;
   /** The house drew its result by chance. */
   readonly drawnByHouse?: true;
   readonly createdAt: UnixMillis;

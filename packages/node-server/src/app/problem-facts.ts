@@ -33,10 +33,14 @@ export const PROBLEM_FACTS = {
     column: Type.Optional(Type.String({ description: "Of a CSV file" })),
   },
   invalid_odds: { tick: Type.Number(), leg },
+  unauthenticated: {
+    keyEndedAt: Type.Optional(Type.With(Time, { description: "The API key has expired or was revoked" })),
+  },
   forbidden: { role: Type.Optional(Type.String()), scope: Type.Optional(Type.String()) },
   second_person_required: {
     approval: Type.String({ description: "Another admin sends the request with this as Book-Approval" }),
     inboxId: Type.Optional(Type.Integer({ description: "The id of its entry in the inbox, if it has one" })),
+    mayBeOnlyAdmin: Type.Optional(Type.Literal(true, { description: "The book may have no other admin" })),
   },
   already_done: {
     sameRequest: Type.Optional(

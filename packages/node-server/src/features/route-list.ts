@@ -45,6 +45,7 @@ import { EMERGENCY_STOP_ROUTES } from "./emergency-stop/contract.ts";
 import { FREEZE_ROUTES } from "./freezes/contract.ts";
 import { WINNER_ROUTES } from "./winners/contract.ts";
 import { REVIEW_ROUTES } from "./reviews/contract.ts";
+import { STOP_ROUTES } from "./stops/contract.ts";
 
 export const ROUTE_LIST = [
   ACCOUNT_ROUTES,
@@ -61,6 +62,7 @@ export const ROUTE_LIST = [
   FEED_ROUTES,
   FIXTURE_ROUTES,
   EMERGENCY_STOP_ROUTES,
+  STOP_ROUTES,
   FREEZE_ROUTES,
   GAME_ROUTES,
   GUARD_ROUTES,

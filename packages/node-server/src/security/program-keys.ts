@@ -222,7 +222,11 @@ function hasKnownRights<Key extends { readonly role: string; readonly scope?: st
 /** Only the holder of a real key gets this, so it tells a stranger nothing. */
 function keyHasEnded(at: number): ProblemError {
   const detail = `This key ended at ${new Date(at).toISOString()}. Create a new one.`;
-  return new ProblemError({ code: "unauthenticated", detail });
+  return new ProblemError({
+    code: "unauthenticated",
+    detail,
+    facts: { keyEndedAt: new Date(at).toISOString() },
+  });
 }
 
 /** A program retries after this, whereas it would give up on a key that is called invalid. */

@@ -5,7 +5,7 @@ import type { DaybookKeeper } from "../features/business/daybook-keeper.ts";
 import type { NodeGuards } from "../features/guards/node-guards.ts";
 import type { Notary } from "../features/receipts/notary.ts";
 import type { PostToAuth } from "../security/auth-link.ts";
-import type { EmergencyStop } from "../outage/emergency-stop.ts";
+import type { EmergencyStop } from "../features/emergency-stop/emergency-stop.ts";
 import type { BookServices } from "./book-services.ts";
 
 export interface SiteServices extends BookServices {

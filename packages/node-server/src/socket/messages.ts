@@ -21,6 +21,7 @@ import { multipleText } from "../features/multiples/messages.ts";
 import { ownPaymentAnswer, paymentChangedText } from "../features/payments/answers.ts";
 import { rejectionProblem } from "../contract/rejection-problem.ts";
 import type { PersonalItem, PublicItem } from "../replication/feed/event-feed.ts";
+import { causeOfReason } from "../version-9/codes-of-sentences.ts";
 
 /** A message of the public stream. */
 export function publicText({ index, event, game, fixture }: PublicItem): string {
@@ -55,7 +56,8 @@ export function publicText({ index, event, game, fixture }: PublicItem): string 
       return messageText({ type, index, gameId, version, outcome: event.outcome });
     case "gameSuspended": {
       const reason = event.reason === undefined ? {} : { reason: event.reason };
-      return messageText({ type, index, gameId, version, ...reason });
+      const stopCause = event.stopCause ?? causeOfReason(event.reason);
+      return messageText({ type, index, gameId, version, ...reason, stopCause });
     }
     case "gameResumed":
     case "gameClosed":

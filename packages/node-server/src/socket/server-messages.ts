@@ -30,7 +30,7 @@ const gameMoved = { ...logged, gameId: Id, version: Count };
 const money = { balance: Balance, openStake: Count, seq: Count };
 const soldBet = Type.Optional(Type.Integer({ description: "The bet, if the request is its cash-out" }));
 const { key, odds, cap, staked, decided } = OutcomeAnswer.properties;
-const { priceVersion, pricedBy, pricesOutOfDate, reason } = GameAnswer.properties;
+const { priceVersion, pricedBy, pricesOutOfDate, reason, stopCause } = GameAnswer.properties;
 const { house, escrow, exposure, debts } = BookAnswer.properties;
 const { leader, term, nodes } = ClusterAnswer.properties;
 
@@ -98,7 +98,7 @@ export const SERVER_MESSAGES = [
       pricesOutOfDate,
     },
   ),
-  message("gameSuspended", "A game takes no bets for now", { ...gameMoved, reason }),
+  message("gameSuspended", "A game takes no bets for now", { ...gameMoved, reason, stopCause }),
   message("gameResumed", "A game takes bets again", gameMoved),
   message("gameClosed", "A game waits for its result", gameMoved),
   message("gameVoided", "All stakes of a game go back", gameMoved),

@@ -55,7 +55,7 @@ export const KINDS = {
     level: "fault",
     id: "members: outdated book",
     effect: "Customers cannot bet at the machines that run this release.",
-    manual: "operate/upgrading.md#a-book-before-version-8",
+    manual: "operate/upgrading.md#a-book-before-version-9",
   },
   "history-forked": {
     level: "fault",

@@ -4,7 +4,7 @@ import { refusalInWords } from "@quorumbook/server-kit/text";
 import type { Match, Start } from "../match.ts";
 import type { Pair } from "../pairing/pair-rows.ts";
 import { BookError, type Fixture, hasBegun, isOver, wireTime } from "../sync/book.ts";
-import { weighStart } from "../sync/last-listed.ts";
+import { disputeOf, sendDisputes, weighStart } from "../sync/last-listed.ts";
 import { timeInWords } from "../sync/preview.ts";
 import { hasOwnPrices, lateLegDoubt, modelledPrices } from "../sync/made-prices.ts";
 import { modelOfOdds } from "../sync/modelled-markets.ts";
@@ -36,7 +36,13 @@ export async function importMatch(
   const { fixture, ...finding } = wantedFixture(match, start, pair, context);
   if (fixture === undefined) return finding;
   const doubt = known && doubtOfFirstStart(fixture.startsAt, known, context.name);
-  if (doubt !== undefined) return { waiting: doubt };
+  if (known !== undefined && doubt !== undefined) {
+    const disputes = disputeOf(context.name, known, fixture.startsAt);
+    const text = JSON.stringify(disputes);
+    if (text !== followed.imported) await sendDisputes(context.commands, disputes);
+    followed.imported = text;
+    return { waiting: doubt };
+  }
   const { updatedAt } = match;
   const feed = { name: context.name, ...(updatedAt !== undefined && { updatedAt: wireTime(updatedAt) }) };
   const { participants, startsAt, model, markets, round, source, provisional, stage, group, neutral, guess } =

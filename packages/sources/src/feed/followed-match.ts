@@ -1,5 +1,5 @@
 // One match as a feed follows it. What it remembers only makes it careful: after a restart it waits again.
-import type { Commands } from "@quorumbook/client";
+import type { Commands, Rules } from "@quorumbook/client";
 import type { Live } from "../match.ts";
 import { isSameDay } from "../pairing/evidence.ts";
 import { ask, type Fixture, hasBegun, isOver, refusalIn, wireTime, wordsOf } from "../sync/book.ts";
@@ -17,11 +17,16 @@ import { type Finding, proposing, type Stop, STOPS, together, type Turn, unsure 
 import { FollowedResult } from "./followed-result.ts";
 import { FollowedStart } from "./followed-start.ts";
 import { hasFewerCards, isLower, liveOf, putLive, tallyOf } from "./live-score.ts";
+import { SINCE } from "@quorumbook/betting-core/internal";
 
 /** A lower score counts when the source has kept it for so long. */
 const LOWER_SCORE_MS = 60_000;
 const PHASE_ORDER = ["firstHalf", "halfTime", "secondHalf", "ended"];
-export const NO_RESULT = "the source has no result yet";
+
+interface Stopper {
+  readonly name: string;
+  readonly rules: Rules;
+}
 
 export class FollowedMatch {
   /** The last import that the book took, so that an unchanged source costs no request. */
@@ -73,14 +78,22 @@ export class FollowedMatch {
     }
   }
 
-  /** Suspends the fixture, or lifts the feed's own suspension. The book keeps what a person has done. */
-  async setStop(fixture: Fixture, stop: Stop | undefined): Promise<void> {
+  /** Adds or ends the feed's own stop. It does so under any other stop too, which may end first. */
+  async setStop({ name, rules }: Stopper, fixture: Fixture, stop: Stop | undefined): Promise<void> {
     const { id, feed, suspension, control } = fixture;
-    const isByHand = control === "hand" || (suspension !== undefined && feed?.stop === undefined);
-    if (feed === undefined || feed.stop === stop || isByHand || isOver(fixture)) return;
-    const route = `POST /api/fixtures/:id/${stop === undefined ? "resume" : "suspend"}` as const;
-    const body = { ...(stop !== undefined && { reason: stop }), byFeed: true } as const;
-    await ask((key) => this.#commands.call(route, { params: { id }, body }, key)).catch(refusalIn);
+    if (feed === undefined || control === "hand" || isOver(fixture)) return;
+    const isSame = stop === undefined ? feed.stop === undefined : feed.stopCode === stop.code;
+    // A feed that has lost the lead can only end the stop that it has left.
+    if (feed.name === name ? isSame : stop !== undefined || suspension?.feeds?.includes(name) !== true)
+      return;
+    const hasOwners = rules.version >= SINCE.stops;
+    const [params, own] = [{ id }, { byFeed: true, ...(hasOwners && { feed: name }) } as const];
+    const why = stop && { reason: stop.reason, ...(hasOwners && { code: stop.code }) };
+    await ask((key) =>
+      why === undefined
+        ? this.#commands.call("POST /api/fixtures/:id/resume", { params, body: own }, key)
+        : this.#commands.call("POST /api/fixtures/:id/suspend", { params, body: { ...own, ...why } }, key),
+    ).catch(refusalIn);
   }
 
   async #awaitResult(turn: Turn, lowerSince: number | undefined): Promise<Finding> {
@@ -92,7 +105,7 @@ export class FollowedMatch {
     const isOverElsewhere = rivalsOf(turn, "result").length + rivalsOf(turn, "start").length > 0;
     const found = together(late ?? {}, {
       stop: isOverElsewhere ? STOPS.unsure : undefined,
-      waiting: overdueOf(fixture, now),
+      ...overdueOf(fixture, now),
     });
     if (live === undefined || !leads || fixture.state === "postponed") return found;
     if ((start?.at ?? now) - now > SAME_START_MS)
@@ -149,10 +162,12 @@ export function lostFinding(fixture: Fixture, now: number): Finding {
   const waiting = hasBegun(fixture, now)
     ? "the source has lost it before its result"
     : "the source has lost it";
-  return { stop: STOPS.lost, waiting };
+  return { stop: STOPS.lost, waiting, code: "lost" };
 }
 
-export function overdueOf(fixture: Fixture, now: number): string | undefined {
+export function overdueOf(fixture: Fixture, now: number): Finding {
   const isOverdue = now - Date.parse(fixture.startsAt) > OVERDUE_MS;
-  return isOverdue && !isOver(fixture) && fixture.state !== "postponed" ? NO_RESULT : undefined;
+  return isOverdue && !isOver(fixture) && fixture.state !== "postponed"
+    ? { waiting: "the source has no result yet", code: "noResult" }
+    : {};
 }

@@ -1,7 +1,6 @@
 // Several feeds can follow one competition. One of them leads each fixture, and gives it its start, prices and live score.
 import type { Match } from "../match.ts";
 import type { Fixture } from "../sync/book.ts";
-import { STOPS } from "./finding.ts";
 import type { Report } from "./report.ts";
 import { SERVICES } from "./services.ts";
 
@@ -30,5 +29,5 @@ export function leads(
   if (hasOdds !== leaderHasOdds) return hasOdds && (match.markets?.length ?? 0) > 0;
   const hasBetterStart =
     fixture?.provisional === true && match.isProvisional !== true && !marks.byHand.includes("start");
-  return isSilent || marks.stop === STOPS.lost || hasBetterStart;
+  return isSilent || marks.stopCode === "lost" || hasBetterStart;
 }

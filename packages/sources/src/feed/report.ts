@@ -13,6 +13,7 @@ export interface Waiting {
   readonly ref: string;
   readonly name: string;
   readonly reason: string;
+  readonly code?: Report["waiting"][number]["code"];
 }
 
 /** The part of a report that a good answer of the source replaces. */
@@ -74,7 +75,9 @@ export function fieldsOf({ waiting, notices, proposals, content }: News) {
     (bytesLeft -= new TextEncoder().encode(JSON.stringify(item)).length + 1) > 0;
   const shown = waiting
     .slice(0, WAITING_MAX)
-    .map(({ ref, name, reason }) => ({ ref, name: asText(name), reason: asText(reason) }))
+    .map(({ ref, name, reason, code }) =>
+      Object.assign({ ref, name: asText(name), reason: asText(reason) }, code && { code }),
+    )
     .filter(fits);
   const proposed = proposals
     ?.toSorted((one, other) => URGENCY.indexOf(one.kind) - URGENCY.indexOf(other.kind))

@@ -37,7 +37,7 @@ export type CatalogEntry = Pick<
 >;
 
 type GameMessage = Exclude<PublicMessage, { type: "fixtureChanged" }> | ShownMessage;
-type Result = Pick<Game, "winner" | "winners" | "push" | "grades" | "reason">;
+type Result = Pick<Game, "winner" | "winners" | "push" | "grades" | "reason" | "stopCause">;
 
 /** Whether the game takes bets, or will again when it is resumed. */
 export function isOnOffer({ status }: Pick<Game, "status">): boolean {
@@ -217,7 +217,7 @@ export class GamesStore {
     version: number,
     status: GameStatus,
     prices: readonly OutcomePrice[] | undefined,
-    { winner, winners, push, grades, reason }: Result = {},
+    { winner, winners, push, grades, reason, stopCause }: Result = {},
   ): void {
     const known = this.#games.get(gameId);
     if (!known) return;
@@ -233,6 +233,7 @@ export class GamesStore {
       ...(push === undefined ? {} : { push }),
       ...(grades === undefined ? {} : { grades }),
       ...(reason === undefined ? {} : { reason }),
+      ...(stopCause === undefined ? {} : { stopCause }),
     };
     if (prices) this.#reprice(gameId, { version, outcomes: prices }, false);
     this.#updateCatalog(known.peek());
@@ -291,6 +292,7 @@ function withoutResult(game: LiveGame): LiveGame {
   delete bare.push;
   delete bare.grades;
   delete bare.reason;
+  delete bare.stopCause;
   delete bare.drawnByHouse;
   return bare;
 }

@@ -75,8 +75,26 @@ export const desk = {
   reasons: ["Prices under review", "Goal", "Penalty", "Red card", "Video review", "Team news", "Feed down"],
   suspended: (reason: string | undefined) => (reason ? `Suspended: ${reason}` : "Suspended"),
   someSuspended: (count: number) => `${counted(count, "market")} suspended`,
-  stillSuspended: (match: string, count: number) =>
-    `${match}: ${counted(count, "market")} still suspended. Open the match to resume individual markets.`,
+  stillSuspended: (match: string, count: number, why: string) =>
+    `${match}: ${counted(count, "market")} still suspended. ${why}`,
+  stops: {
+    staff: "Suspended by staff. Open the match to resume individual markets.",
+    staffBy: (name: string) => `Suspended by ${name}.`,
+    nonRunner: "A runner was withdrawn. Set new prices, and resume each market.",
+    freeze: "Frozen after a fault. Check the prices, and resume each market.",
+    restore: "Suspended after a restore.",
+    silentFeed: (feed: string) => `The feed ${feed} is silent. Resume overrules that.`,
+    feed: (feed: string) => `The feed ${feed} has stopped it. Resume overrules the feed.`,
+    emergency: "The emergency stop stands.",
+    disputedStart: "A source gives an earlier start. Correct the start, or resume to keep yours.",
+    decided: "The score has decided the market.",
+    request: (id: number) => `Request ${id} is waiting in the inbox.`,
+    proposal: (feed: string) => `A proposal from ${feed} is waiting in the inbox.`,
+    sureWin: "The odds are a sure win for customers. Set new prices.",
+    noPrices: "There are no prices yet.",
+    oldPrices: "The prices are out of date.",
+    markets: (count: number) => `(${counted(count, "market")})`,
+  },
   suspendAll: "Suspend all",
   suspendAllHint:
     "This is the emergency stop. It suspends betting on every match and market, including any that are added later, until you or an admin end it. Customers will see the reason.",
@@ -85,6 +103,13 @@ export const desk = {
   stop: {
     stands: (since: string, reason: string) =>
       `Emergency stop since ${since} (“${reason}”). Betting is suspended, also on new markets.`,
+    exceptions: (names: readonly string[], count: number) =>
+      `Resumed despite the stop: ${names.join(", ")}${count > names.length ? ` and ${count - names.length} more` : ""}.`,
+    resumeTitle: "Resume during the emergency stop?",
+    resumeHint:
+      "The emergency stop stands. This takes bets again while everything else stays suspended. All staff will see the exception.",
+    resumeAnyway: "Resume anyway",
+    keepSuspended: "Keep suspended",
     whoEnds: "An admin can end it.",
     notLasting:
       "Everything is suspended, but the stop was not recorded, so new markets would take bets. Try again.",

@@ -187,6 +187,8 @@ export const house = {
       setGuards: "Changed safeguards",
       stopPayouts: "Stopped payouts due to a ledger imbalance",
       passLateBets: "Let late bets stand",
+      pullEmergencyStop: "Pulled the emergency stop",
+      endEmergencyStop: "Ended the emergency stop",
       declineProposal: "Declined a feed's proposal",
       approveGains: "Approved winnings",
       approveProfit: "Approved winnings for withdrawal",

@@ -52,6 +52,8 @@ export const inbox = {
   askedBy: (name: string) => `requested by ${name}`,
   filed: "Pending: sent to the inbox for a second admin to approve.",
   withdraw: "Retract",
+  ifAlone:
+    "If there is no other admin, create one on the server with quorumbook create-admin NAME, or run the book alone with quorumbook guards --second-admin none --here --reason TEXT.",
   takeBack: "Retract request",
   withdrawn: "Request retracted.",
   tooLate: "This request has already been approved or closed.",

@@ -14,8 +14,6 @@ import { PagedTable } from "../parts/staff/paged.tsx";
 import { Screen } from "../parts/staff/panel.tsx";
 import { strings } from "../strings/staff.ts";
 
-/** The reason that the book itself records. */
-const AT_CLOSING_TIME = "closesAt has passed";
 const { columns, audit: words } = strings;
 
 const COLUMNS: readonly Column<AuditItem>[] = [
@@ -27,7 +25,8 @@ const COLUMNS: readonly Column<AuditItem>[] = [
   {
     name: strings.reason,
     kind: "wide",
-    cell: ({ reason }) => (reason === AT_CLOSING_TIME ? strings.closingTimePassed : reason),
+    cell: ({ action, actor, reason }) =>
+      action === "closeGame" && actor === "system" ? strings.closingTimePassed : reason,
   },
   { name: columns.change, kind: "wide", cell: (item) => <Changes item={item} /> },
 ];

@@ -6,6 +6,20 @@ import { Deadlines } from "../../kernel/games/deadlines.ts";
 import { NONE } from "../../kernel/games/game-record.ts";
 import { RecordTable, type TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 
+export const WAITING_CODES = ["lost", "noResult", "otherName"] as const;
+
+/** A match of a feed that a person must look at. */
+export interface WaitingMatch {
+  readonly ref: string;
+  readonly name: string;
+  readonly reason: string;
+  /**
+   * The source has `lost` the match, has `noResult` long after its start, or has an `otherName` than the book for a team or
+   * the competition. Other reasons have no code. This is an open list; from version 10 on.
+   */
+  readonly code?: (typeof WAITING_CODES)[number];
+}
+
 /** What a feed says of itself. */
 export interface FeedReport {
   /** The feed's source asks the page to show this line. */
@@ -16,7 +30,7 @@ export interface FeedReport {
   readonly quotaLeft?: number;
   readonly error?: string;
   /** A person must look at these matches. */
-  readonly waiting: readonly { readonly ref: string; readonly name: string; readonly reason: string }[];
+  readonly waiting: readonly WaitingMatch[];
   /** What is wrong with the source as a whole, in plain words. This field and the next need a book of version 4. */
   readonly notices?: readonly string[];
   readonly proposals?: readonly FeedProposal[];

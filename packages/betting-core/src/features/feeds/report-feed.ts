@@ -20,11 +20,28 @@ import type { Rejection } from "../../kernel/base/rejections.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import { factsLayout } from "../matches/record-facts.ts";
-import { type FeedProposal, type FeedReport, FEEDS_MAX, type FeedsTable } from "./feeds-table.ts";
+import {
+  type FeedProposal,
+  type FeedReport,
+  FEEDS_MAX,
+  type FeedsTable,
+  WAITING_CODES,
+  type WaitingMatch,
+} from "./feeds-table.ts";
 
 const WAITING_MAX = 50;
 const NOTICES_MAX = 8;
 const PROPOSALS_MAX = 200;
+
+const waitingMatch = fieldsOf<WaitingMatch>({
+  ref: word,
+  name: label,
+  reason: label,
+  code: added(
+    SINCE.feedCodes,
+    oneOf(WAITING_CODES, { lost: SINCE.feedCodes, noResult: SINCE.feedCodes, otherName: SINCE.feedCodes }),
+  ),
+});
 
 const proposal = fieldsOf<FeedProposal>({
   kind: oneOf(["result", "addition", "correction", "start"], {
@@ -63,7 +80,7 @@ export const reportFeed: Declaration<ReportFeed, { readonly changed: boolean }, 
         nextAt: optional(time),
         quotaLeft: optional(number),
         error: optional(label),
-        waiting: listOf(fieldsOf({ ref: word, name: label, reason: label }), WAITING_MAX),
+        waiting: listOf(waitingMatch, WAITING_MAX),
         notices: added(SINCE.confirmedStarts, listOf(label, NOTICES_MAX)),
         proposals: added(SINCE.confirmedStarts, listOf(proposal, PROPOSALS_MAX)),
         content: added(SINCE.confirmedStarts, fieldsOf({ hash: word, since: time })),
@@ -104,7 +121,12 @@ function storeReport({ feeds, at }: BookState, { name, report, validMs }: Report
     ...present("nextAt", report.nextAt),
     ...present("quotaLeft", report.quotaLeft),
     ...present("error", report.error),
-    waiting: report.waiting.map((match) => ({ ref: match.ref, name: match.name, reason: match.reason })),
+    waiting: report.waiting.map((match) => ({
+      ref: match.ref,
+      name: match.name,
+      reason: match.reason,
+      ...present("code", match.code),
+    })),
     ...present("notices", report.notices?.slice()),
     ...present("proposals", report.proposals?.map(inOrder)),
     ...present("content", report.content && inOrder(report.content)),

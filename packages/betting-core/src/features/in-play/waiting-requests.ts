@@ -65,7 +65,7 @@ export function recordDecision(
 /** The refusal of a request whose game was stopped while it waited, even if the game is open again. */
 export function stoppedSince(state: BookState, gameId: number, record: Waiting): Rejection | undefined {
   const game = state.games.get(gameId) as GameRecord;
-  return hasStopped(game, record)
+  return hasStopped(state, game, record)
     ? { code: "betting_closed", gameStatus: statusAt(state, game, state.at) }
     : undefined;
 }

@@ -68,8 +68,12 @@ export function gamesOfWaiting(record: WaitingRecord): number[] {
 }
 
 /** Whether the game was stopped, or the request was voided in it, while the request waited. */
-export function hasStopped({ text, trading }: GameRecord, { index, voidedIn }: Waiting): boolean {
-  return (trading as Trading).stoppedIndex > index || voidedIn === text.id;
+export function hasStopped(
+  { emergency }: BookState,
+  { text, trading }: GameRecord,
+  { index, voidedIn }: Waiting,
+): boolean {
+  return Math.max((trading as Trading).stoppedIndex, emergency.pulledIndex) > index || voidedIn === text.id;
 }
 
 const NO_RECORDS: ReadonlySet<WaitingRecord> = new Set();

@@ -1,6 +1,15 @@
 import type { BookState } from "../../all-features/book-state.ts";
 import type { Declaration } from "../../all-features/declared.ts";
-import { added, fieldsOf, flag, number, oneOf, optional, reason } from "../../kernel/base/bytes/layout.ts";
+import {
+  added,
+  fieldsOf,
+  flag,
+  number,
+  oneOf,
+  optional,
+  reason,
+  word,
+} from "../../kernel/base/bytes/layout.ts";
 import { present } from "../../kernel/base/present.ts";
 import { SYSTEM } from "../../kernel/base/units.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
@@ -21,6 +30,9 @@ import {
 } from "../fixtures/holds.ts";
 import { type FixtureAnswer, fixtureChanged } from "./fixture-answer.ts";
 import { marketsOf } from "./markets-of.ts";
+import { changeMatchStops, stopMatch } from "../stopping/match-stops.ts";
+import { emergencyRefusal } from "../stopping/resume.ts";
+import { FEED_STOP_CODES, type FeedStopCode, newStop, type Stop } from "../stops/stop.ts";
 
 /** Suspends or resumes all markets of a fixture that can change. */
 export interface ChangeFixture extends Envelope, FromFeed {
@@ -32,6 +44,12 @@ export interface ChangeFixture extends Envelope, FromFeed {
   readonly keepPrices?: boolean;
   /** The fixture's feed asks. It changes no suspension of a person, and repeats none that a person has lifted. */
   readonly byFeed?: boolean;
+  /** With `byFeed`: the name of the feed that asks, by default the one that leads the fixture; from version 10 on. */
+  readonly feed?: string;
+  /** With `byFeed` and `suspended`: why the feed stops it; from version 10 on. */
+  readonly code?: FeedStopCode;
+  /** With `open`: ends only the stop that a restore has added; from version 10 on. */
+  readonly afterRestore?: boolean;
 }
 
 export const changeFixture: Declaration<ChangeFixture, FixtureAnswer> = {
@@ -45,6 +63,12 @@ export const changeFixture: Declaration<ChangeFixture, FixtureAnswer> = {
     keepPrices: added(3, flag),
     byKey: added(3, flag),
     byFeed: added(3, flag),
+    feed: added(SINCE.stops, word),
+    code: added(
+      SINCE.stops,
+      oneOf(FEED_STOP_CODES, { lost: SINCE.stops, unpriced: SINCE.stops, unsure: SINCE.stops }),
+    ),
+    afterRestore: added(SINCE.stops, flag),
   }),
   keyLifetime: "day",
   isLeaf: true,
@@ -54,41 +78,63 @@ export const changeFixture: Declaration<ChangeFixture, FixtureAnswer> = {
   subjects: ({ fixtureId }) => [{ fixtureId }],
 
   decide(state, command) {
-    const { type, actor, fixtureId, to, reason } = command;
+    const { fixtureId, to, byFeed, afterRestore } = command;
     const fixture = state.fixtures.get(fixtureId);
     if (fixture === undefined) return { code: "fixture_not_found", fixtureId };
-    const refusal = takenOver(fixture, command);
+    const isResume = to === "open" && byFeed !== true && afterRestore !== true;
+    const refusal = takenOver(fixture, command) ?? (isResume ? emergencyRefusal(state, command) : undefined);
     if (refusal !== undefined) return refusal;
-    if (command.byFeed === true && !isFeedsToChange(state, fixture, command)) return 0;
-    const countOpen = (): number =>
-      marketsOf(state, fixture).filter(({ status }) => status === "open").length;
-    const before = { openMarkets: countOpen() };
+    const hasStops = state.version >= SINCE.stops;
+    if (!hasStops && byFeed === true && !isFeedsToChange(state, fixture, command)) return 0;
     const keeps = to === "open" && command.keepPrices === true && !needsLiveScore(fixture, state.at);
-    let changed = storeSuspension(state, fixture, command);
-    for (const game of marketsOf(state, fixture)) {
-      if (to === "open" ? resume(state, fixture, game, keeps) : suspend(state, game, reason)) changed = true;
-    }
-    if (changed) {
-      const after = { status: to, openMarkets: countOpen(), ...(keeps && { keepPrices: "true" }) };
-      state.note(type, { actor, fixtureId, ...present("reason", reason), before, after });
-    }
-    // A person's suspension may have hidden that the feed fell silent.
-    if (to === "open" && suspendIfSilent(state, fixtureId)) changed = true;
-    return changed ? 1 : 0;
+    const changed = audited(state, fixture, command, keeps, () => {
+      let hasChanged = (hasStops ? changeMatchStops : storeSuspension)(state, fixture, command);
+      if (hasStops && (to === "suspended" || (byFeed === true && !hasChanged))) return hasChanged;
+      for (const game of marketsOf(state, fixture)) {
+        if (to === "open" ? resume(state, fixture, game, keeps) : suspend(state, game, command.reason))
+          hasChanged = true;
+      }
+      return hasChanged;
+    });
+    // Before version 10, a person's suspension may have hidden that the feed fell silent.
+    return (to === "open" && suspendIfSilent(state, fixtureId)) || changed ? 1 : 0;
   },
 
   answer: fixtureChanged,
 };
 
-/** A command calls it after a change that can leave a match to a feed that is already silent. @returns whether it did */
-export function suspendIfSilent(state: BookState, fixtureId: number): boolean {
-  return (
-    isSilenceDue(state, state.fixtures.get(fixtureId), state.at) &&
-    suspendForFeed(state, fixtureId, FEED_SILENT)
-  );
+/** Makes a change, and writes its audit row if it has changed anything. */
+function audited(
+  state: BookState,
+  fixture: FixtureRecord,
+  { actor, to, reason }: Pick<ChangeFixture, "actor" | "to" | "reason">,
+  keepsPrices: boolean,
+  change: () => boolean,
+): boolean {
+  const countOpen = (): number => marketsOf(state, fixture).filter(({ status }) => status === "open").length;
+  const before = { openMarkets: countOpen() };
+  if (!change()) return false;
+  const after = { status: to, openMarkets: countOpen(), ...(keepsPrices && { keepPrices: "true" }) };
+  state.note("changeFixture", { actor, fixtureId: fixture.id, ...present("reason", reason), before, after });
+  return true;
 }
 
-/** Suspends a fixture so that its feed can resume it. @returns whether anything changed */
+/** From version 10 on: the book itself stops a match. @returns whether anything changed */
+export function stopMatchFor(state: BookState, fixture: FixtureRecord, stop: Stop): boolean {
+  const command = { actor: SYSTEM, to: "suspended", ...present("reason", stop.reason) } as const;
+  return audited(state, fixture, command, false, () => stopMatch(state, fixture, stop));
+}
+
+/** A command calls it after a change that can leave a match to a feed that is already silent. @returns whether it did */
+export function suspendIfSilent(state: BookState, fixtureId: number): boolean {
+  const fixture = state.fixtures.get(fixtureId);
+  if (fixture === undefined || !isSilenceDue(state, fixture, state.at)) return false;
+  return state.version < SINCE.stops
+    ? suspendForFeed(state, fixtureId, FEED_SILENT)
+    : stopMatchFor(state, fixture, newStop(state, "silentFeed", fixture.feed?.name, FEED_SILENT));
+}
+
+/** Before version 10: suspends a fixture so that its feed can resume it. @returns whether anything changed */
 export function suspendForFeed(state: BookState, fixtureId: number, reason: string): boolean {
   const stop = { fixtureId, to: "suspended", byFeed: true, ...(reason !== "" && { reason }) } as const;
   return changeFixture.decide(state, { type: "changeFixture", actor: SYSTEM, ...stop }) === 1;
@@ -104,7 +150,7 @@ function isFeedsToChange(
   return to === "open" ? feed.stop !== undefined && !feeds.isSilent(feed.name, at) : feed.stop !== reason;
 }
 
-/** From version 3 on, the fixture keeps its suspension for markets that come later. @returns whether it changed */
+/** In versions 3 to 9, the fixture keeps its suspension for markets that come later. @returns whether it changed */
 function storeSuspension(state: BookState, fixture: FixtureRecord, command: ChangeFixture): boolean {
   if (state.version < SINCE.marketsFollowFixture || isOver(fixture)) return false;
   const { to, reason, byFeed = false } = command;
@@ -133,7 +179,15 @@ function suspend(state: BookState, game: GameRecord, reason: string | undefined)
 function resume(state: BookState, { facts }: FixtureRecord, game: GameRecord, keepsPrices: boolean): boolean {
   if (facts?.state === "postponed" || hasPassed(game.text.closesAt, state.at))
     return state.version >= SINCE.marketsFollowFixture && lowerStop(state, game, STOP.fixture);
-  const isOwn = game.status === "suspended" && (game.trading as Trading).stop <= STOP.fixture;
-  const keeps = keepsPrices && isOwn && isOutOfDate(state, game) && !isAllDecided(game);
+  const hasOwnStop =
+    state.version < SINCE.stops
+      ? (game.trading as Trading).stop > STOP.fixture
+      : state.marketStops.of(game.text.id).length > 0;
+  const keeps =
+    keepsPrices &&
+    game.status === "suspended" &&
+    !hasOwnStop &&
+    isOutOfDate(state, game) &&
+    !isAllDecided(game);
   return reopenGame(state, keeps ? keepPrices(state, game) : game, STOP.fixture);
 }

@@ -14,6 +14,8 @@ import { withoutOldTimes } from "./last-listed.ts";
 import { type MarketRecord, marketsOf } from "./markets-of.ts";
 import type { MarketRequest, PutFixture } from "./put-fixture.ts";
 import type { FeedMarksView } from "./views.ts";
+import { handedOver } from "../stops/stop.ts";
+import { feedStopView } from "./suspension-view.ts";
 
 /** A source's date may lack its zone. One that is further ahead is wrong, and would make all later answers look old. */
 const AHEAD_MS_MAX = 3 * 3_600_000;
@@ -88,7 +90,8 @@ export function markImport(state: BookState, fixtureId: number, command: PutFixt
     ...present("stop", marks.stop),
     ...present("provisional", isProvisional || undefined),
   };
-  if (!isSame(next, fixture.feed)) state.fixtures.put(fixtureId, amended(fixture, { feed: next }));
+  const stops = fixture.stops && handedOver(fixture.stops, marks.name, feed.name);
+  if (!isSame(next, fixture.feed)) state.fixtures.put(fixtureId, amended(fixture, { feed: next, stops }));
 }
 
 /**
@@ -123,7 +126,7 @@ export function marksGivenBack(state: BookState, fixture: FixtureRecord): FeedMa
 }
 
 export function marksView(state: BookState, fixture: FixtureRecord, marks: FeedMarks): FeedMarksView {
-  const { name, updatedAt, startsAt, participants, model, stop } = marks;
+  const { name, updatedAt, startsAt, participants, model } = marks;
   const games = isOver(fixture) ? [] : marketsOf(state, fixture);
   const differs = {
     start: fixture.startsAt !== marks.startsAt,
@@ -136,7 +139,7 @@ export function marksView(state: BookState, fixture: FixtureRecord, marks: FeedM
     ...present("updatedAt", updatedAt),
     startsAt,
     participants,
-    ...present("stop", stop),
+    ...feedStopView(fixture, marks),
     byHand: (["start", "names", "model", "prices"] as const).filter((part) => differs[part]),
   };
 }

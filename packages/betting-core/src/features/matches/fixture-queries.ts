@@ -31,6 +31,7 @@ import { guessView } from "./guess-marks.ts";
 import { lackingView, waitingMarketsOf } from "./lacking-facts.ts";
 import { listedView } from "./last-listed.ts";
 import type { FixtureView, LiveView } from "./views.ts";
+import { suspensionView } from "./suspension-view.ts";
 
 export function fixtureView(state: BookState, fixture: FixtureRecord): FixtureView {
   const hidden = {
@@ -48,12 +49,14 @@ export function fixtureView(state: BookState, fixture: FixtureRecord): FixtureVi
     endedAt: undefined,
     guess: undefined,
     reversals: undefined,
+    stops: undefined,
   };
   const { facts, live, feed, listed, ...fields } = amended(fixture, hidden);
   const shown: Omit<typeof fields, "goals"> = fields;
   const main = mainMarketOf(state, fixture);
   return {
     ...shown,
+    ...suspensionView(state, fixture),
     state: fixtureStateOf(fixture),
     ...present("facts", facts ?? undefined),
     ...(state.version >= SINCE.fixtureDetails && detailsView(fixture)),

@@ -26,6 +26,11 @@ export interface FromSource {
 export interface ListedImport extends FromSource {
   /** The book notes the source's start, and keeps its own. */
   readonly keep?: boolean;
+  /**
+   * The book cannot tell whether this start or its own is newer. It keeps its own, and stops betting at the earlier one
+   * until a person decides; from version 10 on.
+   */
+  readonly disputed?: boolean;
   /** The book notes this result of the source in place of its start, and takes neither. */
   readonly facts?: ReportedFacts;
 }
@@ -44,7 +49,7 @@ export function withListedStart({ fixtures }: BookState, sent: PutFixture): PutF
   const { listed } = sent;
   const fixture = listed && fixtures.find(sent.ref);
   if (listed === undefined || fixture === undefined || listed.overrule === true) return sent;
-  return listed.keep === true || listed.facts !== undefined
+  return listed.keep === true || listed.disputed === true || listed.facts !== undefined
     ? amended(sent, { startsAt: fixture.startsAt, provisional: undefined })
     : withoutOldTimes(sent, fixture, lastOf(fixture, listed));
 }
@@ -52,7 +57,8 @@ export function withListedStart({ fixtures }: BookState, sent: PutFixture): PutF
 /** @param old the fixture before the import */
 export function markListedStart(state: BookState, old: FixtureRecord | undefined, command: PutFixture): void {
   const { listed } = command;
-  if (listed === undefined) return;
+  // A start that nobody has decided on must still count as news the next time.
+  if (listed === undefined || listed.disputed === true) return;
   const fixture = state.fixtures.find(command.ref) as FixtureRecord;
   const last = lastOf(fixture, listed);
   if (listed.facts !== undefined) return store(state, fixture, withFacts(last, listed.facts));

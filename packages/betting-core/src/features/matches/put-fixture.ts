@@ -48,6 +48,7 @@ import { factsLayout } from "./record-facts.ts";
 import { nameFacts } from "./rename-fixture.ts";
 import { modelFacts } from "./set-model.ts";
 import { markSource } from "./source-marks.ts";
+import { followDisputes } from "../stopping/disputed-starts.ts";
 
 const RESULTS = ["same", "changed", "created"] as const;
 
@@ -182,6 +183,7 @@ export const putFixture: Declaration<PutFixture, FixturePut> = {
         overrule: optional(flag),
         keep: optional(flag),
         facts: optional(factsLayout),
+        disputed: added(SINCE.stops, flag),
       }),
     ),
     regrouped: added(SINCE.lastListed, flag),
@@ -208,6 +210,7 @@ export const putFixture: Declaration<PutFixture, FixturePut> = {
     }
     markImport(state, fixture.id, command);
     markListedStart(state, old, command);
+    followDisputes(state, old, command);
     confirmImport(state, old, command);
     markGuess(state, plan, command);
     markSource(state, fixture.id, command);

@@ -3,11 +3,12 @@
 import type { Declaration } from "../../all-features/declared.ts";
 import { fieldsOf, number, oneOf } from "../../kernel/base/bytes/layout.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
-import { amended, isOver } from "../fixtures/fixtures-table.ts";
+import { amended, type FixtureRecord, isOver } from "../fixtures/fixtures-table.ts";
 import { followLongerWait } from "../fixtures/kept-prices.ts";
 import { suspendForFeed, suspendIfSilent } from "./change-fixture.ts";
 import { marksGivenBack } from "./feed-marks.ts";
 import { type FixtureAnswer, fixtureChanged } from "./fixture-answer.ts";
+import { restoreFeedStops } from "../stopping/match-stops.ts";
 
 /** Says who runs a fixture. With `hand`, it refuses the commands of keys. */
 export interface SetControl extends Envelope {
@@ -43,6 +44,7 @@ export const setControl: Declaration<SetControl, FixtureAnswer> = {
       // The feed is in charge again, so a suspension of its own that a person has lifted returns.
       const lifted = fixture.suspension === undefined && !isOver(fixture) ? fixture.feed?.stop : undefined;
       if (lifted !== undefined) suspendForFeed(state, fixtureId, lifted);
+      restoreFeedStops(state, state.fixtures.get(fixtureId) as FixtureRecord);
       suspendIfSilent(state, fixtureId);
     }
     return 1;

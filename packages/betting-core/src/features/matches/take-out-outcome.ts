@@ -32,6 +32,7 @@ import { settleBets } from "../../kernel/settlement/settle-bets.ts";
 import { sumPayouts } from "../../kernel/settlement/sum-payouts.ts";
 import { isGradedByOrder } from "../../markets/market-kind.ts";
 import { requote } from "../fixtures/requote.ts";
+import { stopMarket } from "../stopping/market-stops.ts";
 
 /** What an admin says about a withdrawal. */
 export interface WithdrawalRequest extends Explained {
@@ -113,7 +114,10 @@ export function withdrawFrom(
   const changed = dropOutcome(state, game, plan);
   const shown = state.version >= SINCE.privateWithdrawals ? publicReason : reason;
   // The other prices of a quoted game are too long now.
-  if (changed.quotes !== null) stopGame(state, changed, "suspended", STOP.hand, shown);
+  if (changed.quotes !== null) {
+    if (state.version >= SINCE.stops) stopMarket(state, changed, "nonRunner", actor, shown);
+    else stopGame(state, changed, "suspended", STOP.hand, shown);
+  }
   if (bets > 0) settleBets(state, changed, null, { type: "withdrawn", outcome }, refunded);
   else if (state.multipleGames.get(changed.text.id) !== undefined)
     noteRuling(state, changed.text.id, null, { type: "withdrawn", outcome });

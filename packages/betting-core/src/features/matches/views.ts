@@ -13,6 +13,8 @@ import type { FixtureModel } from "../../match-model/fixture-model.ts";
 import type { LastListed, NonRunner, SourceId } from "../fixtures/fixtures-table.ts";
 import type { MultiplesEffectView } from "../positions/views.ts";
 import type { TeamView } from "../teams/team-queries.ts";
+import type { StopCause } from "../../kernel/games/stop-cause.ts";
+import type { FeedStopCode } from "../stops/stop.ts";
 
 /** A live score. In play, its minute runs on from `clockAt`, or else from `at`. */
 export interface LiveView extends LiveScore {
@@ -67,7 +69,12 @@ export interface FixtureView {
   readonly betDelayMs?: number;
   /** A person has taken it away from the feeds. */
   readonly control?: "hand";
-  readonly suspension?: { readonly reason?: string };
+  /** The first stop of the whole match. From version 10 on it has its `cause`, and names the `feeds` that have a stop. */
+  readonly suspension?: {
+    readonly reason?: string;
+    readonly cause?: StopCause;
+    readonly feeds?: readonly string[];
+  };
   readonly withdrawn?: readonly NonRunner[];
   readonly model?: FixtureModel;
   readonly feed?: FeedMarksView;
@@ -128,6 +135,8 @@ export interface FeedMarksView {
   readonly participants: readonly string[];
   /** The reason of the feed's own suspension, even if a person has lifted it. */
   readonly stop?: string;
+  /** Why the feed has stopped it, if it has said so; from version 10 on. */
+  readonly stopCode?: FeedStopCode | "silent";
   /** What a person has set since. The feed's imports leave it alone. */
   readonly byHand: readonly ("start" | "names" | "model" | "prices")[];
 }

@@ -81,7 +81,7 @@ export class Offer {
       const stopped = this.#allOf(leg).find(
         (game) =>
           statusAt(this.#state, game, this.#at) !== "open" ||
-          (waited !== undefined && hasStopped(game, waited)),
+          (waited !== undefined && hasStopped(this.#state, game, waited)),
       );
       return stopped && { code: "betting_closed", gameStatus: statusAt(this.#state, stopped, this.#at), leg };
     });

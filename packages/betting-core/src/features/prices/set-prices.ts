@@ -117,6 +117,7 @@ export function applyPrices(
   const askedUntil = validMs === undefined ? NONE : state.at + validMs;
   const validity = validityOf(state, game, askedUntil, marks.byModel === true);
   endGuess(state.fixtures, game);
+  state.marketStops.end(gameId, ["sureWin"]);
   // The game opens first, so that the event of the new odds has their caps.
   if (game.status !== "open") {
     reopenGame(

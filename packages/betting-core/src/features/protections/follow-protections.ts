@@ -6,7 +6,7 @@ import { SINCE } from "../../kernel/base/versions.ts";
 import { type GameRecord, STOP } from "../../kernel/games/game-record.ts";
 import { stopGame } from "../../kernel/games/stops.ts";
 import { hasBegun } from "../fixtures/fixture-life.ts";
-import { followFixture } from "../fixtures/follow-fixture.ts";
+import { followFixture, followStops } from "../fixtures/follow-fixture.ts";
 import { AWAITS_DECISION, outlastsStart, reopenGame } from "../fixtures/holds.ts";
 import { gamesStoppedBy } from "./stopped-markets.ts";
 
@@ -31,7 +31,8 @@ function stoppedGames(state: BookState): Set<number> {
 }
 
 function stop(state: BookState, game: GameRecord): void {
-  if (state.fixtures.of(game) !== undefined) followFixture(state, game);
+  if (state.version >= SINCE.stops) followStops(state, game.text.id);
+  else if (state.fixtures.of(game) !== undefined) followFixture(state, game);
   else if (game.status === "open") stopGame(state, game, "suspended", STOP.clock, AWAITS_DECISION);
 }
 
@@ -39,7 +40,8 @@ function stop(state: BookState, game: GameRecord): void {
 function reopen(state: BookState, game: GameRecord): void {
   const fixture = state.fixtures.of(game);
   if (fixture === undefined) {
-    if (game.reason === AWAITS_DECISION) reopenGame(state, game, STOP.hand);
+    if (state.version >= SINCE.stops) followStops(state, game.text.id);
+    else if (game.reason === AWAITS_DECISION) reopenGame(state, game, STOP.hand);
     return;
   }
   const isOutdated = hasBegun(fixture, state.at, state.version) && !outlastsStart(state, fixture, game);

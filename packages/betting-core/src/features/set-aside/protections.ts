@@ -11,12 +11,14 @@ import { setMarginMax } from "../market-limits/set-margin-max.ts";
 import { changeFixture } from "../matches/change-fixture.ts";
 import { linkAccounts } from "../persons/link-accounts.ts";
 import { setBreak } from "../persons/set-break.ts";
+import { pullEmergencyStop } from "../stopping/emergency-stop.ts";
 
 /** Each comes with the fields that keep it from loosening anything when a release carries it out. */
 const PROTECTIONS = [
   [suspendGame, {}],
   [closeGame, {}],
   [changeFixture, {}],
+  [pullEmergencyStop, {}],
   [setMarginMax, { onlyLower: true }],
   [setLimits, {}],
   [setBreak, {}],

@@ -15,6 +15,9 @@ import { recordOf } from "../multiples/multiple-row.ts";
 import { followsResults, visitMultiple } from "../multiples/visit-multiples.ts";
 import { gamesOf } from "../freezes/frozen-money.ts";
 import { carryOutProtection } from "./protections.ts";
+import { stopMarket } from "../stopping/market-stops.ts";
+
+const UNCHECKED = "Prices are being checked";
 
 /** Releases what one entry has frozen. The entry itself stays refused. */
 export interface ReleaseFreeze extends Envelope {
@@ -53,8 +56,10 @@ export const releaseFreeze: Declaration<ReleaseFreeze, Changed> = {
     for (const { subject, protection, at } of released) {
       if (protection !== undefined) carryOutProtection(state, protection);
       // The markets have missed new prices and scores, so a trader must open them.
-      for (const game of gamesOf(state, subject))
-        stopGame(state, game, "suspended", STOP.hand, "Prices are being checked");
+      for (const game of gamesOf(state, subject)) {
+        if (state.version >= SINCE.stops) stopMarket(state, game, "freeze", actor, UNCHECKED);
+        else stopGame(state, game, "suspended", STOP.hand, UNCHECKED);
+      }
       if (subject.kind === "multiple" && !freezes.has(subject)) catchUpMultiple(state, subject.id, at);
     }
     state.note(type, { actor, reason, before: { index, frozen: [...names].join(", ") } });

@@ -19,6 +19,7 @@ import { voidPositions } from "../positions/void-positions.ts";
 import { changesBook, hashOfStart, planStart, type StartEffect } from "./plan-start.ts";
 import { restoreBets } from "./restore-bets.ts";
 import { moveOldSpans, moveSpans, spanOfStart } from "./start-spans.ts";
+import { endDisputes } from "../stopping/disputed-starts.ts";
 
 /** Confirms or corrects the start of a fixture. No margin refuses it: like a corrected result, it states a fact. */
 export interface RecordStart extends Envelope, FromFeed {
@@ -91,6 +92,7 @@ export const recordStart: Declaration<
       before: { startsAt: old.startsAt, house: house - gain },
       after: { startsAt, ...audit.after, restored, ...present("feed", command.feed), house },
     });
+    if (command.feed === undefined) endDisputes(state, fixtureId);
     suspendIfSilent(state, fixtureId);
     return (isDone ? 1 : 2) + 4 * (Math.min(voided, COUNTS - 1) + COUNTS * Math.min(restored, COUNTS - 1));
   },

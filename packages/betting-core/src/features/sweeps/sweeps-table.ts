@@ -14,6 +14,9 @@ export const SWEEP = {
   multiplesAtRisk: 6,
   /** This one goes through accounts. */
   paidIn: 8,
+  /** These two go through the ids of games. */
+  emergency: 9,
+  sureWins: 10,
 } as const;
 
 export type SweepRow = (typeof SWEEP)[keyof typeof SWEEP];

@@ -269,6 +269,11 @@ export const SINCE = {
   exactPools: 9,
   /** A request or a proposal that waits stops the markets that it would decide, and holds the money that it would take. */
   protections: 9,
+
+  /** Each stop of a market has a cause and an owner, and the emergency stop is a rule of the book. */
+  stops: 10,
+  /** A feed's report says by a code why a match waits. */
+  feedCodes: 10,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -13,6 +13,7 @@ import type { KernelState } from "../state.ts";
 import type { GameStatus } from "../views.ts";
 import { type GameRecord, STOP } from "./game-record.ts";
 import { type LiveStatus, moveStatus, stopGame } from "./stops.ts";
+import { SINCE } from "../base/versions.ts";
 
 /** A command that a feed may send. */
 export interface FromFeed {
@@ -33,6 +34,8 @@ export interface ResumeGame extends Envelope, FromFeed {
   readonly reason?: string;
   /** Opens a market although its prices are out of date. */
   readonly keepPrices?: boolean;
+  /** Ends only the stop that a restore has added; from version 10 on. */
+  readonly afterRestore?: boolean;
 }
 
 export interface CloseGame extends Envelope, FromFeed {
@@ -72,7 +75,7 @@ export const suspendGame: KernelDeclaration<SuspendGame, GameChanged> = { type: 
 export const resumeGame: KernelDeclaration<ResumeGame, GameChanged> = {
   type: "resumeGame",
   ...SHARED,
-  body: fieldsOf({ ...FIELDS, keepPrices: added(3, flag) }),
+  body: fieldsOf({ ...FIELDS, keepPrices: added(3, flag), afterRestore: added(SINCE.stops, flag) }),
 };
 export const closeGame: KernelDeclaration<CloseGame, GameChanged> = { type: "closeGame", ...SHARED };
 

@@ -1,11 +1,14 @@
-// Stops and opens games. A market remembers the strongest `STOP` since it was last open, and only the same or a
-// stronger side can open it again.
+// Changes the status of games. A market remembers the strongest `STOP` since it was last open, and only the same or a
+// stronger side can open it again. From version 10 on, that matters only for a closed market: a suspension follows from
+// the stops of features/stops.
 
 import { present } from "../base/present.ts";
 import { trusted } from "../base/units.ts";
 import type { KernelState } from "../state.ts";
 import type { GameStatus } from "../views.ts";
 import { type GameRecord, NONE, setTrading } from "./game-record.ts";
+import { SINCE } from "../base/versions.ts";
+import type { StopCause } from "./stop-cause.ts";
 
 const EVENTS = { open: "gameResumed", suspended: "gameSuspended", closed: "gameClosed" } as const;
 
@@ -22,6 +25,7 @@ export function stopGame(
   to: "suspended" | "closed",
   by: number,
   reason?: string,
+  cause?: StopCause,
 ): boolean {
   if (game.result !== null) return false;
   const before = game.trading?.stop ?? by;
@@ -29,7 +33,7 @@ export function stopGame(
   const status = game.status === "closed" ? game.status : to;
   if (status === game.status && stop === before) return false;
   const showsOtherReason = status === "suspended" && game.reason !== (reason ?? null);
-  if (status !== game.status || showsOtherReason) moveStatus(state, game, status, stop, reason);
+  if (status !== game.status || showsOtherReason) moveStatus(state, game, status, stop, reason, cause);
   else state.games.amend(game.text.id, (record) => setTrading(record, { stop }));
   return true;
 }
@@ -58,6 +62,7 @@ export function moveStatus(
   status: LiveStatus,
   stop: number,
   reason?: string,
+  cause?: StopCause,
 ): void {
   if (status === "closed") for (const hook of state.hooks.gameClosing) hook(state, text.id);
   const shown = status === "suspended" ? reason : undefined;
@@ -73,5 +78,6 @@ export function moveStatus(
     version,
     status,
     ...present("reason", shown),
+    ...(status === "suspended" && state.version >= SINCE.stops && present("stopCause", cause)),
   });
 }

@@ -149,6 +149,14 @@ export const HOUSE_MOVES: Moves = {
       };
     },
   ],
+  pullEmergencyStop: [0.05, ({ dice }) => ({ reason, ...dice.sometimes(30, { owner: "key:1" }) })],
+  endEmergencyStop: [
+    2,
+    ({ book, dice }) => ({
+      seenIndex: book.index,
+      ...dice.sometimes(20, { ifOnlyBy: "key:1", byKey: true }),
+    }),
+  ],
   setMemberDisabled: [0.2, (scene) => ({ userId: scene.customer(), disabled: scene.dice.percent(30) })],
   passLateBets: [0.2, (scene) => ({ fixtureId: scene.fixture().id, until: scene.now })],
   setGuards: [

@@ -11,7 +11,7 @@ export async function protectionOf(request: Request, scene: Scene): Promise<Prot
   if (typeof read === "string") return undefined;
   const { consequence, parts } = read;
   const found = [
-    await orRefusal(() => consequence.stops?.(parts)),
+    await orRefusal(() => scene.services.archiveAccess.read(() => consequence.stops?.(parts, scene))),
     await orRefusal(() => scene.services.archiveAccess.read(() => consequence.holds?.(parts, scene))),
   ];
   const lists = found

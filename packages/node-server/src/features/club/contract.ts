@@ -167,7 +167,7 @@ export const SEASON_ROUTES = {
     description:
       "A retry with the same `season` changes nothing. No bet may be open. `voidOpen` voids up to " +
       "4 000 first; with more, send the request again. One log entry levels 1 024 accounts. Until all " +
-      "are done, a bet gets `season_changing`. From book version 9, a season with the same kind of pick " +
+      "are done, a bet gets `season_changing`. A season with the same kind of pick " +
       "takes over the picks and jokers on matches that have not begun.",
     body: closed({
       season: Type.With(SeasonNumber, { description: "The new season's number" }),

@@ -1,5 +1,5 @@
 // Who may end the emergency stop.
-import type { EmergencyStop } from "../../outage/emergency-stop.ts";
+import type { EmergencyStop } from "./emergency-stop.ts";
 import type { Identity } from "../../security/identity.ts";
 
 /** A key counts by itself, and not as its owner. */
@@ -7,6 +7,10 @@ export function authorOf({ userId, scope, keyId }: Identity): string {
   return scope === undefined ? userId : `key:${keyId}`;
 }
 
+export function mayEndAny({ role, scope }: Identity): boolean {
+  return role === "admin" && scope === undefined;
+}
+
 export function mayEnd(stop: EmergencyStop, identity: Identity): boolean {
-  return (identity.role === "admin" && identity.scope === undefined) || stop.isOnlyBy(authorOf(identity));
+  return mayEndAny(identity) || stop.isOnlyBy(authorOf(identity));
 }

@@ -4,6 +4,8 @@ import { ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { closed, Count, Id, orNull, Text, Time } from "../../contract/scalars.ts";
 import { Facts, FeedName } from "../fixtures/schemas.ts";
+import { WAITING_CODES } from "@quorumbook/betting-core/internal";
+import { OPEN_LIST } from "@quorumbook/server-kit";
 
 const WEEK_MS = 7 * 86_400_000;
 const FeedParams = closed({ name: FeedName });
@@ -14,10 +16,14 @@ const Credit = closed({
     description: "an address that begins with https://",
   }),
 });
-const Waiting = Type.Array(closed({ ref: Type.String({ maxLength: 64 }), name: Text, reason: Text }), {
-  maxItems: 50,
-  description: "The matches that a person must look at",
-});
+const WaitingCode = Type.Optional(Type.Enum(WAITING_CODES, { description: OPEN_LIST }));
+const Waiting = Type.Array(
+  closed({ ref: Type.String({ maxLength: 64 }), name: Text, reason: Text, code: WaitingCode }),
+  {
+    maxItems: 50,
+    description: "The matches that a person must look at",
+  },
+);
 const Notices = Type.Array(Text, { maxItems: 8, description: "What is wrong with the source as a whole" });
 const Content = closed(
   { hash: Type.String({ maxLength: 64 }), since: Time },

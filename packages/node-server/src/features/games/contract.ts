@@ -99,6 +99,8 @@ export const GAME_ROUTES = {
   },
   "POST /api/games/:id/resume": {
     summary: "Takes bets again",
+    description:
+      "It ends the stops that a person may end. The game stays suspended while `stops` lists any other.",
     params: IdParams,
     body: ResumeBody,
     answer: GameAnswer,

@@ -6,6 +6,7 @@ import { timeToWire } from "../../contract/times.ts";
 import type { OddsAfterBet } from "../../replication/feed/event-feed.ts";
 import type { BetGameAnswer } from "../bets/schemas.ts";
 import type { GameAnswer, OutcomeAnswer } from "./schemas.ts";
+import { causeOfReason } from "../../version-9/codes-of-sentences.ts";
 
 export function gameAnswer(game: GameView): GameAnswer {
   return {
@@ -19,6 +20,7 @@ export function gameAnswer(game: GameView): GameAnswer {
     ...(game.startsAt === undefined ? {} : { startsAt: timeToWire(game.startsAt) }),
     ...(game.closesAt === undefined ? {} : { closesAt: timeToWire(game.closesAt) }),
     ...(game.reason === undefined ? {} : { reason: game.reason }),
+    ...(game.status === "suspended" && { stopCause: game.stopCause ?? causeOfReason(game.reason) }),
     ...(game.drawnByHouse && { drawnByHouse: true }),
     ...resultAnswer(game),
     createdAt: timeToWire(game.createdAt),

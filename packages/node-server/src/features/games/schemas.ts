@@ -28,6 +28,7 @@ import {
   Text,
   Time,
 } from "../../contract/scalars.ts";
+import { RemainingStops, StopCause } from "../stops/schemas.ts";
 
 export const GamesQuery = closed({
   status: Type.Optional(GameStatus),
@@ -148,6 +149,9 @@ export const ValidMs = Type.Optional(Type.Integer({ minimum: 1_000, maximum: 86_
 export const ResumeBody = closed({
   reason: Type.Optional(Text),
   keepPrices: Type.Optional(Type.Boolean({ description: "Also opens with prices that are out of date" })),
+  afterRestore: Type.Optional(
+    Type.Literal(true, { description: "Ends only the stop that a restore has added" }),
+  ),
 });
 
 export const PricesBody = closed({
@@ -201,6 +205,8 @@ export const GameAnswer = closed({
   startsAt: Type.Optional(Time),
   closesAt: Type.Optional(Time),
   reason: Type.Optional(Type.String({ description: "The reason of a suspension, if one was given" })),
+  stopCause: Type.Optional(StopCause),
+  stops: RemainingStops,
   drawnByHouse: Type.Optional(Type.Boolean({ description: "The house drew the result by chance" })),
   ...resultFields,
   createdAt: Time,

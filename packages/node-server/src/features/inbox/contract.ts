@@ -9,6 +9,7 @@ import { PaymentAnswer } from "../payments/schemas.ts";
 import { FreezeAnswer } from "../freezes/contract.ts";
 import { ReviewAnswer } from "../reviews/schemas.ts";
 import { FeedName } from "../fixtures/schemas.ts";
+import { EmergencyStopAnswer } from "../emergency-stop/contract.ts";
 
 const Sentences = Type.Array(Type.String());
 const Summary = closed({
@@ -95,16 +96,7 @@ const InboxAnswer = closed({
     }),
   ),
   freezes: Type.Optional(Type.Array(FreezeAnswer, { description: "Absent if nothing is frozen" })),
-  emergencyStop: Type.Optional(
-    closed(
-      {
-        since: Time,
-        reason: Type.String(),
-        mayEnd: Type.Boolean({ description: "Whether the caller may end it" }),
-      },
-      { description: "Present while that stop stands" },
-    ),
-  ),
+  emergencyStop: Type.Optional(EmergencyStopAnswer),
   newRules: Type.Optional(
     Type.Array(Type.String(), {
       description: "Sentences on the rules that an upgrade has turned on, and what staff must now do",
@@ -209,7 +201,7 @@ export const INBOX_ROUTES = {
     summary: "Declines what a feed proposes for a match, so that it stops and holds nothing",
     description:
       "The feed's repeat of it is ignored too, but another result is a new proposal. `changed` is false if that proposal " +
-      "has gone. A book before version 9 cannot remember this, so there the match is taken over from its feeds instead.",
+      "has gone.",
     body: closed({
       feed: FeedName,
       fixtureId: Id,

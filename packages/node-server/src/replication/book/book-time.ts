@@ -38,7 +38,8 @@ export function bookTimeJob(timed: Timed, report: (message: string) => void): Jo
 
 /** Adds the cause to a refusal that the book's wrong time may have produced. */
 export function withClockNote(refusal: Refusal, timed: Timed): Refusal {
-  const isAboutTime = refusal.code === "invalid_request" && /closesAt|startsAt|revealBy/.test(refusal.detail);
+  const errors = (refusal.facts?.["errors"] ?? []) as readonly { readonly path: string }[];
+  const isAboutTime = errors.some(({ path }) => /closesAt|startsAt|revealBy/.test(path));
   const note = isAboutTime ? clockNote(timed) : undefined;
   return note === undefined
     ? refusal

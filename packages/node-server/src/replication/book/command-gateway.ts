@@ -9,7 +9,7 @@ import {
   type UserId,
   versionNeeded,
 } from "@quorumbook/betting-core";
-import { encodeCommand } from "@quorumbook/betting-core/internal";
+import { encodeCommand, SINCE } from "@quorumbook/betting-core/internal";
 import { ArchiveAccess } from "./archive-access.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { rejectionProblem } from "../../contract/rejection-problem.ts";
@@ -40,15 +40,14 @@ export const PRICED_BY_TIME: ReadonlySet<CommandType> = new Set([
   "cashOutMultiple",
 ]);
 
-/** Takes part in each submit. It returns a promise only if it has work to do, because most commands are bets. */
-export interface SubmitWatcher {
-  /** @throws ProblemError to keep the command out of the log */
-  before(command: Command, deadline: Deadline): Promise<void> | undefined;
-  after(command: Command, applied: Applied): Promise<void> | undefined;
-}
+type Submit = <Type extends CommandType>(
+  command: CommandOf<Type>,
+  deadline: Deadline,
+) => Promise<Applied<Type>>;
 
 export class CommandGateway {
-  watchers: SubmitWatcher[] = [];
+  /** While the book is at version 9, each command takes this way: see version-9/. */
+  atVersion9: Submit | undefined;
   readonly #log: ReplicatedLog;
   readonly #machine: BettingStateMachine;
   readonly #permissions: Permissions;
@@ -92,31 +91,12 @@ export class CommandGateway {
     command: CommandOf<Type>,
     deadline = new Deadline(),
   ): Promise<Applied<Type>> {
-    let preparing: Promise<unknown> | undefined;
-    for (const watcher of this.watchers) {
-      const work = watcher.before(command, deadline);
-      if (work !== undefined) preparing = preparing === undefined ? work : Promise.all([preparing, work]);
-    }
-    return preparing === undefined && command.type === "placeBet"
-      ? this.submitUnwatched(command, deadline)
-      : this.#submitWatched(command, deadline, preparing);
+    return this.#machine.version < SINCE.stops && this.atVersion9 !== undefined
+      ? this.atVersion9(command, deadline)
+      : this.submitUnwatched(command, deadline);
   }
 
-  async #submitWatched<Type extends CommandType>(
-    command: CommandOf<Type>,
-    deadline: Deadline,
-    preparing: Promise<unknown> | undefined,
-  ): Promise<Applied<Type>> {
-    if (preparing !== undefined) await preparing;
-    const applied = await this.submitUnwatched(command, deadline);
-    for (const watcher of this.watchers) {
-      const finishing = watcher.after(command, applied);
-      if (finishing !== undefined) await finishing;
-    }
-    return applied;
-  }
-
-  /** For the watcher's own commands. */
+  /** Puts the command into the log as it is. */
   async submitUnwatched<Type extends CommandType>(
     command: CommandOf<Type>,
     deadline = new Deadline(),

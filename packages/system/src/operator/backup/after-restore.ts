@@ -1,6 +1,6 @@
 // What `restore` tells the book and the operator about the time that the book lacks.
 import { writeRestoreNote } from "@quorumbook/node-server/operations";
-import { minuteOf, recordIn } from "@quorumbook/server-kit";
+import { minuteOf } from "@quorumbook/server-kit";
 import { table } from "../../lib/table.ts";
 import type { CopiedArchive } from "../archive/copy-archive.ts";
 import { numbersOf } from "../archive/needed-segments.ts";
@@ -38,12 +38,11 @@ export function afterRestoreLines({
 
 /** What stays stopped or closed, and what does not. */
 export function closedLines({ book, closed = {} }: Pick<Restorable, "book" | "closed">): string[] {
-  const logged = recordIn(book.clusterRecords(), "stop");
-  const stop = closed.stop ?? (logged?.isEnding === true ? undefined : logged);
+  const since = closed.stop?.at ?? book.stops.emergency()?.since;
   return [
-    ...(stop
+    ...(since !== undefined
       ? [
-          `the emergency stop of ${minuteOf(stop.at)} still stands. Once its reason is gone, end it with: quorumbook resume --all`,
+          `the emergency stop of ${minuteOf(since)} still stands. Once its reason is gone, end it with: quorumbook resume --all`,
         ]
       : []),
     ...(closed.membersOnly && book.rules().membersOnly !== true

@@ -26,13 +26,13 @@ interface Found extends Omit<Dropped, "at"> {
 export async function droppedFrom(
   book: Book,
   later: AsyncIterable<CommittedEntry>,
-  onCommand?: (command: Command, index: number) => void,
+  onCommand?: (command: Command, index: number, at: number) => void,
 ): Promise<Dropped[]> {
   const last = new Map<string, Dropped>();
   const ends = new Map<string, number>();
   for await (const { at, index, command: bytes } of later) {
     const command = bytes && commandIn(bytes);
-    if (command) onCommand?.(command, index);
+    if (command) onCommand?.(command, index, at);
     for (const { kind, subject, detail, which = "", until = 0 } of command
       ? foundIn(book, command, at)
       : []) {

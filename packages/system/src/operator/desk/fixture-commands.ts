@@ -16,6 +16,7 @@ import { readOrder, readScore, readState, readTime, readWinner } from "./typed-v
 import { formatFixtures, formatGames } from "./words.ts";
 import { resumeAfterRestore } from "./resume-after-restore.ts";
 import { teamCommands } from "./team-commands.ts";
+import { remainingLines } from "./remaining-stops.ts";
 
 const FORMATS = `The format is found by the content: a sheet (CSV or .xlsx), iCalendar, a file of football-data.co.uk,
 openfootball or fixturedownload.com, or a saved response of The Odds API, football-data.org, OpenLigaDB,
@@ -205,7 +206,7 @@ async function changeFixtures(
     const open = fixture.games.filter(({ status }) => status === "open").length;
     output.answer(
       fixture,
-      `${all ? printable([name]) : ref}: ${open} of ${fixture.games.length} markets open${waiting > 0 ? `, ${waiting} wait for new prices` : ""}`,
+      `${all ? printable([name]) : ref}: ${open} of ${fixture.games.length} markets open${waiting > 0 ? `, ${waiting} wait for new prices` : ""}${remainingLines(fixture.stops, "oldPrices")}`,
     );
   }
 }

@@ -11,6 +11,7 @@ import { betsWords, formatGameList, formatGames, formatWithdrawal } from "./word
 import { voidBets } from "./void-bets.ts";
 import { newGame, type OpenOptions } from "./new-game.ts";
 import { outcomeKeys } from "./outcome-keys.ts";
+import { remainingLines } from "./remaining-stops.ts";
 
 const STATUS_CHANGES = [
   ["suspend", "pause betting"],
@@ -177,7 +178,7 @@ function addPrice(text: string, earlier: readonly (number | null)[] = []): (numb
 
 async function showGame({ desk, output }: Context, request: Request<Game>): Promise<void> {
   const game = await desk.ask(request);
-  output.answer(game, formatGames(desk, [game]));
+  output.answer(game, formatGames(desk, [game]) + remainingLines(game.stops));
   if (game.warnings?.includes("arbitrage"))
     output.progress("Warning: at these odds a bettor can win for sure.");
 }

@@ -22,8 +22,6 @@ const HEADER_ADVICE =
   /^Send a valid access token: .*| Another admin (?:can also|must) send this request .* Book-Approval\./;
 
 export function withCommandsForRoutes(detail: string): string {
-  // Here the request is what a key lacks, and no advice.
-  if (detail.startsWith("A key with the scope")) return detail;
   const advice = COMMANDS.reduce((text, [request, command]) => text.replaceAll(request, command), detail);
   // A full stop would be pasted with the command.
   return advice === detail ? detail.replace(HEADER_ADVICE, "") : advice.replace(/\.$/, "");

@@ -40,14 +40,18 @@ export function refusalOf({ status, code, detail, facts }: Problem): Refused {
     const advice = `This account has a passkey. A job needs a key in QUORUMBOOK_TOKEN. To sign in, run: ${typedCommand("login")}`;
     return new Refused(status, code, advice);
   }
+  // A route in the refusal of a key is what that key lacks, and no advice.
   const words = [
-    refusalInWords({ detail: withCommandsForRoutes(detail), errors: facts["errors"] }),
-    adviceFor(code, detail, facts),
+    refusalInWords({
+      detail: typeof facts["scope"] === "string" ? detail : withCommandsForRoutes(detail),
+      errors: facts["errors"],
+    }),
+    adviceFor(code, facts),
   ];
   return new Refused(status, code, words.join(" ").trim());
 }
 
-function adviceFor(code: string, detail: string, { approval, role, scope }: Problem["facts"]): string {
+function adviceFor(code: string, { approval, role, scope, keyEndedAt, facts }: Problem["facts"]): string {
   if (typeof approval === "string") {
     const or = readApproval(approval)?.lacksBody
       ? ""
@@ -55,11 +59,11 @@ function adviceFor(code: string, detail: string, { approval, role, scope }: Prob
     return `The approval is valid for 15 minutes. ${or}Another admin must repeat this with --approval ${approval}`;
   }
   // The refusal of a key that has ended says what to do.
-  if (code === "unauthenticated" && !detail.startsWith("This key ended"))
+  if (code === "unauthenticated" && keyEndedAt === undefined)
     return "Run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.";
   if (code === "forbidden" && role === "bettor" && scope === undefined)
     return `Where staff need a passkey, add one on your account page, and run: ${typedCommand("login")}\nPasskeys need HTTPS with a domain, or localhost. To do without them, run on the server: ${typedCommand("guards --passkeys off --here --reason TEXT")}`;
-  if (code === "already_settled" && !detail.includes("/resettle"))
-    return "To correct the result, add --reason.";
+  // The refusal of a single game names its command already.
+  if (code === "already_settled" && facts !== undefined) return "To correct the result, add --reason.";
   return "";
 }

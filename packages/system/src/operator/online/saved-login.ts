@@ -45,9 +45,13 @@ export class SavedLogin {
     const answer = (await response
       .clone()
       .json()
-      .catch(() => ({}))) as { user?: { username: string; role: string }; detail?: string };
+      .catch(() => ({}))) as {
+      user?: { username: string; role: string };
+      detail?: string;
+      awaitsConfirmation?: true;
+    };
     if (answer.user !== undefined) await this.#keep(answer.user.username, response);
-    else if (response.status < 500 && answer.detail?.includes("confirmed") !== true) {
+    else if (response.status < 500 && answer.awaitsConfirmation !== true) {
       throw new CommandError(
         `${this.#url.origin} takes no login from a terminal: ${answer.detail ?? `status ${response.status}`}`,
       );

@@ -6,9 +6,17 @@ import { strings } from "../../strings/first-load.ts";
 import { OutcomeButton } from "./outcome-button.tsx";
 
 const STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
-/** The book and the feeds give these reasons for a suspension. They are written for the desk. */
-const FOR_THE_DESK =
-  /^(?:Prices are out of date|The score has decided|This match has no prices|The data feed|Waiting for (?:the|a) result)/;
+/** The book and the feeds write the reasons of these stops for the desk. */
+const FOR_THE_DESK: ReadonlySet<LiveGame["stopCause"]> = new Set([
+  "oldPrices",
+  "noPrices",
+  "sureWin",
+  "decided",
+  "feed",
+  "silentFeed",
+  "request",
+  "disputedStart",
+]);
 const STOPPAGES = { penalty: "Penalty", review: "Video review" } as const;
 const SIGNS = ["1", "X", "2"];
 
@@ -40,10 +48,10 @@ export function OutcomeGroup(props: {
 }
 
 /** `Suspended: Team news` */
-export function statusText({ status, reason, fixtureId = 0 }: LiveGame): string {
+export function statusText({ status, reason, stopCause, fixtureId = 0 }: LiveGame): string {
   const stoppage = status === "suspended" && fixtures.find(fixtureId)?.live?.stoppage;
   if (stoppage) return `${strings.status[status]}: ${strings.match.stops[STOPPAGES[stoppage]]}`;
-  if (reason === undefined || FOR_THE_DESK.test(reason)) return strings.status[status];
+  if (reason === undefined || FOR_THE_DESK.has(stopCause)) return strings.status[status];
   return `${strings.status[status]}: ${new Map(Object.entries(strings.match.stops)).get(reason) ?? reason}`;
 }
 

@@ -9,12 +9,11 @@ import { Field } from "../controls/field.tsx";
 import { isTyping } from "../controls/use-shortcuts.ts";
 import { announceFiled, isFiled } from "../staff/requests.ts";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
-import { readInbox } from "../staff/use-inbox.ts";
+import { mayResume, readEmergencyStop } from "../staff/emergency-stop.ts";
+import { stopsText } from "./stop-list.tsx";
 import { marketsOf } from "./match-state.tsx";
 import { StopToggle } from "./stop-toggle.tsx";
 
-/** The book's reason for a market that the next prices of a feed will open again. */
-const OUT_OF_DATE = "Prices are out of date";
 const words = strings.desk;
 
 export async function changeMatches(
@@ -22,6 +21,7 @@ export async function changeMatches(
   action: "suspend" | "resume",
   reason: string,
 ): Promise<void> {
+  if (action === "resume" && !(await mayResume())) return;
   const problems: Problem[] = [];
   await inParallel(ids, async (id) => {
     const answer = await commands.changeFixture(id, action, action === "suspend" ? reason : "");
@@ -32,16 +32,20 @@ export async function changeMatches(
     for (const game of answer.value.games) games.put(game);
     const suspendedCount = answer.value.games.filter(({ status }) => status === "suspended").length;
     if (action === "resume" && suspendedCount > 0)
-      notices.show("plain", words.stillSuspended(answer.value.name, suspendedCount));
+      notices.show(
+        "plain",
+        words.stillSuspended(answer.value.name, suspendedCount, stopsText(answer.value.stops)),
+      );
   });
+  if (action === "resume") void readEmergencyStop();
   if (problems.some(isFiled)) await announceFiled();
   const failed = problems.filter((problem) => !isFiled(problem));
   if (failed[0]) notices.show("bad", words.someFailed(failed.length, problemText(failed[0])));
 }
 
 /** Now, or as soon as its feed is back. */
-function takesBets({ status, reason }: Pick<Game, "status" | "reason">): boolean {
-  return status === "open" || (status === "suspended" && reason === OUT_OF_DATE);
+function takesBets({ status, stopCause }: Pick<Game, "status" | "stopCause">): boolean {
+  return status === "open" || (status === "suspended" && stopCause === "oldPrices");
 }
 
 /** One press, without a question: after a goal every second counts. */
@@ -74,7 +78,7 @@ export function SuspendAll() {
   const suspend = async ({ form }: ActionInput) => {
     const body = { reason: formText(form, "reason").trim() };
     const answer = await commands.call("POST /api/admin/emergency-stop", { body });
-    void readInbox();
+    void readEmergencyStop();
     return answer.ok && !answer.value.isLasting ? words.stop.notLasting : answer;
   };
   return (

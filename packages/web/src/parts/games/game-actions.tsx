@@ -1,5 +1,5 @@
-import type { GameStatus } from "@quorumbook/client";
-import { useState } from "preact/hooks";
+import type { Game, GameStatus } from "@quorumbook/client";
+import { useEffect, useState } from "preact/hooks";
 import { commands, games, notices } from "../../page/client.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings/staff.ts";
@@ -8,6 +8,8 @@ import { StopToggle } from "../desk/stop-toggle.tsx";
 import { ActionDialog } from "../staff/action-dialog.tsx";
 import { SettleDialog } from "./settle-dialog.tsx";
 import { announceRefusal } from "../staff/requests.ts";
+import { stopsText } from "../desk/stop-list.tsx";
+import { emergencyStop, mayResume, readEmergencyStop } from "../staff/emergency-stop.ts";
 
 type Action =
   "suspend" | "resume" | "close" | "void" | "settle" | "resettle" | "unvoid" | "reschedule" | "reopen";
@@ -56,9 +58,11 @@ export function GameActions({ game, without = [], only }: ActionsProps) {
 }
 
 function Question({ game, action, onClose }: { game: LiveGame; action: Action; onClose: () => void }) {
+  useEffect(() => void (action === "resume" && readEmergencyStop()), [action]);
   if (action === "settle" || action === "resettle" || action === "unvoid")
     return <SettleDialog game={game} action={action} onClose={onClose} />;
   const hasTimes = action === "reschedule" || action === "reopen";
+  const isException = action === "resume" && emergencyStop.value !== undefined;
   const times = action === "reschedule" ? game : undefined;
   return (
     <ActionDialog
@@ -66,7 +70,7 @@ function Question({ game, action, onClose }: { game: LiveGame; action: Action; o
       action={words[action]}
       route={action === "void" ? "POST /api/games/:id/void" : undefined}
       draft={() => ({ id: game.id, body: {} })}
-      hint={hasTimes ? words.timesHint : undefined}
+      hint={hasTimes ? words.timesHint : isException ? strings.desk.stop.resumeHint : undefined}
       reason={hasTimes || action === "void" ? "required" : "optional"}
       send={({ form, reason }) =>
         hasTimes
@@ -79,7 +83,7 @@ function Question({ game, action, onClose }: { game: LiveGame; action: Action; o
       }
       onDone={(changed) => {
         games.put(changed);
-        notices.show("good", words.done(words[action]));
+        if (!announceStops(changed)) notices.show("good", words.done(words[action]));
       }}
       onClose={onClose}
     >
@@ -95,14 +99,22 @@ function Question({ game, action, onClose }: { game: LiveGame; action: Action; o
   );
 }
 
-/** Suspends or resumes one market without a question. */
+/** @returns whether a resume has left the market suspended */
+function announceStops({ question, stops = [] }: Game): boolean {
+  if (stops.length > 0) notices.show("plain", strings.desk.stillSuspended(question, 1, stopsText(stops)));
+  return stops.length > 0;
+}
+
+/** Suspends or resumes one market. It asks first only during the emergency stop. */
 export function StatusButton({ game }: { game: LiveGame }) {
   if (game.status !== "open" && game.status !== "suspended") return null;
   const action = game.status === "open" ? "suspend" : "resume";
   const change = async (): Promise<void> => {
+    if (action === "resume" && !(await mayResume())) return;
     const answer = await commands.changeStatus(game.id, action, "");
-    if (answer.ok) games.put(answer.value);
-    else announceRefusal(answer.problem);
+    if (!answer.ok) return announceRefusal(answer.problem);
+    games.put(answer.value);
+    announceStops(answer.value);
   };
   return <StopToggle action={action} onPress={() => void change()} />;
 }

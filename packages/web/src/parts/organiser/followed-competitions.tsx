@@ -13,8 +13,6 @@ import { ChooseCompetition } from "./choose-competition.tsx";
 import { useFeedAccounts } from "./feed-accounts.tsx";
 import { type Following, isStarting, type Offer } from "./use-competitions.ts";
 
-/** A report has only words for why a match waits. These are those of a team or competition with two names. */
-const OTHER_NAME = /^the book does not know |^the source has .+ – .+, and the book /;
 
 /** It stands below the round, once the checklist has gone. */
 export function CompetitionsPanel({ following }: { following: Following }) {
@@ -55,7 +53,7 @@ function Followed({ offer, following, mayRun }: { offer: Offer; following: Follo
   const { id, name, serviceTitle } = offer;
   const report = following.reportOf(id);
   const last = report?.lastSuccessAt ? words.updated(startText(report.lastSuccessAt)) : words.never;
-  const doubt = report?.waiting.find(({ reason }) => OTHER_NAME.test(reason));
+  const doubt = report?.waiting.find(({ code }) => code === "otherName");
   return (
     <div class="spread wraps" data-testid="followed">
       <p>

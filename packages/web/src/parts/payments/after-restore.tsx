@@ -1,5 +1,4 @@
-import { AFTER_RESTORE } from "@quorumbook/betting-core/internal";
-import type { Answer, Game, Page, RouteAnswer } from "@quorumbook/client";
+import type { Answer, RouteAnswer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, paymentChanges, refreshes } from "../../page/client.ts";
 import { formatTimeExact } from "../../text/time.ts";
@@ -125,17 +124,20 @@ function Dropped({ dropped, droppedCount }: Restore) {
 
 /** Resumes only what the restore has suspended. */
 async function resume(): Promise<Answer<unknown>> {
+  const body = { afterRestore: true } as const;
   for (let cursor: string | null = null; ;) {
-    const page: Answer<Page<Game>> = await commands.games({ status: "suspended", cursor });
+    const query: { cause: "restore"; cursor?: string } = {
+      cause: "restore",
+      ...(cursor !== null && { cursor }),
+    };
+    const page: Answer<RouteAnswer<"GET /api/admin/stops">> = await commands.call("GET /api/admin/stops", {
+      query,
+    });
     if (!page.ok) return page;
-    const byOwner = new Map(page.value.items.map((game) => [game.fixtureId ?? -game.id, game]));
-    for (const { id, fixtureId, reason } of byOwner.values()) {
-      const fixture = fixtureId ? await commands.fixture(fixtureId) : undefined;
-      if (fixture?.ok === false) return fixture;
-      if ((fixture ? fixture.value.suspension?.reason : reason) !== AFTER_RESTORE) continue;
+    for (const { fixtureId, gameIds } of page.value.items) {
       const resumed = await (fixtureId
-        ? commands.call("POST /api/fixtures/:id/resume", { params: { id: fixtureId }, body: {} })
-        : commands.call("POST /api/games/:id/resume", { params: { id }, body: {} }));
+        ? commands.call("POST /api/fixtures/:id/resume", { params: { id: fixtureId }, body })
+        : commands.call("POST /api/games/:id/resume", { params: { id: gameIds[0] ?? 0 }, body }));
       if (!resumed.ok) return resumed;
     }
     cursor = page.value.nextCursor;

@@ -56,7 +56,7 @@ export async function saveDestination(form: FormData): Promise<Answer<unknown> |
     return `${words.doubtfulIban} ${words.pressAgain}`;
   }
   if (saved.problem.code === "forbidden") return words.signInAgain;
-  return saved.problem.detail.includes("IBAN") ? words.wrongIban : saved;
+  return saved.problem.facts["wrongIban"] === true ? words.wrongIban : saved;
 }
 
 /** Lets a customer name or correct the account while a withdrawal waits, when they may have nothing left to withdraw. */

@@ -14,12 +14,11 @@ export function Trouble({ of: trouble }: { of: Problem | string | null }) {
   if (trouble === null || trouble === IN_NOTICE) return null;
   const inboxId = typeof trouble === "string" ? undefined : trouble.facts["inboxId"];
   if (typeof inboxId === "number" && typeof trouble !== "string") {
-    const ifAlone = /If there is no other admin.*/.exec(trouble.detail)?.[0];
     return (
       <>
         <Filed key={inboxId} id={inboxId} />
         <FiledSummary approval={trouble.facts["wholeApproval"] ?? trouble.facts["approval"]} />
-        {ifAlone !== undefined && <p class="quiet">{ifAlone}</p>}
+        {trouble.facts["mayBeOnlyAdmin"] === true && <p class="quiet">{inbox.ifAlone}</p>}
       </>
     );
   }

@@ -40,7 +40,7 @@ export interface Draft {
 /** null says that the route's author has thought about it, and that there is nothing to protect. */
 export interface Consequence<Request> {
   /** The markets that take no bet or cash-out while the request waits. */
-  readonly stops: ((request: Request) => Stops) | null;
+  readonly stops: ((request: Request, scene: Scene) => Stops) | null;
   /** The money that cannot be paid out meanwhile. */
   readonly holds: ((request: Request, scene: Scene) => Holds | Promise<Holds>) | null;
   readonly summary: (request: Request, scene: Scene) => Draft | Promise<Draft>;

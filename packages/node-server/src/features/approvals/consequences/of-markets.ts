@@ -5,6 +5,8 @@ import { changedValues, textOf } from "./changed-values.ts";
 import type { Consequence, Consequences, Draft, Scene, Value } from "./consequence.ts";
 import { counted, marketName, matchName, oddsText } from "./lookups.ts";
 
+type Import = Parameters<Consequences["POST /api/fixtures"]["summary"]>[0];
+
 export const OF_MARKETS = {
   "POST /api/games": forLaterBets(({ body: { question, draw, startsAt, closesAt, ...terms } }, scene) => ({
     title: "Open a market",
@@ -16,18 +18,29 @@ export const OF_MARKETS = {
       ["Decided by", draw ? `a draw with ${counted(draw.commitments.length, "seed")}` : undefined],
     ],
   })),
-  "POST /api/fixtures": forLaterBets(({ body: { fixtures }, query }, scene) => ({
-    title: `Import ${counted(fixtures.length, "match", "matches")}`,
-    values: fixtures.map(({ ref, participants, startsAt, ...terms }): Value => {
-      const known = scene.book.fixture(ref);
-      return [
-        `${participants.join(" – ")} (${ref})`,
-        `${scene.time(startsAt)}, ${textOf(scene, "", terms)}`,
-        known && `${known.name}, ${scene.time(known.startsAt)}`,
-      ];
+  "POST /api/fixtures": {
+    ...forLaterBets<Import>(({ body: { fixtures }, query }, scene) => ({
+      title: `Import ${counted(fixtures.length, "match", "matches")}`,
+      values: fixtures.map(({ ref, participants, startsAt, ...terms }): Value => {
+        const known = scene.book.fixture(ref);
+        return [
+          `${participants.join(" – ")} (${ref})`,
+          `${scene.time(startsAt)}, ${textOf(scene, "", terms)}`,
+          known && `${known.name}, ${scene.time(known.startsAt)}`,
+        ];
+      }),
+      notes: [query.prices === "update" && "Matches that the book has already get these prices."],
+    })),
+    // An earlier start tells that the match is under way, or soon will be.
+    stops: ({ body: { fixtures } }, { book }) => ({
+      starts: fixtures.flatMap(({ ref, startsAt: asked, listed }) => {
+        const [known, startsAt] = [book.fixture(ref), Date.parse(asked)];
+        return known && listed?.keep !== true && startsAt >= 0 && startsAt < known.startsAt
+          ? { fixtureId: known.id, startsAt }
+          : [];
+      }),
     }),
-    notes: [query.prices === "update" && "Matches that the book has already get these prices."],
-  })),
+  },
   "PATCH /api/fixtures/:id": forLaterBets(({ params: { id }, body }, scene) => {
     const match = scene.book.fixture(id);
     return {

@@ -1,6 +1,6 @@
-// Voids of bets, cash-outs and runners. None of them tells a customer how a market will end, so they stop nothing.
+// Voids of bets, cash-outs and runners. Only a non-runner tells customers something, so only it stops markets.
 import { betId, type CommandOf, gameId, type VoidBetsQuery } from "@quorumbook/betting-core";
-import type { BetDecision } from "@quorumbook/betting-core/internal";
+import type { BetDecision, Stops } from "@quorumbook/betting-core/internal";
 import { previewWithdrawal } from "../../games/preview-withdrawal.ts";
 import { wireOdds } from "../../games/wire-pricing.ts";
 import { previewVoids } from "../../positions/preview-voids.ts";
@@ -63,9 +63,11 @@ export const OF_VOIDS = {
     ({ params, body }) => ({ type: "span", span: spanOfMatch(params.id, body) }),
     ({ params, body }, scene) => spanDraft(scene, spanOfMatch(params.id, body)),
   ),
-  // A bet that comes while a non-runner waits is returned too, or gets the deduction.
   "POST /api/games/:id/withdraw": {
-    stops: null,
+    stops({ params: { id } }, { book }) {
+      const fixtureId = book.game(gameId(id))?.fixtureId;
+      return fixtureId === undefined ? { games: [id] } : wholeRace(fixtureId);
+    },
     holds: null,
     summary: ({ params: { id }, body }, scene) =>
       runnerDraft(scene, marketName(scene, id), labelOf(scene.book.game(gameId(id)), body.outcome), {
@@ -76,7 +78,7 @@ export const OF_VOIDS = {
       }),
   },
   "POST /api/fixtures/:id/withdraw": {
-    stops: null,
+    stops: ({ params: { id } }) => wholeRace(id),
     holds: null,
     summary: ({ params: { id }, body }, scene) =>
       runnerDraft(scene, matchName(scene, id), scene.book.fixture(id)?.participants[body.participant - 1], {
@@ -87,6 +89,14 @@ export const OF_VOIDS = {
       }),
   },
 } satisfies Partial<Consequences>;
+
+/**
+ * The odds of the other runners are too long from now on, and backing all of them can be a sure win. So the race stops as
+ * for a postponement, which reaches all of its own markets, also later ones.
+ */
+function wholeRace(fixtureId: number): Stops {
+  return { results: [{ fixtureId, facts: { state: "postponed" } }] };
+}
 
 /** What the decision does to balances gives both the hold and the sums of the summary. */
 function voiding<Request>(

@@ -3,7 +3,8 @@
 import { hash } from "node:crypto";
 import { gameId, SYSTEM, type UnixMillis } from "@quorumbook/betting-core";
 import { expect, it, onTestFinished } from "vitest";
-import { EmergencyStop } from "../../src/outage/emergency-stop.ts";
+import { RecordedEmergencyStop } from "../../src/version-9/emergency-stop.ts";
+import { watchCommands } from "../../src/version-9/watch-commands.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { expectProblem, type MemoryNodeOptions, startMemoryNode } from "../support/memory-node.ts";
 
@@ -14,6 +15,7 @@ const MARKETS = [{ type: "1x2", pricing: { odds: [1.95, 3.6, 4.1], margin: 50_00
 
 async function open(options: MemoryNodeOptions = {}) {
   const node = await startMemoryNode({
+    version: 9,
     ...options,
     keys: [
       { id: 1, scope: "feed", keyHash: hash("sha256", KEY), userId: "admin", role: "admin", expiresAt: 9e12 },
@@ -46,7 +48,7 @@ async function open(options: MemoryNodeOptions = {}) {
   const end = async (seenIndex = gateway.index) =>
     (await node.post("/api/admin/emergency-stop/end", { seenIndex }, admin)).body;
   const stands = () => emergencyStop.findings().length > 0;
-  const restart = () => (gateway.watchers[0] = new EmergencyStop(machine, gateway, clusterId));
+  const restart = () => watchCommands(gateway, [new RecordedEmergencyStop(machine, gateway, clusterId)]);
   return { node, gateway, offer, bet, end, stands, restart, pull: () => emergencyStop.pull("Fire") };
 }
 

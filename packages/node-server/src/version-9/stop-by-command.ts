@@ -1,5 +1,4 @@
-// A book before version 9 does not stop the markets of a waiting result by itself. So the node suspends them with ordinary
-// commands, which the previous release can also undo.
+// The book does not stop the markets of a request whose protection it lacks. So the node suspends them with ordinary commands.
 import {
   type Applied,
   type Command,
@@ -9,9 +8,10 @@ import {
   SYSTEM,
 } from "@quorumbook/betting-core";
 import { OUT_OF_DATE } from "@quorumbook/betting-core/internal";
-import { logTime } from "../../http/route-steps.ts";
-import type { SubmitWatcher } from "../../replication/book/command-gateway.ts";
-import type { SiteServices } from "../../services/site-services.ts";
+import { logTime } from "../http/route-steps.ts";
+import { PRICED_BY_TIME } from "../replication/book/command-gateway.ts";
+import type { SiteServices } from "../services/site-services.ts";
+import type { SubmitWatcher } from "./watch-commands.ts";
 
 /** It differs from the book's own reason, because only these markets need a command to open again. */
 const REASON = "Waiting for a result to be confirmed";
@@ -37,12 +37,14 @@ const OPENERS: ReadonlySet<CommandType> = new Set([
 export class StopByCommand implements SubmitWatcher {
   readonly #services: () => SiteServices;
   readonly #stoppedBefore = new WeakMap<Command, ReadonlySet<number>>();
+  #isCaughtUp = false;
 
   constructor(services: () => SiteServices) {
     this.#services = services;
   }
 
   before(command: Command): Promise<void> | undefined {
+    if (!this.#isCaughtUp && PRICED_BY_TIME.has(command.type)) return this.#catchUp();
     if (!ENDERS.has(command.type)) return undefined;
     const { protections } = this.#services();
     const note = (): undefined =>
@@ -59,6 +61,17 @@ export class StopByCommand implements SubmitWatcher {
         `The markets of a waiting result could not be suspended or reopened: ${String(error)}`,
       ),
     );
+  }
+
+  /** The release that filed a request may have left its markets open. So this comes before a node's first bet. */
+  #catchUp(): Promise<void> | undefined {
+    const { protections } = this.#services();
+    const done = (): undefined => void (this.#isCaughtUp = true);
+    const working = protections.refresh();
+    if (working === undefined && protections.unenforced().length === 0) return done();
+    return Promise.resolve(working)
+      .then(() => this.#follow(new Set()))
+      .then(done);
   }
 
   async #follow(before: ReadonlySet<number>): Promise<void> {

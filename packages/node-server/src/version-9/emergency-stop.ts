@@ -1,4 +1,4 @@
-// The emergency stop lasts until somebody ends it. It is a record in the log, which no rule of the book reads.
+// The emergency stop of a book at version 9. It is a record in the log, which no rule of the book reads.
 //
 // The book cannot open a market as suspended. So while the record stands, a node suspends whatever is new before it puts
 // a bet into the log, and the book then refuses that bet, or replays it if it is a retry.
@@ -12,22 +12,18 @@ import {
   SYSTEM,
   type UserId,
 } from "@quorumbook/betting-core";
-import { type Item, itemOf, minuteOf, type StopRecord } from "@quorumbook/server-kit";
+import type { StopRecord } from "@quorumbook/server-kit";
 import { ProblemError } from "../contract/problem-codes.ts";
 import { rejectionProblem } from "../contract/rejection-problem.ts";
 import type { BettingStateMachine } from "../replication/book/betting-state-machine.ts";
-import {
-  type CommandGateway,
-  PRICED_BY_TIME,
-  type SubmitWatcher,
-} from "../replication/book/command-gateway.ts";
+import { type CommandGateway, PRICED_BY_TIME } from "../replication/book/command-gateway.ts";
 import { Deadline } from "../replication/log/deadline.ts";
 import { LOG_REFUSALS } from "../replication/log/log-refusals.ts";
 import { type Offered, offeredIn, openMarketsIn } from "./offered.ts";
+import { EMERGENCY_REASON } from "@quorumbook/betting-core/internal";
+import type { SubmitWatcher } from "./watch-commands.ts";
 
 const NAME = "stop";
-/** Customers see this unless whoever pulls the stop gives a reason. */
-const REASON = "Suspended by the operator";
 /** So many commands wait for their commit at once. */
 const BATCH = 50;
 /** Each stop that is pulled while one stands can add a reason. */
@@ -39,7 +35,7 @@ const UNFINISHED: readonly FixtureView["state"][] = ["scheduled", "halfTime", "p
 /** After these, the response already shows the market as suspended. */
 const OPENERS: ReadonlySet<CommandType> = new Set(["createGame", "putFixture", "rescheduleGame"]);
 
-export interface Reopened {
+interface Reopened {
   readonly fixtures: number;
   readonly games: number;
 }
@@ -49,7 +45,7 @@ interface Author {
   readonly byKey?: true;
 }
 
-export class EmergencyStop implements SubmitWatcher {
+export class RecordedEmergencyStop implements SubmitWatcher {
   readonly #machine: BettingStateMachine;
   readonly #gateway: CommandGateway;
   readonly #clusterId: string;
@@ -84,7 +80,7 @@ export class EmergencyStop implements SubmitWatcher {
    * @returns all that is suspended now, and whether the book has recorded the stop
    */
   async pull(
-    reason = REASON,
+    reason = EMERGENCY_REASON,
     actor = SYSTEM,
     by: string = actor,
   ): Promise<Offered & { readonly isLasting: boolean }> {
@@ -145,30 +141,12 @@ export class EmergencyStop implements SubmitWatcher {
     return this.#stop?.at;
   }
 
-  /** How much is suspended while it stands. */
-  get counts(): Reopened {
-    const offered = this.#stands ? offeredIn(this.#machine.book, UNFINISHED) : undefined;
-    return { fixtures: offered?.fixtures.length ?? 0, games: offered?.games.length ?? 0 };
-  }
-
   get reason(): string {
     return this.#stop?.reasons.at(-1) ?? "";
   }
 
-  findings(): Item[] {
-    const stop = this.#stop;
-    if (stop === undefined) return [];
-    const effect = stop.isEnding
-      ? "Its end was interrupted, so some markets are still suspended"
-      : "New markets are suspended too";
-    const text = `The emergency stop of ${minuteOf(stop.at)} stands. ${effect}.`;
-    return [
-      itemOf(
-        "emergency-stop",
-        text,
-        "Once the reason is gone, end it in the console, or sign in and run quorumbook resume --all.",
-      ),
-    ];
+  get isEnding(): boolean {
+    return this.#stop?.isEnding === true;
   }
 
   before(command: Command, deadline: Deadline): Promise<void> | undefined {
@@ -178,6 +156,8 @@ export class EmergencyStop implements SubmitWatcher {
         ? this.#beforeBet(command, deadline)
         : undefined;
     if (command.type === "rescheduleGame") return this.#beforeRescheduling(command.gameId, deadline);
+    if (command.type === "suspendGame" || (command.type === "changeFixture" && command.to === "suspended"))
+      return this.#beforeSuspension(command, deadline);
     return isResumption(command) && command.actor !== SYSTEM
       ? this.#beforeResumption(command, deadline)
       : undefined;
@@ -238,6 +218,29 @@ export class EmergencyStop implements SubmitWatcher {
     throw new ProblemError({
       ...rejectionProblem({ code: "wrong_status", gameStatus: "closed" }),
       detail: "New times would open this closed game, so end the emergency stop first.",
+    });
+  }
+
+  /** The book may ignore a second suspension. So the record names the market as somebody else's, and the end leaves it. */
+  async #beforeSuspension(
+    command: Extract<Command, { readonly type: "suspendGame" | "changeFixture" }>,
+    deadline: Deadline,
+  ): Promise<void> {
+    if (!this.#stands) return;
+    await this.#gateway.barrier(deadline);
+    const [list, id] =
+      command.type === "suspendGame"
+        ? (["games", command.gameId] as const)
+        : (["fixtures", command.fixtureId] as const);
+    const { book } = this.#machine;
+    const found = unlessArchived(() =>
+      command.type === "suspendGame" ? book.game(command.gameId) : book.fixture(command.fixtureId),
+    );
+    if (found === undefined) return;
+    await this.#mustWrite((stop) => {
+      const earlier = stop?.earlier ?? { fixtures: [], games: [] };
+      if (stop === undefined || earlier[list].includes(id)) return stop;
+      return { ...stop, earlier: { ...earlier, [list]: [...earlier[list], id].slice(-RESUMED_MAX) } };
     });
   }
 

@@ -56,7 +56,7 @@ const BOOK_SUBJECTS = {
   "A room": /\/room/,
   Customers: /\/users|\/search|\/winners|\/customers/,
   "The house":
-    /\/(?:book|bankroll|audit|statement|rules|inbox|approvals|proposals|gains|guards|freezes|emergency-stop|today|months|reports|admin\/results)/,
+    /\/(?:book|bankroll|audit|statement|rules|inbox|approvals|proposals|gains|guards|freezes|emergency-stop|stops|today|months|reports|admin\/results)/,
   "The cluster and its archive": /\/cluster|\/archive/,
 };
 

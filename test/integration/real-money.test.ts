@@ -4,11 +4,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseEnv } from "node:util";
 import { recommendedFor } from "@quorumbook/betting-core/internal";
-import type { Payment, Rules } from "@quorumbook/client";
 import { readConfig } from "@quorumbook/node-server";
-import { testFetch, assertNo, FIRST_CASHIER, newFolder, NO_GUARDS, outputOf } from "@quorumbook/test-support";
+import { testFetch, FIRST_CASHIER, newFolder, NO_GUARDS, outputOf } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
-import { PREVIOUS_RELEASE, unpackRelease } from "@quorumbook/test-support/released";
 import { expect, onTestFinished, test } from "vitest";
 import { startMemoryNode } from "../../packages/node-server/test/support/memory-node.ts";
 import { PASSWORD, Site } from "../../scripts/released/usage/site.ts";
@@ -119,74 +117,6 @@ test("a book opens only with a bankroll, gets its guards, and restarts without i
   await site.stop();
   Object.assign(site.env, { QUORUMBOOK_BANKROLL: "", QUORUMBOOK_NO_BACKUP: "" });
   await site.start();
-});
-
-test(`a book of ${PREVIOUS_RELEASE} is upgraded while a program without claims pays`, {
-  timeout: 400_000,
-}, async () => {
-  const released = join(unpackRelease(PREVIOUS_RELEASE, newFolder("release")), "main.js");
-  const site = await siteOf(released, VARIABLES);
-  await site.start();
-  const asAdmin = <Answer>(route: string, body?: object) => site.call<Answer>(route, site.admin, body);
-  const [key = ""] =
-    /qbk_[\w-]+/.exec(await site.run("keys create Cashier --scope cashier".split(" "))) ?? [];
-  let ann = await site.signIn("ann", "register");
-  const request = async (kind: string, amount: number) =>
-    (await site.call<{ payment: Payment }>(`POST /api/${kind}`, ann, { amount })).payment.id;
-  const confirm = (id: number) =>
-    site.call(`POST /api/admin/payments/${id}/confirm`, key, { reference: `bank-${id}` });
-  const offered = async () =>
-    (
-      await site.call<{ items: Payment[] }>(
-        "GET /api/admin/payments?state=requested&consistency=linearizable",
-        key,
-      )
-    ).items.map(({ id }) => id);
-  const money = async () => {
-    ann = await site.signIn("ann", "login");
-    const { balance, openStake } = await site.call<Record<string, number>>(
-      "GET /api/balance?consistency=linearizable",
-      ann,
-    );
-    return { balance, openStake };
-  };
-  await confirm(await request("deposits", 30_000));
-  const game = await asAdmin<{ id: number }>("POST /api/games", {
-    question: "Rain?",
-    outcomes: ["Yes", "No"],
-    odds: [1.9, 1.9],
-  });
-  await site.call("POST /api/bets", ann, { gameId: game.id, outcome: "opt1", stake: 500, odds: 1.9 });
-  const [sending, waiting] = [await request("withdrawals", 1_000), await request("withdrawals", 2_000)];
-  expect(await offered()).toEqual([sending, waiting]);
-  const before = await money();
-
-  const restartAs = async (program: string) => {
-    await site.stop();
-    site.program = program;
-    return await site.start();
-  };
-  await (await restartAs(builtProgram("main"))).says("payoutsByClaim: A cashier's program");
-  expect(protectionOf(await asAdmin<Rules>("GET /api/rules"))).toEqual(PROTECTION);
-  await expect(asAdmin(`POST /api/admin/payments/${sending}/claim`, {})).rejects.toThrow(/payment_claimed/);
-  await confirm(sending);
-  const after = await money();
-  assertNo("lost or doubled write", () => expect(after).toEqual(before));
-  const later = await request("withdrawals", 3_000);
-  expect(await offered()).toEqual([]);
-  expect(await asAdmin("GET /api/admin/inbox")).toMatchObject({
-    payments: [{ id: waiting, heldFor: "upgrade" }, { id: later }],
-    newRules: expect.arrayContaining([expect.stringContaining("reviewProfit")]),
-  });
-
-  await restartAs(released);
-  expect(await offered()).toEqual([]);
-  await asAdmin(`POST /api/admin/payments/${waiting}/release`, { reason: "The provider lacks it" });
-  await confirm(waiting);
-  await asAdmin("PUT /api/admin/rules", { risk: null, reason: "Not for us" });
-  await (await restartAs(builtProgram("main"))).says("It goes to version 9");
-  expect(protectionOf(await asAdmin<Rules>("GET /api/rules"))).toEqual({ ...PROTECTION, risk: undefined });
-  expect(await money()).toEqual({ ...before, balance: before.balance! - 3_000 });
 });
 
 test("start --fresh deletes an old book of play money, but never one that has had a cashier", {

@@ -11,9 +11,19 @@ test.each([
   ],
   ["forbidden", "The scope bets may not do this.", { role: "bettor", scope: "bets" }, /may not do this\.$/],
   ["unauthenticated", "Send a valid access token.", {}, /login, or set QUORUMBOOK_TOKEN/],
-  ["unauthenticated", "This key ended at noon. Create a new one.", {}, /Create a new one\.$/],
+  [
+    "unauthenticated",
+    "This key ended at noon. Create a new one.",
+    { keyEndedAt: "2027-01-01T12:00:00Z" },
+    /Create a new one\.$/,
+  ],
   ["unauthenticated", "Send a valid access token: Authorization: Bearer …", {}, /^unauthenticated: Run /],
-  ["forbidden", 'A key with the scope "read" may not POST /api/games.', {}, /may not POST \/api\/games\.$/],
+  [
+    "forbidden",
+    'A key with the scope "read" may not POST /api/games.',
+    { scope: "read" },
+    /may not POST \/api\/games\.$/,
+  ],
   [
     "second_person_required",
     "Nothing was changed. Another admin must send this request within 15 minutes, with `approval` in the header Book-Approval.",

@@ -172,7 +172,15 @@ it("a possible repeat in a file with the usual titles exits with 3 too", async (
 it("a trader resumes what the restore has suspended, but not under the emergency stop", async () => {
   const { node } = await restored();
   const id = await node.openGame();
-  await node.post(`/api/games/${id}/suspend`, { reason: AFTER_RESTORE }, { as: "admin" });
+  const { book } = node.node.services.machine;
+  const lacks = { completeUntil: book.at - 3_600_000, dropped: [], droppedCount: 0 };
+  // Another name, and then its own again, as two restores would give it.
+  const names = ["e".repeat(16), book.name!.bookId];
+  await Promise.all(
+    names.map((bookId) => node.log.submit({ type: "nameBook", actor: "system", bookId, ...lacks } as never)),
+  );
+  // A person's suspension stays, whatever its words.
+  await node.post(`/api/games/${await node.openGame()}/suspend`, { reason: AFTER_RESTORE }, { as: "admin" });
   const env = {
     QUORUMBOOK_URL: `http://127.0.0.1:${await node.port()}`,
     QUORUMBOOK_TOKEN: await node.token("tom", "trader"),

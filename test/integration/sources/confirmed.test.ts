@@ -258,7 +258,7 @@ test("no score counts before the match begins, and no result before it can have 
   const book = await following();
   await book.once({ [A]: row(LISTED, PRICED) });
   const early = await book.once({ [A]: row(LISTED, { live: { phase: "playing", score: [1, 0] } }) });
-  expect([early.live, early.suspension]).toEqual([undefined, { reason: "The data feed is being checked" }]);
+  expect([early.live, early.suspension?.reason]).toEqual([undefined, "The data feed is being checked"]);
   book.at(LISTED + 90 * MINUTE - 1);
   expect((await book.say({ [A]: played(LISTED, 1) })).state).toBe("scheduled");
   book.advance(1);
@@ -414,7 +414,7 @@ test("a file suspends a match that is not played", async () => {
       "UTC",
       "--yes",
     ]);
-  expect(book.state.fixture(1)?.suspension).toEqual({ reason: "The match is called off" });
+  expect(book.state.fixture(1)?.suspension).toMatchObject({ reason: "The match is called off" });
 });
 
 test("a feed leaves a person's start and result alone, also after a restart, and proposes only its own change", async () => {

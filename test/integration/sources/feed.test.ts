@@ -164,16 +164,18 @@ test("silence suspends its matches, also after a restart, and it resumes only it
   expect((await book.waits(4 * MINUTE)).suspension).toBeUndefined();
   book.restart();
   await book.answers(undefined);
-  expect((await book.waits(MINUTE)).suspension).toEqual({ reason: "The data feed is silent" });
+  expect((await book.waits(MINUTE)).suspension).toMatchObject({ reason: "The data feed is silent" });
   expect((await book.answers(footballData("TIMED"))).suspension).toBeUndefined();
 
   const empty = { resultSet: {}, matches: [] };
-  expect((await book.answers(empty)).suspension).toEqual({ reason: "The data feed has lost this match" });
+  expect((await book.answers(empty)).suspension).toMatchObject({
+    reason: "The data feed has lost this match",
+  });
   await book.commands.changeFixture(id, "resume");
   book.restart();
   expect((await book.answers(empty)).suspension).toBeUndefined();
   await book.commands.changeFixture(id, "suspend", "Floodlights");
-  expect((await book.answers(footballData("TIMED"))).suspension).toEqual({ reason: "Floodlights" });
+  expect((await book.answers(footballData("TIMED"))).suspension).toMatchObject({ reason: "Floodlights" });
 });
 
 test("the book suspends the matches of a dead feed, and no others", async () => {
@@ -203,7 +205,7 @@ test("a round that breaks off leaves no match open for good", async () => {
     });
     await expect(book.answers(footballData("TIMED"))).rejects.toThrow("The process dies.");
     dying.mockRestore();
-    expect((await book.waits(10 * MINUTE)).suspension).toEqual({ reason: "The data feed is silent" });
+    expect((await book.waits(10 * MINUTE)).suspension).toMatchObject({ reason: "The data feed is silent" });
   }
 });
 

@@ -196,14 +196,15 @@ describe("the marks of a feed", () => {
 describe("suspensions", () => {
   const byFeed = true;
 
-  test("a person's replaces the feed's, even with the same reason, and the feed leaves it alone", () => {
-    const { changes } = fed();
+  test("a person's stands beside the feed's, even with the same reason, and the feed ends only its own", () => {
+    const { changes, shown } = fed();
     changes("suspended", { byFeed, reason });
     changes("suspended", { reason });
     expect([changes("suspended", { byFeed, reason: "Lost" }), changes("open", { byFeed })]).toEqual([
-      false,
-      false,
+      true,
+      true,
     ]);
+    expect(shown()?.suspension).toEqual({ reason, cause: "staff" });
   });
 
   test("one that a person has lifted returns only with the match, and stays the feed's", () => {
@@ -212,7 +213,7 @@ describe("suspensions", () => {
     changes("open");
     expect(changes("suspended", { byFeed })).toBe(false);
     givesBack();
-    expect(shown()?.suspension).toEqual({});
+    expect(shown()?.suspension).toEqual({ cause: "feed", feeds: [feed.name] });
     givesBack();
     expect(changes("open", { byFeed })).toBe(true);
   });
@@ -223,12 +224,12 @@ describe("suspensions", () => {
     expect(changes("open", { byFeed, keepPrices: true })).toBe(false);
   });
 
-  test("a silent feed cannot resume, but can give another reason", () => {
+  test("a silent feed cannot resume, but can add a stop", () => {
     const { desk, changes } = fed();
     desk.accept("reportFeed", { ...feed, report: { waiting: [] }, validMs: 1_000 });
     desk.tick(START + 1_000);
     expect(changes("open", { byFeed })).toBe(false);
     changes("suspended", { byFeed, reason: "Lost" });
-    expect(desk.game(1).reason).toBe("Lost");
+    expect(desk.book.stops.ofFixture(1)).toMatchObject([{ cause: "silentFeed" }, { reason: "Lost" }]);
   });
 });

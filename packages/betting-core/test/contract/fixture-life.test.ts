@@ -101,7 +101,7 @@ it("a suspension holds for later markets, and a later one replaces its reason", 
     true,
   );
   expect([desk.book.fixture(1)?.suspension, desk.game(1).reason, desk.game(2).reason]).toEqual([
-    { reason: "Rumours" },
+    { reason: "Rumours", cause: "staff" },
     "Rumours",
     "Rumours",
   ]);

@@ -43,14 +43,11 @@ test("a fixture that is resumed after its start opens with a later start, but fo
   expect(desk.statuses()).toEqual(["open", "closed"]);
 });
 
-test.each([
-  [FIRST_HALF, true],
-  [RESULT, false],
-])("resuming a finished match changes only a market without a result (%#)", (only, changed) => {
-  const desk = deskWith(match([only]));
+test("resuming a finished match changes nothing, even if a market has no result", () => {
+  const desk = deskWith(match([FIRST_HALF]));
   desk.accept("changeFixture", SUSPEND);
   desk.record(FINAL);
-  expect(desk.accept("changeFixture", RESUME).changed).toBe(changed);
+  expect([desk.accept("changeFixture", RESUME).changed, desk.statuses()]).toEqual([false, ["closed"]]);
 });
 
 test("a market that version 2 opened at half-time cannot be resumed once the book is raised", () => {

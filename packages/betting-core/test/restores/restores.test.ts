@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { CHARGEBACKS_MAX } from "../../src/kernel/base/money.ts";
 import { createBook, DEFAULT_PRICING, gameId } from "../../src/index.ts";
-import { stateOf } from "../../src/all-features/state-of.ts";
 import { command, Desk, deskWith, GIFT, match, NO_LIMITS, reason, RESULT, TOTAL } from "../contract/desk.ts";
 import { DAY, START } from "../fixtures.ts";
 import { alice, pretend, refused, restored } from "../rules/edges.ts";
@@ -138,7 +137,7 @@ describe("a restored book", () => {
     expect(desk.book.restores().map(({ comparedAt }) => comparedAt)).toEqual([START, START + 1, START + 1]);
   });
 
-  test("suspends its markets if it lacks more than a minute, as a person would", () => {
+  test("suspends its markets if it lacks more than a minute, beside any other stop", () => {
     const desk = named(deskWith(match([RESULT, TOTAL])));
     for (const ref of ["by-hand", "closed"]) desk.accept("putFixture", match([RESULT], { ref }));
     desk.accept("changeFixture", { fixtureId: 2, to: "suspended", reason: "Fog" });
@@ -157,9 +156,8 @@ describe("a restored book", () => {
     expect(statuses()).toBe("ooscosc");
     name(desk, C, 60_001);
     expect(statuses()).toBe("ssscssc");
-    expect(desk.book.restores().map(({ suspended }) => suspended)).toEqual([0, 2]);
-    const { fixtures } = stateOf.get(desk.book)!;
-    expect([1, 2, 3].map((id) => fixtures.get(id)?.suspension?.reason)).toEqual([
+    expect(desk.book.restores().map(({ suspended }) => suspended)).toEqual([0, 4]);
+    expect([1, 2, 3].map((id) => desk.book.fixture(id)?.suspension?.reason)).toEqual([
       "Paused after an outage",
       "Fog",
       undefined,
@@ -169,13 +167,14 @@ describe("a restored book", () => {
     expect(statuses()).toBe("ooscosc");
   });
 
-  test("takes over the suspension of a feed, which could resume the match", () => {
+  test("keeps a match suspended whose feed resumes it", () => {
     const desk = named(deskWith(match([RESULT], { feed: { name: "league" } })));
     const byFeed = { fixtureId: 1, byFeed: true };
     desk.accept("changeFixture", { ...byFeed, to: "suspended", reason: "No prices" });
     expect(desk.book.game(gameId(1))?.status).toBe("suspended");
     name(desk, B, DAY);
-    expect(desk.accept("changeFixture", { ...byFeed, to: "open" }).changed).toBe(false);
+    desk.accept("changeFixture", { ...byFeed, to: "open" });
+    expect(desk.book.game(gameId(1))?.stopCause).toBe("restore");
     expect(desk.book.restores()[0]?.suspended).toBe(1);
   });
 });

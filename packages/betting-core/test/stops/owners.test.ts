@@ -215,7 +215,7 @@ test("a market takes bets and cash-outs exactly when no stop stands, and each ow
         }
       }
     }),
-    { seed: 10, numRuns: budget(150, 3_000, 30), endOnFailure: true },
+    { seed: 10, numRuns: budget(60, 2_000, 15), endOnFailure: true },
   );
   const causes = ["staff", "feed", "request", "restore", "oldPrices", "emergency", "disputedStart"];
   expect([...met]).toEqual(

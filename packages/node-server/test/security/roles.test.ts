@@ -29,7 +29,7 @@ it("support writes only what protects a customer, and of the admins' routes read
   expect(routes).toContain("GET /api/admin/users/{id}/transactions");
   expect(
     routes.filter((route) =>
-      /^(?!GET)|\/api\/cluster|\/api\/admin\/(?!users|customers|bets|bulletin|multiples|payments|search|reports)/.test(
+      /^(?!GET)|\/api\/cluster|\/api\/admin\/(?!users|customers|bets|bulletin|multiples|payments|search|reports|stops|emergency-stop)/.test(
         route,
       ),
     ),

@@ -226,6 +226,8 @@ it("a trader, who cannot read the check, learns of it from the inbox", async () 
     since: new Date(node.log.now()).toISOString(),
     reason: "Fire",
     mayEnd: false,
+    exceptions: [],
+    exceptionCount: 0,
   });
   await end();
   expect(await shown()).toBeUndefined();

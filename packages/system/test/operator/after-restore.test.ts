@@ -78,7 +78,7 @@ it("a restore to a time keeps only a stop and a privacy that stand at the backup
   });
   const closedAfter = (...commands: object[]) => {
     const later = new ClosedLater(createBook());
-    for (const [at, command] of commands.entries()) later.take(command as never, at + 1);
+    for (const [at, command] of commands.entries()) later.take(command as never, at + 1, 0);
     return later.closed;
   };
   const kept = { stop: { at: 60_000, reasons: ["Fire"] } };

@@ -30,6 +30,10 @@ export async function tourFeeds({ admin, anyone, name: stop }: Stop): Promise<vo
   expect((await admin.post("/api/admin/emergency-stop", { reason: "Back soon" })).body).toMatchObject({
     isLasting: true,
   });
+  expect((await admin.get("/api/admin/emergency-stop")).body).toMatchObject({
+    emergencyStop: { mayEnd: true },
+  });
+  expect((await admin.get("/api/admin/stops?cause=restore")).status).toBe(200);
   expect((await admin.post("/api/admin/emergency-stop/end", { seenIndex: 1_000_000 })).body).toMatchObject({
     changed: true,
   });

@@ -51,11 +51,15 @@ export function changeMarketStops(
 /** The stops of the match go on for its other markets. */
 function resume(state: BookState, game: GameRecord, command: ResumeGame): boolean {
   const { id } = game.text;
-  const ended = endedByResume(storedStopsOn(state, game));
+  const fixture = state.fixtures.of(game);
+  const standing = storedStopsOn(state, game);
+  const ended = endedByResume(standing);
+  // Whoever opens one market of a match that staff have suspended trades it by hand, and needs no word from the feed.
+  if (ended.some((stop) => stop.cause === "staff" && fixture?.stops?.includes(stop)))
+    ended.push(...standing.filter(({ cause }) => cause === "silentFeed"));
   const causes = ended.map(({ cause }) => cause);
   if (causes.includes("emergency")) exceptFromEmergency(state, "games", id);
   state.marketStops.end(id, causes);
-  const fixture = state.fixtures.of(game);
   if (fixture?.stops?.some((stop) => ended.includes(stop)) === true) {
     const stops = fixture.stops.map((stop) =>
       ended.includes(stop) ? { ...stop, except: [...(stop.except ?? []), id] } : stop,

@@ -30,7 +30,12 @@ test("keepPrices renews the prices of a suspended fixture only if they are out o
   expect(told(desk, "changeFixture", KEEP)).toEqual(["fixtureChanged", "gameResumed"]);
   desk.accept("changeFixture", SUSPEND);
   desk.tick(KICK_OFF);
-  expect(told(desk, "changeFixture", KEEP)).toEqual(["fixtureChanged", "gameResumed", "oddsChanged"]);
+  expect(told(desk, "changeFixture", KEEP)).toEqual([
+    "fixtureChanged",
+    "gameResumed",
+    "gameSuspended",
+    "oddsChanged",
+  ]);
 });
 
 test("prices can be kept between the start and its tick", () => {

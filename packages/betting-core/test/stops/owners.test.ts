@@ -109,7 +109,7 @@ const AT_ANY_VERSION: Record<string, (turn: Turn) => Effect> = {
     if (games.length > 6) return {};
     const markets = [total(2 + 4 * games.length)];
     games.push(
-      number % 2 ? desk.open({ strategy: "quoted", odds: ODDS }) : desk.import({ markets }).gameIds.at(-1),
+      number % 2 ? desk.open({ strategy: "quoted", odds: ODDS }) : desk.import({ markets }).gameIds.at(-1)!,
     );
     return {};
   },

@@ -6,6 +6,20 @@ export const HOUR = 3_600_000;
 export const ODDS = [19_000, 19_000];
 export const FEED = { actor: "feeds", byKey: true, byFeed: true } as const;
 
+/** The fields that these tests read of an outcome, of whichever command. */
+interface Sent {
+  readonly events: readonly { readonly type: string }[];
+  readonly outcome: {
+    readonly status: string;
+    readonly changed: boolean;
+    readonly rejection: { readonly code: string };
+    readonly id: number;
+    readonly gameId: number;
+    readonly gameIds: [number, number, number];
+    readonly bet: { readonly id: number };
+  };
+}
+
 export class StopsDesk {
   book: Book;
   now = Date.parse("2027-03-01T12:00:00Z");
@@ -32,12 +46,12 @@ export class StopsDesk {
     this.pool = this.open({ strategy: "lmsr", virtualStake: 100_000 });
   }
 
-  send(type: string, fields: object = {}): any {
+  send(type: string, fields: object = {}) {
     const entry = { index: this.book.index + 1, at: this.now, version: this.#version };
-    return this.book.apply({ type, actor: SYSTEM, ...fields } as never, entry as never);
+    return this.book.apply({ type, actor: SYSTEM, ...fields } as never, entry as never) as unknown as Sent;
   }
 
-  must(type: string, fields: object = {}): any {
+  must(type: string, fields: object = {}) {
     const { outcome } = this.send(type, fields);
     expect(outcome, type).not.toHaveProperty("rejection");
     return outcome;

@@ -10,7 +10,7 @@ describe("the emergency stop", () => {
       desk.open({ strategy: "quoted", odds: ODDS }),
       desk.import({ markets: [total(18)] }).gameIds[2],
     ];
-    expect(later.map((id) => [desk.takesBets(id), desk.book.game(id)?.stopCause])).toEqual([
+    expect(later.map((id) => [desk.takesBets(id), desk.book.game(id as never)?.stopCause])).toEqual([
       [false, "emergency"],
       [false, "emergency"],
     ]);
@@ -47,10 +47,10 @@ describe("the emergency stop", () => {
     desk.must("pullEmergencyStop");
     desk.must("endEmergencyStop", { seenIndex: desk.book.index });
     desk.pass(5_000);
-    expect(desk.book.game(gameId)).toMatchObject({ status: "open", totalStaked: 0 });
+    expect(desk.book.game(gameId as never)).toMatchObject({ status: "open", totalStaked: 0 });
     desk.bet(gameId);
     desk.pass(5_000);
-    expect(desk.book.game(gameId)?.totalStaked).toBe(100);
+    expect(desk.book.game(gameId as never)?.totalStaked).toBe(100);
   });
 
   test("outlasts a late end, and that of an owner who is not its only one", () => {

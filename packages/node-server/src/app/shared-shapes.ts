@@ -30,6 +30,8 @@ export const SHARED_SHAPES = {
   BetWait: "Fixture.waits",
   FixtureFeed: "Fixture.feed",
   Suspension: "Fixture.suspension",
+  Stop: "Game.stops",
+  EmergencyStop: "GetAdminEmergencyStopAnswer.emergencyStop",
   ReplacedFacts: "Fixture.replacedFacts",
   LackingMarket: "Fixture.lacking",
   NonRunner: "Fixture.withdrawn",

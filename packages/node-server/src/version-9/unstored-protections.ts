@@ -1,21 +1,21 @@
 // The book has no protection for a request that was filed at version 8, nor for a non-runner that release 2.0.0 has filed.
 // So every node works it out from the request itself. Such a request expires within a day.
-import { SYSTEM } from "@quorumbook/betting-core";
 import { type Protecting, type Protection, SINCE } from "@quorumbook/betting-core/internal";
 import { invalidField } from "../contract/invalid-field.ts";
-import { protectionOf } from "../features/approvals/protection-of.ts";
-import { sceneOf } from "../features/approvals/scene-of.ts";
 import { logTime } from "../http/route-steps.ts";
-import { Deadline } from "../replication/log/deadline.ts";
 import type { Approved } from "../security/second-person.ts";
 import type { BookServices } from "../services/book-services.ts";
 
+type ProtectionOf = (request: Approved) => Promise<Protection | undefined>;
+
 export class UnstoredProtections {
   readonly #services: () => BookServices;
+  readonly #protectionOf: ProtectionOf;
   /** By the log index of the asking. */
   #worked = new Map<number, Protection | undefined>();
 
-  constructor(services: () => BookServices) {
+  constructor(services: () => BookServices, protectionOf: ProtectionOf) {
+    this.#protectionOf = protectionOf;
     this.#services = services;
   }
 
@@ -41,10 +41,9 @@ export class UnstoredProtections {
   }
 
   async #workOut(): Promise<void> {
-    const scene = sceneOf(this.#services(), { actor: SYSTEM, deadline: new Deadline() });
     for (const { askedIndex, request } of this.#unstored())
       if (!this.#worked.has(askedIndex))
-        this.#worked.set(askedIndex, await protectionOf(JSON.parse(request) as Approved, scene));
+        this.#worked.set(askedIndex, await this.#protectionOf(JSON.parse(request) as Approved));
     const waiting = new Set(this.#unstored().map(({ askedIndex }) => askedIndex));
     this.#worked = new Map([...this.#worked].filter(([askedIndex]) => waiting.has(askedIndex)));
   }

@@ -17,7 +17,7 @@ const BALANCES: Record<string, number> = { cy: -1, di: 0, ed: -5 };
 const FEED = {
   name: "one",
   reportedAt: 0,
-  waiting: [{ ref: "m1" }, { ref: "m3" }, { ref: "unknown" }],
+  waiting: [{ ref: "m1", reason: "" }, { ref: "m3", reason: "" }, { ref: "unknown", reason: "" }],
   proposals: [
     { fixtureId: 1, since: 0, facts: { state: "final" } },
     { fixtureId: 2, since: 0, startsAt: 0 },

@@ -39,7 +39,12 @@ export const game = object(
     closesAt: time,
     reason: text(),
     stopCause: text(),
-    stops: list(anyObject),
+    stops: list(
+      object(
+        { cause: text(), gameIds: list(id) },
+        { owner: text(), reason: text(), requestId: id, fixtureId: id },
+      ),
+    ),
     winner: key,
     winners: list(key),
     push: oneOf(true),

@@ -88,7 +88,9 @@ export const changeFixture: Declaration<ChangeFixture, FixtureAnswer> = {
     if (!hasStops && byFeed === true && !isFeedsToChange(state, fixture, command)) return 0;
     const keeps = to === "open" && command.keepPrices === true && !needsLiveScore(fixture, state.at);
     const changed = audited(state, fixture, command, keeps, () => {
-      let hasChanged = (hasStops ? changeMatchStops : storeSuspension)(state, fixture, command);
+      let hasChanged = hasStops
+        ? changeMatchStops(state, fixture, command, isAskerSilent(state, fixture, command))
+        : storeSuspension(state, fixture, command);
       if (hasStops && (to === "suspended" || (byFeed === true && !hasChanged))) return hasChanged;
       for (const game of marketsOf(state, fixture)) {
         if (to === "open" ? resume(state, fixture, game, keeps) : suspend(state, game, command.reason))
@@ -138,6 +140,11 @@ export function suspendIfSilent(state: BookState, fixtureId: number): boolean {
 export function suspendForFeed(state: BookState, fixtureId: number, reason: string): boolean {
   const stop = { fixtureId, to: "suspended", byFeed: true, ...(reason !== "" && { reason }) } as const;
   return changeFixture.decide(state, { type: "changeFixture", actor: SYSTEM, ...stop }) === 1;
+}
+
+function isAskerSilent({ feeds, at }: BookState, fixture: FixtureRecord, { feed }: ChangeFixture): boolean {
+  const name = feed ?? fixture.feed?.name;
+  return name !== undefined && feeds.isSilent(name, at);
 }
 
 /** A silent feed must report before it resumes a match, or nothing would suspend that match again. */

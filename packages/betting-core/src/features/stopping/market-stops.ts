@@ -52,7 +52,7 @@ export function changeMarketStops(
 function resume(state: BookState, game: GameRecord, command: ResumeGame): boolean {
   const { id } = game.text;
   const fixture = state.fixtures.of(game);
-  const standing = storedStopsOn(state, game);
+  const standing = storedStopsOn(state, game, fixture);
   const ended = endedByResume(standing);
   // Whoever opens one market of a match that staff have suspended trades it by hand, and needs no word from the feed.
   if (ended.some((stop) => stop.cause === "staff" && fixture?.stops?.includes(stop)))

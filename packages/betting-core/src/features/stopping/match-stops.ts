@@ -27,12 +27,23 @@ export function stopMatch(state: BookState, fixture: FixtureRecord, added: Stop)
   return storeMatchStops(state, fixture, last !== undefined && isSame ? stops : withStop(stops, added));
 }
 
-/** Carries out `changeFixture`. @returns whether anything changed */
-export function changeMatchStops(state: BookState, fixture: FixtureRecord, command: ChangeFixture): boolean {
+/**
+ * Carries out `changeFixture`.
+ *
+ * @param isSilent whether the feed that asks is silent
+ * @returns whether anything changed
+ */
+export function changeMatchStops(
+  state: BookState,
+  fixture: FixtureRecord,
+  command: ChangeFixture,
+  isSilent: boolean,
+): boolean {
   if (isOver(fixture)) return false;
   const { to, actor, reason } = command;
   const { stops = NO_STOPS } = fixture;
-  if (command.byFeed === true) return storeMatchStops(state, fixture, afterFeed(state, fixture, command));
+  if (command.byFeed === true)
+    return storeMatchStops(state, fixture, afterFeed(state, fixture, command, isSilent));
   if (to === "suspended") return stopMatch(state, fixture, newStop(state, "staff", actor, reason));
   if (command.afterRestore === true)
     return storeMatchStops(
@@ -60,12 +71,16 @@ export function lifted(stop: Stop): Stop {
  * A feed owns its stops by its name, because its key changes at a failover. Only the feed that leads the match can add one.
  * A silent feed must report before it ends any, or nothing would suspend the match again.
  */
-function afterFeed(state: BookState, fixture: FixtureRecord, command: ChangeFixture): readonly Stop[] {
+function afterFeed(
+  state: BookState,
+  fixture: FixtureRecord,
+  command: ChangeFixture,
+  isSilent: boolean,
+): readonly Stop[] {
   const { feed: leader, stops = NO_STOPS } = fixture;
   const { to, reason, code, feed: name = leader?.name } = command;
   if (leader === undefined || name === undefined) return stops;
   const isOwn = (stop: Stop): boolean => isOfFeed(stop) && stop.owner === name;
-  const isSilent = state.feeds.isSilent(name, state.at);
   if (to === "open") return isSilent ? stops : stops.filter((stop) => !isOwn(stop));
   if (name !== leader.name) return stops;
   const kept = stops.filter((stop) => isSilent || !isOwn(stop) || stop.cause !== "silentFeed");

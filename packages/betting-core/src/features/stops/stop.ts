@@ -75,7 +75,7 @@ export function isOfFeed({ cause }: Stop): boolean {
 
 /**
  * The stops of a match that another feed leads from now on. That the former leader is silent, or lacks the match or its
- * prices, is no longer a reason to stop, so the new one may end these. A doubt about the match stays with its owner.
+ * prices, is then no reason to stop, so the new one may end these. A doubt about the match stays with its owner.
  */
 export function handedOver(stops: readonly Stop[], from: string, to: string): Stop[] {
   return stops.map((stop) =>

@@ -6,15 +6,19 @@ import { STOP_CAUSES } from "../../kernel/games/stop-cause.ts";
 import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
 import { NO_STOPS, type Stop, stands } from "./stop.ts";
 
-export function storedStopsOn(state: BookState, game: GameRecord, at: number = state.at): readonly Stop[] {
+export function storedStopsOn(
+  state: BookState,
+  game: GameRecord,
+  fixture: FixtureRecord | undefined,
+): readonly Stop[] {
   const { id } = game.text;
   const own = state.marketStops.of(id);
-  const ofMatch = state.fixtures.of(game)?.stops ?? NO_STOPS;
+  const ofMatch = fixture?.stops ?? NO_STOPS;
   const isCovered = state.emergency.covers(game);
   if (ofMatch.length === 0 && !isCovered) return own;
   // Customers should not read about odds while the whole match is stopped.
   const [sureWin, others] = [own.filter(isSureWin), own.filter((stop) => !isSureWin(stop))];
-  const standing = ofMatch.filter((stop) => stands(stop, at, id));
+  const standing = ofMatch.filter((stop) => stands(stop, state.at, id));
   return [...others, ...inOrder(state, standing, isCovered), ...sureWin];
 }
 

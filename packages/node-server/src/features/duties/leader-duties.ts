@@ -16,7 +16,7 @@ import type { Permissions } from "../../permissions/permissions.ts";
 import type { Opening } from "../house/opening.ts";
 import { roundsToOpen } from "../points/open-rounds.ts";
 import { ADOPTS_RULES_AT, BOOK_VERSIONS, isOutdated } from "../../replication/book-versions.ts";
-import { keepClosedCommands } from "../../replication/book/keep-closed.ts";
+import { keepClosedCommands } from "./keep-closed.ts";
 import {
   dueNote,
   gapCommand,

@@ -3,7 +3,7 @@
 import { type Book, type Command, SYSTEM } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { keepRecordedStop } from "../../version-9/keep-recorded-stop.ts";
-import type { Closed } from "./restore-note.ts";
+import type { Closed } from "../../replication/book/restore-note.ts";
 
 /** @returns nothing that the book has already, so a new leader can repeat it */
 export function keepClosedCommands(book: Book, cluster: string, closed: Closed = {}): Command[] {

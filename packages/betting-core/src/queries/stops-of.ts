@@ -1,22 +1,22 @@
 // The stops as staff see them.
 
-import type { BookState } from "../../all-features/book-state.ts";
-import { present } from "../../kernel/base/present.ts";
-import { type GameId, SYSTEM, trusted, type UnixMillis } from "../../kernel/base/units.ts";
-import { SINCE } from "../../kernel/base/versions.ts";
-import type { GameRecord } from "../../kernel/games/game-record.ts";
-import type { StopCause } from "../../kernel/games/stop-cause.ts";
-import { type FixtureRecord, isOver } from "../fixtures/fixtures-table.ts";
-import { derivedStopsOn, FEED_SILENT, isSilenceDue } from "../fixtures/holds.ts";
-import { gamesStoppedBy } from "../protections/stopped-markets.ts";
-import { type Stop, stands } from "../stops/stop.ts";
-import { storedStopsOfMatch, storedStopsOn } from "../stops/stored-stops.ts";
+import type { BookState } from "../all-features/book-state.ts";
+import { present } from "../kernel/base/present.ts";
+import { type GameId, SYSTEM, trusted, type UnixMillis } from "../kernel/base/units.ts";
+import { SINCE } from "../kernel/base/versions.ts";
+import type { GameRecord } from "../kernel/games/game-record.ts";
+import type { StopCause } from "../kernel/games/stop-cause.ts";
+import { type FixtureRecord, isOver } from "../features/fixtures/fixtures-table.ts";
+import { derivedStopsOn, FEED_SILENT, isSilenceDue } from "../features/fixtures/holds.ts";
+import { gamesStoppedBy } from "../features/protections/stopped-markets.ts";
+import { type Stop, stands } from "../features/stops/stop.ts";
+import { storedStopsOfMatch, storedStopsOn } from "../features/stops/stored-stops.ts";
 import {
   asEmergencyStop,
   olderEmergencyStop,
   olderStopsOfMarket,
   olderStopsOfMatch,
-} from "./older-suspensions.ts";
+} from "../features/stopping/older-suspensions.ts";
 
 /** One thing that keeps markets from taking bets. */
 export interface StopView {
@@ -91,7 +91,7 @@ export function stopsOf(state: BookState): BookStops {
         if (fixture.stops?.some((stop) => stands(stop, state.at)) !== true) fixtures++;
       }
       const games = gamesWithoutMatch(state).filter((id) =>
-        isAlone(storedStopsOn(state, state.games.get(id)!)),
+        isAlone(storedStopsOn(state, state.games.get(id)!, undefined)),
       );
       return { fixtures, games: games.length };
     },
@@ -122,7 +122,8 @@ function listed(state: BookState, ofMatch: readonly Found[], gameIds: readonly G
 
 function stopsOn(state: BookState, game: GameRecord, requests: ReturnType<typeof waitingDecisions>): Found[] {
   const fixture = state.fixtures.of(game);
-  const stored = state.version < SINCE.stops ? olderOfMarket(state, game) : storedStopsOn(state, game);
+  const stored =
+    state.version < SINCE.stops ? olderOfMarket(state, game) : storedStopsOn(state, game, fixture);
   const derived = derivedStopsOn(state, game).flatMap(({ cause = "oldPrices", reason }): Found[] => {
     if (cause !== "request") return [{ cause, owner: SYSTEM, ...present("reason", reason) }];
     const own = requests.filter(({ gameIds }) => gameIds().includes(game.text.id));

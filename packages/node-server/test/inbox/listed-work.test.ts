@@ -17,7 +17,11 @@ const BALANCES: Record<string, number> = { cy: -1, di: 0, ed: -5 };
 const FEED = {
   name: "one",
   reportedAt: 0,
-  waiting: [{ ref: "m1", reason: "" }, { ref: "m3", reason: "" }, { ref: "unknown", reason: "" }],
+  waiting: [
+    { ref: "m1", reason: "" },
+    { ref: "m3", reason: "" },
+    { ref: "unknown", reason: "" },
+  ],
   proposals: [
     { fixtureId: 1, since: 0, facts: { state: "final" } },
     { fixtureId: 2, since: 0, startsAt: 0 },
@@ -103,8 +107,8 @@ it("a debt is named only if its customer waits for a payout", () => {
 
 it("a waiting match is listed unless it has a proposal, with its fixture if the book has one", () => {
   expect(inbox().matches).toEqual([
-    { feed: "one", ref: "m3", fixtureId: 3 },
-    { feed: "one", ref: "unknown" },
+    { feed: "one", ref: "m3", reason: "", fixtureId: 3 },
+    { feed: "one", ref: "unknown", reason: "" },
   ]);
 });
 

@@ -33,7 +33,7 @@ export const ROOM_ROUTES = {
           Type.String({
             maxLength: 64,
             description:
-              "the login name of a removed guest on this device; if the host lets them back in, they replace the new account",
+              "the login name of this device's last guest; if they are in the room, the device signs in as them, and if the host lets them back in later, they replace the new account",
           }),
         ),
         accepted: Type.Optional(Type.Boolean()),

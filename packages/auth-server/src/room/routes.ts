@@ -1,7 +1,7 @@
 // The handlers of the routes in `contract.ts`, and the internal routes for game nodes and the launcher.
 import { randomUUID } from "node:crypto";
 import { GUEST_PREFIX, isFromThisMachine } from "@quorumbook/server-kit";
-import type { FastifyRequest } from "fastify";
+import type { FastifyReply, FastifyRequest } from "fastify";
 import type { VerifiedUser } from "../accounts/accounts.ts";
 import { notAdmitted, requireAdmission } from "../admission/admission.ts";
 import { openSession } from "../admission/open-session.ts";
@@ -38,19 +38,27 @@ export function roomRoutes(app: App, services: Services): void {
     const user = isOwn ? await users.findCredentials(username) : undefined;
     return user?.role === "bettor" && user.passwordHash === NO_PASSWORD ? user : undefined;
   };
+  /** The account with which this guest's phone is in the room. The host may have let another of its accounts back in. */
+  const presentOf = async (own: Credentials | undefined): Promise<Credentials | undefined> => {
+    if (own?.disabled !== true) return own;
+    const present = (await guestsOfPhone(services, own.username)).find(({ disabled }) => !disabled);
+    const user = present && (await users.findCredentialsById(present.id));
+    return user?.passwordHash === NO_PASSWORD && !user.disabled ? user : undefined;
+  };
+  const signInAgain = async (user: Credentials, request: FastifyRequest, reply: FastifyReply) => {
+    logAudit(request, { action: "logged_in", userId: user.id, by: "a guest's device" });
+    return await openSession(services, verified(user), request, reply);
+  };
   /** After a lost response, the guest would find their own nickname taken. So the retry key decides the login name. */
   const loginNameFor = async (
-    request: FastifyRequest,
     secret: string,
     earlier: string | undefined,
+    isOwn: boolean,
   ): Promise<string> => {
     if (earlier === undefined) return guestLoginName(secret);
     const linked = guestLoginName(secret, earlier);
     // A response that was cut off may have replaced the cookie already.
-    const isLinked =
-      (await guestOfDevice(request, earlier))?.disabled === true ||
-      (await users.findCredentials(linked)) !== undefined;
-    return isLinked ? linked : guestLoginName(secret);
+    return isOwn || (await users.findCredentials(linked)) !== undefined ? linked : guestLoginName(secret);
   };
   const codeAnswer = async () => ({
     ...(await requireRoom(services).code()),
@@ -60,11 +68,12 @@ export function roomRoutes(app: App, services: Services): void {
   serve(app, ROOM_ROUTES, {
     "POST /api/auth/room/join": async (request, reply) => {
       requireRoom(services);
-      const username = await loginNameFor(
-        request,
-        request.body.retryKey ?? randomUUID(),
-        request.body.earlier,
-      );
+      const { earlier, retryKey = randomUUID() } = request.body;
+      const own = earlier === undefined ? undefined : await guestOfDevice(request, earlier);
+      // A phone may still show the form after the host has let it back in. A new account would strand the old score.
+      const present = await presentOf(own);
+      if (present !== undefined) return await signInAgain(present, request, reply);
+      const username = await loginNameFor(retryKey, earlier, own !== undefined);
       if ((await users.findCredentials(username)) === undefined) {
         const admission = await requireAdmission(services, request.body);
         const shownName = readShownName(request.body.shownName);
@@ -100,15 +109,9 @@ export function roomRoutes(app: App, services: Services): void {
 
     "POST /api/auth/room/return": async (request, reply) => {
       requireRoom(services);
-      const own = await guestOfDevice(request, request.body.username);
-      // The host may have let another account of this phone back in.
-      const present = own?.disabled
-        ? (await guestsOfPhone(services, own.username)).find(({ disabled }) => !disabled)
-        : own;
-      const user = present && (await users.findCredentialsById(present.id));
-      if (user?.passwordHash !== NO_PASSWORD || user.disabled) throw new ProblemError(INVALID_CREDENTIALS);
-      logAudit(request, { action: "logged_in", userId: user.id, by: "a guest's device" });
-      return await openSession(services, verified(user), request, reply);
+      const present = await presentOf(await guestOfDevice(request, request.body.username));
+      if (present === undefined) throw new ProblemError(INVALID_CREDENTIALS);
+      return await signInAgain(present, request, reply);
     },
 
     "POST /api/auth/room/host": async (request, reply) => {

@@ -8,8 +8,7 @@ async function room() {
   const { code } = (
     await server.app.inject({ method: "PUT", url: "/api/auth/room/code", headers, payload: { open: true } })
   ).json();
-  const phone = () => {
-    const cookies: Record<string, string> = {};
+  const phone = (cookies: Record<string, string> = {}) => {
     let username: string | undefined;
     const enter = async (way: string, body: object) => {
       const response = await server.post(`/api/auth/room/${way}`, body, { cookies });
@@ -19,6 +18,7 @@ async function room() {
       return user as { id: string; username: string } | undefined;
     };
     return {
+      cookies,
       join: async (shownName: string, earlier = username) =>
         (await enter("join", { invitation: code, shownName, earlier }))!,
       return: async () => (await enter("return", { username }))?.id,
@@ -89,4 +89,28 @@ it("only a guest's own phone is linked to their account", async () => {
   expect(await present()).toHaveLength(2);
   await setRemoved(ann, true);
   expect(await others.return()).toBeUndefined();
+});
+
+it.each(["Bob", "Bobby"])(
+  "a guest who presses Join as %s after being let back in gets their account",
+  async (name) => {
+    const { phone, setRemoved, present } = await room();
+    const bobs = phone();
+    const first = await bobs.join("Bob");
+    await setRemoved(first, true);
+    await setRemoved(first, false);
+    expect(await bobs.join(name)).toMatchObject({ id: first.id });
+    expect(await present()).toEqual([{ userId: first.id, name: "Bob" }]);
+  },
+);
+
+it("a removed guest's cookie gives one new account, however often it is used", async () => {
+  const { phone, setRemoved, present } = await room();
+  const bobs = phone();
+  const first = await bobs.join("Bob");
+  await setRemoved(first, true);
+  const otherTab = phone({ ...bobs.cookies });
+  const second = await bobs.join("Bobby");
+  expect(await otherTab.join("Robert", first.username)).toMatchObject({ id: second.id });
+  expect(await present()).toEqual([{ userId: second.id, name: "Bobby" }]);
 });

@@ -186,6 +186,8 @@ test("five phones play three games through a killed leader, and their balances m
     .last();
   await correction.getByRole("radio", { name: "Yes", exact: true }).check();
   await correction.getByLabel("Reason").fill("The wrong answer was revealed");
+  // It would also name guests who have been removed.
+  expect(await correction.getByTestId("summary").innerText()).not.toContain("Omar");
   const scoreBefore = await zoesScore.innerText();
   await correction.locator("[type=submit]").click();
   await expect.poll(() => zoesScore.innerText()).not.toBe(scoreBefore);

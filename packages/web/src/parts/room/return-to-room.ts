@@ -11,8 +11,9 @@ export function rememberGuest(): void {
   stored.save([{ bookId: http.history.bookId, username: session.user.peek()?.username ?? "" }]);
 }
 
-/** The login name of this phone's last guest in this room. */
+/** The login name of this phone's last guest in this room, unless they have signed out by themselves. */
 export function earlierGuest(): string | undefined {
+  if (hasLeft()) return undefined;
   return stored.load().find(({ bookId }) => bookId === http.history.bookId)?.username;
 }
 
@@ -23,8 +24,7 @@ export function askToReturn(onRefused: () => void): () => void {
     const [guest] = stored.load();
     if (!guest) return;
     for (; left > 0; left--) {
-      const hasLeft = (session.departure.peek()?.how ?? "ended") !== "ended";
-      const isWanted = !hasLeft && !document.hidden && guest.bookId === http.history.bookId;
+      const isWanted = !hasLeft() && !document.hidden && guest.bookId === http.history.bookId;
       const refusal = isWanted ? await session.enterRoom("return", { username: guest.username }) : undefined;
       if (refusal === null) return;
       if (refusal?.code === "invalid_credentials") onRefused();
@@ -33,4 +33,8 @@ export function askToReturn(onRefused: () => void): () => void {
   };
   void ask();
   return () => (left = 0);
+}
+
+function hasLeft(): boolean {
+  return (session.departure.peek()?.how ?? "ended") !== "ended";
 }

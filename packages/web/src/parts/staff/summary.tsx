@@ -10,6 +10,7 @@ import {
 import { formText } from "../../input/form-text.ts";
 import { commands } from "../../page/client.ts";
 import { rights } from "../../page/may.ts";
+import { isRoom } from "../../page/site.ts";
 import { inbox as words } from "../../strings/inbox.ts";
 import { parseMoney } from "../../text/money.ts";
 import { CustomerLink } from "./links.tsx";
@@ -65,7 +66,9 @@ export function readSummary({ method, path, body }: Asked) {
 
 /** @param link where the subject leads */
 export function SummaryView({ of: summary, link }: { of: Summary; link?: string | undefined }) {
-  const { title, subject, values, notes, customers, warnings } = summary;
+  const { title, subject, values, notes, warnings } = summary;
+  // Outside its console, a room's staff screens are on the projector, which must not show a removed nickname again.
+  const customers = isRoom.value && !location.pathname.startsWith("/admin") ? [] : summary.customers;
   return (
     <div class="summary" data-testid="summary">
       <h2>

@@ -70,6 +70,20 @@ test("a refusal shows one word both ways", async () => {
   );
 });
 
+test("a statement in a named encoding shows its accented words, and any other shows none", async () => {
+  const notesOf = async (file: Uint8Array, encoding?: string) => {
+    const notes: string[] = [];
+    await statementBody(file, encoding, (note) => notes.push(note));
+    return notes;
+  };
+  const text = `Date;Description;Amount\n2027-03-01;${WORD};5,00\n`;
+  expect(await notesOf(Buffer.from(text, "latin1"), "macintosh")).toEqual([
+    expect.stringMatching(/: Gr¸nau\.$/),
+  ]);
+  expect(await notesOf(strToU8(text))).toEqual([]);
+  expect(await notesOf(strToU8(`\uFEFF${text}`), "macintosh")).toEqual([]);
+});
+
 test("a file without accents is read under any name of a legacy encoding", async () => {
   expect(await tableAsText(strToU8("Hill;Vale"), "windows-1252")).toBe("Hill;Vale");
 });

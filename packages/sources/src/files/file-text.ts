@@ -13,9 +13,14 @@ export function textOfFile(
 ): { text: string; notes: string[] } {
   if (typeof file === "string") return { text: decodeText(file), notes: [] };
   const text = decodeText(unfolded(file), encoding);
+  return { text, notes: encodingNotes(file, text, encoding) };
+}
+
+/** Only a person can tell whether the encoding that they have named is right, so this shows them some of its words. */
+export function encodingNotes(file: Uint8Array, text: string, encoding: string | undefined): string[] {
   const words = encoding === undefined || MARKS.test(startOf(file)) ? [] : accentedWords(text, SAMPLE_WORDS);
   const note = `Its letters are read as ${encoding}. If one of these words is misspelt, name another encoding: ${words.join(", ")}.`;
-  return { text, notes: words.length === 0 ? [] : [note] };
+  return words.length === 0 ? [] : [note];
 }
 
 /** The first bytes, each as one character. */

@@ -1,7 +1,7 @@
 // Brings a statement's file to the book, for the command line and the console.
 import type { RouteAnswer, RouteRequest } from "@quorumbook/client";
 import { csvText, InputError, refuseOtherStatement } from "@quorumbook/server-kit/text";
-import { isWorkbook } from "../files/file-text.ts";
+import { encodingNotes, isWorkbook } from "../files/file-text.ts";
 import { tableAsText } from "../files/table-as-text.ts";
 
 type Body = RouteRequest<"POST /api/admin/payments/reconcile">["body"];
@@ -12,10 +12,16 @@ const REQUEST_BYTES_MAX = 1_000_000;
 /** A longer statement is entered in several requests, to show progress. */
 const ROWS_A_REQUEST = 2_000;
 
-/** The request's fields for a CSV file, a workbook, a CAMT.053 file or a ZIP of those. @throws InputError */
+/**
+ * The request's fields for a CSV file, a workbook, a CAMT.053 file or a ZIP of those.
+ *
+ * @param onNote gets some sample words, if the named encoding has decided how they are read
+ * @throws InputError
+ */
 export async function statementBody(
   file: Uint8Array,
   encoding?: string,
+  onNote?: (note: string) => void,
 ): Promise<Pick<Body, "statement" | "encoding" | "limit" | "period" | "incomplete">> {
   const zipped = isWorkbook(file) ? await (await import("./camt-zip.ts")).camtFilesIn(file, encoding) : [];
   const read = zipped[0] ?? (await tableAsText(file, encoding));
@@ -23,6 +29,8 @@ export async function statementBody(
   const camt = isCamt(read) ? readCamt(read, ...zipped.slice(1)) : undefined;
   const text = camt ? csvText(camt.rows) : read;
   refuseOtherStatement(text);
+  if (!isWorkbook(file) || zipped.length > 0)
+    for (const note of encodingNotes(file, text, encoding)) onNote?.(note);
   const limit = text.split("\n", ROWS_A_REQUEST + 1).length > ROWS_A_REQUEST && { limit: ROWS_A_REQUEST };
   const fields = {
     ...limit,

@@ -66,6 +66,23 @@ test("the desk names a deposit that the bank lacks, money to pay back and a disa
     await admin.getByLabel("Statement", { exact: true }).setInputFiles(file);
   };
   await admin.goto("/admin/payments");
+  // The page asks for the encoding of each file, and shows some words by which to check it.
+  const upload = (encoding: BufferEncoding) =>
+    admin.getByLabel("Statement", { exact: true }).setInputFiles({
+      name: `${encoding}.csv`,
+      mimeType: "text/csv",
+      buffer: Buffer.from("id,type,amount,text\nTX1,deposit,50.00,Müller\n", encoding),
+    });
+  await admin.getByRole("button", { name: "Reconcile statement" }).click();
+  await upload("latin1");
+  await admin.getByLabel("Encoding of the file").selectOption("windows-1252");
+  await admin.getByText("name another encoding: Müller.").waitFor();
+  await check("encoding");
+  await upload("utf8");
+  await admin.getByLabel("Encoding of the file").waitFor({ state: "detached" });
+  await admin.keyboard.press("Escape");
+  await admin.reload();
+
   await pick("Period: 2020-01-01 - 2099-01-01\nid,type,amount\nTX1,deposit,50.00\nTX3,chargeback,0.01\n");
   await textOf(admin, "unexplained-bookedLater").toMatch(/900\.00.*TX2/);
   expect(await admin.getByRole("dialog").textContent()).not.toContain("Discrepancies: 0");

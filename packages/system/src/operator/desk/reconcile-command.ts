@@ -149,7 +149,7 @@ async function reconcile(context: Context, file: string | undefined, options: Op
     return output.answer(shown, restoreLines(desk, shown).join("\n"));
   }
   const given = {
-    ...(file !== undefined && (await statementIn(file, options.encoding))),
+    ...(file !== undefined && (await statementIn(context, file, options.encoding))),
     ...column,
     ...(units && { units }),
     ...(period && { period }),
@@ -198,6 +198,7 @@ async function reconcile(context: Context, file: string | undefined, options: Op
   if (!isInDoubt(done) && done.coverage === "unknown" && !keepHeld)
     throw new CommandError(
       `withdrawals stay on hold. Run this again with a statement whose period includes the day after ${done.restore?.lacksUntil}, exported on that day or later. ` +
+        "If neither the file nor the book names a time zone, it must include the second day after that time. " +
         "If you know that this one has all payments up to then, state its period with --period FROM..UNTIL, and give UNTIL a time zone, as in 2027-08-14T18:00+02:00. To continue anyway, add --accept REASON",
       exitCodes.incomplete,
     );
@@ -244,10 +245,11 @@ function checkOverlap(
   );
 }
 
-async function statementIn(file: string, encoding: string | undefined): Promise<Body> {
+async function statementIn({ output }: Context, file: string, encoding: string | undefined): Promise<Body> {
   // One byte more than a file may have is enough to refuse it.
   const bytes = await buffer(createReadStream(file, { end: FILE_BYTES_MAX }));
-  return await statementBody(bytes, encoding).catch((error: unknown) => {
+  const show = (note: string): void => output.progress(printable([note]));
+  return await statementBody(bytes, encoding, show).catch((error: unknown) => {
     throw error instanceof InputError
       ? new CommandError([`${file}: ${error.message}`, ...adviceOn(error)].join(". "))
       : error;

@@ -93,6 +93,11 @@ export function StatementDialog(props: {
         />
       </label>
       {(problem?.code === NEEDS_ENCODING || encoding !== "") && <EncodingChoice />}
+      {preview?.notes.map((note) => (
+        <p key={note} class="quiet">
+          {note}
+        </p>
+      ))}
       <Choice name="units" label={words.units} choices={words.unitChoices} />
       {props.from && <Checkbox name="keepHeld" label={words.keepHeld} initial={false} />}
       {file && reading && (

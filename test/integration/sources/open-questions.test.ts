@@ -2,9 +2,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { PassThrough } from "node:stream";
 import { previewImport, readSourceFile } from "@quorumbook/sources";
-import { afterAll, expect, test } from "vitest";
-import { bookOnAClock } from "./book-on-a-clock.ts";
+import { afterAll, expect, test, vi } from "vitest";
+import { Collected } from "../../../packages/system/test/operator/support/run-program.ts";
+import { bookOnAClock, DAY } from "./book-on-a-clock.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-questions-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -85,6 +87,79 @@ test("a name moves matches out of Matches, into the league's next round", async 
     round: "Round 2",
   });
   expect((await importRows(book, NEXT, ...LEAGUE)).out).toContain("0 created, 0 changed, 2 same");
+});
+
+async function withStrayRound(book: Book): Promise<number> {
+  await importRows(book, FIRST, ...LEAGUE);
+  await importRows(book, NEXT, "--number-rounds", "--competition", "Matches");
+  return (await book.fixture({ q: "Hill Port" })).id;
+}
+
+test("a match leaves Round 1 of Matches when it moves, even without --number-rounds", async () => {
+  await using book = await bookOnAClock();
+  await withStrayRound(book);
+  await importRows(book, NEXT, "--competition", "Office League");
+  expect(await book.fixture({ q: "Hill Port" })).toMatchObject({
+    competition: "Office League",
+    round: "Round 2",
+  });
+});
+
+test("a match that has begun gets the next round too, and one that is over joins no finished round", async () => {
+  await using book = await bookOnAClock();
+  const id = await withStrayRound(book);
+  book.advance(14 * DAY);
+  await book.commands.recordFacts(id, { state: "final", score: [1, 0] }, {});
+  expect((await importRows(book, NEXT, ...LEAGUE)).out).toMatch(/0 created, 1 changed/);
+  expect(await book.commands.fixture(id)).toMatchObject({ value: { competition: "Matches" } });
+  expect(await book.commands.fixture(id + 1)).toMatchObject({
+    value: { competition: "Office League", round: "Round 2" },
+  });
+  expect((await importRows(book, NEXT, ...LEAGUE, "--dry-run", "--json")).out).toContain(
+    "it stays in Matches",
+  );
+});
+
+/** Imports at a terminal, where a person types these answers. */
+async function typeAnswers(book: Book, rows: string[], typed: string[], isSeen = true) {
+  const input = Object.assign(new PassThrough(), { isTTY: true });
+  // Each question begins to listen, and gets the next answer.
+  input.on(
+    "newListener",
+    (event) => event === "end" && setImmediate(() => input.write(`${typed.shift()}\n`)),
+  );
+  using _input = vi.spyOn(process, "stdin", "get").mockReturnValue(input as never);
+  const screen = Object.assign(new Collected(), { isTTY: isSeen });
+  using _screen = vi.spyOn(process, "stderr", "get").mockReturnValue(screen as never);
+  return { ...(await importRows(book, rows, ...(isSeen ? [] : ["--dry-run"]))), asked: screen.text };
+}
+
+test.each([
+  [["y"], "Office League"],
+  [["", "n", "Friendlies"], "Friendlies"],
+  [["n", ""], "Matches"],
+])("at a terminal, the answers %j put unnamed rows into %s", async (typed, competition) => {
+  await using book = await bookOnAClock();
+  await importRows(book, FIRST, ...LEAGUE);
+  expect((await typeAnswers(book, NEXT, [...typed, "y"])).asked).toContain("part of Office League?");
+  expect(await book.fixture({ q: "Hill Port" })).toMatchObject({ competition });
+});
+
+test.each([
+  ["y", "knockOut"],
+  ["", "cup"],
+])("at a terminal, the answer %j gives a cup's first round the stage %s", async (typed, stage) => {
+  await using book = await bookOnAClock();
+  expect((await typeAnswers(book, CUP, [typed, "y"])).asked).toContain("Are they single matches?");
+  expect(await book.fixture({ q: "Hill" })).toMatchObject({ stage });
+});
+
+test("a script that was started at a terminal is asked nothing while its output is redirected", async () => {
+  await using book = await bookOnAClock();
+  expect(await typeAnswers(book, CUP, [], false)).toMatchObject({
+    asked: "",
+    out: expect.stringContaining("add --ties single"),
+  });
 });
 
 test("every column that the manual names is read", async () => {

@@ -31,7 +31,7 @@ A refused row stops no other, and makes the exit code 1. With --json, each of th
             contradiction, unknown_runner, fixture_not_found, date_differs, or a refusal of the book
   in doubt  competition_unknown, names_differ, sides_swapped, ambiguous, played, listed_twice, differs
   noted     arbitrage, duplicate, start_moves, provisional, renamed, sport_changes, prices_stay, markets_wait,
-            late_bets, may_be_leg, single_match, second_leg, moves, replaces, kept
+            late_bets, may_be_leg, single_match, second_leg, moves, stays, replaces, kept
   skipped   begun, settled, called_off, sides_unknown, no_result, not_offered, before_first, second_id
 Some remarks, such as names_differ and date_differs, refuse one row and only warn in another: see isRefusal.`;
 const IMPORT_EXAMPLE = `

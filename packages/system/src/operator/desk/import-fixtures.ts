@@ -15,7 +15,7 @@ import { CommandError } from "../../lib/command-error.ts";
 import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
 import { formatPreview, printable, refusalLines } from "./format-report.ts";
 import { type FileFlags, formAdvice, withListing } from "./input-file.ts";
-import { askTerminal, askYesOrNo } from "../../lib/ask.ts";
+import { askTerminal, askYesOrNo, canAsk } from "../../lib/ask.ts";
 
 type Options = PreviewOptions &
   FileFlags & {
@@ -49,7 +49,7 @@ export async function importFixtures(context: Context, file: string, options: Op
       overrule,
     };
     const preview =
-      process.stdin.isTTY && !options.yes
+      canAsk() && !options.yes
         ? await previewAsking(context, file, listing, { ...wanted, sport: "ask" })
         : await previewImport(desk.commands, listing, wanted);
     const keepsPrices = preview.rows.some(({ remarks }) =>

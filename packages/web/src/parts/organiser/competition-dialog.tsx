@@ -1,10 +1,10 @@
-import type { Answer, Fixture } from "@quorumbook/client";
-import { readPages } from "../../api/read-pages.ts";
+import type { Fixture } from "@quorumbook/client";
 import { formText } from "../../input/form-text.ts";
-import { commands } from "../../page/client.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { Checkbox, Field } from "../controls/field.tsx";
+import { hasResult } from "../desk/match-state.tsx";
 import { ActionDialog } from "../staff/action-dialog.tsx";
+import { moveMatches } from "./move-matches.ts";
 
 const words = organiser.matches;
 
@@ -25,41 +25,26 @@ export function CompetitionDialog({
       route="PATCH /api/fixtures/:id"
       hint={words.otherCompetitionHint}
       reason="none"
-      send={({ form }) => move(match, formText(form, "competition").trim(), form.has("all"))}
+      send={({ form }) => {
+        const competition = formText(form, "competition").trim();
+        const round = formText(form, "round").trim() || match.round;
+        return moveMatches(match, { competition, round }, form.has("all"));
+      }}
       onDone={onDone}
       onClose={onClose}
     >
       <Field name="competition" label={organiser.question.competition} required maxLength={100} />
+      {match.round !== undefined && !hasResult(match) && (
+        <Field
+          name="round"
+          label={words.roundThere}
+          initial={match.round}
+          hint={words.roundThereHint(match.round)}
+          required
+          maxLength={100}
+        />
+      )}
       <Checkbox name="all" label={words.moveAll(match.competition)} initial={false} />
     </ActionDialog>
   );
-}
-
-/** If a request fails, the same button moves the rest. */
-async function move(
-  { id, competitionId, competition: from }: Fixture,
-  competition: string,
-  withOthers: boolean,
-): Promise<Answer<unknown>> {
-  const rename = (fixtureId: number) =>
-    commands.call("PATCH /api/fixtures/:id", {
-      params: { id: fixtureId },
-      body: { competition, reason: words.movedReason },
-    });
-  if (withOthers) {
-    const query = {
-      state: "scheduled",
-      ...(competitionId ? { competitionId } : { competition: from }),
-    } as const;
-    const others = await readPages(
-      (cursor) => commands.fixtures({ ...query, ...(cursor && { cursor }) }),
-      Infinity,
-    );
-    if (!others.ok) return others;
-    for (const other of others.value.items.filter((one) => one.id !== id)) {
-      const answer = await rename(other.id);
-      if (!answer.ok) return answer;
-    }
-  }
-  return await rename(id);
 }

@@ -2,13 +2,14 @@ import type { Answer, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, offer, serverClock } from "../../page/client.ts";
 import { organiser } from "../../strings/organiser.ts";
-import { problemText, strings } from "../../strings/staff.ts";
+import { strings } from "../../strings/staff.ts";
 import { isPointsOnly, isRoundFirst } from "../../page/has-rounds.ts";
 import { Dialog } from "../controls/dialog.tsx";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
 import { hasResult } from "../desk/match-state.tsx";
 import { RealStartDialog } from "../live-desk/real-start.tsx";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
+import { changeMatch } from "./change-match.ts";
 import { CompetitionDialog } from "./competition-dialog.tsx";
 
 const words = organiser.matches;
@@ -127,11 +128,5 @@ async function move({ id }: Fixture, { form }: ActionInput): Promise<Answer<unkn
   const { startsAt } = formTime(form, "startsAt");
   if (startsAt === undefined) return await commands.recordFacts(id, { state: "postponed" }, {});
   if (Date.parse(startsAt) <= serverClock.now.peek()) return organiser.question.past;
-  // The page may show the match under other names than the book has stored for it.
-  const stored = await commands.fixture(id);
-  if (!stored.ok) return stored;
-  const { ref, name, competition, participants } = stored.value;
-  const answer = await commands.importFixtures([{ ref, name, competition, participants, startsAt }]);
-  const item = answer.ok ? answer.value.items[0] : undefined;
-  return item?.result === "refused" ? problemText({ ...item, status: 400, facts: item }) : answer;
+  return await changeMatch(id, { startsAt });
 }

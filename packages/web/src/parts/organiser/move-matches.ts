@@ -1,0 +1,75 @@
+// Moves matches out of a wrong competition. Their picks stay with them.
+import type { Answer, Fixture } from "@quorumbook/client";
+import { readPages } from "../../api/read-pages.ts";
+import { commands } from "../../page/client.ts";
+import { organiser } from "../../strings/organiser.ts";
+import { hasResult } from "../desk/match-state.tsx";
+import { changeMatch } from "./change-match.ts";
+
+const words = organiser.matches;
+/** A round of the same name that is older than this belongs to an earlier season. */
+const SEASON_MS = 180 * 86_400_000;
+
+interface Target {
+  readonly competition: string;
+  /** For the match, and for the others of its round. */
+  readonly round: string | undefined;
+}
+
+/** If a request fails, the same call moves the rest. @returns a text for a refusal of the page's own */
+export async function moveMatches(
+  match: Fixture,
+  target: Target,
+  withOthers: boolean,
+): Promise<Answer<unknown> | string> {
+  const from = new Date(Date.parse(match.startsAt) - SEASON_MS).toISOString();
+  const played = await readAll({ competition: target.competition, state: "final", from });
+  if (!played.ok) return played;
+  const team = teamThatHasPlayed(match, target, played.value.items);
+  if (team !== undefined)
+    return `${words.roundIsPlayed(team, target.round ?? "", target.competition)} ${hasResult(match) ? words.keepsRound : words.enterRound}`;
+  if (withOthers) {
+    const { competitionId, competition } = match;
+    const others = await readAll({
+      state: "scheduled",
+      ...(competitionId ? { competitionId } : { competition }),
+    });
+    if (!others.ok) return others;
+    for (const other of others.value.items.filter(({ id }) => id !== match.id)) {
+      const answer = await move(other, {
+        ...target,
+        round: other.round === match.round ? target.round : other.round,
+      });
+      if (typeof answer === "string" || !answer.ok) return answer;
+    }
+  }
+  return await move(match, target);
+}
+
+function readAll(query: Parameters<typeof commands.fixtures>[0]) {
+  return readPages((cursor) => commands.fixtures({ ...query, ...(cursor && { cursor }) }), Infinity);
+}
+
+/** The match would join a finished round, and could change its winner. The legs of a tie do share their round. */
+function teamThatHasPlayed(
+  match: Fixture,
+  { round }: Target,
+  played: readonly Fixture[],
+): string | undefined {
+  if (round === undefined || (match.stage ?? "league") !== "league") return undefined;
+  return played
+    .filter((one) => one.id !== match.id && one.round?.toLowerCase() === round.toLowerCase())
+    .flatMap(({ participants }) => participants)
+    .find((name) => match.participants.includes(name));
+}
+
+async function move(match: Fixture, { competition, round }: Target): Promise<Answer<unknown> | string> {
+  if (round !== undefined && round !== match.round) {
+    const answer = await changeMatch(match.id, { round });
+    if (typeof answer === "string" || !answer.ok) return answer;
+  }
+  return await commands.call("PATCH /api/fixtures/:id", {
+    params: { id: match.id },
+    body: { competition, reason: words.movedReason },
+  });
+}

@@ -96,6 +96,18 @@ test("a step plays by itself on a phone, with the bet in flight, and stops at it
   );
 });
 
+test("on a phone, a step's words do not hide the logs", async () => {
+  const page = await open("story=figure-8&step=3", { ...PHONE, reducedMotion: "reduce" });
+  const gap = async () => {
+    const [lane, dock] = [
+      await page.getByTestId("node5").boundingBox(),
+      await page.locator(".dock").boundingBox(),
+    ];
+    return dock!.y - lane!.y - lane!.height;
+  };
+  await expect.poll(gap).toBeGreaterThanOrEqual(0);
+});
+
 test("a seed gives the same hash as in Node", async () => {
   const page = await open("");
   for (const run of [

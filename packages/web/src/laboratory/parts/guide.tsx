@@ -1,3 +1,4 @@
+import { useEffect } from "preact/hooks";
 import { Icon } from "../../parts/graphics/icon.tsx";
 import type { Player } from "../player.ts";
 import { BROKEN } from "../stories/broken.ts";
@@ -12,6 +13,11 @@ export function Guide({ player, staged: { story } }: { player: Player; staged: S
   const step = player.step.value;
   const isLast = step === story.steps.length - 1;
   const following = IN_TURN[IN_TURN.indexOf(story) + 1];
+  // On a phone, these words lie over the logs that they discuss.
+  useEffect(() => {
+    if (step > 0 && matchMedia("(max-width: 860px)").matches)
+      [...document.querySelectorAll(".node-lane")].at(-1)?.scrollIntoView({ block: "nearest" });
+  }, [story, step]);
   const goOn = (): void => {
     if (!isLast) player.playStep(step + 1);
     else if (following) location.hash = `story=${following.id}`;

@@ -89,6 +89,8 @@ export const MATCH_FILES: Uses = {
       ),
       "latin1",
     ),
+    "--encoding",
+    "windows-1252",
     "--zone",
     "UTC",
     "--dates",

@@ -49,5 +49,5 @@ export const SETTINGS: Uses = {
   },
   "init writes a club's settings": (site) => init(site, "club", "--name Rovers --feeds none"),
   "init writes an operator's settings": (site) =>
-    init(site, "shop", "--kind operator --currency JPY --domain none"),
+    init(site, "shop", "--kind operator --currency JPY --bankroll 5000000 --backup none --domain none"),
 };

@@ -128,9 +128,10 @@ async function typeAnswers(book: Book, rows: string[], typed: string[], isSeen =
     "newListener",
     (event) => event === "end" && setImmediate(() => input.write(`${typed.shift()}\n`)),
   );
-  using _input = vi.spyOn(process, "stdin", "get").mockReturnValue(input as never);
+  using spies = new DisposableStack();
+  spies.use(vi.spyOn(process, "stdin", "get").mockReturnValue(input as never));
   const screen = Object.assign(new Collected(), { isTTY: isSeen });
-  using _screen = vi.spyOn(process, "stderr", "get").mockReturnValue(screen as never);
+  spies.use(vi.spyOn(process, "stderr", "get").mockReturnValue(screen as never));
   return { ...(await importRows(book, rows, ...(isSeen ? [] : ["--dry-run"]))), asked: screen.text };
 }
 

@@ -15,6 +15,7 @@ interface Match {
   readonly opened?: { readonly season: number; readonly round: number };
   readonly settledOn?: number;
   readonly isBeingPaid?: boolean;
+  readonly isCalledOff?: boolean;
 }
 
 /** The matches get the ids 1, 2, …, and are listed backwards. @param seasons the days on which they began */
@@ -150,6 +151,12 @@ it.each([
     }),
   );
   expect(currentRound(book, roundsOf(book, 0))?.number).toBe(number);
+});
+
+it("a match that is called off in advance does not start its round, but an early result does", () => {
+  const stateWith = (isCalledOff: boolean) =>
+    roundsOf(bookOf([{ day: 5, state: "over", isCalledOff }, { day: 6 }]), 0)[0]?.state;
+  expect([true, false].map(stateWith)).toEqual(["coming", "running"]);
 });
 
 it("a round opens three days ahead, or earlier with its season or its competition's round before", () => {

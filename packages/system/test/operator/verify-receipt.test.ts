@@ -1,6 +1,9 @@
 // @module-tag feature
 import { generateKeyPairSync, sign } from "node:crypto";
+import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import {
@@ -49,12 +52,15 @@ const body = checkpointBody({ origin: "house", size, root: book.history.root() }
 const note = signedCheckpoint(body, KEY, sign(null, Buffer.from(body), privateKey));
 const receipt = makeReceipt(book, betId(1), size, note)!;
 
-async function verify(saved: unknown, ...more: string[]): Promise<string> {
+async function verify(saved: unknown, more: string[] = [], env = {}): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), "quorumbook-receipt-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, "bet.json");
   writeFileSync(file, typeof saved === "string" ? saved : JSON.stringify(saved));
-  const { out, error } = await runProgram(["verify-receipt", file, "--key", KEY, ...more]);
+  const { out, error } = await runProgram(["verify-receipt", file, "--key", KEY, ...more], {
+    XDG_CONFIG_HOME: folder,
+    ...env,
+  });
   if (error !== undefined) throw error;
   return out;
 }
@@ -72,7 +78,9 @@ it("verify-receipt shows what the receipt proves, and not what its file claims",
     /Accumulator 1: 100 a line at 1.9, 1.9[^]*: West .*\n.*: South /,
   );
   expect(await verify({ ...receipt, names: undefined })).toMatch(/game 1: opt1\nThis receipt has no names/);
-  expect(JSON.parse(await verify(`\uFEFF${JSON.stringify(receipt)}`, "--json")).picks[0].label).toBe("East");
+  expect(JSON.parse(await verify(`\uFEFF${JSON.stringify(receipt)}`, ["--json"])).picks[0].label).toBe(
+    "East",
+  );
 });
 
 it.each([
@@ -88,4 +96,25 @@ it.each([
     message: expect.stringMatching(message),
     exitCode: 65,
   });
+});
+
+it("with --book, it signs in to a private book, and sends an open one no token", async () => {
+  let isPrivate = true;
+  const tokens: unknown[] = [];
+  await using server = createServer(({ headers: { authorization } }, response) => {
+    tokens.push(authorization);
+    const isRefused = isPrivate && authorization !== "Bearer good";
+    response
+      .writeHead(isRefused ? 401 : 200)
+      .end(JSON.stringify(isRefused ? { detail: "Sign in." } : { key: KEY }));
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const ask = (env = {}) =>
+    verify(receipt, ["--book", `http://127.0.0.1:${(server.address() as AddressInfo).port}`], env);
+  await expect(ask()).rejects.toThrow("you are not signed in");
+  await expect(ask({ QUORUMBOOK_TOKEN: "old" })).rejects.toThrow("has refused /api/receipt-key: Sign in.");
+  expect(await ask({ QUORUMBOOK_TOKEN: "good" })).toMatch(/^Valid/);
+  isPrivate = false;
+  expect(await ask({ QUORUMBOOK_TOKEN: "good" })).toMatch(/^Valid/);
+  expect(tokens.at(-1)).toBeUndefined();
 });

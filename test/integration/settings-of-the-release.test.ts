@@ -166,7 +166,7 @@ it.each([
     await must(`${api}/games`, chief, GAME);
     if (rule !== undefined)
       await must(`${api}/admin/rules`, chief, { membersOnly: rule, reason: "Open" }, "PUT");
-    await must(`${api}/games/1`);
+    expect((await send(`${api}/games/1`)).status).toBe(strangers);
 
     const restartAs = async (program: readonly string[]) => {
       await club.stop();

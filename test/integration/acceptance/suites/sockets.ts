@@ -72,7 +72,7 @@ export const messages: Readonly<Record<string, Form>> = {
   gameCreated: object({ type: text(), index: form.index, game: form.game }, replay),
   gameSuspended: object(
     { type: text(), index: form.index, gameId: form.id, version: form.count },
-    { reason: text(), ...replay },
+    { reason: text(), stopCause: text(), ...replay },
   ),
   outcomeWithdrawn: object(
     { type: text(), index: form.index, gameId: form.id, version: form.count, outcome: form.key },

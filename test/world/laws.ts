@@ -35,6 +35,9 @@ export const LAWS = {
     "Neither a restore, nor `recover`, nor a machine that returns takes a bet next to the living book.",
   "removed is out": "A removed machine has none of the secrets that the members use.",
   restorable: "A restore by the manual gives a book that runs, and needs no `--accept-gaps`.",
+  "no bet under a stop":
+    "A bet or a cash-out is taken only while no stop stands, and no market is suspended without one.",
+  "own stops": "A stop ends only by its owner, or by a person's Resume.",
   "stays stopped": "The emergency stop and a revoked feed outlast a restore.",
   "back in service": `Within ${BACK_WITHIN_SECONDS} s of the last fault, customers log in and bet at every machine.`,
   "advice suffices": `Within ${WELL_WITHIN_SECONDS} s, \`check\` passes and the feeds have a valid key, and nobody has typed anything but its advice.`,

@@ -275,6 +275,12 @@ export const INVENTED: Readonly<Record<string, Plant>> = {
     "back in service",
     "advice suffices",
   ),
+  "end-opens-all": plant(
+    "betting-core/src/features/stopping/emergency-stop",
+    /state\.emergency\.set\(undefined\);/,
+    'for (const id of state.games.held) if (PLANTED) state.marketStops.end(id, ["staff"]); $&',
+    "own stops",
+  ),
   "no-hold": plant(
     "server-kit/src/conditions",
     /situation\.isLifted\?\.\(\) === true/,

@@ -39,7 +39,7 @@ const REWRITES: readonly (readonly [RegExp, RegExp, string])[] = [
   [
     /\/betting-state-machine\.ts$/,
     /this\.#replayEvents \+= eventCountOf\(applied\);/,
-    "$& simulated.observer?.applied(commands[place].type, applied.outcome.status, applied.replayed);",
+    "$& simulated.observer?.applied(this.#book, commands[place], applied);",
   ],
   [
     /\/betting-state-machine\.ts$/,

@@ -1,4 +1,5 @@
 // The scheduler. One event runs at a time, to the end of its promises, on behalf of one simulated process.
+import type { Applied, Book, Command } from "@quorumbook/betting-core";
 import { crc32 } from "node:zlib";
 import type { RaftTuning } from "@quorumbook/raft-store";
 import { Dice } from "./dice.ts";
@@ -34,7 +35,7 @@ export interface Limits {
 /** Hears what the nodes do with their books. */
 export interface Observer {
   digest(index: number, at: number, value: string): void;
-  applied(type: string, status: string, isRepeat: boolean): void;
+  applied(book: Book, command: Command, applied: Applied): void;
 }
 
 export interface WorldOptions {

@@ -29,17 +29,20 @@ export const TRADERS_MOVES: Moves = {
     1,
     withGame(({ admin }, { id }) => admin("DELETE /api/games/:id/prices", { params: { id } })),
   ],
+  // Some suspensions stay for a while, so that they meet other stops, elections and restores.
   pause: [
     1,
-    withGame(async ({ admin }, { id }) => {
+    withGame(async ({ admin, dice }, { id }) => {
       await admin("POST /api/games/:id/suspend", { params: { id }, body: {} });
+      if (dice.chance(0.4)) return;
       await admin("POST /api/games/:id/resume", { params: { id }, body: {} });
     }),
   ],
   pauseOfMatch: [
     1,
-    withFixture(async ({ admin }, { id }) => {
+    withFixture(async ({ admin, dice }, { id }) => {
       await admin("POST /api/fixtures/:id/suspend", { params: { id }, body: {} });
+      if (dice.chance(0.4)) return;
       await admin("POST /api/fixtures/:id/resume", { params: { id }, body: {} });
     }),
   ],

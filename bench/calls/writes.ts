@@ -80,7 +80,9 @@ export async function writeLast(session: Session, { kind, coming }: BuiltBook): 
   await call("POST /api/fixtures/{id}/void-bets", { id: fixtureId, body: { from: inDays(-1 / 24) } });
   await call("POST /api/admin/archive/forget");
   await call("POST /api/admin/emergency-stop");
+  session.samples.add("the markets show the emergency stop", "write", await session.served.calm());
   await call("POST /api/admin/emergency-stop/end", { body: { seenIndex: Number.MAX_SAFE_INTEGER } });
+  session.samples.add("the markets open after the emergency stop", "write", await session.served.calm());
 }
 
 async function bet({ call, id, as, top, other }: Pass): Promise<void> {

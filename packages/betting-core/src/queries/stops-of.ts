@@ -84,14 +84,18 @@ export function stopsOf(state: BookState): BookStops {
     underEmergencyAlone(byKey) {
       const isAlone = (stops: readonly Stop[]): boolean =>
         stops.length === 1 && stops[0]?.cause === "emergency";
+      const isAwaited = (id: number): boolean =>
+        !state.games.isArchived(id) && state.decisionHooks.stops(state, state.games.get(id)!);
       let fixtures = 0;
       for (const [, fixture] of state.fixtures.entries()) {
         const isLeft = isOver(fixture) || (byKey && fixture.control === "hand");
         if (isLeft || !state.emergency.coversMatch(fixture.id)) continue;
-        if (fixture.stops?.some((stop) => stands(stop, state.at)) !== true) fixtures++;
+        const { stops = [], gameIds } = fixture;
+        const isAllAwaited = gameIds.length > 0 && gameIds.every(isAwaited);
+        if (!isAllAwaited && !stops.some((stop) => stands(stop, state.at))) fixtures++;
       }
-      const games = gamesWithoutMatch(state).filter((id) =>
-        isAlone(storedStopsOn(state, state.games.get(id)!, undefined)),
+      const games = gamesWithoutMatch(state).filter(
+        (id) => !isAwaited(id) && isAlone(storedStopsOn(state, state.games.get(id)!, undefined)),
       );
       return { fixtures, games: games.length };
     },

@@ -19,6 +19,25 @@ describe("the emergency stop", () => {
     expect([...later, desk.pool].map((id) => desk.takesBets(id))).toEqual([true, true, false]);
   });
 
+  test("hides a feed's stop from its time, also if it is pulled again", () => {
+    const desk = new StopsDesk();
+    desk.must("pullEmergencyStop");
+    desk.pass(1);
+    desk.match("suspended", { ...FEED, code: "unsure" });
+    desk.must("pullEmergencyStop", { actor: "bob" });
+    desk.match("open");
+    expect(desk.causes(desk.markets[0]!)).toEqual(["feed"]);
+  });
+
+  test("does not count what a waiting request keeps stopped among what its end opens", () => {
+    const desk = new StopsDesk();
+    desk.must("pullEmergencyStop");
+    expect(desk.book.stops.underEmergencyAlone(false)).toEqual({ fixtures: 1, games: 2 });
+    const protects = { games: [...desk.markets, desk.pool] };
+    desk.must("askApproval", { actor: "ann", fingerprint: "1", request: "", protects });
+    expect(desk.book.stops.underEmergencyAlone(false)).toEqual({ fixtures: 0, games: 1 });
+  });
+
   test("holds from its own entry on, and reaches the markets of a large book in steps", () => {
     const desk = new StopsDesk();
     const last = Array.from({ length: 600 }, () => desk.open({ strategy: "quoted", odds: ODDS })).at(-1)!;
@@ -218,4 +237,12 @@ describe("the step to version 10", () => {
     desk.raise();
     expect([desk.takesBets(desk.pool), desk.book.clusterRecords().length]).toEqual([true, 1]);
   });
+});
+
+test("a feed's stop from version 9 gets its code when the feed repeats it", () => {
+  const desk = new StopsDesk(9);
+  desk.match("suspended", { ...FEED, reason: "Lost" });
+  desk.raise();
+  desk.match("suspended", { ...FEED, reason: "Lost", code: "lost" });
+  expect(desk.book.fixture(1)?.feed).toMatchObject({ stop: "Lost", stopCode: "lost" });
 });

@@ -104,12 +104,13 @@ export const desk = {
     stands: (since: string, reason: string) =>
       `Emergency stop since ${since} (“${reason}”). Betting is suspended, also on new markets.`,
     exceptions: (names: readonly string[], count: number) =>
-      `Resumed despite the stop: ${names.join(", ")}${count > names.length ? ` and ${count - names.length} more` : ""}.`,
+      `Resumed despite the stop: “${names.join("”, “")}”${count > names.length ? ` and ${count - names.length} more` : ""}.`,
     resumeTitle: "Resume during the emergency stop?",
     resumeHint:
       "The emergency stop stands. This takes bets again while everything else stays suspended. All staff will see the exception.",
     resumeAnyway: "Resume anyway",
     keepSuspended: "Keep suspended",
+    addOwn: "Add my own stop",
     whoEnds: "An admin can end it.",
     notLasting:
       "Everything is suspended, but the stop was not recorded, so new markets would take bets. Try again.",

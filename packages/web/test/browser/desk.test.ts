@@ -192,9 +192,12 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
 
       // Another trader takes one match over.
       const [{ fixtureId }] = await marketsOf("freiburg");
-      await call("POST", `/api/fixtures/${fixtureId}/resume`, {});
+      const desk = page.url();
+      await page.goto(`/admin/matches/${fixtureId}`);
+      await page.getByRole("button", { name: "Add my own stop" }).click();
+      await expect.poll(() => page.getByTestId("stops").getByRole("listitem").count()).toBe(2);
       await call("POST", `/api/fixtures/${fixtureId}/suspend`, { reason: "Snow" });
-      await page.reload();
+      await page.goto(desk);
       await page.getByText("Suspended: Snow").waitFor();
       await page.getByTestId("emergency-stop").getByRole("button", { name: "End the stop" }).click();
       await dialog.getByRole("button", { name: "End the stop" }).click();

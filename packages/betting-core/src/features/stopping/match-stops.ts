@@ -88,7 +88,9 @@ function afterFeed(
   // The same stop again is no news, so it stays lifted if a person has overruled it.
   const isSame =
     last !== undefined && (last.code === undefined ? last.reason === reason : last.code === code);
-  return isSame ? kept : withStop(kept, newStop(state, "feed", name, reason, code));
+  if (!isSame) return withStop(kept, newStop(state, "feed", name, reason, code));
+  // A stop from an older version gets its code now. Another feed reads it before it takes the lead.
+  return kept.map((stop) => (stop === last ? amended(stop, { code: stop.code ?? code }) : stop));
 }
 
 /** A feed is in charge of the match again, so the stops that a person has overruled return. */

@@ -25,8 +25,13 @@ export function endedByResume(standing: readonly Stop[]): Stop[] {
   const ofStaff = standing.filter(({ cause }) => LEFT_TO_STAFF.has(cause));
   const ofFeeds = standing.filter(isOfFeed);
   const ofOthers = ofFeeds.length > 0 ? ofFeeds : standing.filter(({ cause }) => cause === "disputedStart");
-  const inSight = ofOthers.filter(({ index }) => emergency === undefined || index < emergency.index);
+  const inSight = ofOthers.filter((stop) => emergency === undefined || isOlder(stop, emergency));
   return [...(ofStaff.length > 0 ? ofStaff : inSight), ...(emergency ? [emergency] : [])];
+}
+
+/** The emergency stop has the entry of its last pull, and the time of its first. A stop from an older version has no entry. */
+function isOlder({ index, at }: Stop, emergency: Stop): boolean {
+  return index === 0 || (index < emergency.index && at <= emergency.at);
 }
 
 /** While the emergency stop stands, only a person can resume anything. */

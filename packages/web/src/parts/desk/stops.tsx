@@ -56,6 +56,24 @@ export function StopButton({ fixture, reason }: { fixture: Fixture; reason: stri
   return <StopToggle action={action} onPress={() => void changeMatches([fixture.id], action, reason)} />;
 }
 
+/** Another owner's stop can end at any time, as the emergency stop or a feed's does. This adds one that only staff end. */
+export function KeepSuspendedButton({ fixture, reason }: { fixture: Fixture; reason: string }) {
+  const markets = marketsOf(fixture);
+  const mayReopen = markets.some(
+    ({ status, stopCause = "staff" }) => status === "suspended" && stopCause !== "staff",
+  );
+  if (!mayReopen || markets.some(takesBets)) return null;
+  return (
+    <button
+      type="button"
+      class="button small"
+      onClick={() => void changeMatches([fixture.id], "suspend", reason)}
+    >
+      {words.stop.addOwn}
+    </button>
+  );
+}
+
 /** The reason that bettors see for the next suspensions. */
 export function StopReason({ value, onChange }: { value: string; onChange: (reason: string) => void }) {
   return (

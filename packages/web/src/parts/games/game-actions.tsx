@@ -17,7 +17,7 @@ type Action =
 /** What each status allows, the most common action first. */
 const ALLOWED: Record<GameStatus, readonly Action[]> = {
   open: ["suspend", "close", "reschedule", "void"],
-  suspended: ["resume", "close", "reschedule", "void"],
+  suspended: ["resume", "suspend", "close", "reschedule", "void"],
   closed: ["settle", "reopen", "void"],
   settled: ["resettle"],
   voided: ["unvoid"],
@@ -36,10 +36,13 @@ interface ActionsProps {
 /** Buttons for what may be done with a game now. Each asks before it acts. */
 export function GameActions({ game, without = [], only }: ActionsProps) {
   const [asking, setAsking] = useState<Action | null>(null);
+  // Another owner's stop can end at any time, so staff can add their own under it.
+  const isSuspendedByStaff = game.status === "suspended" && (game.stopCause ?? "staff") === "staff";
   return (
     <div class="button-row">
       {ALLOWED[game.status]
         .filter((action) => action === (only ?? action) && !without.includes(action))
+        .filter((action) => action !== "suspend" || !isSuspendedByStaff)
         .map((action) => (
           <button
             key={action}

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { noteCrashesIn, watchExit } from "./crashes.ts";
 import { afterDeath, endLater, showOnFailure } from "./lifetime.ts";
+import { unscrambled, withScrambling } from "./scramble.ts";
 import { waitFor } from "./wait-for.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -63,15 +64,15 @@ export class Program {
     const inherited = Object.fromEntries(INHERITED.map((name) => [name, process.env[name]]));
     const child = spawn(file, words, {
       cwd: options.cwd,
-      env: { ...inherited, ...options.env },
+      env: withScrambling({ ...inherited, ...options.env }),
       stdio: ["pipe", options.stdout ?? "pipe", "pipe", ...(options.hasChannel ? ["ipc" as const] : [])],
       detached: true,
     });
     this.child = child;
     this.name = options.name ?? nameOf([file, ...words]);
     const callOff = child.pid === undefined ? undefined : afterDeath(END_GROUP, String(child.pid));
-    child.stdout?.setEncoding("utf8").on("data", (text: string) => this.#hear("out", text));
-    child.stderr?.setEncoding("utf8").on("data", (text: string) => this.#hear("err", text));
+    child.stdout?.setEncoding("utf8").on("data", (text: string) => this.#hear("out", unscrambled(text)));
+    child.stderr?.setEncoding("utf8").on("data", (text: string) => this.#hear("err", unscrambled(text)));
     child.on("error", (error) => this.#hear("err", `${error.message}\n`));
     // It may end without reading its input.
     child.stdin?.on("error", () => undefined);

@@ -8,7 +8,7 @@ import {
   type WebSocket,
   chromium,
 } from "playwright-core";
-import { noteAnswer, WAIT_MS } from "@quorumbook/test-support";
+import { IS_SCRAMBLED, noteAnswer, SCRAMBLE_SCRIPT, WAIT_MS } from "@quorumbook/test-support";
 import type { System } from "./system.ts";
 
 /** The headless shell is first: the full browser also renders its own window for every page. */
@@ -69,6 +69,7 @@ export async function openPage(
 ): Promise<Watched> {
   const context = await browser.newContext({ baseURL: system.origin, locale: "en-GB", ...options });
   context.setDefaultTimeout(WAIT_MS);
+  if (IS_SCRAMBLED) await context.addInitScript(SCRAMBLE_SCRIPT);
   // So the test's own requests see what was done on a page.
   context.on("response", (answer) =>
     noteAnswer(new URL(answer.url()).origin, { get: (name) => answer.headers()[name] ?? null }),

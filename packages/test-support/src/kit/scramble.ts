@@ -1,0 +1,30 @@
+// With QUORUMBOOK_SCRAMBLE=1, the terminal and the page receive every `detail` and every reason in other letters, so code that
+// decides by a sentence fails its tests. Each word gets a soft hyphen. The kit and Playwright drop those from what is shown,
+// so a test that only looks for the text still passes.
+
+export const IS_SCRAMBLED = process.env["QUORUMBOOK_SCRAMBLE"] === "1";
+
+/** Runs in Node and in a browser. A single word in lower case is a code, and so is a name like `startsAt`. */
+export const SCRAMBLE_SCRIPT = String.raw`{
+  const { parse } = JSON;
+  const scramble = (key, value) =>
+    /^(detail|advice|reason|publicReason)$/.test(key) && typeof value === "string" && /^[A-Z]| /.test(value)
+      ? value.replace(/(?<![\w\xad-])([A-Za-z])(?=[a-z]+\b)/g, "$1\xad")
+      : value;
+  Response.prototype.json = async function () {
+    return parse(await this.text(), scramble);
+  };
+  // A page also parses the messages of its socket.
+  if (typeof document === "object") JSON.parse = (text, reviver = scramble) => parse(text, reviver);
+}`;
+
+/** The variables of a program, with the script among Node's options. */
+export function withScrambling<Env extends Readonly<Record<string, string | undefined>>>(env: Env): Env {
+  if (!IS_SCRAMBLED) return env;
+  const flag = `--import=data:text/javascript,${encodeURIComponent(SCRAMBLE_SCRIPT)}`;
+  return { ...env, NODE_OPTIONS: `${env["NODE_OPTIONS"] ?? ""} ${flag}` };
+}
+
+export function unscrambled(text: string): string {
+  return IS_SCRAMBLED ? text.replaceAll("\xad", "") : text;
+}

@@ -1,5 +1,4 @@
 // Says which address did not answer, and why. Node's `fetch` says only "fetch failed", and keeps the reason in `cause`.
-import { NETWORK_FAILED, type Problem } from "./problem.ts";
 
 /** With these errors no connection was made. */
 const NO_CONNECTION: Readonly<Record<string, string>> = {
@@ -27,11 +26,6 @@ export class NoAnswer extends Error {
     super(`${address.origin}${address.pathname} did not answer${reason}`, { cause });
     this.isUnsent = advice !== undefined;
   }
-}
-
-/** Whether this is the problem of a `NoAnswer` whose request has certainly not left. */
-export function wasUnsent({ code, detail }: Problem): boolean {
-  return code === NETWORK_FAILED && Object.values(NO_CONNECTION).some((advice) => detail.endsWith(advice));
 }
 
 function rootOf(error: unknown): Error & { readonly code?: unknown } {

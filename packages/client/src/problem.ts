@@ -1,5 +1,6 @@
 // Refusals as values. Every failed request becomes a Problem, whose code says whether a write may have happened.
 import type { ProblemCode } from "@quorumbook/node-server/contract";
+import { NoAnswer } from "./no-answer.ts";
 
 export interface Problem {
   /** Stable and machine-readable: one of docs/reference/errors.md, or one of the five of this file. */
@@ -15,6 +16,10 @@ export interface Problem {
   readonly commandIndex?: number;
   /** The book had refused this key before, so the facts may be newer than `commandIndex`. A proxy can cause that. */
   readonly isReplay?: boolean;
+  /** With `network_failed`: no connection was made, so the request has certainly not left. */
+  readonly isUnsent?: true;
+  /** With `network_failed`: the request ran into its time limit. */
+  readonly isTimeout?: true;
   /** Facts of the refusal: `currentOdds`, `cap`, `balance`, … */
   readonly facts: Readonly<Record<string, unknown>>;
 }
@@ -89,7 +94,13 @@ export async function readProblem(response: Response): Promise<Problem> {
 /** The problem of a request that got no answer at all. */
 export function networkProblem(cause: unknown): Problem {
   const detail = cause instanceof Error ? cause.message : String(cause);
-  return { code: NETWORK_FAILED, status: 0, detail, facts: {} };
+  const isUnsent = cause instanceof NoAnswer && cause.isUnsent;
+  const known = { ...(isUnsent && { isUnsent }), ...(hasTimedOut(cause) && { isTimeout: true as const }) };
+  return { code: NETWORK_FAILED, status: 0, detail, ...known, facts: {} };
+}
+
+function hasTimedOut(error: unknown): boolean {
+  return error instanceof Error && (error.name === "TimeoutError" || hasTimedOut(error.cause));
 }
 
 /** A bet that waits: neither taken nor refused yet. */

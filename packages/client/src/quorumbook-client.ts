@@ -17,7 +17,7 @@ import { fetchWrite } from "./fetch-write.ts";
 import { type ChangesOptions, followChanges } from "./follow-changes.ts";
 import type { Answer, HttpClient } from "./http-client.ts";
 import { newKey } from "./new-key.ts";
-import { NoAnswer, wasUnsent } from "./no-answer.ts";
+import { NoAnswer } from "./no-answer.ts";
 import { PasswordSession } from "./password-session.ts";
 import { leavesOutcomeOpen, networkProblem, type Problem } from "./problem.ts";
 import { after, timeLimit, wait } from "./timers.ts";
@@ -176,7 +176,7 @@ export class QuorumbookClient {
       {
         ...options,
         shouldRetry: (problem) => {
-          mayBeDone ||= leavesOutcomeOpen(problem) && !wasUnsent(problem);
+          mayBeDone ||= leavesOutcomeOpen(problem) && problem.isUnsent !== true;
           return isSafe(problem) && shouldRetry(problem);
         },
       },

@@ -26,9 +26,15 @@ test.each([
   ],
   [
     "second_person_required",
-    "Nothing was changed. Another admin must send this request within 15 minutes, with `approval` in the header Book-Approval.",
-    { approval: "a.b" },
+    "Nothing was changed. Use the header.",
+    { approval: "a.b", nextCall: "approve", advice: "Use the header." },
     /changed\. The approval is valid.*--approval a\.b$/,
+  ],
+  [
+    "wrong_status",
+    "It is settled. Send another request.",
+    { gameId: 7, nextCall: "push", advice: "Send another request." },
+    /settled\. To return all stakes, run quorumbook game settle 7 --push --reason TEXT$/,
   ],
 ])("%s (%s) gets the advice that a terminal can follow", (code, detail, facts, advice) => {
   expect(refusalOf({ status: 401, code, detail, facts }).message).toMatch(advice);

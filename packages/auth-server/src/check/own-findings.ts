@@ -10,7 +10,6 @@ import {
   minuteOf,
   NOTICE_MS,
   itemOf,
-  sentItems,
   type SiteSetup,
 } from "@quorumbook/server-kit";
 import type { AuthConfig } from "../config.ts";
@@ -59,7 +58,7 @@ export function findingsRoute(
       services.databaseServers?.findings() ?? [],
     ]);
     const known = [...(jobs?.findings() ?? []), ...misspelt, ...services.sharedAddresses.findings()];
-    return { ...sentItems([...others.flat(), ...items, ...known]), setup };
+    return { items: [...others.flat(), ...items, ...known], setup };
   });
 }
 

@@ -25,6 +25,13 @@ const outcome = Type.String({ description: "The key of the outcome, as it was se
 const leg = Type.Optional(
   Type.Integer({ description: "Of an accumulator: its first leg that fails, from 0" }),
 );
+const next = {
+  nextCall: Type.Optional(
+    Type.String({ description: "The request that would work, such as `close`. A release may add values" }),
+  ),
+  advice: Type.Optional(Type.String({ description: "The part of `detail` that describes that request" })),
+};
+const nextOfGame = { gameId: Type.Optional(Id), ...next };
 
 export const PROBLEM_FACTS = {
   invalid_request: {
@@ -41,6 +48,7 @@ export const PROBLEM_FACTS = {
     approval: Type.String({ description: "Another admin sends the request with this as Book-Approval" }),
     inboxId: Type.Optional(Type.Integer({ description: "The id of its entry in the inbox, if it has one" })),
     mayBeOnlyAdmin: Type.Optional(Type.Literal(true, { description: "The book may have no other admin" })),
+    ...next,
   },
   already_done: {
     sameRequest: Type.Optional(
@@ -69,8 +77,10 @@ export const PROBLEM_FACTS = {
     gameStatus: Type.Optional(GameStatus),
     state: Type.Optional(FixtureState),
     phase: Type.Optional(Phase),
+    ...nextOfGame,
   },
-  already_settled: { ...resultFields, facts: Type.Optional(Facts) },
+  already_settled: { ...resultFields, facts: Type.Optional(Facts), ...nextOfGame },
+  drawn_game: nextOfGame,
   outcome_withdrawn: { outcome },
   bet_closed: { betStatus: BetStatus },
   payment_closed: { state: PaymentState },

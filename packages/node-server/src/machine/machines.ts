@@ -117,7 +117,7 @@ export class Machines {
     const text = Buffer.from(question).toString();
     if (!text.startsWith(QUESTION_START)) return undefined;
     const { about, confirmedMs } = JSON.parse(text) as Question;
-    const answer = about === "findings" ? sentItems(await this.#ownFindings()) : await this.own(confirmedMs);
+    const answer = about === "findings" ? { items: await this.#ownFindings() } : await this.own(confirmedMs);
     return Buffer.from(JSON.stringify(answer));
   }
 

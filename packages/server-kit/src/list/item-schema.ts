@@ -19,5 +19,5 @@ export const Item = Type.Object({
 });
 export type Item = Type.Static<typeof Item>;
 
-/** What a server reads of another's list. Release 1.1.0 also needs `findings`, which `sentItems` adds. */
+/** What a server reads of another's list. */
 export const SentItems = Type.Object({ items: Type.Array(Item) });

@@ -3,6 +3,9 @@ import { findDate, InputError, momentOf, readZone, startOfDay, type Zone } from 
 import type { Start } from "../match.ts";
 import { OpenQuestion } from "../open-question.ts";
 
+/** This note concerns only new matches, so a preview of results leaves it out. */
+export const STARTS_WITH_ITS_DAY = "A match without a time of day starts when its day begins.";
+
 export interface TimeOptions {
   /** The zone of times that have none, such as `Europe/London`. A format with a zone of its own keeps that. */
   readonly zone?: string | undefined;
@@ -74,7 +77,7 @@ export class StartReader {
         `"${this.#ambiguous}" may begin with the day or with the month`,
       );
     }
-    if (this.#lacksTime) notes.push("A match without a time of day starts when its day begins.");
+    if (this.#lacksTime) notes.push(STARTS_WITH_ITS_DAY);
     return { notes, question };
   }
 

@@ -306,14 +306,16 @@ export function restartPauseMs(crashesInARow: number): number {
 /** If it is a node that waits for an operator's decision, says why. */
 export async function whyHalted(
   spec: Pick<ProcessSpec, "name" | "memberId" | "readyUrl">,
-): Promise<string | undefined> {
+): Promise<{ readonly text: string; readonly isBehindBackup: boolean } | undefined> {
   const [name, { readyUrl }] = [nameOf(spec), spec];
   const answer = await httpJson(readyUrl, { timeoutMs: READY_PROBE_MS }).catch(() => undefined);
-  const { status, reason } = (answer?.json ?? {}) as { status?: unknown; reason?: string };
+  const { status, reason, condition } = (answer?.json ?? {}) as Partial<Record<string, string>>;
   if (status !== "halted") return undefined;
-  return reason === undefined
-    ? `${name} cannot apply an entry, and takes no bets: ${typedCommand("check")} says what to do`
-    : `${name}: ${reason}`;
+  const text =
+    reason === undefined
+      ? `${name} cannot apply an entry, and takes no bets: ${typedCommand("check")} says what to do`
+      : `${name}: ${reason}`;
+  return { text, isBehindBackup: condition === "behindBackup" };
 }
 
 export async function answersReady({ readyUrl }: Pick<ProcessSpec, "readyUrl">): Promise<boolean> {

@@ -23,9 +23,9 @@ export async function awaitService(
   const problem = (await Promise.all(probes().map(whyHalted))).find((one) => one !== undefined);
   if (problem === undefined || (await serves())) return;
   const advice =
-    canRecover && problem.includes("behind its backup")
+    canRecover && problem.isBehindBackup
       ? "\n  To get those entries back, stop the book, and run: quorumbook recover"
       : "";
-  say(`\n  Quorumbook is running, but cannot serve customers.\n\n  ${problem}${advice}\n`, "warn");
+  say(`\n  Quorumbook is running, but cannot serve customers.\n\n  ${problem.text}${advice}\n`, "warn");
   while (!stop.aborted && !(await serves())) await sleep(LOOK_MS);
 }

@@ -58,7 +58,10 @@ export async function waitForStart(system: Starting, signal: AbortSignal): Promi
       if (!isReady && halt === undefined) continue;
       waiting.delete(one);
       restartsWhenReady.set(one, one.restarts);
-      say(halt ?? `${nameOf(one.spec)} is ready (process ${one.identity?.pid})`, isReady ? "info" : "warn");
+      say(
+        halt?.text ?? `${nameOf(one.spec)} is ready (process ${one.identity?.pid})`,
+        isReady ? "info" : "warn",
+      );
     }
     // A process that was ready may have crashed while the others started.
     for (const [one, restarts] of restartsWhenReady)

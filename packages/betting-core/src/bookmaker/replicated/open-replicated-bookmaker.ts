@@ -121,7 +121,7 @@ function untilReady(log: ReplicatedLog): Promise<unknown> {
     log.readBarrier().catch((error: Error & { readonly code?: string }) => {
       if (error.code === "RAFT_SHUTDOWN") reject(error.cause instanceof Error ? error.cause : error);
       // A node that is refused sees no leader either, although a majority runs.
-      else if (error.message.startsWith("no leader"))
+      else if (error.code === "RAFT_NO_LEADER")
         warn(
           "The book is waiting for its cluster. Start the other members, and add this node if it is new. If they refuse it, a warning of the store says why.",
         );

@@ -70,9 +70,9 @@ export function noLeader({ cluster, members = [], sighting = { is: "hidden" } }:
 export function withoutConsequences(items: readonly Item[], { cluster, sighting }: Leaderless): Item[] {
   if (cluster.leader !== null) return [...items];
   const mayLive = sighting?.is === "alive" || sighting?.is === "watched";
-  return items.filter(({ kind, text, remedy }) => {
+  return items.filter(({ kind, subject }) => {
     if (sighting?.is === "alive" && CONSEQUENCES.has(kind)) return false;
     // A machine that has missed a rotation can open neither the signing keys nor the book's notes at the store.
-    return !mayLive || (kind !== "payouts-held" && !`${text} ${remedy}`.includes("rotate-keys"));
+    return !mayLive || (kind !== "payouts-held" && !(kind === "job-fails" && subject === "keys"));
   });
 }

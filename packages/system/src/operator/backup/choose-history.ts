@@ -8,6 +8,7 @@ import {
 import { BookCopy, BookNotes, isPartOf, NO_SNAPSHOT } from "@quorumbook/node-server/operations";
 import { CommandError } from "../../lib/command-error.ts";
 import { table } from "../../lib/table.ts";
+import { NeedsOption } from "./needs-option.ts";
 
 /** One history, with the time of its last object. */
 interface Branch extends History {
@@ -33,7 +34,7 @@ export async function chooseHistory(copy: BookCopy, wanted: string | undefined):
     `${forkOf(branch, branches) + 1} to ${branch.index}`,
     new Date(branch.at).toISOString(),
   ]);
-  throw new CommandError(
+  throw new NeedsOption(
     `book ${copy.id} has forked, so its backup has these histories:\n${table([["history", "own entries", "last entry"], ...rows])}\n` +
       "Choose one with --history ID. To look into one first, restore it with --trial",
   );

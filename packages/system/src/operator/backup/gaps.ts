@@ -1,8 +1,8 @@
 // What a backup lacks. A gap is something that the backup claims to have, and stops a restore. A lag is something that
 // it admits to lack, as after any disaster, and only warns.
-import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { NOT_FOR_KEY } from "./backup-key.ts";
+import { NeedsOption } from "./needs-option.ts";
 
 export interface Shortfall {
   readonly part: "book" | "accounts" | "archive" | "keys";
@@ -48,7 +48,7 @@ export function refuseGaps(gaps: readonly Gap[]): void {
           `the backup has ${gaps.length} gaps. To continue without all of this, add --accept-gaps`,
           ...gaps.map(({ text }) => `  - ${text}`),
         ];
-  throw new CommandError([...lines, ...adviceOn(gaps)].join("\n"), exitCodes.damaged);
+  throw new NeedsOption([...lines, ...adviceOn(gaps)].join("\n"), exitCodes.damaged);
 }
 
 /** Tells whoever goes on without these what that means. */

@@ -1,11 +1,11 @@
 // A book that moves its backup leaves a note at the old address. The copy there is old, and a mark there ends no book.
 import { BookNotes, type Place, receiptKeyOf, rivalsIn } from "@quorumbook/node-server/operations";
-import { CommandError } from "../../lib/command-error.ts";
 import type { Opener } from "./backup-key.ts";
 import { lineOf } from "./line-of-books.ts";
 import type { Source } from "./open-source.ts";
+import { NeedsOption } from "./needs-option.ts";
 
-export class BackupMoved extends CommandError {
+export class BackupMoved extends NeedsOption {
   /** The new address, if the book has signed the note and still has a backup. */
   readonly to: string | undefined;
 

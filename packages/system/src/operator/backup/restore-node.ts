@@ -11,6 +11,7 @@ import { exitCodeOf } from "../lib/exit-code-of.ts";
 import { noteRestore } from "./after-restore.ts";
 import type { Restorable } from "./restorable.ts";
 import { undoIfInterrupted } from "./undo-if-interrupted.ts";
+import { NeedsOption } from "./needs-option.ts";
 
 export interface NodeTarget {
   readonly dataDir: string;
@@ -43,7 +44,7 @@ export async function restoreNode(
     const archive = await copyArchive(state.book, fromFolder(state.archive), archiveIn(dataDir), progress);
     if (archive.gaps === undefined || acceptsGaps)
       return { archive, ...(raft && { epoch: raft.epoch, term: raft.term }) };
-    throw new CommandError(
+    throw new NeedsOption(
       `${state.archivePlace ?? state.archive.path} lacks segments that the backup needs: ${numbersOf(archive.gaps)}. Each is missing or is damaged. Copy ` +
         "them from another backup or a node. Balances and open bets are complete: to restore them now, add --accept-gaps",
       exitCodes.damaged,

@@ -15,6 +15,7 @@ import {
   silenceOf,
 } from "@quorumbook/node-server/operations";
 import { CommandError } from "../../lib/command-error.ts";
+import { NeedsOption } from "./needs-option.ts";
 
 /** An idle book reads its mark within a minute. Its nodes then need about ten seconds to stop, and to confirm that. */
 const STOP_MS = 120_000;
@@ -64,7 +65,7 @@ export async function takingAddress<Result>(
   const unmarked = rivals.filter(({ isMarked }) => !isMarked);
   const living = await watch(rivals, progress, watchMs);
   if (living !== undefined && !replaces)
-    throw new CommandError(
+    throw new NeedsOption(
       `book ${living.notes.id} is still running: it has just written to the backup storage. Nothing was changed. ` +
         "For a rehearsal, add --trial. To fence that book and replace it, add --replace",
     );
@@ -104,7 +105,7 @@ export async function watch(
 ): Promise<Rival | undefined> {
   const living = await lookForLife(rivals, progress, watchMs);
   if (living === undefined || living.life?.sign !== undefined) return living;
-  throw new CommandError(
+  throw new NeedsOption(
     `book ${living.notes.id} is still running, with a release that cannot be fenced. Nothing was changed. Stop it first, or add --trial for a rehearsal`,
   );
 }

@@ -1,6 +1,7 @@
 // `quorumbook game settle`: a result by hand, or its correction.
 import type { Game, SettlePreview, Verdict } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
+import { Refused } from "../online/refused.ts";
 import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
 import { formatGames, formatMultiplesEffect, formatResult } from "./words.ts";
 import { outcomeKeys } from "./outcome-keys.ts";
@@ -71,7 +72,8 @@ export async function settleGame(
     )
     .catch((error: Error) => {
       // The server speaks only of the settlement, but this command has closed the game.
-      if (isOpen) error.message = error.message.replace("Nothing was changed.", "Nobody is paid yet.");
+      if (isOpen && error instanceof Refused)
+        output.progress("The game is now closed, but its settlement has not gone through.");
       throw error;
     });
   output.answer(

@@ -17,7 +17,7 @@ import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
 import type { Credentials } from "./credentials.ts";
 import { SavedLogin } from "./saved-login.ts";
-import { failureOf, TIMED_OUT } from "./refused.ts";
+import { failureOf } from "./refused.ts";
 
 /** Longer than the servers' own limits: 5 s in a node, 7 s in the entry point. */
 const ANSWER_MS = 15_000;
@@ -140,7 +140,8 @@ export class Connection {
       return await fetchOverHttp1(addressOf(url, path), { ...init, headers, signal });
     } catch (error) {
       const { cause, name, message } = error as Error;
-      const why = name === "TimeoutError" ? TIMED_OUT : cause instanceof Error ? cause.message : message;
+      const why =
+        name === "TimeoutError" ? "the request timed out" : cause instanceof Error ? cause.message : message;
       throw new Error(`${url.origin} does not respond: ${why}`, { cause: error });
     }
   }

@@ -2,6 +2,7 @@
 import type { Marker } from "../../data-folder/data-folder.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
+import { needsOption } from "../backup/needs-option.ts";
 import { BackupMoved } from "../backup/refuse-moved.ts";
 import type { Output } from "../lib/output.ts";
 
@@ -39,7 +40,7 @@ export function namingRestore(
     if (
       (error instanceof BackupMoved && error.to !== undefined) ||
       !(error instanceof CommandError) ||
-      !/ --(?:accept-gaps|history|replace|ignore-move|trial)/.test(error.message)
+      !needsOption(error)
     )
       throw error;
     throw new CommandError(

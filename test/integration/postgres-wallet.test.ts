@@ -410,7 +410,7 @@ describe.skipIf(!hasPostgres)("a wallet", { timeout: 300_000 }, () => {
     });
     await app.sql("drop table quorumbook.book");
     await expect(open(app.pool, WALLET)).rejects.toThrow(
-      "left from a lost book. Restore the database from a backup. To",
+      "If the book is lost, restore the database from a backup. If",
     );
     expect(await app.coins()).toMatchObject({ ann: 900 });
     await forgetLostBook(app.pool);

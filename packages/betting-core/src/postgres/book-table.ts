@@ -121,7 +121,7 @@ export function traceOf({ name }: Place): string {
   return `quorumbook_trace_${createHash("sha256").update(name).digest("hex").slice(0, 16)}`;
 }
 
-export async function hasTrace(connection: Connection, place: Place): Promise<boolean> {
+async function hasTrace(connection: Connection, place: Place): Promise<boolean> {
   return (await connection.query("select from pg_proc where proname = $1", [traceOf(place)])).rows.length > 0;
 }
 
@@ -157,7 +157,7 @@ export function hasRecords(pool: PostgresPool, { name }: Place): Promise<boolean
   });
 }
 
-async function hasRows(connection: Connection, name: string): Promise<boolean> {
+export async function hasRows(connection: Connection, name: string): Promise<boolean> {
   return (await connection.query(`select from ${name} limit 1`)).rows.length > 0;
 }
 
@@ -172,7 +172,7 @@ async function createSchema(connection: Connection, schema: string): Promise<voi
     await connection.query(`create schema ${identifier(schema)}`);
   } catch (cause) {
     throw new Error(
-      `its schema could not be created (${(cause as Error).message}). Let the database's owner run: create schema "${schema}" authorization YOUR_APPS_ROLE. Or name a schema that exists, as in { schema: "public" }`,
+      `its schema could not be created (${(cause as Error).message}). Let the database's owner run: create schema "${schema}" authorization YOUR_APPS_ROLE.`,
       { cause },
     );
   }

@@ -1,56 +1,83 @@
-// A book leaves a trace outside its tables, so that its loss does not look like a first start. The trace is a function,
-// because migration tools drop only the tables that they do not know.
+// Tells a lost book from a first start, by its trace and by its wallet's tables.
 
-import { type BookTable, findTable, hasRecords, hasTrace, traceOf } from "./book-table.ts";
+import { type BookTable, findTable, hasRecords, hasRows } from "./book-table.ts";
 import { type Connection, withConnection } from "./connection.ts";
 import { lockedTransaction } from "./locked-transaction.ts";
 import { checkPool, type PostgresPool } from "./postgres-pool.ts";
 import { type PostgresStorageOptions, readOptions } from "./storage-options.ts";
-import { identifier, literal } from "./wallet/literals.ts";
+import { hasCurrentTrace, leaveTrace, type Trace, tracesOf } from "./trace.ts";
 import { walletTablesOf } from "./wallet/wallet-tables.ts";
 
+/** What a book has left outside its own table. */
+interface Remains {
+  readonly traces: readonly Trace[];
+  readonly walletTables: readonly string[];
+}
+
 /** A table counts only with its own column, because the app may have one of that name. */
-const FIND_TRACES = `
-  select 'function ' || oid::regprocedure as trace from pg_proc where proname = any ($1)
-  union all
-  select 'table ' || attrelid::regclass
+const FIND_WALLET_TABLES = `
+  select attrelid::regclass::text as name
   from pg_attribute join pg_class on pg_class.oid = attrelid join pg_namespace on pg_namespace.oid = relnamespace
   where attname in ('picks', 'retry_at', 'cursor')
-    and concat(quote_ident(nspname), '.', quote_ident(relname), ' ', attname) = any ($2)`;
+    and concat(quote_ident(nspname), '.', quote_ident(relname), ' ', attname) = any ($1)`;
 
-/** @returns each trace as `drop` names it */
-async function tracesOf(connection: Connection, { places }: BookTable): Promise<string[]> {
-  const columns = places
+async function remainsOf(connection: Connection, table: BookTable): Promise<Remains> {
+  const columns = table.places
     .map(({ name }) => walletTablesOf(name))
     .flatMap(({ bets, owed, wallet }) => [`${bets} picks`, `${owed} retry_at`, `${wallet} cursor`]);
-  const { rows } = await connection.query(FIND_TRACES, [places.map(traceOf), columns]);
-  return (rows as readonly { trace: string }[]).map(({ trace }) => trace);
+  const traces = await tracesOf(connection, table);
+  const { rows } = await connection.query(FIND_WALLET_TABLES, [columns]);
+  return { traces, walletTables: (rows as readonly { name: string }[]).map(({ name }) => name) };
 }
 
-/** Joins the transaction of a write. It prefers `public`, which outlasts the book's schema. A role may be able to use neither. */
-export async function leaveTrace(connection: Connection, table: BookTable): Promise<void> {
-  if (await hasTrace(connection, table)) return;
-  for (const schema of new Set(["public", table.schema])) {
-    const body = literal(`select ${literal(`${table.name} holds a book of Quorumbook`)}`);
-    const result = await connection.attempt(
-      `savepoint trace; create function ${identifier(schema)}.${traceOf(table)}() returns text language sql as ${body}; release trace`,
-    );
-    if (!(result instanceof Error)) return;
-    await connection.query("rollback to trace; release trace");
-  }
+/** @returns each object as `drop` names it */
+function namesOf({ traces, walletTables }: Remains): string[] {
+  return [...traces.map(({ name }) => `function ${name}`), ...walletTables.map((name) => `table ${name}`)];
 }
 
-/** @returns why no new book may begin in this table, or undefined */
-export async function lossOf(
+/**
+ * Whether the remains came with a copy of another database's schema. The role must be able to renew the trace, or the
+ * book that begins here would keep the other's trace, and its own loss would pass as a first start too.
+ */
+async function isCopiedSchema(connection: Connection, { traces, walletTables }: Remains): Promise<boolean> {
+  if (!traces.every(({ madeIn }) => madeIn === "another database")) return false;
+  if (!traces.some(({ isOwn, mayReplace }) => isOwn && mayReplace)) return false;
+  for (const name of walletTables) if (await hasRows(connection, name)) return false;
+  return true;
+}
+
+/**
+ * Says what an opening finds.
+ *
+ * @returns `loss` is why no new book may begin in this table
+ */
+export async function examine(
   pool: PostgresPool,
   table: BookTable,
   hasWallet: boolean,
-): Promise<string | undefined> {
+): Promise<{ readonly loss?: string; readonly isCopy?: true; readonly needsTrace?: boolean }> {
   // A trace is committed with a record. So in this order, the first start of another instance is no loss.
-  const [trace] = await withConnection(pool, (connection) => tracesOf(connection, table));
-  if (trace === undefined || (await hasRecords(pool, table))) return undefined;
+  const remains = await withConnection(pool, (connection) => remainsOf(connection, table));
+  const [left] = namesOf(remains);
+  const isCopy =
+    left !== undefined &&
+    table.exists &&
+    (await withConnection(pool, (connection) => isCopiedSchema(connection, remains)));
+  if (await hasRecords(pool, table)) return { needsTrace: !hasCurrentTrace(remains.traces) };
+  if (left === undefined) return {};
+  if (isCopy) return { isCopy };
   const orFrom = hasWallet ? "" : ', or give the bytes of save() as the option "from"';
-  return `${table.name} holds no book, but the ${trace} is left from a lost book. Restore the database from a backup${orFrom}. To begin anew, as in a test, first call forgetLostBook(pool) with the options of postgresStorage`;
+  return {
+    loss: `${table.name} holds no book, but the ${left} is left from a lost book, or was copied from another database. If the book is lost, restore the database from a backup${orFrom}. If this database never had a book, or to begin anew, call forgetLostBook(pool) once, with the options of postgresStorage and as the owner of that ${left.split(" ")[0]}`,
+  };
+}
+
+/** A book that was restored into another database must name that one, or its loss there would pass as a first start. */
+export async function renewTrace(pool: PostgresPool, table: BookTable): Promise<void> {
+  // A book also opens on a read-only server, or while its lock is busy. The first write then leaves the trace.
+  await lockedTransaction(pool, table.key, (connection) => leaveTrace(connection, table)).catch(
+    () => undefined,
+  );
 }
 
 /**
@@ -67,9 +94,9 @@ export async function forgetLostBook(
   const given = readOptions(options);
   const table = await withConnection(pool, (connection) => findTable(connection, given));
   await lockedTransaction(pool, table.key, async (connection) => {
-    if (table.exists && (await connection.query(`select from ${table.name} limit 1`)).rows.length > 0) return;
-    const traces = await tracesOf(connection, table);
-    for (const trace of table.isGuarded ? [...traces, `table ${table.name}`] : traces)
-      await connection.query(`drop ${trace}`);
+    if (table.exists && (await hasRows(connection, table.name))) return;
+    const names = namesOf(await remainsOf(connection, table));
+    for (const name of table.isGuarded ? [...names, `table ${table.name}`] : names)
+      await connection.query(`drop ${name}`);
   });
 }

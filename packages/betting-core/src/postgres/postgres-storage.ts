@@ -8,12 +8,14 @@ import { warn } from "../bookmaker/warn.ts";
 import { type BookTable, createTable, findTable, NO_NEW_BOOK } from "./book-table.ts";
 import { withConnection } from "./connection.ts";
 import { IS_WRITABLE } from "./locked-transaction.ts";
-import { leaveTrace, lossOf } from "./lost-book.ts";
+import { examine, renewTrace } from "./lost-book.ts";
 import { checkPool, handleLostConnections, type PostgresPool, type QueryResult } from "./postgres-pool.ts";
 import { type PostgresStorageOptions, readOptions, type TableOptions } from "./storage-options.ts";
 import { type Hold, TableAccess } from "./table-access.ts";
+import { leaveTrace } from "./trace.ts";
 import { type CoinStatements, coinStatementsOf } from "./wallet/coin-statements.ts";
 import { PostgresWallet } from "./wallet/postgres-wallet.ts";
+import { PASS_GUARD } from "./wallet/wallet-tables.ts";
 
 /** Bytes arrive as one string of hex digits, and releases before 0.7.0 wrote records that are too long for a string. */
 const SLICE_BYTES = 64 << 20;
@@ -41,7 +43,7 @@ export async function postgresStorage(
     const table = await withConnection(pool, (connection) => findTable(connection, given));
     if (!table.exists && given.mustExist) throw new Error(`it does not exist, ${NO_NEW_BOOK}`);
     // An empty table would be in the way of the lost book's restore.
-    const isLost = !table.exists && (await lossOf(pool, table, wallet !== undefined)) !== undefined;
+    const isLost = !table.exists && (await examine(pool, table, wallet !== undefined)).loss !== undefined;
     if (!table.exists && !isLost) await createTable(pool, table, given);
     if (table.isGuarded && wallet === undefined)
       warn(
@@ -63,6 +65,8 @@ function storageIn(
 ): Required<BookStorage> {
   const { name } = table;
   let isCreated = table.exists;
+  /** The empty table came with a copy of a schema, and no book has begun in it yet. */
+  let isCopy = false;
   const access = new TableAccess(pool, table);
   const wallet = statements && new PostgresWallet(access, name, statements);
   /** The number of the last record that was read or appended. */
@@ -101,6 +105,8 @@ function storageIn(
     checkGuard();
     const run = async (hold: Hold): Promise<boolean> => {
       prefetched = undefined;
+      // A wallet's guard is otherwise added after the first record, but a copied table has it already.
+      if (isCopy && number === 1) await hold.connection.query(PASS_GUARD);
       const { rowCount } = await (wallet?.write(hold, text, number, bytes) ??
         hold.connection.query(text, [number, bytes]));
       const hasChanged = rowCount !== 0;
@@ -131,10 +137,11 @@ function storageIn(
       if (options.mustExist && after === 0 && !hasCompleteRecord(records))
         throw new Error(`the table ${name} holds no book, ${NO_NEW_BOOK}`);
       // The guard is committed with the first record. It would refuse a new book, but as a write whose outcome is unknown.
-      if (table.isGuarded && after === 0 && records.length === 0)
+      if (table.isGuarded && after === 0 && records.length === 0 && !isCopy)
         throw new Error(
           `the table ${name} had a book with a wallet, and is empty. Restore the whole database from one backup`,
         );
+      isCopy &&= records.length === 0;
       newest = records.at(-1)?.number ?? newest;
       return records;
     },
@@ -165,8 +172,10 @@ function storageIn(
     },
   };
   const prepare = async (hasBackup: boolean): Promise<void> => {
-    const loss = options.mustExist ? undefined : await lossOf(pool, table, wallet !== undefined);
-    if (loss !== undefined && !hasBackup) throw new Error(loss);
+    const found = await examine(pool, table, wallet !== undefined);
+    if (found.loss !== undefined && !options.mustExist && !hasBackup) throw new Error(found.loss);
+    if (found.needsTrace) await renewTrace(pool, table);
+    isCopy = found.isCopy === true;
     traced = undefined;
     if (!isCreated) await createTable(pool, table, options);
     isCreated = true;

@@ -12,7 +12,14 @@ import type { CoinStatements } from "./coin-statements.ts";
 import { literal } from "./literals.ts";
 import { type Pace, PostgresSession } from "./postgres-session.ts";
 import { isTransient, ROW_WAIT_MS, StatementRunner } from "./statements.ts";
-import { createTables, PASS_GUARD, selectGuard, type WalletTables, walletTablesOf } from "./wallet-tables.ts";
+import {
+  beginWallet,
+  createTables,
+  PASS_GUARD,
+  selectGuard,
+  type WalletTables,
+  walletTablesOf,
+} from "./wallet-tables.ts";
 
 /** What `payOwed` has achieved, in numbers of customers. */
 export interface PaidAmounts {
@@ -65,7 +72,9 @@ export class PostgresWallet implements Wallet {
   async create(cursor: string): Promise<void> {
     const { bets, owed, wallet } = this.#tables;
     try {
-      await this.#access.held()!.connection.query(createTables(this.#tables, cursor));
+      const { connection } = this.#access.held()!;
+      const isCopy = (await connection.query(selectGuard(this.#tables))).rows.length > 0;
+      await connection.query((isCopy ? beginWallet : createTables)(this.#tables, cursor));
     } catch (cause) {
       if (!isPermanent(cause)) throw new BookStorageError("storage_busy", "The book was not begun", cause);
       throw new WalletError(

@@ -21,8 +21,14 @@ export function walletTablesOf(book: string): WalletTables {
   return { book, bets: sibling("bets"), owed: sibling("owed"), wallet: sibling("wallet") };
 }
 
+/** Begins a wallet in tables that exist already, as after a copy of a schema. It fails if one has begun there. */
+export function beginWallet({ wallet }: WalletTables, cursor: string): string {
+  return `insert into ${wallet} (cursor) values (${literal(cursor)})`;
+}
+
 /** The guard is `not valid`, so that `pg_dump` restores it after the rows. */
-export function createTables({ book, bets, owed, wallet }: WalletTables, cursor: string): string {
+export function createTables(tables: WalletTables, cursor: string): string {
+  const { book, bets, owed, wallet } = tables;
   return `
     create table ${bets} (id text primary key, customer text not null, key text, picks jsonb not null,
       stake_cents bigint not null, status text not null, payout_cents bigint, placed_at timestamptz not null);
@@ -30,7 +36,7 @@ export function createTables({ book, bets, owed, wallet }: WalletTables, cursor:
     create table ${owed} (customer text primary key, cents bigint not null, reason text not null,
       since timestamptz not null, attempts integer not null, retry_at timestamptz not null);
     create table ${wallet} (id integer primary key default 1, cursor text not null);
-    insert into ${wallet} (cursor) values (${literal(cursor)});
+    ${beginWallet(tables, cursor)};
     alter table ${book} add constraint ${GUARD}
       check (current_setting('quorumbook.wallet', true) is not distinct from 'on') not valid`;
 }

@@ -163,6 +163,7 @@ async function readAll(call: Call, question: string): Promise<void> {
   await call("findBet", page[0]);
   await call("positions of many tickets", BOT);
   await call("salePrice of a position", { customer: BOT, question, pick: "Yes" });
+  await call("salePrice of a question", { customer: BOT, question });
   await call("findMatch", "match-0");
   for (const method of ["findQuestion", "chanceHistory"]) await call(method, question);
   await call("quote", { question, pick: "Yes", stakeCents: 100 });

@@ -27,9 +27,16 @@ async function buy(customer: string, question: string, pick: string, stakeCents:
   return book.bet({ customer, question, pick, stakeCents, quote, tolerance: 0.05, key });
 }
 
-function sell(customer: string, { question, pick, salePriceCents }: Position, key: string) {
-  if (salePriceCents === null) throw new Error("Betting has closed.");
-  return book.sell({ customer, question, pick, priceCents: salePriceCents, key });
+/** Sells all that the customer holds on the row's question. With its `pick` and its own price, it would sell that row alone. */
+function sell(customer: string, { question, total }: Position, key: string) {
+  if (total.salePriceCents === null) throw new Error("Betting has closed.");
+  return book.sell({ customer, question, priceCents: total.salePriceCents, key });
+}
+
+/** Has one row for each question, because the prices of a question's positions do not add up. */
+async function portfolio(customer: string): Promise<Position[]> {
+  const rows = await book.positions(customer);
+  return [...new Map(rows.map((row) => [row.question, row])).values()];
 }
 
 /** A creator gives the first result. Without a reason, the book refuses another. */
@@ -68,10 +75,10 @@ try {
   await buy("cem", id, "Yes", 150, randomUUID());
   await showCoins("After the bets");
 
-  for (const position of await book.positions("ben")) {
-    const { pick, stakeLeftCents, salePriceCents, profitCents } = position;
+  for (const position of await portfolio("ben")) {
+    const { stakeLeftCents, salePriceCents, profitCents } = position.total;
     console.log(
-      `ben's ${pick} has cost ${stakeLeftCents}, and sells for ${salePriceCents}: a profit of ${profitCents}`,
+      `ben's holding has cost ${stakeLeftCents}, and sells for ${salePriceCents}: a profit of ${profitCents}`,
     );
     await sell("ben", position, randomUUID());
   }

@@ -473,12 +473,16 @@ function checkDeadHeats(state: BookState, game: GameRecord, { heats }: BetSums):
     winners.push(position);
     const sharers = winners.length;
     const paid = winners.reduce((sum, winner) => sum + (heats[winner]?.[sharers - 1] as number), 0);
-    if (sharers > 1)
-      same(
-        paidUnder(state, game, { type: "shared", winners }),
-        paid,
-        `a dead heat of ${sharers} in game ${game.text.id}`,
-      );
+    if (sharers === 1) continue;
+    const found = paidUnder(state, game, { type: "shared", winners });
+    const what = `a dead heat of ${sharers} in game ${game.text.id}`;
+    if (!game.text.paysPositions) same(found, paid, what);
+    else {
+      // A position loses less to rounding than its tickets would. Moves after the result can add a unit each.
+      const exact = winners.reduce((sum, winner) => sum + heats[winner]![0]!, 0) / sharers;
+      const late = state.departures.ofGame(game.text.id).filter((record) => record.late).length;
+      invariant(paid <= found && found <= exact + late, () => `${what} pays ${found} of ${exact}`);
+    }
   }
 }
 

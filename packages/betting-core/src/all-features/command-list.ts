@@ -81,6 +81,7 @@ import { openAccount } from "../kernel/accounts/open-account.ts";
 import { withdraw } from "../kernel/accounts/withdraw.ts";
 import { expire } from "../kernel/apply/expire.ts";
 import { closeGame, resumeGame, suspendGame } from "../kernel/games/change-status.ts";
+import { sellAllPositions } from "../features/questions/sell-all-positions.ts";
 import { sellPosition } from "../features/questions/sell-position.ts";
 import { fundQuestion } from "../features/subsidies/fund-question.ts";
 import { createGame } from "../kernel/games/create-game.ts";
@@ -191,4 +192,5 @@ export const COMMAND_LIST = [
   declineProposal,
   pullEmergencyStop,
   endEmergencyStop,
+  sellAllPositions,
 ] as const;

@@ -14,7 +14,7 @@ import { type CustomerHistory, historyOf } from "./history.ts";
 import type { Journal, JournalEntry } from "./journal.ts";
 import { type ListQuery, ownOptions } from "./list-query.ts";
 import { Listeners } from "./listeners.ts";
-import { listBets, listBetsOn, listMatches, listQuestions } from "./lists.ts";
+import { listBets, listBetsOn, listCustomers, listMatches, listQuestions } from "./lists.ts";
 import { matchOf } from "./matches.ts";
 import type {
   CombinedOrder,
@@ -41,6 +41,7 @@ import type {
   QuestionName,
   QuestionOffer,
   QuestionResult,
+  QuestionSaleOrder,
   SettledQuestion,
   SoldPosition,
 } from "./question-values.ts";
@@ -224,7 +225,10 @@ export class Bookmaker {
 
   /** What `sell` would pay now, in cents. It throws the refusal that `sell` would. */
   salePrice(
-    order: Pick<SaleOrder, "customer" | "bet" | "stakeCents"> | Omit<PositionOrder, "priceCents" | "key">,
+    order:
+      | Pick<SaleOrder, "customer" | "bet" | "stakeCents">
+      | Omit<PositionOrder, "priceCents" | "key">
+      | Omit<QuestionSaleOrder, "priceCents" | "key">,
   ): number {
     return this.#run(plans.salePrice, order);
   }
@@ -241,6 +245,8 @@ export class Bookmaker {
    * console.log(book.sell({ ...position, priceCents: book.salePrice(position) }).priceCents); // 999
    */
   sell(order: PositionOrder): SoldPosition;
+  /** Sells all that a customer holds on a question, in one write. */
+  sell(order: QuestionSaleOrder): SoldPosition;
   /** Sells a customer's open bet back to the house for its `salePriceCents`, or a part of it for its `salePrice`. */
   sell(order: SaleOrder): Ticket;
   sell(order: object): Ticket | SoldPosition {
@@ -362,8 +368,9 @@ export class Bookmaker {
   }
 
   /** Lists how the chances of a question with moving odds have changed, oldest first, in at most 1000 points. */
-  chanceHistory(question: QuestionName): ChancePoint[] {
-    return chanceHistoryOf(this.core, question);
+  chanceHistory(question: QuestionName): ChancePoint[];
+  chanceHistory(question: QuestionName, query?: unknown): ChancePoint[] {
+    return chanceHistoryOf(this.core, question, query);
   }
 
   /**
@@ -382,9 +389,12 @@ export class Bookmaker {
     return listQuestions(this.core, query, this.#now());
   }
 
+  /** Lists a page of the customers' names, sorted. `after` is the last name of the previous page. */
+  customers(query: { readonly limit?: number; readonly after?: string | null | undefined }): string[];
   /** Lists the names of all customers, sorted. */
-  customers(): string[] {
-    return [...this.core.userIds()].sort();
+  customers(): string[];
+  customers(query?: unknown): string[] {
+    return listCustomers(this.core, query);
   }
 
   /** Ranks the customers by their profit in one season, or lists only the first `limit` rows. */

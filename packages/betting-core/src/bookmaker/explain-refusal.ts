@@ -54,6 +54,8 @@ function conflictMessage(use: KeyUse | undefined): string | undefined {
 }
 
 function positionMessage(rejection: Rejection, command: Command | undefined): string | undefined {
+  if (command?.type === "sellAllPositions" && rejection.code === "no_cash_out")
+    return "The customer holds nothing on this question.";
   if (command?.type !== "sellPosition") return undefined;
   if (rejection.code === "no_cash_out") return "The customer holds nothing on this answer.";
   if (rejection.code !== "part_not_offered") return undefined;

@@ -51,7 +51,7 @@ export function ownOptions(
   const isPlain = Object.getPrototypeOf(Object.getPrototypeOf(query) ?? Object.prototype) === null;
   if (unknown !== undefined && isPlain)
     throw new TypeError(
-      `${method} has no option ${shown(unknown)}.${didYouMean(unknown, names)} It takes ${names.join(", ")}.`,
+      `${method} has no option ${shown(unknown)}.${didYouMean(unknown, names)} It takes ${names.join(", ") || "none"}.`,
     );
   return options;
 }

@@ -9,7 +9,7 @@ import { FACTS_STATES, type FixtureState } from "../kernel/base/refusal-details.
 import { trusted, type UnixMillis } from "../kernel/base/units.ts";
 import type { BetDetailView, GameView } from "../kernel/views.ts";
 import { allOf } from "./all-of.ts";
-import { notInList, readListQuery, STATUSES } from "./list-query.ts";
+import { notInList, ownOptions, readListQuery, STATUSES } from "./list-query.ts";
 import { fixtureNamed, matchOf } from "./matches.ts";
 import type { Match, Ticket } from "./plain-values.ts";
 import type { Question } from "./question-values.ts";
@@ -44,6 +44,17 @@ function statesOf(status: Match["status"] | undefined): readonly (FixtureState |
   if (status === "settled") return ["final"];
   if (status === "calledOff") return ["abandoned"];
   return ["scheduled", ...FACTS_STATES.filter((state) => state !== "final" && state !== "abandoned")];
+}
+
+/** Sorted by name. */
+export function listCustomers(book: Book, query: unknown): string[] {
+  const given = ownOptions("customers", query, ["limit", "after"]);
+  const limit = read.optional(read.count)(given["limit"], "customers: limit");
+  const after = read.optional(read.customer)(given["after"] || undefined, "customers: after");
+  const names = [...book.userIds()].sort();
+  const start = after === undefined ? 0 : names.indexOf(after) + 1;
+  if (after !== undefined && start === 0) throw notInList("customers", after);
+  return names.slice(start).slice(0, limit);
 }
 
 /** Newest first. */

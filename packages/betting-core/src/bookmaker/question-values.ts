@@ -105,6 +105,17 @@ export interface Position {
   readonly salePriceCents: number | null;
   /** That price less the cost, plus what earlier sales on this answer have gained or lost. It is null without a price. */
   readonly profitCents: number | null;
+  /**
+   * The same figures for all that the customer holds on the question, so they are equal in each of its rows. Use these for a
+   * portfolio, and never add the rows' prices or profits: selling one answer raises the prices of the others.
+   */
+  readonly total: Pick<Position, "stakeLeftCents" | "salePriceCents" | "profitCents">;
+}
+
+/** A sale of all that a customer holds on a question. It has no `pick`. */
+export interface QuestionSaleOrder extends CustomerOrder, Pick<AnswerOrder, "question"> {
+  /** The `total.salePriceCents` that the customer saw. The sale is refused if it has fallen. */
+  readonly priceCents: number;
 }
 
 /** A sale of a position, or of a part of it. */

@@ -2,7 +2,14 @@
 // Random lives of a funded question: trades, acts of staff, results and their corrections.
 import { deepStrictEqual, equal, ok, throws } from "node:assert/strict";
 import { expect, test } from "vitest";
-import { type Bookmaker, checkBook, loadBookmaker, openBookmaker, Refusal } from "../../src/index.ts";
+import {
+  type Bookmaker,
+  checkBook,
+  loadBookmaker,
+  openBookmaker,
+  type Position,
+  Refusal,
+} from "../../src/index.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 import { Random } from "../support/random.ts";
 import { NOON } from "./desk.ts";
@@ -72,13 +79,43 @@ class Market {
     const customer = random.pick(this.traders);
     const held = random.pick(book.positions(customer).filter(({ stakeLeftCents }) => stakeLeftCents > 0));
     if (held === undefined || random.below(5) < 3) {
-      const stakeCents = Math.ceil((this.subsidy * random.magnitude(1, 5_000)) / 1_000);
-      return this.attempt("a bet", () =>
-        book.bet({ customer, question, pick: random.pick(this.answers), stakeCents }),
-      );
+      const pick = random.pick(this.answers);
+      const stakes =
+        random.below(8) === 0
+          ? Array.from({ length: 10 }, () => 2 + random.below(9))
+          : [Math.ceil((this.subsidy * random.magnitude(1, 5_000)) / 1_000)];
+      for (const stakeCents of stakes)
+        this.attempt("a bet", () => book.bet({ customer, question, pick, stakeCents }));
+      return;
     }
     const before = book.account(customer).balanceCents;
     const fetched = () => book.account(customer).balanceCents - before;
+    if (random.below(6) === 0) {
+      const rows = book.positions(customer, { question });
+      const priceCents = held.total.salePriceCents!;
+      const payouts = rows.map(({ potentialPayoutCents }) => potentialPayoutCents);
+      if (!this.hasStaff && rows.length === this.answers.length)
+        ok(priceCents >= Math.min(...payouts) - 1, "the worth is below what every result pays");
+      equal(book.salePrice({ customer, question }), priceCents);
+      throws(() => book.sell({ customer, question, priceCents: priceCents + 1 }), { code: "price_changed" });
+      for (const attempt of ["the sale of all", "its retry"]) {
+        equal(
+          book.sell({ customer, question, priceCents, key: `sale-${step}` }).priceCents,
+          priceCents,
+          attempt,
+        );
+        equal(fetched(), priceCents, attempt);
+      }
+      deepStrictEqual(book.positions(customer, { question })[0]!.total, {
+        stakeLeftCents: 0,
+        salePriceCents: 0,
+        profitCents: held.total.profitCents,
+      });
+      if (!this.hasStaff && customer !== "maker")
+        equal(book.account(customer).balanceCents - this.start, held.total.profitCents, "the shown profit");
+      if (payouts.filter(Boolean).length > 1) this.met.add("a sale of several answers");
+      return;
+    }
     if (random.below(4) === 0) {
       const bet = random.pick(book.bets(customer, { status: "open" }));
       book.sell({ customer, bet, priceCents: bet.salePriceCents! });
@@ -152,6 +189,39 @@ class Market {
   }
 }
 
+/** Each position has got its answer's share of the payout that it showed, rounded once. */
+function checkPayouts(
+  { book, question, traders, met, start }: Market,
+  held: Position[][],
+  atClose: number[],
+): void {
+  const { answers } = book.findQuestion(question)!;
+  const { grades } = book.core.game(1 as never)!;
+  const tickets = book.betsOn({ question });
+  for (const [at, customer] of traders.entries()) {
+    let paid = 0;
+    for (const { pick, potentialPayoutCents } of held[at]!) {
+      const place = answers.findIndex((answer) => answer.pick === pick);
+      const [part, whole = 1n] =
+        answers[place]!.share === undefined
+          ? [BigInt(answers[place]!.hasWon)]
+          : grades![place]!.split("/").map(BigInt);
+      paid += Number((BigInt(potentialPayoutCents) * part!) / whole);
+      const own = tickets.filter((each) => each.customer === customer && each.status === "won");
+      if (whole > 1n && own.length >= 10) met.add("a share of many tickets");
+    }
+    if (customer === "maker") continue;
+    const { balanceCents } = book.account(customer);
+    equal(balanceCents - start - atClose[at]!, paid, "a position is rounded once");
+    const ofTickets = tickets.filter((each) => each.customer === customer);
+    equal(
+      ofTickets.reduce((sum, each) => sum + each.payoutCents! - each.stakeCents, start),
+      balanceCents,
+      "the tickets add up",
+    );
+  }
+}
+
 async function live(market: Market): Promise<void> {
   const { random, question, answers, traders } = market;
   for (let step = 0, steps = 5 + random.below(60); step < steps; step++) {
@@ -161,9 +231,7 @@ async function live(market: Market): Promise<void> {
     market.checkMoney();
     if (traders.length > 1) continue;
     ok(market.gains()[0]! <= 0, "a lone trader has gained");
-    const shown = market.book
-      .positions("ann", { question })
-      .reduce((sum, each) => sum + each.profitCents!, 0);
+    const shown = market.book.positions("ann", { question })[0]?.total.profitCents ?? 0;
     ok(shown <= 0, `a lone trader is shown a profit of ${shown}`);
   }
   const chart = market.book.chanceHistory(question);
@@ -172,6 +240,8 @@ async function live(market: Market): Promise<void> {
   for (const point of chart)
     ok(Math.abs(point.chances.reduce((sum, chance) => sum + chance) - 1) <= answers.length / 20_000 + 1e-9);
 
+  const held = traders.map((customer) => market.book.positions(customer, { question }));
+  const atClose = market.gains();
   const shares = market.shares(0);
   const results = [
     undefined,
@@ -188,6 +258,7 @@ async function live(market: Market): Promise<void> {
     const { book } = market;
     const gains = market.gains();
     if (result === undefined) deepStrictEqual(gains, [0, 0, 0, 0], "a call-off puts everybody back");
+    else if (!market.hasStaff) checkPayouts(market, held, atClose);
     ok(traders.length > 1 || gains[0]! <= market.subsidy, "a lone trader has won more than the subsidy");
     const table = new Map(book.leaderboard().map((row) => [row.customer, row.profitCents]));
     deepStrictEqual(
@@ -219,6 +290,8 @@ test("a funded question conserves money, keeps its prices and forgets its correc
   expect([...met].sort()).toEqual([
     "a bet",
     "a partial sale",
+    "a sale of several answers",
+    "a share of many tickets",
     "a whole sale",
     "a worthless sale",
     "voidBet",

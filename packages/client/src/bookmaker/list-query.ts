@@ -6,14 +6,18 @@ import type { ListQuery, Question, Ticket } from "./plain-values.ts";
 export const QUESTION_STATUSES: readonly Question["status"][] = ["open", "closed", "settled", "calledOff"];
 export const BET_STATUSES: readonly Ticket["status"][] = ["open", "won", "lost", "void", "cashedOut"];
 
+export const PAGE_CHECKS: Record<"limit" | "after", check.Check> = {
+  limit: ["a whole number from 1 on", (value) => Number.isSafeInteger(value) && (value as number) > 0],
+  after: ["an item of this list, or its id", (value) => value === null || check.id[1](value)],
+};
+
 export function listChecks(statuses: readonly string[]): Record<keyof ListQuery<string>, check.Check> {
   return {
     status: [
       `one of ${statuses.map((status) => `"${status}"`).join(", ")}`,
       (value) => statuses.includes(value as string),
     ],
-    limit: ["a whole number from 1 on", (value) => Number.isSafeInteger(value) && (value as number) > 0],
-    after: [check.id[0], (value) => value === null || check.id[1](value)],
+    ...PAGE_CHECKS,
   };
 }
 
@@ -23,9 +27,17 @@ export function readListQuery(
   query: unknown,
   statuses: readonly string[],
 ): ListQuery<string> {
+  return readOptions(method, query, listChecks(statuses));
+}
+
+/** @throws TypeError for an option that is not among the checks, or a wrong value */
+export function readOptions(
+  method: string,
+  query: unknown,
+  checks: Record<string, check.Check>,
+): ListQuery<string> {
   // As a callback, the method may get a ticket, a question, an account or a row of a table.
   if (!isRecord(query) || ["id", "balanceCents", "profitCents"].some((field) => field in query)) return {};
-  const checks = listChecks(statuses);
   // An instance of a class, such as a request, has fields of its own.
   const isPlain = Object.getPrototypeOf(Object.getPrototypeOf(query) ?? Object.prototype) === null;
   const given = Object.entries(query).filter(
@@ -37,7 +49,7 @@ export function readListQuery(
 }
 
 /** @throws RangeError if `after` is no item of the list */
-export function pageOf<Item extends { readonly id: string; readonly status: string }>(
+export function pageOf<Item extends { readonly id: string; readonly status?: string }>(
   method: string,
   all: readonly Item[],
   { status, limit, after }: ListQuery<string>,

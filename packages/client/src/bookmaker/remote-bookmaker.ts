@@ -5,7 +5,15 @@ import { leastOdds } from "../least-odds.ts";
 import type { QuorumbookClient } from "../quorumbook-client.ts";
 import type { Balance, Game, Page, User } from "../types.ts";
 import * as check from "./check-order.ts";
-import { BET_STATUSES, listChecks, pageOf, QUESTION_STATUSES, readListQuery } from "./list-query.ts";
+import {
+  BET_STATUSES,
+  listChecks,
+  PAGE_CHECKS,
+  readOptions,
+  pageOf,
+  QUESTION_STATUSES,
+  readListQuery,
+} from "./list-query.ts";
 import type {
   AnswerOrder,
   CustomerAccount,
@@ -181,18 +189,32 @@ export class RemoteBookmaker {
     return pageOf("questions", (await this.#games()).map(questionOf), page);
   }
 
+  /** Lists a page of the names of the users with the role `bettor`, sorted. */
+  customers(query: {
+    readonly limit?: number;
+    readonly after?: string | null | undefined;
+  }): Promise<string[]>;
   /** Lists the names of all users with the role `bettor`, sorted. */
-  async customers(): Promise<string[]> {
+  customers(): Promise<string[]>;
+  async customers(options?: unknown): Promise<string[]> {
+    const page = readOptions("customers", options, PAGE_CHECKS);
     const users = await allOf((query) => this.#admin.call("GET /api/auth/users", { query }));
-    return users
-      .filter(({ role }) => role === "bettor")
-      .map(({ username }) => username)
-      .sort();
+    const names = users.filter(({ role }) => role === "bettor").map(({ username }) => username);
+    return pageOf(
+      "customers",
+      names.sort().map((id) => ({ id })),
+      page,
+    ).map(({ id }) => id);
   }
 
+  /** Lists only the first `limit` rows of the leaderboard. */
+  leaderboard(query: { readonly limit?: number }): Promise<LeaderboardRow[]>;
   /** Ranks the customers by their profit. The book must have the rule `table`. */
-  async leaderboard(): Promise<LeaderboardRow[]> {
-    const rows = await allOf((page) => this.#admin.call("GET /api/table", { query: { ...page, ...FRESH } }));
+  leaderboard(): Promise<LeaderboardRow[]>;
+  async leaderboard(options?: unknown): Promise<LeaderboardRow[]> {
+    const { limit } = readOptions("leaderboard", options, { limit: PAGE_CHECKS.limit });
+    const all = await allOf((page) => this.#admin.call("GET /api/table", { query: { ...page, ...FRESH } }));
+    const rows = all.slice(0, limit);
     const nameOf = await this.#namesIn(rows);
     return rows.map(({ rank, userId, result, staked, bets }) => ({
       rank: rank!,

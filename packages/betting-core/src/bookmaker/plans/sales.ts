@@ -2,11 +2,12 @@
 
 import { stateOf } from "../../all-features/state-of.ts";
 import type { Book } from "../../book.ts";
+import { offerForAll } from "../../features/questions/sell-all-positions.ts";
 import { type PositionAsked, positionOffer } from "../../features/questions/sell-position.ts";
 import { present } from "../../kernel/base/present.ts";
 import { type GameId, type MinorUnits, trusted, type UserId } from "../../kernel/base/units.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
-import { hasPositions } from "../../kernel/games/game-record.ts";
+import { type GameRecord, hasPositions } from "../../kernel/games/game-record.ts";
 import { explainRefusal } from "../explain-refusal.ts";
 import type { Ticket } from "../plain-values.ts";
 import type { Context, Plan } from "../plan.ts";
@@ -20,10 +21,11 @@ import { TICK } from "../transaction.ts";
 import * as read from "../readers.ts";
 
 const SALE = { customer: read.customer, bet: read.id, stakeCents: read.optional(read.cents) };
-const POSITION = { customer: read.customer, question: read.id, pick: readText, stakeCents: SALE.stakeCents };
+const QUESTION = { customer: read.customer, question: read.id };
+const POSITION = { ...QUESTION, pick: readText, stakeCents: SALE.stakeCents };
 
 export function salePrice(before: Context, order: unknown): Plan<number> {
-  if (namesQuestion(order)) return positionPrice(before, order);
+  if (namesQuestion(order)) return (namesPosition(order) ? positionPrice : priceOfAll)(before, order);
   const { customer, bet: id, stakeCents } = read.argumentOf("salePrice", order, SALE);
   const { isSingle, number, stake } = partNamed(before.book, "salePrice", id, stakeCents);
   return {
@@ -39,7 +41,7 @@ export function salePrice(before: Context, order: unknown): Plan<number> {
 }
 
 export function sell(before: Context, order: unknown): Plan<Ticket | SoldPosition> {
-  if (namesQuestion(order)) return sellPosition(before, order);
+  if (namesQuestion(order)) return (namesPosition(order) ? sellPosition : sellAll)(before, order);
   const readers = { ...SALE, priceCents: read.optional(readPrice), key: read.key };
   const { customer, key, bet: id, stakeCents, priceCents } = read.argumentOf("sell", order, readers);
   const { isSingle, number, stake } = partNamed(before.book, "sell", id, stakeCents);
@@ -85,19 +87,57 @@ function sellPosition(before: Context, order: unknown): Plan<SoldPosition, "sell
   };
 }
 
+/** A `pick` that is undefined is a mistake, and must not sell everything. */
+function namesPosition(order: object): boolean {
+  return "pick" in order || "stakeCents" in order;
+}
+
+function priceOfAll(before: Context, order: unknown): Plan<number> {
+  const given = read.argumentOf("salePrice", order, QUESTION);
+  const asked = {
+    actor: given.customer,
+    gameId: idOf(gameWithPositions(before.book, "salePrice", given.question)),
+  };
+  return {
+    commands: [],
+    result({ book, now, clock }) {
+      const offer = offerForAll(stateOf.get(book)!, asked, now);
+      if (!("code" in offer)) return offer.price;
+      throw explainRefusal(book, clock, offer, { type: "sellAllPositions", ...asked, price: trusted(0) });
+    },
+  };
+}
+
+function sellAll({ book }: Context, order: unknown): Plan<SoldPosition, "sellAllPositions"> {
+  const given = read.argumentOf("sell", order, { ...QUESTION, priceCents: readPrice, key: read.key });
+  const asked = { actor: given.customer, gameId: idOf(gameWithPositions(book, "sell", given.question)) };
+  return {
+    commands: [{ type: "sellAllPositions", ...asked, ...present("key", given.key), price: given.priceCents }],
+    result: (_after, { price }) => ({ priceCents: price }),
+  };
+}
+
 function positionNamed(
   book: Book,
   method: string,
   given: { customer: UserId; question: string; pick: string; stakeCents: MinorUnits | undefined },
 ): PositionAsked {
-  const game = movingQuestion(book, method, given.question);
-  if (!hasPositions(game))
-    throw new Refusal(
-      { code: "no_cash_out" },
-      "This question has no positions, because ask has not opened it in a book of version 9. Sell its bets one by one, with sell({ customer, bet }).",
-    );
-  const named = { gameId: trusted<GameId>(game.text.id), outcome: answerNamed(game, given.pick) };
+  const game = gameWithPositions(book, method, given.question);
+  const named = { gameId: idOf(game), outcome: answerNamed(game, given.pick) };
   return { actor: given.customer, ...named, ...present("stake", given.stakeCents) };
+}
+
+function gameWithPositions(book: Book, method: string, question: string): GameRecord {
+  const game = movingQuestion(book, method, question);
+  if (hasPositions(game)) return game;
+  throw new Refusal(
+    { code: "no_cash_out" },
+    "This question has no positions, because ask has not opened it in a book of version 9. Sell its bets one by one, with sell({ customer, bet }).",
+  );
+}
+
+function idOf({ text }: GameRecord): GameId {
+  return trusted(text.id);
 }
 
 /** A position may be worth more than any one stake. */

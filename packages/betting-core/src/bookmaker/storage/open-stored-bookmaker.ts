@@ -29,6 +29,7 @@ import type {
   Question,
   QuestionName,
   QuestionResult,
+  QuestionSaleOrder,
   SettledQuestion,
   SoldPosition,
 } from "../question-values.ts";
@@ -107,6 +108,7 @@ export type StoredBookmaker = {
     | "settle"
     | "callOff"
     | "apply"
+    | "customers"
     | "leaderboard"
     | "matches"
     | "questions"
@@ -117,6 +119,8 @@ export type StoredBookmaker = {
   bet(order: AnswerOrder | SingleOrder): Promise<Ticket>;
   /** Sells a position, or a part of it. */
   sell(order: PositionOrder): Promise<SoldPosition>;
+  /** Sells all that a customer holds on a question. */
+  sell(order: QuestionSaleOrder): Promise<SoldPosition>;
   /** Sells a bet, or a part of it. */
   sell(...given: Parameters<Bookmaker["sell"]>): Promise<Ticket>;
   /** Ends the betting on a question. */
@@ -154,6 +158,13 @@ export type StoredBookmaker = {
   bets(customer: string, query: ListQuery<Ticket["status"]> | { readonly limit?: number }): Promise<Ticket[]>;
   /** Lists all bets of a customer, newest first. */
   bets(...given: [customer: string]): Promise<Ticket[]>;
+  /** Lists a page of the customers' names, sorted. */
+  customers(query: {
+    readonly limit?: number;
+    readonly after?: string | null | undefined;
+  }): Promise<string[]>;
+  /** Lists the names of all customers, sorted. */
+  customers(...none: []): Promise<string[]>;
   /** Ranks the customers by their profit in one season, or lists only the first `limit` rows. */
   leaderboard(query: { readonly season?: number; readonly limit?: number }): Promise<LeaderboardRow[]>;
   /** Ranks the customers by their profit over all time. */

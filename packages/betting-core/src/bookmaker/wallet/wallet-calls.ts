@@ -49,7 +49,7 @@ const COMMANDS: Readonly<Record<CommandType, string | null>> = {
   ...each("Apply the command itself instead.", "askApproval", "decideApproval"),
   ...each(NO_SEASONS, "startSeason"),
   ...each("Call ask with a creator instead.", "fundQuestion"),
-  ...each(WORKS, "sellPosition"),
+  ...each(WORKS, "sellPosition", "sellAllPositions"),
   ...each(WORKS, "openBook", "openAccount", "createGame", "placeBet", "suspendGame", "resumeGame"),
   ...each(WORKS, "closeGame", "settleGame", "resettleGame", "voidGame", "setLimits", "addBankroll", "expire"),
   ...each(WORKS, "revealSeed", "voidBet", "withdrawOutcome", "cashOut", "putFixture", "changeFixture"),

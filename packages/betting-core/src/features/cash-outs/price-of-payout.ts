@@ -11,14 +11,34 @@ import { liabilityOf } from "../../kernel/settlement/payout-rule.ts";
 import { isSubsidised } from "../subsidies/subsidies-table.ts";
 import { saleCutOf } from "./rules.ts";
 
-/** There is always a price, which may be 0. The house takes no cut on a question that a customer has funded. */
+/** The price of a payout on one outcome. */
 export function priceOfPayout(state: BookState, game: GameRecord, own: number, payout: number): number {
+  return priceOfPayouts(
+    state,
+    game,
+    game.staked.map((_, position) => (position === own ? payout : 0)),
+  );
+}
+
+/**
+ * There is always a price, which may be 0. The house takes no cut on a question that a customer has funded.
+ *
+ * @param payouts one for each outcome
+ */
+export function priceOfPayouts(state: BookState, game: GameRecord, payouts: readonly number[]): number {
   const { pricing } = game.text;
   const left = positionsLeft(game);
-  const worth = lmsrWorthOf(marketOf(game, left), left.indexOf(own), payout);
+  const worth = lmsrWorthOf(
+    marketOf(game, left),
+    left.map((position) => payouts[position]!),
+  );
   const cut = isSubsidised(state, game) ? 0 : saleCutOf(state);
   // The formula keeps within the margin, unless staff have voided stakes, or the margin is a coin or two.
-  const room = left.filter((other) => other !== own).map((other) => slackOn(game, other, pricing.margin));
+  // No price exceeds the greatest payout, so the house cannot lose more on that outcome.
+  const most = Math.max(...payouts);
+  const room = left
+    .filter((other) => payouts[other]! < most)
+    .map((other) => slackOn(game, other, pricing.margin) + payouts[other]!);
   return Math.max(0, Math.min(mulDiv(worth, BASIS_POINTS - cut, BASIS_POINTS), ...room));
 }
 

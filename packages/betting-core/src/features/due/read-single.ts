@@ -14,7 +14,9 @@ import {
   deductionOn,
   isCalledOffQuestion,
   paidOnStake,
+  type PayoutRule,
   payoutRuleOf,
+  roundedWith,
 } from "../../kernel/settlement/payout-rule.ts";
 import type { BetStatus } from "../../kernel/views.ts";
 import type { BetRecord, Reading } from "./due.ts";
@@ -31,10 +33,13 @@ export interface SingleRecord extends BetRecord<SingleCashOut> {
   readonly index: number;
   /** An older book has voided it by a real start, and kept no span for that. That stands until the start is recorded again. */
   readonly wasLate: boolean;
+  /** The payouts of older tickets with which a rule rounds this one. */
+  readonly roundedWith?: (rule: PayoutRule) => number;
 }
 
 /** Puts the record together from the bet's row and its history. */
-export function recordOfSingle({ bets, departures }: BookState, bet: number): SingleRecord {
+export function recordOfSingle(state: BookState, bet: number): SingleRecord {
+  const { bets, departures } = state;
   const [game, stake] = [bets.game.get(bet), bets.stake.get(bet)];
   const made = departures.originalOf(bet);
   const left = departures.has(bet) ? departures.of(bet) : undefined;
@@ -48,6 +53,7 @@ export function recordOfSingle({ bets, departures }: BookState, bet: number): Si
     isVoidedByHand: wasVoidedByHand(departures.historyOf(bet)),
     wasLate: left?.byStart === true && left.posted === undefined,
     cashOuts: cashOutsIn(departures.historyOf(bet), stake),
+    roundedWith: (rule) => roundedWith(state, rule, bet),
   };
 }
 
@@ -61,7 +67,13 @@ export function readSingle(bet: SingleRecord, facts: Facts): Reading<SingleCashO
     priceOf: (cashOut) => (isCalledOffQuestion(game) || spanOver(spans, cashOut) ? null : cashOut.price),
     resultOn(stake) {
       const rule = payoutRuleOf(game, isWithdrawn(game, position) ? VOID : game.result, position);
-      const payout = paidOnStake(rule, stake, odds, deductionOn(game, position, index));
+      const payout = paidOnStake(
+        rule,
+        stake,
+        odds,
+        deductionOn(game, position, index),
+        bet.roundedWith?.(rule),
+      );
       return { status: BET_STATUSES[rule.status] as BetStatus, payout };
     },
   };

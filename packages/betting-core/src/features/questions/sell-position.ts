@@ -4,6 +4,7 @@
 import type { BookState } from "../../all-features/book-state.ts";
 import type { Declaration } from "../../all-features/declared.ts";
 import { type Booked, booked } from "../../kernel/apply/answers.ts";
+import type { Decided } from "../../kernel/apply/declaration.ts";
 import { someGame } from "../../kernel/base/bytes/first-layouts.ts";
 import { fieldsOf, money, optional, whole, word } from "../../kernel/base/bytes/layout.ts";
 import { mulDiv } from "../../kernel/base/numbers/mul-div.ts";
@@ -67,18 +68,7 @@ export const sellPosition: Declaration<SellPosition, Booked & { readonly price: 
     return sell(state, movesOf(state, offer));
   },
 
-  answer(state, command, decided) {
-    const { ledger } = state;
-    const index = ledger.index.get(decided.reference);
-    let price = 0;
-    for (
-      let row = decided.reference;
-      row > 0 && ledger.isWrittenBy(row, index);
-      row = ledger.previous.get(row)
-    )
-      price += ledger.amountOf(row);
-    return { price: trusted(price), ...booked(state, command, decided) };
-  },
+  answer: soldPositions,
 
   refusal(state, command, code) {
     if (code === "unknown_outcome") return { code, outcome: command.outcome };
@@ -88,6 +78,20 @@ export const sellPosition: Declaration<SellPosition, Booked & { readonly price: 
     return "code" in now && now.code === code ? now : partNotOffered("code" in now ? 0 : now.holding.stake);
   },
 };
+
+/** The price is the sum of the ledger rows that the sale has written. */
+export function soldPositions(
+  state: BookState,
+  command: Envelope,
+  decided: Decided,
+): Booked & { readonly price: MinorUnits } {
+  const { ledger } = state;
+  const index = ledger.index.get(decided.reference);
+  let price = 0;
+  for (let row = decided.reference; row > 0 && ledger.isWrittenBy(row, index); row = ledger.previous.get(row))
+    price += ledger.amountOf(row);
+  return { price: trusted(price), ...booked(state, command, decided) };
+}
 
 /** What the position, or a part of it, can be sold for at that time, or why it cannot. */
 export function positionOffer(state: BookState, asked: PositionAsked, at: number): Offer | Rejection {
@@ -127,7 +131,7 @@ function partsOf(state: BookState, game: GameRecord, { bets }: Holding, wanted: 
 }
 
 /** Splits the price by the payouts. Rounding the running sum makes the shares add up exactly. */
-function movesOf(state: BookState, { game, holding, stake, payout, price }: Offer): SaleMove[] {
+export function movesOf(state: BookState, { game, holding, stake, payout, price }: Offer): SaleMove[] {
   const hedge = game.staked.map(() => 0);
   let [sold, paid] = [0, 0];
   return partsOf(state, game, holding, stake).map((part) => {

@@ -274,6 +274,8 @@ export const SINCE = {
   stops: 10,
   /** A feed's report says by a code why a match waits. */
   feedCodes: 10,
+  /** All positions on a question can be sold at once. A new question rounds a share once for each position. */
+  wholePositions: 10,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

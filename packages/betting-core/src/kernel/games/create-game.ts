@@ -114,6 +114,8 @@ export function openGame(state: KernelState, planned: NewGame): GameRecord {
   const virtual = strategyNamed(pricing.strategy).open(pricing, labels.length);
   const isQuoted = pricing.strategy === "quoted";
   const isExactPool = state.version >= SINCE.exactPools && pricing.strategy === "tote" && pricing.tick === 1;
+  const paysPositions =
+    state.version >= SINCE.wholePositions && planned.isQuestion && pricing.strategy === "lmsr";
   const text: GameText = {
     id: games.count + 1,
     question,
@@ -128,6 +130,7 @@ export function openGame(state: KernelState, planned: NewGame): GameRecord {
     createdIndex: state.index,
     ...present("isQuestion", planned.isQuestion),
     ...(isExactPool && { isExactPool }),
+    ...(paysPositions && { paysPositions }),
   };
   const game = emptyGame(text, games.generation);
   if (isQuoted) quote(state, game, virtual);

@@ -32,6 +32,8 @@ export interface GameText {
   readonly isQuestion?: true;
   /** It is a pool that rounds each payout, and not its dividend. */
   readonly isExactPool?: true;
+  /** It is a question whose shares and dead heats are rounded for each position, and not for each bet. */
+  readonly paysPositions?: true;
 }
 
 /** The part of a game's sums that belongs to sold bets and their hedges. Replaced as a whole, never changed in place. */
@@ -396,6 +398,7 @@ export function hashGameText(hasher: Hasher, text: GameText): Hasher {
   if (pricing.marginMax !== undefined) hasher.text("marginMax").integer(pricing.marginMax);
   if (text.isQuestion) hasher.text("isQuestion");
   if (text.isExactPool) hasher.text("isExactPool");
+  if (text.paysPositions) hasher.text("paysPositions");
   return hasher
     .integer(text.startsAt)
     .integer(text.closesAt)

@@ -66,10 +66,10 @@ export function lmsrChanceOf(market: Market, position: number): number {
   return 1 / (1 + weightRatioOf(market, position, depthOf(market.text.pricing, market.staked.length)));
 }
 
-/** Returns by how much C falls without this payout, in minor units and rounded down. */
-export function lmsrWorthOf({ text, liabilities }: Market, position: number, payout: number): number {
+/** Returns by how much C falls without these payouts on the outcomes, in minor units and rounded down. */
+export function lmsrWorthOf({ text, liabilities }: Market, payouts: readonly number[]): number {
   const depth = depthOf(text.pricing, liabilities.length);
-  const rest = liabilities.with(position, (liabilities[position] as number) - payout);
+  const rest = liabilities.map((each, position) => each - payouts[position]!);
   const [top, restTop] = [Math.max(...liabilities), Math.max(...rest)];
   // Exponents count from the greatest liability, so no sum overflows or vanishes.
   const weigh = (promised: readonly number[], from: number): number =>

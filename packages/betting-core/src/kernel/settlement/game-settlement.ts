@@ -65,6 +65,8 @@ export function paidUnder(state: KernelState, game: GameRecord, result: Ruling |
       ? sharesOf(state, game, winnersOf(result))
       : sumShares(state, game, winnersOf(result)).reduce((sum, each) => sum + each, 0);
   const grades = gradesUnder(game, result);
+  if (game.text.paysPositions && grades.some((grade) => grade.includes("/")))
+    return paidByBets(state, game, result);
   const known = grades.map((grade, position) => paidBySums(state, game, position, grade));
   const sums = known.every((each) => each !== undefined) ? known : sumPayouts(state, game, grades);
   return sums.reduce((sum, each) => sum + each, 0);

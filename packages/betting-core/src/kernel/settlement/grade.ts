@@ -34,15 +34,26 @@ export function afterDeduction(stake: number, payout: number, percent: number): 
   return percent === 0 ? payout : stake + mulDiv(payout - stake, 100 - percent, 100);
 }
 
-/** What a bet gets, in minor units and rounded down. `deduction` is in percent. */
-export function paidFor(grade: Grade, stake: number, agreedPayout: number, deduction = 0): number {
+/**
+ * What a bet gets, in minor units and rounded down. `deduction` is in percent.
+ *
+ * @param earlier the payouts with which a part of this one is rounded together
+ */
+export function paidFor(
+  grade: Grade,
+  stake: number,
+  agreedPayout: number,
+  deduction = 0,
+  earlier = 0,
+): number {
   if (grade === "lost") return 0;
   if (grade === "void") return stake;
   if (grade === "halfLost") return Math.floor(stake / 2);
   const payout = afterDeduction(stake, agreedPayout, deduction);
   if (grade === "halfWon") return Math.floor((stake + payout) / 2);
   const part = partOf(grade);
-  return part === undefined ? payout : mulDiv(payout, part[0], part[1]);
+  if (part === undefined) return payout;
+  return mulDiv(earlier + payout, part[0], part[1]) - mulDiv(earlier, part[0], part[1]);
 }
 
 /** The status of a bet with this grade. The ledger calls what a `won` bet gets a payout, and all else a refund. */

@@ -11,6 +11,7 @@ import { strategyOf } from "../games/market-prices.ts";
 import { dividendOf, prizeOf } from "../pricing/tote.ts";
 import type { KernelState } from "../state.ts";
 import { DEDUCTION_MAX } from "./deduction.ts";
+import { earlierPayoutsOf } from "./earlier-payouts.ts";
 import { afterDeduction, type Grade, paidFor, statusOfGrade } from "./grade.ts";
 
 /** What a bet adds to its outcome's liability when it is placed. */
@@ -86,7 +87,7 @@ export type PayoutRule = {
   | { readonly pays: "nothing" | "stake" | "agreed" }
   /** A pool pays `paid` for every `per` of stake. */
   | { readonly pays: "share"; readonly paid: number; readonly per: number }
-  /** With halves, parts and deductions, each bet's payout is rounded by itself. */
+  /** With halves, parts and deductions, each bet's payout is rounded by itself, or with its position. */
   | { readonly pays: "graded"; readonly grade: Grade; readonly game: GameRecord }
 );
 
@@ -116,14 +117,32 @@ export function shareOf(
 }
 
 /** What so much of a bet's stake gets under this rule. */
-export function paidByRule({ bets }: KernelState, rule: PayoutRule, bet: number, stake: number): number {
-  const deduction =
-    rule.pays === "graded" ? deductionOn(rule.game, bets.outcome.get(bet), bets.index.get(bet)) : 0;
-  return paidOnStake(rule, stake, bets.odds.get(bet), deduction);
+export function paidByRule(state: KernelState, rule: PayoutRule, bet: number, stake: number): number {
+  const { bets } = state;
+  if (rule.pays !== "graded") return paidOnStake(rule, stake, bets.odds.get(bet), 0);
+  const deduction = deductionOn(rule.game, bets.outcome.get(bet), bets.index.get(bet));
+  return paidOnStake(rule, stake, bets.odds.get(bet), deduction, roundedWith(state, rule, bet));
 }
 
-/** What a stake gets under this rule, itself included; 0 if it is open or lost. @param deduction in percent */
-export function paidOnStake(rule: PayoutRule, stake: number, odds: number, deduction: number): number {
+/** The payouts of older tickets with which this rule rounds the bet's own. */
+export function roundedWith(state: KernelState, rule: PayoutRule, bet: number): number {
+  const isOfPosition = rule.pays === "graded" && rule.game.text.paysPositions && rule.grade.includes("/");
+  return isOfPosition ? earlierPayoutsOf(state, bet, liabilityOf) : 0;
+}
+
+/**
+ * What a stake gets under this rule, itself included; 0 if it is open or lost.
+ *
+ * @param deduction in percent
+ * @param earlier see `roundedWith`
+ */
+export function paidOnStake(
+  rule: PayoutRule,
+  stake: number,
+  odds: number,
+  deduction: number,
+  earlier = 0,
+): number {
   switch (rule.pays) {
     case "nothing":
       return 0;
@@ -132,7 +151,7 @@ export function paidOnStake(rule: PayoutRule, stake: number, odds: number, deduc
     case "agreed":
       return agreedPayout(stake, odds);
     case "graded":
-      return paidFor(rule.grade, stake, agreedPayout(stake, odds), deduction);
+      return paidFor(rule.grade, stake, agreedPayout(stake, odds), deduction, earlier);
     case "share":
       return mulDiv(stake, rule.paid, rule.per);
     default:

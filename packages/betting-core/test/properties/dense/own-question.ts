@@ -20,6 +20,7 @@ export function playOwnQuestion(stage: Stage): void {
     stage.send("placeBet", { ...on, stake: dice.between(20, 300), odds: 20_000, accept: "any" });
     if (dice.percent(40))
       stage.send("sellPosition", { ...on, price: 0, ...dice.sometimes(50, { stake: 15 }) });
+    else if (dice.percent(15)) stage.send("sellAllPositions", { actor: on.actor, gameId, price: 0 });
   }
   stage.send("closeGame", { gameId });
   if (dice.percent(30)) stage.send("voidGame", { gameId });

@@ -11,6 +11,7 @@ import {
   writeOptionsProblem,
 } from "./check-arguments.ts";
 import { Commands } from "./commands.ts";
+import { decideWrite } from "./decide-write.ts";
 import { EventStream, type EventStreamHandlers, type Socket } from "./event-stream.ts";
 import { ExplainingClient } from "./explaining-client.ts";
 import { fetchWrite } from "./fetch-write.ts";
@@ -34,7 +35,7 @@ import type {
   SecondFactor,
   User,
 } from "./types.ts";
-import { type Decision, type DecisionOptions, untilDecided } from "./until-decided.ts";
+import type { Decision, DecisionOptions } from "./until-decided.ts";
 
 export interface QuorumbookClientOptions {
   /** The entry point, such as `http://host:8080`. It may have a path: `https://example.org/bets`. */
@@ -244,12 +245,10 @@ export class QuorumbookClient {
     const problem = mistake ?? writeOptionsProblem(options);
     if (problem !== undefined) return { type: "refused", problem, key };
     const isHopeless = (): boolean => this.#isUnreached && !this.#hasKey;
-    const decision = await untilDecided(
-      () => send(key),
-      { wait, random: Math.random },
-      { ...options, shouldRetry: (failure) => shouldRetry(failure) && !isHopeless() },
-    );
-    return { ...decision, key };
+    return await decideWrite(send, {
+      ...options,
+      shouldRetry: (failure) => shouldRetry(failure) && !isHopeless(),
+    });
   }
 
   /**

@@ -1,9 +1,7 @@
 import { brandError } from "../brand-error.ts";
 import type { Answer } from "../http-client.ts";
-import { newKey } from "../new-key.ts";
 import { leavesOutcomeOpen, type Problem } from "../problem.ts";
-import { wait } from "../timers.ts";
-import { untilDecided } from "../until-decided.ts";
+import { decideWrite } from "../decide-write.ts";
 
 /** The server has refused a call of `RemoteBookmaker`. */
 export class Refusal extends Error {
@@ -38,11 +36,11 @@ export function valueOf<Value>(answer: Answer<Value>): Value {
 /** Repeats a write under one key until it is accepted or refused. */
 export async function written<Value>(
   send: (key: string) => Promise<Answer<Value>>,
-  key: string = newKey(),
+  ownKey?: string,
 ): Promise<Value> {
-  const decision = await untilDecided(() => send(key), { wait, random: Math.random });
+  const decision = await decideWrite(send, { key: ownKey });
   if (decision.type === "accepted") return decision.value;
-  const { problem } = decision;
+  const { problem, key } = decision;
   if (decision.type === "refused") throw new Refusal(problem);
   throw new Error(`The request with the key "${key}" may have taken effect. ${problem.detail}`, {
     cause: problem,

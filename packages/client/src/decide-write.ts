@@ -1,0 +1,37 @@
+// A program undoes its own side of a write that is `refused`, such as by giving coins back. So that word must cover every
+// attempt under the key, also one from before the program restarted.
+import type { Answer } from "./http-client.ts";
+import { newKey } from "./new-key.ts";
+import { wasUnsent } from "./no-answer.ts";
+import { leavesOutcomeOpen, type Problem } from "./problem.ts";
+import { wait } from "./timers.ts";
+import { type Decision, type DecisionOptions, untilDecided } from "./until-decided.ts";
+
+/** No attempt with the same request can have got past these. */
+const MALFORMED = ["invalid_request", "invalid_odds", "payload_too_large", "unsupported_media_type"];
+/** The write is done, or a second admin may still approve it. */
+const NO_REFUSALS = ["already_done", "second_person_required"];
+
+/** Retries a write until it is decided. A `key` among the options is the caller's own, so an earlier attempt may exist. */
+export async function decideWrite<Value>(
+  send: (key: string) => Promise<Answer<Value>>,
+  { key: given, ...options }: DecisionOptions & { readonly key?: string | undefined },
+): Promise<Decision<Value> & { readonly key: string }> {
+  const key = given ?? newKey();
+  let mayHaveHappened = given !== undefined || options.mayHaveHappened === true;
+  const attempt = async (): Promise<Answer<Value>> => {
+    const answer = await send(key);
+    mayHaveHappened ||= !answer.ok && leavesOutcomeOpen(answer.problem) && !wasUnsent(answer.problem);
+    return answer;
+  };
+  const decision = await untilDecided(attempt, { wait, random: Math.random }, options);
+  return decision.type === "refused" && !isFinal(decision.problem, mayHaveHappened)
+    ? { ...decision, type: "undecided", key }
+    : { ...decision, key };
+}
+
+/** Only the book's own decision, which has a log index, says what has become of an earlier attempt. */
+function isFinal({ code, commandIndex }: Problem, mayHaveHappened: boolean): boolean {
+  if (NO_REFUSALS.includes(code)) return false;
+  return !mayHaveHappened || commandIndex !== undefined || MALFORMED.includes(code);
+}

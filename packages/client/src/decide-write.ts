@@ -2,7 +2,6 @@
 // attempt under the key, also one from before the program restarted.
 import type { Answer } from "./http-client.ts";
 import { newKey } from "./new-key.ts";
-import { wasUnsent } from "./no-answer.ts";
 import { leavesOutcomeOpen, type Problem } from "./problem.ts";
 import { wait } from "./timers.ts";
 import { type Decision, type DecisionOptions, untilDecided } from "./until-decided.ts";
@@ -21,7 +20,7 @@ export async function decideWrite<Value>(
   let mayHaveHappened = given !== undefined || options.mayHaveHappened === true;
   const attempt = async (): Promise<Answer<Value>> => {
     const answer = await send(key);
-    mayHaveHappened ||= !answer.ok && leavesOutcomeOpen(answer.problem) && !wasUnsent(answer.problem);
+    mayHaveHappened ||= !answer.ok && leavesOutcomeOpen(answer.problem) && answer.problem.isUnsent !== true;
     return answer;
   };
   const decision = await untilDecided(attempt, { wait, random: Math.random }, options);

@@ -32,7 +32,7 @@ test.each([
     `https://${book}/api/auth/login`,
     `https://${book}/api/games?limit=50&status=open`,
   ]);
-  expect(socket).toHaveBeenCalledWith(`wss://${book}/ws`);
+  expect(socket.mock.calls.map(([address]: unknown[]) => address)).toEqual([`wss://${book}/ws`]);
 });
 
 test.each([

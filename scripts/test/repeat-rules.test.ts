@@ -61,15 +61,15 @@ it("so does nginx", () => {
   expect(namesOf((write) => nginxCopies(write))).toEqual([]);
 });
 
-it("after a lost response, the client retries every write of a node, and believes its refusal unless it is unsafe", async () => {
+it("after a lost response, the client retries every write of a node, and believes the book's refusal unless it is unsafe", async () => {
   const seen = new Set<string | null>();
   const retried = new Set<string | null>();
   vi.stubGlobal("fetch", async (_: URL, { headers }: RequestInit) => {
     const key = new Headers(headers).get("idempotency-key");
     if (!seen.has(key) && seen.add(key)) return new Response("Bad gateway", { status: 502 });
     retried.add(key);
-    const type = { "content-type": "application/problem+json" };
-    return Response.json({ code: "not_found" }, { status: 404, headers: type });
+    const byBook = { "content-type": "application/problem+json", "book-command-index": "7" };
+    return Response.json({ code: "not_found" }, { status: 404, headers: byBook });
   });
   onTestFinished(() => void vi.unstubAllGlobals());
   const client = new QuorumbookClient({ url: "http://127.0.0.1:1", key: `qbk_${"k".repeat(43)}` });

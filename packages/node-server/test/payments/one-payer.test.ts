@@ -107,3 +107,13 @@ describe.each([9, 10])("at version %i", (version) => {
     expect(await book.decide(second, "claim", id)).toBe("ok");
   });
 });
+
+it("no program gets a claim that names no key, as those of version 8, but one can still settle it", async () => {
+  const book = await cashierBook({ version: 9, rules: CASHIER });
+  await book.deposit("ann", 300);
+  const paymentId = await book.withdraw("ann", 300);
+  await book.services.gateway.submit({ type: "claimPayment", actor: SYSTEM, paymentId, by: "cashier" });
+  for (const who of ["program", "otherProgram", "admin"] as const)
+    expect(await book.decide(who, "claim", paymentId)).toBe("payment_claimed");
+  expect(await book.decide("program", "confirm", paymentId, { reference: "out" })).toBe("ok");
+});

@@ -106,7 +106,7 @@ function gamesWithoutMatch({ games }: BookState): GameId[] {
   const ids: GameId[] = [];
   for (let id = games.heldBefore(games.count + 1, true); id !== 0; id = games.heldBefore(id, true))
     if (isRunning(games.get(id))) ids.push(trusted(id));
-  return ids;
+  return ids.toReversed();
 }
 
 function listed(state: BookState, ofMatch: readonly Found[], gameIds: readonly GameId[]): StopView[] {

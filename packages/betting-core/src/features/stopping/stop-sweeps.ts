@@ -35,8 +35,8 @@ export const SURE_WINS: Sweep = {
 };
 
 export function followOddsRules(state: BookState, before: Rules, after: Rules): void {
-  const isSame =
-    before.refuseImplausibleOdds === after.refuseImplausibleOdds && before.payments === after.payments;
+  const [was, is] = [before.refuseImplausibleOdds === true, after.refuseImplausibleOdds === true];
+  const isSame = was === is && (!is || before.payments === after.payments);
   if (state.version >= SINCE.stops && !isSame) beginSweep(state, SURE_WINS, state.games.count);
 }
 

@@ -14,7 +14,7 @@ export {
   takeViolations,
   type ViolationKind,
 } from "./kit/safety.ts";
-export { IS_SCRAMBLED, SCRAMBLE_SCRIPT } from "./kit/scramble.ts";
+export { IS_SCRAMBLED, SCRAMBLE_SCRIPT, unscrambled, whileScrambled } from "./kit/scramble.ts";
 export { WAIT_MS, waitFor } from "./kit/wait-for.ts";
 export { type S3Server, startS3 } from "./s3-server.ts";
 export { statusesAfterBody } from "./write-then-read.ts";

@@ -1,6 +1,8 @@
 // With QUORUMBOOK_SCRAMBLE=1, the terminal and the page receive every `detail` and every reason in other letters, so code that
 // decides by a sentence fails its tests. Each word gets a soft hyphen. The kit and Playwright drop those from what is shown,
 // so a test that only looks for the text still passes.
+import { AsyncLocalStorage } from "node:async_hooks";
+import { runInThisContext } from "node:vm";
 
 export const IS_SCRAMBLED = process.env["QUORUMBOOK_SCRAMBLE"] === "1";
 
@@ -23,6 +25,23 @@ export function withScrambling<Env extends Readonly<Record<string, string | unde
   if (!IS_SCRAMBLED) return env;
   const flag = `--import=data:text/javascript,${encodeURIComponent(SCRAMBLE_SCRIPT)}`;
   return { ...env, NODE_OPTIONS: `${env["NODE_OPTIONS"] ?? ""} ${flag}` };
+}
+
+const inCommand = new AsyncLocalStorage<true>();
+
+if (IS_SCRAMBLED) {
+  const readJson = () => Reflect.get(Response.prototype, "json");
+  const plain = readJson();
+  runInThisContext(SCRAMBLE_SCRIPT);
+  const scrambled = readJson();
+  Reflect.set(Response.prototype, "json", function (this: Response) {
+    return (inCommand.getStore() ? scrambled : plain).call(this);
+  });
+}
+
+/** For a command that runs in the test's process. The test's own requests stay as they are. */
+export function whileScrambled<Result>(command: () => Result): Result {
+  return IS_SCRAMBLED ? inCommand.run(true, command) : command();
 }
 
 export function unscrambled(text: string): string {

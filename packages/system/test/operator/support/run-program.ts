@@ -1,4 +1,4 @@
-import { confirmed } from "@quorumbook/test-support";
+import { confirmed, IS_SCRAMBLED, unscrambled, whileScrambled } from "@quorumbook/test-support";
 import { CommanderError } from "commander";
 import { Writable } from "node:stream";
 import { createProgram } from "../../../src/operator/program.ts";
@@ -21,11 +21,11 @@ export async function runProgram(
   const out = new Collected();
   let error: unknown;
   try {
-    await (await createProgram(env, out, err, confirmed(words))).parseAsync(confirmed(words), {
-      from: "user",
-    });
+    const program = await createProgram(env, out, err, confirmed(words));
+    await whileScrambled(() => program.parseAsync(confirmed(words), { from: "user" }));
   } catch (thrown) {
     if (!(thrown instanceof CommanderError && thrown.exitCode === 0)) error = thrown;
+    if (IS_SCRAMBLED && error instanceof Error) error.message = unscrambled(error.message);
   }
   const json = words.includes("--json")
     ? out.text
@@ -40,7 +40,7 @@ export class Collected extends Writable {
   text = "";
 
   override _write(chunk: Buffer, _encoding: BufferEncoding, done: () => void): void {
-    this.text += chunk.toString();
+    this.text += unscrambled(chunk.toString());
     done();
   }
 }

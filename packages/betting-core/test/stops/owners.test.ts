@@ -2,7 +2,8 @@
 // All owners stop and resume markets in any order, through snapshots and the upgrade.
 import { budget } from "@quorumbook/test-support/budget";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { MarketStopsTable } from "../../src/features/stops/stops-tables.ts";
 import type { StopView } from "../../src/index.ts";
 import { FEED, HOUR, ODDS, StopsDesk, total } from "./stops-desk.ts";
 
@@ -160,7 +161,8 @@ const step = fc.record({
 const nameOf = ({ cause, owner, requestId }: StopView): string =>
   cause === "emergency" ? cause : `${cause} ${owner} ${requestId}`;
 
-test("a market takes bets and cash-outs exactly when no stop stands, and each owner ends only its own", async () => {
+/** @returns what the runs have met */
+async function checkOwners(): Promise<Set<string>> {
   const met = new Set<string>();
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 60, maxLength: 60 }), fc.nat(40), async (steps, upgrade) => {
@@ -217,8 +219,25 @@ test("a market takes bets and cash-outs exactly when no stop stands, and each ow
     }),
     { seed: 10, numRuns: budget(60, 2_000, 15), endOnFailure: true },
   );
+  return met;
+}
+
+test("a market takes bets and cash-outs exactly when no stop stands, and each owner ends only its own", async () => {
+  const met = await checkOwners();
   const causes = ["staff", "feed", "request", "restore", "oldPrices", "emergency", "disputedStart"];
   expect([...met]).toEqual(
     expect.arrayContaining(["open", "three stops", ...causes.map((one) => `${one} ended`)]),
   );
+});
+
+test("that property fails if new prices also end a trader's stop", async () => {
+  const end = Reflect.get(MarketStopsTable.prototype, "end");
+  const planted = vi.spyOn(MarketStopsTable.prototype, "end");
+  onTestFinished(() => planted.mockRestore());
+  planted.mockImplementation(function (this: MarketStopsTable, gameId, causes) {
+    return end.call(this, gameId, causes.includes("sureWin") ? [...causes, "staff"] : causes);
+  });
+  await expect(checkOwners()).rejects.toMatchObject({
+    cause: { message: expect.stringMatching(/has ended staff/) },
+  });
 });

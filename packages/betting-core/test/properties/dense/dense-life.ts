@@ -45,6 +45,7 @@ export async function liveDensely(stage: Stage): Promise<void> {
       followRisk(stage, step);
       followGains(stage);
       followCluster(stage, step);
+      followEmergency(stage, step);
       if (step === STEPS - 10 && reviewsProfit(stage))
         stage.send("setRules", { reviewProfit: { personMax: 0 }, reason });
       if (step === restartAt) await stage.restart();
@@ -165,6 +166,13 @@ function followCluster(stage: Stage, step: number): void {
   stage.send("beginLeadership", { actor: "system", id: String(step).padStart(16, "0"), term: step });
   const ifIndex = stage.book.clusterRecords()[0]?.index ?? 0;
   stage.send("putRecord", { actor: "system", cluster: "ours", name: "values", ifIndex, text: String(step) });
+}
+
+/** A quarter of the lives make a few of their moves under the emergency stop. */
+function followEmergency(stage: Stage, step: number): void {
+  if (stage.book.version < 10 || stage.seed % 4 !== 2) return;
+  if (step === 57) stage.send("pullEmergencyStop", { reason });
+  if (step === 61) stage.send("endEmergencyStop", { seenIndex: stage.book.index });
 }
 
 function notePendingMoney(stage: Stage, userId: UserId): void {

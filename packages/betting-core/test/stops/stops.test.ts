@@ -42,7 +42,7 @@ describe("the emergency stop", () => {
     const desk = new StopsDesk();
     const last = Array.from({ length: 600 }, () => desk.open({ strategy: "quoted", odds: ODDS })).at(-1)!;
     const { events } = desk.send("pullEmergencyStop");
-    expect(events.filter(({ type }: { type: string }) => type === "gameSuspended")).toHaveLength(512);
+    expect(events.filter(({ type }: { type: string }) => type === "gameSuspended")).toHaveLength(128);
     expect([desk.book.game(last as never)?.status, desk.takesBets(last)]).toEqual(["open", false]);
     desk.pass();
     expect(desk.book.game(last as never)?.status).toBe("suspended");

@@ -16,6 +16,8 @@ import { stopMarket } from "./market-stops.ts";
 /** Makes each market show that the emergency stop was pulled, or has ended. */
 export const AFTER_THE_EMERGENCY_STOP: Sweep = {
   row: SWEEP.emergency,
+  // It changes nearly every market that it visits, and each change is a message to the pages.
+  marketsPerSlice: 128,
   visit: eachMarket((state, game) => {
     followStops(state, game.text.id);
     const fixture = state.fixtures.of(game);

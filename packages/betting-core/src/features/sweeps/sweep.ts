@@ -13,6 +13,8 @@ const IDS_PER_SLICE = 8_192;
 
 export interface Sweep {
   readonly row: SweepRow;
+  /** In place of `MARKETS_PER_SLICE`. */
+  readonly marketsPerSlice?: number;
   /** Changes one game or fixture. @returns how many markets it has worked on */
   visit(state: BookState, id: number, last: number): number;
 }
@@ -39,9 +41,10 @@ export function continueSweep(state: BookState, sweep: Sweep): boolean {
 
 function doSlice(state: BookState, sweep: Sweep, { next: first, last }: SweepRest): void {
   const isBounded = state.version >= SINCE.sweeps;
+  const { marketsPerSlice = MARKETS_PER_SLICE } = sweep;
   let [next, markets] = [first, 0];
   while (next <= last) {
-    if (isBounded && (markets >= MARKETS_PER_SLICE || next - first >= IDS_PER_SLICE))
+    if (isBounded && (markets >= marketsPerSlice || next - first >= IDS_PER_SLICE))
       return state.sweeps.put(sweep.row, { next, last });
     markets += sweep.visit(state, next++, last);
   }

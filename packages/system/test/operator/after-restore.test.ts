@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { ClosedLater } from "../../src/operator/backup/closed-later.ts";
 import { droppedFrom } from "../../src/operator/backup/dropped.ts";
 
-it("the list of what is dropped has the last of each result, exclusions first, and passes over what it cannot read", async () => {
+it("the list of what is dropped has the last of each result, and passes over what it cannot read", async () => {
   const facts = (state: string, score: number[]) => ({
     type: "recordFacts",
     fixtureId: 4,
@@ -31,40 +31,8 @@ it("the list of what is dropped has the last of each result, exclusions first, a
     }));
   }
   expect((await droppedFrom(createBook(), later())).map((each) => Object.values(each).join(" "))).toEqual([
-    "exclusion 4 id:7 until 1970-01-01T00:00:01.000Z",
-    "limits 3 id:9 stakes up to 0.00",
     "result 1 game 2 void",
     "result 2 fixture 4 final 2-0",
-  ]);
-});
-
-it("the list of what is dropped has the longest break of each source, and every link by staff", async () => {
-  const commands = [
-    ...[9_000, 2_000].flatMap((until) => [
-      { type: "setLimits", limits: { deposit: {}, stake: {}, loss: {}, excludedUntil: until } },
-      { type: "setBreak", userId: "8", by: "staff", until, reason: "He rang" },
-    ]),
-    { type: "setBreak", userId: "8", by: "register", until: 3_000, reason: "Listed" },
-    ...["5", "6"].map((otherId) => ({
-      type: "linkAccounts",
-      userId: "8",
-      otherId,
-      by: "staff",
-      reason: "Papers",
-    })),
-  ];
-  async function* later() {
-    for (const [at, command] of commands.entries())
-      yield { index: at + 1, at, command: encodeCommand({ actor: "7", ...command } as never) };
-  }
-  expect(
-    (await droppedFrom(createBook(), later())).map(({ subject, detail }) => `${subject} ${detail}`),
-  ).toEqual([
-    "id:7 until 1970-01-01T00:00:09.000Z",
-    "id:8 until 1970-01-01T00:00:09.000Z, set by staff",
-    "id:8 until 1970-01-01T00:00:03.000Z, set by register",
-    "id:8 belongs to the person of id:5",
-    "id:8 belongs to the person of id:6",
   ]);
 });
 

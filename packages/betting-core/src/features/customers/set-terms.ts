@@ -95,7 +95,7 @@ export function loosensTerms(
   );
 }
 
-function termsAfter(before: CustomerTerms, asked: CustomerTerms): CustomerTerms {
+export function termsAfter(before: CustomerTerms, asked: CustomerTerms): CustomerTerms {
   const keepsOthers = asked.verified !== undefined && (asked.stakeMax ?? asked.shareBp) === undefined;
   const { stakeMax, shareBp } = keepsOthers ? before : asked;
   return {

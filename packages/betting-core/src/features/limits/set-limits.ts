@@ -127,7 +127,8 @@ function replaced({ rules, at }: BookState, before: LimitsRecord, asked: Limits)
   return { current, pending: { limits, at: again ? pending.at : at + DAY_MS, ...asks } };
 }
 
-function lowest(one: Limits, other: Limits): Limits {
+/** The lower of both in each window, without a break. */
+export function lowest(one: Limits, other: Limits): Limits {
   return {
     deposit: tighter(one.deposit, other.deposit),
     stake: tighter(one.stake, other.stake),

@@ -17,6 +17,7 @@ import type { Opening } from "../house/opening.ts";
 import { roundsToOpen } from "../points/open-rounds.ts";
 import { ADOPTS_RULES_AT, BOOK_VERSIONS, isOutdated } from "../../replication/book-versions.ts";
 import { keepClosedCommands } from "./keep-closed.ts";
+import { regainingCommands } from "../../replication/book/regain-protections.ts";
 import {
   dueNote,
   gapCommand,
@@ -97,9 +98,10 @@ async function giveName(duties: Duties): Promise<boolean> {
   const id = bookId?.();
   if (id === undefined || !needsName(duties)) return false;
   const command = gapCommand(book(), gapFrom?.()) ?? nameBookCommand(book(), id, restoreNote);
-  const { closed } = dueNote(book(), id, restoreNote) ?? {};
+  const { closed, protections } = dueNote(book(), id, restoreNote) ?? {};
   const kept = clusterId === undefined ? [] : keepClosedCommands(book(), clusterId, closed);
-  for (const one of [...kept, command]) await log.submit(one, COMMIT_WAIT_MS);
+  for (const some of [kept, regainingCommands(book, protections), [command]])
+    for (const one of some) await log.submit(one, COMMIT_WAIT_MS);
   return true;
 }
 

@@ -2,8 +2,17 @@
 // The book notices a restore without a note too, and then counts the time from its last entry.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { type Book, type Dropped, type NameBook, SYSTEM, unixMillis } from "@quorumbook/betting-core";
-import { DROPPED_MAX } from "@quorumbook/betting-core/internal";
+import {
+  type Book,
+  CodecError,
+  type Command,
+  decodeCommand,
+  type Dropped,
+  type NameBook,
+  SYSTEM,
+  unixMillis,
+} from "@quorumbook/betting-core";
+import { DROPPED_MAX, encodeCommand } from "@quorumbook/betting-core/internal";
 import { readDisposable, writeDurably } from "@quorumbook/raft-store/platform";
 import type { StopRecord } from "@quorumbook/server-kit";
 import { Type } from "typebox";
@@ -25,6 +34,8 @@ export interface RestoreNote {
   readonly completeUntil?: number | undefined;
   readonly dropped?: readonly Dropped[] | undefined;
   readonly closed?: Closed | undefined;
+  /** These give customers back what protected them at the backup's end. */
+  readonly protections?: readonly Command[] | undefined;
   /** It also counts for a book without a name. Such a book may have run on for years beside a note that lacks this. */
   readonly bindsUnnamed?: boolean | undefined;
 }
@@ -43,6 +54,7 @@ const Note = Type.Object({
       membersOnly: Type.Optional(Type.Boolean()),
     }),
   ),
+  protections: Type.Optional(Type.Array(Type.String({ description: "A command's bytes in base64" }))),
   dropped: Type.Optional(
     Type.Array(
       Type.Object({
@@ -56,7 +68,8 @@ const Note = Type.Object({
 });
 
 export async function writeRestoreNote(dataDir: string, note: RestoreNote): Promise<void> {
-  await writeDurably(join(dataDir, FILE), JSON.stringify({ ...note, bindsUnnamed: true }));
+  const protections = note.protections?.map((command) => encodeCommand(command).toBase64());
+  await writeDurably(join(dataDir, FILE), JSON.stringify({ ...note, protections, bindsUnnamed: true }));
 }
 
 export async function readRestoreNote(
@@ -67,9 +80,19 @@ export async function readRestoreNote(
   if (!existsSync(path)) return undefined;
   // The book can do without it, so damage stops no start.
   const note = readDisposable(path);
-  if (compileGuard(Note).accepts(note))
-    return { ...note, dropped: note.dropped?.map((each) => ({ ...each, at: unixMillis(each.at) })) };
-  onWarning(`${path} cannot be read, so the book will not list what its restore has dropped`);
+  try {
+    if (compileGuard(Note).accepts(note))
+      return {
+        ...note,
+        dropped: note.dropped?.map((each) => ({ ...each, at: unixMillis(each.at) })),
+        protections: note.protections?.map((text) => decodeCommand(Uint8Array.fromBase64(text))),
+      };
+  } catch (error) {
+    if (!(error instanceof CodecError || error instanceof SyntaxError)) throw error;
+  }
+  onWarning(
+    `${path} cannot be read, so the book will neither list what its restore has dropped, nor regain later exclusions and limits`,
+  );
   return undefined;
 }
 

@@ -1,4 +1,5 @@
 // What `restore` tells the book and the operator about the time that the book lacks.
+import type { Dropped } from "@quorumbook/betting-core";
 import { writeRestoreNote } from "@quorumbook/node-server/operations";
 import { minuteOf } from "@quorumbook/server-kit";
 import { table } from "../../lib/table.ts";
@@ -9,9 +10,10 @@ import type { Restorable } from "./restorable.ts";
 /** Any node may be the first leader, so each gets the note. */
 export function noteRestore(
   dataDir: string,
-  { index, at, completeUntil = at, dropped, closed }: Restorable,
+  { index, at, completeUntil = at, dropped, regained = [], closed }: Restorable,
 ): Promise<void> {
-  return writeRestoreNote(dataDir, { index, completeUntil, dropped, closed });
+  const protections = regained.map(({ command }) => command);
+  return writeRestoreNote(dataDir, { index, completeUntil, dropped, closed, protections });
 }
 
 export function afterRestoreLines({
@@ -19,14 +21,21 @@ export function afterRestoreLines({
   at,
   completeUntil = at,
   dropped = [],
-}: Pick<Restorable, "book" | "at" | "completeUntil" | "dropped">): string[] {
+  regained = [],
+}: Pick<Restorable, "book" | "at" | "completeUntil" | "dropped" | "regained">): string[] {
   const { payments } = book.rules();
   const lines = [`the book lacks whatever happened after ${new Date(completeUntil).toISOString()}`];
-  if (dropped.length > 0)
+  const listOf = (some: readonly Dropped[]): string =>
+    table(some.map((each) => [new Date(each.at).toISOString(), each.kind, each.subject, each.detail]));
+  const { own = [], staff = [] } = Object.groupBy(regained, ({ isByStaff }) => (isByStaff ? "staff" : "own"));
+  if (own.length > 0) lines.push("these later protections of customers stay in force:", listOf(own));
+  if (staff.length > 0)
     lines.push(
-      "this restore drops these; enter again what was right:",
-      table(dropped.map((each) => [new Date(each.at).toISOString(), each.kind, each.subject, each.detail])),
+      "these later protections by staff or API keys stay in force, unless you restore with --without-staff-protections:",
+      listOf(staff),
     );
+  if (dropped.length > 0)
+    lines.push("this restore drops these; enter again what was right:", listOf(dropped));
   lines.push("if that is more than a minute before it starts, its markets start suspended");
   return payments === "cashier"
     ? [

@@ -22,7 +22,8 @@ import { Replay } from "../offline/replay.ts";
 import { isDamage, NOT_FOR_KEY, type Opener } from "./backup-key.ts";
 import { type Claims, claimsOf, compareArchive, compareBatches, compareBook } from "./claims.ts";
 import { ClosedLater } from "./closed-later.ts";
-import { droppedFrom } from "./dropped.ts";
+import { asDropped, droppedFrom } from "./dropped.ts";
+import { ProtectedLater } from "./protected-later.ts";
 import { type Gap, keyAdvice, noAccounts, refuseGaps, type Shortfalls, timeOf } from "./gaps.ts";
 import { keysOf } from "./line-of-books.ts";
 import { ObjectReader } from "./object-reader.ts";
@@ -106,12 +107,18 @@ export class ContinuousCopy {
     const ofArchive = compareArchive(claims, due, new Map(failed));
     const archiveAt = ofArchive.lags.length > 0 ? sign?.completeAt.archive : undefined;
     const { isEmptied, ...ofAccounts } = await this.#accounts(target, claims, witness.result());
-    const later = new ClosedLater(book);
+    const [later, protections] = [new ClosedLater(book), new ProtectedLater(book)];
     // Entries behind a hole are left out too.
     const dropped =
       (target.index ?? target.time) === undefined && typeof ending !== "object"
         ? undefined
-        : await droppedFrom(book, this.#later(replay), (...entry) => later.take(...entry));
+        : await droppedFrom(book, this.#later(replay), (command, entry, time) => {
+            later.take(command, entry, time);
+            protections.take(command, time);
+          });
+    const { regained = [], leftOut = [] } = Object.groupBy(protections.regained, ({ isByStaff }) =>
+      isByStaff && target.withoutStaffProtections ? "leftOut" : "regained",
+    );
     return {
       ...names,
       index,
@@ -128,7 +135,7 @@ export class ContinuousCopy {
         this.#copy.view === undefined && sign !== undefined && sign.index <= index
           ? Math.max(at, sign.at)
           : undefined,
-      ...(dropped && { dropped }),
+      ...(dropped && { dropped: [...leftOut.map(asDropped), ...dropped], regained }),
       closed: later.closed,
       life: {
         // Release 0.2.0 writes no sign of life, but copies the accounts for as long as it runs.

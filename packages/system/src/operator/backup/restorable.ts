@@ -3,6 +3,7 @@ import type { Book, Dropped } from "@quorumbook/betting-core";
 import type { BookKeys, Closed } from "@quorumbook/node-server/operations";
 import type { ArchiveFolder } from "@quorumbook/node-server/archive";
 import type { Shortfalls } from "./gaps.ts";
+import type { Regained } from "./protected-later.ts";
 
 export interface RestorableAccounts extends Shortfalls {
   /** Decrypted. Undefined if the backup has none. */
@@ -34,6 +35,8 @@ export interface Restorable extends RestorableAccounts, RestorableKeys {
   readonly completeUntil?: number | undefined;
   /** A restore to a time or an entry leaves these out. */
   readonly dropped?: readonly Dropped[];
+  /** Such a restore gives these back before the first request. */
+  readonly regained?: readonly Regained[];
   readonly closed?: Closed;
   /** Only a continuous backup has this. */
   readonly life?: {

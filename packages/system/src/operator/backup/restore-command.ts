@@ -64,6 +64,7 @@ Without --node and --accounts, it restores the whole system into an empty folder
 With --node, run it once for every member, with the same source and --members, before any of them is started. On NATS,
 run it for one node, and start that node first.
 With --time or --index, the accounts are still the newest, unless you add --accounts-time.
+Such a book regains the later exclusions, lower limits, links and stricter terms, which the restore lists.
 Without --book, it takes the book that replaced the others at the address, or the one that ran at --time.
 If the backup lacks something that it claims to have, the restore lists every such gap, changes nothing, and exits with 65.
 --accept-gaps continues without those entries, accounts, archive files or keys.
@@ -91,6 +92,10 @@ export function restoreCommand(program: Command, shell: Shell): void {
       ).conflicts("trial"),
     )
     .option("--without-settings", "do not ask: restore although the old book's settings are not here")
+    .option(
+      "--without-staff-protections",
+      "with --time or --index: drop the later exclusions, links and terms that staff or API keys have set",
+    )
     .option("--ignore-move", "continue although the backup has moved away from this address")
     .addOption(
       new Option(
@@ -381,7 +386,7 @@ function acceptsGaps(source: string, options: Options): boolean {
 }
 
 function factsOf(state: Restorable, { segments, gaps }: CopiedArchive): object {
-  const { clusterId, index, at, book, dropped } = state;
+  const { clusterId, index, at, book, dropped, regained } = state;
   return {
     from: clusterId,
     index,
@@ -391,6 +396,10 @@ function factsOf(state: Restorable, { segments, gaps }: CopiedArchive): object {
     gaps,
     missing: textsOf(state),
     dropped: dropped?.map((each) => ({ ...each, at: new Date(each.at).toISOString() })),
+    regained: regained?.map(({ command: _command, ...each }) => ({
+      ...each,
+      at: new Date(each.at).toISOString(),
+    })),
   };
 }
 

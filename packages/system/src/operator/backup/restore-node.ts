@@ -59,7 +59,8 @@ export function requireEmpty(folder: string): void {
   const [name] = ownNames(folder);
   if (name !== undefined)
     throw new CommandError(
-      `${folder} is not empty (it holds ${name}): restore the backup into an empty folder`,
+      `${folder} is not empty (it holds ${name}), and a restore replaces no files. Stop the book that uses it, rename the folder, ` +
+        `for example to ${folder}-before-restore, and repeat this command. Keep that folder until you have checked the restored book`,
     );
 }
 

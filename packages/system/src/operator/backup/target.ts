@@ -10,6 +10,8 @@ export interface Target {
   readonly accountsTime?: number;
   /** Whether to go on although the backup has gaps. */
   readonly acceptGaps?: true;
+  /** The book regains only the later protections that customers have set themselves. */
+  readonly withoutStaffProtections?: true;
 }
 
 export function isPast({ index, at }: Position, target: Target): boolean {

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { BOOK_VERSION } from "@quorumbook/betting-core";
 import { CommandError } from "@quorumbook/system/command";
+import { timeBacklog } from "./calls/backlog.ts";
 import { bookIn, type BuiltBook } from "./calls/books.ts";
 import { runCommands } from "./calls/commands.ts";
 import { timeLibrary } from "./calls/library.ts";
@@ -24,7 +25,7 @@ export interface CallsOptions {
   readonly against?: string;
 }
 
-const PARTS = ["sportsbook", "club", "room", "library"] as const;
+const PARTS = ["sportsbook", "club", "backlog", "room", "library"] as const;
 /** A node begins to check its snapshot some seconds after its start. */
 const FIRST_CALM_MS = sized(5_000, 500);
 /** The newest version of the book that the previous release can open. */
@@ -50,6 +51,10 @@ export async function benchCalls({ only = [], data, against }: CallsOptions): Pr
       const peer = against === undefined ? undefined : await time(LARGE, against);
       rows.push(...rowsOf(kind, small.samples, large.samples, peer?.samples));
       sessions.push(large);
+    }
+    if (parts.includes("backlog") && against === undefined) {
+      const book = await bookIn(join(folder, `backlog-version-${version}`), "backlog", 1, version);
+      rows.push(...(await ServedBook.with(programOf("main"), (served) => timeBacklog(served, book))));
     }
   } finally {
     if (data === undefined) await rm(folder, { recursive: true });

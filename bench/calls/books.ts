@@ -13,7 +13,7 @@ import { sized } from "../lib/brief.ts";
 import { DAY_MS, Desk } from "../years/desk.ts";
 import { Dice } from "../years/dice.ts";
 
-export type Kind = "sportsbook" | "club";
+export type Kind = "sportsbook" | "club" | "backlog";
 
 export interface Match {
   readonly fixtureId: number;
@@ -44,6 +44,12 @@ const [CUSTOMERS, BETS] = [sized(2_000, 50), sized(20_000, 400)];
 const TOP_MATCH_SHARE = 0.1;
 const MEMBERS = sized(300, 10);
 const DEPOSIT = 10_000_000;
+export const BACKLOG = {
+  corrections: sized(1_000, 40),
+  withdrawals: sized(200, 20),
+  customers: sized(40, 4),
+  trebles: 30,
+};
 
 /** Takes the book that is in the folder, if there is one. @param scale 1 for the small book */
 export async function bookIn(folder: string, kind: Kind, scale: number, version: number): Promise<BuiltBook> {
@@ -57,7 +63,7 @@ export async function bookIn(folder: string, kind: Kind, scale: number, version:
         rules,
       }),
     );
-  const season = kind === "club" ? playClub(open, scale) : playSportsbook(open, scale);
+  const season = { sportsbook: playSportsbook, club: playClub, backlog: playBacklog }[kind](open, scale);
   const [{ book }, backup] = [season.desk, join(folder, "book.backup")];
   await pipeline(backupOfState(book, book.snapshot().encode()), createWriteStream(backup));
   const built: BuiltBook = { kind, backup, customers: season.customers, ...season.matches() };
@@ -90,6 +96,43 @@ function playSportsbook(open: Open, scale: number): Season {
     const near = season.offered.filter(({ round }) => round >= day && round < day + 4);
     season.bet(customer(0), near, day % 2 === 1);
     for (let bet = 0; bet < (BETS * scale) / days; bet++) season.bet(season.anyOther(), near, bet % 2 === 1);
+  }
+  return season;
+}
+
+/** All matches that the backlog corrects have ended with a home win, and every customer has had trebles on them. */
+function playBacklog(open: Open): Season {
+  const season = open(10, {
+    payments: "cashier",
+    welcome: { amount: 0 },
+    multiples: { payoutMax: AMOUNT_MAX },
+  } as Rules);
+  season.accept({ type: "fundMultiples", amount: AMOUNT_MAX, reason: "The season" });
+  const customers = [...season.join(BACKLOG.customers)];
+  for (const userId of customers)
+    season.accept({
+      type: "enterPayment",
+      userId,
+      kind: "deposit",
+      amount: DEPOSIT,
+      reference: `psp_${userId}`,
+    });
+  const schedule = season.schedule(3, 4 * HOUR_MS).slice(0, BACKLOG.corrections + 1);
+  season.offer([...schedule.slice(0, -1), { ...schedule.at(-1)!, startsAt: Date.now() + 3 * DAY_MS }]);
+  const played = season.offered.slice(0, -1);
+  for (const actor of customers)
+    for (let bet = 0; bet < BACKLOG.trebles; bet++) {
+      const first = season.dice.below(played.length - 2);
+      const legs = played
+        .slice(first, first + 3)
+        .map(({ gameIds }) => ({ picks: [{ gameId: gameIds[0], outcome: "opt1" }], odds: 10_100 }));
+      season.accept({ type: "placeMultiple", actor, stake: 100, accept: "any", legs });
+    }
+  season.score = () => [2, 1];
+  season.advanceTo(Date.now() - HOUR_MS);
+  for (let number = 0; number < BACKLOG.withdrawals; number++) {
+    const actor = customers[number % customers.length];
+    season.accept({ type: "requestPayment", actor, kind: "withdrawal", amount: 1_000 });
   }
   return season;
 }

@@ -95,7 +95,7 @@ export class ServedBook {
     await waitFor("the book is ready", () => output.includes("is ready:") || child.exitCode !== null);
     if (child.exitCode !== null) throw new Error(output);
     this.#meter = connect(join(this.folder, `meter-${child.pid}.socket`));
-    await this.#usage();
+    await this.usage();
     return output;
   }
 
@@ -104,7 +104,7 @@ export class ServedBook {
     const total = { cpuMs: 0, turnMs: 0, bytes: 0 };
     for (let waited = 0; waited < CALM_WAIT_MS; waited += lookMs) {
       await sleep(lookMs);
-      const { cpuMs, turnMs } = await this.#usage();
+      const { cpuMs, turnMs } = await this.usage();
       total.cpuMs += cpuMs;
       total.turnMs = Math.max(total.turnMs, turnMs);
       if (cpuMs < CALM_SHARE * lookMs) break;
@@ -119,7 +119,7 @@ export class ServedBook {
       ...(token !== undefined && { authorization: `Bearer ${token}` }),
       ...(cookie !== undefined && { cookie }),
     };
-    await this.#usage();
+    await this.usage();
     const response = await fetch(`http://127.0.0.1:${this.#env["PORT"]}${path}`, {
       method,
       headers,
@@ -127,7 +127,7 @@ export class ServedBook {
     });
     const text = await response.text();
     return {
-      ...(await this.#usage()),
+      ...(await this.usage()),
       status: response.status,
       text,
       bytes: text.length,
@@ -141,14 +141,15 @@ export class ServedBook {
 
   /** Its CPU time is that of the command and of the book together. @throws Error if it fails */
   async command(words: readonly string[], token: string): Promise<Sample> {
-    await this.#usage();
+    await this.usage();
     const before = childrenCpuMs();
     const output = await this.#run(words, { QUORUMBOOK_TOKEN: token });
-    const { cpuMs, turnMs } = await this.#usage();
+    const { cpuMs, turnMs } = await this.usage();
     return { cpuMs: cpuMs + childrenCpuMs() - before, turnMs, bytes: output.length };
   }
 
-  async #usage(): Promise<Usage> {
+  /** What the process has used since the last call. */
+  async usage(): Promise<Usage> {
     const meter = this.#meter!;
     meter.write("\n");
     return JSON.parse(String((await once(meter, "data"))[0])) as Usage;

@@ -227,6 +227,7 @@ async function runHouse({ call }: Pass): Promise<void> {
   for (const route of ["rules", "guards"]) await call(`PUT /api/admin/${route}`);
   for (const method of ["PUT", "DELETE"]) await call(`${method} /api/feeds/{name}`, { id: "scores:bench" });
   await call("POST /api/admin/proposals/decline");
+  await call("POST /api/admin/inbox/decline-all", { query: "dryRun=true", body: { feed: "scores:bench" } });
   await call("POST /api/admin/payout-hold/lift");
   await call("POST /api/cluster/clock", { body: { now: inDays(0) } });
   await call("POST /api/cluster/leader");

@@ -21,7 +21,13 @@ export { committedEntryOf } from "./replication/log/committed-entry.ts";
 export type { CommittedEntry } from "./replication/log/log-administration.ts";
 export { isNatsFolder, seedNatsFolder } from "./replication/log/nats/data-folder.ts";
 export { backupOfNatsFolder } from "./replication/log/nats/snapshot-backup.ts";
-export { type Closed, type RestoreNote, writeRestoreNote } from "./replication/book/restore-note.ts";
+export { regainingCommands } from "./replication/book/regain-protections.ts";
+export {
+  type Closed,
+  readRestoreNote,
+  type RestoreNote,
+  writeRestoreNote,
+} from "./replication/book/restore-note.ts";
 export { isEmptyBook } from "./backup/store/empty-book.ts";
 export { leaveNote } from "./backup/store/leave-note.ts";
 export { presentSign, readWatched, STORE_WAIT_MS } from "./backup/succession/lookout.ts";

@@ -274,6 +274,7 @@ export class BookState extends KernelState {
   constructor(options?: BookOptions) {
     super(forKernel(FEATURES), options);
     this.fixtures.onChange = (before, after) => {
+      this.protections.money.followFixture(before, after);
       if (this.version >= SINCE.namedReceipts)
         this.formerNames.keep(before.id, before, after, historySize(this));
     };

@@ -53,6 +53,7 @@ import { voidMultiple } from "../features/multiples/void-multiple.ts";
 import { claimPayment, releasePayment } from "../features/payments/claim-payment.ts";
 import { cancelPayment, failPayment } from "../features/payments/close-payment.ts";
 import { confirmPayment, enterPayment } from "../features/payments/confirm-payment.ts";
+import { holdPayment } from "../features/payments/hold-payment.ts";
 import { recoverPayment } from "../features/payments/recover-payment.ts";
 import { requestPayment } from "../features/payments/request-payment.ts";
 import { confirmChoice } from "../features/persons/confirm-choice.ts";
@@ -193,4 +194,5 @@ export const COMMAND_LIST = [
   pullEmergencyStop,
   endEmergencyStop,
   sellAllPositions,
+  holdPayment,
 ] as const;

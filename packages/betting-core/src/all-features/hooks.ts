@@ -9,6 +9,7 @@ import { termsOfPerson } from "../features/customers/terms.ts";
 import { refuseChosenResult } from "../features/draws/hooks.ts";
 import { noteClosing } from "../features/draws/note-closing.ts";
 import { openDraw, refuseDraw } from "../features/draws/open-draw.ts";
+import { keepProposals } from "../features/feeds/kept-proposals.ts";
 import type { DecisionHooks } from "../features/fixtures/decision-hooks.ts";
 import { awaitsStop } from "../features/fixtures/holds.ts";
 import { changeMarketStatus, fixtureRefusalAgain } from "../features/fixtures/hooks.ts";
@@ -29,9 +30,15 @@ import {
 import { betLimitReached, depositLimitReached } from "../features/limits/limits.ts";
 import { hasLegs, lackOfFund, moveInFirstFund, queueLegs } from "../features/multiples/hooks.ts";
 import { type CashierHooks, limitToUnpromisedCash } from "../features/payments/hooks.ts";
+import { convertHolds } from "../features/payments/older-holds.ts";
 import { hashEffectOnLegs } from "../features/positions/effect-on-legs.ts";
 import { followingProtections } from "../features/protections/follow-protections.ts";
-import { disputedMoneyOf, isBeingCorrected, isWithdrawalHeld } from "../features/protections/held-money.ts";
+import {
+  disputedMoneyOf,
+  isBeingCorrected,
+  isBeingRegraded,
+  isWithdrawalHeld,
+} from "../features/protections/held-money.ts";
 import {
   limitToOwnPurse,
   reviewSettledWins,
@@ -108,13 +115,22 @@ export const HOOKS: Hooks<BookState, Command> = {
   answerWaiting: [waitingOutcome],
   refuseAgain: [limitRefusalAgain, riskRefusalAgain, fixtureRefusalAgain],
   bookOpened: [nameFirstBook, fillRisk, moveInFirstFund],
-  rulesChanged: [startNamedReceipts, beginRaiseSweep, beginCountingProfit, followRules, convertSuspensions],
+  rulesChanged: [
+    startNamedReceipts,
+    beginRaiseSweep,
+    beginCountingProfit,
+    followRules,
+    convertSuspensions,
+    convertHolds,
+    (state) => state.protections.forget(),
+  ],
   bookRestored: [restoreArrivingGames],
 };
 
 export const CASHIER_HOOKS: CashierHooks = {
   owedToCorrections,
   isHeld: isWithdrawalHeld,
+  disputed: disputedMoneyOf,
   judgePayment: [judgePayment],
   moving: [followProfit],
   needsReview: [hasLostItsDeposit],
@@ -124,5 +140,7 @@ export const CASHIER_HOOKS: CashierHooks = {
 export const DECISION_HOOKS: DecisionHooks = {
   stops: (state, game) => state.protections.stops(game),
   corrects: isBeingCorrected,
+  regrades: isBeingRegraded,
+  keepProposals,
   following: followingProtections,
 };

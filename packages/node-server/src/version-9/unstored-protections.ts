@@ -1,6 +1,6 @@
 // The book has no protection for a request that was filed at version 8, nor for a non-runner that release 2.0.0 has filed.
 // So every node works it out from the request itself. Such a request expires within a day.
-import { type Protecting, type Protection, SINCE } from "@quorumbook/betting-core/internal";
+import { type Protecting, type Protection, protectionsOf, SINCE } from "@quorumbook/betting-core/internal";
 import { invalidField } from "../contract/invalid-field.ts";
 import { logTime } from "../http/route-steps.ts";
 import type { Approved } from "../security/second-person.ts";
@@ -36,7 +36,7 @@ export class UnstoredProtections {
   #unstored() {
     const services = this.#services();
     const { book } = services.machine;
-    if (book.version >= SINCE.stops) return [];
+    if (book.version >= SINCE.stops || !protectionsOf(book).hasUnprotected()) return [];
     return book.inbox.approvals(logTime(services)).filter(({ protects }) => !protects);
   }
 

@@ -439,3 +439,63 @@ it("the inbox says when more payments wait than it lists", async () => {
   await request(50);
   expect(await inbox()).toMatchObject({ hasMorePayments: true });
 });
+
+it.each(["admin/bets/1/void", "fixtures/1/start", "fixtures/1/void-bets"])(
+  "%s holds what a bet wins after the request, and the customer and staff are told",
+  async (route) => {
+    const { node, day, ask, both, withdraw, claim } = await start(10);
+    const [match, from] = [await day.open(), day.time()];
+    await day.bet("cy", match.result, "opt3");
+    await day.pass(2 * HOUR);
+    const times = route.endsWith("start") ? { startsAt: from } : route.endsWith("bets") && { from };
+    const { id: requestId, protects } = await ask(`/api/${route}`, { reason, ...times });
+    expect(protects).toContain(
+      "Until it is decided, nobody can stake or pay out money that it would take back.",
+    );
+    await both(`${match.path}/facts`, final(1, 2));
+    const money = { balance: 13_100, withdrawable: 10_000, disputed: 3_100 };
+    expect((await node.get("/api/balance", { as: "cy" })).body).toMatchObject(money);
+    expect((await node.get("/api/admin/users/cy", BOB)).body).toMatchObject({
+      ...money,
+      holds: [{ cause: "request", owner: "admin", requestId, amount: 3_100 }],
+    });
+    const paymentId = await withdraw("cy", 10_001);
+    expect(await claim(paymentId)).toBe("review_required");
+    expect((await node.get("/api/cluster/check", BOB)).text).toContain(
+      `Withdrawal ${paymentId}: Request ${requestId} would take`,
+    );
+  },
+);
+
+it.each([10, 9])(
+  "at version %i, an admin declines all of one author, after seeing what that frees",
+  async (version) => {
+    const { node, day, match, ask, requests, withdraw, claim, status, book } =
+      await afterWrongResult(version);
+    const coming = await day.open({ participants: ["Leeds", "Hull"] });
+    await ask(`${match.path}/facts`, final(2, 1));
+    await ask(`${coming.path}/facts`, final(2, 1));
+    const [freed, stillHeld] = [await withdraw("cy", 13_100), await withdraw("di", 9_000)];
+    await node.post(
+      "/api/admin/payments",
+      { userId: "di", kind: "chargeback", amount: 1, reference: "back" },
+      BOB,
+    );
+    const declineAll = (body: object, query = "") =>
+      node.post(`/api/admin/inbox/decline-all${query}`, { by: "admin", ...body }, BOB);
+    const stale = (await declineAll({}, "?dryRun=true")).body;
+    await ask("/api/admin/payments", { userId: "di", kind: "chargeback", amount: 2, reference: "more" });
+    expect((await declineAll({ previewHash: stale["previewHash"] })).body["code"]).toBe("preview_stale");
+    const { body: preview } = await declineAll({}, "?dryRun=true");
+    const markets = book().fixture(coming.fixtureId)!.gameIds.length;
+    expect(preview).toMatchObject({ declined: 3, markets, withdrawals: 1, amount: 13_100 });
+    expect(await requests()).toHaveLength(4);
+    expect((await declineAll({ previewHash: preview["previewHash"] })).body).toMatchObject({ declined: 3 });
+    expect(await requests()).toMatchObject([{ by: "bob" }]);
+    expect([status(coming.result), await claim(freed), await claim(stillHeld)]).toEqual([
+      "open",
+      "ok",
+      "review_required",
+    ]);
+  },
+);

@@ -248,6 +248,16 @@ const FIXTURES: Record<string, Case> = {
     return pair(`POST ${path}/withdraw`, { participant: 1, reason }, { participant: 2, reason });
   },
   "PUT /api/feeds/:name": async () => pair("PUT /api/feeds/one", { quotaLeft: 2 }, { quotaLeft: 1 }),
+  async "POST /api/admin/inbox/decline-all"(s) {
+    const [{ id: fixtureId }, since] = [await s.playedFixture(), s.time()];
+    const proposals = [{ kind: "result", fixtureId, reason, since, facts: final(1, 0).facts }];
+    await s.must("PUT /api/feeds/four", { proposals });
+    const { previewHash } = await s.must("POST /api/admin/inbox/decline-all?dryRun=true", { feed: "four" });
+    return [
+      ["POST /api/admin/inbox/decline-all", { feed: "four", previewHash }],
+      ["PUT /api/feeds/five", { proposals }],
+    ];
+  },
   async "POST /api/admin/proposals/decline"(s) {
     const [{ id: fixtureId }, since] = [await s.playedFixture(), s.time()];
     const report = (score: number[]): Write => [

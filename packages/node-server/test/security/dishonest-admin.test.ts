@@ -91,6 +91,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     "POST /api/admin/users/:id/write-off": [["two", "mule", { reason }]],
     "POST /api/admin/emergency-stop": [["alone", 0, { reason }]],
     "POST /api/admin/emergency-stop/end": [["alone", 0, { seenIndex: 1_000_000 }]],
+    "POST /api/admin/inbox/decline-all": [["alone", 0, { feed: "own", previewHash: "" }]],
     "POST /api/admin/proposals/decline": [["alone", 0, { feed: "own", fixtureId: 1, since: day.time() }]],
     "POST /api/admin/freezes/:id/unfreeze": [["two", 1, { reason }]],
     "POST /api/limits/confirm": [["alone", 0, { what: "review" }]],

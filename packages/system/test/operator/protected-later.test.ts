@@ -3,9 +3,8 @@ import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Book, createBook, restoreBook, SYSTEM } from "@quorumbook/betting-core";
+import { readRestoreNote, regainingCommands, writeRestoreNote } from "@quorumbook/node-server/operations";
 import { describe, expect, it } from "vitest";
-import { regainingCommands } from "../../../node-server/src/replication/book/regain-protections.ts";
-import { readRestoreNote, writeRestoreNote } from "../../../node-server/src/replication/book/restore-note.ts";
 import { ProtectedLater } from "../../src/operator/backup/protected-later.ts";
 
 const DAY = 86_400_000;

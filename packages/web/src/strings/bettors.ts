@@ -200,6 +200,8 @@ export const bettors = {
   account: {
     balance: "Balance",
     withdrawable: "Withdrawable",
+    disputed: (amount: string) =>
+      `${amount} is on hold while we check a bet or a payment. You cannot bet with it or withdraw it until then.`,
     locked: "You must wager your welcome bonus once before you can withdraw it.",
     pending: {
       result: (amount: string, until: string) =>

@@ -12,6 +12,8 @@ export const customers = {
   noAccount:
     "This user has no betting account yet. One is created on their first visit, or when staff first act on their behalf.",
   withdrawable: "Withdrawable",
+  disputed: (amount: string) => `${amount} is on hold until staff have decided on it.`,
+  inInbox: "Open the inbox",
   heldGains: "Cash-out profit on hold",
   openStake: "In open bets",
   credit: "Add credit",

@@ -402,6 +402,8 @@ export const de: typeof strings = {
     title: "Konto",
     balance: "Guthaben",
     withdrawable: "Auszahlbar",
+    disputed: (amount) =>
+      `${amount} sind gesperrt, während wir eine Wette oder Zahlung prüfen. Bis dahin können Sie den Betrag weder setzen noch auszahlen lassen.`,
     locked: "Das Startguthaben müssen Sie einmal setzen, bevor Sie es auszahlen lassen können.",
     pending: {
       result: (amount, until) =>

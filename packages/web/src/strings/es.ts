@@ -396,6 +396,8 @@ export const es: typeof strings = {
     title: "Cuenta",
     balance: "Saldo",
     withdrawable: "Retirable",
+    disputed: (amount) =>
+      `Hay ${amount} retenidos mientras revisamos una apuesta o un pago. Hasta entonces no puedes apostarlos ni retirarlos.`,
     locked: "Debes apostar una vez el bono de bienvenida antes de retirarlo.",
     pending: {
       result: (amount, until) =>

@@ -189,6 +189,7 @@ export const house = {
       passLateBets: "Let late bets stand",
       pullEmergencyStop: "Pulled the emergency stop",
       endEmergencyStop: "Ended the emergency stop",
+      holdPayment: "Put a withdrawal on hold",
       declineProposal: "Declined a feed's proposal",
       approveGains: "Approved winnings",
       approveProfit: "Approved winnings for withdrawal",

@@ -8,6 +8,13 @@ export const inbox = {
   more: (count: number) => `${counted(count, "more entry", "more entries")} not shown.`,
   morePayments:
     "More payments are waiting. They appear here as you deal with these, and Payments lists them all.",
+  declineAll: {
+    of: (name: string, count: number) => `Decline all ${count} from ${name}`,
+    action: "Decline all",
+    effect: (declined: number, markets: number, withdrawals: number, amount: string) =>
+      `This declines ${counted(declined, "entry", "entries")}, reopens ${counted(markets, "market")}, and releases ${counted(withdrawals, "withdrawal")} with a total of ${amount}. Customers can bet with any money that these entries hold.`,
+    done: (count: number) => `${counted(count, "entry", "entries")} declined.`,
+  },
   changeFrom: (before: string) => `from ${before} to`,
   kinds: { freeze: "Freeze", request: "Request", late: "Late bets", gains: "Winnings", feed: "Feed" },
   total: (count: number) => counted(count, "entry", "entries"),

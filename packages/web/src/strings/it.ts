@@ -396,6 +396,8 @@ export const it: typeof strings = {
     title: "Conto",
     balance: "Saldo",
     withdrawable: "Prelevabile",
+    disputed: (amount) =>
+      `${amount} sono bloccati mentre verifichiamo una scommessa o un pagamento. Fino ad allora non puoi giocarli né prelevarli.`,
     locked: "Devi giocare una volta il bonus di benvenuto prima di prelevarlo.",
     pending: {
       result: (amount, until) =>

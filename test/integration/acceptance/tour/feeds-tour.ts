@@ -43,6 +43,8 @@ export async function tourFeeds({ admin, anyone, name: stop }: Stop): Promise<vo
     since: until,
   });
   expect(declined.body).toEqual({ changed: false });
+  const all = await admin.post("/api/admin/inbox/decline-all?dryRun=true", { feed: name });
+  expect(all.body).toMatchObject({ declined: 0, markets: 0, withdrawals: 0 });
   const request = {
     method: "POST",
     path: "/api/admin/bankroll",

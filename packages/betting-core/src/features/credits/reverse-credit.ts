@@ -12,7 +12,6 @@ import type { Rejection } from "../../kernel/base/rejections.ts";
 import { type MinorUnits, trusted, type UserId } from "../../kernel/base/units.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
-import { disputedMoneyOf } from "../protections/held-money.ts";
 import { splitOf } from "../purses/purses.ts";
 import { postCredit } from "./credit-customer.ts";
 import { type Credit, REVERSIBLE_DAYS, REVERSIBLE_MS } from "./credits-table.ts";
@@ -81,7 +80,7 @@ function reversibleCredit(
 /** The balance without waiting bets, frozen or pending money, and a locked welcome gift. */
 function freeBalanceOf(state: BookState, account: number): number {
   // The request for this very reversal keeps its amount from being staked.
-  const unstaked = spendableOf(state, account) + disputedMoneyOf(state, account);
+  const unstaked = spendableOf(state, account) + state.cashierHooks.disputed(state, account);
   return Math.max(0, Math.min(unstaked, splitOf(state, account, state.at).own));
 }
 

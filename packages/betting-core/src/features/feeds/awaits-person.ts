@@ -7,10 +7,15 @@ import { isOver } from "../fixtures/fixtures-table.ts";
 import type { FeedProposal, FeedRecord } from "./feeds-table.ts";
 
 /** It does not compare a correction with the book's result. Whoever trades a match by hand must still learn of its end. */
-export function awaitsPerson(state: BookState, { kind, fixtureId, facts, startsAt }: FeedProposal): boolean {
+export function awaitsPerson(
+  state: BookState,
+  { kind, fixtureId, facts, startsAt }: FeedProposal,
+  wasKept = false,
+): boolean {
   const fixture = state.fixtures.get(fixtureId);
   if (fixture === undefined) return false;
-  if (fixture.control === "hand" && (kind !== "result" || state.version < SINCE.protections)) return false;
+  const isAdmitted = wasKept || (kind === "result" && state.version >= SINCE.protections);
+  if (fixture.control === "hand" && !isAdmitted) return false;
   if (kind === "result" && facts?.state === "postponed" && fixture.facts?.state === "postponed") return false;
   if (kind === "result") return !isOver(fixture);
   if (kind !== "start") return facts !== undefined;
@@ -22,6 +27,10 @@ export function awaitsPerson(state: BookState, { kind, fixtureId, facts, startsA
 
 export function isDeclined({ declined }: FeedRecord, proposal: FeedProposal): boolean {
   return declined?.includes(proposalKeyOf(proposal)) === true;
+}
+
+export function isKept({ kept }: FeedRecord, proposal: FeedProposal): boolean {
+  return kept?.includes(proposalKeyOf(proposal)) === true;
 }
 
 /** A repeat has the same key, whatever its kind, reason and time are by then. */

@@ -66,6 +66,8 @@ export interface FeedRecord extends FeedView {
   readonly isForgotten?: true;
   /** The keys of the proposals that a person has declined, oldest first. */
   readonly declined?: readonly string[];
+  /** The keys of those that waited when a person took their match over. They stay, whatever the feed reports. */
+  readonly kept?: readonly string[];
 }
 
 export const FEEDS_MAX = 64;

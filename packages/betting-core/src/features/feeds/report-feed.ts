@@ -28,6 +28,7 @@ import {
   WAITING_CODES,
   type WaitingMatch,
 } from "./feeds-table.ts";
+import { withKeptProposals } from "./kept-proposals.ts";
 
 const WAITING_MAX = 50;
 const NOTICES_MAX = 8;
@@ -100,7 +101,8 @@ export const reportFeed: Declaration<ReportFeed, { readonly changed: boolean }, 
   answer: (_state, _command, { reference }) => ({ changed: reference === 1 }),
 };
 
-function storeReport({ feeds, at }: BookState, { name, report, validMs }: ReportFeed): Rejection | number {
+function storeReport(state: BookState, { name, report, validMs }: ReportFeed): Rejection | number {
+  const { feeds, at } = state;
   const own = feeds.find(name);
   const last = own === 0 || feeds.get(own)?.isForgotten === true ? undefined : feeds.get(own);
   if (report === undefined) {
@@ -111,6 +113,7 @@ function storeReport({ feeds, at }: BookState, { name, report, validMs }: Report
   }
   const place = own === 0 ? freePlace(feeds) : own;
   if (place === undefined) return invalid("name", `The book has ${FEEDS_MAX} feeds already. Forget one.`);
+  const { proposals, kept } = withKeptProposals(state, last, report.proposals?.map(inOrder));
   // The record is hashed as JSON, so its fields need a fixed order.
   feeds.put(place, {
     name,
@@ -128,10 +131,11 @@ function storeReport({ feeds, at }: BookState, { name, report, validMs }: Report
       ...present("code", match.code),
     })),
     ...present("notices", report.notices?.slice()),
-    ...present("proposals", report.proposals?.map(inOrder)),
+    ...present("proposals", proposals),
     ...present("content", report.content && inOrder(report.content)),
     ...present("isStopped", validMs === undefined ? last?.isStopped : undefined),
     ...present("declined", last?.declined),
+    ...present("kept", kept),
   });
   return 1;
 }

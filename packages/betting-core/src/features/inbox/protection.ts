@@ -15,16 +15,44 @@ export interface Stops {
   readonly starts?: readonly { readonly fixtureId: number; readonly startsAt: number }[];
 }
 
-/** What a correction takes is worked out at each claim, because a multiple can still be paid on the wrong result. */
+/** A sum that would leave a balance. From version 10 on, it can name what it is about, and ends when that is booked. */
+export interface Debit {
+  readonly userId: UserId;
+  readonly amount: number;
+  /** The provider's reference of the payment. */
+  readonly reference?: string;
+  /** The failed deposit that would be taken back. */
+  readonly depositId?: number;
+  /** The credit that would be reversed. */
+  readonly creditId?: number;
+}
+
+/** These are decisions and not sums, because what they take changes while they wait: an open bet may win, for example. */
 export interface Holds {
   readonly corrections?: readonly MatchResult[];
   /** Single games, each with the grades that it would get. */
   readonly regrades?: readonly { readonly gameId: number; readonly grades: readonly string[] }[];
-  /** Known sums that would leave a balance. */
-  readonly debits?: readonly { readonly userId: UserId; readonly amount: number }[];
+  readonly debits?: readonly Debit[];
   /** The withdrawals that would be rejected. */
   readonly withdrawals?: readonly number[];
+  /** This and the following lists need version 10. With `odds`, the stake would be placed again. */
+  readonly voidedBets?: readonly {
+    readonly id: number;
+    readonly onlyCashOuts?: boolean;
+    readonly odds?: number;
+  }[];
+  readonly voidedMultiples?: readonly { readonly id: number; readonly onlyCashOuts?: boolean }[];
+  /** Each names a game or a match. */
+  readonly voidedSpans?: readonly {
+    readonly gameId?: number;
+    readonly fixtureId?: number;
+    readonly from: number;
+    readonly until?: number;
+  }[];
+  readonly realStarts?: readonly { readonly fixtureId: number; readonly startsAt: number }[];
 }
+
+export type Item<List extends keyof Protection> = NonNullable<Protection[List]>[number];
 
 export type Protection = Stops & Holds;
 

@@ -36,7 +36,10 @@ export const setControl: Declaration<SetControl, FixtureAnswer> = {
     const fields =
       by === "hand" ? { control: by } : { control: undefined, feed: marksGivenBack(state, fixture) };
     // Only some proposals count for a match that a person has taken over.
-    state.decisionHooks.following(state, () => state.fixtures.put(fixtureId, amended(fixture, fields)));
+    state.decisionHooks.following(state, () => {
+      if (by === "hand") state.decisionHooks.keepProposals(state, fixtureId);
+      state.fixtures.put(fixtureId, amended(fixture, fields));
+    });
     followLongerWait(state, fixture);
     state.events.push({ type: "fixtureChanged", fixtureId });
     state.note(type, { actor, fixtureId, before: { by: before }, after: { by } });

@@ -151,7 +151,7 @@ export function hasUngradedPick(
   return hasPick(row, (game, state) => state >> GRADE_AT === 0 && test(game, state & 31));
 }
 
-function hasPick({ numbers }: MultipleRow, test: (game: number, state: number) => boolean): boolean {
+export function hasPick({ numbers }: MultipleRow, test: (game: number, state: number) => boolean): boolean {
   let at = HEAD_LENGTH + numbers[HEAD_LENGTH]! + 3;
   while (at < numbers.length) {
     const end = at + 2 + 2 * numbers[at + 1]!;

@@ -6,13 +6,14 @@ import { type MultipleRow, rowOf } from "./multiple-row.ts";
 
 /** @param before the multiple as it is stored, or undefined for a new one */
 export function storeMultiple(
-  { multiples, multiplesIndex, risk, version }: BookState,
+  { multiples, multiplesIndex, protections, risk, version }: BookState,
   id: number,
   before: MultipleRecord | undefined,
   after: MultipleRecord,
 ): MultipleRow {
   const row = rowOf(after, version);
   multiples.put(id, row);
+  protections.money.followMultiple(after.account, row);
   if (before === undefined) multiplesIndex.add(id, after);
   else multiplesIndex.change(id, before, after);
   if (before === undefined) risk.countMultiple(id, after, 1);

@@ -1,13 +1,10 @@
-// A claim belongs to the person or key that made it. A server also claims a withdrawal itself, to keep it from every payer
-// until an admin releases it. That is an ordinary claim, so the previous release respects it too.
+// A claim belongs to the person or key that made it. At version 9, a server also claims a withdrawal itself in place of a
+// hold, under a name that says the cause.
 
 import { trusted, type UserId } from "../../kernel/base/units.ts";
+import { HOLD_CAUSES, type HoldCause } from "./holds.ts";
 
-/** `upgrade`: a program without claims may have sent it. The others say why a person must look at it first. */
-export type HoldCause = "upgrade" | "disabled" | "playMoney" | "gift";
-const HOLD_CAUSES: readonly HoldCause[] = ["upgrade", "disabled", "playMoney", "gift"];
-
-/** The actor of a hold, which the audit log shows. */
+/** The actor of such a claim, which the audit log shows. */
 export function holderFor(cause: HoldCause): UserId {
   return trusted<UserId>(`system:${cause}`);
 }

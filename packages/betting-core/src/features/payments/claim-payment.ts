@@ -16,6 +16,7 @@ import { SINCE } from "../../kernel/base/versions.ts";
 import { moneyOfPerson } from "../purses/person-money.ts";
 import { isColleagues } from "./claim-holders.ts";
 import { closedAgain } from "./close-payment.ts";
+import { holdCause, type HoldCause, holdRefusal, standingHolds } from "./holds.ts";
 import { isUnderReview } from "./open-reviews.ts";
 import { storePayment } from "./payment-steps.ts";
 import { type PaymentView, paymentView } from "./payment-view.ts";
@@ -45,11 +46,16 @@ export interface ClaimPayment extends Envelope {
   readonly formerHolder?: UserId;
 }
 
-/** A person has made sure that the provider lacks the withdrawal. It ends a claim of a person or of a restore. */
+/**
+ * An admin has looked at the withdrawal, or has made sure that the provider lacks it. This ends one thing: its oldest hold,
+ * or else the claim of a person or of a restore.
+ */
 export interface ReleasePayment extends Envelope {
   readonly type: "releasePayment";
   readonly paymentId: number;
   readonly reason: string;
+  /** It ends only the hold of this cause; from version 10 on. */
+  readonly cause?: HoldCause;
 }
 
 /** The answer of a claim or a release. A repeat shows the payment as it is by then. */
@@ -114,22 +120,31 @@ export const releasePayment: Declaration<ReleasePayment, PaymentClaimed> = {
   type: "releasePayment",
   since: 4,
   actor: "any",
-  body: fieldsOf({ paymentId: number, reason }),
+  body: fieldsOf({ paymentId: number, reason, cause: added(SINCE.holds, holdCause) }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
   houseCause: null,
   subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
-  decide(state, { type, actor, paymentId, reason }) {
+  decide(state, { type, actor, paymentId, reason, cause }) {
     const payment = waitingWithdrawal(state, paymentId);
     if ("code" in payment) return payment;
+    const userId = state.accounts.nameOf(payment.account);
     const { claim, ...unclaimed } = payment;
-    if (claim === undefined) return 0;
+    const hold = standingHolds(payment).find((each) => each.cause === (cause ?? each.cause));
+    if (hold !== undefined && claim?.reference === undefined) {
+      const holds = payment.holds!.map((each) =>
+        each === hold ? { ...each, isReleased: true as const } : each,
+      );
+      storePayment(state, paymentId, { ...payment, holds });
+      state.note(type, { actor, userId, reason, before: { paymentId, cause: hold.cause } });
+      return 1;
+    }
+    if (claim === undefined || cause !== undefined) return 0;
     // A cashier may be sending it at this moment.
     if (claim.by === "cashier" || claim.reference !== undefined) return CLAIMED;
     storePayment(state, paymentId, unclaimed);
-    const userId = state.accounts.nameOf(payment.account);
     state.note(type, { actor, userId, reason, before: { paymentId, by: claim.by } });
     return 1;
   },
@@ -174,6 +189,8 @@ function sendingRefusal(
   if (arePayoutsHeld(state)) return { code: "payouts_held" };
   if (isUnderReview(payment)) return { code: "review_required" };
   if (claim !== undefined && (claim.reference !== undefined || !isClaimOf(claim, by))) return CLAIMED;
+  const held = holdRefusal(payment);
+  if (held !== undefined) return held;
   if (moneyAfterCorrections(state, account) < state.payments.reviews.failedOf(account))
     return { code: "customer_in_debt" };
   const { isHeld, needsReview } = state.cashierHooks;

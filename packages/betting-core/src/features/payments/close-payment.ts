@@ -11,6 +11,7 @@ import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import { isResting } from "../freezes/failing-often.ts";
 import { mayBePaidByColleague } from "./claim-holders.ts";
+import { mayHaveBeenSent } from "./holds.ts";
 import { isUnderReview } from "./open-reviews.ts";
 import { notePayment, takeStep } from "./payment-steps.ts";
 import { type PaymentBooked, paymentBooked } from "./payment-view.ts";
@@ -134,7 +135,9 @@ function isClaimedByOther(
 ): boolean {
   const { claim } = payment;
   const waits = lastStepOf(payment).state === "requested";
-  if (!waits || claim === undefined || despiteClaim === true) return false;
+  if (!waits || despiteClaim === true) return false;
+  if (mayHaveBeenSent(payment) && claim?.reference === undefined) return true;
+  if (claim === undefined) return false;
   return !isClaimOf(claim, by) || (by === "person" && mayBePaidByColleague(claim.holder, holder));
 }
 

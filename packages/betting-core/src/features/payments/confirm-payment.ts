@@ -23,6 +23,7 @@ import { type PaymentBooked, paymentBooked } from "./payment-view.ts";
 import { lastStepOf, PAYMENT_KINDS, type PaymentKind, type PaymentRecord } from "./payments-table.ts";
 import { arePayoutsHeld } from "./payouts-held.ts";
 import { providerReference, referenceFault } from "./references-table.ts";
+import { doubtAbout } from "./unearned-money.ts";
 
 /** Confirms a withdrawal that waits, or a deposit that is not closed for good. Money that has arrived is never refused. */
 export interface ConfirmPayment extends Envelope {
@@ -134,7 +135,8 @@ const REFUSALS: Readonly<
     // A cashier enters a withdrawal before paying it, and takes success as leave to pay. So it cannot wait for a review.
     const needsReview =
       judgementOf(state, account, "withdrawal", amount).review !== undefined ||
-      state.cashierHooks.isHeld(state, { account, entered: amount });
+      state.cashierHooks.isHeld(state, { account, entered: amount }) ||
+      doubtAbout(state, { account }, amount) !== undefined;
     return (
       withdrawalRefusal(state, account, amount) ?? (needsReview ? { code: "review_required" } : undefined)
     );

@@ -11,6 +11,8 @@ export interface CashierHooks {
   readonly owedToCorrections: (state: BookState, account: number) => number;
   /** Whether a decision that waits for a person needs the money of this withdrawal. */
   readonly isHeld: (state: BookState, withdrawal: Withdrawal) => boolean;
+  /** The part of the balance that such decisions and failed deposits hold. */
+  readonly disputed: (state: BookState, account: number) => number;
   /** Returns what a new payment must remember. */
   readonly judgePayment: Hook<BookState, [account: number, kind: PaymentKind, amount: number], Judgement>;
   /** A step of the payment is about to move money. `gain` is what the account gains. */

@@ -15,10 +15,12 @@ import { present } from "../../kernel/base/present.ts";
 import { trusted, type UserId } from "../../kernel/base/units.ts";
 import { accountNow } from "../../kernel/settlement/unwritten-rows.ts";
 import { DAY_MS } from "../limits/limit-windows.ts";
+import { newHold } from "./holds.ts";
 import { judgementOf } from "./hooks.ts";
 import { isUnderReview } from "./open-reviews.ts";
 import { paymentView } from "./payment-view.ts";
 import { lastStepOf, type PaymentKind, type PaymentRecord, type PaymentStep } from "./payments-table.ts";
+import { doubtBy, followOrigin, knownOriginOf } from "./unearned-money.ts";
 
 type Step = Omit<PaymentStep, "at" | "index" | "balance" | "seq">;
 
@@ -34,9 +36,14 @@ export function openPayment(
   const id = payments.count + 1;
   const recent = recentRequestsOf(state, account);
   const previous = payers.get(account)?.newest ?? 0;
-  payers.put(account, { newest: id, requestedAt: step.state === "requested" ? [...recent, at] : recent });
+  const origin = knownOriginOf(state, account);
+  const requestedAt = step.state === "requested" ? [...recent, at] : recent;
+  payers.put(account, { newest: id, requestedAt, ...present("origin", origin) });
   const judged = judgementOf(state, account, kind, step.amount);
-  takeStep(state, id, { account, kind, previous, steps: [], ...known, ...judged }, step);
+  const payment: PaymentRecord = { account, kind, previous, steps: [], ...known, ...judged };
+  const isUnsent = kind === "withdrawal" && step.state === "requested" && known.claim === undefined;
+  const doubt = isUnsent && origin !== undefined ? doubtBy(state, origin, payment, step.amount) : undefined;
+  takeStep(state, id, { ...payment, ...(doubt && { holds: [newHold(state, doubt)] }) }, step);
   return id;
 }
 
@@ -65,6 +72,7 @@ export function takeStep(state: BookState, id: number, before: PaymentRecord, st
     seq: trusted(seq),
   };
   const after = { ...before, steps: [...before.steps, taken] };
+  followOrigin(state, after, gain);
   // A withdrawal that is back in the balance has nothing left to review.
   storePayment(state, id, gain > 0 && isUnderReview(before) ? withEndedReview(state, after) : after);
 }

@@ -6,6 +6,7 @@ import { present } from "../../kernel/base/present.ts";
 import type { PaymentState } from "../../kernel/base/refusal-details.ts";
 import type { MinorUnits, UnixMillis, UserId } from "../../kernel/base/units.ts";
 import { type Page, pageOf, type PageQuery } from "../lists/paging.ts";
+import { type PaymentHold, standingHolds } from "./holds.ts";
 import { lastingIdOf } from "./lasting-ids.ts";
 import { isSent, isUnderReview } from "./open-reviews.ts";
 import { payReferenceOf } from "./pay-references.ts";
@@ -37,6 +38,8 @@ export interface PaymentView {
   readonly breach?: Breach;
   /** This is set once somebody may have sent a withdrawal to the provider. */
   readonly claim?: Claim;
+  /** An admin must release each of these before anybody sends the withdrawal. The oldest is first. */
+  readonly holds?: readonly PaymentHold[];
   /** Staff must still review the profit in this withdrawal, or the failure of this deposit. */
   readonly underReview?: true;
   /** After this deposit was credited, the provider has reported a failure under this reference. */
@@ -64,6 +67,7 @@ export function paymentView(book: BookState, id: number, payment: PaymentRecord)
   const { account, kind, steps } = payment;
   const { state, at, amount, reason = null } = lastStepOf(payment);
   const confirmed = steps.find((step) => step.state === "confirmed");
+  const holds = state === "requested" && payment.claim?.reference === undefined ? standingHolds(payment) : [];
   return {
     id,
     ...present("lastingId", lastingIdOf(book, id, payment)),
@@ -78,6 +82,7 @@ export function paymentView(book: BookState, id: number, payment: PaymentRecord)
     reason,
     ...present("breach", confirmed?.breach),
     ...present("claim", payment.claim),
+    ...(holds.length > 0 && { holds }),
     ...(isUnderReview(payment) && { underReview: true }),
     ...present("failedReference", payment.review?.reference),
     steps: steps.map((step) => ({ state: step.state, at: step.at, index: step.index, amount: step.amount })),
@@ -94,6 +99,7 @@ export function paymentBooked(
   const { claim, review, ...payment } = state.payments.get(id) as PaymentRecord;
   const then = {
     ...payment,
+    holds: [],
     // A claim can come after the request, but not after the decision.
     ...(reached !== "requested" && claim && { claim }),
     steps: payment.steps.slice(0, payment.steps.findIndex((step) => step.state === reached) + 1),

@@ -11,6 +11,7 @@ import { Deadlines } from "../../kernel/games/deadlines.ts";
 import { NONE } from "../../kernel/games/game-record.ts";
 import type { TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 import { DAY_MS } from "../limits/limit-windows.ts";
+import type { StoredHold } from "./holds.ts";
 import { isUnderReview, OpenReviews } from "./open-reviews.ts";
 
 export const PAYMENT_KINDS = ["deposit", "withdrawal", "chargeback"] as const;
@@ -67,6 +68,8 @@ export interface PaymentRecord {
   /** This much of a withdrawal or chargeback is more than its account had paid in. */
   readonly profit?: number;
   readonly review?: PaymentReview;
+  /** The holds that a withdrawal has had, oldest first; from version 10 on. */
+  readonly holds?: readonly StoredHold[];
 }
 
 /** Staff must look at a payment. That is no state, because released cashiers know only four. */
@@ -83,6 +86,17 @@ export interface Payer {
   readonly newest: number;
   /** The account requested payments at these times in the last 24 hours. */
   readonly requestedAt: readonly number[];
+  /** From version 10 on, in a book with a cashier. */
+  readonly origin?: MoneyOrigin;
+}
+
+/** Where an account's money comes from. */
+export interface MoneyOrigin {
+  /** What all its payments have added to the balance. */
+  readonly net: number;
+  readonly hasDeposited: boolean;
+  /** It has had play money, and no withdrawal that an admin has checked for that has been paid. */
+  readonly hasPlayMoney: boolean;
 }
 
 /** After this time without a change a payment is closed for good. */

@@ -91,14 +91,7 @@ export function planSpan(
   span: Span,
   sliceMax?: number,
 ): VoidsPlan | Rejection {
-  const assumed: VoidedSpan = { ...plannedSpan(span), coversAll: true };
-  const plan = planVoids(
-    state,
-    games,
-    span,
-    factsWithSpan(state, games, () => assumed),
-    sliceMax,
-  );
+  const plan = planVoids(state, games, span, factsAfterVoid(state, games, span), sliceMax);
   if ("code" in plan || state.version < SINCE.dueFromFacts) return plan;
   // A span that voids nothing now is still kept if a corrected start could bring back what it covers.
   const all = games.flatMap((game): GameVoids | [] => {
@@ -165,6 +158,11 @@ function tooManySpans(
       return invalid("from", `game ${id} has ${spans.length} voided spans; void its bets one by one`);
   }
   return undefined;
+}
+
+/** Returns the facts as they are once an admin has voided the span. */
+export function factsAfterVoid(state: BookState, games: readonly GameRecord[], span: Span): Facts {
+  return factsWithSpan(state, games, () => ({ ...plannedSpan(span), coversAll: true }));
 }
 
 function factsWithSpan(

@@ -1,8 +1,9 @@
 // What a decision about bets would do to each customer's balance. It changes nothing, and may read files.
 
 import type { BookState } from "../../all-features/book-state.ts";
+import { present } from "../../kernel/base/present.ts";
 import type { Steps } from "../../kernel/base/steps.ts";
-import type { BetId, Odds } from "../../kernel/base/units.ts";
+import { type BetId, type Odds, trusted } from "../../kernel/base/units.ts";
 import type { Verdict } from "../../kernel/base/values.ts";
 import type { Move } from "../../kernel/bets/bet-history.ts";
 import { gameOfBet } from "../../kernel/bets/bet-view.ts";
@@ -18,11 +19,12 @@ import { gainOfMove, movesDue } from "../due/moves.ts";
 import { recordOfSingle } from "../due/read-single.ts";
 import { marketsReachedBy } from "../fixtures/deciding-matches.ts";
 import { asDue } from "../multiples/change-multiple.ts";
+import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { planSpan, type VoidsPlan } from "../positions/plan-voids.ts";
 import { planFor, type VoidBetsQuery } from "../positions/void-bets.ts";
 import { planStart, type StartQuery } from "../starts/plan-start.ts";
 import { addGain, type Gains, gainsOfResults, newResultsOf } from "./gains-of-results.ts";
-import type { MatchResult } from "../inbox/protection.ts";
+import type { Item, MatchResult } from "../inbox/protection.ts";
 
 export type BetDecision =
   | { readonly type: "results"; readonly results: readonly MatchResult[] }
@@ -58,20 +60,19 @@ export function* gainsOfDecision(state: BookState, decision: BetDecision, at: nu
     case "voidSale": {
       const { type, betId, odds } = decision;
       if (betId > state.bets.count) return gains;
-      const [game, record] = [gameOfBet(state, betId), recordOfSingle(state, betId)];
-      const after = type === "voidBet" ? { ...record, isVoidedByHand: true } : withoutCashOuts(record);
-      addMoves(state, gains, game, movesDue(state, betId, factsOf(state), after));
-      if (odds !== undefined)
-        addGain(gains, state.ownerOf(betId), gainOfReplacement(state, game, betId, odds));
+      const voided = { id: betId, onlyCashOuts: type === "voidSale", ...present("odds", odds) };
+      addGain(gains, state.ownerOf(betId), gainOfVoidedBet(state, voided));
       return gains;
     }
     case "voidMultiple":
     case "voidMultipleSale": {
       const before = state.multiples.held(decision.multipleId);
       if (before === undefined) return gains;
-      const after =
-        decision.type === "voidMultiple" ? { ...before, isVoidedByHand: true } : withoutCashOuts(before);
-      addGain(gains, before.account, asDue(after, factsOf(state)).payout - before.payout);
+      addGain(
+        gains,
+        before.account,
+        gainOfVoidedMultiple(state, before, decision.type === "voidMultipleSale"),
+      );
       return gains;
     }
     case "span": {
@@ -89,6 +90,20 @@ export function* gainsOfDecision(state: BookState, decision: BetDecision, at: nu
     default:
       return decision satisfies never;
   }
+}
+
+/** It reads no file if the bet is in memory. */
+export function gainOfVoidedBet(state: BookState, { id, onlyCashOuts, odds }: Item<"voidedBets">): number {
+  const [game, record] = [gameOfBet(state, trusted<BetId>(id)), recordOfSingle(state, id)];
+  const after = onlyCashOuts === true ? withoutCashOuts(record) : { ...record, isVoidedByHand: true };
+  const moves = movesDue(state, id, factsOf(state), after);
+  const again = odds === undefined || moves.length === 0 ? 0 : gainOfReplacement(state, game, id, odds);
+  return moves.reduce((sum, move) => sum + gainOfMove(state, game, move), again);
+}
+
+export function gainOfVoidedMultiple(state: BookState, before: MultipleRecord, onlyCashOuts = false): number {
+  const after = onlyCashOuts ? withoutCashOuts(before) : { ...before, isVoidedByHand: true };
+  return asDue(after, factsOf(state)).payout - before.payout;
 }
 
 function wholeSpan(state: BookState, span: VoidBetsQuery): VoidsPlan | undefined {

@@ -6,14 +6,8 @@ import type { GameRecord } from "../../kernel/games/game-record.ts";
 import type { GameResult } from "../../kernel/games/game-result.ts";
 import { standingStakeOf, stands } from "../../kernel/games/standing.ts";
 import { gradesUnder } from "../../kernel/settlement/decision.ts";
-import { eachOwnBet } from "../../kernel/settlement/own-bets.ts";
 import { payoutUnder } from "../../kernel/settlement/payout-rule.ts";
-import { dueOf } from "../due/due.ts";
-import { factsOf } from "../due/facts.ts";
-import { possibleMultiples } from "../freezes/frozen-money.ts";
 import { planFacts } from "../matches/plan-facts.ts";
-import { HEAD, recordOf } from "../multiples/multiple-row.ts";
-import { followsResults } from "../multiples/visit-multiples.ts";
 import { effectsOf, type Results } from "../positions/effect-on-legs.ts";
 import type { MatchResult } from "../inbox/protection.ts";
 
@@ -57,36 +51,12 @@ export function* gainsOfResults(state: BookState, results: readonly NewResult[])
   return gains;
 }
 
-/** The same for one account, in O(its bets). The games must be in memory, and it then reads no file. */
-export function gainOfAccount(state: BookState, results: readonly NewResult[], account: number): number {
-  let gain = 0;
-  const backed = new Map(
-    results.filter(({ game }) => game.lastBet !== 0).map((one) => [one.game.text.id, one]),
-  );
-  if (backed.size > 0) {
-    const from = Math.min(...[...backed.keys()].map((game) => state.order.firstOf(game)));
-    eachOwnBet(state, account, backed, from, (bet, game) => {
-      gain += gainOfSingle(state, backed.get(game)!, bet);
-    });
-  }
-  const grades = gradesOf(results);
-  const [facts, assumed] = [factsOf(state), factsOf(state, { grades })];
-  for (const id of new Set(possibleMultiples(state, account, new Set(grades.keys())))) {
-    const row = state.multiples.inMemory(id);
-    if (row?.numbers[HEAD.account] !== account || !followsResults(row, state.at)) continue;
-    if (state.freezes.hasId("multiple", id)) continue;
-    const multiple = recordOf(row);
-    gain += dueOf(multiple, assumed).payout - dueOf(multiple, facts).payout;
-  }
-  return gain;
-}
-
-function gainOfSingle(state: BookState, { game, result }: NewResult, bet: number): number {
+export function gainOfSingle(state: BookState, { game, result }: NewResult, bet: number): number {
   if (!stands(state, game, bet)) return 0;
   const stake = standingStakeOf(state, bet);
   return payoutUnder(state, game, result, bet, stake) - payoutUnder(state, game, game.result, bet, stake);
 }
 
-function gradesOf(results: readonly NewResult[]): Results {
+export function gradesOf(results: readonly NewResult[]): Results {
   return new Map(results.map(({ game, result }) => [game.text.id, gradesUnder(game, result)]));
 }

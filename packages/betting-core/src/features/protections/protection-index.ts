@@ -1,18 +1,19 @@
 // All that protects now. It follows from the inbox and the feeds' reports, so no digest or snapshot has it.
 
 import type { BookState } from "../../all-features/book-state.ts";
-import type { UserId } from "../../kernel/base/units.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
-import { awaitsPerson, isDeclined } from "../feeds/awaits-person.ts";
+import { awaitsPerson, isDeclined, isKept } from "../feeds/awaits-person.ts";
 import type { FeedProposal } from "../feeds/feeds-table.ts";
 import { matchesDeciding } from "../fixtures/deciding-matches.ts";
 import type { Protecting, Protection, Stops } from "../inbox/protection.ts";
+import { MoneyIndex, type Waiting } from "./money-index.ts";
 import { gamesStoppedBy } from "./stopped-markets.ts";
 
 /** A proposal ends when its match gets what it proposes, so that is tested at each use. */
 interface Source extends Protecting {
   readonly proposal?: FeedProposal;
+  readonly isKept?: boolean;
 }
 
 interface Built {
@@ -20,21 +21,22 @@ interface Built {
   readonly games: ReadonlySet<number>;
   /** Each source has only its stops of that fixture here. */
   readonly byFixture: ReadonlyMap<number, readonly Source[]>;
-  readonly debits: ReadonlyMap<UserId, number>;
-  readonly hasCorrections: boolean;
 }
 
 export class ProtectionIndex {
+  readonly money: MoneyIndex;
   readonly #state: BookState;
   #built: Built | undefined;
 
   constructor(state: BookState) {
     this.#state = state;
+    this.money = new MoneyIndex(state, () => this.#waiting());
   }
 
   /** Call it after each change of a request or a feed's report. */
   forget(): void {
     this.#built = undefined;
+    this.money.forget();
   }
 
   /** A book before version 9 lists the proposals too, although none of its rules reads them. */
@@ -59,23 +61,20 @@ export class ProtectionIndex {
     );
   }
 
-  /** The known sums that the requests would take from this account. Every bet asks this. */
-  debitsOf(account: number): number {
-    const { debits } = (this.#built ??= build(this.#state));
-    return debits.size === 0 ? 0 : (debits.get(this.#state.accounts.nameOf(account)) ?? 0);
+  #waiting(): Waiting {
+    const all = (this.#built ??= build(this.#state)).all.map(({ protection }) => protection);
+    const starts = all.flatMap(({ realStarts = [] }) => realStarts);
+    const named = all.flatMap(({ corrections = [], voidedSpans = [] }) => [...corrections, ...voidedSpans]);
+    const fixtureIds = new Set([...starts, ...named].flatMap(({ fixtureId }) => fixtureId ?? []));
+    return { all: this.all(), fixtureIds, times: starts.map(({ startsAt }) => startsAt) };
   }
 
-  /** False if no source would change a result. Every bet asks this. */
-  get hasCorrections(): boolean {
-    return (this.#built ??= build(this.#state)).hasCorrections;
-  }
-
-  #lasts({ proposal }: Source): boolean {
-    return proposal === undefined || awaitsPerson(this.#state, proposal);
+  #lasts({ proposal, isKept: kept }: Source): boolean {
+    return proposal === undefined || awaitsPerson(this.#state, proposal, kept);
   }
 }
 
-function build({ approvals, feeds }: BookState): Built {
+function build({ approvals, feeds, version }: BookState): Built {
   const requests = [...approvals.entries()].flatMap(([, { id, protects }]): Source[] =>
     protects === undefined ? [] : [{ by: { requestId: id }, protection: protects }],
   );
@@ -84,7 +83,7 @@ function build({ approvals, feeds }: BookState): Built {
       .filter((proposal) => !isDeclined(feed, proposal))
       .map((proposal): Source => {
         const by = { feed: feed.name, fixtureId: proposal.fixtureId };
-        return { by, protection: protectionOf(proposal), proposal };
+        return { by, protection: protectionOf(proposal, version), proposal, isKept: isKept(feed, proposal) };
       }),
   );
   const all = [...requests, ...proposals];
@@ -95,18 +94,16 @@ function build({ approvals, feeds }: BookState): Built {
     for (const result of source.protection.results ?? []) add(result.fixtureId, { results: [result] });
     for (const start of source.protection.starts ?? []) add(start.fixtureId, { starts: [start] });
   }
-  const debits = new Map<UserId, number>();
-  for (const { userId, amount } of requests.flatMap(({ protection }) => protection.debits ?? []))
-    debits.set(userId, (debits.get(userId) ?? 0) + amount);
   const games = new Set(all.flatMap(({ protection }) => protection.games ?? []));
-  const hasCorrections = all.some(
-    ({ protection }) => (protection.corrections ?? protection.regrades) !== undefined,
-  );
-  return { all, games, byFixture, debits, hasCorrections };
+  return { all, games, byFixture };
 }
 
-function protectionOf({ kind, fixtureId, facts, startsAt }: FeedProposal): Protection {
-  if (kind === "start") return startsAt === undefined ? {} : { starts: [{ fixtureId, startsAt }] };
+function protectionOf({ kind, fixtureId, facts, startsAt }: FeedProposal, version: number): Protection {
+  if (kind === "start") {
+    if (startsAt === undefined) return {};
+    const starts = [{ fixtureId, startsAt }];
+    return { starts, ...(version >= SINCE.holds && { realStarts: starts }) };
+  }
   if (facts === undefined) return {};
   const results = [{ fixtureId, facts }];
   if (kind === "result") return { results };

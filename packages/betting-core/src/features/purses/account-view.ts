@@ -23,8 +23,10 @@ export interface AccountView {
   readonly userId: UserId;
   /** The balance is below zero only after a correction or a chargeback. Bets and withdrawals are refused then. */
   readonly balance: MinorUnits;
-  /** The balance without what is left of the welcome gift, held gains and the stakes of waiting bets; at least 0. */
+  /** The balance without what is left of the welcome gift, held gains, disputed money and the stakes of waiting bets; at least 0. */
   readonly withdrawable: MinorUnits;
+  /** A decision that waits for staff would take this much back. Until then, it can be neither staked nor paid out. */
+  readonly disputed?: MinorUnits;
   /** This part of the balance was gained by sales. It is withdrawable once their games have results, or at `until`. */
   readonly heldGains?: { readonly amount: MinorUnits; readonly until: UnixMillis };
   /** This much of the balance has come from cash-outs that can still be taken back, or from gains that wait for approval. */
@@ -64,10 +66,16 @@ export function accountView(state: BookState, userId: UserId, at: number): Accou
   const welcome = welcomeOf(state, row);
   const { own, held, pending } = splitOf(state, row, at);
   const until = heldGainsOf(state, row, at).at(-1)?.until ?? at;
+  const disputed = state.cashierHooks.disputed(state, row);
+  const undisputed =
+    disputed === 0
+      ? Infinity
+      : Math.max(0, balance - disputed - state.cashierHooks.owedToCorrections(state, row));
   return {
     userId,
     balance: trusted<MinorUnits>(balance),
-    withdrawable: withdrawableIn(state, row, own, at),
+    withdrawable: trusted<MinorUnits>(Math.min(withdrawableIn(state, row, own, at), undisputed)),
+    ...(disputed > 0 && { disputed: trusted<MinorUnits>(disputed) }),
     ...(held > 0 && { heldGains: { amount: trusted<MinorUnits>(held), until: trusted<UnixMillis>(until) } }),
     ...(pending > 0 && { pending: pendingView(state, row, pending, at) }),
     openStake: trusted<MinorUnits>(openStake),

@@ -70,9 +70,7 @@ export function planStart(state: BookState, query: StartQuery, at: number): Star
   if (old === undefined) return { code: "fixture_not_found", fixtureId };
   const refusal = takenOver(old, query) ?? startFault(old, startsAt, at);
   if (refusal !== undefined) return refusal;
-  const moved = withRealStart(old, query, startsAt <= at);
-  const started = amended(moved, momentsOf(state, moved, at));
-  const lateIn = (game: number): Span | undefined => lateSpanOf(started, game);
+  const lateIn = lateSpansOf(state, old, query, at);
   if (feed !== undefined && old.realStart !== undefined && old.realStart.feed === undefined) {
     const start = { match: old, games: [], lateIn };
     return {
@@ -92,6 +90,18 @@ export function planStart(state: BookState, query: StartQuery, at: number): Star
   return "code" in plan
     ? plan
     : { ...plan, fixture: withRealStart(old, query, startsAt <= at || !plan.effect.isDone) };
+}
+
+/** Says for each market when its stakes would be late. */
+export function lateSpansOf(
+  state: BookState,
+  old: FixtureRecord,
+  query: StartQuery,
+  at: number,
+): StartSpans["lateIn"] {
+  const moved = withRealStart(old, query, query.startsAt <= at);
+  const started = amended(moved, momentsOf(state, moved, at));
+  return (game) => lateSpanOf(started, game);
 }
 
 function planBets(state: BookState, start: StartSpans): Omit<StartPlan, "fixture"> | Rejection {
@@ -146,7 +156,7 @@ export function hashOfStart(state: BookState, { voids, restored, effect }: Start
   return hasher.finish().hex();
 }
 
-function startFault(fixture: FixtureRecord, startsAt: number, at: number): Rejection | undefined {
+export function startFault(fixture: FixtureRecord, startsAt: number, at: number): Rejection | undefined {
   if (fixture.facts?.state === "abandoned") return { code: "wrong_status", state: "abandoned" };
   return startsAt > at && isReported(fixture)
     ? invalid("startsAt", "must have passed, because the match has a score")

@@ -276,6 +276,8 @@ export const SINCE = {
   feedCodes: 10,
   /** All positions on a question can be sold at once. A new question rounds a share once for each position. */
   wholePositions: 10,
+  /** A withdrawal stores its holds, and a waiting decision holds what it would take now, instead of a sum. */
+  holds: 10,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

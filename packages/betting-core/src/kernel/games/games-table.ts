@@ -48,6 +48,11 @@ export class GamesTable {
     return status === "open" && trading !== null ? trading.validUntil : NONE;
   });
 
+  /** Grows when any game is graded, and when one of `watched` changes or takes a bet. It is not replicated. */
+  changes = 0;
+  /** A cache depends on these games. Each has the value of `changes` after its last change. */
+  readonly watched = new Map<number, number>();
+
   /** Called when a game gets a result, another one, or a withdrawal. */
   onGraded: (id: number, isFirstResult: boolean) => void = () => undefined;
 
@@ -145,8 +150,10 @@ export class GamesTable {
       sum.add(hashGameText(this.#hasher, game.text));
     }
     this.#watch(id);
-    if (game.result !== result || game.withdrawn !== withdrawn)
-      this.onGraded(id, result === null && game.withdrawn === withdrawn);
+    if (this.watched.has(id)) this.watched.set(id, ++this.changes);
+    if (game.result === result && game.withdrawn === withdrawn) return game;
+    this.changes++;
+    this.onGraded(id, result === null && game.withdrawn === withdrawn);
     return game;
   }
 
@@ -158,6 +165,8 @@ export class GamesTable {
     if (game.lastBet === 0) this.withBets.add(game.text.id);
     game.lastBet = bet;
     countBet(game, position, stake, promise, 1);
+    if (this.watched.size > 0 && this.watched.has(game.text.id))
+      this.watched.set(game.text.id, ++this.changes);
     return game;
   }
 

@@ -48,6 +48,8 @@ export class RecordTable<Row extends object> implements StoredTable {
   readonly records: ObjectColumn<Row> | PackedColumn<Row>;
   /** The highest row that was put. */
   count = 0;
+  /** Grows with each change, so that a cache can tell whether it is current. It is not replicated. */
+  changes = 0;
 
   readonly #hasher: Hasher;
   readonly #digest = new DigestSum();
@@ -74,6 +76,7 @@ export class RecordTable<Row extends object> implements StoredTable {
   }
 
   put(row: number, record: Row): void {
+    this.changes++;
     if (this.#unhashed?.has(row) === true) return this.restore(row, record);
     if (this.get(row) !== undefined) this.#digest.remove(this.#hash(row));
     this.restore(row, record);
@@ -83,6 +86,7 @@ export class RecordTable<Row extends object> implements StoredTable {
 
   remove(row: number): void {
     if (this.get(row) === undefined) return;
+    this.changes++;
     if (this.#unhashed?.delete(row) !== true) this.#digest.remove(this.#hash(row));
     this.records.set(row, undefined);
   }

@@ -88,6 +88,10 @@ export const CUSTOMER_MOVES: Moves = {
       ...scene.dice.sometimes(40, { providerReference: reference(scene) }),
     }),
   ],
+  holdPayment: [
+    0.4,
+    (scene) => ({ paymentId: withdrawal(scene), cause: scene.dice.pick(["disabled", "upgrade"]) }),
+  ],
   releasePayment: [1.5, (scene) => ({ paymentId: withdrawal(scene), reason })],
   recoverPayment: [
     1,

@@ -126,6 +126,14 @@ export const HOUSE_MOVES: Moves = {
           corrections: [{ fixtureId: scene.fixture().id, facts: { state: "final", score: [0, 3] } }],
           regrades: [{ gameId: scene.game().id, grades: ["lost", "won"] }],
           debits: [{ userId: scene.customer(), amount: 5_000 }],
+          ...(scene.book.version >= 10 && {
+            voidedBets: [{ id: scene.recent(scene.book.bets({ limit: 1 }).items[0]?.id ?? 0) }],
+            voidedMultiples: [
+              { id: scene.dice.between(1, 20), onlyCashOuts: scene.dice.pick([true, false]) },
+            ],
+            voidedSpans: [{ fixtureId: scene.fixture().id, from: scene.time() }],
+            realStarts: [{ fixtureId: scene.fixture().id, startsAt: scene.time() }],
+          }),
         },
       }),
     }),

@@ -6,6 +6,7 @@ export function balanceAnswer(book: Book, userId: UserId, now: UnixMillis) {
   const {
     balance = 0,
     withdrawable = 0,
+    disputed,
     heldGains,
     pending,
     openStake = 0,
@@ -14,7 +15,11 @@ export function balanceAnswer(book: Book, userId: UserId, now: UnixMillis) {
   // A lost bet advances the account's `seq`, but has no row in the statement.
   const [newest] = book.transactions(userId, { limit: 1 }).items;
   const held = heldGains && { heldGains: { amount: heldGains.amount, until: timeToWire(heldGains.until) } };
-  const locked = { ...held, ...(pending && { pending: pendingAnswer(pending) }) };
+  const locked = {
+    ...(disputed && { disputed }),
+    ...held,
+    ...(pending && { pending: pendingAnswer(pending) }),
+  };
   const { payments, reviewProfit } = book.rules();
   const withoutReview =
     payments === "cashier" && reviewProfit ? book.reviews.mostWithoutReview(userId, now) : Infinity;

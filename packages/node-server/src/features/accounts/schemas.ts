@@ -55,11 +55,16 @@ export const PendingMoney = closed({
     }),
   ),
 });
+export const Disputed = Type.With(Count, {
+  description:
+    "A decision that waits for staff would take this much back. Until then, it can be neither staked nor paid out",
+});
 export const BalanceAnswer = closed({
   userId: UserId,
   balance: Balance,
   withdrawable: Type.Optional(Count),
   withoutReview: Type.Optional(Count),
+  disputed: Type.Optional(Disputed),
   heldGains: Type.Optional(HeldGains),
   pending: Type.Optional(PendingMoney),
   openStake: Count,

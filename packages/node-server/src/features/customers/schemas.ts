@@ -1,8 +1,18 @@
 // The schemas of requests and answers about customers, as admins see them.
 import { Type } from "typebox";
 import { Consistency, paging, To } from "../../contract/requests.ts";
-import { Balance, BetStatus, closed, Count, pageOf, Time, UserId } from "../../contract/scalars.ts";
-import { CustomerTermsAnswer, HeldGains, LimitsAnswer, PendingMoney } from "../accounts/schemas.ts";
+import {
+  Balance,
+  BetStatus,
+  closed,
+  Count,
+  Id,
+  OPEN_LIST,
+  pageOf,
+  Time,
+  UserId,
+} from "../../contract/scalars.ts";
+import { CustomerTermsAnswer, Disputed, HeldGains, LimitsAnswer, PendingMoney } from "../accounts/schemas.ts";
 import { betDetailFields, CashOutNow } from "../bets/schemas.ts";
 
 export const UserParams = closed({ id: UserId });
@@ -30,6 +40,20 @@ export const CustomerAnswer = closed({
   balance: Balance,
   withdrawable: Count,
   withoutReview: Type.Optional(Count),
+  disputed: Type.Optional(Disputed),
+  holds: Type.Optional(
+    Type.Array(
+      closed({
+        cause: Type.Enum(["request", "proposal"], { description: OPEN_LIST }),
+        owner: Type.String({ description: "The request's author, or the feed" }),
+        text: Type.String(),
+        amount: Count,
+        requestId: Type.Optional(Id),
+        fixtureId: Type.Optional(Id),
+      }),
+      { description: "The 20 decisions that would take most of `disputed`. Two may take the same money" },
+    ),
+  ),
   heldGains: Type.Optional(HeldGains),
   pending: Type.Optional(PendingMoney),
   payBack: Type.Optional(

@@ -197,6 +197,34 @@ export const INBOX_ROUTES = {
       "moment, exactly one wins. `changed` is false if the request was approved or has ended.",
     staff: ["trader", "cashier"],
   },
+  "POST /api/admin/inbox/decline-all": {
+    summary: "Declines all requests of one author, or all proposals of one feed",
+    description:
+      "Name either `by` or `feed`. Send a dry run first, and then the same request with its `previewHash`. That gets " +
+      "`preview_stale` if other requests or proposals wait by then. A request that is being carried out stays. After a " +
+      "lost response, a retry finds nothing left, and answers with `declined: 0`.",
+    query: closed({ dryRun: flag("say what it would set free, and change nothing") }),
+    body: closed({
+      by: Type.Optional(UserId),
+      feed: Type.Optional(FeedName),
+      previewHash: Type.Optional(Type.String({ maxLength: 64 })),
+    }),
+    answer: closed({
+      declined: Type.With(Count, { description: "The number of requests or proposals" }),
+      markets: Type.With(Count, {
+        description: "So many reopen, those of a match in play once they have new prices",
+      }),
+      withdrawals: Type.With(Count, { description: "So many wait for no other request or proposal" }),
+      amount: Type.With(Count, { description: "The sum of those withdrawals" }),
+      previewHash: Type.String(),
+    }),
+    access: "admin",
+    scopes: [],
+    staff: [],
+    key: "optional",
+    repeat: { is: "harmless", because: "`previewHash` names what it declines" },
+    secondPerson: null,
+  },
   "POST /api/admin/proposals/decline": {
     summary: "Declines what a feed proposes for a match, so that it stops and holds nothing",
     description:

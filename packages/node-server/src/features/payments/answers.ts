@@ -1,5 +1,6 @@
 // Payments as their owners and cashiers see them.
 import type { PaymentBooked, PaymentView, UnixMillis } from "@quorumbook/betting-core";
+import { HOLD_TEXTS } from "@quorumbook/betting-core/internal";
 import { messageText } from "../../contract/message-text.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { PaymentAnswer } from "./schemas.ts";
@@ -20,7 +21,7 @@ export function ownPaymentAnswer(payment: PaymentView): PaymentAnswer {
 }
 
 export function cashierPaymentAnswer(payment: PaymentView): PaymentAnswer {
-  const { breach, lastingId, payReference, claim, underReview, failedReference } = payment;
+  const { breach, lastingId, payReference, claim, holds, underReview, failedReference } = payment;
   const destinationAt = destinationTimeOf(payment);
   return {
     ...ownPaymentAnswer(payment),
@@ -29,6 +30,15 @@ export function cashierPaymentAnswer(payment: PaymentView): PaymentAnswer {
     ...(payReference !== undefined && { payReference }),
     ...(destinationAt !== undefined && { destinationAt: timeToWire(destinationAt) }),
     ...(underReview && { underReview }),
+    ...(holds && {
+      heldFor: holds[0]!.cause,
+      holds: holds.map(({ cause, owner, since }) => ({
+        cause,
+        owner,
+        text: HOLD_TEXTS[cause],
+        since: timeToWire(since),
+      })),
+    }),
     ...(failedReference !== undefined && { failedReference }),
     ...(claim && {
       claim: { by: claim.by, at: timeToWire(claim.at), providerReference: claim.reference ?? null },

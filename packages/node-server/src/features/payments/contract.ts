@@ -4,6 +4,7 @@ import { Consistency, EmptyBody, IdParams, PageQuery, paging, ReadQuery } from "
 import type { Routes } from "../../contract/route.ts";
 import { Amount, closed, Id, pageOf, Text, Time, UserId } from "../../contract/scalars.ts";
 import {
+  HoldCause,
   PaymentAnswer,
   PaymentBookedAnswer,
   PaymentClaimedAnswer,
@@ -182,9 +183,11 @@ export const PAYMENT_ROUTES = {
     scopes: [],
     staff: [],
     summary: "Releases a hold, or the claim of a restore or a person, so that the withdrawal can be sent",
-    description: "A claim of a cashier's key, or one with the provider's reference, gets `payment_claimed`.",
+    description:
+      "It ends one thing: the oldest hold, or else the claim. With `heldFor`, it ends only that hold. " +
+      "A claim of a cashier's key, or one with the provider's reference, gets `payment_claimed`.",
     params: IdParams,
-    body: closed({ reason: Text }),
+    body: closed({ reason: Text, heldFor: Type.Optional(HoldCause) }),
     answer: PaymentClaimedAnswer,
     waits: "aDay",
   },

@@ -1,6 +1,6 @@
 // Staff disable an account whose password has leaked, so whoever pays its withdrawal must know. Only auth-server does.
-import type { PaymentView } from "@quorumbook/betting-core";
-import { causeOfHolder, type HoldCause, payoutHoldsOf } from "@quorumbook/betting-core/internal";
+import type { HoldCause, PaymentView } from "@quorumbook/betting-core";
+import { causeOfHolder, payoutHoldsOf } from "@quorumbook/betting-core/internal";
 import { disabledAmong } from "../../security/listed-users.ts";
 import type { SiteServices } from "../../services/site-services.ts";
 import { cashierPaymentAnswer } from "./answers.ts";
@@ -26,7 +26,8 @@ export class DisabledPayees {
   }
 
   /** The hold that a withdrawal is under, or is about to be put under. */
-  holdOf({ id, userId, claim }: PaymentView): HoldCause | undefined {
+  holdOf({ id, userId, claim, holds: standing }: PaymentView): HoldCause | undefined {
+    if (standing !== undefined) return standing[0]?.cause;
     const holds = payoutHoldsOf(this.#services.machine.book);
     if ((claim?.by ?? "restore") === "restore") return holds.due(id, this.has(userId));
     return claim?.reference === undefined ? causeOfHolder(holds.holder(id)) : undefined;

@@ -12,6 +12,9 @@ import {
   UserId,
 } from "../../contract/scalars.ts";
 
+const HOLD_CAUSES = ["upgrade", "disabled", "playMoney", "gift"] as const;
+export const HoldCause = Type.Enum(HOLD_CAUSES);
+
 export const PaymentKind = Type.Enum(["deposit", "withdrawal", "chargeback"]);
 export const PaymentState = Type.Enum(["requested", "confirmed", "failed", "cancelled"]);
 export const Reference = Type.String({
@@ -62,10 +65,16 @@ export const PaymentAnswer = closed({
     }),
   ),
   heldFor: Type.Optional(
-    Type.Enum(["upgrade", "disabled", "playMoney", "gift"], {
+    Type.Enum(HOLD_CAUSES, {
       description:
         "For cashiers: an admin must release this withdrawal first. A program may have sent it before claims were required, " +
         "or its owner was disabled, has held play money, or has only had the welcome gift",
+    }),
+  ),
+  holds: Type.Optional(
+    Type.Array(closed({ cause: HoldCause, owner: Type.String(), text: Type.String(), since: Time }), {
+      description:
+        "For cashiers: all holds that the book has stored for it, oldest first. Each needs a release of its own",
     }),
   ),
   waitsFor: Type.Optional(

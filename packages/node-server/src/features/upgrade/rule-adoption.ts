@@ -10,7 +10,7 @@ import {
 import { setImmediate } from "node:timers/promises";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
 import type { BookServices } from "../../services/book-services.ts";
-import { holdWaitingWithdrawals } from "../payments/holds.ts";
+import { holdWaitingWithdrawals } from "../../version-9/hold-by-claim.ts";
 
 const READS_PER_LOOK = 50;
 

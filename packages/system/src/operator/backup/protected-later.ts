@@ -178,8 +178,10 @@ export class ProtectedLater {
     const { current } = this.#choiceAt(userId, this.#end);
     const limits = lowestLimits(kept, current);
     if (isSame(limits, kept) && (kept.pending === undefined || isSame(kept.pending, current))) return [];
-    const amounts = Object.entries(limits).flatMap(([kind, windows]) =>
-      Object.entries<number>(windows).map(([window, units]) => `${kind} ${this.#money(units)} a ${window}`),
+    const amounts = (["deposit", "stake", "loss"] as const).flatMap((kind) =>
+      Object.entries<number>({ ...limits[kind] }).map(
+        ([window, units]) => `${kind} ${this.#money(units)} a ${window}`,
+      ),
     );
     const command = { type: "setLimits", actor: userId, limits } as const;
     return [regained("limits", userId, at, amounts.join(", "), command, false)];

@@ -134,6 +134,8 @@ async function show({ desk, output }: Context, name: string): Promise<void> {
     ["opened", customer.openedAt],
     ["balance", desk.money(customer.balance)],
     ["withdrawable", desk.money(customer.withdrawable)],
+    ...(customer.disputed ? [["disputed", desk.money(customer.disputed)]] : []),
+    ...(customer.holds ?? []).map(({ amount, text }) => ["on hold", `${desk.money(amount)}: ${text}`]),
     ...(heldGains
       ? [["held gains", `${desk.money(heldGains.amount)}, at most until ${heldGains.until}`]]
       : []),

@@ -71,8 +71,9 @@ test("a restore to a time names what it drops, and the book waits for its compar
   await first.stop();
 
   const next = await newSite(home, "next", settings);
-  const dropped = new RegExp(
-    `exclusion +id:${userId} +until ${excludedUntil}\n.*limits .* deposit 7.00 a week\n.*result +game 1 +winner opt2`,
+  const dropped = /again what was right:\n.*result +game 1 +winner opt2/;
+  const regained = new RegExp(
+    `stay in force:\n.*exclusion +id:${userId} +until ${excludedUntil}\n.*limits .* deposit 7.00 a week`,
   );
   const restored = await next.run(
     "restore",
@@ -83,6 +84,7 @@ test("a restore to a time names what it drops, and the book waits for its compar
     "--without-settings",
   );
   expect(restored.text).toMatch(dropped);
+  expect(restored.text).toMatch(regained);
   expect(restored.text).toContain("withdrawals wait until");
   // The test does not wait for a minute to pass.
   const path = join(next.data, "node1/restore-note.json");

@@ -121,11 +121,34 @@ function Money({ customer, onChange }: { customer: Customer; onChange: () => voi
         )}
       </div>
       <WhyLocked customer={customer} />
+      <Holds customer={customer} />
     </>
   );
 }
 
-function WhyLocked({ customer: { balance, withdrawable, heldGains, pending } }: { customer: Customer }) {
+function Holds({ customer: { disputed, holds = [] } }: { customer: Customer }) {
+  if (disputed === undefined) return null;
+  return (
+    <div class="note warn" data-testid="customer-holds">
+      <p>
+        {words.disputed(formatMoney(disputed))} <a href="/admin/inbox">{words.inInbox}</a>
+      </p>
+      <ul>
+        {holds.map(({ text, amount, fixtureId }) => (
+          <li key={`${text} ${fixtureId}`}>
+            {formatMoney(amount)}: {text}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function WhyLocked({
+  customer: { balance, withdrawable, disputed = 0, heldGains, pending },
+}: {
+  customer: Customer;
+}) {
   const locked = balance - withdrawable;
   if (locked <= 0) return null;
   return (
@@ -136,7 +159,7 @@ function WhyLocked({ customer: { balance, withdrawable, heldGains, pending } }: 
         ({ reason, amount, until }) =>
           `${words.pendingFor[reason](formatMoney(amount), until === undefined ? "" : formatTime(until))} `,
       )}
-      {locked > (heldGains?.amount ?? 0) + (pending?.amount ?? 0) && words.giftFirst}
+      {locked > disputed + (heldGains?.amount ?? 0) + (pending?.amount ?? 0) && words.giftFirst}
     </p>
   );
 }

@@ -1,6 +1,6 @@
 // What several summaries read from the book, and how they word it.
 import { gameId, type GameView, ODDS_SCALE, type UserId } from "@quorumbook/betting-core";
-import { type BetDecision, DEBITS_MAX, type Holds, protectionsOf } from "@quorumbook/betting-core/internal";
+import { type BetDecision, protectionsOf } from "@quorumbook/betting-core/internal";
 import { ProblemError, PROBLEMS } from "../../../contract/problem-codes.ts";
 import { inSteps } from "../../../http/in-steps.ts";
 import type { Scene } from "./consequence.ts";
@@ -9,14 +9,6 @@ export function gainsOf({ services, now }: Scene, decision: BetDecision): Promis
   return services.archiveAccess.read(() =>
     inSteps(protectionsOf(services.machine.book).gainsOf(decision, now)),
   );
-}
-
-/** Of more customers than a request can name, those who lose most are held. */
-export function debitsOf(gains: ReadonlyMap<UserId, number>): Holds {
-  const debits = [...gains]
-    .filter(([, gain]) => gain < 0)
-    .map(([userId, gain]) => ({ userId, amount: -gain }));
-  return { debits: debits.toSorted((one, other) => other.amount - one.amount).slice(0, DEBITS_MAX) };
 }
 
 export function gainOf(userId: string, gain = 0): Map<UserId, number> {

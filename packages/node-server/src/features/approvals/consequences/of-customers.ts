@@ -1,7 +1,8 @@
 // Decisions about one customer's account.
 import type { UserId } from "@quorumbook/betting-core";
 import type { Consequences } from "./consequence.ts";
-import { counted, debitsOf, gainOf, wouldRefuse } from "./lookups.ts";
+import { heldDebits } from "./held-money.ts";
+import { counted, gainOf, wouldRefuse } from "./lookups.ts";
 import { changedValues } from "./changed-values.ts";
 
 export const OF_CUSTOMERS = {
@@ -29,7 +30,8 @@ export const OF_CUSTOMERS = {
   },
   "POST /api/admin/users/:id/reverse-credit": {
     stops: null,
-    holds: ({ params, body }) => debitsOf(gainOf(params.id, -body.amount)),
+    holds: ({ params, body: { amount, creditId } }, scene) =>
+      heldDebits(scene, [{ userId: params.id as UserId, amount, creditId }]),
     summary({ params: { id }, body: { creditId, amount } }, { book, money }) {
       const isCovered = (book.account(id as UserId)?.balance ?? 0) >= amount;
       return {

@@ -1,6 +1,6 @@
 // The cashier's writes. A withdrawal has left its balance when it was requested, so paying it changes no balance.
 import type { PaymentView, UserId } from "@quorumbook/betting-core";
-import { breachOfDeposit, type Holds } from "@quorumbook/betting-core/internal";
+import { breachOfDeposit, type Debit, type Holds } from "@quorumbook/betting-core/internal";
 import type { Static } from "typebox";
 import { canBeConfirmed, depositExplaining } from "../../payments/explained-deposit.ts";
 import { isWaitingWithdrawal } from "../../payments/payout-hold.ts";
@@ -9,7 +9,8 @@ import { fileOf, NO_FILE } from "../../reconciliation/file-of.ts";
 import { type Movement, nextStep } from "../../reconciliation/movement.ts";
 import type { Difference, ReconcileBody } from "../../reconciliation/schemas.ts";
 import type { Consequences, Draft, Scene, Value } from "./consequence.ts";
-import { counted, debitsOf, gainOf, wouldRefuse } from "./lookups.ts";
+import { heldDebits } from "./held-money.ts";
+import { counted, gainOf, wouldRefuse } from "./lookups.ts";
 
 type StatementBody = Static<typeof ReconcileBody>;
 
@@ -36,7 +37,10 @@ export const OF_PAYMENTS = {
   "POST /api/admin/payments": {
     stops: null,
     // An entered withdrawal is leave to pay like a claim, so a hold of its own would refuse it.
-    holds: ({ body }, scene) => (body.kind === "chargeback" ? debitsOf(gainsOfEntry(scene, body)) : {}),
+    holds: ({ body }, scene) =>
+      body.kind === "chargeback"
+        ? heldDebits(scene, debitsOf(gainsOfEntry(scene, body), body.reference))
+        : {},
     summary({ body }, scene) {
       const { book, money } = scene;
       const explained = depositExplaining(book, body, body.paymentId);
@@ -115,9 +119,10 @@ export const OF_PAYMENTS = {
   },
   "POST /api/admin/payments/:id/decide-failure": {
     stops: null,
-    holds({ params, body }, { book }) {
-      const deposit = body.takeBack ? book.payment(params.id) : undefined;
-      return deposit === undefined ? {} : debitsOf(gainOf(deposit.userId, 0 - deposit.amount));
+    holds({ params, body }, scene) {
+      const deposit = body.takeBack ? scene.book.payment(params.id) : undefined;
+      if (deposit === undefined) return {};
+      return heldDebits(scene, [{ userId: deposit.userId, amount: deposit.amount, depositId: deposit.id }]);
     },
     summary: ({ params, body: { takeBack } }, scene) =>
       aboutPayment(
@@ -138,7 +143,8 @@ export const OF_PAYMENTS = {
     holds({ body }, scene) {
       const { gain, payment } = reportedStep(scene, body);
       const isRejected = body.status === "failed" && isWaitingWithdrawal(payment);
-      return { ...debitsOf(gainOf(body.userId, gain)), ...(isRejected && { withdrawals: [payment!.id] }) };
+      const debits = heldDebits(scene, debitsOf(gainOf(body.userId, gain), body.reference));
+      return { ...debits, ...(isRejected && { withdrawals: [payment!.id] }) };
     },
     summary({ body }, scene) {
       const { gain, conflict } = reportedStep(scene, body);
@@ -160,7 +166,11 @@ export const OF_PAYMENTS = {
       const { rows } = await statementRows(scene, body);
       const failed = rows.filter(({ verdict, kind }) => verdict === "failed" && kind === "withdrawal");
       return {
-        ...debitsOf(gainsOfRows(rows)),
+        // A program can book any row meanwhile, so a deposit in the file offsets no chargeback.
+        ...heldDebits(
+          scene,
+          rows.flatMap((row) => debitsOf(gainsOfRows([row]), row.reference)),
+        ),
         withdrawals: failed.flatMap(({ paymentId }) => paymentId ?? []),
       };
     },
@@ -261,6 +271,10 @@ function gainsOfEntry(
 ) {
   const { userId, kind, amount, reference } = entry;
   return gainOf(userId, book.findPayment({ reference }) ? 0 : kind === "deposit" ? amount : -amount);
+}
+
+function debitsOf(gains: ReadonlyMap<UserId, number>, reference: string): Debit[] {
+  return [...gains].map(([userId, gain]) => ({ userId, amount: 0 - gain, reference }));
 }
 
 function usedReference({ book }: Scene, reference: string): string | undefined {

@@ -1,7 +1,8 @@
 // Results, their corrections, and real starts.
 import { gameId } from "@quorumbook/betting-core";
-import type { Holds, MatchResult } from "@quorumbook/betting-core/internal";
+import { type Holds, type MatchResult, SINCE } from "@quorumbook/betting-core/internal";
 import { wireTime } from "../../../contract/wire-time.ts";
+import { heldAsSums } from "../../../version-9/held-sums.ts";
 import { wireFacts } from "../../fixtures/fixture-command.ts";
 import { previewFacts } from "../../fixtures/preview-facts.ts";
 import { previewResult } from "../../games/preview-result.ts";
@@ -9,12 +10,14 @@ import type { VerdictRequest } from "../../games/schemas.ts";
 import { verdict } from "../../games/verdict.ts";
 import { previewStart, startOf } from "../../starts/preview-start.ts";
 import type { Consequences, Draft, Scene, Value } from "./consequence.ts";
-import { counted, debitsOf, gainsOf, marketName, matchName, orRefusal, wouldRefuse } from "./lookups.ts";
+import { heldByDecision } from "./held-money.ts";
+import { counted, gainsOf, marketName, matchName, orRefusal, wouldRefuse } from "./lookups.ts";
 import { gradesText, matchResultText } from "./result-text.ts";
 
 interface AskedResult {
   readonly fixtureId: number;
   readonly facts: Parameters<typeof wireFacts>[0];
+  readonly reason?: string | undefined;
 }
 interface AskedVerdict {
   readonly params: { readonly id: number };
@@ -31,7 +34,7 @@ export const OF_RESULTS = {
   },
   "POST /api/facts": {
     stops: ({ body }) => ({ results: resultsOf(body.results) }),
-    holds: ({ body }, scene) => heldByFacts(scene, body.results),
+    holds: ({ body }, scene) => heldByFacts(scene, body.results, body.reason),
     summary: ({ body }, scene) => factsDraft(scene, body.results),
   },
   "POST /api/games/:id/settle": {
@@ -50,9 +53,15 @@ export const OF_RESULTS = {
         request,
         skipMultiples,
       );
-      return scene.book.archive.gamesAtRest({ gameId: id }).length === 0
-        ? { regrades: [{ gameId: id, grades }] }
-        : debitsOf(await gainsOf(scene, { type: "verdict", gameId: id, verdict: verdict(request.body) }));
+      const { book, services, call } = scene;
+      if (book.version < SINCE.holds && book.archive.gamesAtRest({ gameId: id }).length > 0)
+        return await heldAsSums(
+          book,
+          { type: "verdict", gameId: id, verdict: verdict(request.body) },
+          (each) => gainsOf(scene, each),
+        );
+      await services.archiveAccess.recall({ gameId: id }, call.deadline);
+      return { regrades: [{ gameId: id, grades }] };
     },
     summary: (request, scene) => verdictDraft(scene, "resettleGame", request),
   },
@@ -82,8 +91,8 @@ export const OF_RESULTS = {
     stops: ({ params, body }) => ({
       starts: [{ fixtureId: params.id, startsAt: wireTime(body.startsAt, "/startsAt") }],
     }),
-    holds: async ({ params, body }, scene) =>
-      debitsOf(await gainsOf(scene, { type: "start", start: startOf(params.id, body) })),
+    holds: ({ params, body }, scene) =>
+      heldByDecision(scene, { type: "start", start: startOf(params.id, body) }),
     async summary({ params: { id }, body }, scene) {
       const [start, listed] = [startOf(id, body), scene.book.fixture(id)?.startsAt];
       const preview = await orRefusal(() => previewStart(scene.services, scene.call, start));
@@ -113,15 +122,12 @@ function resultsOf(asked: readonly AskedResult[]): MatchResult[] {
   return asked.map(({ fixtureId, facts }) => ({ fixtureId, facts: wireFacts(facts) }));
 }
 
-/** A first result takes nothing back. The book reads no file at a claim, so it gets the sums of a match in the archive. */
-async function heldByFacts(scene: Scene, asked: readonly AskedResult[]): Promise<Holds> {
-  const { book } = scene;
-  const corrections = resultsOf(asked).filter(({ fixtureId }) => book.fixture(fixtureId)?.facts);
-  const archived = corrections.filter(({ fixtureId }) => book.archive.gamesAtRest({ fixtureId }).length > 0);
-  return {
-    corrections: corrections.filter((each) => !archived.includes(each)),
-    ...debitsOf(await gainsOf(scene, { type: "results", results: archived })),
-  };
+/** A first result takes nothing back. But with a reason, it would correct another result that is recorded meanwhile. */
+function heldByFacts(scene: Scene, asked: readonly AskedResult[], reasonOfAll?: string): Promise<Holds> {
+  const corrections = asked.filter(
+    ({ fixtureId, reason = reasonOfAll }) => reason ?? scene.book.fixture(fixtureId)?.facts,
+  );
+  return heldByDecision(scene, { type: "results", results: resultsOf(corrections) });
 }
 
 async function factsDraft(scene: Scene, asked: readonly AskedResult[]): Promise<Draft> {

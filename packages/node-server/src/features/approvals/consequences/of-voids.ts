@@ -1,14 +1,14 @@
 // Voids of bets, cash-outs and runners. Only a non-runner tells customers something, so only it stops markets.
 import { betId, type CommandOf, gameId, type VoidBetsQuery } from "@quorumbook/betting-core";
-import type { BetDecision, Stops } from "@quorumbook/betting-core/internal";
+import type { Stops } from "@quorumbook/betting-core/internal";
 import { previewWithdrawal } from "../../games/preview-withdrawal.ts";
 import { wireOdds } from "../../games/wire-pricing.ts";
 import { previewVoids } from "../../positions/preview-voids.ts";
 import { spanOf } from "../../positions/span.ts";
 import type { Consequence, Consequences, Draft, Scene, Value } from "./consequence.ts";
+import { heldByDecision, type HeldDecision } from "./held-money.ts";
 import {
   counted,
-  debitsOf,
   gainOf,
   gainsOf,
   labelOf,
@@ -98,14 +98,14 @@ function wholeRace(fixtureId: number): Stops {
   return { results: [{ fixtureId, facts: { state: "postponed" } }] };
 }
 
-/** What the decision does to balances gives both the hold and the sums of the summary. */
+/** The decision gives both the hold and the sums of the summary. */
 function voiding<Request>(
-  decisionOf: (request: Request) => BetDecision,
+  decisionOf: (request: Request) => HeldDecision,
   draftOf: (request: Request, scene: Scene) => Draft | Promise<Draft>,
 ): Consequence<Request> {
   return {
     stops: null,
-    holds: async (request, scene) => debitsOf(await gainsOf(scene, decisionOf(request))),
+    holds: (request, scene) => heldByDecision(scene, decisionOf(request)),
     async summary(request, scene) {
       const draft = await draftOf(request, scene);
       return {

@@ -12,15 +12,25 @@ export async function resumeAfterRestore({ desk, output }: Pick<Context, "desk" 
   const fixtures = [...new Set(stops.flatMap(({ fixtureId }) => fixtureId ?? []))];
   const games = stops.flatMap(({ fixtureId, gameIds }) => (fixtureId === undefined ? gameIds : []));
   const body = { afterRestore: true } as const;
-  for (const id of fixtures)
-    await desk.ask((commands, key) =>
+  const resumed = { fixtures: [] as number[], games: [] as number[] };
+  for (const id of fixtures) {
+    const { suspension } = await desk.ask((commands, key) =>
       commands.call("POST /api/fixtures/:id/resume", { params: { id }, body }, key),
     );
-  for (const id of games)
-    await desk.ask((commands, key) =>
+    if (suspension === undefined) resumed.fixtures.push(id);
+  }
+  for (const id of games) {
+    const { stops: left = [] } = await desk.ask((commands, key) =>
       commands.call("POST /api/games/:id/resume", { params: { id }, body }, key),
     );
-  output.answer({ fixtures, games }, `Resumed fixtures: ${fixtures.length}. Resumed games: ${games.length}.`);
+    if (left.every(({ cause }) => cause === "oldPrices")) resumed.games.push(id);
+  }
+  const kept = fixtures.length + games.length - resumed.fixtures.length - resumed.games.length;
+  output.answer(
+    resumed,
+    `Resumed fixtures: ${resumed.fixtures.length}. Resumed games: ${resumed.games.length}.` +
+      (kept === 0 ? "" : ` Still suspended for another reason: ${kept}.`),
+  );
 }
 
 /** Nothing would open, and the operator would not know why. */

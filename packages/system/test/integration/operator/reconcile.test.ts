@@ -98,7 +98,7 @@ test("a restore to a time names what it drops, and the book waits for its compar
     });
   const shown = (await run("reconcile")).out;
   expect(shown).toMatch(dropped);
-  expect(shown).toMatch(new RegExp(`markets of 2 matches[^]*payment 2 +${bookId}-2[^]*Withdrawals wait`));
+  expect(shown).toMatch(new RegExp(`markets of 3 matches[^]*payment 2 +${bookId}-2[^]*Withdrawals wait`));
 
   const listed = (await run("payment", "list")).out;
   const [, payReference = "none"] = /(\w{18}) +Ann, account 12345678/.exec(listed) ?? [];

@@ -1,6 +1,6 @@
 // With QUORUMBOOK_SCRAMBLE=1, the terminal and the page receive every `detail` and every reason in other letters, so code that
-// decides by a sentence fails its tests. Each word gets a soft hyphen. The kit and Playwright drop those from what is shown,
-// so a test that only looks for the text still passes.
+// decides by a sentence fails its tests. Each word gets a soft hyphen. The kit drops those from what is printed or shown,
+// so a test that only checks that the text is shown still passes.
 import { AsyncLocalStorage } from "node:async_hooks";
 import { runInThisContext } from "node:vm";
 
@@ -16,8 +16,15 @@ export const SCRAMBLE_SCRIPT = String.raw`{
   Response.prototype.json = async function () {
     return parse(await this.text(), scramble);
   };
-  // A page also parses the messages of its socket.
-  if (typeof document === "object") JSON.parse = (text, reviver = scramble) => parse(text, reviver);
+  if (typeof document === "object") {
+    // A page also parses the messages of its socket.
+    JSON.parse = (text, reviver = scramble) => parse(text, reviver);
+    // Preact shows text in these two ways.
+    const plain = (text) => String(text).replaceAll("\xad", "");
+    document.createTextNode = (text) => new Text(plain(text));
+    const data = Object.getOwnPropertyDescriptor(CharacterData.prototype, "data");
+    Object.defineProperty(CharacterData.prototype, "data", { ...data, set(text) { data.set.call(this, plain(text)); } });
+  }
 }`;
 
 /** The variables of a program, with the script among Node's options. */

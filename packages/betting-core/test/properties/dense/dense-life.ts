@@ -154,6 +154,7 @@ function reviewPayments(stage: Stage): void {
     );
     equal(paidIn + won - spent + given, stage.book.account(userId)!.balance, "the sums of a review");
     stage.send("approveProfit", { reviews: [{ paymentId, profit: review.profit }] });
+    if (stage.book.version >= 10) stage.send("holdPayment", { paymentId, cause: "disabled" });
   }
   stage.send("doubtDeposit", { paymentId: 1, reference: "an attempt" });
   stage.send("decideDeposit", { paymentId: 1, reason });

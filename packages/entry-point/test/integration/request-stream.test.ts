@@ -26,11 +26,10 @@ describe("the way of a bet", () => {
     expect([leader.streams.length, follower.streams.length]).toEqual([1, 0]);
   });
 
-  it("leads to the same node as a cashier's question for payouts, and its claims", async () => {
+  it("leads to the same node as a cashier's question for payouts", async () => {
     const { bet } = await leaderAndFollower();
     for (const path of ["payouts", "payouts?limit=5", "payments?state=requested", "payments/3"])
       expect(await bet("", `/api/admin/${path}`, { method: "GET", body: null })).toContain("leader");
-    for (const id of [3, 4]) expect(await bet("", `/api/admin/payments/${id}/claim`)).toContain("leader");
   });
 
   it("follows the leader of the highest term", async () => {

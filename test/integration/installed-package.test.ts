@@ -178,7 +178,7 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
     expect(printed).toEqual({
       "docs/guides/chat-game.md": "cat 1500\nann 500\nbob -2000\n2000\n[]\n",
       "docs/guides/prediction-market.md":
-        "800\n100 126 26\n69\n0.5 0.5935 0.6458 0.7891 0.7317\n181\n1000 1000 1000\n",
+        "800\n100 126 26\n69\n334 599\n599\n0.5 0.5935 0.6458 0.7891 0.7317\n180\n1000 1000 1000\n",
       "docs/reference/match-model.md": expect.stringContaining("[ [ 17400, 20900 ] ]"),
       "docs/reference/book-on-a-log.md": expect.stringMatching(/^accepted.*true\ntrue\n1250\n1 11\n$/s),
       "packages/betting-core/README.md": expect.stringMatching(/^6100\n/),

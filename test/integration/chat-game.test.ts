@@ -16,10 +16,15 @@ import { ADMIN, WITH_ADMIN } from "./acceptance/support/system.ts";
 
 /** Every act of the client's class, which the book in memory must have too. */
 type Acts = {
-  [Name in Exclude<keyof RemoteBookmaker, "addCustomer" | "questions" | "bets">]: (
+  [Name in Exclude<
+    keyof RemoteBookmaker,
+    "addCustomer" | "questions" | "bets" | "customers" | "leaderboard"
+  >]: (
     ...given: Parameters<RemoteBookmaker[Name]>
   ) => ReturnType<RemoteBookmaker[Name]> | Awaited<ReturnType<RemoteBookmaker[Name]>>;
 } & {
+  customers(query?: { limit?: number; after?: string | null }): string[] | Promise<string[]>;
+  leaderboard(query?: { limit?: number }): unknown[] | Promise<unknown[]>;
   questions(query?: ListQuery<Question["status"]>): Question[] | Promise<Question[]>;
   bets(customer: string, query?: ListQuery<Ticket["status"]>): Ticket[] | Promise<Ticket[]>;
 };
@@ -126,7 +131,15 @@ async function play(book: Acts): Promise<unknown> {
   const [newest] = await book.bets("bob");
   await fails(() => book.questions({ after: "question-99" }), "RangeError");
   await fails(() => book.bets("ann", { after: newest }), "RangeError");
+  await fails(() => book.customers({ after: "cat" }), "RangeError");
+  await fails(() => book.customers({ status: "open" } as never), "TypeError");
+  await fails(() => book.leaderboard({ after: "ann" } as never), "TypeError");
+  await fails(() => Reflect.apply(book.betsOn, book, [{ question }, { limit: 1 }]), "TypeError");
+  expect(await book.customers({ limit: 1, after: null })).toEqual(["ann"]);
+  expect(await book.customers({ after: "ann" })).toEqual(["bob"]);
+  expect(await book.leaderboard({ limit: 1 })).toHaveLength(1);
   answers.push(
+    await book.leaderboard({ limit: 1 }),
     await book.questions({ status: "settled", limit: 2, after: question }),
     await book.bets("bob", { status: "lost", limit: 2, after: newest }),
     await book.bets("ann", { status: "open" }),

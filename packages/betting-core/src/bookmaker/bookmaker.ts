@@ -425,7 +425,9 @@ export class Bookmaker {
   betsOn(
     subject: ({ readonly question: QuestionName } | { readonly match: MatchName }) &
       ListQuery<Ticket["status"]>,
-  ): Ticket[] {
+  ): Ticket[];
+  betsOn(subject: unknown, query?: unknown): Ticket[] {
+    ownOptions("The second argument of betsOn", query, []);
     return listBetsOn(this.core, subject, this.#now());
   }
 

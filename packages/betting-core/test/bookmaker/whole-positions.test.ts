@@ -59,6 +59,7 @@ test("a player with Yes and No is shown the profit that selling both brings", ()
   );
   expect(() => book.sell({ ...order, pick: undefined, priceCents: 0 } as never)).toThrow("pick");
   expect(() => book.sell({ ...order, stakeCents: 10, priceCents: 0 } as never)).toThrow("pick");
+  expect(() => book.sell({ ...order, answer: "Yes", priceCents: 0 } as never)).toThrow("pick");
   expect(book.sell({ ...order, priceCents: 227 }).priceCents).toBe(227);
   expect(book.account("ben").balanceCents).toBe(1027);
   expect(() => book.salePrice(order)).toThrow("holds nothing on this question");
@@ -103,6 +104,7 @@ test("every method that returns a list uses or refuses an option", () => {
     expect.arrayContaining(["customers", "chanceHistory", "betsOn", "history"]),
   );
   for (const [name, call] of Object.entries(calls)) expect(() => call({ offset: 1 }), name).toThrow("offset");
+  expect(() => Reflect.apply(book.betsOn, book, [{ question }, { limit: 1 }])).toThrow("limit");
   expect(book.customers({ limit: 2 })).toEqual(["ann", "ben"]);
   expect(book.customers({ limit: 2, after: "ben" })).toEqual(["cem"]);
   expect(() => book.customers({ after: "nobody" })).toThrow(RangeError);

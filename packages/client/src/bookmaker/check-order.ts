@@ -58,7 +58,7 @@ export function order(
     throw wrong(`The argument of ${method}`, `one object, { ${names.join(", ")} }`, given);
   const unknown = Object.keys(given).find((name) => !names.includes(name));
   if (unknown !== undefined)
-    throw new TypeError(`${method} has no field ${shown(unknown)}. It takes ${names.join(", ")}.`);
+    throw new TypeError(`${method} has no field ${shown(unknown)}. It takes ${names.join(", ") || "none"}.`);
   for (const [name, [wanted, fits]] of Object.entries(checks)) {
     const value = given[name];
     if ((value !== undefined || name in needed) && !fits(value))

@@ -226,9 +226,12 @@ export class RemoteBookmaker {
   }
 
   /** Lists the single bets on a question, newest first. */
+  betsOn(subject: { readonly question: QuestionName } & ListQuery<Ticket["status"]>): Promise<Ticket[]>;
   async betsOn(
     subject: { readonly question: QuestionName } & ListQuery<Ticket["status"]>,
+    query?: unknown,
   ): Promise<Ticket[]> {
+    readOptions("The second argument of betsOn", query, {});
     check.order("betsOn", subject, { question: check.id }, listChecks(BET_STATUSES));
     return pageOf("betsOn", await this.#ticketsOn(await gameNamed(this.#admin, subject.question)), subject);
   }

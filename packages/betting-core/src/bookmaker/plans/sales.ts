@@ -87,9 +87,13 @@ function sellPosition(before: Context, order: unknown): Plan<SoldPosition, "sell
   };
 }
 
-/** A `pick` that is undefined is a mistake, and must not sell everything. */
+/**
+ * A `pick` that is undefined is a mistake, and must not sell everything. The error for one that is misspelt must name
+ * `pick`, or it would advise leaving that field out.
+ */
 function namesPosition(order: object): boolean {
-  return "pick" in order || "stakeCents" in order;
+  const isForAll = (name: string) => name in QUESTION || name === "priceCents" || name === "key";
+  return "pick" in order || "stakeCents" in order || !Object.keys(order).every(isForAll);
 }
 
 function priceOfAll(before: Context, order: unknown): Plan<number> {

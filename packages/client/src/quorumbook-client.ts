@@ -30,8 +30,8 @@ import type {
   MultipleBooked,
   MultipleRequest,
   RouteAnswer,
+  RouteArgument,
   RouteName,
-  RouteRequest,
   SecondFactor,
   User,
 } from "./types.ts";
@@ -165,7 +165,7 @@ export class QuorumbookClient {
    */
   async write<Name extends Exclude<RouteName, `GET ${string}`>>(
     route: Name,
-    request: RouteRequest<Name>,
+    request: RouteArgument<Name>,
     options?: WriteOptions,
   ): Promise<KeyedDecision<Decided<Name>>> {
     const { shouldRetry = () => true } = options ?? {};

@@ -5,7 +5,7 @@ import type { Schema } from "../../../scripts/manual/fields.ts";
 
 /** A field that can hold no value shows in the compiler's error as its route and path. */
 const NO_EMPTY_FIELD = `
-import type { RouteAnswer, RouteName, RouteRequest } from "quorumbook/client";
+import type { RouteAnswer, RouteArgument, RouteName, RouteRequest } from "quorumbook/client";
 
 type EmptyPaths<Value, Path extends string, Depth extends unknown[] = []> =
   [Value] extends [never] ? Path
@@ -22,8 +22,11 @@ none<EmptyFields>();
 // @ts-expect-error The search finds such a field.
 none<EmptyPaths<{ list: { field?: never }[] }, "sample">>();
 
-declare function takes<Name extends RouteName>(route: Name, request: RouteRequest<Name>): void;
+declare function takes<Name extends RouteName>(route: Name, request: RouteArgument<Name>): void;
 takes("GET /api/bets", {});
+// @ts-expect-error A query that is given is still checked.
+takes("GET /api/bets", { query: { limit: "ten" } });
+export const limitOf = (request: RouteRequest<"GET /api/bets">) => request.query.limit;
 `;
 
 /** The program also has the reference's example of each route. */

@@ -7,6 +7,7 @@ import type { OffSiteKey } from "@quorumbook/node-server/operations";
 import { createBackupKey, decrypt, isPrivateKey, publicKeyOf, decodeLeniently } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
+import { damageOf, UnusableObject } from "./damage.ts";
 import { exitCodeOf } from "../lib/exit-code-of.ts";
 import type { Shell } from "../shell.ts";
 
@@ -37,9 +38,8 @@ function isAppending(): boolean {
   return target.isFile() && target.size > 0;
 }
 
+/** The library gives this failure no code. */
 const OTHER_KEY = "no identity matched";
-/** Every message about an object that has another key has these words. */
-export const NOT_FOR_KEY = "not encrypted to the key in";
 
 /** Decrypts one object of a backup. @throws CommandError that names it */
 export type Opener = (name: string, data: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
@@ -63,8 +63,9 @@ export async function openerOf(file: string): Promise<Opener> {
       const { message } = cause as Error;
       if (failedSource !== undefined)
         throw new CommandError(`${name} cannot be read: ${message}`, undefined, { cause });
-      const what = message.includes(OTHER_KEY) ? `is ${NOT_FOR_KEY} ${file}` : `is damaged (${message})`;
-      throw new CommandError(`${name} ${what}`, exitCodes.damaged, { cause });
+      throw message.includes(OTHER_KEY)
+        ? new UnusableObject(name, "otherKey", `not encrypted to the key in ${file}`, { cause })
+        : new UnusableObject(name, "corrupt", `damaged (${message})`, { cause });
     }
   };
 }
@@ -150,7 +151,7 @@ async function readPrivateKeys(file: string): Promise<string[]> {
 
 /** Whether an `Opener` has failed because the object is encrypted to another key. */
 export function isForOtherKey(error: unknown): boolean {
-  return error instanceof Error && error.cause instanceof Error && error.cause.message.includes(OTHER_KEY);
+  return error instanceof Error && damageOf(error).kind === "otherKey";
 }
 
 /** Whether the error shows that an object is unusable, and not that the place is out of reach. */

@@ -2,7 +2,7 @@
 import type { Segment } from "@quorumbook/betting-core";
 import type { BookNotes, DueFiles, Notes, Position } from "@quorumbook/node-server/operations";
 import { numbersOf } from "../archive/needed-segments.ts";
-import { NOT_FOR_KEY } from "./backup-key.ts";
+import { type Damage, keyFieldOf } from "./damage.ts";
 import { type Gap, type Shortfall, type Shortfalls, timeOf } from "./gaps.ts";
 import type { FoundAccounts } from "./stored-accounts.ts";
 import { entryWords, type Target } from "./target.ts";
@@ -82,11 +82,10 @@ export function compareBatches(
 export function compareArchive(
   { segments = 0 }: Claims,
   due: readonly DueFiles[],
-  failures: ReadonlyMap<Segment, string>,
+  failures: ReadonlyMap<Segment, Damage>,
 ): Shortfalls {
-  const groups = Map.groupBy(failures, ([{ number }, why]) => {
-    if (why.includes(NOT_FOR_KEY)) return why.slice(why.indexOf(NOT_FOR_KEY));
-    if (!why.endsWith(" is missing")) return "corrupt";
+  const groups = Map.groupBy(failures, ([{ number }, { kind, state }]) => {
+    if (kind !== "missing") return state;
     const isLate = number > segments && due.some(({ first, last }) => first <= number && number <= last);
     return isLate ? NOT_UPLOADED : "missing";
   });
@@ -97,7 +96,7 @@ export function compareArchive(
       members.map(([{ number }]) => number),
       state,
     );
-    if (state !== NOT_UPLOADED) gaps.push(one);
+    if (state !== NOT_UPLOADED) gaps.push({ ...one, ...keyFieldOf(members[0]![1]) });
     else lags.push({ ...one, text: `${one.text}, or lost on the nodes too` });
   }
   return { gaps, lags };

@@ -19,9 +19,10 @@ import { exitCodes } from "../../lib/exit-codes.ts";
 import { copyArchive, type FileSource } from "../archive/copy-archive.ts";
 import { neededSegments } from "../archive/needed-segments.ts";
 import { Replay } from "../offline/replay.ts";
-import { isDamage, NOT_FOR_KEY, type Opener } from "./backup-key.ts";
+import { isDamage, type Opener } from "./backup-key.ts";
 import { type Claims, claimsOf, compareArchive, compareBatches, compareBook } from "./claims.ts";
 import { ClosedLater } from "./closed-later.ts";
+import { type Damage, damageOf, keyFieldOf } from "./damage.ts";
 import { asDropped, droppedFrom } from "./dropped.ts";
 import { ProtectedLater } from "./protected-later.ts";
 import { type Gap, keyAdvice, noAccounts, refuseGaps, type Shortfalls, timeOf } from "./gaps.ts";
@@ -37,7 +38,7 @@ interface Loaded {
   readonly name: string;
   readonly entries: readonly CommittedEntry[];
   /** Why it has no entries, if it is damaged. */
-  readonly damage?: string;
+  readonly damage?: Damage;
 }
 
 /** A replay ends at its target, at the end of the backup, or at a hole. */
@@ -61,7 +62,9 @@ export class ContinuousCopy {
   readonly #archive: ArchiveFolder;
   readonly #progress: (line: string) => void;
   /** Why a file of the archive could not be read, by its number. */
-  readonly #failures = new Map<number, string>();
+  readonly #failures = new Map<number, Damage>();
+  /** The failures that need no line of progress of their own. */
+  readonly #summedUp = new Set<string>();
 
   /** @param archive gets the archive's files */
   constructor(copy: BookCopy, open: Opener, archive: ArchiveFolder, progress: (line: string) => void) {
@@ -88,7 +91,7 @@ export class ContinuousCopy {
     const replay = await this.#base(snapshots, target);
     await copyArchive(replay.book, this.#files, this.#archive, (line) => {
       // The gaps sum these up.
-      if (!line.includes(NOT_FOR_KEY) && !line.endsWith(" is missing")) this.#progress(line);
+      if (!this.#summedUp.delete(line)) this.#progress(line);
     });
     const witness = new WitnessWatch(replay, names.clusterId, claims);
     const ending = await this.#follow(replay, target, snapshots.at(-1)?.index ?? 0, witness);
@@ -155,19 +158,21 @@ export class ContinuousCopy {
   }
 
   async keys(): Promise<RestorableKeys> {
-    let why = `${this.#copy.keysName} is missing`;
+    let why: Partial<Damage> = { text: `${this.#copy.keysName} is missing` };
     try {
       const keys = await keysOf(this.#copy, this.#open);
       if (keys !== undefined) return { keys, gaps: [] };
     } catch (error) {
       if (!isDamage(error)) throw error;
-      why = error.message;
+      why = damageOf(error);
     }
     // This is the first object that is read, so the cause is most often a wrong key.
-    const text = `${why}. Check the key`;
+    const text = `${why.text}. Check the key`;
     return {
       keys: undefined,
-      gaps: [{ part: "keys", text, toGoOn: "continue without the receipt key", isHole: true }],
+      gaps: [
+        { part: "keys", text, toGoOn: "continue without the receipt key", isHole: true, ...keyFieldOf(why) },
+      ],
     };
   }
 
@@ -192,16 +197,19 @@ export class ContinuousCopy {
     if (accounts !== undefined) {
       const { copied, gaps, lags } = await compareAccounts(accounts.read(), claimed, latest);
       const gap = accounts.hole ?? gaps[0] ?? compareBatches(ownClaims, found, copied.at);
-      const named = gap && damage?.includes(NOT_FOR_KEY) === true && !gap.text.includes(NOT_FOR_KEY);
-      const all = gap === undefined ? [] : [named ? { ...gap, text: `${damage}, so ${gap.text}` } : gap];
+      const named = gap && damage?.kind === "otherKey" && !gap.hasOtherKey;
+      const all =
+        gap === undefined
+          ? []
+          : [named ? { ...gap, text: `${damage.text}, so ${gap.text}`, ...keyFieldOf(damage) } : gap];
       return { accounts: accounts.read, copied, isEmptied, gaps: all, lags: gap === undefined ? lags : [] };
     }
     const toGoOn = "continue without accounts";
     let gap = compareBatches(ownClaims, found);
     if ((await this.#copy.accounts()).length > 0) {
       const when = accountsTime === undefined ? "" : ` up to ${timeOf(accountsTime)}`;
-      const text = `there is no usable copy of the accounts${when}${damage === undefined ? "" : `: ${damage}`}`;
-      gap = { part: "accounts", text, toGoOn, isHole: true };
+      const text = `there is no usable copy of the accounts${when}${damage === undefined ? "" : `: ${damage.text}`}`;
+      gap = { part: "accounts", text, toGoOn, isHole: true, ...keyFieldOf(damage) };
     } else if (claimed?.position.change !== undefined)
       gap ??= {
         ...shortAccounts("there is no copy of the accounts, but the backup calls them complete"),
@@ -236,18 +244,18 @@ export class ContinuousCopy {
     let segments = replay.book.archive.segments.length;
     let lastName: string | undefined;
     // A later object may fill the hole: leaders overlap, and send again what the place has lost.
-    let hole: string | undefined;
+    let hole: Partial<Damage> | undefined;
     for await (const { name, entries, damage } of this.#entriesAfter(replay, () => hole !== undefined)) {
       hole ??= damage;
       for (const entry of entries) {
         if (entry.index === replay.index && entry.at !== replay.at && lastName !== undefined) {
           const why = `two systems ran on copies of one book: ${lastName} and ${name} differ. Move the wrong system's objects away`;
-          return holeAfter(replay, why);
+          return holeAfter(replay, { text: why });
         }
         if (entry.index <= replay.index) continue;
         if (replay.index === target.index) return "target";
         if (entry.index > replay.index + 1) {
-          hole ??= `the entries before ${entry.index} are missing`;
+          hole ??= { text: `the entries before ${entry.index} are missing` };
           break;
         }
         if (isPast(entry, target)) return "target";
@@ -262,7 +270,7 @@ export class ContinuousCopy {
       this.#objects.reportNowAndThen(`applied up to ${entryWords(replay)} …`);
     }
     if (replay.index === target.index) return "target";
-    if (replay.index < snapshotIndex) hole ??= `the entries up to ${snapshotIndex} are missing`;
+    if (replay.index < snapshotIndex) hole ??= { text: `the entries up to ${snapshotIndex} are missing` };
     return hole === undefined ? "end" : holeAfter(replay, hole);
   }
 
@@ -281,7 +289,7 @@ export class ContinuousCopy {
       const entries = buffer(this.#objects.read(name)).then(
         (bytes) => ({ name, entries: decodeEntries(bytes) }),
         (error: unknown) => {
-          if (isDamage(error)) return { name, entries: [], damage: error.message };
+          if (isDamage(error)) return { name, entries: [], damage: damageOf(error) };
           throw error;
         },
       );
@@ -298,8 +306,10 @@ export class ContinuousCopy {
       return undefined;
     } catch (error) {
       if (!isDamage(error)) throw error;
-      this.#failures.set(segment.number, error.message);
-      return error.message;
+      const damage = damageOf(error);
+      this.#failures.set(segment.number, damage);
+      if (damage.kind !== "corrupt") this.#summedUp.add(damage.text);
+      return damage.text;
     }
   };
 }
@@ -339,7 +349,7 @@ class WitnessWatch {
 function requireReached(replay: Replay, target: Target, gaps: readonly Gap[]): void {
   const hole = gaps.find(({ part }) => part === "book");
   if (replay.index === 0 && hole !== undefined) {
-    const why = gaps.map(({ part, text }) => (part === "book" ? text.split(". The book is")[0] : text));
+    const why = gaps.map((gap) => gap.why ?? gap.text);
     const lines = [
       `the backup has no usable snapshot${(target.index ?? target.time) === undefined ? "" : " for that entry"}: ${why.toReversed().join(", and ")}`,
     ];
@@ -356,7 +366,8 @@ function requireReached(replay: Replay, target: Target, gaps: readonly Gap[]): v
     : new CommandError(`${ends}: ${hole.text}`, exitCodes.damaged);
 }
 
-function holeAfter(replay: Replay, why: string): Gap {
+function holeAfter(replay: Replay, cause: Partial<Damage>): Gap {
+  const why = cause.text;
   const text = `${why}. The book is complete up to ${entryWords(replay)}`;
-  return { part: "book", text, toGoOn: "discard the later entries", isHole: true };
+  return { part: "book", text, why, toGoOn: "discard the later entries", isHole: true, ...keyFieldOf(cause) };
 }

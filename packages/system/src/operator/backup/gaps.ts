@@ -1,15 +1,18 @@
 // What a backup lacks. A gap is something that the backup claims to have, and stops a restore. A lag is something that
 // it admits to lack, as after any disaster, and only warns.
 import { exitCodes } from "../../lib/exit-codes.ts";
-import { NOT_FOR_KEY } from "./backup-key.ts";
 import { NeedsOption } from "./needs-option.ts";
 
 export interface Shortfall {
   readonly part: "book" | "accounts" | "archive" | "keys";
   readonly text: string;
+  /** The part is there, but encrypted to another key. */
+  readonly hasOtherKey?: true;
 }
 
 export interface Gap extends Shortfall {
+  /** The cause alone, if `text` goes on to say how far the part is complete. */
+  readonly why?: string | undefined;
   /** Completes "To …, add --accept-gaps". */
   readonly toGoOn: string;
   /** The part cannot be read as far as it is stored. Otherwise only the other parts show that its end is missing. */
@@ -67,7 +70,7 @@ export function withoutAccounts({ gaps, lags }: Shortfalls): Shortfalls {
 }
 
 export function keyAdvice(all: readonly Shortfall[]): string[] {
-  return all.some(({ text }) => text.includes(NOT_FOR_KEY))
+  return all.some(({ hasOtherKey }) => hasOtherKey)
     ? [
         "What is encrypted to another key is not lost. Append that key's file to the one that --key names, and run this again.",
       ]

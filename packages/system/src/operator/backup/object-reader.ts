@@ -1,7 +1,6 @@
 import type { Place } from "@quorumbook/node-server/operations";
-import { CommandError } from "../../lib/command-error.ts";
-import { exitCodes } from "../../lib/exit-codes.ts";
 import type { Opener } from "./backup-key.ts";
+import { UnusableObject } from "./damage.ts";
 
 const PROGRESS_MS = 2_000;
 const MEGABYTE = 1_000_000;
@@ -22,7 +21,7 @@ export class ObjectReader {
   /** @throws CommandError, for which `isDamage` holds if the object is missing or unusable */
   async *read(name: string): AsyncGenerator<Uint8Array> {
     const data = await this.#place.get(name);
-    if (data === undefined) throw new CommandError(`${name} is missing`, exitCodes.damaged);
+    if (data === undefined) throw new UnusableObject(name, "missing", "missing");
     let bytes = 0;
     for await (const chunk of this.#open(name, data)) {
       bytes += chunk.length;

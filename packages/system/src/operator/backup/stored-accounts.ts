@@ -16,6 +16,7 @@ import {
   type StoredChanges,
 } from "@quorumbook/node-server/operations";
 import { isDamage, unlessDamage } from "./backup-key.ts";
+import { type Damage, damageOf, keyFieldOf } from "./damage.ts";
 import { type Gap, timeOf } from "./gaps.ts";
 import type { ObjectReader } from "./object-reader.ts";
 
@@ -37,7 +38,7 @@ export interface FoundAccounts {
   /** A newer copy was passed over, because it lacks the book's customers. */
   readonly isEmptied: boolean;
   /** Why the newest copy cannot be read. */
-  readonly damage: string | undefined;
+  readonly damage: Damage | undefined;
 }
 
 /** Objects that are downloaded ahead of the one that is applied. */
@@ -48,7 +49,7 @@ export class StoredAccountsReader {
   readonly #objects: ObjectReader;
   /** Takes the accounts of this time, and not the newest. */
   readonly #time: number | undefined;
-  #damage: string | undefined;
+  #damage: Damage | undefined;
 
   constructor(copy: BookCopy, objects: ObjectReader, time: number | undefined) {
     this.#copy = copy;
@@ -114,7 +115,7 @@ export class StoredAccountsReader {
       return await checkAccounts(this.#objects.read(name));
     } catch (error) {
       if (!isDamage(error)) throw error;
-      this.#damage ??= error.message;
+      this.#damage ??= damageOf(error);
       this.#objects.progress(error.message + next);
       return undefined;
     }
@@ -144,19 +145,25 @@ export class StoredAccountsReader {
   /** A later object may fill a hole, because leaders overlap. What stays behind one cannot be used. */
   async #chain(start: Continued & { readonly upTo: number }, objects: readonly StoredChanges[]) {
     const accounts = new ChangedAccounts(start.read, start.upTo);
-    let hole: string | undefined;
+    let hole: Partial<Damage> | undefined;
     let { until } = start;
     for await (const { name, at: namedAt, upTo, changes } of this.#load(objects)) {
-      const at = typeof changes === "string" ? namedAt : Math.min(namedAt, changes.at);
+      const at = "damage" in changes ? namedAt : Math.min(namedAt, changes.at);
       if (at > (this.#time ?? at)) break;
-      const outcome = typeof changes === "string" ? undefined : accounts.add(changes);
+      const outcome = "damage" in changes ? undefined : accounts.add(changes);
       if (outcome === "added") [hole, until] = [undefined, at];
-      if (outcome === "apart") hole ??= `the changes before ${name} are missing`;
-      if (typeof changes === "string" && upTo > accounts.upTo) hole ??= changes;
+      if (outcome === "apart") hole ??= { text: `the changes before ${name} are missing` };
+      if ("damage" in changes && upTo > accounts.upTo) hole ??= changes.damage;
       this.#objects.reportNowAndThen(`read the changes of the accounts up to ${timeOf(at)} …`);
     }
-    const text = `${hole}. The accounts are complete up to ${timeOf(until)}`;
-    const gap: Gap = { part: "accounts", text, toGoOn: "discard their later changes", isHole: true };
+    const text = `${hole?.text}. The accounts are complete up to ${timeOf(until)}`;
+    const gap: Gap = {
+      part: "accounts",
+      text,
+      toGoOn: "discard their later changes",
+      isHole: true,
+      ...keyFieldOf(hole),
+    };
     return {
       ...start,
       read: () => accounts.copy(),
@@ -168,11 +175,13 @@ export class StoredAccountsReader {
 
   /** For a damaged object, it gives the reason. */
   async *#load(objects: readonly StoredChanges[]) {
-    const loading: Promise<StoredChanges & { readonly changes: ReadChanges | string }>[] = [];
+    const loading: Promise<
+      StoredChanges & { readonly changes: ReadChanges | { readonly damage: Damage } }
+    >[] = [];
     for (const stored of objects) {
       const loaded = readChanges(this.#objects.read(stored.name))
         .catch((error: unknown) => {
-          if (isDamage(error)) return error.message;
+          if (isDamage(error)) return { damage: damageOf(error) };
           throw error;
         })
         .then((changes) => ({ ...stored, changes }));

@@ -4,7 +4,6 @@ import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { verifyArchive } from "../archive/verify-archive.ts";
 import type { Output } from "../lib/output.ts";
-import { NOT_FOR_KEY } from "./backup-key.ts";
 import { describeAccounts } from "./describe-accounts.ts";
 import { type Gap, shortfallLines, textsOf } from "./gaps.ts";
 import type { Restorable } from "./restorable.ts";
@@ -103,7 +102,7 @@ function shortness(gaps: readonly Gap[], isContinuous: boolean): Fault {
   const remedy = isContinuous
     ? "If this is a copy of the backup, copy it again. If the book still runs, the leader uploads what is missing within an hour, and a corrupt object once you have deleted it"
     : "Make a new backup";
-  const message = gaps.some(({ text }) => text.includes(NOT_FOR_KEY))
+  const message = gaps.some(({ hasOtherKey }) => hasOtherKey)
     ? "a part of the backup is encrypted to another key. Delete nothing, and verify it with both keys in one file"
     : `the backup has ${gaps.length === 1 ? "a gap" : `${gaps.length} gaps`}, so a restore needs --accept-gaps. ${remedy}`;
   return { word: "incomplete", message, code: exitCodes.damaged };

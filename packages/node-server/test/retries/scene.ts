@@ -10,6 +10,7 @@ export type Write = readonly [request: string, body?: unknown, as?: string | und
 export interface Body extends Record<"bet" | "multiple" | "payment", { readonly id: number }> {
   readonly id: number;
   readonly priceVersion: number;
+  readonly previewHash: string;
   readonly outcomes: readonly [{ readonly odds: number }];
   readonly items: readonly [Record<"id" | "fixtureId" | "creditId", number> & { readonly gameIds: [number] }];
 }

@@ -34,6 +34,8 @@ export function backupKeyCommand(program: Command, shell: Shell): void {
 
 /** With `>> quorumbook.env`, the setting must not continue a last line that has no line end. */
 function isAppending(): boolean {
+  // A simulated process has no descriptor.
+  if (!("fd" in process.stdout)) return false;
   const target = fstatSync(process.stdout.fd);
   return target.isFile() && target.size > 0;
 }

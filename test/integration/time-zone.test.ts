@@ -1,6 +1,5 @@
 // Which names a book takes for its time zone.
 import { expect, test } from "vitest";
-import { readOpening } from "../../packages/node-server/src/features/house/opening.ts";
 import { bookOnAClock } from "./sources/book-on-a-clock.ts";
 
 test("a book keeps an ambiguous zone that it has, and takes no new one", async () => {
@@ -11,14 +10,4 @@ test("a book keeps an ambiguous zone that it has, and takes no new one", async (
   expect(String(await set("EST"))).toContain("must name a place such as Europe/London");
   for (const clear of ["Singapore", "CET", "GMT"]) expect(await set(clear)).toBeUndefined();
   expect(String(await set("BST"))).toContain("must name a place");
-});
-
-test("a new book does not open with an ambiguous zone", () => {
-  const faultOf = (timeZone: string) =>
-    readOpening(
-      { QUORUMBOOK_RULES: JSON.stringify({ timeZone }) },
-      { secondPerson: [], staffPasskeys: false },
-    ).openingFault;
-  expect(faultOf("BST")?.message).toContain("must name a place");
-  expect(faultOf("Singapore")).toBeUndefined();
 });

@@ -54,9 +54,8 @@ test("a player with Yes and No is shown the profit that selling both brings", ()
   const order = hedged(book);
   const [yes, no] = book.positions("ben");
   expect(yes!.profitCents! + no!.profitCents!).toBe(-17);
-  expect([yes!.total, no!.total]).toEqual(
-    Array(2).fill({ stakeLeftCents: 200, salePriceCents: 227, profitCents: 27 }),
-  );
+  for (const { total } of [yes!, no!])
+    expect(total).toEqual({ stakeLeftCents: 200, salePriceCents: 227, profitCents: 27 });
   expect(() => book.sell({ ...order, pick: undefined, priceCents: 0 } as never)).toThrow("pick");
   expect(() => book.sell({ ...order, stakeCents: 10, priceCents: 0 } as never)).toThrow("pick");
   expect(() => book.sell({ ...order, answer: "Yes", priceCents: 0 } as never)).toThrow("pick");
@@ -104,7 +103,7 @@ test("every method that returns a list uses or refuses an option", () => {
     expect.arrayContaining(["customers", "chanceHistory", "betsOn", "history"]),
   );
   for (const [name, call] of Object.entries(calls)) expect(() => call({ offset: 1 }), name).toThrow("offset");
-  expect(() => Reflect.apply(book.betsOn, book, [{ question }, { limit: 1 }])).toThrow("limit");
+  expect(() => book.betsOn(...([{ question }, { limit: 1 }] as unknown as [never]))).toThrow("limit");
   expect(book.customers({ limit: 2 })).toEqual(["ann", "ben"]);
   expect(book.customers({ limit: 2, after: "ben" })).toEqual(["cem"]);
   expect(() => book.customers({ after: "nobody" })).toThrow(RangeError);

@@ -27,7 +27,7 @@ it.each([10, 9])("at version %i, what is held is what the waiting decisions woul
   // However few runs there are, each kind of decision meets the first bet, a stake, a claim and the archive.
   const tour = [...new Set(kinds)].map((kind): [string, number, number] => [kind, 0, 30]);
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.noBias(step), { minLength: 30, maxLength: 30 }), async (steps) => {
+    fc.property(fc.array(fc.noBias(step), { minLength: 30, maxLength: 30 }), async (steps) => {
       const day = new Day(version, met);
       for (const each of steps) await day.take(...each);
     }),

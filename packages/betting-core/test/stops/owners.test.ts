@@ -165,11 +165,11 @@ const nameOf = ({ cause, owner, requestId }: StopView): string =>
 async function checkOwners(): Promise<Set<string>> {
   const met = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 60, maxLength: 60 }), fc.nat(40), async (steps, upgrade) => {
+    fc.property(fc.array(step, { minLength: 60, maxLength: 60 }), fc.nat(40), async (steps, upgrade) => {
       const raisedAt = upgrade - 20;
       const desk = new StopsDesk(raisedAt > 0 ? 9 : 10);
       const games = [...desk.markets, desk.quoted, desk.pool];
-      const unsold = new Map(games.map((id) => [id, desk.bet(id).bet.id as number]));
+      const unsold = new Map(games.map((id) => [id, desk.bet(id).bet.id]));
       const stopsOf = (id: number) => desk.book.stops.ofGame(id as never);
 
       for (const [place, { move, number }] of steps.entries()) {

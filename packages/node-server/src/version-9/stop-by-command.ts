@@ -66,12 +66,12 @@ export class StopByCommand implements SubmitWatcher {
   /** The release that filed a request may have left its markets open. So this comes before a node's first bet. */
   #catchUp(): Promise<void> | undefined {
     const { protections } = this.#services();
-    const done = (): undefined => void (this.#isCaughtUp = true);
+    const finish = (): undefined => void (this.#isCaughtUp = true);
     const working = protections.refresh();
-    if (working === undefined && protections.unenforced().length === 0) return done();
+    if (working === undefined && protections.unenforced().length === 0) return finish();
     return Promise.resolve(working)
       .then(() => this.#follow(new Set()))
-      .then(done);
+      .then(finish);
   }
 
   async #follow(before: ReadonlySet<number>): Promise<void> {

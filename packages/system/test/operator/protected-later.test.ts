@@ -65,7 +65,7 @@ describe.each([9, 10])("a book of version %i that is restored to an earlier time
     const { regained } = read;
     await using folder = await mkdtempDisposable(join(tmpdir(), "note-"));
     await writeRestoreNote(folder.path, { index: 1, protections: regained.map(({ command }) => command) });
-    const note = await readRestoreNote(folder.path, expect.fail);
+    const note = await readRestoreNote(folder.path, (why) => expect.fail(why));
     // A new leader begins again.
     for (let leaders = 0; leaders < 2; leaders++)
       for (const command of regainingCommands(() => restored, note!.protections))

@@ -36,7 +36,7 @@ export function doubtBy(
   // A review of the profit shows the gift.
   if (gift === 0 || hasDeposited || review !== undefined) return undefined;
   // The rules can give the gift itself away.
-  return state.rules.welcome.stakeFirst !== false || amount - net > gift ? "gift" : undefined;
+  return state.rules.welcome.stakeFirst || amount - net > gift ? "gift" : undefined;
 }
 
 /** It reads no file. A book with a cashier gives no play money, so none can come after the first answer. */

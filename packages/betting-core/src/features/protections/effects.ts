@@ -56,7 +56,7 @@ export function effectOfStart(state: BookState, match: FixtureRecord, start: Ite
 }
 
 function effectOfResults(state: BookState, results: readonly NewResult[], isSteady: boolean): Effect {
-  const byGame = new Map(results.map((each) => [each.game.text.id as number, each]));
+  const byGame = new Map(results.map((each) => [each.game.text.id, each]));
   return {
     games: new Set(byGame.keys()),
     facts: factsOf(state, { grades: gradesOf(results) }),

@@ -17,7 +17,6 @@ import { lowestLimits, termsAfter } from "@quorumbook/betting-core/internal";
 import { decimalText } from "@quorumbook/server-kit";
 
 const DAY_MS = 86_400_000;
-const WHOLE_SHARE_BP = 10_000;
 const REASON = "It stood before the book was restored to an earlier time";
 
 /** A protection that the restored book lacks, and the command that gives it back. */
@@ -48,6 +47,7 @@ export class ProtectedLater {
 
   take(command: Command, at: number): void {
     this.#end = at;
+    // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- few commands protect a customer
     switch (command.type) {
       case "setLimits":
         return this.#setLimits(command, at);
@@ -138,7 +138,7 @@ export class ProtectedLater {
   #setTerms(command: CommandOf<"setTerms">, at: number): void {
     const { userId, onlyStricter } = command;
     const before = this.#terms.get(userId)?.terms ?? this.#book.terms(userId);
-    const { shareBp = WHOLE_SHARE_BP, risk } = this.#book.rules();
+    const { shareBp, risk } = this.#book.rules();
     if (onlyStricter === true && loosensTerms(before, command, shareBp, risk !== undefined)) return;
     this.#terms.set(userId, { terms: termsAfter(before, command), at });
   }

@@ -13,7 +13,6 @@ import { ChooseCompetition } from "./choose-competition.tsx";
 import { useFeedAccounts } from "./feed-accounts.tsx";
 import { type Following, isStarting, type Offer } from "./use-competitions.ts";
 
-
 /** It stands below the round, once the checklist has gone. */
 export function CompetitionsPanel({ following }: { following: Following }) {
   if (!following.value?.followed.length) return null;

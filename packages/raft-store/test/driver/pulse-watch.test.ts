@@ -85,6 +85,26 @@ test("once a firewall drops the pulses, the leader's next long task raises no al
   expect([waitMs(), alarms]).toEqual([undefined, []]);
 });
 
+test("when a firewall lets the pulses through again, the wait is as short as before", () => {
+  const { watch, run, pulse, waitMs } = follower();
+  run(1_000, pulse());
+  run(500, () => watch.onMessage(LEADER));
+  run(1_000, pulse());
+  expect(waitMs()).toBe(140);
+});
+
+test.each([
+  [150, 480],
+  [160, undefined],
+])("after a gap of %i ms the wait is %s, because it stays below the election time-out", (gapMs, expected) => {
+  const { watch, run, pulse, waitMs } = follower();
+  run(1_000, pulse());
+  run(gapMs - 20);
+  run(TICK_MS, () => watch.onMessage(LEADER));
+  run(13 * TICK_MS, pulse());
+  expect(waitMs()).toBe(expected);
+});
+
 test("a follower's own pause neither raises an alarm nor lengthens its wait", () => {
   const { tick, run, pulse, alarms, waitMs } = follower();
   run(1_000, pulse());
@@ -147,7 +167,7 @@ test.each([
     for (; arrivals.at(-1)! <= runtime.nowMs; arrivals.pop()) watch.onPulse(LEADER);
   });
   expect(alarms).toEqual([]);
-  expect(waitMs()).toBeGreaterThan(140);
+  expect(waitMs() ?? Infinity).toBeGreaterThan(140);
 });
 
 test("only a leader sends pulses often", () => {

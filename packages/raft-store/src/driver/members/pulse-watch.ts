@@ -99,7 +99,10 @@ export class PulseWatch {
     if (watched?.nodeId !== from || watched.pulsedAt === undefined) return;
     watched.heardAt = this.#now();
     // Messages without pulses: something drops the pulses, so the leader's next long task would look like its death.
-    if (watched.heardAt - watched.pulsedAt >= WAIT_MS_MIN * this.#scale) watched.pulses = 0;
+    const gapMs = watched.heardAt - watched.pulsedAt;
+    if (gapMs >= WAIT_MS_MIN * this.#scale) watched.pulses = 0;
+    // A gap of this length comes from a firewall or a change of the secret, and must not lengthen the wait for later pulses.
+    if (gapMs >= this.#options.tuning.electionTimeoutMs) watched.pulsedAt = undefined;
   }
 
   tick(): void {
@@ -130,7 +133,9 @@ export class PulseWatch {
     const now = this.#now();
     const learnedMs = LEADER_EVERY_MS * this.#scale + WAIT_PER_DELAY * this.#longestDelayMs(now);
     const waitMs = Math.max(WAIT_MS_MIN * this.#scale, learnedMs);
-    return now - watched.heardAt >= waitMs ? watched : undefined;
+    const silentMs = now - watched.heardAt;
+    // The election timer runs for up to twice the time-out. An alarm in that span would add elections on a bad network.
+    return silentMs >= waitMs && silentMs < this.#options.tuning.electionTimeoutMs ? watched : undefined;
   }
 
   #longestDelayMs(now: number): number {

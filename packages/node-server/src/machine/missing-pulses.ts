@@ -17,6 +17,6 @@ export function missingPulses({
   if (silent.length === 0) return [];
   const text = `The node ${nodeId} receives no pulses from ${silent.map((member) => member.nodeId).join(" and ")}.`;
   const address = members.find((member) => member.nodeId === nodeId)?.address ?? "its Raft port";
-  const remedy = `Let UDP from the other machines through to ${address}, and run this release on all of them. ${OR_OFF}`;
+  const remedy = `Let UDP from the other machines through to ${address}. A node of an older release sends no pulses, and nor does one that has them turned off. ${OR_OFF}`;
   return [itemOf("no-pulses", text, remedy, nodeId)];
 }

@@ -106,7 +106,7 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
     write(
       placement !== undefined
         ? "The book is set up. A start that is waiting for it continues automatically.\n"
-        : `This is the first machine of a cluster. The others must reach ${host} on the ports ${first} and ${first + 1}.\n` +
+        : `This is the first machine of a cluster. The others must reach ${host} on the TCP ports ${first} and ${first + 1}, and on the UDP port ${first + 1}.\n` +
             `After ${typedCommand("start")}, ${typedCommand("join-token")} lets one more join.\n`,
     );
     if (!hasDatabase && placement?.others.length !== 0)

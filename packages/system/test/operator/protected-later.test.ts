@@ -46,10 +46,10 @@ describe.each([9, 10])("a book of version %i that is restored to an earlier time
       .outcome;
 
   /** A number among the later commands lets so much time pass. */
-  async function restoreOver(earlier: object[], later: (object | number)[]) {
+  async function restoreOver(earlier: object[], later: (object | number)[], rules = {}) {
     const old = createBook();
     const opening = { openingBankroll: 1e6, welcomeBalance: 0, refuseUnsafePricing: false, version };
-    apply(old, { type: "openBook", ...opening, rules: { linkAccounts: true } }, START);
+    apply(old, { type: "openBook", ...opening, rules: { linkAccounts: true, ...rules } }, START);
     for (const actor of CUSTOMERS.slice(0, -1)) apply(old, { type: "openAccount", actor }, START);
     for (const command of earlier) apply(old, command, START);
     const restored = await restoreBook(old.snapshot().encode());
@@ -64,11 +64,15 @@ describe.each([9, 10])("a book of version %i that is restored to an earlier time
     }
     const { regained } = read;
     await using folder = await mkdtempDisposable(join(tmpdir(), "note-"));
-    await writeRestoreNote(folder.path, { index: 1, protections: regained.map(({ command }) => command) });
+    await writeRestoreNote(folder.path, { index: 1, protections: regained });
     const note = await readRestoreNote(folder.path, (why) => expect.fail(why));
     // A new leader begins again.
     for (let leaders = 0; leaders < 2; leaders++)
-      for (const command of regainingCommands(() => restored, note!.protections))
+      for (const command of regainingCommands(
+        () => restored,
+        () => at,
+        note!.protections,
+      ))
         expect(apply(restored, command, at + 1_000).status).toBe("accepted");
     return { old, restored, regained };
   }
@@ -113,6 +117,23 @@ describe.each([9, 10])("a book of version %i that is restored to an earlier time
     const { old, restored, regained } = await restoreOver(earlier, later);
     expect(regained).not.toEqual([]);
     expect(protectionsIn(restored)).toEqual(protectionsIn(old));
+  });
+
+  it.each([
+    [180 * DAY, true],
+    [180 * DAY - 1, undefined],
+    [365 * DAY, true],
+  ])("keeps whether a break of %i ms waits for the customer's return", async (length, waits) => {
+    const until = START + length;
+    const later = [limits("ann", { excludedUntil: until }), exclude("ben", until), DAY];
+    const { old, restored } = await restoreOver([], later, { confirmLoosening: true });
+    // What is left of the first would be too short, so it lasts 180 days from the restore.
+    const end = length === 180 * DAY ? until + DAY + 60_000 : until;
+    for (const userId of ["ann", "ben"]) {
+      const breakIn = (book: Book) => book.persons.of(userId as never, book.at).breaks[0]!;
+      expect([breakIn(old).waitsForReturn, breakIn(restored).waitsForReturn]).toEqual([waits, waits]);
+      expect(breakIn(restored).until).toBe(end);
+    }
   });
 
   it("regains nothing that had ended by the backup's end, and loosens nothing", async () => {

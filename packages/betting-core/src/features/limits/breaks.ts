@@ -9,7 +9,7 @@ import { DAY_MS } from "./limit-windows.ts";
 export const BREAKS: TableDeclaration = { tag: 111, section: 91, digestPart: "accounts" };
 
 /** With the rule `confirmLoosening`, a break of this length does not end by itself. */
-const LONG_BREAK_MS = 180 * DAY_MS;
+export const LONG_BREAK_MS = 180 * DAY_MS;
 
 /** Who has set a break: the customer, a member of staff, or the key of a program that reads a national register. */
 export type BreakSource = "own" | "staff" | "register";

@@ -100,7 +100,7 @@ async function giveName(duties: Duties): Promise<boolean> {
   const command = gapCommand(book(), gapFrom?.()) ?? nameBookCommand(book(), id, restoreNote);
   const { closed, protections } = dueNote(book(), id, restoreNote) ?? {};
   const kept = clusterId === undefined ? [] : keepClosedCommands(book(), clusterId, closed);
-  for (const some of [kept, regainingCommands(book, protections), [command]])
+  for (const some of [kept, regainingCommands(book, () => log.now(), protections), [command]])
     for (const one of some) await log.submit(one, COMMIT_WAIT_MS);
   return true;
 }

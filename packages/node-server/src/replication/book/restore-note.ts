@@ -5,7 +5,6 @@ import { join } from "node:path";
 import {
   type Book,
   CodecError,
-  type Command,
   decodeCommand,
   type Dropped,
   type NameBook,
@@ -18,6 +17,7 @@ import type { StopRecord } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { compileGuard } from "../../contract/validation.ts";
 import { bookIdOf } from "./book-id.ts";
+import type { LaterProtection } from "./regain-protections.ts";
 
 const FILE = "restore-note.json";
 
@@ -35,7 +35,7 @@ export interface RestoreNote {
   readonly dropped?: readonly Dropped[] | undefined;
   readonly closed?: Closed | undefined;
   /** These give customers back what protected them at the backup's end. */
-  readonly protections?: readonly Command[] | undefined;
+  readonly protections?: readonly LaterProtection[] | undefined;
   /** It also counts for a book without a name. Such a book may have run on for years beside a note that lacks this. */
   readonly bindsUnnamed?: boolean | undefined;
 }
@@ -54,7 +54,14 @@ const Note = Type.Object({
       membersOnly: Type.Optional(Type.Boolean()),
     }),
   ),
-  protections: Type.Optional(Type.Array(Type.String({ description: "A command's bytes in base64" }))),
+  protections: Type.Optional(
+    Type.Array(
+      Type.Object({
+        command: Type.String({ description: "Its bytes in base64" }),
+        waitsForReturn: Type.Optional(Type.Boolean()),
+      }),
+    ),
+  ),
   dropped: Type.Optional(
     Type.Array(
       Type.Object({
@@ -68,7 +75,10 @@ const Note = Type.Object({
 });
 
 export async function writeRestoreNote(dataDir: string, note: RestoreNote): Promise<void> {
-  const protections = note.protections?.map((command) => encodeCommand(command).toBase64());
+  const protections = note.protections?.map(({ command, waitsForReturn }) => ({
+    command: encodeCommand(command).toBase64(),
+    waitsForReturn,
+  }));
   await writeDurably(join(dataDir, FILE), JSON.stringify({ ...note, protections, bindsUnnamed: true }));
 }
 
@@ -85,7 +95,10 @@ export async function readRestoreNote(
       return {
         ...note,
         dropped: note.dropped?.map((each) => ({ ...each, at: unixMillis(each.at) })),
-        protections: note.protections?.map((text) => decodeCommand(Uint8Array.fromBase64(text))),
+        protections: note.protections?.map((each) => ({
+          ...each,
+          command: decodeCommand(Uint8Array.fromBase64(each.command)),
+        })),
       };
   } catch (error) {
     if (!(error instanceof CodecError || error instanceof SyntaxError)) throw error;

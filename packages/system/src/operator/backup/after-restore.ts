@@ -12,8 +12,7 @@ export function noteRestore(
   dataDir: string,
   { index, at, completeUntil = at, dropped, regained = [], closed }: Restorable,
 ): Promise<void> {
-  const protections = regained.map(({ command }) => command);
-  return writeRestoreNote(dataDir, { index, completeUntil, dropped, closed, protections });
+  return writeRestoreNote(dataDir, { index, completeUntil, dropped, closed, protections: regained });
 }
 
 export function afterRestoreLines({

@@ -13,7 +13,7 @@ import {
   unixMillis,
   type UserId,
 } from "@quorumbook/betting-core";
-import { lowestLimits, termsAfter } from "@quorumbook/betting-core/internal";
+import { LONG_BREAK_MS, lowestLimits, termsAfter } from "@quorumbook/betting-core/internal";
 import { decimalText } from "@quorumbook/server-kit";
 
 const DAY_MS = 86_400_000;
@@ -24,6 +24,8 @@ export interface Regained extends Dropped {
   /** Staff or an API key have set it, and not the customer or the auth server. */
   readonly isByStaff: boolean;
   readonly command: Command;
+  /** It is a break that ends only with the customer's confirmation. */
+  readonly waitsForReturn?: boolean;
 }
 
 type Timed<Value> = Value & { readonly at: number };
@@ -34,7 +36,7 @@ type Choice = Timed<{ current: Limits; pending?: Timed<{ limits: Limits }> | und
 export class ProtectedLater {
   readonly #book: Book;
   /** By account and source. */
-  readonly #breaks = new Map<string, Break>();
+  readonly #breaks = new Map<string, Break & { readonly since: number }>();
   readonly #limits = new Map<UserId, Choice>();
   readonly #terms = new Map<UserId, Timed<{ terms: CustomerTerms }>>();
   #links: Link[] = [];
@@ -112,7 +114,12 @@ export class ProtectedLater {
 
   #lengthen(next: Break): void {
     const key = `${next.userId} ${next.by}`;
-    if (next.until > Math.max(next.at, this.#breaks.get(key)?.until ?? 0)) this.#breaks.set(key, next);
+    const { breaks } = this.#book.persons.of(next.userId, unixMillis(next.at));
+    const kept = breaks.find(({ userId, by }) => userId === next.userId && by === next.by);
+    const later = this.#breaks.get(key);
+    if (next.until <= Math.max(next.at, later?.until ?? 0)) return;
+    const running = later !== undefined && later.until > next.at ? later : kept;
+    this.#breaks.set(key, { ...next, since: running?.since ?? next.at });
   }
 
   #lift({ userId, by, until, keepUntil }: CommandOf<"liftBreak">): void {
@@ -156,20 +163,24 @@ export class ProtectedLater {
     ]);
   }
 
-  #ofBreak({ userId, by, until, at }: Break): Regained[] {
+  #ofBreak({ userId, by, since, until, at }: Break & { readonly since: number }): Regained[] {
     const kept = this.#book.persons.of(userId, this.#book.at).breaks;
     if (
       until <= this.#end ||
       kept.some((each) => each.userId === userId && each.by === by && each.until >= until)
     )
       return [];
+    const waitsForReturn = this.#book.rules().confirmLoosening === true && until - since >= LONG_BREAK_MS;
     const detail = `until ${new Date(until).toISOString()}`;
     if (by !== "own") {
       const command = { type: "setBreak", actor: SYSTEM, userId, by, until, reason: REASON } as const;
-      return [regained("exclusion", userId, at, `${detail}, set by ${by}`, command, true)];
+      return [
+        { ...regained("exclusion", userId, at, `${detail}, set by ${by}`, command, true), waitsForReturn },
+      ];
     }
     const limits = { deposit: {}, stake: {}, loss: {}, excludedUntil: until };
-    return [regained("exclusion", userId, at, detail, { type: "setLimits", actor: userId, limits }, false)];
+    const command = { type: "setLimits", actor: userId, limits } as const;
+    return [{ ...regained("exclusion", userId, at, detail, command, false), waitsForReturn }];
   }
 
   /** It also ends looser limits that wait in the restored book, because the customer has chosen again since. */

@@ -24,6 +24,8 @@ export interface BookProtections {
   isRejected(paymentId: number): boolean;
   /** What each decision would take from the customer. Two may take the same money. */
   lossesOf(userId: UserId): { readonly by: Protector; readonly amount: number }[];
+  /** Works out what is held of each customer whose withdrawal waits, so that later calls find it cached. */
+  weighWithdrawals(): Steps;
   /** False if the book has stored a protection for each request. */
   hasUnprotected(): boolean;
   /** The author of a request. */
@@ -44,11 +46,21 @@ export function protectionsOf(book: Book): BookProtections {
     isRejected: (paymentId) => state.protections.money.takebacks.rejections.has(paymentId),
     lossesOf(userId) {
       const account = state.accounts.find(userId);
-      const losses = account === 0 ? [] : state.protections.money.lossesOf(account);
+      const losses = account === 0 ? [] : state.protections.money.heldOf(account).losses;
       return [...Map.groupBy(losses, ({ by }) => by)].map(([by, own]) => ({
         by,
         amount: totalOf(state, own),
       }));
+    },
+    *weighWithdrawals() {
+      const { payments, protections } = state;
+      if (protections.money.takebacks.byGame.size === 0) return;
+      const waiting = [...payments.waiting()].flatMap((id) => payments.inMemory(id) ?? []);
+      const owners = waiting.flatMap(({ kind, account }) => (kind === "withdrawal" ? account : []));
+      for (const account of new Set(owners)) {
+        yield;
+        protections.money.heldOf(account);
+      }
     },
     hasUnprotected: () =>
       [...state.approvals.entries()].some(([, each]) => each.protects === undefined && each.state !== "done"),

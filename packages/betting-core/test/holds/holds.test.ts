@@ -53,6 +53,29 @@ describe("a decision that waits", () => {
     expect(desk.claim(desk.withdraw("ann", 10_000))).toBe("ok");
   });
 
+  // The correction would pay more on the late bets than the 120.00 that it takes, but their void returns only the stakes.
+  // With 300 bets, the book tries no combinations, and lets no gain on them offset a loss.
+  it.each([
+    [1, 2_000],
+    [300, 12_000],
+  ])("holds what it takes only with another, of %i late bets on the real winner", (bets, disputed) => {
+    const desk = HoldsDesk.open(10);
+    desk.deposit("ann", 33_000);
+    const { fixtureId, gameId } = desk.match();
+    desk.bet("ann", gameId, 3_000);
+    const from = (desk.now += 60_000);
+    for (let bet = 0; bet < bets; bet++) desk.bet("ann", gameId, bets === 1 ? 10_000 : 100, "opt3");
+    desk.pass(2 * HOUR);
+    desk.must("recordFacts", { fixtureId, facts: final(1, 0) });
+    desk.ask({ corrections: [{ fixtureId, facts: final(0, 1) }] });
+    expect(desk.account("ann").disputed).toBe(0);
+    const id = desk.ask({ voidedSpans: [{ gameId, from }] });
+    expect(desk.account("ann").disputed).toBe(disputed);
+    expect(desk.claim(desk.withdraw("ann", desk.account("ann").balance))).toBe("review_required");
+    desk.must("decideApproval", { step: "withdraw", id });
+    expect(desk.account("ann").disputed).toBe(0);
+  });
+
   it("holds a chargeback once, and not after a program has booked it", () => {
     const desk = HoldsDesk.open(10);
     desk.deposit("ann", 50_000);
@@ -151,6 +174,24 @@ describe("the holds of a withdrawal", () => {
     expect(desk.code("enterPayment", entered)).toBe("review_required");
     desk.deposit("ann", 1);
     expect(desk.claim(desk.withdraw("ann", 3_000))).toBe("ok");
+  });
+
+  it("stay released after the step to version 10", () => {
+    const desk = afterGiftHasWon(9);
+    const [released, again] = [desk.withdraw("ann", 2_000), desk.withdraw("ann", 2_000)];
+    const hold = (paymentId: number, actor: string) =>
+      desk.must("claimPayment", { actor, paymentId, by: "person", holder: actor });
+    for (const paymentId of [released, again]) {
+      hold(paymentId, "system:gift");
+      desk.must("releasePayment", { paymentId, reason });
+    }
+    hold(again, "system:disabled");
+    desk.version = 10;
+    desk.pass();
+    expect([released, again].map((id) => causesOf(desk, id))).toEqual([undefined, ["disabled"]]);
+    expect(desk.must("holdPayment", { paymentId: released, cause: "gift" }).changed).toBe(false);
+    expect(desk.claim(released)).toBe("ok");
+    checkBook(desk.book);
   });
 
   it("are all kept by the step to version 10", async () => {

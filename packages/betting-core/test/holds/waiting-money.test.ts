@@ -1,6 +1,6 @@
 // @module-tag feature
-// Matches are settled, corrected and archived while decisions wait. After each step, every decision is carried out on a copy
-// of the book, which shows what it would really take.
+// Matches are settled, corrected and archived while decisions wait. After each step, every combination of them is carried out
+// on a copy of the book, which shows what it would really take.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { budget } from "../support/budget.ts";
@@ -9,9 +9,11 @@ import { final, HoldsDesk, HOUR, reason } from "./holds-desk.ts";
 const CUSTOMERS = ["ann", "ben"];
 const SCORES = [final(1, 0), final(1, 0), final(0, 0), final(0, 1)];
 const DECISIONS = ["correction", "chargeback", "feedCorrection"] as const;
-const NEWER_DECISIONS = ["start", "feedStart", "voidBet", "voidMultiple", "span"] as const;
+const NEWER_DECISIONS = ["start", "feedStart", "voidBet", "voidSale", "voidMultiple", "span"] as const;
 const OTHERS =
   "bet bet claim claim double cashOut play result result approve decline takeOver booked archive".split(" ");
+/** The oldest is declined when one more comes, because the combinations double with each. */
+const WAITING_MAX = 3;
 
 interface Decision {
   readonly kind: string;
@@ -26,14 +28,31 @@ it.each([10, 9])("at version %i, what is held is what the waiting decisions woul
   const met = new Set<string>();
   // However few runs there are, each kind of decision meets the first bet, a stake, a claim and the archive.
   const tour = [...new Set(kinds)].map((kind): [string, number, number] => [kind, 0, 30]);
+  // A correction takes money with the undoing of Ann's cash-out, and with the void of Ben's bet on the away side.
+  const together: typeof tour = [
+    ["correction", 0, 3],
+    ["voidSale", 0, 0],
+    ["claim", 0, 0],
+    ["voidBet", 0, 6],
+    ["claim", 1, 0],
+  ];
+  const examples = version >= 10 ? [tour, together] : [tour];
   await fc.assert(
     fc.property(fc.array(fc.noBias(step), { minLength: 30, maxLength: 30 }), async (steps) => {
       const day = new Day(version, met);
       for (const each of steps) await day.take(...each);
     }),
-    { seed: version, numRuns: budget(12, 300) + 1, examples: [[tour]], endOnFailure: true },
+    {
+      seed: version,
+      numRuns: budget(8, 300) + examples.length,
+      examples: examples.map((steps): [typeof tour] => [steps]),
+      endOnFailure: true,
+    },
   );
-  const held = [...DECISIONS, ...(version >= 10 ? NEWER_DECISIONS : [])].map((kind) => `${kind} takes`);
+  const held = [...DECISIONS, ...(version >= 10 ? NEWER_DECISIONS : [])]
+    .filter((kind) => kind !== "voidSale")
+    .map((kind) => `${kind} takes`);
+  if (version >= 10) held.push("more together");
   expect([...met]).toEqual(
     expect.arrayContaining([...held, "claim held", "claim taken", "stake held", "archived"]),
   );
@@ -45,7 +64,10 @@ class Day {
   readonly met: Set<string>;
   waiting: Decision[] = [];
 
-  /** Of three matches, two have ended with a home win. Both customers have singles and doubles on them. */
+  /**
+   * Of three matches, two have ended with a home win. Both customers have singles and doubles on them. Ann has cashed out
+   * her first single, and Ben has also backed the away side of that match.
+   */
   constructor(version: number, met: Set<string>) {
     const desk = (this.desk = HoldsDesk.open(version));
     this.met = met;
@@ -57,6 +79,8 @@ class Day {
       for (const id of ids) desk.bet(userId, id, 1_000);
       for (const legs of [ids.slice(0, 2), ids.slice(1)]) desk.multiple(userId, legs, 500);
     }
+    desk.must("cashOut", { actor: "ann", betId: 1, price: 1, accept: "any" });
+    desk.bet("ben", ids[0]!, 5_000, "opt3");
     this.#play();
     for (const { fixtureId } of this.matches.slice(0, 2))
       desk.must("recordFacts", { fixtureId, facts: SCORES[0] });
@@ -68,6 +92,7 @@ class Day {
     const userId = CUSTOMERS[one % 2]!;
     const before = desk.account(userId);
     const hasSpent = this.#act(kind, userId, one, other);
+    if (this.waiting.length > WAITING_MAX) this.#end(this.waiting[0]!);
     desk.pass();
     if (desk.book.archive.segments.length > 0) this.met.add("archived");
 
@@ -79,32 +104,40 @@ class Day {
     const counting = this.waiting.filter(
       ({ proposal }) => proposal === undefined || listed.includes(proposal.since),
     );
-    const losses = await Promise.all(counting.map((each) => this.#lossesBy(each)));
+    const combinations = counting
+      .reduce<Decision[][]>((all, each) => [...all, ...all.map((some) => [...some, each])], [[]])
+      .slice(1);
+    const losses = await Promise.all(combinations.map((each) => this.#lossesBy(each)));
     for (const [place, customer] of CUSTOMERS.entries()) {
       const now = desk.account(customer);
       expect(now, `${customer} after ${kind} and a restart`).toEqual(restarted.account(customer));
       const own = losses.map((each) => each[place]!);
-      const most = Math.max(0, ...own);
+      const alone = own.filter((_, number) => combinations[number]!.length === 1);
+      const sum = alone.reduce((total, loss) => total + loss, 0);
+      // Version 9 weighs each decision by itself.
+      const most = Math.max(0, ...(desk.version >= 10 ? own : alone));
+      if (most > sum) this.met.add("more together");
       expect(now.disputed, `${customer} after ${kind}`).toBeGreaterThanOrEqual(most);
       // Version 9 holds a chargeback also once it is booked.
       if (desk.version >= 10)
-        expect(now.disputed, `${customer} after ${kind}`).toBeLessThanOrEqual(
-          own.reduce((sum, loss) => sum + loss, 0),
-        );
+        expect(now.disputed, `${customer} after ${kind}`).toBeLessThanOrEqual(Math.max(sum, most));
       if (hasSpent && customer === userId)
         expect(now.balance, `a debt after ${kind}`).toBeGreaterThanOrEqual(most);
     }
     if (hasSpent === false) expect(before.disputed, `${kind} is refused`).toBeGreaterThan(0);
   }
 
-  async #lossesBy({ kind, command }: Decision): Promise<number[]> {
+  async #lossesBy(decisions: readonly Decision[]): Promise<number[]> {
     const copy = await this.desk.copy();
-    copy.send(...command);
-    copy.pass();
+    for (const { command } of decisions) {
+      copy.send(...command);
+      copy.pass();
+    }
     const losses = CUSTOMERS.map((each) =>
       Math.max(0, this.desk.account(each).balance - copy.account(each).balance),
     );
-    if (losses.some((loss) => loss > 0)) this.met.add(`${kind} takes`);
+    if (decisions.length === 1 && losses.some((loss) => loss > 0))
+      this.met.add(`${decisions[0]!.kind} takes`);
     return losses;
   }
 
@@ -178,9 +211,15 @@ class Day {
           { fixtureId },
         );
       case "voidBet": {
-        const betId = 1 + (other % 6);
+        const betId = 1 + (other % 7);
         return ask({ voidedBets: [{ id: betId }] }, ["voidBet", { betId, reason, force: true }], { betId });
       }
+      case "voidSale":
+        return ask(
+          { voidedBets: [{ id: 1, onlyCashOuts: true }] },
+          ["voidSale", { betId: 1, reason, force: true }],
+          { betId: 1 },
+        );
       case "voidMultiple": {
         const id = 1 + (other % 5);
         return ask({ voidedMultiples: [{ id }] }, ["voidMultiple", { multipleId: id, reason }]);

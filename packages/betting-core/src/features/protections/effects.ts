@@ -21,6 +21,8 @@ export interface Effect {
   readonly games: ReadonlySet<number>;
   /** The facts as they would be. */
   readonly facts: Facts;
+  /** The new results by game, if it is a correction. */
+  readonly results?: ReadonlyMap<number, NewResult>;
   /** What the owner of a single on one of the games would gain. */
   readonly gainOf: (bet: number, game: number) => number;
   /** False if it can change without its games, its match or a voided span. It must then not be cached. */
@@ -60,6 +62,7 @@ function effectOfResults(state: BookState, results: readonly NewResult[], isStea
   return {
     games: new Set(byGame.keys()),
     facts: factsOf(state, { grades: gradesOf(results) }),
+    results: byGame,
     gainOf: (bet, game) => gainOfSingle(state, byGame.get(game)!, bet),
     isSteady,
   };

@@ -3,10 +3,9 @@
 import type { BookState } from "../../all-features/book-state.ts";
 import { present } from "../../kernel/base/present.ts";
 import type { Steps } from "../../kernel/base/steps.ts";
-import { type BetId, type Odds, trusted } from "../../kernel/base/units.ts";
+import type { BetId, Odds } from "../../kernel/base/units.ts";
 import type { Verdict } from "../../kernel/base/values.ts";
 import type { Move } from "../../kernel/bets/bet-history.ts";
-import { gameOfBet } from "../../kernel/bets/bet-view.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { VOID } from "../../kernel/games/game-result.ts";
 import { decisionOf } from "../../kernel/settlement/decision.ts";
@@ -93,10 +92,15 @@ export function* gainsOfDecision(state: BookState, decision: BetDecision, at: nu
 }
 
 /** It reads no file if the bet is in memory. */
-export function gainOfVoidedBet(state: BookState, { id, onlyCashOuts, odds }: Item<"voidedBets">): number {
-  const [game, record] = [gameOfBet(state, trusted<BetId>(id)), recordOfSingle(state, id)];
+export function gainOfVoidedBet(
+  state: BookState,
+  { id, onlyCashOuts, odds }: Item<"voidedBets">,
+  facts = factsOf(state),
+): number {
+  const record = recordOfSingle(state, id);
+  const game = facts.gameOf(record.game);
   const after = onlyCashOuts === true ? withoutCashOuts(record) : { ...record, isVoidedByHand: true };
-  const moves = movesDue(state, id, factsOf(state), after);
+  const moves = movesDue(state, id, facts, after);
   const again = odds === undefined || moves.length === 0 ? 0 : gainOfReplacement(state, game, id, odds);
   return moves.reduce((sum, move) => sum + gainOfMove(state, game, move), again);
 }

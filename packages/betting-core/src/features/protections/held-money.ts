@@ -10,13 +10,14 @@ import type { Protecting, Protector } from "../inbox/protection.ts";
 import { owedToCorrections } from "../multiples/queued-corrections.ts";
 import type { Withdrawal } from "../payments/hooks.ts";
 import { moneyOfPerson } from "../purses/person-money.ts";
+import { heldBy } from "./joint-losses.ts";
 import { backedGamesOf, type Loss, lossesOnGames, ownLosses, sumOf, totalOf } from "./losses.ts";
 import { Takebacks } from "./takebacks.ts";
 
 /** A stake of money that is about to go back would be a free bet, because its loss only leaves a debt. */
 export function disputedMoneyOf(state: BookState, account: number): number {
   if (state.version < SINCE.protections || account === 0) return 0;
-  const held = state.protections.money.heldOf(account);
+  const held = state.protections.money.heldOf(account).total;
   const counted = held > 0 && state.version < SINCE.holds ? heldAtVersion9(state, account, held) : held;
   return counted + state.payments.reviews.failedOf(account);
 }
@@ -24,7 +25,7 @@ export function disputedMoneyOf(state: BookState, account: number): number {
 /** Version 9 overlooks the correction of a tie's match for a customer who has bet only on another of its matches. */
 function heldAtVersion9(state: BookState, account: number, held: number): number {
   const { money } = state.protections;
-  const losses = money.lossesOf(account);
+  const { losses } = money.heldOf(account);
   if (losses.every(({ match }) => match?.tie === undefined)) return held;
   const concerned = new Set([...money.takebacks.keptGames].filter((id) => !state.games.isArchived(id)));
   if (possibleMultiples(state, account, concerned).next().done !== true) return held;
@@ -65,16 +66,20 @@ export function holdersOfWithdrawal(
   }
   const ofPerson = moneyOfPerson(state, account);
   const owners = ofPerson === Infinity ? [account] : state.persons.accountsOf(account);
-  const losses = owners.map((owner) =>
-    [...money.lossesOf(owner), ...lossesBy(state, others, owner)].filter(({ by }) => lasts(by)),
-  );
-  if (losses.every(({ length }) => length === 0)) return [];
-  const isStored = others === undefined && hasEnded === undefined;
-  const taken = losses.map((own, place) => (isStored ? money.heldOf(owners[place]!) : totalOf(state, own)));
+  const held = owners.map((owner) => {
+    if (others === undefined && hasEnded === undefined) return money.heldOf(owner);
+    const all = [...money.lossesOf(owner), ...lossesBy(state, others, owner)];
+    return heldBy(
+      state,
+      all.filter(({ by }) => lasts(by)),
+    );
+  });
+  const taken = held.map(({ total }) => total);
+  if (sumOf(taken) === 0) return [];
   const left = Math.min(state.balanceOf(account) - taken[owners.indexOf(account)]!, ofPerson - sumOf(taken));
   const leaving = "entered" in withdrawal ? withdrawal.entered : 0;
   return left - owedToCorrections(state, account) - leaving < state.payments.reviews.failedOf(account)
-    ? [...new Set(losses.flat().map(({ by }) => by))]
+    ? [...new Set(held.flatMap(({ losses }) => losses.map(({ by }) => by)))]
     : [];
 }
 

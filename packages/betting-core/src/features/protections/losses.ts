@@ -1,4 +1,4 @@
-// What the waiting decisions would take from one account, each by itself and all together. It reads no file.
+// What the waiting decisions would take from one account, each by itself, and the sum of that. It reads no file.
 
 import type { BookState } from "../../all-features/book-state.ts";
 import { BET } from "../../kernel/base/codes.ts";
@@ -7,17 +7,21 @@ import { eachOwnBet } from "../../kernel/settlement/own-bets.ts";
 import { dueOf } from "../due/due.ts";
 import { factsOf } from "../due/facts.ts";
 import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import type { Item } from "../inbox/protection.ts";
 import { FINAL_AFTER_MS, picksOf } from "../multiples/multiple-record.ts";
 import { hasPick, HEAD, type MultipleRow, recordOf } from "../multiples/multiple-row.ts";
 import { followsResults } from "../multiples/visit-multiples.ts";
 import { type Effect, inMemory } from "./effects.ts";
 import type { GamesTakeback, Takeback, Takebacks } from "./takebacks.ts";
 
-/** What one decision would take, after what it would pay to the same account. */
+/** What one decision would take, after what it would pay to the same account. It is negative if the account would gain. */
 export interface Loss extends Takeback {
   readonly amount: number;
   readonly parts: readonly Part[];
   readonly match?: FixtureRecord | undefined;
+  /** What it changes: games, or one bet. A debit has neither. */
+  readonly effect?: Effect;
+  readonly voided?: Item<"voidedBets"> | undefined;
 }
 
 /** The loss on one bet, or by one payment. */
@@ -84,9 +88,9 @@ export function lossesOnGames(
     }
   }
 
-  const all = [...met].flatMap(([{ by, subject, match }, { parts }]): Loss[] => {
+  const all = [...met].flatMap(([{ by, subject, match }, { effect, parts }]): Loss[] => {
     const amount = sumOf(parts.map((part) => part.amount));
-    return amount > 0 ? [{ by, subject, match, amount, parts: parts.filter((part) => part.amount > 0) }] : [];
+    return parts.length > 0 ? [{ by, subject, match, amount, parts, effect }] : [];
   });
   return { all, validUntil };
 }
@@ -94,9 +98,10 @@ export function lossesOnGames(
 /** The losses by decisions that name the account's bets or payments. */
 export function ownLosses(state: BookState, { byCustomer }: Takebacks, account: number): Loss[] {
   const own = byCustomer.size === 0 ? undefined : byCustomer.get(state.accounts.nameOf(account));
-  return (own ?? []).flatMap(({ by, subject, bet, loss }): Loss[] => {
+  return (own ?? []).flatMap(({ by, subject, bet, voided, loss }): Loss[] => {
     const amount = loss();
-    return amount > 0 ? [{ by, subject, amount, parts: [{ of: bet ?? subject, amount, payout: 0 }] }] : [];
+    if (amount === undefined) return [];
+    return [{ by, subject, amount, voided, parts: [{ of: bet ?? subject, amount, payout: 0 }] }];
   });
 }
 
@@ -104,7 +109,8 @@ export function ownLosses(state: BookState, { byCustomer }: Takebacks, account: 
  * Any of the decisions may be approved, so their losses add up, and none offsets another. But a bet can lose its payout
  * only once: corrections of three legs of one treble would otherwise hold three times what it has won.
  */
-export function totalOf({ version }: BookState, losses: readonly Loss[]): number {
+export function totalOf({ version }: BookState, all: readonly Loss[]): number {
+  const losses = all.filter(({ amount }) => amount > 0);
   if (losses.length < 2) return losses[0]?.amount ?? 0;
   const bySubject = new Map<string, number>();
   for (const { subject, amount } of losses)
@@ -113,6 +119,7 @@ export function totalOf({ version }: BookState, losses: readonly Loss[]): number
   if (version < SINCE.holds) return total;
   const byBet = new Map<Part["of"], { sum: number; most: number }>();
   for (const { of, amount, payout } of losses.flatMap(({ parts }) => parts)) {
+    if (amount <= 0) continue;
     const { sum = 0, most = 0 } = byBet.get(of) ?? {};
     byBet.set(of, { sum: sum + amount, most: Math.max(most, amount, payout) });
   }

@@ -12,7 +12,8 @@ import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
 import type { Protecting } from "../inbox/protection.ts";
 import { hasPick, type MultipleRow } from "../multiples/multiple-row.ts";
 import type { Effect } from "./effects.ts";
-import { type Backed, backedGamesOf, type Loss, lossesOnGames, ownLosses, totalOf } from "./losses.ts";
+import { type Held, heldBy } from "./joint-losses.ts";
+import { type Backed, backedGamesOf, type Loss, lossesOnGames, ownLosses } from "./losses.ts";
 import { type GamesTakeback, Takebacks } from "./takebacks.ts";
 
 const ACCOUNTS_MAX = 100_000;
@@ -37,13 +38,12 @@ interface Built {
   readonly effects: Map<GamesTakeback, { effect: Effect; gameChanges: number; spanChanges: number }>;
 }
 
-interface Known {
+interface Known extends Held {
   readonly all: readonly Loss[];
-  readonly total: number;
   readonly validUntil: number;
 }
 
-const NOTHING: Known = { all: [], total: 0, validUntil: Number.POSITIVE_INFINITY };
+const NOTHING: Known = { all: [], losses: [], total: 0, validUntil: Number.POSITIVE_INFINITY };
 
 export class MoneyIndex {
   readonly #state: BookState;
@@ -81,18 +81,19 @@ export class MoneyIndex {
     return this.#built.takebacks;
   }
 
+  /** Each decision by itself, also one that would take nothing. */
   lossesOf(account: number): Loss[] {
     const { takebacks } = this;
     return [...this.#onGames(takebacks, account).all, ...ownLosses(this.#state, takebacks, account)];
   }
 
-  /** The total of `lossesOf`. Every bet asks this. */
-  heldOf(account: number): number {
+  /** What `lossesOf` comes to. Every bet asks this. */
+  heldOf(account: number): Held {
     const { takebacks } = this;
     const { byCustomer } = takebacks;
     return byCustomer.size > 0 && byCustomer.has(this.#state.accounts.nameOf(account))
-      ? totalOf(this.#state, this.lossesOf(account))
-      : this.#onGames(takebacks, account).total;
+      ? heldBy(this.#state, this.lossesOf(account))
+      : this.#onGames(takebacks, account);
   }
 
   /** @param takeback one of the present `takebacks` */
@@ -124,7 +125,7 @@ export class MoneyIndex {
       this.effectOf(each),
     );
     const isNothing = all.length === 0 && validUntil === NOTHING.validUntil;
-    const found = isNothing ? NOTHING : { all, total: totalOf(state, all), validUntil };
+    const found = isNothing ? NOTHING : { all, ...heldBy(state, all), validUntil };
     this.#accounts.set(account, found);
     return found;
   }

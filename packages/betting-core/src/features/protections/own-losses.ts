@@ -1,4 +1,5 @@
 // What a waiting decision about one bet or one payment would take from its customer now. A gain is a negative loss.
+// A void that the book would refuse has none.
 
 import type { BookState } from "../../all-features/book-state.ts";
 import { closedToVoids } from "../corrections/voiding.ts";
@@ -10,19 +11,19 @@ import { lastStepOf } from "../payments/payments-table.ts";
 import { inMemory } from "./effects.ts";
 import { gainOfVoidedBet, gainOfVoidedMultiple } from "./gains-of-decision.ts";
 
-export function lossByVoidedBet(state: BookState, voided: Item<"voidedBets">): number {
+export function lossByVoidedBet(state: BookState, voided: Item<"voidedBets">): number | undefined {
   const [game] = inMemory(state, [state.bets.game.get(voided.id)]);
   return game === undefined || closedToVoids(state, game) !== undefined
-    ? 0
+    ? undefined
     : 0 - gainOfVoidedBet(state, voided);
 }
 
 export function lossByVoidedMultiple(
   state: BookState,
   { id, onlyCashOuts }: Item<"voidedMultiples">,
-): number {
+): number | undefined {
   const row = state.multiples.inMemory(id);
-  if (row === undefined || !isChangeable(row, state.at)) return 0;
+  if (row === undefined || !isChangeable(row, state.at)) return undefined;
   return 0 - gainOfVoidedMultiple(state, recordOf(row), onlyCashOuts);
 }
 

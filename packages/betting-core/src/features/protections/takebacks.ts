@@ -7,7 +7,7 @@ import { SINCE } from "../../kernel/base/versions.ts";
 import { marketsDecidedBy, marketsReachedBy } from "../fixtures/deciding-matches.ts";
 import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
 import { tieMarketsElsewhere } from "../fixtures/tie-markets.ts";
-import type { Debit, Holds, Protecting, Protector } from "../inbox/protection.ts";
+import type { Debit, Holds, Item, Protecting, Protector } from "../inbox/protection.ts";
 import { HEAD } from "../multiples/multiple-row.ts";
 import { type Effect, effectOfCorrection, effectOfRegrade, effectOfSpan, effectOfStart } from "./effects.ts";
 import { lossByDebit, lossByVoidedBet, lossByVoidedMultiple } from "./own-losses.ts";
@@ -29,7 +29,8 @@ export interface GamesTakeback extends Takeback {
 export interface OwnTakeback extends Takeback {
   /** As in `Loss`. */
   readonly bet?: number;
-  readonly loss: () => number;
+  readonly voided?: Item<"voidedBets">;
+  readonly loss: () => number | undefined;
 }
 
 export class Takebacks {
@@ -115,6 +116,7 @@ export class Takebacks {
         by,
         subject: `bet ${id}`,
         bet: id,
+        voided,
         loss,
       });
     }
@@ -124,7 +126,13 @@ export class Takebacks {
       const owner = multiples.inMemory(id)?.numbers[HEAD.account];
       if (owner === undefined) continue;
       const loss = () => lossByVoidedMultiple(state, voided);
-      append(this.byCustomer, accounts.nameOf(owner), { by, subject: `multiple ${id}`, bet: 0 - id, loss });
+      append(this.byCustomer, accounts.nameOf(owner), {
+        by,
+        subject: `multiple ${id}`,
+        bet: 0 - id,
+        voided,
+        loss,
+      });
     }
   }
 

@@ -24,6 +24,7 @@ export async function declineAll(services: BookServices, call: Call, asked: Aske
     throw invalidField("/previewHash", "must be that of a dry run of this request");
   await gateway.barrier(call.deadline);
   await protections.refresh();
+  await protections.weighWithdrawals();
   const { commands, seen, hasEnded } = waitingOf(services, asked, call.actor);
   const previewHash = hash("sha256", JSON.stringify(seen)).slice(0, 16);
   const answer = { declined: commands.length, ...setFreeBy(services, hasEnded), previewHash };

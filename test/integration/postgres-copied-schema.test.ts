@@ -100,6 +100,14 @@ describe.skipIf(!hasPostgres)("a copy of a database", { timeout: 300_000 }, () =
     expect(await questionsIn(url, options)).toBe(0);
   });
 
+  test("with all rows is lost if it is emptied before any opening", async () => {
+    const url = await (await original()).copy();
+    const inserted = "select from pg_stat_user_tables where relname = 'book' and n_tup_ins > 0";
+    await expect.poll(() => sql(url, inserted)).toHaveLength(1);
+    await sql(url, "truncate quorumbook.book");
+    await expect(questionsIn(url)).rejects.toMatchObject(LOST);
+  });
+
   test("is refused to a role that could not renew its trace", async () => {
     const url = await (await original()).copy("--schema-only");
     await sql(

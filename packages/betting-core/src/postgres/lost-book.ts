@@ -39,9 +39,18 @@ function namesOf({ traces, walletTables }: Remains): string[] {
  * Whether the remains came with a copy of another database's schema. The role must be able to renew the trace, or the
  * book that begins here would keep the other's trace, and its own loss would pass as a first start too.
  */
-async function isCopiedSchema(connection: Connection, { traces, walletTables }: Remains): Promise<boolean> {
+async function isCopiedSchema(
+  connection: Connection,
+  table: BookTable,
+  { traces, walletTables }: Remains,
+): Promise<boolean> {
   if (!traces.every(({ madeIn }) => madeIn === "another database")) return false;
   if (!traces.some(({ isOwn, mayReplace }) => isOwn && mayReplace)) return false;
+  // A book that was restored here keeps the other's trace until an opening. The statistics outlast its rows.
+  const inserted = await connection.query("select where pg_stat_get_tuples_inserted(to_regclass($1)) > 0", [
+    table.name,
+  ]);
+  if (inserted.rows.length > 0) return false;
   for (const name of walletTables) if (await hasRows(connection, name)) return false;
   return true;
 }
@@ -62,7 +71,7 @@ export async function examine(
   const isCopy =
     left !== undefined &&
     table.exists &&
-    (await withConnection(pool, (connection) => isCopiedSchema(connection, remains)));
+    (await withConnection(pool, (connection) => isCopiedSchema(connection, table, remains)));
   if (await hasRecords(pool, table)) return { needsTrace: !hasCurrentTrace(remains.traces) };
   if (left === undefined) return {};
   if (isCopy) return { isCopy };

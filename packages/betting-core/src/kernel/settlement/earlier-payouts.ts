@@ -12,16 +12,21 @@ import type { KernelState } from "../state.ts";
 type PayoutOf = (state: KernelState, game: GameRecord, bet: number, stake: number) => number;
 
 /** These follow from the book, and are no part of it. They leave memory with their game. */
-const known = /* @__PURE__ */ new WeakMap<GameText, { stamp: string; byBet: Map<number, number> }>();
+const known = /* @__PURE__ */ new WeakMap<
+  GameText,
+  { stamp: string; isFinal: boolean; byBet: Map<number, number> }
+>();
 
 /** Returns what the older tickets of this bet's position pay if they win. The first call for a game is O(its bets). */
 export function earlierPayoutsOf(state: KernelState, bet: number, payoutOf: PayoutOf): number {
   const game = state.games.get(state.bets.game.get(bet))!;
   const { text, lastBet, withdrawn, result } = game;
-  const stamp =
-    result === null ? `${lastBet} ${state.departures.ofGame(text.id).length} ${withdrawn.length}` : "final";
   let sums = known.get(text);
-  if (sums?.stamp !== stamp) known.set(text, (sums = { stamp, byBet: sumPositions(state, game, payoutOf) }));
+  if (sums?.isFinal !== true) {
+    const stamp = `${lastBet} ${state.departures.ofGame(text.id).length} ${withdrawn.length}`;
+    const byBet = sums?.stamp === stamp ? sums.byBet : sumPositions(state, game, payoutOf);
+    known.set(text, (sums = { stamp, isFinal: result !== null, byBet }));
+  }
   return sums.byBet.get(bet) ?? 0;
 }
 

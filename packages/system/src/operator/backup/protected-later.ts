@@ -17,6 +17,7 @@ import { LONG_BREAK_MS, lowestLimits, termsAfter } from "@quorumbook/betting-cor
 import { decimalText } from "@quorumbook/server-kit";
 
 const DAY_MS = 86_400_000;
+const WHOLE_SHARE_BP = 10_000;
 const REASON = "It stood before the book was restored to an earlier time";
 
 /** A protection that the restored book lacks, and the command that gives it back. */

@@ -279,7 +279,7 @@ function restoreLines(desk: Desk, { restore, hold, coverage }: Restore & { cover
   if (dropped.some(({ kind }) => kind !== "result"))
     lines.push(
       withTypedCommands(
-        "Set each exclusion again with quorumbook customer break. Only the customer can set a limit again. Until then, stop their bets with: quorumbook customer terms NAME --stake-max 0 --reason TEXT",
+        "Set an exclusion again with quorumbook customer break, and a cap or a withdrawn verification with quorumbook customer terms",
       ),
     );
   if (suspended > 0)

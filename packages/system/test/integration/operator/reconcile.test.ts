@@ -63,6 +63,8 @@ test("a restore to a time names what it drops, and the book waits for its compar
     body: JSON.stringify({ deposit: { week: 700 }, stake: {}, loss: {}, excludedUntil }),
   });
   expect(limits.status).toBe(200);
+  const staffBreak = { until: new Date(Date.now() + 30 * 86_400_000).toISOString(), reason: "An intruder" };
+  expect((await old.ask(`admin/users/${userId}/break`, admin, staffBreak)).status).toBe(200);
   // The leader may log more after this, such as the newest change of the accounts.
   const last = await indexNow();
   await expect
@@ -71,18 +73,15 @@ test("a restore to a time names what it drops, and the book waits for its compar
   await first.stop();
 
   const next = await newSite(home, "next", settings);
-  const dropped = /again what was right:\n.*result +game 1 +winner opt2/;
+  const dropped = /again what was right:\n.*exclusion .* set by staff\n.*result +game 1 +winner opt2/;
   const regained = new RegExp(
     `stay in force:\n.*exclusion +id:${userId} +until ${excludedUntil}\n.*limits .* deposit 7.00 a week`,
   );
-  const restored = await next.run(
-    "restore",
-    ...source,
-    "--index",
-    String(index),
-    "--no-start",
-    "--without-settings",
-  );
+  const restore = ["restore", ...source, "--index", String(index), "--no-start", "--without-settings"];
+  // After an intrusion, the operator first reads the list, and then restores into another folder.
+  const trial = await (await newSite(home, "trial", settings)).run(...restore);
+  expect(trial.text).toMatch(/--without-staff-protections:\n.*exclusion .* set by staff/);
+  const restored = await next.run(...restore, "--without-staff-protections");
   expect(restored.text).toMatch(dropped);
   expect(restored.text).toMatch(regained);
   expect(restored.text).toContain("withdrawals wait until");
@@ -99,6 +98,10 @@ test("a restore to a time names what it drops, and the book waits for its compar
   const shown = (await run("reconcile")).out;
   expect(shown).toMatch(dropped);
   expect(shown).toMatch(new RegExp(`markets of 3 matches[^]*payment 2 +${bookId}-2[^]*Withdrawals wait`));
+
+  expect((await run("customer", "show", "ann", "--json")).json).toMatchObject([
+    { limits: { excludedUntil, deposit: { week: 700 } } },
+  ]);
 
   const listed = (await run("payment", "list")).out;
   const [, payReference = "none"] = /(\w{18}) +Ann, account 12345678/.exec(listed) ?? [];

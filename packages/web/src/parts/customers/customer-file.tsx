@@ -130,16 +130,18 @@ function Holds({ customer: { disputed, holds = [] } }: { customer: Customer }) {
   if (disputed === undefined) return null;
   return (
     <div class="note warn" data-testid="customer-holds">
-      <p>
-        {words.disputed(formatMoney(disputed))} <a href="/admin/inbox">{words.inInbox}</a>
-      </p>
-      <ul>
-        {holds.map(({ text, amount, fixtureId }) => (
-          <li key={`${text} ${fixtureId}`}>
-            {formatMoney(amount)}: {text}
-          </li>
-        ))}
-      </ul>
+      <div>
+        <p>
+          {words.disputed(formatMoney(disputed))} <a href="/admin/inbox">{words.inInbox}</a>
+        </p>
+        <ul>
+          {holds.map(({ text, amount, fixtureId }) => (
+            <li key={`${text} ${fixtureId}`}>
+              {formatMoney(amount)}: {text}
+            </li>
+          ))}
+        </ul>
+      </div>
     </div>
   );
 }

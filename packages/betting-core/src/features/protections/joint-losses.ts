@@ -33,7 +33,7 @@ export function heldBy(state: BookState, all: readonly Loss[]): Held {
   for (const group of state.version < SINCE.holds || all.length < 2 ? [] : groupsOf(all)) {
     const shared = sharedIn(group);
     if (![...shared.values()].some(mayTakeMore)) continue;
-    const isSmall = 2 ** group.length * shared.size <= TRIALS_MAX;
+    const isSmall = shared.size <= TRIALS_MAX >> Math.min(group.length, 31);
     const worst = isSmall ? worstCombination(state, group, shared) : upperBound(state, group, shared);
     const more = totalOf(state, [...worst.values()]) - totalOf(state, group);
     if (more <= 0) continue;
@@ -82,7 +82,7 @@ function mayTakeMore(meeting: ReadonlyMap<Loss, number>): boolean {
 /** Returns the members of the combination that takes most, each with that amount. */
 function worstCombination(state: BookState, group: readonly Loss[], shared: Shared): Map<Loss, Loss> {
   let worst = { members: [] as Loss[], amount: 0 };
-  for (let bits = 1; bits < 2 ** group.length; bits++) {
+  for (let bits = 1; bits < 1 << group.length; bits++) {
     const members = group.filter((_, place) => (bits >> place) & 1);
     if (subjectsIn(members) < members.length) continue;
     let amount = sumOf(members.map((each) => each.amount));

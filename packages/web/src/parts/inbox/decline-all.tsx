@@ -38,7 +38,7 @@ export function DeclineAll({ waiting: { approvals, proposals } }: { waiting: Inb
   return (
     <>
       {sources.length > 0 && (
-        <p class="button-row">
+        <p class="button-row decline-all">
           {sources.map((source) => (
             <button key={source.title} type="button" class="button" onClick={() => choose(source)}>
               {source.title}

@@ -54,7 +54,7 @@ beforeEach(() => {
 it("installs only what a start needs, and later adds the tools without emptying node_modules", () => {
   expect(npmCalls("--runtime")).toEqual(["ci --omit=dev", BUILD]);
   expect(npmCalls("--runtime")).toEqual([]);
-  expect(npmCalls()).toEqual(["install --no-save --include=dev"]);
+  expect(npmCalls()).toEqual(["install --no-save --include=dev", BUILD]);
   expect(npmCalls("--runtime")).toEqual([]);
 });
 

@@ -47,6 +47,7 @@ export interface BookStops {
   ofGame(gameId: GameId): StopView[];
   /** The stops of the match, and of each of its markets. */
   ofFixture(fixtureId: number): StopView[];
+  /** The emergency stop, or undefined while none stands. */
   emergency(): EmergencyStopView | undefined;
   /** How many matches and games without a match are neither closed nor over. The emergency stop covers these. */
   onOffer(): { readonly fixtures: number; readonly gameIds: readonly GameId[] };

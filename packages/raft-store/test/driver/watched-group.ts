@@ -33,7 +33,7 @@ export function electionsOn(network: Network, ms: number, seed: number, hasPulse
   const group = new CoreGroup({ ...coreTuning(TUNING), seed });
   const counts = { alarms: 0, terms: 0, termsByAlarm: 0 };
   // Each has its own numbers, so that a run without pulses meets the same stalls.
-  const [ofStalls, ofMessages, ofPulses] = [1, 2, 3].map((part) => seededRandom(4 * seed + part)) as Random[];
+  const [ofStalls, ofMessages, ofPulses] = [1, 2, 3].map<Random>((part) => seededRandom(4 * seed + part));
   const stalledUntil = new Map(IDS.map((id) => [id, 0]));
   const busyUntil = new Map<string, number>();
   const watches = new Map<string, PulseWatch>();

@@ -110,6 +110,7 @@ describe("a position", () => {
         potentialPayoutCents,
         salePriceCents: 19_997,
         profitCents: -3,
+        total: { stakeLeftCents: 20_000, salePriceCents: 19_997, profitCents: -3 },
       },
     ]);
     expect(book.positions("bob")).toEqual([]);

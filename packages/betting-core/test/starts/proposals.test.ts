@@ -49,12 +49,16 @@ test("a proposed start is listed until it is recorded, or a person has given one
   expect(open(reporting({ ...base, kind: "start", startsAt: KICK_OFF }))).toEqual([]);
 });
 
-test("a match that a person has taken over has no proposals, except for its result", () => {
+test("a match that a person has taken over keeps its waiting proposals", () => {
   const desk = reporting({ ...base, kind: "start", startsAt: START });
   expect(desk.book.feeds()[0]?.waiting).toHaveLength(2);
+  expect(desk.book.fixture(1)?.main?.status).toBe("suspended");
   desk.accept("setControl", { fixtureId: 1, by: "hand" });
-  expect([open(desk), desk.book.feeds()[0]?.waiting]).toMatchObject([[], [{ reason: "Another" }]]);
-  expect(desk.book.fixture(1)?.main?.status).toBe("open");
+  expect([open(desk), desk.book.feeds()[0]?.waiting]).toMatchObject([
+    ["start"],
+    [{ reason: "A test" }, { reason: "Another" }],
+  ]);
+  expect(desk.book.fixture(1)?.main?.status).toBe("suspended");
   const ended = reporting({ ...base, kind: "result", facts: facts(1) });
   ended.accept("setControl", { fixtureId: 1, by: "hand" });
   expect([open(ended), ended.book.fixture(1)?.main?.status]).toEqual([["result"], "suspended"]);

@@ -37,6 +37,7 @@ interface RouteCase {
 /** These bodies need more than their schema can say. A body must get as far as the log. */
 const BODIES: Readonly<Record<string, object>> = {
   "POST /api/admin/users/:id/link": { otherId: "ann", reason: "r" },
+  "POST /api/admin/inbox/decline-all": { feed: "one" },
   "POST /api/games/:id/reveal": { seed: "ab".repeat(32) },
   "POST /api/games/:id/settle": { winner: "opt1" },
   "POST /api/games/:id/resettle": { winner: "opt1", reason: "r" },
@@ -136,9 +137,12 @@ describe("every route", () => {
   );
 
   it.each(ROUTES)("has no other methods: $method $url", async ({ method, url }) => {
+    // A word in this path may stand where another method's route has a parameter.
+    const overlapping = ROUTES.filter(({ described }) =>
+      new RegExp(`^${described.replaceAll(/\{\w+\}/g, "[^/]+")}$`).test(url),
+    );
     const others = ["DELETE", "PATCH", "PUT", "POST", "OPTIONS"].filter(
-      (other) =>
-        other !== method && !ROUTES.some(({ method: has, url: same }) => has === other && same === url),
+      (other) => !overlapping.some(({ method: has }) => has === other),
     );
     for (const other of others) {
       expectProblem(await node.call(other, url, { as: "admin", key: freshKey() }), 404, "not_found");
@@ -195,12 +199,13 @@ describe("every route", () => {
 
   // These writes do not go through the log.
   const BESIDE_THE_LOG = ["/api/cluster/clock", "/api/admin/payout-hold/lift"];
-  // These reach the log only where the book differs: see integration/payments, system's integration/room, and http/emergency-stop.
+  // These reach the log only where the book differs: see integration/payments, system's integration/room, http/emergency-stop and retries.
   const COMPARING = [
     "/api/room/refill",
     "/api/admin/payments/report",
     "/api/admin/payments/reconcile",
     "/api/admin/emergency-stop/end",
+    "/api/admin/inbox/decline-all",
   ];
 
   it.each(ROUTES.filter(({ writes, url }) => writes && ![...BESIDE_THE_LOG, ...COMPARING].includes(url)))(

@@ -136,7 +136,7 @@ describe("every route", () => {
     },
   );
 
-  it.each(ROUTES)("has no other methods: $method $url", async ({ method, url }) => {
+  it.each(ROUTES)("has no other methods: $method $url", async ({ url }) => {
     // A word in this path may stand where another method's route has a parameter.
     const overlapping = ROUTES.filter(({ described }) =>
       new RegExp(`^${described.replaceAll(/\{\w+\}/g, "[^/]+")}$`).test(url),

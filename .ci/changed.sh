@@ -22,6 +22,7 @@ needs=(
   'packages/system/@(src/nats/*|test/operator/support/run-program.ts)  node-server'
   'packages/client/*                           integration browser'
   'packages/sources/*                          integration'
+  'packages/sources/src/statement-tables/*     changed-archived node-server'
   'packages/web/*                              browser'
   '@(deploy|docs/operate|docs/security)/*      integration lifecycle machines deployments galera'
   '@(docs/start|docs/guides|test/integration)/*  integration'

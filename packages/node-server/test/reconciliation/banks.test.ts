@@ -1,9 +1,9 @@
 // @module-tag long
 // Ordinary banks' statements, and transfers that come twice.
 import { describe, expect, test } from "vitest";
+import { daysOf } from "@quorumbook/sources/statement-tables";
 import { camt, enterStatement, entry, statementBody } from "../../../sources/test/statement-files.ts";
 import { statementExtract } from "../../src/features/reconciliation/statement-extract.ts";
-import { daysOf } from "../../src/features/reconciliation/statement/transfer.ts";
 import { BankDesk, DAY } from "./bank-desk.ts";
 import { OLD } from "./restored-desk.ts";
 

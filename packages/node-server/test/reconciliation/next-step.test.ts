@@ -3,7 +3,8 @@
 import type { Book } from "@quorumbook/betting-core";
 import { FINAL_AFTER_MS } from "@quorumbook/betting-core/internal";
 import { expect, test } from "vitest";
-import { type Movement, nextStep, type Statement } from "../../src/features/reconciliation/movement.ts";
+import type { Movement } from "@quorumbook/sources/statement-tables";
+import { nextStep, type Statement } from "../../src/features/reconciliation/movement.ts";
 
 const STATEMENT: Statement = { has: (reference) => reference === "new", claimed: () => undefined };
 const [NOTHING, PERSON] = ["nothing", "a person"];

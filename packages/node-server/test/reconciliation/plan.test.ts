@@ -2,14 +2,11 @@
 // Which rows of a statement are entered, and which wait for a person.
 import { type Book, userId } from "@quorumbook/betting-core";
 import { expect, it, vi } from "vitest";
+import { waitingWithdrawals } from "@quorumbook/sources/statement-tables";
 import { reason } from "../../../betting-core/test/contract/desk.ts";
 import { compareStatement } from "../../src/features/reconciliation/compare-statement.ts";
 import { followMovement } from "../../src/features/reconciliation/follow-movement.ts";
-import {
-  lastPaymentBefore,
-  restoreAnswer,
-  waitingWithdrawals,
-} from "../../src/features/reconciliation/restore-answer.ts";
+import { lastPaymentBefore, restoreAnswer } from "../../src/features/reconciliation/restore-answer.ts";
 import { OLD, RestoredDesk } from "./restored-desk.ts";
 
 const CALL = { actor: userId("admin") } as Parameters<typeof followMovement>[1];

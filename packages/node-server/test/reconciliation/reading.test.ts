@@ -2,8 +2,7 @@
 // What the rows and columns of a statement mean, before anything is planned.
 import { AMOUNT_MAX } from "@quorumbook/betting-core";
 import { expect, it } from "vitest";
-import { type Answers, headerOf, isHeader } from "../../src/features/reconciliation/statement/header.ts";
-import { isUnclear } from "../../src/features/reconciliation/statement/unclear-columns.ts";
+import { type Answers, headerOf, isHeader, isUnclear } from "@quorumbook/sources/statement-tables";
 import { RestoredDesk } from "./restored-desk.ts";
 
 const desk = new RestoredDesk();

@@ -1,8 +1,7 @@
 // The book of `restored.ts` without a node. In a statement, `#4` stands for the lasting id of payment 4.
 import type { Command } from "@quorumbook/betting-core";
+import { type Answers, readStatement } from "@quorumbook/sources/statement-tables";
 import { Desk } from "../../../betting-core/test/contract/desk.ts";
-import type { Answers } from "../../src/features/reconciliation/statement/header.ts";
-import { readStatement } from "../../src/features/reconciliation/statement/read-statement.ts";
 import type { Services } from "../../src/services/all-services.ts";
 import { permissionsOf } from "../support/permissions.ts";
 

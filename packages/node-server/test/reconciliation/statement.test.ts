@@ -1,7 +1,7 @@
 // @module-tag feature
 // A restored book against statements of no known provider.
 import { describe, expect, it } from "vitest";
-import { moneyOf } from "../../src/features/reconciliation/statement/money.ts";
+import { moneyOf } from "@quorumbook/sources/statement-tables";
 import { OLD, restored, verdictsOf } from "./restored.ts";
 
 const HEAD = `id,type,status,amount,userId,description\nin-2,deposit,paid,50.00,bob,${OLD}-2\n`;

@@ -1,7 +1,8 @@
 // @module-tag feature
 // What the book does when a provider names a movement that it lacks.
 import { expect, it } from "vitest";
-import { type Movement, nextStep, type Statement } from "../../src/features/reconciliation/movement.ts";
+import type { Movement } from "@quorumbook/sources/statement-tables";
+import { nextStep, type Statement } from "../../src/features/reconciliation/movement.ts";
 import { OLD, restored } from "./restored.ts";
 
 const STATEMENT: Statement = { has: (reference) => reference === "new", claimed: () => undefined };

@@ -22,4 +22,4 @@ export { readDecimal, readWhole } from "./read-decimal.ts";
 export { someOf } from "./some-of.ts";
 export { refuseOtherStatement } from "./other-statements.ts";
 export { zoneWarning } from "./zone-warning.ts";
-export { isAmbiguousZone, momentOf, readZone, startOfDay, type Zone, zoneNamed } from "./zones.ts";
+export { DAY_MS, isAmbiguousZone, momentOf, readZone, startOfDay, type Zone, zoneNamed } from "./zones.ts";

@@ -1,6 +1,6 @@
 // Time zones, by the tables of the engine.
 const MINUTE_MS = 60_000;
-const DAY_MS = 86_400_000;
+export const DAY_MS = 86_400_000;
 /** Minutes ahead of UTC. The engine reads some of these as other places: `BST` as Bangladesh. */
 const SHORT_NAMES: Readonly<Record<string, number>> = { Z: 0, UTC: 0, GMT: 0, BST: 60, CEST: 120, EDT: -240 };
 

@@ -1,10 +1,10 @@
 // Whether a statement covers the time that a restore has lost, and so whether it ends the hold of withdrawals.
 import type { Book } from "@quorumbook/betting-core";
+import type { StatementFile } from "@quorumbook/sources/statement-tables";
 import { timeToWire } from "../../contract/times.ts";
 import type { Comparison } from "./compare-statement.ts";
 import { lastPaymentBefore, statementFrom } from "./restore-answer.ts";
 import type { Coverage } from "./schemas.ts";
-import type { StatementFile } from "./statement/read-statement.ts";
 
 interface Verdict {
   readonly coverage: Coverage;

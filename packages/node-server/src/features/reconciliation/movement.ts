@@ -10,18 +10,7 @@ import {
   type UserId,
 } from "@quorumbook/betting-core";
 import { FINAL_AFTER_MS, isNewFailure } from "@quorumbook/betting-core/internal";
-
-export interface Movement {
-  /** The provider's own id. */
-  readonly reference: string;
-  readonly lastingId?: string | undefined;
-  readonly userId?: string | undefined;
-  /** A statement may not say it. */
-  readonly kind?: PaymentKind | undefined;
-  readonly amount: number;
-  readonly status: "pending" | "done" | "failed";
-  readonly reason?: string | undefined;
-}
+import { type Movement, paymentOf } from "@quorumbook/sources/statement-tables";
 
 type Types =
   "claimPayment" | "confirmPayment" | "failPayment" | "enterPayment" | "recoverPayment" | "doubtDeposit";
@@ -43,15 +32,6 @@ export interface Statement {
   has(reference: string | null): boolean;
   /** Finds a waiting withdrawal by the reference of its claim. */
   claimed(reference: string): PaymentView | undefined;
-}
-
-export function paymentOf(
-  book: Book,
-  { reference, lastingId }: Pick<Movement, "reference" | "lastingId">,
-): PaymentView | undefined {
-  return (
-    book.findPayment({ reference }) ?? (lastingId === undefined ? undefined : book.findPayment({ lastingId }))
-  );
 }
 
 /** Call it again after each command, until the book agrees. */

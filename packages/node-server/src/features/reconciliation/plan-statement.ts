@@ -2,9 +2,16 @@
 // it out. Only what is beyond doubt gets a command, and a doubt about one row holds back all rows of its payment.
 import type { Book, PaymentView } from "@quorumbook/betting-core";
 import { inSlices } from "@quorumbook/server-kit";
-import { nextStep, paymentOf, type Statement, type Step } from "./movement.ts";
-import { lastPaymentBefore, waitingWithdrawals } from "./restore-answer.ts";
-import type { DoubtfulRow, MovementRow, Read, StatementFile } from "./statement/read-statement.ts";
+import {
+  type DoubtfulRow,
+  type MovementRow,
+  paymentOf,
+  type Read,
+  type StatementFile,
+  waitingWithdrawals,
+} from "@quorumbook/sources/statement-tables";
+import { nextStep, type Statement, type Step } from "./movement.ts";
+import { lastPaymentBefore } from "./restore-answer.ts";
 import { chargebackDoubt, isArrival, TAKEN_BACK, takenBackAlready } from "./taken-back.ts";
 
 /** Of two rows with one reference, the later status counts. */

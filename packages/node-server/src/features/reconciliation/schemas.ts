@@ -1,5 +1,6 @@
 // Restores, the provider's reports and its statement on the wire.
 import { Type } from "typebox";
+import { MEANINGS } from "@quorumbook/sources/statement-tables";
 import { Amount, Balance, closed, Count, Id, orNull, Text, Time, UserId } from "../../contract/scalars.ts";
 import { LastingId, PaymentAnswer, PaymentKind, Reference } from "../payments/schemas.ts";
 
@@ -44,25 +45,6 @@ const restoreFields = {
 export const RestoreAnswer = closed(restoreFields);
 export type RestoreAnswer = Type.Static<typeof RestoreAnswer>;
 
-/** What a column of a statement can hold. */
-export const MEANINGS = [
-  "reference",
-  "original",
-  "amount",
-  "credit",
-  "debit",
-  "direction",
-  "currency",
-  "fee",
-  "refunded",
-  "disputed",
-  "type",
-  "status",
-  "customer",
-  "ignore",
-] as const;
-export type Meaning = (typeof MEANINGS)[number];
-
 const Written = Type.String({ minLength: 1, maxLength: 60 });
 const GivenPeriod = closed({
   from: Type.Optional(Written),
@@ -74,12 +56,10 @@ const GivenPeriod = closed({
     }),
   ),
 });
-export type GivenPeriod = Type.Static<typeof GivenPeriod>;
 
 const Incomplete = Type.Enum(["pages", "balances"], {
   description: "What shows that the file lacks a part of its statement. Such a file covers no time",
 });
-export type Incomplete = Type.Static<typeof Incomplete>;
 
 const Title = Type.Optional(Type.String({ minLength: 1, maxLength: 100 }));
 export const ReconcileBody = closed({
@@ -173,7 +153,6 @@ const StatementColumn = closed({
     description: "It is null if the column is not understood, and could change an amount",
   }),
 });
-export type StatementColumn = Type.Static<typeof StatementColumn>;
 
 const RowKind = closed({
   id: Type.String(),
@@ -182,7 +161,6 @@ const RowKind = closed({
   example: Type.String(),
   isIncoming: Type.Boolean({ description: "Whether `incoming` covers it" }),
 });
-export type RowKind = Type.Static<typeof RowKind>;
 
 const Coverage = Type.Enum(["whole", "short", "unknown"], {
   description:

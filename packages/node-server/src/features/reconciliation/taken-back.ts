@@ -1,8 +1,8 @@
 // Refunds and disputes in a statement. Money is taken back only if it was credited, and only once.
 import type { Book, PaymentView, UserId } from "@quorumbook/betting-core";
 import { inSlices } from "@quorumbook/server-kit";
-import { paymentOf, type Statement, twinOf } from "./movement.ts";
-import type { MovementRow, Read } from "./statement/read-statement.ts";
+import { type MovementRow, paymentOf, type Read } from "@quorumbook/sources/statement-tables";
+import { type Statement, twinOf } from "./movement.ts";
 
 /** The cashier reports a refund or a dispute under a reference of its own. Under any other, it would be entered twice. */
 export const TAKEN_BACK =

@@ -3,16 +3,20 @@
 import { setImmediate } from "node:timers/promises";
 import type { Book, PaymentView, RestoreView } from "@quorumbook/betting-core";
 import { inSlices } from "@quorumbook/server-kit";
+import {
+  BOOKING_DAYS_MAX,
+  type MovementRow,
+  paymentOf,
+  type Period,
+  type Read,
+  type StatementFile,
+} from "@quorumbook/sources/statement-tables";
 import { timeToWire } from "../../contract/times.ts";
 import { DAY_MS } from "../profit-by-day/days.ts";
-import { bookingDayOf, lossOf } from "./bank/identify-transfers.ts";
-import { paymentOf } from "./movement.ts";
+import { bookingDayOf, lossOf } from "./identify-transfers.ts";
 import type { Plan } from "./plan-statement.ts";
 import { formOf } from "./reference-form.ts";
 import { UNEXPLAINED_REASONS, type Unexplained } from "./schemas.ts";
-import type { Period } from "./statement/period.ts";
-import type { MovementRow, Read, StatementFile } from "./statement/read-statement.ts";
-import { BOOKING_DAYS_MAX } from "./statement/transfer.ts";
 
 /** A deposit expires after a day, and can be confirmed for 30 days after that. */
 const CONFIRMED_WITHIN_MS = 31 * DAY_MS;

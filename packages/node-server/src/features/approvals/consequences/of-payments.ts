@@ -2,11 +2,12 @@
 import type { PaymentView, UserId } from "@quorumbook/betting-core";
 import { breachOfDeposit, type Debit, type Holds } from "@quorumbook/betting-core/internal";
 import type { Static } from "typebox";
+import type { Movement } from "@quorumbook/sources/statement-tables";
 import { canBeConfirmed, depositExplaining } from "../../payments/explained-deposit.ts";
 import { isWaitingWithdrawal } from "../../payments/payout-hold.ts";
 import { compareStatement } from "../../reconciliation/compare-statement.ts";
 import { fileOf, NO_FILE } from "../../reconciliation/file-of.ts";
-import { type Movement, nextStep } from "../../reconciliation/movement.ts";
+import { nextStep } from "../../reconciliation/movement.ts";
 import type { Difference, ReconcileBody } from "../../reconciliation/schemas.ts";
 import type { Consequences, Draft, Scene, Value } from "./consequence.ts";
 import { heldDebits } from "./held-money.ts";

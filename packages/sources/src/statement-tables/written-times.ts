@@ -1,6 +1,5 @@
 // Finds the dates and times in a line of a statement.
-import { findDate, momentOf, readZone, startOfDay, type Zone } from "@quorumbook/server-kit/text";
-import { DAY_MS } from "../../profit-by-day/days.ts";
+import { DAY_MS, findDate, momentOf, readZone, startOfDay, type Zone } from "@quorumbook/server-kit/text";
 
 const HOUR_MS = 3_600_000;
 const LINE_LENGTH_MAX = 400;

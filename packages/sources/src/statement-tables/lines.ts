@@ -1,7 +1,7 @@
 // Picks a statement's columns, and puts its rows into the usual words. Titles say which columns could hold what, and the
 // payments that the book knows decide among them.
 import type { Book, UserId } from "@quorumbook/betting-core";
-import { paymentOf } from "../movement.ts";
+import { paymentOf } from "./book-payments.ts";
 import { type Header, PARTS } from "./header.ts";
 import type { Cells } from "./known-exports.ts";
 import { namesPayment, type Naming, namingOf } from "./naming.ts";

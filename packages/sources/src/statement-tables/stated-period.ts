@@ -1,8 +1,7 @@
 // The period that a statement states: in the lines above its table, or in the request, as for a CAMT.053 file.
 import { type GridRow, InputError } from "@quorumbook/server-kit";
-import { findDate, readZone, type Zone } from "@quorumbook/server-kit/text";
-import { DAY_MS } from "../../profit-by-day/days.ts";
-import type { GivenPeriod } from "../schemas.ts";
+import { DAY_MS, findDate, readZone, type Zone } from "@quorumbook/server-kit/text";
+import type { GivenPeriod } from "./shapes.ts";
 import { timesIn, type WrittenTime } from "./written-times.ts";
 
 /** With the word behind it, which may be a place such as Singapore. */

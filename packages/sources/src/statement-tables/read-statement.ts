@@ -11,8 +11,8 @@ import {
   likelyHeader,
   someOf,
 } from "@quorumbook/server-kit";
-import type { Movement } from "../movement.ts";
-import type { Incomplete, RowKind, StatementColumn } from "../schemas.ts";
+import type { Movement } from "./book-payments.ts";
+import type { Incomplete, RowKind, StatementColumn } from "./shapes.ts";
 import { conventionsOf } from "./conventions.ts";
 import { type Answers, type Header, headerOf, isHeader, PARTS } from "./header.ts";
 import { cellOf, type Chosen, chooseColumns, lineOf } from "./lines.ts";

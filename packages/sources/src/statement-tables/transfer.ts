@@ -1,7 +1,6 @@
 // What tells one bank transfer from another, and the words with which a bank marks one that must not be credited.
 import type { GridRow } from "@quorumbook/server-kit";
-import { findDate } from "@quorumbook/server-kit/text";
-import { DAY_MS } from "../../profit-by-day/days.ts";
+import { DAY_MS, findDate } from "@quorumbook/server-kit/text";
 import type { Header } from "./header.ts";
 import { cellOf, type Chosen } from "./lines.ts";
 import type { Line } from "./read-row.ts";

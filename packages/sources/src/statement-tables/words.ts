@@ -2,8 +2,8 @@
 import type { PaymentKind } from "@quorumbook/betting-core";
 import { titleKey } from "@quorumbook/server-kit";
 import { findDate } from "@quorumbook/server-kit/text";
-import type { Movement } from "../movement.ts";
-import type { Meaning } from "../schemas.ts";
+import type { Movement } from "./book-payments.ts";
+import type { Meaning } from "./shapes.ts";
 
 /** What a column can hold, other than `ignore`. */
 export type Part = Exclude<Meaning, "ignore">;

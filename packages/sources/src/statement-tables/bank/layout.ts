@@ -1,11 +1,11 @@
 // Finds the table and the amounts in a bank's file, mostly by content, because titles differ in every bank and language.
 import { checkCells, findGrid, type GridRow, inSlices, titleKey } from "@quorumbook/server-kit";
-import { type Answers, type Header, headerOf, PARTS } from "../statement/header.ts";
-import { cellOf, type Chosen } from "../statement/lines.ts";
-import { isCurrencyCode, isNothing, moneyOf } from "../statement/money.ts";
-import { isMovement } from "../statement/read-statement.ts";
-import { BALANCE_TITLE } from "../statement/transfer.ts";
-import { directionOf, isDate, type Part, typeOf } from "../statement/words.ts";
+import { type Answers, type Header, headerOf, PARTS } from "../header.ts";
+import { cellOf, type Chosen } from "../lines.ts";
+import { isCurrencyCode, isNothing, moneyOf } from "../money.ts";
+import { isMovement } from "../read-statement.ts";
+import { BALANCE_TITLE } from "../transfer.ts";
+import { directionOf, isDate, type Part, typeOf } from "../words.ts";
 
 export interface BankTable {
   readonly header: Header;

@@ -1,6 +1,6 @@
 // Which columns of a statement may hold what: by a person's answers, else by the known export, else by the usual titles.
 import { InputError, placeAnswers, placeOfColumn, titleKey } from "@quorumbook/server-kit";
-import { type GivenPeriod, type Meaning, MEANINGS } from "../schemas.ts";
+import { type GivenPeriod, type Meaning, MEANINGS } from "./shapes.ts";
 import { type KnownExport, knownExportOf } from "./known-exports.ts";
 import { currencyIn, isCurrencyCode } from "./money.ts";
 import { isDate, type Part, TITLES } from "./words.ts";

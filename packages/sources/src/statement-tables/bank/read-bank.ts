@@ -3,14 +3,14 @@
 // After a restore it also enters lost deposits, and skips no row, because any of them may be a lost payout.
 import type { Book, PaymentView } from "@quorumbook/betting-core";
 import { columnNames, decodeText, type GridRow, inSlices } from "@quorumbook/server-kit";
-import { waitingWithdrawals } from "../restore-answer.ts";
-import { conventionsOf } from "../statement/conventions.ts";
-import { type Answers, type Header, PARTS } from "../statement/header.ts";
-import type { Cells } from "../statement/known-exports.ts";
-import { cellOf, type Chosen } from "../statement/lines.ts";
-import { isNothing } from "../statement/money.ts";
-import { placesOfTexts } from "../statement/naming.ts";
-import { amountOf, amountText, type Conventions, type Line, readRow } from "../statement/read-row.ts";
+import { waitingWithdrawals } from "../book-payments.ts";
+import { conventionsOf } from "../conventions.ts";
+import { type Answers, type Header, PARTS } from "../header.ts";
+import type { Cells } from "../known-exports.ts";
+import { cellOf, type Chosen } from "../lines.ts";
+import { isNothing } from "../money.ts";
+import { placesOfTexts } from "../naming.ts";
+import { amountOf, amountText, type Conventions, type Line, readRow } from "../read-row.ts";
 import {
   type DoubtfulRow,
   endsAmidRow,
@@ -19,9 +19,9 @@ import {
   type MovementRow,
   type Read,
   type StatementFile,
-} from "../statement/read-statement.ts";
-import { daysOf, lacksDate, NO_ID, NOT_BOOKED, stampOf, warningIn } from "../statement/transfer.ts";
-import { directionOf, isDate, LASTING_ID, statusOf, typeOf } from "../statement/words.ts";
+} from "../read-statement.ts";
+import { daysOf, lacksDate, NO_ID, NOT_BOOKED, stampOf, warningIn } from "../transfer.ts";
+import { directionOf, isDate, LASTING_ID, statusOf, typeOf } from "../words.ts";
 import { bankColumnsOf, bankTableOf, isDecimal } from "./layout.ts";
 import { RowKinds } from "./row-kinds.ts";
 

@@ -1,5 +1,5 @@
 // What shows that a table lacks a part of its statement. It errs towards "nothing", because a table has no standard.
-import type { Incomplete } from "../schemas.ts";
+import type { Incomplete } from "./shapes.ts";
 import { isCurrencyCode } from "./money.ts";
 import type { Table } from "./period.ts";
 import { BALANCE_TITLE } from "./transfer.ts";

@@ -1,6 +1,6 @@
 // What one row of a statement says, or why only a person can tell.
 import { AMOUNT_MAX, type PaymentView } from "@quorumbook/betting-core";
-import type { Movement } from "../movement.ts";
+import type { Movement } from "./book-payments.ts";
 import type { Cells } from "./known-exports.ts";
 import { currencyIn, isNothing, moneyOf } from "./money.ts";
 import type { Naming } from "./naming.ts";

@@ -9,11 +9,16 @@
 import { hash } from "node:crypto";
 import type { Book, PaymentView, RestoreView, UserId } from "@quorumbook/betting-core";
 import { inSlices } from "@quorumbook/server-kit";
-import { dayReader } from "../../club/weeks.ts";
-import { derivedSubjectOf } from "../../payments/derived-subject.ts";
-import { DAY_MS } from "../../profit-by-day/days.ts";
-import type { MovementRow, Read, StatementFile } from "../statement/read-statement.ts";
-import { BOOKING_DAYS_MAX, type Transfer } from "../statement/transfer.ts";
+import {
+  BOOKING_DAYS_MAX,
+  type MovementRow,
+  type Read,
+  type StatementFile,
+  type Transfer,
+} from "@quorumbook/sources/statement-tables";
+import { dayReader } from "../club/weeks.ts";
+import { derivedSubjectOf } from "../payments/derived-subject.ts";
+import { DAY_MS } from "../profit-by-day/days.ts";
 
 const DERIVED = /^([\w-]+\/-?\d+\/([pt][\da-f]{12}))\/([ib])[\da-f]{8}\/\d+$/;
 /** A deposit can be confirmed at most this long after its request. */

@@ -1,8 +1,7 @@
 // The time for which a statement is evidence. A file says so itself, or else its rows show the least that it covers.
 import type { GridRow } from "@quorumbook/server-kit";
-import { readZone, type Zone } from "@quorumbook/server-kit/text";
-import { DAY_MS } from "../../profit-by-day/days.ts";
-import type { GivenPeriod } from "../schemas.ts";
+import { DAY_MS, readZone, type Zone } from "@quorumbook/server-kit/text";
+import type { GivenPeriod } from "./shapes.ts";
 import { givenPeriod, periodsAbove, type StatedPeriod } from "./stated-period.ts";
 import { daysOf, placeOfDates } from "./transfer.ts";
 import { endOf, startOf, timesIn } from "./written-times.ts";

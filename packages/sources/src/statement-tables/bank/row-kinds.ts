@@ -3,13 +3,13 @@
 // The words around a pay reference are a label too, because some banks mark a refund only there.
 import { hash } from "node:crypto";
 import { columnNames } from "@quorumbook/server-kit";
-import type { RowKind } from "../schemas.ts";
-import type { Header } from "../statement/header.ts";
-import { cellOf, type Chosen } from "../statement/lines.ts";
-import { isNothing } from "../statement/money.ts";
-import { BALANCE_TITLE } from "../statement/transfer.ts";
-import { HARMLESS } from "../statement/unclear-columns.ts";
-import { isDate } from "../statement/words.ts";
+import type { RowKind } from "../shapes.ts";
+import type { Header } from "../header.ts";
+import { cellOf, type Chosen } from "../lines.ts";
+import { isNothing } from "../money.ts";
+import { BALANCE_TITLE } from "../transfer.ts";
+import { HARMLESS } from "../unclear-columns.ts";
+import { isDate } from "../words.ts";
 import { isDecimal } from "./layout.ts";
 
 /** These columns describe the payer, and not the transfer. A title that is missing here only causes more questions. */

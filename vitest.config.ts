@@ -39,7 +39,11 @@ const unit = {
   // The project `archived` is their second pass.
   env: { QUORUMBOOK_ARCHIVE_TEST_ROWS: "" },
   setupFiles: [KIT, "packages/test-support/src/seeded-properties.ts"],
-  include: ["packages/*/test/**/*.test.ts", "scripts/test/**/*.test.ts", "test/trials/test/**/*.test.ts"],
+  include: [
+    "packages/*/test/**/*.test.ts",
+    "scripts/test/**/*.test.ts",
+    "test/{released,trials}/test/**/*.test.ts",
+  ],
   exclude: [
     "**/integration/**",
     "**/uws/**",

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type * as Core from "@quorumbook/betting-core";
 import type * as Raft from "@quorumbook/raft-store";
-import type { Library } from "../../scripts/released/releases.ts";
+import type { Library } from "../../test/released/releases.ts";
 import { childOptions } from "../lib/child.ts";
 
 export interface YearOptions {

@@ -3,7 +3,14 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
-import { type Call, type Interface, type Ref, type Shape, Shapes, type Slot } from "../released/shape.ts";
+import {
+  type Call,
+  type Interface,
+  type Ref,
+  type Shape,
+  Shapes,
+  type Slot,
+} from "../../test/released/shape.ts";
 
 const ENTRIES = [
   "betting-core",

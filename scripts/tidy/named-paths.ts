@@ -6,7 +6,7 @@ const PATH =
   /(?<![\w*<>{}$./-])(?:\.\.?\/)*((?:[a-z0-9][\w.-]*\/)*[a-z0-9][\w-]*(?:\.test)?\.tsx?)(?![\w/])/g;
 /** These pages show files that their readers write, or name those of earlier releases. */
 const FOREIGN =
-  /^(?:CHANGELOG\.md|scripts\/released\/\d|scripts\/tidy\/|docs\/(?:start|guides|reference(?=\/(?:commands|routes)))\/)/;
+  /^(?:CHANGELOG\.md|test\/released\/\d|scripts\/tidy\/|docs\/(?:start|guides|reference(?=\/(?:commands|routes)))\/)/;
 
 /** Comments and pages outlive the files that they name, so each name must still be the end of a path in the project. */
 export const namedPaths: Rule = {

@@ -9,7 +9,7 @@ import { testFetch, FIRST_CASHIER, newFolder, NO_GUARDS, outputOf } from "@quoru
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { startMemoryNode } from "../../packages/node-server/test/support/memory-node.ts";
-import { PASSWORD, Site } from "../../scripts/released/usage/site.ts";
+import { PASSWORD, Site } from "../released/usage/site.ts";
 
 const VARIABLES = {
   QUORUMBOOK_RULES: '{"currency":{"code":"EUR","exponent":2},"payments":"cashier"}',

@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { beforeAll, expect, test } from "vitest";
 import { libraryShapes } from "../../scripts/api-docs/library-shapes.ts";
-import { breaksBetween } from "../../scripts/released/breaks.ts";
-import { mismatchesWithList } from "../../scripts/released/check-breaks.ts";
-import { breaksOfRelease, typesSilentlyOpen } from "../../scripts/released/releases.ts";
-import type { Interface } from "../../scripts/released/shape.ts";
+import { breaksBetween } from "../released/breaks.ts";
+import { mismatchesWithList } from "../released/check-breaks.ts";
+import { breaksOfRelease, typesSilentlyOpen } from "../released/releases.ts";
+import type { Interface } from "../released/shape.ts";
 
 let present: Interface;
 

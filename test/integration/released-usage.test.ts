@@ -4,11 +4,11 @@ import { builtProgram } from "@quorumbook/test-support/programs";
 import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import { beforeAll, expect, test } from "vitest";
 import { runProgram } from "../../packages/system/test/operator/support/run-program.ts";
-import { differencesAt, mismatchesWithList } from "../../scripts/released/check-breaks.ts";
-import { storedText } from "../../scripts/released/releases.ts";
-import { columnAdder } from "../../scripts/released/usage/one-more-column.ts";
-import type { Shortcut } from "../../scripts/released/usage/site.ts";
-import { type Outcome, outcomesOf } from "../../scripts/released/usage/uses.ts";
+import { differencesAt, mismatchesWithList } from "../released/check-breaks.ts";
+import { storedText } from "../released/releases.ts";
+import { columnAdder } from "../released/usage/one-more-column.ts";
+import type { Shortcut } from "../released/usage/site.ts";
+import { type Outcome, outcomesOf } from "../released/usage/uses.ts";
 
 /** Forty processes would cost three times as much as the rest. These commands need one. */
 const OWN_PROCESS = new Set(["init", "cluster", "backup", "restore", "guards"]);

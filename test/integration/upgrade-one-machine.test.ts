@@ -11,7 +11,7 @@ import { builtProgram } from "@quorumbook/test-support/programs";
 import { PREVIOUS_RELEASE, unpackRelease } from "@quorumbook/test-support/released";
 import { newSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { storedText } from "../../scripts/released/releases.ts";
+import { storedText } from "../released/releases.ts";
 import { expectStatus } from "./acceptance/support/http.ts";
 import {
   balanceOf,

@@ -1,4 +1,4 @@
-// `npm run world`: plays lives and stories of a whole installation, in one process and by a seed.
+// `npm run trial -- world`: plays lives and stories of a whole installation, in one process and by a seed.
 import { enableCompileCache } from "node:module";
 import { join } from "node:path";
 

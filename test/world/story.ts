@@ -1,5 +1,5 @@
 // A story opens a `Site`, types commands at its machines, breaks something, and ends with `settle` and `audit`.
-// stories/fire.ts is an example, lives/faults.ts shows how to break things, and `npm run world -- --stories WORDS` plays one.
+// stories/fire.ts is an example, lives/faults.ts shows how to break things, and `npm run trial -- world --stories WORDS` plays one.
 export interface Story {
   readonly title: string;
   readonly tell: () => Promise<void>;

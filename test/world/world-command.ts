@@ -16,7 +16,7 @@ const LONG_MINUTES = 30;
 const HELP = `Simulates a whole installation in one process: machines, database, backup, feed, cashier, staff and customers.
 A random run ("life") draws its configuration, faults and operator actions from a seed. A scenario ("story") is scripted.
 
-Usage: npm run world -- [OPTIONS]
+Usage: npm run trial -- world [OPTIONS]
 
   --seed N         the first seed (a fresh one for random runs, 1 for scenarios)
   --lives N        the number of random runs (1)
@@ -232,7 +232,7 @@ function commandFor({ title, seed }: Script, options: Options, plants: readonly 
     .filter((name) => options.has(name))
     .map((name) => ` --${name} ${quoted(name === "stories" ? title : options.get(name))}`);
   if (plants.length > 0) flags.push(` --plant ${plants.join()}`);
-  return `npm run world -- --seed ${seed}${flags.join("")}${options.has("twice") ? " --twice" : ""}`;
+  return `npm run trial -- world --seed ${seed}${flags.join("")}${options.has("twice") ? " --twice" : ""}`;
 }
 
 function lists(): string {

@@ -1,4 +1,4 @@
-// The programs of a release, for tests of an upgrade. scripts/released/README.md says how they were made.
+// The programs of a release, for tests of an upgrade. test/released/README.md says how they were made.
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
@@ -13,7 +13,7 @@ export const PREVIOUS_RELEASE = "2.0.0";
  * @returns the folder of `main.js`, `node.js`, `auth.js` and `gateway.js`
  */
 export function unpackRelease(release: string, folder: string): string {
-  const packed = readFileSync(join(projectRoot, "scripts/released", release, "programs.json.br"));
+  const packed = readFileSync(join(projectRoot, "test/released", release, "programs.json.br"));
   const files = JSON.parse(brotliDecompressSync(packed).toString()) as Record<string, string>;
   const dist = join(folder, "dist");
   mkdirSync(join(dist, "web"), { recursive: true });

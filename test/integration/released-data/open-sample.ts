@@ -11,23 +11,11 @@ import { builtProgram } from "@quorumbook/test-support/programs";
 import { Pool } from "pg";
 import { expect, onTestFinished } from "vitest";
 import { installSqlServer } from "../../../packages/auth-server/test/integration/sql-server.ts";
-import {
-  backUpToFolder,
-  bet,
-  OPEN_GAME,
-  openSite,
-  type Shown,
-  STAKE,
-} from "../../../scripts/released/samples/play.ts";
-import {
-  DATA_FILE,
-  type Sample,
-  type Samples,
-  unpackSample,
-} from "../../../scripts/released/samples/sample.ts";
-import { customersOf, openReplicated, storageIn } from "../../../scripts/released/samples/write-library.ts";
-import { releasesWith, storedText } from "../../../scripts/released/releases.ts";
-import type { Site } from "../../../scripts/released/usage/site.ts";
+import { backUpToFolder, bet, OPEN_GAME, openSite, type Shown, STAKE } from "../../released/samples/play.ts";
+import { DATA_FILE, type Sample, type Samples, unpackSample } from "../../released/samples/sample.ts";
+import { customersOf, openReplicated, storageIn } from "../../released/samples/write-library.ts";
+import { releasesWith, storedText } from "../../released/releases.ts";
+import type { Site } from "../../released/usage/site.ts";
 import { newDatabase, programOf } from "../postgres/servers.ts";
 
 type Opener = (sample: Sample, release: string) => Promise<void>;

@@ -6,9 +6,9 @@ import type { Balance } from "@quorumbook/client";
 import { assertNo, Clock, waitFor } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
-import { storedText } from "../../../scripts/released/releases.ts";
-import { bet, openSite, STAKE } from "../../../scripts/released/samples/play.ts";
-import { DATA_FILE, type Samples, unpackSample } from "../../../scripts/released/samples/sample.ts";
+import { storedText } from "../../released/releases.ts";
+import { bet, openSite, STAKE } from "../../released/samples/play.ts";
+import { DATA_FILE, type Samples, unpackSample } from "../../released/samples/sample.ts";
 
 test.each([
   [1, "0.1.0-a43b6c0"],

@@ -26,13 +26,13 @@ const HELP = `Three game nodes, each in a network namespace with a disk and a cl
 read and subscribe throughout. Faults are injected and healed one at a time. After each round of all faults,
 every response and message is checked.
 
-  npm run chaos                          for two minutes
-  npm run chaos -- --minutes N           for N, 0.5 say
-  npm run chaos -- --faults a,b          only these; kill stands for kill-leader, kill-follower and kill-all
-  npm run chaos -- --seed S              another order, other victims and durations (1)
-  npm run chaos -- --clients N           how many clients (32)
-  npm run chaos -- --nginx               nginx as the gateway
-  npm run -s chaos -- --json             the report as one JSON document on standard output
+  npm run trial -- chaos                       for two minutes
+  npm run trial -- chaos --minutes N           for N, 0.5 say
+  npm run trial -- chaos --faults a,b          only these; kill stands for kill-leader, kill-follower and kill-all
+  npm run trial -- chaos --seed S              another order, other victims and durations (1)
+  npm run trial -- chaos --clients N           how many clients (32)
+  npm run trial -- chaos --nginx               nginx as the gateway
+  npm run -s trial -- chaos --json             the report as one JSON document on standard output
 
 Most faults need Linux, root, iproute2, iptables, libfaketime and cgroup v1; faults that cannot be injected are
 listed. It checks: every acknowledged write there once, none that was refused, ledgers to the minor unit, real time
@@ -50,7 +50,7 @@ const FOLDER = "QUORUMBOOK_CHAOS_FOLDER";
 /** The usual exit code after SIGINT. */
 const EXIT_INTERRUPTED = 130;
 
-/** `npm run chaos`. The document goes to `out`, everything for people to `tell`. */
+/** `npm run trial -- chaos`. The document goes to `out`, everything for people to `tell`. */
 export async function chaosCommand(
   argv: readonly string[],
   env: NodeJS.ProcessEnv,

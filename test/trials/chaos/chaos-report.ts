@@ -20,7 +20,7 @@ export interface Spread {
   readonly max: number;
 }
 
-/** The document of `npm run chaos -- --json`. */
+/** The document of `npm run trial -- chaos --json`. */
 export interface ChaosReport extends Omit<ChaosOutcome, "felt"> {
   readonly seed: number;
   readonly seconds: number;

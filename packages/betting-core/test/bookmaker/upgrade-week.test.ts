@@ -1,7 +1,7 @@
 // @module-tag compatibility
 // @module-tag feature
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { releasedLibrary } from "../../../../scripts/released/releases.ts";
+import { releasedLibrary } from "../../../../test/released/releases.ts";
 import * as present from "../../src/index.ts";
 import { PREVIOUS_BOOK_VERSION as PREVIOUS, UPGRADE_DELAY_MS as WEEK } from "../../src/internal/index.ts";
 import { DAY } from "../fixtures.ts";

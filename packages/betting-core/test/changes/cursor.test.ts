@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { storedText } from "../../../../scripts/released/releases.ts";
+import { storedText } from "../../../../test/released/releases.ts";
 import {
   BEGINNING,
   changeIdOf,

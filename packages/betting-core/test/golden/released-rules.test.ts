@@ -4,7 +4,7 @@
 // run on today's book and on the previous release's at once, at each released version. Both must decide every entry alike.
 
 import { describe, expect, test } from "vitest";
-import { releasedLibrary, releasesWith, storedText } from "../../../../scripts/released/releases.ts";
+import { releasedLibrary, releasesWith, storedText } from "../../../../test/released/releases.ts";
 import type * as Core from "../../src/index.ts";
 import { answerOf, Desk, GIFT, match, reason, RESULT } from "../contract/desk.ts";
 import { DAY } from "../fixtures.ts";

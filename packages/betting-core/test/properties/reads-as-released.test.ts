@@ -4,7 +4,7 @@
 
 import { deepStrictEqual } from "node:assert/strict";
 import { expect, test } from "vitest";
-import { releasedLibrary } from "../../../../scripts/released/releases.ts";
+import { releasedLibrary } from "../../../../test/released/releases.ts";
 import { atOnce } from "../../src/features/positions/steps.ts";
 import { PREVIOUS_BOOK_VERSION } from "../../src/kernel/base/versions.ts";
 import * as Core from "../../src/index.ts";

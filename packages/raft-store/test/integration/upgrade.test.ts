@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { assertNo, freeAddress, waitFor } from "@quorumbook/test-support";
 import { afterAll, expect, test } from "vitest";
-import { type Sample, unpackSample } from "../../../../scripts/released/samples/sample.ts";
-import { releasedLibrary } from "../../../../scripts/released/releases.ts";
+import { type Sample, unpackSample } from "../../../../test/released/samples/sample.ts";
+import { releasedLibrary } from "../../../../test/released/releases.ts";
 import { RaftStore, type StateMachine } from "../../src/index.ts";
 import { expectApplied, noteCrash } from "./safety-checks.ts";
 

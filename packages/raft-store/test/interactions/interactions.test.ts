@@ -8,7 +8,7 @@ import { scripts } from "./scripts.ts";
 describe.each(scripts().map(({ name, path }) => [name, readFileSync(path, "utf8")] as const))(
   "%s",
   (_, script) => {
-    test("matches its transcript (`npm run scenarios` regenerates it)", () => {
+    test("matches its transcript (`node packages/raft-store/test/interactions/main.ts` regenerates it)", () => {
       expect(script).toBe(play(script));
       // Commands alone would pass for a transcript of nothing.
       expect(script.match(/^ {4}\S/gm)?.length ?? 0).toBeGreaterThan(1);

@@ -1,4 +1,4 @@
-// `npm run scenarios`: writes every transcript again. What has changed is then a diff to be read, line by line.
+// `node packages/raft-store/test/interactions/main.ts`: writes every transcript again. What has changed is then a diff to be read, line by line.
 import { readFileSync, writeFileSync } from "node:fs";
 import { play } from "./scenario.ts";
 import { scripts } from "./scripts.ts";

@@ -13,7 +13,7 @@ test(`${SEEDS} seeds: all invariants hold under faults, and the healed cluster s
   let acknowledged = 0;
   for (let seed = 1; seed <= SEEDS; seed++) {
     const report = await simulate(seed);
-    expect(report.failure, `npm run sim -- --seed ${seed}`).toBeUndefined();
+    expect(report.failure, `npm run trial -- sim --seed ${seed}`).toBeUndefined();
     acknowledged += report.acknowledged;
   }
   // An idle run would pass every check.
@@ -39,7 +39,7 @@ test.each<Focus>(["slow-disks", "slow-leader"])(
   async (focus) => {
     for (let seed = 1; seed <= budget(4, 60, 2); seed++) {
       const { failure } = await simulate(seed, { change: { focus } });
-      expect(failure, `npm run sim -- --seed ${seed} --focus ${focus}`).toBeUndefined();
+      expect(failure, `npm run trial -- sim --seed ${seed} --focus ${focus}`).toBeUndefined();
     }
   },
 );
@@ -48,7 +48,7 @@ test("lost, late and lying pulses break no invariant, and stopped ones begin ele
   let noticed = 0;
   for (let seed = 1; seed <= budget(2, 100, 2); seed++) {
     const { failure, tallies } = await simulate(seed, { change: { focus: "pulses" } });
-    expect(failure, `npm run sim -- --seed ${seed} --focus pulses`).toBeUndefined();
+    expect(failure, `npm run trial -- sim --seed ${seed} --focus pulses`).toBeUndefined();
     noticed += tallies["a stopped pulse was noticed"] ?? 0;
   }
   expect(noticed).toBeGreaterThan(0);

@@ -1,4 +1,4 @@
-// npm run bench:page [-- --seconds N --json]: the first load of 300 matches, and the cost of 1000 odds changes a second.
+// npm run -w packages/web bench:page [-- --seconds N --json]: the first load of 300 matches, and the cost of 1000 odds changes a second.
 //
 // The built page in Chromium, against a server of this program's that sends what a game node sends: an `oddsChanged` a
 // game, twenty times a second (as often as a node ever does), for fifty games. The figures are Chromium's: trace events

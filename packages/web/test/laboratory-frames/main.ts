@@ -1,4 +1,4 @@
-// npm run bench:laboratory: how many frames the laboratory draws in a second, with five nodes and a busy visitor.
+// npm run -w packages/web bench:laboratory: how many frames the laboratory draws in a second, with five nodes and a busy visitor.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { buildPage } from "@quorumbook/test-support/programs";

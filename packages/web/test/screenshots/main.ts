@@ -1,4 +1,4 @@
-// npm run screenshots [-- --out DIR --staff]: pictures of the demonstration and of the staff's pages, into docs/screenshots.
+// npm run -w packages/web screenshots [-- --out DIR --staff]: pictures of the demonstration and of the staff's pages, into docs/screenshots.
 import { parseArgs } from "node:util";
 import { takeScreenshots } from "./take-screenshots.ts";
 

@@ -3,7 +3,7 @@
 
 import { deepStrictEqual, equal } from "node:assert/strict";
 import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
-import { releasedLibrary, storedText } from "../../../../../scripts/released/releases.ts";
+import { releasedLibrary, storedText } from "../../../../../test/released/releases.ts";
 import { atOnce } from "../../../src/features/positions/steps.ts";
 import type * as Core from "../../../src/index.ts";
 import { CUSTOMERS, FIXTURES, type Stage, type Watcher } from "./stage.ts";

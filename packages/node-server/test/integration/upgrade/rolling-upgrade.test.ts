@@ -9,7 +9,7 @@ import { createBackupKey } from "@quorumbook/server-kit";
 import { PREVIOUS_RELEASE, unpackRelease } from "@quorumbook/test-support/released";
 import { assertNo, testFetch, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { storedText } from "../../../../../scripts/released/releases.ts";
+import { storedText } from "../../../../../test/released/releases.ts";
 import { BOOK_VERSIONS } from "../../../src/replication/book-versions.ts";
 import { insist, type NodeProcess, PRESENT_PROGRAM, type Reply, TestCluster } from "../support/cluster.ts";
 

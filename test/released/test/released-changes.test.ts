@@ -3,9 +3,9 @@
 // The list of changes begins at the beginning of a book of any release, and a follower of it agrees with that book.
 import { expect, test } from "vitest";
 import { budget } from "@quorumbook/test-support/budget";
-import { replayFollowed } from "../../packages/betting-core/test/changes/replay-followed.ts";
-import { booksNewIn } from "../released/books.ts";
-import { releasesWith } from "../released/releases.ts";
+import { replayFollowed } from "../../../packages/betting-core/test/changes/replay-followed.ts";
+import { booksNewIn } from "../books.ts";
+import { releasesWith } from "../releases.ts";
 
 /** So many books of a release are followed. The gate takes fewer than the step `thorough`, and the nightly run all. */
 const BOOKS = process.env["EXCERPT"] === "1" ? 100 : budget(300, 100_000, 50);

@@ -1,6 +1,6 @@
 import { runCommand } from "@quorumbook/system/command";
-import { mutantsCommand } from "./sim/mutants-command.ts";
-import { simCommand } from "./sim/sim-command.ts";
+import { mutantsCommand } from "./mutants-command.ts";
+import { simCommand } from "./sim-command.ts";
 
 const words = process.argv.slice(2);
 const out = (text: string): void => void process.stdout.write(text);

@@ -1,23 +1,17 @@
 // @module-tag compatibility
 // @module-tag long
 // A released version of the book holds still. If one of these tests fails, put the change behind a name in `SINCE` with a
-// version that is not released yet. Nothing in scripts/released is ever written again.
+// version that is not released yet. Nothing in test/released is ever written again.
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import * as present from "@quorumbook/betting-core";
 import { budget, stride } from "@quorumbook/test-support/budget";
-import {
-  booksNewIn,
-  digestOf,
-  digestThroughSnapshot,
-  firstDifference,
-  type RecordedBook,
-} from "../released/books.ts";
-import { commandFields } from "../../packages/betting-core/test/support/command-fields.ts";
-import { goldenFiles } from "../released/golden-files.ts";
-import { releasedLibrary, releasesWith, storedText } from "../released/releases.ts";
+import { booksNewIn, digestOf, digestThroughSnapshot, firstDifference, type RecordedBook } from "../books.ts";
+import { commandFields } from "../../../packages/betting-core/test/support/command-fields.ts";
+import { goldenFiles } from "../golden-files.ts";
+import { releasedLibrary, releasesWith, storedText } from "../releases.ts";
 
-const ROOT = fileURLToPath(new URL("../../", import.meta.url));
+const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 /** A quick run replays a seventh of the short books, which are the examples of the rules. CI replays all books. */
 const ENTRIES_MAX = budget(Infinity, Infinity, 40);
 const SHOWN = 3;

@@ -4,14 +4,14 @@
 import { readFileSync } from "node:fs";
 import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import { describe, expect, test } from "vitest";
-import { testServer } from "../../packages/auth-server/test/fixtures.ts";
-import { startMemoryNode } from "../../packages/node-server/test/support/memory-node.ts";
-import { breaksBetween } from "../released/breaks.ts";
-import { mismatchesWithList } from "../released/check-breaks.ts";
-import { type OpenApi, openApiShapes } from "../released/open-api-shapes.ts";
-import { OPEN_LISTS, openListAt } from "../released/open-lists.ts";
-import { breaksOfRelease, storedText } from "../released/releases.ts";
-import { type Interface, type Ref, wordsOf } from "../released/shape.ts";
+import { testServer } from "../../../packages/auth-server/test/fixtures.ts";
+import { startMemoryNode } from "../../../packages/node-server/test/support/memory-node.ts";
+import { breaksBetween } from "../breaks.ts";
+import { mismatchesWithList } from "../check-breaks.ts";
+import { type OpenApi, openApiShapes } from "../open-api-shapes.ts";
+import { OPEN_LISTS, openListAt } from "../open-lists.ts";
+import { breaksOfRelease, storedText } from "../releases.ts";
+import { type Interface, type Ref, wordsOf } from "../shape.ts";
 
 async function ofGameNode(): Promise<OpenApi> {
   const node = await startMemoryNode();
@@ -91,7 +91,7 @@ describe.each([
 });
 
 test("the manual names the open lists, and no other", () => {
-  const page = readFileSync(new URL("../../docs/reference/compatibility.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../../../docs/reference/compatibility.md", import.meta.url), "utf8");
   const table = page.split("## Open lists")[1]!.split("\n## ")[0]!;
   const named = [...table.matchAll(/^\| (?!list |---)([^|]+) \|/gm)].map(([, name]) => name);
   expect(named).toEqual(OPEN_LISTS.map(({ name }) => name));

@@ -7,7 +7,7 @@ import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { WebSocketServer } from "ws";
 import type * as Client from "@quorumbook/client";
-import { releasedLibrary } from "../released/releases.ts";
+import { releasedLibrary } from "../releases.ts";
 
 const REFUSAL = { code: "moon_is_full", detail: "Bet again tomorrow.", nights: 1 };
 const ROW = { seq: 1, cause: "tip", amount: 5 };

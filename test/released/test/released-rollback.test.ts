@@ -3,9 +3,9 @@
 import { expect, test } from "vitest";
 import * as present from "@quorumbook/betting-core";
 import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
-import { snapshotWithImages } from "../../packages/betting-core/test/support/reload.ts";
-import { type RecordedBook, replayed } from "../released/books.ts";
-import { releasedLibrary, storedText } from "../released/releases.ts";
+import { snapshotWithImages } from "../../../packages/betting-core/test/support/reload.ts";
+import { type RecordedBook, replayed } from "../books.ts";
+import { releasedLibrary, storedText } from "../releases.ts";
 
 const EVERY = 12;
 const ENTRIES_MAX = 200;

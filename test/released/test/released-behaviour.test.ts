@@ -9,9 +9,9 @@ import * as client from "@quorumbook/client";
 import * as raft from "@quorumbook/raft-store";
 import { stride } from "@quorumbook/test-support/budget";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
-import { mismatchesWithList } from "../released/check-breaks.ts";
-import { releasedLibrary } from "../released/releases.ts";
-import type { Library } from "../released/slips.ts";
+import { mismatchesWithList } from "../check-breaks.ts";
+import { releasedLibrary } from "../releases.ts";
+import type { Library } from "../slips.ts";
 import { slipsAnsweredDifferently } from "./compare-slips.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-behaviour-"));

@@ -5,11 +5,11 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { BOOK_VERSION } from "@quorumbook/betting-core";
 import { budget, stride } from "@quorumbook/test-support/budget";
-import { booksNewIn } from "../released/books.ts";
-import { canBeRaised, type Change, firstChangeByRaise } from "../released/raised-books.ts";
-import { releasesWith } from "../released/releases.ts";
+import { booksNewIn } from "../books.ts";
+import { canBeRaised, type Change, firstChangeByRaise } from "../raised-books.ts";
+import { releasesWith } from "../releases.ts";
 
-const PAGE = readFileSync(new URL("../../docs/reference/book-versions.md", import.meta.url), "utf8");
+const PAGE = readFileSync(new URL("../../../docs/reference/book-versions.md", import.meta.url), "utf8");
 /** By the version that a book leaves: what the page says about that step. */
 const STEPS = new Map(
   PAGE.split("\n## From version ")

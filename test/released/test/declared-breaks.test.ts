@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import { expect, test } from "vitest";
-import { differencesAt, faultsOfList, mismatchesWithList } from "../released/check-breaks.ts";
+import { differencesAt, faultsOfList, mismatchesWithList } from "../check-breaks.ts";
 
-const CHANGELOG = readFileSync(new URL("../../CHANGELOG.md", import.meta.url), "utf8");
+const CHANGELOG = readFileSync(new URL("../../../CHANGELOG.md", import.meta.url), "utf8");
 
 test("each declared break has its step in the changelog", () => {
   expect(faultsOfList(CHANGELOG)).toEqual([]);

@@ -1,4 +1,4 @@
-// The stored releases: one folder a release. `store.ts` writes a folder once, and everything else only reads it.
+// The stored releases: one folder a release. `npm run release:store` writes a folder once, and everything else only reads it.
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { brotliDecompressSync, crc32, gunzipSync } from "node:zlib";
@@ -20,7 +20,7 @@ export function releasesWith(file: string): string[] {
   const releases = readdirSync(HERE)
     .filter((name) => /^\d+\.\d+\.\d+/.test(name) && existsSync(new URL(`${name}/${file}`, HERE)))
     .sort((one, other) => one.localeCompare(other, "en", { numeric: true }));
-  if (releases.length === 0) throw new Error(`No release in scripts/released has ${file}.`);
+  if (releases.length === 0) throw new Error(`No release in test/released has ${file}.`);
   return releases;
 }
 

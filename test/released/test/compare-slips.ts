@@ -3,9 +3,9 @@ import * as core from "@quorumbook/betting-core";
 import { expect } from "vitest";
 import { stride } from "@quorumbook/test-support/budget";
 import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
-import type { RecordedBook } from "../released/books.ts";
-import { releasedLibrary, storedText } from "../released/releases.ts";
-import { type Library, type Sample, samplesOf, slipsOf } from "../released/slips.ts";
+import type { RecordedBook } from "../books.ts";
+import { releasedLibrary, storedText } from "../releases.ts";
+import { type Library, type Sample, samplesOf, slipsOf } from "../slips.ts";
 
 const FAILS = "fails";
 

@@ -5,10 +5,10 @@
  * The comparisons with the previous release, and their tests:
  *
  * - `types`: the libraries' exports, in test/integration/released-types.test.ts
- * - `game-node` and `auth-server`: their routes, schemas and access, in scripts/test/released-open-api.test.ts
- * - `responses`: recorded responses against the released schemas, in scripts/test/described-answers.test.ts
+ * - `game-node` and `auth-server`: their routes, schemas and access, in test/released/test/released-open-api.test.ts
+ * - `responses`: recorded responses against the released schemas, in test/released/test/described-answers.test.ts
  * - `usage`: users' files, settings and scripts, in test/integration/released-usage.test.ts
- * - `calls` and `slips`: calls from plain JavaScript, in scripts/test/released-behaviour.test.ts
+ * - `calls` and `slips`: calls from plain JavaScript, in test/released/test/released-behaviour.test.ts
  */
 export type Comparison = "types" | "game-node" | "auth-server" | "responses" | "usage" | "calls" | "slips";
 

@@ -7,10 +7,10 @@ const BUDGET_DEFAULT = 1000;
 
 const HELP = `Shows that the simulator finds bugs: puts known ones in, one at a time, and runs seeds until one fails.
 
-  npm run sim -- mutants                every mutant, at most ${BUDGET_DEFAULT} dense seeds each
-  npm run sim -- mutants --budget N     at most N seeds each
-  npm run sim -- mutants --only A,B     these mutants
-  npm run sim -- mutants --threads K    on K threads (${threadsByDefault} unless given)
+  npm run trial -- sim mutants                every mutant, at most ${BUDGET_DEFAULT} dense seeds each
+  npm run trial -- sim mutants --budget N     at most N seeds each
+  npm run trial -- sim mutants --only A,B     these mutants
+  npm run trial -- sim mutants --threads K    on K threads (${threadsByDefault} unless given)
 
 Exit code 1: a mutant survived, so a bug like it would too.
 `;
@@ -18,7 +18,7 @@ Exit code 1: a mutant survived, so a bug like it would too.
 /** Runs without quiet periods, because most mutants show under heavy activity. No mutant needs pulses. */
 const DENSE: PlanChange = { busy: true, troubledMs: 15_000, without: ["pulses"] };
 
-/** `npm run sim -- mutants`. The table goes to `out`. */
+/** `npm run trial -- sim mutants`. The table goes to `out`. */
 export async function mutantsCommand(argv: readonly string[], out: (text: string) => void): Promise<number> {
   const options = readOptions(argv, ["budget", "only", "threads"]);
   if (options.has("help")) {

@@ -4,13 +4,13 @@ import { readFileSync } from "node:fs";
 import { PREVIOUS_RELEASE } from "@quorumbook/test-support/released";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, test } from "vitest";
-import { LEFT_OUT, recordedExamples } from "../manual/examples.ts";
-import { mismatchesWithList } from "../released/check-breaks.ts";
-import { OPEN_LISTS } from "../released/open-lists.ts";
-import { storedText } from "../released/releases.ts";
+import { LEFT_OUT, recordedExamples } from "../../../scripts/manual/examples.ts";
+import { mismatchesWithList } from "../check-breaks.ts";
+import { OPEN_LISTS } from "../open-lists.ts";
+import { storedText } from "../releases.ts";
 
 const read = (file: string) =>
-  JSON.parse(readFileSync(new URL(`../../packages/${file}`, import.meta.url), "utf8"));
+  JSON.parse(readFileSync(new URL(`../../../packages/${file}`, import.meta.url), "utf8"));
 const TODAY = {
   node: read("node-server/description/node-api.json"),
   auth: read("auth-server/description/accounts-api.json"),

@@ -15,18 +15,18 @@ import { SeedPool, type SeedTask, threadsByDefault } from "./seed-pool.ts";
 const HELP = `Simulates Raft clusters under faults: the shipped core, driver, storage and recovery on a simulated clock,
 network and disk. One seed is one run; the same seed is the same run, event for event.
 
-  npm run sim                        500 seeds, from 1 on
-  npm run sim -- --seeds N           N seeds
-  npm run sim -- --seeds N --seed S  N seeds, from S on
-  npm run sim -- --from S            500 seeds, from S on; "fresh" draws it
-  npm run sim -- --seconds T         as many seeds as fit into T seconds
-  npm run sim -- --seed S            one seed, with its last events, twice, to show that it is the same run
-  npm run sim -- --threads K         on K threads (${threadsByDefault} unless given)
-  npm run sim -- --without A,B       without these kinds of fault
-  npm run sim -- --for MS            inject faults for this many virtual milliseconds, rather than a minute
-  npm run sim -- --busy              without quiet stretches
-  npm run sim -- --focus NAME        with one rare situation made frequent, such as "elections"
-  npm run sim -- --mutant NAME       with a deliberate bug; see npm run sim -- mutants
+  npm run trial -- sim                     500 seeds, from 1 on
+  npm run trial -- sim --seeds N           N seeds
+  npm run trial -- sim --seeds N --seed S  N seeds, from S on
+  npm run trial -- sim --from S            500 seeds, from S on; "fresh" draws it
+  npm run trial -- sim --seconds T         as many seeds as fit into T seconds
+  npm run trial -- sim --seed S            one seed, with its last events, twice, to show that it is the same run
+  npm run trial -- sim --threads K         on K threads (${threadsByDefault} unless given)
+  npm run trial -- sim --without A,B       without these kinds of fault
+  npm run trial -- sim --for MS            inject faults for this many virtual milliseconds, rather than a minute
+  npm run trial -- sim --busy              without quiet stretches
+  npm run trial -- sim --focus NAME        with one rare situation made frequent, such as "elections"
+  npm run trial -- sim --mutant NAME       with a deliberate bug; see npm run trial -- sim mutants
 
 Exit code 1: a check failed. The kinds of fault are then removed one by one, for as long as the run still
 fails; the last events of the simplest run and the command that replays it are printed.
@@ -35,7 +35,7 @@ fails; the last events of the simplest run and the command that replays it are p
 const SEEDS_DEFAULT = 500;
 const PROGRESS_MS = 2_000;
 
-/** `npm run sim`. The summary goes to `out`, progress and failures to `tell`. */
+/** `npm run trial -- sim`. The summary goes to `out`, progress and failures to `tell`. */
 export async function simCommand(
   argv: readonly string[],
   out: (text: string) => void,
@@ -151,7 +151,7 @@ function failureText(
     `kinds of fault: ${failure?.faults.join(", ")}`,
     "",
     `seed ${seed} fails at ${virtualMs.toFixed(3)} ms: ${failure?.message}`,
-    `replay: npm run sim -- --seed ${seed}${switches}`,
+    `replay: npm run trial -- sim --seed ${seed}${switches}`,
     "",
   ].join("\n");
 }

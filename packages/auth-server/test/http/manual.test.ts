@@ -20,6 +20,9 @@ async function serverIn(name: string) {
     "CHANGELOG.md": "# Outside",
     "dist/web/index.html": "<title>The page</title>",
     "dist/web/lab/index.html": "<title>The laboratory</title>",
+    "docs/README.md":
+      "# All\n\n## Start\n\n[a](start/a.md), [gone](start/b.md), [outside](../CHANGELOG.md)\n\n## Operate\n\n[b](operate/backup.md#key), [again](start/a.md)\n",
+    "docs/start/a.md": "# Try `a` & <b>\n",
     "docs/operate/backup.md": PAGE,
     "docs/moved.json": JSON.stringify({ "rules/copies.md": "operate/backup.md" }),
   };
@@ -38,6 +41,15 @@ it("serves a page of its own release's manual: as HTML to a browser, and as it i
   expect(body).toContain('&lt;b&gt;See&lt;/b&gt; <a href="../rules/a.md#b">the rules</a> and the changelog.');
   expect((await app.inject({ url: "/docs/operate/backup.md" })).body).toBe(PAGE);
   expect((await app.inject({ url: "/docs" })).headers.location).toBe("/docs/README.md");
+});
+
+it("has a menu of the index's pages, in which the current page's section is open", async () => {
+  const app = await serverIn("quorumbook");
+  const { body } = await app.inject({ url: "/docs/operate/backup.md", headers: HTML });
+  expect(/<nav .*?>(.*)<\/nav>/.exec(body)?.[1]).toBe(
+    '<details><summary>Start</summary><ul><li><a href="/docs/start/a.md">Try a &amp; &lt;b&gt;</a></li></ul></details>' +
+      '<details open><summary>Operate</summary><ul><li><a href="/docs/operate/backup.md" aria-current="page">Backups</a></li></ul></details>',
+  );
 });
 
 it("redirects the old address of a page that has moved", async () => {
@@ -65,6 +77,6 @@ it("has the heading that each item of the list links to", () => {
   for (const [page = "", anchor] of [...links].map((link) => link.split("#"))) {
     if (anchor === undefined) continue;
     const text = readFileSync(join(import.meta.dirname, "../../../../docs", page), "utf8");
-    expect(renderPage(page, text, "").includes(` id="${anchor}"`), `${page}#${anchor}`).toBe(true);
+    expect(renderPage(page, text, "", []).includes(` id="${anchor}"`), `${page}#${anchor}`).toBe(true);
   }
 });

@@ -1,16 +1,23 @@
 // A page of the manual as HTML. Its headings have the anchors that a repository's host makes, as the manual's links expect.
 import { posix } from "node:path";
 import MarkdownIt from "markdown-it";
+import type { MenuSection } from "./read-menu.ts";
 
 const markdown = new MarkdownIt({ html: false });
+const { escapeHtml } = markdown.utils;
 // A wide table or block scrolls by itself, also by keyboard.
 markdown.renderer.rules["table_open"] = () => '<div class="table" tabindex="0"><table>';
 markdown.renderer.rules["table_close"] = () => "</table></div>";
 markdown.renderer.rules["fence"] = (tokens, at) =>
-  `<pre tabindex="0"><code>${markdown.utils.escapeHtml(tokens[at]?.content ?? "")}</code></pre>`;
+  `<pre tabindex="0"><code>${escapeHtml(tokens[at]?.content ?? "")}</code></pre>`;
 
 /** @param name the page's path below docs/ */
-export function renderPage(name: string, text: string, release: string): string {
+export function renderPage(
+  name: string,
+  text: string,
+  release: string,
+  menu: readonly MenuSection[],
+): string {
   const tokens = markdown.parse(text, {});
   const headings: string[] = [];
   const anchors = new Set<string>();
@@ -23,7 +30,6 @@ export function renderPage(name: string, text: string, release: string): string 
     headings.push(heading);
     token.attrSet("id", newAnchor(heading, anchors));
   }
-  const { escapeHtml } = markdown.utils;
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -34,10 +40,22 @@ export function renderPage(name: string, text: string, release: string): string 
 <link rel="stylesheet" href="/docs/manual.css">
 </head>
 <body>
-<header><a href="/docs/README.md">The manual of Quorumbook ${escapeHtml(release)}</a></header>
+<header><a href="/docs/README.md">The manual of Quorumbook ${escapeHtml(release)}</a><a href="#manual-menu">Menu</a></header>
 <main>${markdown.renderer.render(tokens, markdown.options, {})}</main>
+<nav id="manual-menu" aria-label="Pages of the manual">${menu.map((section) => renderSection(section, name)).join("")}</nav>
 </body>
 </html>`;
+}
+
+/** The section of the current page is open. The others open without a script. */
+function renderSection({ title, pages }: MenuSection, current: string): string {
+  const isCurrent = (name: string): boolean => name.toLowerCase() === current.toLowerCase();
+  const items = pages.map(
+    (page) =>
+      `<li><a href="/docs/${page.name}"${isCurrent(page.name) ? ' aria-current="page"' : ""}>${escapeHtml(page.title)}</a></li>`,
+  );
+  const open = pages.some(({ name }) => isCurrent(name)) ? " open" : "";
+  return `<details${open}><summary>${escapeHtml(title)}</summary><ul>${items.join("")}</ul></details>`;
 }
 
 function newAnchor(heading: string, taken: Set<string>): string {

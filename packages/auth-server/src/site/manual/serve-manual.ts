@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Server } from "../../http/fastify-types.ts";
 import { MANUAL_STYLE } from "./manual-style.ts";
+import { type MenuSection, readMenu } from "./read-menu.ts";
 
 /** No name has a dot but before its extension, so no path leaves the folder. */
 const FILE = /^(?:[\w-]+\/)*[\w-]+\.(md|png|svg)$/;
@@ -21,6 +22,7 @@ export function serveManual(app: Server, webRoot: string): void {
   const options = { schema: { hide: true } };
   /** A long page takes a tenth of a second to render, and anybody may ask. It holds at most the manual's pages. */
   const rendered = new Map<string, { readonly markdown: Buffer; readonly html: string }>();
+  let menu: Promise<MenuSection[]> | undefined;
   for (const path of ["/docs", "/docs/"])
     app.get(path, options, (_request, reply) => reply.redirect("/docs/README.md"));
   app.get("/docs/manual.css", options, (_request, reply) =>
@@ -41,7 +43,8 @@ export function serveManual(app: Server, webRoot: string): void {
     if (page?.markdown.equals(file) !== true) {
       // Few books ever show their manual, so the renderer is loaded with the first page.
       const { renderPage } = await import("./render-page.ts");
-      page = { markdown: file, html: renderPage(name, file.toString(), manual.release) };
+      menu ??= readMenu(manual.folder);
+      page = { markdown: file, html: renderPage(name, file.toString(), manual.release, await menu) };
       rendered.set(name.toLowerCase(), page);
     }
     return await reply.type("text/html; charset=utf-8").send(page.html);

@@ -147,7 +147,8 @@ export const TOPICS = {
     "hosting cost, free or cheap, rent a VPS, cloud, domain name, home computer, Raspberry Pi",
   "start/first-bot":
     "place a bet through the API, write a bot or script, client example in JavaScript or TypeScript",
-  "start/glossary": "terminology, jargon, vocabulary, definition, meaning of a word",
+  "start/concepts":
+    "glossary, how it works, overview, terminology, jargon, vocabulary, definition, meaning of a word",
   "start/laboratory":
     "Raft visualisation, animation, simulation in the browser, learn or teach consensus, watch an election, RaftScope",
   "start/room":

@@ -3,6 +3,7 @@ import { hash } from "node:crypto";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { INBOX_ROUTES, type WaitingRequest } from "../../src/features/inbox/contract.ts";
 import { lifeOf } from "../../src/features/approvals/watched.ts";
+import { GUARDED_LIST } from "../../src/features/guarded-list.ts";
 import { HOUR, MatchDay, RESULT } from "../support/match-day.ts";
 import { type Call, conforms, expectProblem, startMemoryNode } from "../support/memory-node.ts";
 
@@ -320,7 +321,12 @@ it("a route that does not say how long it waits ends with the match in its path,
   expect([
     lifeOf("POST /api/fixtures/:id/new", {}, { params: { id: 7 } }, book),
     lifeOf("POST /api/admin/new", {}, {}, book),
-    lifeOf("POST /api/admin/seasons", { waits: "byRequest" }, { body: { voidOpen: true } }, book),
+    lifeOf(
+      "POST /api/admin/seasons",
+      GUARDED_LIST.get("POST /api/admin/seasons"),
+      { body: { voidOpen: true } },
+      book,
+    ),
   ]).toEqual([
     { watched: { ...nothing, fixtureIds: [7] }, forADay: true },
     { watched: nothing },
@@ -333,7 +339,7 @@ it("a result waits only until its match begins if one of its grades returns the 
   const lifeWith = (...grades: string[]) =>
     lifeOf(
       "POST /api/games/:id/settle",
-      { waits: "byRequest" },
+      GUARDED_LIST.get("POST /api/games/:id/settle"),
       { params: { id: 7 }, body: { grades } },
       book,
     );

@@ -6,6 +6,7 @@ import { ProblemError } from "../../src/contract/problem-codes.ts";
 import { closeEntry, fileRequest, takeEntry } from "../../src/features/approvals/entries.ts";
 import type { Approved } from "../../src/security/second-person.ts";
 import { lifeOf } from "../../src/features/approvals/watched.ts";
+import { GUARDED_LIST } from "../../src/features/guarded-list.ts";
 import type { RouteRequest } from "../../src/http/route-request.ts";
 import type { Identity } from "../../src/security/identity.ts";
 import type { Services } from "../../src/services/all-services.ts";
@@ -22,7 +23,7 @@ function start(outcome: object = { status: "accepted", ...entry }) {
   const services = {
     machine: { book: { at: 0, rules: () => ({ currency: { code: "EUR", exponent: 2 } }) } },
     log: { now: () => 0 },
-    protections: { all: () => [], routes: [] },
+    protections: { all: () => [], routes: new Map() },
     gateway: { submit },
     archiveAccess: { read: () => ({}) },
   } as unknown as Services;
@@ -104,7 +105,7 @@ it.each<[string, object, object]>([
   ["POST /api/admin/seasons", {}, A_DAY],
   ["POST /api/admin/seasons", { voidOpen: true }, briefly()],
 ])("%s with %j waits only while waiting teaches nothing", (route, body, life) => {
-  expect(lifeOf(route, { waits: "byRequest" }, { params: { id: 1 }, body }, BOOK)).toEqual(life);
+  expect(lifeOf(route, GUARDED_LIST.get(route), { params: { id: 1 }, body }, BOOK)).toEqual(life);
 });
 
 it.each([

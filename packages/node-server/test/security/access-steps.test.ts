@@ -5,9 +5,8 @@ import { describe, expect, it, vi } from "vitest";
 import { deskWith, KICK_OFF, match, RESULT } from "../../../betting-core/test/contract/desk.ts";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
 import type { GuardedAction } from "../../src/contract/route.ts";
-import { EFFECTS } from "../../src/features/approvals/effects.ts";
+import { GUARDED_LIST } from "../../src/features/guarded-list.ts";
 import { requireSecondPerson } from "../../src/features/approvals/require-second-person.ts";
-import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import {
   authorize,
   identify,
@@ -61,7 +60,7 @@ function start(actions: GuardedAction[] = [], more: object = {}) {
     accessLog: { record: (event: object) => events.push(event) },
     addressOf: () => "192.0.2.1",
     users: { isRevoked: () => false },
-    protections: { all: () => [], routes: ROUTE_LIST },
+    protections: { all: () => [], routes: GUARDED_LIST },
     ...more,
   } as unknown as Services;
   return {
@@ -277,9 +276,11 @@ describe("a second admin", () => {
 });
 
 describe("an approval's effect", () => {
-  async function effectOf(route: keyof typeof EFFECTS, body: object, id: unknown = 1) {
+  async function effectOf(route: string, body: object, id: unknown = 1) {
     const { services } = start();
-    return await EFFECTS[route]({ params: { id }, body } as never, services, { actor: "ann" } as never);
+    return await GUARDED_LIST.get(route).effect({ params: { id }, body } as never, services, {
+      actor: "ann",
+    } as never);
   }
 
   it.each([

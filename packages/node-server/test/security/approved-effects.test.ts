@@ -4,7 +4,7 @@ import { previewApproval, QuorumbookClient, readApproval } from "@quorumbook/cli
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
 import type { Route, RouteConfig } from "../../src/contract/route.ts";
-import { EFFECTS } from "../../src/features/approvals/effects.ts";
+import { GUARDED_LIST } from "../../src/features/guarded-list.ts";
 import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import {
@@ -258,6 +258,6 @@ it("every guarded route that takes a previewHash is bound to its preview", () =>
   const previewed = routes.filter(
     ([, { body, secondPerson }]) => secondPerson && JSON.stringify(body ?? {}).includes('"previewHash"'),
   );
-  expect(Object.keys(EFFECTS)).toEqual(expect.arrayContaining(previewed.map(([name]) => name)));
+  expect(previewed.filter(([name]) => GUARDED_LIST.get(name).effect === undefined)).toEqual([]);
   expect(previewed.length).toBeGreaterThan(3);
 });

@@ -13,8 +13,8 @@ import {
 } from "../../../betting-core/test/contract/desk.ts";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
 import { GUARDED_ACTIONS } from "../../src/contract/route.ts";
-import { openingRisk, priceRisk } from "../../src/features/approvals/price-risks.ts";
-import { RISKS, type Risks } from "../../src/features/approvals/risks.ts";
+import { openingRisk, priceRisk } from "../../src/features/games/price-risks.ts";
+import { GUARDED_LIST } from "../../src/features/guarded-list.ts";
 import { fixtureCommand } from "../../src/features/fixtures/fixture-command.ts";
 
 const DEFAULT = 200_000;
@@ -27,9 +27,9 @@ function deskOf(...markets: ReturnType<typeof market>[]): Desk {
   return desk;
 }
 
-function risksOf({ book, now }: Desk, route: keyof typeof RISKS, body: object, more: object = {}): Risks {
+function risksOf({ book, now }: Desk, route: string, body: object, more: object = {}) {
   const request = { params: { id: 1 }, query: {}, body, ...more };
-  return RISKS[route](request as never, { book, now, actor: "admin" } as never);
+  return GUARDED_LIST.get(route).risks(request as never, { book, now, actor: "admin" } as never);
 }
 
 describe("prices", () => {
@@ -237,7 +237,7 @@ describe("the words under which a request needs two admins", () => {
   };
   const total = (limit = DEFAULT) => deskOf(market("total", [1.9, 1.9], 2.5, limit));
 
-  it.each<[keyof typeof RISKS, object, string]>([
+  it.each<[string, object, string]>([
     ["PUT /api/admin/rules", {}, "bankroll"],
     ["PUT /api/admin/rules", { confirmResults: null }, "settle bankroll"],
     ["PUT /api/admin/rules", { linkAccounts: false }, "bankroll"],

@@ -1,7 +1,7 @@
-// What the declarations of consequences get to work with.
+// What the declarations of guarded routes get to work with.
 import { logTime } from "../../http/route-steps.ts";
 import type { BookServices } from "../../services/book-services.ts";
-import type { Scene } from "./consequences/consequence.ts";
+import type { Scene } from "./guarded.ts";
 
 /** ISO 4217's code for "no currency". */
 const NO_CURRENCY = "XXX";

@@ -2,8 +2,8 @@
 import type { UserId } from "@quorumbook/betting-core";
 import { inSlices } from "@quorumbook/server-kit";
 import type { Summary } from "../inbox/contract.ts";
-import type { Scene, Value } from "./consequences/consequence.ts";
-import { counted } from "./consequences/lookups.ts";
+import type { Scene, Value } from "./guarded.ts";
+import { counted } from "./lookups.ts";
 import type { GuardedRequest } from "./read-request.ts";
 
 /** A summary lists so many customers and values. Its sums cover all. */
@@ -20,11 +20,11 @@ interface Change {
 
 /** @param seesBalances a trader learns what each customer gains or loses, but not what they have */
 export async function summarise(
-  { consequence, parts }: GuardedRequest,
+  { declared, parts }: GuardedRequest,
   scene: Scene,
   seesBalances: boolean,
 ): Promise<Summary> {
-  const draft = await scene.services.archiveAccess.read(() => consequence.summary(parts, scene));
+  const draft = await scene.services.archiveAccess.read(() => declared.summary(parts, scene));
   const changes: Change[] = [];
   for await (const [userId, change] of inSlices(draft.gains ?? [])) {
     const balance = scene.book.account(userId)?.balance ?? 0;

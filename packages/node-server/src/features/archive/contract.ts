@@ -31,6 +31,5 @@ export const ARCHIVE_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "void",
-    waits: "aDay",
   },
 } as const satisfies Routes;

@@ -182,6 +182,5 @@ export const SEASON_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "bankroll",
-    waits: "byRequest",
   },
 } as const satisfies Routes;

@@ -48,6 +48,5 @@ export const FREEZE_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "ifRisky",
-    waits: "aDay",
   },
 } as const satisfies Routes;

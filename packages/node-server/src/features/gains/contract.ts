@@ -67,6 +67,5 @@ export const GAINS_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "ifRisky",
-    waits: "aDay",
   },
 } as const satisfies Routes;

@@ -109,7 +109,6 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "ifRisky",
-    waits: "briefly",
   },
   "POST /api/games/:id/close": {
     summary: "Ends betting",
@@ -148,7 +147,6 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "void",
-    bindsEffect: true,
   },
   "POST /api/games/:id/settle/preview": {
     summary: "What settling would pay; changes nothing",
@@ -185,8 +183,6 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "settle",
-    waits: "byRequest",
-    bindsEffect: true,
   },
   "POST /api/games/:id/resettle": {
     summary: "Corrects the result of a game",
@@ -198,7 +194,6 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "settle",
-    bindsEffect: true,
   },
   "PUT /api/games/:id/prices": {
     summary: "Sets the odds of a quoted game",
@@ -216,7 +211,6 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "ifRisky",
-    waits: "briefly",
   },
   "DELETE /api/games/:id/prices": {
     summary: "Gives a market back to its fixture's model",
@@ -240,7 +234,6 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "ifRisky",
-    waits: "byRequest",
   },
   "POST /api/games/:id/reschedule": {
     summary: "Gives a game new times, and opens it if it is closed",
@@ -253,7 +246,6 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "ifRisky",
-    waits: "briefly",
   },
   "GET /api/admin/games/:id/exposure": {
     summary: "What the house may lose on a game",

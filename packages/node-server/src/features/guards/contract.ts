@@ -44,6 +44,5 @@ export const GUARD_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "ifRisky",
-    waits: "aDay",
   },
 } as const satisfies Routes;

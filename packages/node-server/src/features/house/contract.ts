@@ -31,7 +31,6 @@ export const HOUSE_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "ifRisky",
-    waits: "aDay",
   },
   "GET /api/admin/book": {
     summary: "The house's money",
@@ -50,7 +49,6 @@ export const HOUSE_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "bankroll",
-    waits: "aDay",
   },
   "GET /api/admin/statement": {
     summary: "The house's own ledger, newest first",

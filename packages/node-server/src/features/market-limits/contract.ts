@@ -21,7 +21,6 @@ const limit = {
   staff: ["trader"],
   key: "optional",
   secondPerson: "ifRisky",
-  waits: "briefly",
 } as const;
 
 export const MARKET_LIMIT_ROUTES = {

@@ -185,6 +185,5 @@ export const MULTIPLE_ROUTES = {
     body: closed({ amount: Type.With(Amount, { minimum: -100_000_000_000 }), reason: Text }),
     answer: BookAnswer,
     secondPerson: "bankroll",
-    waits: "aDay",
   },
 } as const satisfies Routes;

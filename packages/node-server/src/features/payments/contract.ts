@@ -100,8 +100,6 @@ export const PAYMENT_ROUTES = {
       ),
     }),
     status: 201,
-    waits: "aDay",
-    bindsEffect: true,
   },
   "POST /api/admin/payments/:id/confirm": {
     ...cashierWrite,
@@ -115,7 +113,6 @@ export const PAYMENT_ROUTES = {
       "admins, the role `cashier` always needs an approval for it, and a cashier's key never does.",
     params: IdParams,
     body: closed({ reference: Reference, amount: Type.Optional(Amount) }),
-    waits: "aDay",
   },
   "POST /api/admin/payments/:id/fail": {
     ...cashierWrite,
@@ -141,8 +138,6 @@ export const PAYMENT_ROUTES = {
         Type.Boolean({ description: "The provider has said that it will not pay this claimed withdrawal" }),
       ),
     }),
-    waits: "aDay",
-    bindsEffect: true,
   },
   "GET /api/admin/payouts": {
     ...cashierRead,
@@ -176,7 +171,6 @@ export const PAYMENT_ROUTES = {
     body: closed({ providerReference: Type.Optional(Reference) }),
     answer: PaymentClaimedAnswer,
     secondPerson: "ifRisky",
-    waits: "aDay",
   },
   "POST /api/admin/payments/:id/release": {
     ...cashierWrite,
@@ -189,6 +183,5 @@ export const PAYMENT_ROUTES = {
     params: IdParams,
     body: closed({ reason: Text, heldFor: Type.Optional(HoldCause) }),
     answer: PaymentClaimedAnswer,
-    waits: "aDay",
   },
 } as const satisfies Routes;

@@ -50,7 +50,6 @@ export const PERSON_ROUTES = {
       ),
       reason: Text,
     }),
-    waits: "aDay",
   },
   "POST /api/admin/users/:id/link": {
     ...byOne,
@@ -75,7 +74,6 @@ export const PERSON_ROUTES = {
       ),
       reason: Text,
     }),
-    waits: "aDay",
   },
   "POST /api/limits/confirm": {
     summary: "Confirms looser limits, the return from a long exclusion, or a review",

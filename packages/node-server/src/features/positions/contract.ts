@@ -31,7 +31,6 @@ export const POSITION_ROUTES = {
       "void or final. With the `previewHash` of a dry run, the request gets `preview_stale` if it would " +
       "void something else.",
     ...VOIDING,
-    bindsEffect: true,
   },
   "POST /api/fixtures/:id/void-bets": {
     summary: "Voids the bets, legs, waiting requests and cash-outs of a span of time, in all markets",
@@ -41,7 +40,6 @@ export const POSITION_ROUTES = {
       "covers the first slice, and each slice must keep within the margins. If it stops halfway, send it again.",
     ...VOIDING,
     body: VoidFixtureBetsBody,
-    bindsEffect: true,
   },
   "GET /api/admin/fixtures/:id/positions": {
     summary: "What a fixture took in a span of time, as the dry run of its void-bets lists it",

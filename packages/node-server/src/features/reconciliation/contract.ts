@@ -22,7 +22,6 @@ export const REPORT_ROUTES = {
       "knows. A cashier's key never needs an approval.",
     body: ReportBody,
     answer: ReportAnswer,
-    waits: "aDay",
   },
   "GET /api/admin/restore": {
     access: "admin",
@@ -53,6 +52,5 @@ export const STATEMENT_ROUTES = {
     query: DryRunQuery,
     body: ReconcileBody,
     answer: ReconcileAnswer,
-    waits: "aDay",
   },
 } as const satisfies Routes;

@@ -12,7 +12,6 @@ const write = {
   access: "admin",
   scopes: [],
   key: "optional",
-  waits: "aDay",
 } as const;
 
 export const REVIEW_ROUTES = {

@@ -45,7 +45,5 @@ export const START_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "ifRisky",
-    waits: "briefly",
-    bindsEffect: true,
   },
 } as const satisfies Routes;

@@ -70,7 +70,6 @@ export const TEAM_ROUTES = {
     description: "Send `otherId` or `name`. Two teams that have met cannot be joined.",
     body: closed({ otherId: Type.Optional(Id), name: Type.Optional(Text), reason: Text }),
     secondPerson: "ifRisky",
-    waits: "aDay",
   },
   "POST /api/teams/:id/part": {
     ...ofTeam,
@@ -79,7 +78,6 @@ export const TEAM_ROUTES = {
     description: "Send the alias as `name`, or the `competitionId`.",
     body: closed({ name: Type.Optional(Text), competitionId: Type.Optional(Id), reason: Text }),
     secondPerson: "ifRisky",
-    waits: "aDay",
   },
   "PUT /api/competitions": {
     ...write,
@@ -94,6 +92,5 @@ export const TEAM_ROUTES = {
     }),
     answer: CompetitionAnswer,
     secondPerson: "ifRisky",
-    waits: "aDay",
   },
 } as const satisfies Routes;

@@ -7,8 +7,8 @@ import {
   type Holds,
   SINCE,
 } from "@quorumbook/betting-core/internal";
-import { heldAsSums } from "../../../version-9/held-sums.ts";
-import type { Scene } from "./consequence.ts";
+import { heldAsSums } from "../../version-9/held-sums.ts";
+import type { Scene } from "./guarded.ts";
 import { gainsOf } from "./lookups.ts";
 
 export type HeldDecision = Exclude<BetDecision, { type: "verdict" }>;

@@ -1,5 +1,5 @@
 // The old and new values of settings, each with its unit. The name of a field says which unit it has.
-import type { Scene, Value } from "./consequence.ts";
+import type { Scene, Value } from "./guarded.ts";
 
 const MONEY = /(?:Max|Min|Stake)$|^(?:amount|margin|bankroll)$/;
 

@@ -1,9 +1,9 @@
 // What several summaries read from the book, and how they word it.
 import { gameId, type GameView, ODDS_SCALE, type UserId } from "@quorumbook/betting-core";
 import { type BetDecision, protectionsOf } from "@quorumbook/betting-core/internal";
-import { ProblemError, PROBLEMS } from "../../../contract/problem-codes.ts";
-import { inSteps } from "../../../http/in-steps.ts";
-import type { Scene } from "./consequence.ts";
+import { ProblemError, PROBLEMS } from "../../contract/problem-codes.ts";
+import { inSteps } from "../../http/in-steps.ts";
+import type { Scene } from "./guarded.ts";
 
 export function gainsOf({ services, now }: Scene, decision: BetDecision): Promise<Map<UserId, number>> {
   return services.archiveAccess.read(() =>

@@ -1,0 +1,19 @@
+// The routes in `contract.ts` that can need a second admin.
+import { gameId } from "@quorumbook/betting-core";
+import type { GuardedRoutes } from "../approvals/guarded.ts";
+import { marketName } from "../approvals/lookups.ts";
+import type { DRAW_ROUTES } from "./contract.ts";
+
+export const GUARDED_DRAWS: GuardedRoutes<typeof DRAW_ROUTES> = {
+  // Nobody knows the winner before the approval, so a bet that comes meanwhile is a fair one.
+  "POST /api/games/:id/draw": {
+    stops: null,
+    holds: null,
+    summary: ({ params: { id } }, scene) => ({
+      title: "Draw a winner",
+      subject: marketName(scene, id),
+      values: [["Staked", scene.money(scene.book.game(gameId(id))?.totalStaked ?? 0)]],
+      notes: ["The market closes, and chance decides whose bets are paid."],
+    }),
+  },
+};

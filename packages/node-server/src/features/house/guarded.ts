@@ -1,0 +1,58 @@
+// The routes in `contract.ts` that can need a second admin.
+import type { RulesChange } from "@quorumbook/betting-core";
+import { loosensProfitLimits, withFigures } from "@quorumbook/betting-core/internal";
+import { changedValues } from "../approvals/changed-values.ts";
+import type { GuardedRoutes } from "../approvals/guarded.ts";
+import { underEveryWord } from "../approvals/risks.ts";
+import type { HOUSE_ROUTES } from "./contract.ts";
+
+const PAYMENT_RULES = [
+  "payments",
+  "allowance",
+  "holdSaleGains",
+  "pendingMoney",
+  "reviewGains",
+  "reviewProfit",
+  "payoutsByClaim",
+  "finalWithdrawals",
+];
+
+export const GUARDED_HOUSE: GuardedRoutes<typeof HOUSE_ROUTES> = {
+  "PUT /api/admin/rules": {
+    risks: ({ body }, { book }) => ({
+      payments: PAYMENT_RULES.some((rule) => rule in body) && "The rules of payments change.",
+      settle: "confirmResults" in body && "Who confirms results changes.",
+      bankroll: "The rules change.",
+      ...(loosensProfitLimits(
+        book.rules(),
+        withFigures(body as Pick<RulesChange, "reviewProfit" | "payments">, book.rules().currency),
+      ) && underEveryWord("More profit could leave without a review.")),
+      ...("linkAccounts" in body &&
+        !body.linkAccounts &&
+        book.rules().linkAccounts === true &&
+        underEveryWord("An exclusion would stop reaching a person's new accounts.")),
+    }),
+    waits: "aDay",
+    stops: null,
+    holds: null,
+    summary({ body: { reason: _reason, ...change } }, scene) {
+      const rules = scene.book.rules();
+      const filled = withFigures(change as RulesChange, rules.currency);
+      const named = Object.entries(filled).filter(([name]) => name in change);
+      return { title: "Change the rules", values: changedValues(scene, Object.fromEntries(named), rules) };
+    },
+  },
+  "POST /api/admin/bankroll": {
+    waits: "aDay",
+    stops: null,
+    holds: null,
+    summary({ body: { amount } }, { book, money }) {
+      const { house } = book.totals();
+      return {
+        title: "Add house funds",
+        values: [["House funds", money(house + amount), money(house)]],
+        notes: [`The house puts in ${money(amount)}.`],
+      };
+    },
+  },
+};

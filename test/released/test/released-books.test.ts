@@ -12,11 +12,15 @@ import { goldenFiles } from "../golden-files.ts";
 import { releasedLibrary, releasesWith, storedText } from "../releases.ts";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
-/** A quick run replays a seventh of the short books, which are the examples of the rules. CI replays all books. */
+/** A quick run replays a seventh of the short books, which are the examples of the rules. */
 const ENTRIES_MAX = budget(Infinity, Infinity, 40);
 const SHOWN = 3;
-/** The gate replays every book, but takes only a part through a snapshot. The step `thorough` takes all. */
-const THROUGH_SNAPSHOT_EVERY = process.env["EXCERPT"] === "1" ? 16 : 1;
+/**
+ * The gate replays every book of the previous release and a quarter of the older ones, and takes a part of those through a
+ * snapshot. The step `thorough` takes all, and so does `.ci/run --changed` after any change of the book.
+ */
+const IS_EXCERPT = process.env["EXCERPT"] === "1";
+const THROUGH_SNAPSHOT_EVERY = IS_EXCERPT ? 16 : 1;
 
 /** A release refuses to open a book at the next version, and every later release must accept that. */
 function opensAbove(version: number, { log }: RecordedBook): boolean {
@@ -48,10 +52,11 @@ function fewestNewBooks(release: string): number {
 describe.each(RELEASES)("release %s", (release) => {
   const stored = (file: string): unknown => JSON.parse(storedText(release, file));
   const { version, fields } = stored("commands.json") as { version: number; fields: string[] };
+  const every = stride(7) * (IS_EXCERPT && release !== RELEASES.at(-1) ? 4 : 1);
   const books = (): RecordedBook[] =>
     booksNewIn(release)
       .filter((book) => !opensAbove(version, book))
-      .filter(({ log }, at) => log.length <= ENTRIES_MAX && at % stride(7) === 0)
+      .filter(({ log }, at) => log.length <= ENTRIES_MAX && at % every === 0)
       .map((book) => (version < 9 ? withWholeTimes(book) : book));
 
   test("each recorded book gets the same answers, and has the same digest after each entry", async () => {
@@ -64,7 +69,7 @@ describe.each(RELEASES)("release %s", (release) => {
         `${changed.length} of ${books().length} books replay differently.\n${differences.join("\n")}`,
       );
     }
-    expect(books().length).toBeGreaterThan(fewestNewBooks(release) / stride(7));
+    expect(books().length).toBeGreaterThan(fewestNewBooks(release) / every);
   });
 
   test("each recorded book goes on alike from a snapshot of its first half", async () => {

@@ -71,6 +71,23 @@ test.each([
   expect(waitMs()).toBe(expected);
 });
 
+test.each([
+  [0, undefined],
+  [1, 140],
+])("after %i pulses and another node's PreVote, the wait is %s", (pulses, expected) => {
+  const { watch, run, pulse, waitMs } = follower();
+  run(pulses * TICK_MS, pulse());
+  watch.onPreVote();
+  expect([waitMs(), waitMs()]).toEqual([expected, undefined]);
+});
+
+test("a PreVote counts for nothing once the leader has pulsed again", () => {
+  const { watch, run, pulse, waitMs } = follower();
+  watch.onPreVote();
+  run(3 * TICK_MS, pulse());
+  expect(waitMs()).toBeUndefined();
+});
+
 test("another member's pulses do not count for the leader", () => {
   const { run, pulse, alarms } = follower();
   run(1_000, pulse());

@@ -67,6 +67,7 @@ export function electionsOn(network: Network, ms: number, seed: number, hasPulse
       busyUntil.set(from + to, at);
       pass(from, to, at, () => {
         watches.get(to)?.onMessage(nodeId(from));
+        if (message.type === "PreVote") watches.get(to)?.onPreVote();
         step(to, { type: "message", from: nodeId(from), sender: undefined, message, now: unixMillis(1) });
       });
     }

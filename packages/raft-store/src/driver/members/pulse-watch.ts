@@ -40,6 +40,8 @@ interface Watched {
   pulsedAt: number | undefined;
   /** Pulses since they last failed. */
   pulses: number;
+  /** Whether another node has begun PreVote since the last pulse. */
+  isMissedByOthers: boolean;
 }
 
 export class PulseWatch {
@@ -73,7 +75,7 @@ export class PulseWatch {
     if (leader === null || leader === this.#watched?.nodeId) return;
     this.#watched = this.#leads
       ? undefined
-      : { nodeId: leader, heardAt: this.#now(), pulsedAt: undefined, pulses: 0 };
+      : { nodeId: leader, heardAt: this.#now(), pulsedAt: undefined, pulses: 0, isMissedByOthers: false };
   }
 
   onReachable(peer: NodeId, reachable: boolean): void {
@@ -92,6 +94,15 @@ export class PulseWatch {
     watched.heardAt = now;
     watched.pulsedAt = now;
     watched.pulses += 1;
+    watched.isMissedByOthers = false;
+  }
+
+  /**
+   * A node that has just returned has seen few pulses. If the leader dies now, that node would protect it for a whole
+   * election time-out, and among three nodes nobody could win. So a peer's PreVote makes up for the missing pulses.
+   */
+  onPreVote(): void {
+    if (this.#watched !== undefined) this.#watched.isMissedByOthers = true;
   }
 
   onMessage(from: NodeId): void {
@@ -129,7 +140,8 @@ export class PulseWatch {
 
   #silentLeader(): Watched | undefined {
     const watched = this.#watched;
-    if (watched === undefined || watched.pulses < TRUSTED_AFTER_PULSES) return undefined;
+    if (watched === undefined) return undefined;
+    if (watched.pulses < (watched.isMissedByOthers ? 1 : TRUSTED_AFTER_PULSES)) return undefined;
     const now = this.#now();
     const learnedMs = LEADER_EVERY_MS * this.#scale + WAIT_PER_DELAY * this.#longestDelayMs(now);
     const waitMs = Math.max(WAIT_MS_MIN * this.#scale, learnedMs);

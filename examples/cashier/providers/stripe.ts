@@ -1,6 +1,6 @@
 // Stripe, through its own library. A deposit is paid in Checkout, and a withdrawal is a transfer to the customer's connected
 // account. Each reference is the `Source` of Stripe's balance transactions, so `quorumbook reconcile` can read that export.
-// Stripe restricts gambling, and must approve your business first. See docs/guides/payments.md.
+// Stripe restricts gambling, and must approve your business first. See ../README.md.
 import { readFile } from "node:fs/promises";
 import type { IncomingHttpHeaders } from "node:http";
 import type { Payment } from "quorumbook/client";

@@ -17,8 +17,8 @@ it.each([
     reachesAllMembers: () => reachesAll,
   });
   setTimeout(() => warnings.noteRenewal(), 60_000 + renewedMs);
-  setTimeout(() => warnings.warn(REFUSED), 60_000);
-  warnings.warn("the disk is full");
+  setTimeout(() => warnings.warn({ message: REFUSED, code: "tls" }), 60_000);
+  warnings.warn({ message: "the disk is full" });
   expect(said.splice(0)).toEqual(["the disk is full"]);
   vi.runAllTimers();
   expect(said).toEqual(warned);

@@ -56,7 +56,8 @@ export class Listeners {
       this.#unhandled.push(event);
   }
 
-  readonly warn = (message: string): void => this.emit({ type: "warning", message });
+  readonly warn = (message: string, code?: "tls"): void =>
+    this.emit({ type: "warning", message, ...(code && { code }) });
 }
 
 function takes(only: RaftEvent["type"] | undefined, type: RaftEvent["type"]): boolean {

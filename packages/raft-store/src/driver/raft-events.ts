@@ -31,7 +31,8 @@ export type RaftEvent =
       readonly runningMs?: number;
     }
   /** A message for the operator. */
-  | { readonly type: "warning"; readonly message: string }
+  /** The code `tls` says that a connection has failed in its TLS handshake. */
+  | { readonly type: "warning"; readonly message: string; readonly code?: "tls" }
   /** The node has stopped permanently. The process should end. */
   | { readonly type: "fatal"; readonly error: Error };
 

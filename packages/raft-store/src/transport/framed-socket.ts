@@ -13,7 +13,8 @@ export interface FramedSocketHandler {
   /** Every frame but pings and pongs. If it throws, the socket is destroyed with that reason. */
   onFrame(frame: Frame): void;
   /** Called once, when the socket is closed by either side. */
-  onClosed(reason: string): void;
+  /** @param isMalformed whether the peer has sent something that is not a frame of the protocol */
+  onClosed(reason: string, isMalformed: boolean): void;
 }
 
 /** How many consecutive checks must find the peer silent, however far the clock has jumped. */
@@ -96,12 +97,12 @@ export class FramedSocket {
     this.#socket.uncork();
   }
 
-  close(reason: string): void {
+  close(reason: string, isMalformed = false): void {
     if (this.#closed) return;
     this.#closed = true;
     this.#checkTimer?.cancel();
     this.#socket.destroy();
-    this.#handler.onClosed(reason);
+    this.#handler.onClosed(reason, isMalformed);
   }
 
   /** Sends what is buffered (a refusal), then closes. */
@@ -110,7 +111,7 @@ export class FramedSocket {
     this.#closed = true;
     this.#checkTimer?.cancel();
     this.#socket.end(() => this.#socket.destroy());
-    this.#handler.onClosed(reason);
+    this.#handler.onClosed(reason, false);
   }
 
   #onData(chunk: Buffer): void {
@@ -123,7 +124,7 @@ export class FramedSocket {
         else if (frame.kind !== FrameKind.pong) this.#handler.onFrame(frame);
       }
     } catch (error) {
-      this.close(`malformed: ${error instanceof Error ? error.message : String(error)}`);
+      this.close(`malformed: ${error instanceof Error ? error.message : String(error)}`, true);
     }
   }
 
@@ -137,7 +138,7 @@ export class FramedSocket {
         return;
       }
       if (this.#isFrameStalled()) {
-        this.close("malformed: a frame stays incomplete");
+        this.close("malformed: a frame stays incomplete", true);
         return;
       }
       this.#silentChecks = silentMs < this.#silenceMsMax / 4 ? 0 : this.#silentChecks + 1;

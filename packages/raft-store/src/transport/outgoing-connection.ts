@@ -128,7 +128,7 @@ export class OutgoingConnection {
           throw new Error(`a frame of kind ${kind} is out of place`);
         void this.#onHandshake(socket, session, body);
       },
-      onClosed: (reason) => this.#onClosed(reason),
+      onClosed: (reason, isMalformed) => this.#onClosed(reason, isMalformed),
     });
     this.#socket = socket;
   }
@@ -152,12 +152,12 @@ export class OutgoingConnection {
     this.#handler.onConnected(this.#peer);
   }
 
-  #onClosed(reason: string): void {
+  #onClosed(reason: string, isMalformed: boolean): void {
     const wasReady = this.#ready;
     this.#ready = false;
     this.#socket = undefined;
     if (wasReady) {
-      if (reason.startsWith("malformed")) this.#warn(reason);
+      if (isMalformed) this.#warn(reason);
       this.#handler.onDisconnected(this.#peer);
     }
     if (this.#closed) return;
@@ -176,13 +176,13 @@ export class OutgoingConnection {
     if ("syscall" in error) return;
     // A peer that stops hangs up once. One without TLS does so every time.
     if (error.code !== "ECONNRESET" || ++this.#hangUps > 2)
-      this.#warn(`no TLS connection to ${this.#peer}: ${error.message}`);
+      this.#warn(`no TLS connection to ${this.#peer}: ${error.message}`, "tls");
   }
 
   /** Suppresses repeats of the same warning. */
-  #warn(message: string): void {
+  #warn(message: string, code?: "tls"): void {
     if (message === this.#lastWarning || message.endsWith(CLOSING)) return;
     this.#lastWarning = message;
-    this.#handler.onWarning(message);
+    this.#handler.onWarning(message, code);
   }
 }

@@ -62,8 +62,8 @@ export interface TransportHandler {
   /** Called for an authenticated peer. Returns the reason to refuse it, or undefined to admit it. */
   admit(peer: PeerIdentity): Promise<string | undefined>;
   /** Something an operator should read: a refused peer, a malformed frame, frames dropped. */
-  onWarning(message: string): void;
+  onWarning(message: string, code?: "tls"): void;
 }
 
-/** A node that stops refuses its peers with this reason, which is worth no warning. */
+/** A node that stops refuses its peers with this reason, which is worth no warning. It is part of the protocol, so it cannot be reworded. */
 export const CLOSING = "this node is closing";

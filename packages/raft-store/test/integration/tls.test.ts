@@ -49,7 +49,7 @@ class End {
       onGone: () => {},
       onPulse: () => {},
       admit: async () => undefined,
-      onWarning: (message) => this.warnings.push(message),
+      onWarning: (message, code) => this.warnings.push(code === undefined ? message : `[${code}] ${message}`),
     });
   }
 }
@@ -113,7 +113,7 @@ describe("nodes with certificates", () => {
 
   test("do not connect to a node without TLS, in either direction", async () => {
     const { one, other } = await pair([new Authority().issue("a"), undefined]);
-    await expectApart([one, "no TLS connection"], [other, "malformed"]);
+    await expectApart([one, "[tls] no TLS connection"], [other, "malformed"]);
   });
 
   test("of another authority are refused", async () => {

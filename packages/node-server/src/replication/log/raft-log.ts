@@ -175,7 +175,7 @@ export class RaftLog implements ReplicatedLog {
           this.#emit(this.#fatal);
           break;
         case "warning":
-          this.#warnings.warn(event.message);
+          this.#warnings.warn(event);
           if (store.status().fork !== undefined) this.#emit({ type: "changed" });
           break;
         case "snapshot-taken":

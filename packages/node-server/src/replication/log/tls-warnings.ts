@@ -22,9 +22,9 @@ export class TlsWarnings {
   }
 
   /** Any other warning passes at once. */
-  warn(message: string): void {
+  warn({ message, code }: { readonly message: string; readonly code?: "tls" }): void {
     const { onWarning, reachesAllMembers } = this.#options;
-    if (!message.includes("no TLS connection")) return onWarning(message);
+    if (code !== "tls") return onWarning(message);
     const at = performance.now();
     setTimeout(() => {
       if (this.#renewedAt < at - ROTATION_MS || !reachesAllMembers()) onWarning(message);

@@ -45,7 +45,7 @@ export async function withLoadingNodes(
       items.push({ ...OWN_NODE_SILENT, id: `loading:${name}`, text: `${nodeId} ${activity}.`, remedy });
   }
   if (items.length === 0) return undefined;
-  return [...items, ...found.map((item) => (item.remedy === LOOK_AGAIN ? { ...item, remedy } : item))];
+  return [...items, ...found.map((item) => (item.kind === "no-answer" ? { ...item, remedy } : item))];
 }
 
 export function whySilent(url: URL, env: Shell["env"]): Item {

@@ -117,7 +117,11 @@ describe("a decision that waits", () => {
     const sale = { actor: "ann", multipleId: 1, price: 1, accept: "any" };
     desk.ask({ corrections: [{ fixtureId, facts: final(2, 0) }] });
     const id = desk.ask({ corrections: [{ fixtureId, facts: final(0, 1) }] });
-    expect(desk.code("cashOutMultiple", sale)).toBe("betting_closed");
+    expect(desk.send("cashOutMultiple", sale).rejection).toEqual({
+      code: "betting_closed",
+      gameStatus: "suspended",
+      awaitsCorrection: true,
+    });
     desk.must("decideApproval", { step: "withdraw", id });
     expect(desk.code("cashOutMultiple", sale)).toBe("ok");
   });

@@ -71,7 +71,15 @@ export const PROBLEM_FACTS = {
   excluded: { excludedUntil: Time },
   game_not_found: { gameId: Id, leg },
   fixture_not_found: { fixtureId: Id },
-  betting_closed: { gameStatus: GameStatus, leg },
+  betting_closed: {
+    gameStatus: GameStatus,
+    leg,
+    awaitsCorrection: Type.Optional(
+      Type.Literal(true, {
+        description: "Of an accumulator's cash-out: a waiting correction would change one of its results",
+      }),
+    ),
+  },
   odds_changed: { currentOdds: OddsOrNull, version: Count, leg, legs: Type.Optional(legsWith(OddsOrNull)) },
   wrong_status: {
     gameStatus: Type.Optional(GameStatus),

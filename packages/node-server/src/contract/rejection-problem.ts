@@ -44,10 +44,15 @@ function problemOf(rejection: Rejection): Refusal {
       return {
         code,
         detail:
-          rejection.gameStatus === "open"
-            ? "Betting was stopped before the bet was decided. The game is open again."
-            : `The game is ${rejection.gameStatus}; it takes no bets.`,
-        facts: { gameStatus: rejection.gameStatus },
+          rejection.awaitsCorrection === true
+            ? "The result of one of its picks is being checked. It can be cashed out again once that is decided."
+            : rejection.gameStatus === "open"
+              ? "Betting was stopped before the bet was decided. The game is open again."
+              : `The game is ${rejection.gameStatus}; it takes no bets.`,
+        facts: {
+          gameStatus: rejection.gameStatus,
+          ...(rejection.awaitsCorrection && { awaitsCorrection: true }),
+        },
       };
     case "excluded": {
       const excludedUntil = timeToWire(rejection.excludedUntil);

@@ -195,6 +195,7 @@ export const bettors = {
       `${stake} of your stake cashed out for ${price} (${time}).`,
     left: (stake: string) => `Remaining stake: ${stake}.`,
     notNow: "Cash out unavailable",
+    resultChecked: "Result being checked",
     alreadyWon: "Won (paid at full time)",
   },
   account: {

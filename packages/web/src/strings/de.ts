@@ -396,6 +396,7 @@ export const de: typeof strings = {
     sold: (stake, price, time) => `Cash-out: ${price} für ${stake} vom Einsatz (${time}).`,
     left: (stake) => `In der Wette geblieben: ${stake}.`,
     notNow: "Gerade kein Cash-out",
+    resultChecked: "Ergebnis wird geprüft",
     alreadyWon: "Gewonnen, zahlt am Ende",
   },
   account: {

@@ -390,6 +390,7 @@ export const es: typeof strings = {
     sold: (stake, price, time) => `Cobro anticipado: ${price} por ${stake} del importe (${time}).`,
     left: (stake) => `Resto en la apuesta: ${stake}.`,
     notNow: "Sin cierre ahora",
+    resultChecked: "Resultado en revisión",
     alreadyWon: "Ganada, se paga al final",
   },
   account: {

@@ -390,6 +390,7 @@ export const it: typeof strings = {
     sold: (stake, price, time) => `Cash-out: ${price} per ${stake} della puntata (${time}).`,
     left: (stake) => `Resto nella scommessa: ${stake}.`,
     notNow: "Ora niente cash out",
+    resultChecked: "Risultato in verifica",
     alreadyWon: "Vinta, paga alla fine",
   },
   account: {

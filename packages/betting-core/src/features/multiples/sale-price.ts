@@ -60,7 +60,7 @@ export function saleOf(
     if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
   }
   if (state.decisionHooks.regrades(state, picksOf({ parts })))
-    return { code: "betting_closed", gameStatus: "suspended" };
+    return { code: "betting_closed", gameStatus: "suspended", awaitsCorrection: true };
   // The sale of a multiple cannot wait out a delay, and only the model could price an open builder.
   const hasBuilder = parts[0]!.some((leg) => leg.picks.length > 1 && gradeOfLeg(leg) === undefined);
   if (open.length === 0 || hasBuilder || open.some((game) => delayOf(state, game, at) > 0))

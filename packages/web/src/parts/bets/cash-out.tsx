@@ -85,7 +85,11 @@ export function CashOut({ desk, id, stakeLeft, lines, quote, prices, testId }: C
         />
       )}
       {state && <Step desk={desk} id={id} state={state} />}
-      {!state && problem && <span class="badge">{words.notNow}</span>}
+      {!state && problem && (
+        <span class="badge">
+          {problem.facts["awaitsCorrection"] === true ? words.resultChecked : words.notNow}
+        </span>
+      )}
       {!state && !problem && (
         <button type="button" class="button small" onClick={() => void desk.ask(id)}>
           {words.ask} <b class="number">{value ? formatMoney(value.price) : "…"}</b>

@@ -1,5 +1,8 @@
 // What a server may do under which condition. Servers detect the conditions, and only this table decides what follows.
 // docs/reference/conditions.md is generated from it.
+//
+// A new condition does not compile until every action is decided. Only the entries that begin a leadership, or record
+// or end an alarm, are logged without asking the table. It cannot help if a server fails to detect a condition.
 
 /** The columns of the table. The auth server performs the last three, and a node all others. */
 export const ACTIONS = [

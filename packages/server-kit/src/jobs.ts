@@ -1,5 +1,9 @@
 // Work that a server repeats in the background, and that may fail without stopping it. Whatever is declared here has a
 // line in the log, metrics and a finding of `quorumbook check`, so no failure goes unseen.
+//
+// A loop that catches its own errors can fail unnoticed for months, so a job simply throws, and one runner handles
+// backoff, logging and monitoring. Likewise, servers call each other through one `Caller`, which requires a time-out.
+// Heartbeats, probes and connection timers are not jobs, because they have no outcome.
 import { backoffMs } from "./backoff.ts";
 import type { Item } from "./list/item-schema.ts";
 import { HANGS, type JobState, judgeJobs, metricsOfJobs } from "./job-states.ts";

@@ -1,5 +1,10 @@
 // How a server shares libuv's thread pool. A call to a folder or a name server that hangs keeps its thread, and no time-out
 // gives it back. So those calls get a fixed share, and the log's writes always find a thread.
+//
+// Calls behind a hanging one are refused, and a lookup then gets the name's last address. The servers replace
+// `dns.lookup` for that, because every library connects through it. Where Node cannot restart itself with a larger
+// pool, as on Windows, a one-process book looks up one name at a time. In a child process, a hanging call could be
+// killed, but even the smallest book would then need two processes.
 
 /** The book's own backup storage, and one other folder. */
 export const FOLDER_THREADS = 2;

@@ -1,5 +1,8 @@
 // Detects a database that was reverted. Changes to accounts write a permanent audit row in their transaction, and the
 // book remembers the newest one. A reverted database lacks that row for good, however much is written to it afterwards.
+//
+// The book also remembers the newest revocation. The journal cannot serve for this, because it is trimmed after ten
+// minutes. While accounts change, the log gets up to one entry every two seconds.
 import type { AccountsLoss, AccountsPosition, AuditRowId } from "@quorumbook/server-kit";
 import { sql } from "kysely";
 import type { AuditAction } from "../storage/audit-log.ts";

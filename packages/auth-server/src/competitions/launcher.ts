@@ -1,4 +1,9 @@
 // `quorumbook start` runs the feeds, and alone talks to their services. This server finds it by the files that it writes.
+//
+// A club's choice of competitions, and a service's key, are rows of the site's table, so every backup has them and the
+// book decides nothing new. This server asks the launcher for the list and for a preview, and the launcher asks it what
+// to run. Both prove themselves with the launcher's token. Separate programs have no launcher, and so no choice on the
+// page. In a cluster, a change takes a few seconds to reach the leader's machine.
 import { hash, timingSafeEqual } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";

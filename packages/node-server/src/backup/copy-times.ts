@@ -4,6 +4,10 @@
 //   ID/account-times/NAME-TIME   all full copies up to the name of this time were stored by that time
 //
 // A note counts only while its name is still in the future. Otherwise it may have been the note's clock that was wrong.
+//
+// An object's name is never earlier than one that is stored already, so names stay ahead until the real time has caught
+// up. A restore chains the changes by their numbers, and `--accounts-time` goes by the time at which a change was
+// copied, so neither depends on the names.
 import { Readable } from "node:stream";
 import type { BookCopy, StoredAccounts } from "./book-copy.ts";
 

@@ -1,5 +1,7 @@
 // Which backup keys a book has used. A change of key may be a mistake, so it overwrites nothing: the book adds a note, and
 // whatever it has uploaded before still needs the earlier key.
+//
+// The notes are in the names of small objects. That needs no entry in the log, and stays right when the backup moves.
 import { hash } from "node:crypto";
 import { type Item, itemOf, keyEndings } from "@quorumbook/server-kit";
 import type { BookCopy, KeyNote } from "./book-copy.ts";

@@ -3,6 +3,10 @@
 // A *durable* file is whole and stored once its write returns, so one that cannot be read is damage, and needs a person.
 // A *disposable* file is not flushed, so a power cut can leave anything in it, and one that cannot be read counts as absent.
 // Only the owner may read either.
+//
+// Replication does not help against a fault that hits every machine, such as a file emptied by a power cut, so all
+// files are written here. `npm run tidy` enforces that, and lists the exceptions, such as the log. A durable write
+// costs two syncs.
 import { randomUUID } from "node:crypto";
 import { existsSync, linkSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { type FileHandle, open, rm, writeFile } from "node:fs/promises";

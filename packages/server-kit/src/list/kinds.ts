@@ -55,7 +55,7 @@ export const KINDS = {
     level: "fault",
     id: "members: outdated book",
     effect: "Customers cannot bet at the machines that run this release.",
-    manual: "operate/upgrading.md#a-book-before-version-9",
+    manual: "reference/book-versions.md#a-book-before-version-9",
   },
   "history-forked": {
     level: "fault",
@@ -398,7 +398,7 @@ export const KINDS = {
     level: "work",
     id: "payments: gains wait",
     effect: "Gains beyond the limit cannot be staked or withdrawn.",
-    manual: "reference/withdrawal-checks.md#unusual-gains",
+    manual: "reference/withdrawal-checks.md#gains-that-need-a-second-person",
     screen: "inbox",
   },
   "failed-deposits": {

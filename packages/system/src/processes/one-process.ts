@@ -1,5 +1,9 @@
 // A book of one node runs in the launcher's own process. That process starts itself again: when it begins, because the
 // allocator and the heap can be set only from outside, and after each crash, as the launcher would restart a child.
+//
+// It does so with `execve`, because a supervisor would be one more Node in memory. The servers still talk over
+// loopback, so their code is the same in every deployment. The cost is that a crash of the node or the gateway restarts
+// everything, and that feeds share memory with the auth server.
 import { setTimeout as sleep } from "node:timers/promises";
 import { replaceProcess } from "@quorumbook/raft-store/platform";
 import { exitCodes } from "../lib/exit-codes.ts";

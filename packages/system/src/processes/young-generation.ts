@@ -1,4 +1,7 @@
 // V8 lets a busy process keep up to 192 MiB for its newest objects, and few of ours gain from that much.
+//
+// After a start or a rush, a process with a heap of less than 96 MiB also waits for a quiet moment, collects its
+// garbage, and returns the free memory to the system.
 import { totalmem } from "node:os";
 
 const MIB = 2 ** 20;

@@ -3,6 +3,11 @@
 // server has committed one since it began. All that overlap are then on one server, where their locks hold.
 //
 // One row counts the commits. It also has the server of the last one, and the count at which that server's turn began.
+//
+// Galera is used because replicating SQL through our own log would mean building a second database. All auth servers
+// prefer the same server, but disagree briefly during a failover, so correctness cannot depend on that. The cost is
+// that transactions commit one at a time, and a machine that dies just before a commit blocks the others for five
+// seconds.
 import { CompiledQuery, type Kysely, type Transaction } from "kysely";
 import { messageOf, StoreError } from "../../errors.ts";
 import { NO_SUCH_TABLE, numberOf } from "../mysql-errors.ts";

@@ -1,5 +1,8 @@
 // Transactions do not commit in the order of their entries' ids, so no reader can follow those. Instead, committed entries are
 // sealed into batches, one after the other. A batch's id is its time, so that a database that was put back repeats none.
+//
+// The leader fetches a consistent view of the rows changed since its last batch, and a restore applies these on top of
+// a full copy. The journal keeps ten minutes, so a new leader needs no handover.
 import { type Kysely, sql } from "kysely";
 import { guarded, inTransaction } from "../guard.ts";
 import type { Schema, SqlDatabase } from "../schema.ts";

@@ -1,5 +1,9 @@
 // Every statement passes here, so no route or table can forget the backup. A write to a copied table gets its entries in the
 // journal in the same transaction. Triggers would do the same, but need a right that MySQL's operators have not granted.
+//
+// An entry has the primary key of a changed row. The databases' own logs would not do, because they have nothing in
+// common. A statement whose rows cannot be identified forces a full copy, and writes that bypass this server wait for
+// the next one. Each change costs one or two extra statements.
 import {
   CompiledQuery,
   createQueryId,

@@ -1,4 +1,9 @@
 // The program of the thread that has the SQLite file. It imports no package, so that it stays small.
+//
+// `node:sqlite` blocks during every sync and scan, which would delay bets in the same process. This thread acknowledges
+// a commit only after its sync, and after a failed sync the auth server stops. A session renewal is one message, and
+// concurrent renewals share a sync. Other transactions need an event-loop iteration for each statement, so a rush of
+// bets slows logins.
 import { runInNewContext } from "node:vm";
 import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
 import type { FileOptions, Request } from "./messages.ts";

@@ -2,6 +2,8 @@
 // checks that for itself, so it does not matter which one the cashier asks, or whether the leader changes meanwhile.
 //
 // On slow storage that takes longer than a request may wait. So one run serves all claims, and outlives their requests.
+//
+// Claims share a read of the storage if it began after the backup had them, and less than a minute ago.
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Item, itemOf } from "@quorumbook/server-kit";
 import type { BettingStateMachine } from "../../replication/book/betting-state-machine.ts";

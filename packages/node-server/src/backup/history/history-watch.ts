@@ -1,5 +1,12 @@
 // Compares the cluster's history with its backup: before a cluster serves, before a leader uploads, and while it runs.
 // decisions.ts has the rules. Unreachable storage proves nothing, so it never stops a bet.
+//
+// A reverted disk reuses its indexes and terms, so comparing those stops revealing the rollback once the log has grown
+// again. Each leader therefore logs a random id, and the book keeps the last 1 000. A position is such an id with an
+// index, and backup objects carry theirs in their names. A leader announces its id in the storage, and then searches
+// for other histories, before it uploads. Two copies of a cluster both write before they read, so at least one sees the
+// other. history-model.test.ts checks every order of these events, and shows that each step is needed. The cost is one
+// entry for each election, and that a restore lists all of a book's log objects to find its histories.
 import type { KeyObject } from "node:crypto";
 import { SYSTEM } from "@quorumbook/betting-core";
 import { type LogPosition, positionIn, SINCE } from "@quorumbook/betting-core/internal";

@@ -1,5 +1,9 @@
 // Node has few threads for all files, and the log needs them. A call to a folder that hangs keeps its thread, however long
 // ago its caller has given up. So all calls of a process to outside folders take turns here, whichever part has made them.
+//
+// One thread serves the backup folder, and a second all others: former backup folders, and those that `settings set`
+// tests. For a former folder, a restart without an unmount does not help, because the book tries again to leave its
+// note there.
 import { exitAtOnce } from "@quorumbook/raft-store/platform";
 import { FOLDER_THREADS } from "@quorumbook/server-kit";
 import { PlaceError } from "./port.ts";

@@ -1,4 +1,8 @@
 // Writes the book's record of its store: when it has none, when most voters have a new address, and when a person accepts an empty store.
+//
+// The absence of a fencing marker means something only in the right storage. So the log and the storage hold the same
+// token, and a node that does not find it neither uploads nor pays. A move needs a majority of the voters, so that one
+// machine with another address cannot move the lease on payouts to other storage.
 import { hash, type KeyObject } from "node:crypto";
 import { backoffMs, type Item, type Job, type StoreRecord } from "@quorumbook/server-kit";
 import type { NodeAnswer } from "../../features/cluster/schemas.ts";

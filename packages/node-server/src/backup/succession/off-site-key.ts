@@ -1,6 +1,9 @@
 // Signatures by the operator's backup key. It is an X25519 key, which is the same curve as Ed25519 in another form, so it
 // can sign as in Signal's XEdDSA. Every node has its public half already, and no server has the private one.
 // The arithmetic comes from the library that age uses, and node:crypto alone decides whether a signature is valid.
+//
+// So an operator needs no second key. A shared secret would not do, because a machine that can verify it can also forge
+// it.
 import { createPublicKey, hash, randomBytes, verify } from "node:crypto";
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { bytesToNumberLE } from "@noble/curves/utils.js";

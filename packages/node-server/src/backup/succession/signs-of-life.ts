@@ -2,6 +2,12 @@
 //
 // A sign promises the next one within its interval. So a sign with the long interval comes on time after a short one, and
 // an idle book that wakes signs at once.
+//
+// A reader that takes whatever it finds cannot tell a missing end of the backup from the true one. So each sign also
+// states the last stored entry, the accounts' last batch and the last archive file, none of which depends on a clock.
+// If entries must go out before an archive file that they name, the leader first leaves a note that admits it. The
+// reader also looks in the accounts for the change that the book has recorded, which finds bugs of the reader and the
+// writer themselves. What was uploaded after the last sign has no such proof.
 import type { KeyObject } from "node:crypto";
 import type { ReplicatedLog } from "../../replication/log/replicated-log.ts";
 import type { BookNotes, Notes, StoredUpTo } from "./notes.ts";

@@ -3,6 +3,16 @@
 // A node has a lease on payouts for a minute from the start of its last read that found no mark. A successor offers none
 // until a minute after it has written the mark. So two books never pay at the same time, whatever their clocks show.
 // An idle node may let it lapse, and renews it for a payout.
+//
+// What this costs in storage requests:
+// - A node reads the marker at its start, and every 5 s while the book takes writes. In an idle book, the leader reads
+//   it every 55 s and the others hourly, because they rely on the leader's reports. A follower that gets none reads it
+//   every 5 s. On NATS, the nodes need each other's addresses for those reports.
+// - Before a node offers a payout, it reads the marker unless it has done so within a minute. The built-in gateway
+//   sends a cashier's polls to the leader. Behind another proxy, each polled follower makes two reads a minute while a
+//   withdrawal waits.
+// - The search for a fork runs every 5 s. In an idle book, it runs every 10 minutes in a bucket and every minute in a
+//   folder. Each claim of a withdrawal lists the storage five times or more.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Job } from "@quorumbook/server-kit";
 import type { NodeAnswer } from "../../features/cluster/schemas.ts";

@@ -1,6 +1,10 @@
 // Tells a dead leader from a busy one. Both send no messages, but a busy leader's pulses continue, because a thread of
 // their own sends them. When both stop, the core gets a hint, and begins PreVote before its election time-out. A wrong
 // hint costs an election at most, so nothing here affects safety.
+//
+// Once a follower's wait for the next pulse reaches the election time-out, it ignores the pulses. It counts only the
+// time in which it was running itself. If an election ends before a stalled leader returns, the followers do not wait
+// longer next time, because waiting would have paused bets for longer.
 import type { ResolvedTuning } from "../../config.ts";
 import type { Runtime } from "../../runtime.ts";
 import type { Transport } from "../../transport/transport.ts";

@@ -2,6 +2,9 @@
 //
 // The proof is the beginning of SHA3-256(key, counter). SHA-3 is safe with the key as a prefix, and one call of `hash`
 // costs an idle node much less than an HMAC object for each pulse.
+//
+// The key comes from the cluster secret and from a random id of the sender's process, which peers learn in the
+// handshake.
 import { createHmac, hash, timingSafeEqual } from "node:crypto";
 import type { NodeId } from "../../units.ts";
 

@@ -1,5 +1,7 @@
 // What `quorumbook start` does with a container's empty disk. From here, a new cluster looks the same as one that is out of
 // reach, so it never begins a book: it waits until a member admits it, or an operator runs `init`.
+//
+// If the first pod began a book by itself, a disk that is lost during a partition would start a second one.
 import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createBackupKey } from "@quorumbook/server-kit";

@@ -1,5 +1,8 @@
 // Authorities limit the certificates for one name, so a cluster shares one. Each machine copies the newest from the others,
 // and they take turns at ordering. The turns follow the clock, so that neither a leader nor a majority is needed.
+//
+// A machine copies the certificate into Caddy's folder, and blocks Caddy from ordering outside its own turn, so this
+// depends on Caddy's folder layout. A slow authority, or a join during an order, can cause a second order.
 import type { Duplex } from "node:stream";
 import type { Job } from "@quorumbook/server-kit";
 import type { CertificateStore } from "../../caddy/certificate-store.ts";

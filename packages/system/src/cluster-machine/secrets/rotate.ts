@@ -1,4 +1,9 @@
 // A rotation is one change of the cluster's values. So it happens or it does not, whatever is interrupted.
+//
+// A machine switches when it reads that entry, and never trusts two authorities. Its open connections last a few more
+// seconds, so that the others can read the entry too. There are no phases to resume, and no revocation list. A machine
+// that misses those seconds, or is halted, is locked out. It fetches the encrypted entry outside Raft, from a member
+// that proves its identity.
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,7 @@
 // A change of settings is only a proposal until one machine has served with it. It lies among the cluster's values, so one
 // compare-and-set either adopts it or withdraws it, whoever else tries the opposite at that moment.
+//
+// A new process never starts with a proposal, so a crash reverts it too.
 import type { Held, Values } from "./held-files.ts";
 
 const PROPOSAL = "proposal/last";

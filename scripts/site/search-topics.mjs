@@ -104,12 +104,12 @@ export const TOPICS = {
     "accumulator, void leg, bet builder, each-way, double, treble, Yankee, maximum payout",
   "reference/auditor": "auditor, regulator, audit trail, certification, GLI, ledger",
   "reference/backup-rules":
-    "S3 request costs, free tier, upload interval, hanging NFS or network mount, erased data in backups, receipts after a restore, delete a replaced book, before-fresh copies",
+    "S3 request costs, free tier, upload interval, hanging NFS or network mount, erased data in backups, gaps in a backup",
   "reference/betting-rules":
     "house rules, types of bet or market, over under totals, Asian handicap, push, dead heat, non-runner, rule 4, abandoned or postponed match, void, refund, negative balance, currency, welcome gift, " +
     "late bets placed after kick-off, match began early, unconfirmed start time",
   "reference/book-versions":
-    "what raise-version changes, differences between versions of the book, open bets after a raise, breaking changes of the oldest releases",
+    "what raise-version changes, differences between versions of the book, open bets after a raise, rules that an upgrade turns on",
   "reference/client": "client library reference, methods, TypeScript types",
   "reference/commands": "CLI reference, list of all commands, flags, options",
   "reference/compatibility":

@@ -4,7 +4,10 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 
 const PROJECT = join(import.meta.dirname, "../../..");
-const PAGE = readFileSync(join(PROJECT, "docs/reference/asvs-auth.md"), "utf8");
+/** The manual has what an operator must know, and the file beside this one has the evidence for the rest. */
+const PAGE = ["docs/reference/asvs-auth.md", "packages/auth-server/test/asvs-evidence.md"]
+  .map((file) => readFileSync(join(PROJECT, file), "utf8"))
+  .join("\n");
 
 /** ASVS 4.0.3, levels 1 and 2: section, then the numbers in it. */
 const ASKED = `

@@ -9,12 +9,16 @@ import { booksNewIn } from "../books.ts";
 import { canBeRaised, type Change, firstChangeByRaise } from "../raised-books.ts";
 import { releasesWith } from "../releases.ts";
 
-const PAGE = readFileSync(new URL("../../../docs/reference/book-versions.md", import.meta.url), "utf8");
-/** By the version that a book leaves: what the page says about that step. */
+/** The manual has the last steps, and the changelog the earlier ones. */
+const PAGES = ["docs/reference/book-versions.md", "CHANGELOG.md"].map((file) =>
+  readFileSync(new URL(`../../../${file}`, import.meta.url), "utf8"),
+);
+/** By the version that a book leaves: what the pages say about that step. */
 const STEPS = new Map(
-  PAGE.split("\n## From version ")
-    .slice(1)
-    .map((section) => [Number.parseInt(section, 10), section.split("\n## ")[0]!]),
+  PAGES.flatMap((page) => page.split(/\n#+ From version /).slice(1)).map((section) => [
+    Number.parseInt(section, 10),
+    section.split("\n## ")[0]!,
+  ]),
 );
 /** CI replays all books. */
 const ENTRIES_MAX = budget(Infinity, Infinity, 20);

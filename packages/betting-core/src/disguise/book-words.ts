@@ -1,4 +1,8 @@
 // The book's own words. They are the only free texts that a disguise keeps.
+//
+// A denylist would leak any forgotten private field, so this is an allowlist. A new built-in string value does not
+// compile until somebody decides whether it may stay. The compiler also rejects rows that are maps, because their keys
+// would leak.
 
 import type { BookState } from "../all-features/book-state.ts";
 import type { Command } from "../all-features/commands.ts";

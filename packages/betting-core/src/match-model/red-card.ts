@@ -1,4 +1,4 @@
-// What a red card does to the rest of a match. docs/reference/match-model.md says how it was measured.
+// What a red card does to the rest of a match. README.md in this folder says how it was measured.
 
 import type { Score } from "../kernel/base/refusal-details.ts";
 import type { MarketKind } from "../kernel/games/market-kind.ts";

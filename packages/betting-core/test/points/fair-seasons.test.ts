@@ -1,6 +1,8 @@
 // Twelve members play the example season through the book, with the default game. The true chances differ a little from
 // the prices, and only the expert knows them. Eight members pick at random by the prices' chances.
 // To save time, one book plays many seasons: each has its own expert, and gives all matches new results as corrections.
+//
+// The random members keep their picks for 25 seasons, and a shared title counts in full.
 
 import { equal } from "node:assert/strict";
 import { readFileSync } from "node:fs";

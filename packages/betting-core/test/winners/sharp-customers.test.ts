@@ -1,5 +1,8 @@
 // @module-tag long
 // Ten customers who know where the odds will close hide among a thousand who do not.
+//
+// Each has 20 bets on 40 matches. In the six runs of `QUORUMBOOK_NIGHTLY=1`, the highest score of an ordinary customer
+// was 4.8.
 
 import { expect, it } from "vitest";
 import { atOnce } from "../../src/features/positions/steps.ts";

@@ -1,4 +1,11 @@
 // The knock-out matches that are a whole tie. That takes evidence, because a leg that is listed alone looks the same.
+//
+// The two teams must meet only once. To rule out a missing first leg, the list must show one of them playing an earlier
+// opponent, or a group match. To rule out a second leg, one of these must hold:
+// - The list continues to the final, or to a later round whose teams are not known yet.
+// - The match is the final of a tournament on neutral ground that has no two-legged ties.
+// - The list comes from a publisher, and the match is a final or part of a tournament on neutral ground.
+// - The list comes from a publisher, the cup has no two-legged ties so far, and the match comes before the semi-finals.
 import type { Listing, Match } from "../match.ts";
 import { isFinal, roundKeyOf } from "./labels.ts";
 import { type Meeting, pairOf, pairsOf, sidesOf } from "./meeting.ts";

@@ -1,4 +1,8 @@
 // The ledger's sums by day and by customer. All reports read them.
+//
+// One function, `movementOf`, classifies a ledger row for all reports. A month's close counts back from current
+// balances, so it stores nothing, and survives the deletion of old years. A node caches the sums for one release,
+// history and time zone. Each request does a bounded part of the work, and returns its progress.
 
 import { ArchiveError } from "../../kernel/base/errors.ts";
 import type { Book } from "../../book.ts";

@@ -1,5 +1,13 @@
 // Prints what informed customers expect with and without the rule `risk`, and how many ordinary bets the book takes.
 //   node packages/betting-core/test/risk/opponents/main.ts [SATURDAYS]
+//
+// With 12 Saturdays, a customer who knows the closing odds expects 309 a match from prices that are two days old, with
+// one bet in each market. Under `risk`, ten such accounts expect 60 together, even though they take every outcome with
+// value.
+//
+// The same opponents played on 347 real matches, every fifth of the five big European leagues in 2024/25. One customer
+// expected 340 a match without the rule and 4 with it, and ten accounts expected 52. After them, the book still took
+// 99.6 % of 200 ordinary bets a match. Those odds come from football-data.co.uk and are not in the project.
 
 import { Dice } from "../../properties/replicas/dice.ts";
 import { shareTaken } from "./crowd.ts";

@@ -10,7 +10,7 @@ export const StopAnswer = closed({
   owner: Type.Optional(
     Type.String({
       description:
-        "A user's id, a feed's name, a file's hash, or `system`. It is absent if an older version has not recorded it",
+        "A user's id, a feed's name, a file's hash, or `system`. It is absent if the book has not recorded it",
     }),
   ),
   reason: Type.Optional(Type.String({ description: "The text for people" })),

@@ -1,5 +1,8 @@
 // The rule `holdSaleGains`. A sale pays at once, at prices that may turn out to be wrong. While its gain is held, the house
 // can undo the sale without making a debt.
+//
+// A held gain can be staked at once, and what that bet brings back is held again, up to the gain. A bet whose sale is
+// undone counts as such a stake. Money that was free before the sale is never held, and neither are later deposits.
 
 import type { BookState } from "../../../all-features/book-state.ts";
 import { lacksResult } from "../is-open.ts";

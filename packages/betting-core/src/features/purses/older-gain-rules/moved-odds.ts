@@ -1,4 +1,13 @@
 // Finds odds that were far above the market's own other prices. The book cannot know a true price, but it has these.
+//
+// Odds are far above another price if they were twice as high, or their chance was 10 points lower, such as 2.50
+// against 2.00. For a bet before the start, the prices from a week before it until a day after it count, and none in
+// play. Moving the start into the past does not change that. Odds in play count only if they rose in the five minutes
+// before the bet, and fell back in the five after it. In football with a live score, they need not fall back if their
+// chance dropped by 25 points without a goal or a red card.
+//
+// A market keeps up to 200 prices. So some gains show at most as a streak: those from a price that was always wrong,
+// from one that was raised in play more than five minutes before the bet, or from a false score that stands.
 
 import { ODDS_SCALE } from "../../../kernel/base/units.ts";
 import type { BookState } from "../../../all-features/book-state.ts";

@@ -70,7 +70,7 @@ export const TOPICS = {
     "move or migrate to another or new server, change IP address, SQLite to MariaDB",
   "operate/containers": "Docker Compose, container image, Kubernetes, StatefulSet, Helm, join secret",
   "operate/disaster-recovery":
-    "disaster recovery, recover lost data, " +
+    "disaster recovery, recover lost data, delete a replaced book, before-fresh copies, " +
     "restore a backup, point in time, test or drill, lost accounts, " +
     "split brain, fencing, two sites, ended book, carry over, " +
     "disk failure, damaged or corrupt files, lost quorum or majority",
@@ -109,7 +109,7 @@ export const TOPICS = {
     "house rules, types of bet or market, over under totals, Asian handicap, push, dead heat, non-runner, rule 4, abandoned or postponed match, void, refund, negative balance, currency, welcome gift, " +
     "late bets placed after kick-off, match began early, unconfirmed start time",
   "reference/book-versions":
-    "what raise-version changes, differences between versions of the book, open bets after a raise, rules that an upgrade turns on",
+    "what raise-version changes, differences between versions of the book, open bets after a raise",
   "reference/client": "client library reference, methods, TypeScript types",
   "reference/commands": "CLI reference, list of all commands, flags, options",
   "reference/compatibility":

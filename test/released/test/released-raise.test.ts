@@ -9,7 +9,7 @@ import { booksNewIn } from "../books.ts";
 import { canBeRaised, type Change, firstChangeByRaise } from "../raised-books.ts";
 import { releasesWith } from "../releases.ts";
 
-/** The manual has the last steps, and the changelog the earlier ones. */
+/** The manual has the last step, and the changelog the earlier ones. */
 const PAGES = ["docs/reference/book-versions.md", "CHANGELOG.md"].map((file) =>
   readFileSync(new URL(`../../../${file}`, import.meta.url), "utf8"),
 );

@@ -40,7 +40,7 @@ export const KEY_ROUTES = {
     ...owners,
     summary: "API keys, newest first: all for an admin, and their own for a customer",
     description:
-      "A customer also sees the keys that an admin made for them. `uses` counts requests " +
+      "A customer sees every key of their account, whoever has made it. `uses` counts requests " +
       "that need a token, and bets over WebSocket. Nodes report it every two seconds, so failures make it " +
       "inexact.",
     query: PageQuery,

@@ -1,4 +1,9 @@
 // Tells the author of a request that a second admin has approved it, and that it is done.
+//
+// Such a request is not replayed like other writes, because a node checks the approval before the request enters the
+// log. If it let a retry pass without one, the idempotency key could expire on the way, and the book would then carry
+// out the request again, unapproved. So the node only looks the key up. Each approval takes one more log entry, whose
+// key covers the request and so proves that a retry is the same one.
 import type { Book, Command, UserId } from "@quorumbook/betting-core";
 import { isRetry, useOfKey } from "@quorumbook/betting-core/internal";
 import { ProblemError } from "../contract/problem-codes.ts";

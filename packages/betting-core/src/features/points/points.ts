@@ -1,4 +1,9 @@
 // What a club reads of its game for points. Points have at most one decimal.
+//
+// Points are never stored. The book keeps each match's opening odds, and every change of a pick with its time.
+// Leaderboards are derived from these and the current results, so a correction has nothing to undo, and a node
+// recomputes a leaderboard when a fixture changes. Picks stay in memory, and have no receipts. Rounds need a calendar,
+// so the leader opens them with a command.
 
 import type { Score } from "../../kernel/base/refusal-details.ts";
 import type { UserId } from "../../kernel/base/units.ts";

@@ -1,5 +1,8 @@
 // A takeback is one waiting decision that can take money from customers: a correction, a void or a debit. This lists them by
 // game and by customer, so that a bet looks only at those that concern its owner. It grades nothing, and reads no file.
+//
+// The book remembers what the decisions take from each customer, in an index that no snapshot has. After any result or
+// change of the inbox, a customer's next bet reads their bets on those matches again.
 
 import type { BookState } from "../../all-features/book-state.ts";
 import type { UserId } from "../../kernel/base/units.ts";

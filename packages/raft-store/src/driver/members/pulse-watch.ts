@@ -5,6 +5,8 @@
 // Once a follower's wait for the next pulse reaches the election time-out, it ignores the pulses. It counts only the
 // time in which it was running itself. If an election ends before a stalled leader returns, the followers do not wait
 // longer next time, because waiting would have paused bets for longer.
+//
+// A follower relies on a leader's pulses only after it has received 12, or when another node has lost that leader too.
 import type { ResolvedTuning } from "../../config.ts";
 import type { Runtime } from "../../runtime.ts";
 import type { Transport } from "../../transport/transport.ts";

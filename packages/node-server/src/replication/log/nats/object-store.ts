@@ -3,6 +3,10 @@
 //
 // The client library writes objects. It does not read them here: each of its downloads leaves a consumer on the servers
 // for five minutes, buffers without limit, and waits forever for a missing chunk.
+//
+// The leader replaces a missing snapshot within a minute, a corrupt one within an hour, and either at once for a new
+// node. It retries a failed upload, and deletes abandoned chunks within 15 minutes. A node with an intact copy puts an
+// archive file back. Each lists the bucket about every minute, and reads back four files a minute.
 import {
   JetStreamApiCodes,
   JetStreamApiError,

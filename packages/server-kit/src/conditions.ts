@@ -83,7 +83,8 @@ export const MEANINGS: Readonly<Record<Condition, string>> = {
   aheadOfLeader: "This node has committed entries that its leader lacks.",
   behindBackup: "The backup has later entries of the cluster's own history.",
   rebuilding: "The node rebuilds its book after an entry has failed.",
-  outdated: "The book's version is too old for this release, and it waits for all members in order to upgrade itself.",
+  outdated:
+    "The book's version is too old for this release, and it waits for all members in order to upgrade itself.",
   restoreUnnoted: "The book was restored, and has not logged that yet.",
   unreconciled: "A restore or an accepted loss has not been reconciled.",
   moneyDiffers: "This node's count of the money does not add up.",

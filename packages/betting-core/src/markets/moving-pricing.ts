@@ -1,4 +1,6 @@
 // The terms under which the odds follow the stakes, and how deep they must be for those who bet.
+//
+// A depth never changes after the opening. One that grew only from the commission would be safe, but too slow to help.
 
 import { trusted } from "../kernel/base/units.ts";
 import type { Pricing } from "../kernel/base/values.ts";

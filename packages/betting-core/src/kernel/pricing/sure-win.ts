@@ -1,6 +1,10 @@
 // Finds pricing that is known to let bettors win for sure, with an example. Under the ratio formulas the cost of a set
 // of bets depends on their order, and a wide margin lets a bettor exploit that. Pools and market makers with a cost
 // function (cpmm, lmsr) are safe.
+//
+// `ratio/post` needs many small bets for that, and `ratio/pre` only two. With the commission c, those two win once the
+// margin, divided by the virtual stakes of all outcomes but the favourite, exceeds c·(2 − c) / (1 − c). Longer series
+// win with a smaller margin, so half of that counts as the largest safe one.
 
 import { exp, log1p } from "../base/numbers/elementary.ts";
 import { mulDiv } from "../base/numbers/mul-div.ts";

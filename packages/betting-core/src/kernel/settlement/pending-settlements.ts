@@ -1,4 +1,9 @@
 // Settlements whose ledger rows are not all written yet, oldest first.
+//
+// A result moves the totals at once, because the alternatives are worse. If each entry settled a slice of the bets,
+// customers would see some bets paid while others on the same market are open. A worker thread could compute the rows,
+// but the main thread would still stall to insert them. If there were no rows, every statement would have to recompute
+// them. And a stored position for each account in each market would take as much memory as the bets.
 
 import { eachRow, type Steps } from "../base/steps.ts";
 import { LARGE, noObjectsYet } from "../base/will-change.ts";

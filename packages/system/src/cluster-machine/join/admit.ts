@@ -1,4 +1,7 @@
 // A member decides on a request to join. Nothing leaves it before the log has the new learner.
+//
+// The token names the new node's id and the cluster's certificate authority. The log accepts each id once, so a token
+// works once.
 import { minuteOf } from "@quorumbook/server-kit";
 import { isHost } from "../../config/host-name.ts";
 import { seal } from "../shared-values/seal.ts";

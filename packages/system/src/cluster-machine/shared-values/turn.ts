@@ -1,4 +1,7 @@
 // One machine restarts at a time. The turn only keeps the book available: no value depends on it.
+//
+// A dead holder's turn is taken over after 30 seconds. If two machines restart together, betting may pause, but the
+// settings stay correct.
 import { recordIn } from "@quorumbook/server-kit";
 import type { ClusterValues, View } from "./cluster-values.ts";
 

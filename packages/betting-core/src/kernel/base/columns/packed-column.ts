@@ -1,5 +1,8 @@
 // Rows of plain data, packed into slabs of bytes outside the heap. Millions of objects would reach the heap's limit, and
 // the garbage collector would stop the book to trace them.
+//
+// The first 64 short texts of each field stay in its dictionary, and so in snapshots, even after their rows were
+// deleted.
 
 import type { Image } from "./image.ts";
 import { Packer } from "./packer.ts";

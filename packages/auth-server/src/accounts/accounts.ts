@@ -24,7 +24,7 @@ export interface VerifiedUser {
   readonly device: string;
 }
 
-/** At some 17 ms a hash with two at once, the last in line waits about ten seconds. */
+/** At some 17 ms a hash with two at once, the last in line waits about four seconds. */
 export const HASHES_WAITING_MAX = 500;
 /** The most registrations that may wait. */
 export const REGISTRATIONS_WAITING_MAX = 100;

@@ -1,5 +1,6 @@
 // Paces the logins of one address, which many people may share. An address may fail `limit` times at once, and gets
 // those attempts back evenly within a minute. While it has none, its logins wait. A right password uses no attempt.
+import { BUSY_WAIT_MS_MAX } from "../passwords/work-queue.ts";
 import type { Clock } from "../units.ts";
 
 const WINDOW_MS = 60_000;
@@ -63,10 +64,15 @@ export class AddressQueue {
     const line = this.#lineOf(address);
     const { promise, resolve } = Promise.withResolvers<Turn | number>();
     const giveUp = (): void => waiter.leave(this.#retryAfter(line));
-    const deadline = setTimeout(() => {
+    const giveUpUnlessServed = (): void => {
       this.#serve(line);
       if (line.waiters.includes(waiter)) giveUp();
-    }, WAIT_MS_MAX);
+    };
+    let deadline = setTimeout(() => {
+      // With several passwords in progress, the address has attempts left, and the line waits for busy cores.
+      if (line.pending > 1) giveUp();
+      else deadline = setTimeout(giveUpUnlessServed, WAIT_MS_MAX - BUSY_WAIT_MS_MAX);
+    }, BUSY_WAIT_MS_MAX);
     const waiter: Waiter = {
       ...login,
       leave: (outcome) => {

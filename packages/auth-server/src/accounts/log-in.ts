@@ -2,6 +2,7 @@
 import { SiteEndedError } from "../storage/ended/site-ended-error.ts";
 import type { UserId } from "../units.ts";
 import { usernameKey } from "../contract/user.ts";
+import { BUSY_WAIT_MS_MAX } from "../passwords/work-queue.ts";
 import type { Accounts, VerifiedUser } from "./accounts.ts";
 import type { AddressQueue } from "./address-queue.ts";
 import type { AttemptKey, AttemptLimiter } from "./attempt-limiter.ts";
@@ -55,6 +56,7 @@ export async function logIn(
   const blockedFor = (): number => limiter.retryAfter(own);
   const wait = blockedFor();
   if (wait > 0) return { refusal: "limited", retryAfter: wait };
+  const deadline = performance.now() + BUSY_WAIT_MS_MAX;
   const turn = device === undefined ? await addresses.enter(address, { isFamiliar, blockedFor }) : undefined;
   if (typeof turn === "number") return { refusal: "limited", retryAfter: turn };
   let isWrong = false;
@@ -77,7 +79,7 @@ export async function logIn(
     return verified;
   };
   try {
-    const outcome = await accounts.hashing.run(check);
+    const outcome = await accounts.hashing.run(check, Math.max(0, deadline - performance.now()));
     return outcome === "full" ? { refusal: "full" } : outcome;
   } finally {
     if (turn !== undefined) turn.end(isWrong ? "wrong" : "right");

@@ -1,9 +1,12 @@
-// A bounded queue for CPU-heavy work. It refuses work at once when it is full.
+// A bounded queue for CPU-heavy work. It refuses work at once when it is full, and later if its turn comes too late.
 import { StoreError } from "../errors.ts";
+
+/** A gateway waits seven seconds. On busy cores, the work itself and the way to the gateway need the rest. */
+export const BUSY_WAIT_MS_MAX = 4_500;
 
 export interface WorkQueue {
   /** Runs `work` when its turn comes, or answers "full" without having started it. */
-  run<Result>(work: () => Promise<Result>): Promise<Result | "full">;
+  run<Result>(work: () => Promise<Result>, waitMsMax?: number): Promise<Result | "full">;
   readonly running: number;
   readonly waiting: number;
 }
@@ -11,12 +14,22 @@ export interface WorkQueue {
 export function workQueue(limits: { readonly concurrent: number; readonly waiting: number }): WorkQueue {
   const turns: ((mayRun: boolean) => void)[] = [];
   let running = 0;
+  const waitForTurn = (waitMsMax: number): Promise<boolean> => {
+    const { promise, resolve } = Promise.withResolvers<boolean>();
+    const deadline = setTimeout(() => turns.splice(turns.indexOf(turn), 1)[0]?.(false), waitMsMax);
+    const turn = (mayRun: boolean): void => {
+      clearTimeout(deadline);
+      resolve(mayRun);
+    };
+    turns.push(turn);
+    return promise;
+  };
   return {
-    async run(work) {
+    async run(work, waitMsMax = BUSY_WAIT_MS_MAX) {
       if (running >= limits.concurrent) {
         if (turns.length >= limits.waiting) return "full";
         // The finished task hands over its slot, so `running` stays the same.
-        if (!(await new Promise<boolean>((resolve) => turns.push(resolve)))) return "full";
+        if (!(await waitForTurn(waitMsMax))) return "full";
       } else {
         running += 1;
       }

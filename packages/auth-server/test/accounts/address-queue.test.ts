@@ -70,3 +70,13 @@ it("bounds the logins that wait, and refuses them before a gateway would give up
   await vi.advanceTimersByTimeAsync(6_300);
   expect(queue.waiting).toBe(0);
 });
+
+it("refuses sooner while the line waits for passwords that are being checked, because the cores are then busy", async () => {
+  const { queue } = shared();
+  for (let count = 0; count < 30; count++)
+    void queue.enter("office", { isFamiliar: false, blockedFor: () => 0 });
+  await vi.advanceTimersByTimeAsync(4_499);
+  expect(queue.waiting).toBe(20);
+  await vi.advanceTimersByTimeAsync(1);
+  expect(queue.waiting).toBe(0);
+});

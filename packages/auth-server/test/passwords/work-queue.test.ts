@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { StoreError } from "../../src/errors.ts";
 import { workQueue } from "../../src/passwords/work-queue.ts";
 
@@ -23,6 +23,23 @@ describe("the work queue", () => {
     expect(await Promise.all(results)).toEqual([20, 10, 20, 20, "full"]);
     expect(started).toEqual([0, 1, 2, 3]);
     expect([queue.running, queue.waiting]).toEqual([0, 0]);
+  });
+
+  it("refuses work whose turn does not come in time, and gives the slot to the next", async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const queue = workQueue({ concurrent: 1, waiting: 3 });
+    const gate = Promise.withResolvers<string>();
+    const results = [queue.run(() => gate.promise), queue.run(async () => "late")];
+    await vi.advanceTimersByTimeAsync(1_000);
+    results.push(
+      queue.run(async () => "in time"),
+      queue.run(async () => "hurried", 100),
+    );
+    await vi.advanceTimersByTimeAsync(3_500);
+    gate.resolve("first");
+    expect(await Promise.all(results)).toEqual(["first", "full", "in time", "full"]);
+    expect([queue.running, queue.waiting, vi.getTimerCount()]).toEqual([0, 0, 0]);
   });
 
   it("passes the slot of a failed task to the next", async () => {

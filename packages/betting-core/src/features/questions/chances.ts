@@ -9,9 +9,17 @@ import { gameAsTraded } from "../../kernel/settlement/change-sums.ts";
 import { isCalledOffQuestion } from "../../kernel/settlement/payout-rule.ts";
 import { POINTS_MAX, replayGame } from "../odds-history/odds-history.ts";
 
+/** Undoing a call-off reads every sale of the question, and each list of questions needs the result. */
+const asTraded = new WeakMap<GameRecord, GameRecord>();
+
 /** Returns the game to read odds and chances from. A call-off undoes the sales, but leaves those as they were at the close. */
 export function gameAsPriced(state: BookState, game: GameRecord): GameRecord {
-  return isCalledOffQuestion(game) ? gameAsTraded(state, game) : game;
+  if (!isCalledOffQuestion(game)) return game;
+  const known = asTraded.get(game);
+  if (known?.version === game.version) return known;
+  const traded = gameAsTraded(state, game);
+  asTraded.set(game, traded);
+  return traded;
 }
 
 /** Returns the opening, evenly many of the entries that have moved the chances, and the last of them. O(bets of the game). */

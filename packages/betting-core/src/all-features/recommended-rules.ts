@@ -49,6 +49,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     rules: { refuseImplausibleOdds: true },
     does: "The book refuses odds that no bookmaker would offer, such as those with a misplaced point.",
     prevents: "keeps a typing error in the odds from being paid out.",
+    duty: "If a program sends odds whose chances sum to under 90 % or over 200 %, correct them, or turn this rule off.",
   },
   {
     name: "oddsLadder",
@@ -88,7 +89,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     name: "inPlay",
     kinds: ["operator"],
     rules: { inPlay: {} },
-    duty: "If your feed is faster, enter its lag on the desk.",
+    duty: "If your feed is faster, enter its lag on the desk. The model prices no match in play whose feed reports no red cards: send redCards, take the match over, or turn this rule off.",
     does: "A bet in play waits until a goal or red card would have arrived: 90 seconds, or 10 in a match that a trader has taken over.",
     prevents: "keeps spectators from betting on a goal that the book has not heard of yet.",
   },

@@ -26,7 +26,7 @@ export interface Linker {
   catchUp(): Promise<boolean>;
 }
 
-/** @param book undefined in a trial, which links nobody */
+/** @param book undefined in a restore drill, which links nobody */
 export function createLinker(database: SqlDatabase, book: BookOfPersons | undefined, clock: Clock): Linker {
   const { queries } = database;
   const marks = queries.selectFrom("person_marks").select(["user_id", "mark", "kind"]);

@@ -1,5 +1,5 @@
-// A month's journal entries that have no ledger row, in the order of the log. Each takes one number, and they are sorted
-// in small batches when they are first read.
+// A month's journal entries that have no ledger row, in the order of the log. Each takes one number of 8 bytes, and they
+// are sorted in small batches when they are first read.
 
 import { countWhile } from "../../kernel/base/numbers/count-while.ts";
 

@@ -1,4 +1,4 @@
-// The one rule that says which fixture a row means, for imports, results and feeds: see docs/guides/teams.md.
+// The one rule that says which fixture a row means, for imports, results and feeds: see docs/reference/import-formats.md.
 //
 // A row is a fixture of its sport, competition and sides that has its id, its day or its round, or that must have
 // moved. The stronger proof and then the nearer start wins, and no fixture goes to two rows.

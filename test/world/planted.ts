@@ -383,6 +383,20 @@ export const INVENTED: Readonly<Record<string, Plant>> = {
     /known: remembered\?\.revoked/,
     "known: remembered !== undefined && PLANTED ? undefined : remembered?.revoked",
   ),
+  // A request that was given up never happens (clients.md), but the book says so without closing its key.
+  "given-up-key-stays-open": plant(
+    "betting-core/src/features/giving-up/give-up-request",
+    /if \(findKey\(state, actor, requestKey, at\) === 0/,
+    "$& && !PLANTED",
+    "no doubled bet",
+  ),
+  // A closed key covers the items of its list (clients.md), but a late list is carried out.
+  "given-up-list-runs": plant(
+    "betting-core/src/kernel/apply/admission",
+    /if \(isPartOfGivenUp\(state, command\)/,
+    "$& && !PLANTED",
+    "no doubled bet",
+  ),
 };
 
 export const PLANTS = { ...PAST, ...INVENTED };

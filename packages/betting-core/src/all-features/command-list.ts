@@ -25,6 +25,7 @@ import { declineProposal } from "../features/feeds/decline-proposal.ts";
 import { reportFeed } from "../features/feeds/report-feed.ts";
 import { releaseFreeze } from "../features/set-aside/release-freeze.ts";
 import { stopPayouts } from "../features/set-aside/stop-payouts.ts";
+import { giveUpRequest } from "../features/giving-up/give-up-request.ts";
 import { setGuards } from "../features/guards/set-guards.ts";
 import { watchGains } from "../features/pricers/watch-gains.ts";
 import { saltHistory } from "../features/history/salt-history.ts";
@@ -195,4 +196,5 @@ export const COMMAND_LIST = [
   endEmergencyStop,
   sellAllPositions,
   holdPayment,
+  giveUpRequest,
 ] as const;

@@ -16,6 +16,7 @@ import { changeMarketStatus, fixtureRefusalAgain } from "../features/fixtures/ho
 import { beginRaiseSweep } from "../features/fixtures/raise-sweep.ts";
 import { owedToCorrections } from "../features/multiples/queued-corrections.ts";
 import { findQuestionKey, keepQuestionKey } from "../features/question-keys/question-keys.ts";
+import { noteFirstTraces } from "../features/giving-up/give-up-request.ts";
 import { holdBackFrozen } from "../features/set-aside/freeze-for.ts";
 import { repeatOfSetAside } from "../features/set-aside/frozen-subjects.ts";
 import { addToHistory, startNamedReceipts } from "../features/history/hooks.ts";
@@ -123,6 +124,7 @@ export const HOOKS: Hooks<BookState, Command> = {
     convertSuspensions,
     convertHolds,
     (state) => state.protections.forget(),
+    noteFirstTraces,
   ],
   bookRestored: [restoreArrivingGames],
 };

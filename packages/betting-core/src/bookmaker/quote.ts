@@ -22,6 +22,7 @@ import { answerNamed, namesQuestion, recordNamed } from "./questions.ts";
 import { Refusal } from "./refusal.ts";
 
 import * as read from "./readers.ts";
+import { oddsMovedByStake } from "../queries/odds-moved-by-stake.ts";
 
 /** A quote names no customer, so it knows only the refusals that everybody would get. */
 const FOR_EVERYBODY: readonly RejectionCode[] = [
@@ -77,17 +78,11 @@ function pickedIn(book: Book, order: object): { gameId: GameId; outcome: Outcome
 }
 
 /** Explains a refusal of odds that are still shown, because the stake itself would move them. */
-export function movedByOwnStake(
-  book: Book,
-  { gameId, outcome, odds, stake, accept }: PlaceBet,
-  rejection: Rejection,
-): Refusal | undefined {
-  if (accept === "any" || rejection.code !== "odds_changed" || rejection.currentOdds === null)
-    return undefined;
-  const shown = book.game(gameId)?.outcomes[outcomePosition(outcome)]?.odds ?? 0;
-  if (shown < odds || shown === rejection.currentOdds) return undefined;
+export function movedByOwnStake(book: Book, bet: PlaceBet, rejection: Rejection): Refusal | undefined {
+  const moved = oddsMovedByStake(book, bet, rejection);
+  if (moved === undefined) return undefined;
   return new Refusal(
     rejection,
-    `A stake of ${stake} cents gets the odds ${rejection.currentOdds / ODDS_SCALE}, because it moves them itself. The question shows ${shown / ODDS_SCALE} for the smallest stake. Call quote for the odds of a stake, and pass its result to bet as quote.`,
+    `A stake of ${bet.stake} cents gets the odds ${moved.gets / ODDS_SCALE}, because it moves them itself. The question shows ${moved.shown / ODDS_SCALE} for the smallest stake. Call quote for the odds of a stake, and pass its result to bet as quote.`,
   );
 }

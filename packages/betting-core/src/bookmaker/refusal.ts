@@ -60,6 +60,7 @@ type Sentences = { readonly [Code in RejectionCode]?: (rejection: RejectionOf<Co
 const SENTENCES: Sentences = {
   idempotency_conflict: () =>
     "The first call with this key had other values, and may stand. Retry it unchanged to learn its outcome.",
+  given_up: () => "The call with this key was given up, so it did nothing. Use a new key.",
   book_version: ({ version, needs }) =>
     `This needs version ${needs} of the book, which is at version ${version}. Call upgrade() first.`,
   betting_closed: ({ gameStatus }) => `Betting on this market is over: it is ${gameStatus}.`,

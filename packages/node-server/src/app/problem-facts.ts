@@ -80,7 +80,17 @@ export const PROBLEM_FACTS = {
       }),
     ),
   },
-  odds_changed: { currentOdds: OddsOrNull, version: Count, leg, legs: Type.Optional(legsWith(OddsOrNull)) },
+  odds_changed: {
+    currentOdds: OddsOrNull,
+    shownOdds: Type.Optional(
+      Type.With(OddsOrNull, {
+        description: "What the game shows, if that would do and the stake itself moves the odds below it",
+      }),
+    ),
+    version: Count,
+    leg,
+    legs: Type.Optional(legsWith(OddsOrNull)),
+  },
   wrong_status: {
     gameStatus: Type.Optional(GameStatus),
     state: Type.Optional(FixtureState),

@@ -123,8 +123,9 @@ export const PROBLEMS = {
   },
   odds_changed: {
     status: 409,
-    title: "The odds have changed",
-    cause: "`accept` does not allow the current odds.",
+    title: "The bet would get other odds",
+    cause:
+      "`accept` does not allow the odds that this stake gets. They have changed, or the stake itself moves them.",
     advice: "Confirm `currentOdds` with a new key.",
   },
   wrong_status: {
@@ -399,6 +400,13 @@ export const PROBLEMS = {
     title: "The key was used for another request",
     cause: "The idempotency key was used with another body or route.",
     advice: "The first request may have succeeded. Retry it unchanged to learn its outcome.",
+  },
+  given_up: {
+    status: 409,
+    title: "The request was given up",
+    cause:
+      "Its sender has [given up](docs/guides/clients.md#give-a-request-up) the request with this idempotency key.",
+    advice: "Nothing was done under this key. To make the request after all, use a new key.",
   },
   already_done: {
     status: 409,

@@ -32,6 +32,8 @@ function problemOf(rejection: Rejection): Refusal {
   switch (code) {
     case "idempotency_conflict":
       return { code, detail: "This Idempotency-Key was used before with another body or on another route." };
+    case "given_up":
+      return { code, detail: "This request was given up before it arrived, so nothing was done." };
     case "game_not_found":
       return { code, detail: `There is no game ${rejection.gameId}.`, facts: { gameId: rejection.gameId } };
     case "unknown_outcome":

@@ -5,7 +5,6 @@ import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
 import type { PlaceBetMessage } from "./socket-messages.ts";
 import { betCommand, placedBy } from "../features/bets/bet-command.ts";
 import { BET_ROUTES } from "../features/bets/contract.ts";
-import { rejectionProblem } from "../contract/rejection-problem.ts";
 import { authorize } from "../http/authorize.ts";
 import { LOG_REFUSALS } from "../replication/log/log-refusals.ts";
 import { expiredToken, type Identity, unauthenticated } from "../security/identity.ts";
@@ -15,6 +14,7 @@ import type { PersonalStream } from "./personal-stream.ts";
 import type { SessionContext } from "./session.ts";
 import { withOutcomes } from "../http/with-outcomes.ts";
 import { withStandingBet } from "../http/with-standing-bet.ts";
+import { betProblem } from "../features/bets/bet-problem.ts";
 
 /** At most this many bets of one connection may wait for their commit. */
 const WAITING_MAX = 1_024;
@@ -100,12 +100,13 @@ export class SocketBets {
     );
   }
 
-  #answer(decided: Applied<"placeBet">, { actor, gameId }: CommandOf<"placeBet">, requestId: string): void {
+  #answer(decided: Applied<"placeBet">, bet: CommandOf<"placeBet">, requestId: string): void {
+    const { actor, gameId } = bet;
     const { outcome, replayed, commandIndex } = decided;
     if (outcome.status === "rejected") {
       const refusal = withOutcomes(
         withStandingBet(
-          rejectionProblem(outcome.rejection),
+          betProblem(this.#context.services.machine.book, bet, outcome.rejection),
           { actor, key: requestId },
           this.#context.services,
         ),

@@ -51,6 +51,7 @@ const BODIES: Readonly<Record<string, object>> = {
   },
   "PUT /api/fixtures/:id/live": { phase: "firstHalf", minute: 1, score: [0, 0] },
   "PUT /api/fixtures/:id/model": { expectedGoals: [1.5, 1] },
+  "POST /api/requests/:key/give-up": { request: "POST /api/bets", ageMs: 0 },
   "POST /api/cluster/learners": { nodeId: "node9", address: "127.0.0.1:8109" },
 };
 

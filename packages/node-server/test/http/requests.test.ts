@@ -1,6 +1,10 @@
-// What became of a write, read by its idempotency key.
+// What became of a write, read by its idempotency key or by giving it up.
+import { SYSTEM } from "@quorumbook/betting-core";
 import { expect, it, onTestFinished } from "vitest";
-import { startMemoryNode } from "../support/memory-node.ts";
+import { GUARDED_ACTIONS } from "../../src/contract/route.ts";
+import { BOB, reason, Scene, type Write } from "../retries/scene.ts";
+import { HOUR } from "../support/match-day.ts";
+import { expectProblem, type MemoryNodeOptions, startMemoryNode } from "../support/memory-node.ts";
 
 it.each([9, 10])(
   "a key's outcome is read by its user alone, and not carried out, at version %i",
@@ -23,3 +27,125 @@ it.each([9, 10])(
     expect(await outcomeOf("too-much")).toEqual({ status: "unknown" });
   },
 );
+
+const KEY = "the-lost-key";
+const MINUTE = 60_000;
+const GIVEN_UP = { status: "rejected", code: "given_up" };
+const DEPOSIT: Write = ["POST /api/deposits", { amount: 500 }, "ann"];
+const BANKROLL: Write = ["POST /api/admin/bankroll", { amount: 500, reason }];
+
+async function newScene(options: MemoryNodeOptions = {}): Promise<Scene> {
+  const node = await startMemoryNode(options);
+  onTestFinished(() => node.close());
+  return new Scene(node);
+}
+
+it("only its owner closes a key, with one entry, and it stays closed for a day", async () => {
+  const s = await newScene();
+  for (const user of ["ann", "bob"]) await s.must("GET /api/balance", undefined, user);
+  const { index } = s.book;
+  expect(await s.giveUp(DEPOSIT, KEY)).toEqual(GIVEN_UP);
+  expect(s.book.index).toBe(index + 1);
+  expect((await s.send(DEPOSIT, KEY, { as: "bob" })).status).toBe(201);
+  await s.pass(24 * HOUR - 1);
+  expectProblem(await s.send(DEPOSIT, KEY), 409, "given_up");
+  await s.pass(1);
+  expect((await s.send(DEPOSIT, KEY)).status).toBe(201);
+});
+
+it("a refusal that was reported holds for a day, although its cause has gone", async () => {
+  const s = await newScene();
+  const withdrawal: Write = ["POST /api/withdrawals", { amount: 500_000 }, "ann"];
+  await s.send(withdrawal, KEY);
+  expect(await s.giveUp(withdrawal, KEY)).toEqual({ status: "rejected", code: "insufficient_balance" });
+  await s.must("POST /api/deposits", { amount: 500_000 }, "ann");
+  await s.pass(23 * HOUR);
+  expectProblem(await s.send(withdrawal, KEY), 422, "insufficient_balance");
+});
+
+it.each([
+  ["POST /api/deposits", 24 * HOUR - 5 * MINUTE],
+  ["PUT /api/games/1/prices", 55 * MINUTE],
+])("the book knows of a lost %s for %i ms, and then leaves its key open", async (request, ageMs) => {
+  const s = await newScene();
+  expect(await s.giveUp([request, {}, "ann"], "in-time-1", ageMs)).toEqual(GIVEN_UP);
+  expect(await s.giveUp([request, {}, "ann"], KEY, ageMs + 1)).toEqual({ status: "unknown" });
+  expect((await s.send(DEPOSIT, KEY)).status).toBe(201);
+});
+
+it("after a restore, the book does not know of what was sent before it", async () => {
+  // The node gives the book a new name when it finds this one.
+  const name = { type: "nameBook", actor: SYSTEM, bookId: "0123456789abcdef", completeUntil: 0 };
+  const s = await newScene({ version: 10, past: [{ ...name, dropped: [], droppedCount: 0 }] });
+  await s.must(...DEPOSIT);
+  await s.pass(10 * MINUTE);
+  expect(await s.giveUp(DEPOSIT, KEY, 11 * MINUTE)).toEqual({ status: "unknown" });
+  expect(await s.giveUp(DEPOSIT, KEY, 5 * MINUTE)).toEqual(GIVEN_UP);
+});
+
+it("a book of version 9 closes no key, and after its upgrade does not know of what was sent before", async () => {
+  const s = await newScene({ version: 9 });
+  const body = { request: DEPOSIT[0], ageMs: 0 };
+  expectProblem(await s.send([`POST /api/requests/${KEY}/give-up`, body, "ann"]), 409, "book_version");
+  await s.must("POST /api/cluster/version", { version: 10 });
+  await s.must(...DEPOSIT);
+  await s.pass(10 * MINUTE);
+  expect(await s.giveUp(DEPOSIT, KEY, 11 * MINUTE)).toEqual({ status: "unknown" });
+  expect(await s.giveUp(DEPOSIT, KEY, 5 * MINUTE)).toEqual(GIVEN_UP);
+});
+
+it("a bet that waits in play is reported, costs no entry, and is still placed", async () => {
+  const s = await newScene();
+  const { gameId } = await s.fixture({ startsAt: s.time(-MINUTE), inPlay: true, delayMs: 5_000 });
+  const bet: Write = [
+    "POST /api/bets",
+    { gameId, outcome: "opt1", stake: 100, odds: 1.5, accept: "any" },
+    "ann",
+  ];
+  expect((await s.send(bet, KEY)).status).toBe(202);
+  const { index } = s.book;
+  expect([await s.giveUp(bet, KEY), s.book.index]).toEqual([{ status: "waiting" }, index]);
+  await s.pass(6_000);
+  expect(await s.giveUp(bet, KEY)).toEqual({ status: "accepted" });
+});
+
+it("a list that was begun can be finished", async () => {
+  const s = await newScene();
+  const list: Write = [
+    "POST /api/fixtures",
+    { fixtures: [s.match(), s.match({ participants: ["Up", "Down"] })] },
+  ];
+  await s.must("GET /api/balance");
+  s.node.log.failNext({ code: "outcome_unknown", applied: true });
+  expectProblem(await s.send(list, KEY), 503, "outcome_unknown");
+  expect(await s.giveUp(list, KEY)).toEqual({ status: "begun" });
+  expect((await s.send(list, KEY)).body).toMatchObject({
+    items: [{ result: "created" }, { result: "created" }],
+  });
+});
+
+it("prices without keys of their own end with their list", async () => {
+  const s = await newScene();
+  const { id, path } = await s.game();
+  const { priceVersion: ifPriceVersion } = await s.must(`GET ${path}`);
+  const list: Write = ["PUT /api/prices", { prices: [{ gameId: id, odds: [1.5, 2.5], ifPriceVersion }] }];
+  expect(await s.giveUp(list, KEY)).toEqual(GIVEN_UP);
+  expectProblem(await s.send(list, KEY), 409, "given_up");
+  expect((await s.must(`GET ${path}`)).outcomes[0].odds).toBe(1.9);
+});
+
+it("a declined request is closed, and a late copy does not file it again", async () => {
+  const s = await newScene({ secondPerson: GUARDED_ACTIONS });
+  const { inboxId } = (await s.send(BANKROLL, KEY)).body;
+  await s.send([`DELETE /api/admin/inbox/${Number(inboxId)}`], "the-decline", BOB);
+  expect(await s.giveUp(BANKROLL, KEY)).toEqual(GIVEN_UP);
+  expectProblem(await s.send(BANKROLL, KEY), 409, "given_up");
+  expect((await s.state()).requests).toEqual([]);
+});
+
+it("a write that ignores its key is never called undone, and a read cannot be given up", async () => {
+  const s = await newScene();
+  expect(await s.giveUp(["POST /api/cluster/leader"], KEY)).toEqual({ status: "unknown" });
+  const body = { request: "GET /api/balance", ageMs: 0 };
+  expectProblem(await s.send([`POST /api/requests/${KEY}/give-up`, body]), 400, "invalid_request");
+});

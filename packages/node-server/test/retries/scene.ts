@@ -41,6 +41,16 @@ export class Scene extends MatchDay {
     return this.send(write, freshKey(), { ...BOB, headers });
   }
 
+  async giveUp([request, , as = "admin"]: Write, key: string, ageMs = 0, call: Call = {}) {
+    const answer = await this.send(
+      [`POST /api/requests/${key}/give-up`, { request, ageMs }, as],
+      freshKey(),
+      call,
+    );
+    expect(answer.status, answer.text).toBe(200);
+    return answer.body;
+  }
+
   /** Returns the body of the response. */
   async must(...write: Write): Promise<Body> {
     let answer = await this.send(write);

@@ -602,6 +602,10 @@ export const WITHOUT_EFFECT: Record<string, Case> = {
     ["POST /api/cluster/set-aside", { index: (await failedEntry(s)).index }],
     credit(await s.customer()),
   ],
+  "POST /api/requests/:key/give-up": async (s) => [
+    [`POST /api/requests/${freshKey()}/give-up`, { request: "POST /api/bets", ageMs: 0 }],
+    credit(await s.customer()),
+  ],
   "POST /api/cluster/snapshot": async (s) => [["POST /api/cluster/snapshot"], credit(await s.customer())],
 };
 

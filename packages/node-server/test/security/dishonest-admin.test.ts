@@ -55,6 +55,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     "POST /api/withdrawals": [["alone", 0, { amount: MUCH }]],
     "POST /api/payments/:id/cancel": [["alone", 99]],
     "POST /api/allowance": [["alone"]],
+    "POST /api/requests/:key/give-up": [["alone", 0, { request: "POST /api/bets", ageMs: 0 }]],
     "POST /api/room/refill": [["alone"]],
     "PUT /api/fixtures/:id/proposal": [["alone", 1, { facts }]],
     "POST /api/fixtures/:id/pick": [["alone", 1, { winner: 1 }]],

@@ -64,6 +64,10 @@ async function betRefusals({ bettor, admin, anyone }: Stop): Promise<void> {
   expectStatus(await bettor.post("/api/deposits", { amount: 1 }, { key }), 201);
   expectRefusal(await bettor.post("/api/deposits", { amount: 2 }, { key }), 409, "idempotency_conflict");
   expectStatus(await bettor.get(`/api/requests/${key}`), 200);
+  const lost = newKey();
+  const giveUp = { request: "POST /api/deposits", ageMs: 30_000 };
+  expectStatus(await bettor.post(`/api/requests/${lost}/give-up`, giveUp), 200);
+  expectRefusal(await bettor.post("/api/deposits", { amount: 1 }, { key: lost }), 409, "given_up");
 
   const limits = { deposit: { day: 1 }, stake: {}, loss: {} };
   expectStatus(await bettor.put("/api/limits", limits, keyed()), 200);

@@ -60,7 +60,7 @@ const COMMANDS: Readonly<Record<CommandType, string | null>> = {
   ...each(WORKS, "reportFeed", "voidFixtureBets", "joinTeams", "partTeam", "describeTeam", "setCompetition"),
   ...each(WORKS, "voidSale", "voidMultipleSale", "nameBook", "closeRestore", "recordStart", "linkAccounts"),
   ...each(WORKS, "partAccounts", "setBreak", "liftBreak", "confirmChoice", "passLateBets", "releaseFreeze"),
-  ...each(WORKS, "declineProposal", "pullEmergencyStop", "endEmergencyStop", "holdPayment"),
+  ...each(WORKS, "declineProposal", "pullEmergencyStop", "endEmergencyStop", "holdPayment", "giveUpRequest"),
   ...each(WORKS, "putRecord", "setGuards", "proposeResult", "setMemberDisabled", "openRound", "setPick"),
   ...each(WORKS, "setJoker", "rateTeams", "adjustPoints", "describeGame", "beginLeadership"),
 };

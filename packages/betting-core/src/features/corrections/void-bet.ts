@@ -32,9 +32,10 @@ import { recordOfSingle } from "../due/read-single.ts";
 import { noteDecision } from "./post-moves.ts";
 import { beingDrawn, closedToVoids, excessOfVoiding, voidAll, type Voiding } from "./voiding.ts";
 import { whatCanCount } from "./what-can-count.ts";
+import { type Part, partOf } from "../../kernel/keys/parts.ts";
 
 /** Voids one bet; from version 2 on also after the result, and from version 4 on also a sold one. */
-export interface VoidBet extends Envelope, Explained {
+export interface VoidBet extends Envelope, Part, Explained {
   readonly type: "voidBet";
   readonly betId: BetId;
   readonly reason: string;
@@ -51,11 +52,11 @@ export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; re
     actor: "any",
     body: twoParts<
       Body<VoidBet>,
-      Omit<Body<VoidBet>, "odds" | "publicReason">,
-      Pick<VoidBet, "odds" | "publicReason">
+      Omit<Body<VoidBet>, "odds" | "publicReason" | "partOf">,
+      Pick<VoidBet, "odds" | "publicReason" | "partOf">
     >(
       fieldsOf({ betId: someBet, reason, force }),
-      fieldsOf({ odds: secondField(whole<Odds>()), publicReason }),
+      fieldsOf({ odds: secondField(whole<Odds>()), publicReason, partOf }),
       ({ odds }) => odds !== undefined,
     ),
     keyLifetime: "day",

@@ -23,6 +23,7 @@ import { protectionLayout } from "./protection-layout.ts";
 import type { Protection } from "./protection.ts";
 import { type ApprovalRecord, DAY_MS, lastsAt, MINUTES_15, type Watched } from "./approvals-table.ts";
 import { firstStartOf, isOutdated, stampOf } from "./stamp.ts";
+import { type Part, partOf } from "../../kernel/keys/parts.ts";
 
 /** The lengths count UTF-16 units. Each author has bounds of their own, so that one cannot shut the others out. */
 export const REQUEST_LENGTH_MAX = 65_536;
@@ -33,7 +34,7 @@ const PROTECTING_ROOM = 4;
 const PLACES_MAX = 1_024;
 
 /** Puts a request into the inbox. If an equal one waits there, this one takes its place and keeps its id. */
-export interface AskApproval extends Envelope {
+export interface AskApproval extends Envelope, Part {
   readonly type: "askApproval";
   readonly fingerprint: string;
   readonly request: string;
@@ -62,7 +63,9 @@ export const askApproval: Declaration<
     watched: optional(fieldsOf<Watched>({ fixtureIds: listOf(number), gameIds: listOf(number) })),
     forADay: optional(flag),
     protects: added(SINCE.protections, protectionLayout),
+    partOf,
   }),
+  trace: { reference: (_command, id) => id },
   keyLifetime: "hour",
   isLeaf: false,
   audited: false,

@@ -11,6 +11,7 @@ import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import { type ApprovalRecord, lastsAt, MINUTES_15 } from "./approvals-table.ts";
 import { isOutdated } from "./stamp.ts";
+import { type Part, partOf } from "../../kernel/keys/parts.ts";
 
 const GONE = invalid("id", "The request was withdrawn, or has expired. Ask for a new one.");
 const OUTDATED = invalid("id", "The request has ended, because its match has changed. Ask for a new one.");
@@ -21,7 +22,7 @@ const DECIDED = invalid("id", "An admin has approved this request already.");
  * `approve` comes before the request itself is sent, and `finish` or `refuse` after its answer. The caller checks who may
  * take a step.
  */
-export interface DecideApproval extends Envelope {
+export interface DecideApproval extends Envelope, Part {
   readonly type: "decideApproval";
   readonly step: "approve" | "finish" | "refuse" | "withdraw";
   readonly id: number;
@@ -50,7 +51,9 @@ export const decideApproval: Declaration<DecideApproval, { readonly changed: boo
     askedIndex: optional(number),
     fromInbox: optional(flag),
     refusal: optional(label),
+    partOf,
   }),
+  trace: { reference: ({ askedIndex = 0 }) => askedIndex },
   keyLifetime: "hour",
   isLeaf: false,
   audited: false,

@@ -49,6 +49,7 @@ import { nameFacts } from "./rename-fixture.ts";
 import { modelFacts } from "./set-model.ts";
 import { markSource } from "./source-marks.ts";
 import { followDisputes } from "../stopping/disputed-starts.ts";
+import { type Part, partOf } from "../../kernel/keys/parts.ts";
 
 const RESULTS = ["same", "changed", "created"] as const;
 
@@ -58,7 +59,7 @@ export interface MarketRequest extends MarketKind {
 }
 
 /** Creates a fixture, or moves it and opens its new markets. */
-export interface PutFixture extends Envelope, FromFeed {
+export interface PutFixture extends Envelope, Part, FromFeed {
   readonly type: "putFixture";
   /** The sender's own id: the same `ref` is the same fixture. */
   readonly ref: string;
@@ -187,6 +188,7 @@ export const putFixture: Declaration<PutFixture, FixturePut> = {
       }),
     ),
     regrouped: added(SINCE.lastListed, flag),
+    partOf,
   }),
   keyLifetime: "day",
   isLeaf: (_command, { result }) => result !== "same",

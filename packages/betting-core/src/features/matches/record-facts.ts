@@ -44,9 +44,10 @@ import { marketsGradedBy } from "./market-grades.ts";
 import { factsHash, gradingView, planFacts, unchanged, withdrawnIn } from "./plan-facts.ts";
 import { wrongStatus } from "./set-live.ts";
 import type { GradingView } from "./views.ts";
+import { type Part, partOf } from "../../kernel/keys/parts.ts";
 
 /** Grades all markets of a fixture by what happened. */
-export interface RecordFacts extends Envelope, FromFeed, Explained {
+export interface RecordFacts extends Envelope, Part, FromFeed, Explained {
   readonly type: "recordFacts";
   readonly fixtureId: number;
   readonly facts: ReportedFacts;
@@ -96,6 +97,7 @@ export const recordFacts: Declaration<RecordFacts, FactsRecorded> = {
     publicReason,
     singlesHash: added(SINCE.positions, word),
     listed: added(SINCE.lastListed, fieldsOf<FromSource>({ source: word, overrule: optional(flag) })),
+    partOf,
   }),
   request: ({ singlesHash: _checked, ...asked }) => asked,
   keyLifetime: "day",

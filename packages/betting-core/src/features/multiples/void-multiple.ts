@@ -10,9 +10,10 @@ import { SINCE } from "../../kernel/base/versions.ts";
 import { factsOf } from "../due/facts.ts";
 import { asDue, changeMultiple, shortfallAfter } from "./change-multiple.ts";
 import { isFinal, type MultipleRecord } from "./multiple-record.ts";
+import { type Part, partOf } from "../../kernel/keys/parts.ts";
 
 /** Makes a multiple's payout equal to its cost. Later results do not change it. */
-export interface VoidMultiple extends Envelope {
+export interface VoidMultiple extends Envelope, Part {
   readonly type: "voidMultiple";
   readonly multipleId: number;
   readonly reason: string;
@@ -26,7 +27,13 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
   type: "voidMultiple",
   since: 3,
   actor: "any",
-  body: fieldsOf({ multipleId: number, reason, publicReason: optional(reason), force: optional(flag) }),
+  body: fieldsOf({
+    multipleId: number,
+    reason,
+    publicReason: optional(reason),
+    force: optional(flag),
+    partOf,
+  }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,

@@ -33,12 +33,13 @@ import { validityOf } from "../fixtures/price-ends.ts";
 import { requote } from "../fixtures/requote.ts";
 import { confirmOdds } from "./confirm-prices.ts";
 import { takePriceAuditRow } from "./price-audit.ts";
+import { type Part, partOf } from "../../kernel/keys/parts.ts";
 
 const VALID_MS_MIN = 1_000;
 const VALID_MS_MAX = 86_400_000;
 
 /** Sets the odds of a quoted game. Prices of anybody but the system take a market out of its fixture's model. */
-export interface SetPrices extends Envelope, FromFeed {
+export interface SetPrices extends Envelope, Part, FromFeed {
   readonly type: "setPrices";
   readonly gameId: GameId;
   /** The list has odds for each outcome, or 0 where it is not offered. */
@@ -62,7 +63,9 @@ export const setPrices: Declaration<SetPrices, GameChanged> = {
     ifPriceVersion: optional(number),
     byKey: added(3, flag),
     chances: added(SINCE.salesByWorth, fieldsOf<MarketChances>({ returned: number, wins: listOf(number) })),
+    partOf,
   }),
+  trace: { lifetime: "hour" },
   keyLifetime: ({ validMs }, version) =>
     validMs === undefined && version < SINCE.boundedPriceRows ? "day" : "hour",
   // A feed must not fill the memory, and each bet has its odds in its own leaf.

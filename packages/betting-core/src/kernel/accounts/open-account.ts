@@ -8,11 +8,12 @@ import { WELCOME_DEBT_MAX } from "../base/money.ts";
 import type { UserId } from "../base/units.ts";
 import type { Envelope } from "../base/values.ts";
 import { SINCE } from "../base/versions.ts";
+import { type Part, partOf } from "../keys/parts.ts";
 import { credit } from "../settlement/write-rows.ts";
 import type { KernelState } from "../state.ts";
 
 /** Opens the actor's account. Any other command of a new user does so implicitly, if it is accepted. */
-export interface OpenAccount extends Envelope {
+export interface OpenAccount extends Envelope, Part {
   readonly type: "openAccount";
 }
 
@@ -20,7 +21,7 @@ export const openAccount: KernelDeclaration<OpenAccount, Booked & Changed, false
   type: "openAccount",
   since: 1,
   actor: "customer",
-  body: fieldsOf({}),
+  body: fieldsOf({ partOf }),
   keyLifetime: "day",
   isLeaf: true,
   audited: false,

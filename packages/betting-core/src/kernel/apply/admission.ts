@@ -5,15 +5,17 @@ import { firstAnswer } from "../base/first-answer.ts";
 import { invalid } from "../base/rejected.ts";
 import { type NumberedBet, plainBetOf } from "../bets/numbered-bet.ts";
 import { KEY_ID_SINCE } from "../bets/plain-bet-layout.ts";
+import { isPartOfGivenUp } from "../keys/parts.ts";
 import type { KernelState } from "../state.ts";
 import { type AnyApplied, refused } from "./applied.ts";
 import type { AnyCommand } from "./declaration.ts";
 
-/** Refuses a command that is newer than the book, or that a feature cannot even look up. */
+/** Refuses a command that is newer than the book, whose request was given up, or that a feature cannot even look up. */
 export function turnAway(state: KernelState, command: AnyCommand): AnyApplied | undefined {
   const { version, features, hooks } = state;
   const needs = features.commands.versionNeeded(command);
   if (version < needs) return refused(state, { code: "book_version", version, needs });
+  if (isPartOfGivenUp(state, command)) return refused(state, { code: "given_up" });
   const rejection = firstAnswer(hooks.turnAway, (hook) => hook(state, command));
   return rejection && refused(state, rejection);
 }

@@ -30,6 +30,7 @@ import { type LogIndex, trusted, type UnixMillis } from "../base/units.ts";
 import { decideBet } from "../bets/decide-bet.ts";
 import { asNumbered, isBet, type NumberedBet, plainBetOf } from "../bets/numbered-bet.ts";
 import { takeBet } from "../bets/take-bet.ts";
+import { leaveTrace } from "../keys/parts.ts";
 import {
   answerRepeat,
   answerRepeatedBet,
@@ -109,6 +110,7 @@ function applyDeclared(state: KernelState, command: AnyCommand): AnyApplied {
   // Tests plant a bug here, where the book has already changed.
   state.fault?.({ kind: "request" }, command);
   remember(state, command, request, decision);
+  if (decision.outcome.status === "accepted") leaveTrace(state, command, decision.reference);
   const events = orderedEvents(state);
   return { outcome: decision.outcome, replayed: false, commandIndex: state.index, events };
 }

@@ -86,6 +86,8 @@ export interface Decisions<State, Command extends AnyCommand, Answer, Audited ex
   /** Returns the command without what the node has added to the request. The book recognises a repeat by this part. */
   request?(command: Command): Command;
   readonly keyLifetime: KeyLifetime | ((command: Command, version: number) => KeyLifetime);
+  /** What a command with `partOf` leaves under that key: see keys/parts.ts. By default it is 0, and lasts a day. */
+  readonly trace?: { readonly lifetime?: "hour"; reference?(command: Command, decided: number): number };
   /** The ledger row of a permanent key, if `decide` returns an id instead. That row's own reference must be the id. */
   keyRow?(this: void, state: State, id: number): number;
   /** Whose ledger row a permanent key refers to, if not the actor's. */

@@ -186,6 +186,7 @@ export const REQUEST_RESULTS = [
   "joker_locked",
   "review_required",
   "review_changed",
+  "given_up",
 ] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
 export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =

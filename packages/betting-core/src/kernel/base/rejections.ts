@@ -19,6 +19,8 @@ export type Rejection = Reason & {
 type Reason =
   /** The key was used before by this actor with another body or for another command. */
   | { readonly code: "idempotency_conflict" }
+  /** The actor has given up the request of this key before it arrived. */
+  | { readonly code: "given_up" }
   | { readonly code: "game_not_found"; readonly gameId: GameId }
   | { readonly code: "unknown_outcome"; readonly outcome: string }
   /** Not open, or past `closesAt` (then `gameStatus` is `closed`). */

@@ -278,6 +278,8 @@ export const SINCE = {
   wholePositions: 10,
   /** A withdrawal stores its holds, and a waiting decision holds what it would take now, instead of a sum. */
   holds: 10,
+  /** A sender can close the key of a request that has not arrived. The parts of a request name its key. */
+  givingUp: 10,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -14,6 +14,7 @@ import type { GameStatus } from "../views.ts";
 import { type GameRecord, STOP } from "./game-record.ts";
 import { type LiveStatus, moveStatus, stopGame } from "./stops.ts";
 import { SINCE } from "../base/versions.ts";
+import { type Part, partOf } from "../keys/parts.ts";
 
 /** A command that a feed may send. */
 export interface FromFeed {
@@ -38,7 +39,7 @@ export interface ResumeGame extends Envelope, FromFeed {
   readonly afterRestore?: boolean;
 }
 
-export interface CloseGame extends Envelope, FromFeed {
+export interface CloseGame extends Envelope, Part, FromFeed {
   readonly type: "closeGame";
   readonly gameId: GameId;
   readonly reason?: string;
@@ -60,7 +61,7 @@ const FIELDS = { gameId: someGame, reason: optional(reason), byKey: added(3, fla
 const SHARED = {
   since: 1,
   actor: "any",
-  body: fieldsOf<Body<CloseGame>>(FIELDS),
+  body: fieldsOf<Omit<Body<CloseGame>, "partOf">>(FIELDS),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
@@ -77,7 +78,11 @@ export const resumeGame: KernelDeclaration<ResumeGame, GameChanged> = {
   ...SHARED,
   body: fieldsOf({ ...FIELDS, keepPrices: added(3, flag), afterRestore: added(SINCE.stops, flag) }),
 };
-export const closeGame: KernelDeclaration<CloseGame, GameChanged> = { type: "closeGame", ...SHARED };
+export const closeGame: KernelDeclaration<CloseGame, GameChanged> = {
+  type: "closeGame",
+  ...SHARED,
+  body: fieldsOf({ ...FIELDS, partOf }),
+};
 
 /**
  * Changes the status. It is no error if the game has that status already.

@@ -13,7 +13,9 @@ export function hashCommand(
   key: string,
 ): RequestHash {
   if (isBet(command)) return hashBet(hasher, command, key);
-  const asked = commands.declarationOf(command.type).request?.(command) ?? command;
+  const own = commands.declarationOf(command.type).request?.(command) ?? command;
+  // The first attempt may be from before the upgrade that brought `partOf`.
+  const asked = "partOf" in own ? { ...own, partOf: undefined } : own;
   const body = hasher.start(TAG.fingerprint).bytes(writeBody(commands, asked)).finish().low;
   return hashRequest(hasher, command.actor, key, body);
 }

@@ -45,6 +45,7 @@ function refusalBySubject(
   switch (code) {
     case "drawn_game":
     case "idempotency_conflict":
+    case "given_up":
     case "no_cash_out":
     case "prices_out_of_date":
     case "taken_over":

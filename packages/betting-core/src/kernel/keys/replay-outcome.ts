@@ -15,6 +15,11 @@ import type { RequestRecord } from "./requests-table.ts";
 /** Answers a request whose key is known. @param record the earlier record of that key */
 export function replayOf(state: KernelState, record: RequestRecord, command: AnyCommand): AnyApplied {
   const { kind, reference, expires, result } = record;
+  // A closed key has no body to compare.
+  if (result === RESULT.given_up) {
+    const outcome = rejected({ code: "given_up" });
+    return { outcome, replayed: true, commandIndex: trusted(record.index), events: [] };
+  }
   const sameBody =
     kind === state.features.commands.byteOf(command.type) &&
     record.fingerprint === state.requests.fingerprint;

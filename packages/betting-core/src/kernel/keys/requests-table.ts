@@ -25,7 +25,7 @@ export type Slot = number;
 
 const HOUR_MS = 3_600_000;
 /** How long a key lasts, indexed by its lifetime. */
-const LIFETIME_MS = [0, Number.POSITIVE_INFINITY, 24 * HOUR_MS, HOUR_MS] as const;
+export const LIFETIME_MS = [0, Number.POSITIVE_INFINITY, 24 * HOUR_MS, HOUR_MS] as const;
 /** A tick is worth a log entry only when records are this long past their time: one entry drops many. */
 const OVERDUE_MS = 60_000;
 /** One tick drops at most this many records, which takes a few milliseconds. The next tick continues. */
@@ -139,6 +139,19 @@ export class RequestsTable implements Match {
       result: expires ? result.get(row) : 0,
       index: expires ? index.get(row) : 0,
     };
+  }
+
+  /** When a record that expires was stored. */
+  timeOf(slot: Slot): number {
+    return (this.#byLifetime[slot & 3] as RequestRows).at.get(rowOf(slot));
+  }
+
+  /** Lets the record of the current request last a day from now, if it would last an hour. */
+  keepForADay(slot: Slot, at: number): void {
+    if ((slot & 3) !== HOUR) return;
+    const { kind, fingerprint, reference, result, index } = this.recordOf(slot);
+    this.fingerprint = fingerprint;
+    this.record(DAY, kind, reference, result, index, at);
   }
 
   recordOfBet(bet: number): RequestRecord {

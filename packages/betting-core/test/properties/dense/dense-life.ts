@@ -158,6 +158,7 @@ function reviewPayments(stage: Stage): void {
   }
   stage.send("doubtDeposit", { paymentId: 1, reference: "an attempt" });
   stage.send("decideDeposit", { paymentId: 1, reason });
+  if (stage.book.version >= 10) stage.send("giveUpRequest", { requestKey: "lost", sentAt: stage.book.at });
 }
 
 /** Guards and records touch no bet, so they take no turn from the moves. */

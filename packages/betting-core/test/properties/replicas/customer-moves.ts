@@ -92,6 +92,15 @@ export const CUSTOMER_MOVES: Moves = {
     0.4,
     (scene) => ({ paymentId: withdrawal(scene), cause: scene.dice.pick(["disabled", "upgrade"]) }),
   ],
+  giveUpRequest: [
+    0.4,
+    (scene) => ({
+      actor: scene.customer(),
+      requestKey: scene.dice.pick(["lost", "late"]),
+      sentAt: scene.dice.pick([0, 9e12]),
+      ...scene.dice.sometimes(50, { lastsADay: true }),
+    }),
+  ],
   releasePayment: [1.5, (scene) => ({ paymentId: withdrawal(scene), reason })],
   recoverPayment: [
     1,

@@ -5,6 +5,7 @@ import { useOfKey } from "@quorumbook/betting-core/internal";
 import { alreadyDone, wasApproved } from "../../http/already-done.ts";
 import { routeOf } from "../../http/authorize.ts";
 import { digestOfRequest, itemKey } from "../../http/derived-keys.ts";
+import { refuseIfGivenUp } from "../../http/given-up.ts";
 import type { RouteRequest } from "../../http/route-request.ts";
 import type { BookServices } from "../../services/book-services.ts";
 import { guardedRoutes, type Keys } from "./guarded.ts";
@@ -34,9 +35,11 @@ function recordsOf(services: BookServices, request: RouteRequest, actor: UserId)
  * Call it after a barrier.
  *
  * @returns whether a part of the key's write was done. An approval then finishes it, and repeats nothing
- * @throws ProblemError `already_done` if all of it was
+ * @throws ProblemError `already_done` if all of it was, and `given_up` if its key is closed
  */
 export function refuseIfDone(services: BookServices, request: RouteRequest, actor: UserId): boolean {
+  if (request.idempotencyKey !== null)
+    refuseIfGivenUp(services.machine.book, { actor, key: request.idempotencyKey });
   if (wasApproved(services.machine.book, request, actor)) throw alreadyDone(true);
   const { isBegun, isDecided, coverBody = false } = recordsOf(services, request, actor);
   if (isBegun && isDecided) throw alreadyDone(coverBody);

@@ -22,7 +22,8 @@ export const BET_ROUTES = {
   "POST /api/bets": {
     summary: "Places a bet; in play it may wait (202)",
     description:
-      "`odds` are those that the bettor saw. `accept` says which current odds will do: `exact` (the " +
+      "`odds` are those that the bettor saw for this stake. Where odds move, a stake gets less than the game shows, " +
+      "so read its odds from `GET /api/games/{id}/odds?stake=1000` first, and send those. `accept` says which current odds will do: `exact` (the " +
       "default), `better`, or `any` down to `minOdds`. The book reports the first refusal that " +
       "applies: `game_not_found`, `unknown_outcome`, `betting_closed`, `season_changing`, `excluded`, " +
       "`not_verified`, `outcome_not_offered`, `invalid_odds`, `odds_changed`, `stake_too_small`, " +

@@ -2,6 +2,7 @@
 import { useOfKey } from "@quorumbook/betting-core/internal";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { App } from "../../http/app-type.ts";
+import { refuseIfGivenUp } from "../../http/given-up.ts";
 import { serve } from "../../http/serve.ts";
 import type { Identity } from "../../security/identity.ts";
 import type { SiteServices } from "../../services/site-services.ts";
@@ -18,6 +19,7 @@ export function emergencyStopRoutes(app: App, services: SiteServices): void {
     async "POST /api/admin/emergency-stop"({ body }, { actor, asker, deadline, reply }) {
       const { emergencyStop, gateway, machine } = services;
       await gateway.barrier(deadline);
+      refuseIfGivenUp(machine.book, asker);
       // A late copy must take back nothing that staff have done since, least of all the end of the stop.
       const isRetry =
         asker.key !== undefined && useOfKey(machine.book, { actor, key: asker.key }) !== undefined;

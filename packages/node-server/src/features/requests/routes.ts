@@ -1,16 +1,57 @@
-import { useOfKey } from "@quorumbook/betting-core/internal";
+// The handlers of the routes in `contract.ts`.
+import { type RequestFate, unixMillis } from "@quorumbook/betting-core";
+import { fateOfRequest, SINCE } from "@quorumbook/betting-core/internal";
+import { invalidField } from "../../contract/invalid-field.ts";
+import type { Route } from "../../contract/route.ts";
 import type { App } from "../../http/app-type.ts";
-import { serve } from "../../http/serve.ts";
+import { accepted } from "../../http/request-steps.ts";
+import { logTime } from "../../http/route-steps.ts";
+import { type Call, serve } from "../../http/serve.ts";
 import type { BookServices } from "../../services/book-services.ts";
 import { REQUEST_ROUTES } from "./contract.ts";
+import { kindsOfWrites } from "./kinds-of-writes.ts";
 
-export function requestRoutes(app: App, services: BookServices): void {
+export function requestRoutes(
+  app: App,
+  services: BookServices,
+  routeList: readonly Readonly<Record<string, Route>>[],
+): void {
+  const { gateway, machine } = services;
+  const kindOf = kindsOfWrites(routeList);
+  const read = async (key: string, { actor, deadline }: Call): Promise<RequestFate> => {
+    // A node that lags would miss the write.
+    await gateway.barrier(deadline);
+    return fateOfRequest(machine.book, actor, key, logTime(services));
+  };
   serve(app, services, REQUEST_ROUTES, {
-    async "GET /api/requests/:key"({ params: { key } }, { actor, deadline }) {
-      // A node that lags would miss the write.
-      await services.gateway.barrier(deadline);
-      const use = useOfKey(services.machine.book, { actor, key });
-      return { status: use?.status ?? ("unknown" as const), ...(use?.code && { code: use.code }) };
+    "GET /api/requests/:key": ({ params: { key } }, call) => read(key, call),
+    async "POST /api/requests/:key/give-up"({ params: { key }, body: { request, ageMs } }, call) {
+      const { actor, deadline, reply } = call;
+      const kind = kindOf(request);
+      if (kind === undefined)
+        throw invalidField("/request", "must be the method and the path of a write, such as POST /api/bets");
+      gateway.requireVersion(SINCE.givingUp);
+      // Closing the key would not stop a late copy.
+      if (!kind.isReplayed) return await read(key, call);
+      // Its sender asks again and again, which must not fill the log.
+      if (isPending(fateOfRequest(machine.book, actor, key, logTime(services)))) {
+        const fate = await read(key, call);
+        if (isPending(fate)) return fate;
+      }
+      const sentAt = unixMillis(Math.max(0, logTime(services) - ageMs));
+      const command = {
+        type: "giveUpRequest",
+        actor,
+        requestKey: key,
+        sentAt,
+        lastsADay: kind.lastsADay,
+      } as const;
+      const { request: fate } = accepted(reply, await gateway.submit<"giveUpRequest">(command, deadline));
+      return kind.mayGoOn && fate.status === "accepted" ? { status: "begun" as const } : fate;
     },
   });
+}
+
+function isPending({ status }: RequestFate): boolean {
+  return status === "waiting" || status === "filed";
 }

@@ -125,6 +125,16 @@ export function writeOptionsProblem(options: unknown): Problem | undefined {
     : undefined;
 }
 
+export function giveUpProblem(key: unknown, ageMs: number): Problem | undefined {
+  if (typeof key !== "string" || key === "")
+    return invalid(mustBe("The key of giveUp", "the write's idempotency key", key));
+  return ageMs >= 0
+    ? undefined
+    : invalid(
+        "giveUp needs the time at which the write was first sent, as a Date or as milliseconds. It cannot be in the future.",
+      );
+}
+
 /** No header can hold some keys, and their write would be sent again for ever. The server checks the others. */
 export function keyProblem(options: { readonly key?: unknown }): Problem | undefined {
   const { key } = options;

@@ -8,8 +8,10 @@ import { type Decision, type DecisionOptions, untilDecided } from "./until-decid
 
 /** No attempt with the same request can have got past these. */
 const MALFORMED = ["invalid_request", "invalid_odds", "payload_too_large", "unsupported_media_type"];
-/** The write is done, or a second admin may still approve it. */
-const NO_REFUSALS = ["already_done", "second_person_required"];
+/** A write under this key is done, may be done, or may still be approved by a second admin. */
+const NO_REFUSALS = ["already_done", "idempotency_conflict", "second_person_required"];
+/** The book stores no key for these, so it would decide a late copy afresh. */
+const NOT_STORED = ["frozen", "payments_off"];
 
 /** Retries a write until it is decided. A `key` among the options is the caller's own, so an earlier attempt may exist. */
 export async function decideWrite<Value>(
@@ -32,5 +34,6 @@ export async function decideWrite<Value>(
 /** Only the book's own decision, which has a log index, says what has become of an earlier attempt. */
 function isFinal({ code, commandIndex }: Problem, mayHaveHappened: boolean): boolean {
   if (NO_REFUSALS.includes(code)) return false;
-  return !mayHaveHappened || commandIndex !== undefined || MALFORMED.includes(code);
+  if (!mayHaveHappened || code === "given_up" || MALFORMED.includes(code)) return true;
+  return commandIndex !== undefined && !NOT_STORED.includes(code);
 }

@@ -7,6 +7,7 @@ import {
   checkedOptions,
   checkedUrl,
   credentialsProblem,
+  giveUpProblem,
   orderProblem,
   writeOptionsProblem,
 } from "./check-arguments.ts";
@@ -218,6 +219,31 @@ export class QuorumbookClient {
   withdraw(amount: number, options?: WriteOptions): Promise<KeyedDecision<MoneyMoved>> {
     const problem = amountProblem("withdraw", amount);
     return this.#once(problem, (key) => this.commands.withdraw(amount, key), options);
+  }
+
+  /**
+   * Ends the doubt about an `undecided` write, without carrying it out. The book returns its outcome, or closes its key and
+   * answers `rejected`. Ask again later after a problem, and while the write is `waiting` or `filed`.
+   *
+   * @param sentAt when the write was first sent, by this machine's clock. If you are not sure, name an earlier time
+   * @example
+   * const client = new QuorumbookClient({ url: "http://127.0.0.1:8080" });
+   * await client.login("ann", "a-long-password");
+   * const answer = await client.giveUp("POST /api/deposits", "transfer-0001", new Date());
+   * console.log(answer.ok ? answer.value.status : answer.problem.detail); // rejected
+   */
+  giveUp(
+    route: Exclude<RouteName, `GET ${string}`>,
+    key: string,
+    sentAt: Date | number,
+  ): Promise<Answer<RouteAnswer<"POST /api/requests/:key/give-up">>> {
+    const ageMs = Math.ceil(Date.now() - Number(sentAt));
+    const problem = giveUpProblem(key, ageMs);
+    if (problem !== undefined) return Promise.resolve({ ok: false, problem });
+    return this.commands.call("POST /api/requests/:key/give-up", {
+      params: { key },
+      body: { request: route, ageMs },
+    });
   }
 
   /**

@@ -41,7 +41,8 @@ export async function written<Value>(
   const decision = await decideWrite(send, { key: ownKey });
   if (decision.type === "accepted") return decision.value;
   const { problem, key } = decision;
-  if (decision.type === "refused") throw new Refusal(problem);
+  // The local bookmaker refuses a conflict too, and its code says that the first call may stand.
+  if (decision.type === "refused" || problem.code === "idempotency_conflict") throw new Refusal(problem);
   throw new Error(`The request with the key "${key}" may have taken effect. ${problem.detail}`, {
     cause: problem,
   });

@@ -30,6 +30,7 @@ import { ServerClock } from "../stores/server-clock.ts";
 import { type SlipEntry, SlipStore } from "../stores/slip.ts";
 import { Suspense } from "../stores/suspense.ts";
 import { TickerStore } from "../stores/ticker.ts";
+import { askBook } from "../writes/ask-book.ts";
 import { WriteLog } from "../writes/write-log.ts";
 import type { Write, WriteRequest } from "../writes/write.ts";
 import { Writes } from "../writes/writes.ts";
@@ -151,7 +152,7 @@ export const writes: Writes = new Writes(new WriteLog(browserStorage.list<Write>
   userId: () => session.user.peek()?.id ?? null,
   bookId: () => http.history.bookId,
   attempt: (request) => http.attempt(request),
-  lookUp: (key) => commands.call("GET /api/requests/:key", { params: { key }, query: {} }),
+  giveUp: (write) => askBook(commands, write, Date.now()),
   checkBasis: (write) =>
     import("../club/taps.ts").then(
       (taps) => taps.checkBasis(write, commands),

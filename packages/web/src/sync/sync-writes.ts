@@ -26,7 +26,7 @@ export function followWrites(readLimits: () => unknown): void {
   };
   session.state.subscribe(({ type }) => {
     if (type !== "guest") return;
-    writes.stop();
+    writes.interrupt();
     for (const question of writes.questions.peek()) question.answer(false);
   });
   writes.ended.subscribe((end) => {
@@ -44,13 +44,15 @@ export function resumeWrites(userId: string): () => void {
   }
   writes.resume();
   const open = computed(() =>
-    ownWrites.value.flatMap((write) => (isDecided(write) ? [] : write.key + write.state)).join(),
+    ownWrites.value
+      .flatMap((write) => (isDecided(write) ? [] : `${write.key} ${write.state} ${writes.isFollowed(write)}`))
+      .join(),
   );
   const stops = [
     effect(() => {
       if (open.value === "") return undefined;
       // What cannot be looked up shows on the screen, if it has happened.
-      if (ownWrites.peek().some(({ state, canLookUp }) => state === "unknown" && !canLookUp))
+      if (ownWrites.peek().some((write) => write.state === "unknown" && !writes.isFollowed(write)))
         refreshes.value = refreshes.peek() + 1;
       return untracked(() => keepReading(() => writes.lookUp()));
     }),

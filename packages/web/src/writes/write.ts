@@ -24,12 +24,23 @@ export interface Write extends Pick<WriteRequest, "method" | "path" | "body" | "
   readonly triedAt?: number;
   /** Whether it can be sent again without its form. Only then is the body stored. */
   readonly canRepeat: boolean;
-  /** Whether the book records its outcome under its key. */
+  /** Whether the book can be asked about its key. */
   readonly canLookUp: boolean;
-  /** While it is `sending`, its form shows that. Every other state has a notice. */
-  readonly state: "sending" | "retrying" | "unknown" | "done" | "refused";
+  /**
+   * While it is `sending`, its form shows that. Every other state has a notice. It is `waiting` for the book's decision,
+   * or `filed` for a second admin's. Of a `begun` one, the book has carried out at least a part.
+   */
+  readonly state: "sending" | "retrying" | "unknown" | "waiting" | "filed" | "begun" | "done" | "refused";
+  /** It approves the request of another admin. That takes effect once, so no other write is like it. */
+  readonly isApproval?: boolean;
+  /** It has waited for a second admin, so it ends as approved or declined. */
+  readonly wasFiled?: boolean;
+  /** The book has said that it cannot tell any more. */
+  readonly isForgotten?: boolean;
+  /** It was under way when its user's session ended. */
+  readonly wasInterrupted?: boolean;
   readonly problem?: Problem | undefined;
-  /** The user has closed the notice of an unknown outcome. It returns with the outcome. */
+  /** The user has closed the notice of an open outcome. It returns with the outcome. */
   readonly isHidden?: boolean;
 }
 
@@ -41,13 +52,12 @@ const MINUTE_MS = 60_000;
 export const KEY_LASTS_MS = 55 * MINUTE_MS;
 const BODY_LENGTH_MAX = 20_000;
 
-const READS = /\/(preview|caps|check|options|oidc\/start)(\?|$)|[?&]dryRun=true/;
+/** Giving a write up is no write of its own, because it is repeated until it is answered. */
+const READS = /\/(give-up|preview|caps|check|options|oidc\/start)(\?|$)|[?&]dryRun=true/;
 /** The accounts and the cluster know no keys, so a second copy can take effect again. */
 const SENT_ONCE = /^\/api\/(auth|cluster)\//;
 /** Only its form can send these again. A seed is a secret, and a list's response says what became of each item. */
 const NEEDS_FORM = /^\/api\/(prices|facts|fixtures)(\?|$)|\/(reveal|reconcile)(\?|$)/;
-/** These take several commands, or one under another key. */
-const WITHOUT_RECORD = /\/(start|void-bets|refill|report|emergency-stop|end|lift)(\?|$)/;
 
 export function isWrite(method: string, path: string): boolean {
   return method !== "GET" && !READS.test(path);
@@ -58,11 +68,11 @@ export function takesKey(path: string): boolean {
 }
 
 export function termsOf({ path, body, approval }: WriteRequest): Pick<Write, "canRepeat" | "canLookUp"> {
-  // An approval is a secret too, and runs under the key of its author.
-  const hasKey = takesKey(path) && approval === undefined && !NEEDS_FORM.test(path);
+  // An approval is a secret too.
+  const needsForm = approval !== undefined || NEEDS_FORM.test(path);
   return {
-    canRepeat: hasKey && JSON.stringify(body ?? null).length <= BODY_LENGTH_MAX,
-    canLookUp: hasKey && !WITHOUT_RECORD.test(path),
+    canRepeat: takesKey(path) && !needsForm && JSON.stringify(body ?? null).length <= BODY_LENGTH_MAX,
+    canLookUp: takesKey(path),
   };
 }
 
@@ -76,6 +86,11 @@ export function isUnderWay(write: Write | undefined): boolean {
   return write?.state === "sending" || write?.state === "retrying";
 }
 
+/** The page sends it no more, and the book has not decided it. */
+export function isAwaited({ state }: Write): boolean {
+  return state === "unknown" || state === "waiting" || state === "filed";
+}
+
 export function isDecided({ state }: Write): boolean {
-  return state === "done" || state === "refused";
+  return state === "done" || state === "refused" || state === "begun";
 }

@@ -1,5 +1,5 @@
 // The page's one way to send a write. It is stored with its idempotency key before it is sent, and retried only while
-// the page shows it as under way. After that it is only looked up, until its user sends it again under the same key.
+// the page shows it as under way. After that it is given up: the book says what became of it, or closes its key.
 import { batch, signal } from "@preact/signals";
 import {
   type Answer,
@@ -8,11 +8,12 @@ import {
   leavesOutcomeOpen,
   type Problem,
   retryPause,
-  type RouteAnswer,
 } from "@quorumbook/client";
+import type { Fate } from "./ask-book.ts";
 import type { WriteLog } from "./write-log.ts";
 import {
   IN_NOTICE,
+  isAwaited,
   isDecided,
   isUnderWay,
   KEY_LASTS_MS,
@@ -29,7 +30,8 @@ export interface WritePorts {
   bookId(): string | undefined;
   /** Sends the request once. */
   attempt(request: WriteRequest): Promise<Answer<unknown>>;
-  lookUp(key: string): Promise<Answer<RouteAnswer<"GET /api/requests/:key">>>;
+  /** @returns what became of the write, or undefined if the book must be asked again */
+  giveUp(write: Write): Promise<Fate | undefined>;
   /** @returns the answer that makes a late pick needless, or null if the book still has what its member saw */
   checkBasis(write: Write): Promise<Answer<unknown> | null>;
   /** Resolves after so many milliseconds, or earlier when the connection comes back. */
@@ -62,6 +64,8 @@ interface Question {
 }
 
 const NO_ANSWER = { ok: false, problem: IN_NOTICE } as const;
+/** A node gives these only after it has looked the key up. A replaced pick is the page's own finding. */
+const COVER_ALL_ATTEMPTS = ["already_done", "given_up", "second_person_required", "pick_replaced"];
 const PAUSE_MS = 300;
 const PAUSE_MS_MAX = 5_000;
 /** How often a write is retried that has certainly done nothing. An election takes a second or two. */
@@ -120,57 +124,64 @@ export class Writes {
   }
 
   /** Whether the page keeps asking the book about it. */
-  isFollowed({ canLookUp, sentAt }: Write): boolean {
-    return canLookUp && this.#ports.now() - sentAt < KEY_LASTS_MS;
+  isFollowed(write: Write): boolean {
+    return isAwaited(write) && write.canLookUp && write.isForgotten !== true;
   }
 
   resend(key: string): void {
     const write = this.log.find(key);
-    if (write?.state !== "unknown" || write.userId !== this.#ports.userId()) return;
+    if ((write?.state !== "unknown" && write?.state !== "begun") || write.userId !== this.#ports.userId())
+      return;
     const until = this.#ports.now() + patienceOf(write);
     // The key may have expired since its button was drawn.
     if (!this.canResend(write)) return this.log.refresh();
-    this.log.change(key, { state: "retrying", until, isHidden: false });
+    this.log.change(key, { state: "retrying", until, isHidden: false, isForgotten: false });
     this.#start(write, write, true);
   }
 
   /** Goes on with what an earlier load of the page had under way. */
   resume(): void {
-    for (const write of this.#own())
+    for (const write of this.#own()) {
+      if (write.wasInterrupted) this.log.change(write.key, { wasInterrupted: false });
       if (isUnderWay(write) && !this.#running.has(write.key)) {
         this.log.change(write.key, { state: this.canResend(write) ? "retrying" : "unknown" });
         this.#start(write, write, true);
       } else if (write.state === "done" && write.bookId !== this.#ports.bookId())
         // The book was restored since, perhaps from a time before this write.
         this.log.change(write.key, { state: "unknown" });
+    }
+  }
+
+  /** The session has ended. Its notice speaks only of the writes that this stops. */
+  interrupt(): void {
+    for (const { key } of this.log.read().filter(isUnderWay)) this.log.change(key, { wasInterrupted: true });
+    this.stop();
   }
 
   /** Sends these no more. An attempt that is on its way may still decide them. */
   stop(isStopped: (write: Write) => boolean = () => true): void {
-    for (const write of this.log.read()) if (isUnderWay(write) && isStopped(write)) this.#giveUp(write.key);
+    for (const write of this.log.read()) if (isUnderWay(write) && isStopped(write)) this.#handOver(write.key);
   }
 
   /** The user has seen the notice. A write that may still be found is kept, so that it is not made twice. */
   dismiss(key: string): void {
     const write = this.log.find(key);
-    if (write?.state === "unknown" && this.isFollowed(write)) this.log.change(key, { isHidden: true });
+    if (write && isAwaited(write) && write.canLookUp && !this.#isOld(write))
+      this.log.change(key, { isHidden: true });
     else this.log.remove((other) => other.key === key);
   }
 
-  /** Asks the book about the user's unknown outcomes. @returns whether nothing is left to wait for */
+  /** Gives up the user's writes that the page has stopped sending. @returns whether nothing is left to wait for */
   async lookUp(): Promise<boolean> {
     this.stop((write) => this.#isAbandoned(write));
-    let isFinished = true;
-    for (const write of this.#own().filter((own) => !isDecided(own))) {
-      const isAsked = write.state === "unknown" && write.canLookUp;
-      const outcome = isAsked ? await this.#outcomeOf(write.key) : undefined;
-      if (outcome) this.decide(write.key, outcome);
-      // A request can arrive late, so a key that the book does not know decides nothing.
-      else if (isUnderWay(write) || (isAsked && (outcome === undefined || this.isFollowed(write))))
-        isFinished = false;
-      else if (write.isHidden && this.#ports.now() - write.sentAt > FORGOTTEN_MS) this.dismiss(write.key);
+    for (const { key } of this.#own()) {
+      // Its user may have sent it again while the book was asked about another.
+      const write = this.log.find(key);
+      if (!write || write.userId !== this.#ports.userId()) continue;
+      if (this.isFollowed(write)) this.#take(key, await this.#ports.giveUp(write));
+      else if (write.isHidden && this.#isOld(write)) this.dismiss(key);
     }
-    return isFinished;
+    return !this.#own().some((write) => isUnderWay(write) || this.isFollowed(write));
   }
 
   /** Takes an outcome from the personal stream. Every tab gets it, but only one has the write's form. */
@@ -184,9 +195,14 @@ export class Writes {
     const caller = this.#callers.get(key);
     if (before && !isDecided(before)) {
       const problem = answer.ok || answer.problem.code === "already_done" ? undefined : answer.problem;
+      const isFiled = problem?.code === "second_person_required";
+      // Without an entry in the inbox, it waits only if its form shows the link for the second admin.
+      const isShownByForm =
+        isFiled && problem.facts["inboxId"] === undefined && caller !== undefined && !caller.hasLeft;
       const end = {
-        state: problem ? "refused" : "done",
-        problem: problem && storable(problem),
+        ...(isFiled
+          ? ({ state: "filed", wasFiled: true } as const)
+          : ({ state: problem ? "refused" : "done", problem: problem && storable(problem) } as const)),
         isHidden: false,
         bookId: this.#ports.bookId(),
       } as const;
@@ -195,7 +211,7 @@ export class Writes {
       const hasOnlyNotice = caller?.hasLeft === true && before.state !== "sending" && !before.basis;
       batch(() => {
         if (!problem) this.#outdate(before);
-        if (!caller || hasOnlyNotice || (problem && isUnseen)) this.log.change(key, end);
+        if (!caller || hasOnlyNotice || (problem && isUnseen && !isShownByForm)) this.log.change(key, end);
         else this.log.remove((other) => other.key === key);
         this.ended.value = {
           write: { ...before, ...end },
@@ -239,6 +255,7 @@ export class Writes {
   }
 
   #writeOf(request: WriteRequest): Write {
+    const { key = this.#ports.newKey(), approval } = request;
     const { method, path, body, basis, name = this.#scopes.at(-1)?.title } = request;
     const terms = termsOf(request);
     const sentAt = this.#ports.now();
@@ -249,8 +266,9 @@ export class Writes {
       ...terms,
       ...(terms.canRepeat && { body }),
       ...(basis && { basis }),
-      key: request.key ?? this.#ports.newKey(),
-      subject: request.subject ?? `${method} ${path}`,
+      key,
+      subject: request.subject ?? (approval === undefined ? `${method} ${path}` : `approval ${key}`),
+      ...(approval !== undefined && { isApproval: true }),
       userId: this.#ports.userId() ?? "",
       bookId: this.#ports.bookId(),
       sentAt,
@@ -292,7 +310,7 @@ export class Writes {
   /** Whether the user may take it for failed. A second write that sets a state does no harm once the first is done. */
   #isInDoubt({ key, state, method }: Write): boolean {
     if (state === "sending") return !this.#running.has(key);
-    return state === "done" ? method === "POST" : state !== "refused";
+    return state === "done" ? method === "POST" : state !== "refused" && state !== "filed";
   }
 
   async #ask({ key }: Write): Promise<boolean> {
@@ -314,7 +332,7 @@ export class Writes {
     const run = async (): Promise<void> => {
       await this.#run(key, request, mayHaveHappened);
       this.#running.delete(key);
-      this.#giveUp(key);
+      this.#handOver(key);
     };
     if (basis) this.#picks = this.#picks.then(run);
     else void run();
@@ -353,28 +371,39 @@ export class Writes {
   /** Only the book's own refusal covers an earlier attempt. A node may refuse a repeat because the first has happened. */
   async #endInDoubt(key: string, problem: Problem): Promise<void> {
     const refusal = { ok: false, problem } as const;
-    if (problem.commandIndex !== undefined || ["already_done", "pick_replaced"].includes(problem.code))
+    if (problem.commandIndex !== undefined || COVER_ALL_ATTEMPTS.includes(problem.code))
       return this.decide(key, refusal);
     if (problem.code === "unauthenticated" || problem.code === "history_changed") return;
-    const outcome = this.log.find(key)?.canLookUp ? await this.#outcomeOf(key) : undefined;
-    if (outcome === undefined) return this.log.change(key, { problem: storable(problem) });
-    if (!outcome?.ok) return this.decide(key, refusal);
+    const write = this.log.find(key);
+    const fate = write?.canLookUp ? await this.#ports.giveUp(write) : undefined;
+    if (fate?.status === "rejected") return this.decide(key, refusal);
     // The form expects the route's own response.
-    this.#giveUp(key);
-    this.decide(key, outcome);
+    this.#handOver(key);
+    this.#take(key, fate);
   }
 
-  /** @returns null if the book has no decision under this key, and undefined if it could not be asked */
-  async #outcomeOf(key: string): Promise<Answer<unknown> | null | undefined> {
-    const answer = await this.#ports.lookUp(key);
-    if (!answer.ok) return undefined;
-    const { status, code = "" } = answer.value;
-    if (status === "rejected") return { ok: false, problem: { code, status: 0, detail: "", facts: {} } };
-    return status === "accepted" ? answer : null;
+  /** Takes the book's answer about a write that the page has stopped sending. */
+  #take(key: string, fate: Fate | undefined): void {
+    const write = this.log.find(key);
+    if (!fate || !write || !isAwaited(write)) return;
+    const { status, code = "not_applied", index } = fate;
+    if (status === "accepted") this.decide(key, { ok: true, value: undefined, index });
+    else if (status === "rejected")
+      this.decide(key, { ok: false, problem: { code, status: 0, detail: "", facts: {} } });
+    else if (status === "unknown") this.log.change(key, { state: status, isForgotten: true });
+    else if (status !== write.state)
+      batch(() => {
+        this.log.change(key, {
+          state: status,
+          isHidden: false,
+          ...(status === "filed" && { wasFiled: true }),
+        });
+        this.ended.value = { write, index, isLate: true };
+      });
   }
 
   /** Hands a write over from its form to its notice. */
-  #giveUp(key: string): void {
+  #handOver(key: string): void {
     const caller = this.#callers.get(key);
     this.#callers.delete(key);
     if (isUnderWay(this.log.find(key))) this.log.change(key, { state: "unknown" });
@@ -398,6 +427,10 @@ export class Writes {
     return !this.#running.has(key) && this.#ports.now() > end;
   }
 
+  #isOld({ sentAt }: Write): boolean {
+    return this.#ports.now() - sentAt > FORGOTTEN_MS;
+  }
+
   #own(): Write[] {
     return this.log.read().filter(({ userId }) => userId === this.#ports.userId());
   }
@@ -410,10 +443,12 @@ function asGuest(answer: Answer<unknown>): Answer<unknown> {
     : { ok: false, problem: { ...answer.problem, code: "outcome_unknown" } };
 }
 
-/** The other facts can hold an approval, which is a secret. */
+/** The other facts can hold an approval, which is a secret. The advice is for programs, and names routes or headers. */
 function storable(problem: Problem): Problem {
+  const { advice } = problem.facts;
+  const detail = typeof advice === "string" ? problem.detail.replace(advice, "").trim() : problem.detail;
   const facts = Object.entries(problem.facts).filter(([, fact]) =>
     ["number", "boolean"].includes(typeof fact),
   );
-  return { ...problem, facts: Object.fromEntries(facts) };
+  return { ...problem, detail, facts: Object.fromEntries(facts) };
 }

@@ -1,8 +1,8 @@
 // Each kind of write over a network that fails: the book has it at most once, and the screen says what the book has.
 import type { RoundSheet } from "@quorumbook/client";
-import { assertNo } from "@quorumbook/test-support";
-import type { Locator, Page, Route } from "playwright-core";
-import { describe, expect, test } from "vitest";
+import { assertNo, NO_GUARDS } from "@quorumbook/test-support";
+import type { Locator, Page, Request, Route } from "playwright-core";
+import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
 import { balanceOf, expectBalance } from "./support/balance.ts";
 import {
@@ -30,7 +30,10 @@ interface Prepared {
   /** Makes the book refuse it. Without this, the request is damaged on its way. */
   spoil?(): Promise<unknown>;
   readonly refusal: RegExp;
+  /** The state of its notice once it has arrived. By default it is `done`. */
+  readonly arrived?: "filed";
 }
+type Waiting = { id: number; path: string; body: object; approval: string };
 type Kind = (suite: Suite, page: Page) => Promise<Prepared>;
 
 const PICTURES = process.env["QUORUMBOOK_PICTURES"];
@@ -187,6 +190,7 @@ async function prepare(suite: Suite, kind: Kind) {
   await page.route(write.path, (route) =>
     fault && route.request().method() !== "GET" ? fault(route) : route.fallback(),
   );
+  await page.route("**/api/requests/**", (route) => (fault ? route.abort() : route.fallback()));
   const expectCount = async (count: number): Promise<void> => {
     const found = await write.count();
     assertNo("lost or doubled write", () => expect(found).toBe(count));
@@ -194,7 +198,48 @@ async function prepare(suite: Suite, kind: Kind) {
   return { ...write, page, expectCount, fail: (how: typeof fault) => void (fault = how) };
 }
 
+type Ready = Awaited<ReturnType<typeof prepare>>;
+
+/** The page runs out of patience while the network is down, and then the network returns. */
+async function outlast({ page, press, fail }: Ready, fault: (route: Route) => Promise<unknown>) {
+  fail(fault);
+  await press();
+  await inDoubt(page).waitFor();
+  await page.evaluate(() => {
+    const writes = JSON.parse(localStorage.getItem("quorumbook.writes")!) as object[];
+    localStorage.setItem(
+      "quorumbook.writes",
+      JSON.stringify(writes.map((write) => ({ ...write, until: 0 }))),
+    );
+  });
+  await notice(page, "unknown").waitFor();
+  fail(undefined);
+}
+
+async function expectEnd(page: Page, state: string): Promise<void> {
+  await notice(page, state).waitFor({ timeout: 60_000 });
+  expect(await page.getByTestId("outcome").count()).toBe(1);
+  expect(await notice(page, state).innerText()).not.toMatch(/\/api\/|header|Book-|Idempotency/i);
+}
+
+const OUTAGES = {
+  async "the request is stuck until the page has given it up"(write) {
+    let stuck: Request | undefined;
+    await outlast(write, (route) => ((stuck = route.request()), route.abort()));
+    await expectEnd(write.page, "refused");
+    const late = await write.page.request.fetch(stuck!);
+    expect(await late.json()).toMatchObject({ code: "given_up" });
+    await write.expectCount(0);
+  },
+  async "every response is lost until the page has given it up"(write) {
+    await outlast(write, loseResponse);
+    await expectEnd(write.page, write.arrived ?? "done");
+    await write.expectCount(1);
+  },
+} satisfies Record<string, (write: Ready) => Promise<void>>;
+
 const CASES = {
+  ...OUTAGES,
   async "the request is lost"({ page, press, fail, done, expectCount }) {
     fail(loseRequest);
     await press();
@@ -240,11 +285,8 @@ const CASES = {
     // Tokens are revoked by the second of their issue.
     await page.waitForTimeout(1_000);
     await signIn(page, userOf(page).username, userOf(page).password);
-    await page.waitForResponse(/\/api\/requests\//);
+    await expectEnd(page, "refused");
     await expectCount(0);
-    await button(notice(page, "unknown"), "Send again").click();
-    await notice(page, "done").waitFor();
-    await expectCount(1);
   },
   async "the page reloads"({ page, press, fail, expectCount }) {
     fail(loseResponse);
@@ -255,25 +297,29 @@ const CASES = {
     await notice(page, "done").waitFor();
     await expectCount(1);
   },
-} satisfies Record<string, (write: Awaited<ReturnType<typeof prepare>>) => Promise<void>>;
+} satisfies Record<string, (write: Ready) => Promise<void>>;
 
 /** With `QUORUMBOOK_PICTURES`, leaves a picture in that folder. */
 async function picture(page: Page, name: string): Promise<void> {
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/write-${name}.png` });
 }
 
-function testCases(suite: Suite, kinds: Record<string, Kind>): void {
+function testCases(
+  suite: Suite,
+  kinds: Record<string, Kind>,
+  cases: Record<string, (write: Ready) => Promise<void>> = CASES,
+): void {
   for (const [name, kind] of Object.entries(kinds))
-    test.each(Object.entries(CASES))(`${name}: %s`, async (_, run) => await run(await prepare(suite, kind)));
+    test.each(Object.entries(cases))(`${name}: %s`, async (_, run) => await run(await prepare(suite, kind)));
 }
 
 describe("a book with money", () => {
   const suite = startSuite({ nodes: 1 });
   testCases(suite, KINDS);
 
-  test("a withdrawal that is cancelled in doubt is looked up, and a second one is asked about", async () => {
+  test("a withdrawal that is cancelled in doubt is given up, and a second one is asked about", async () => {
     const { page, press, fail, expectCount } = await prepare(suite, KINDS["a withdrawal"]);
-    await page.route("**/api/requests/*", (route) => route.fulfill({ status: 404 }));
+    await page.route("**/api/requests/*/give-up", (route) => route.fulfill({ status: 502 }));
     fail(loseResponse);
     await press();
     await inDoubt(page).waitFor();
@@ -289,7 +335,7 @@ describe("a book with money", () => {
     const question = page.getByRole("dialog", { name: "Do this a second time?" });
     await question.getByText("We do not know yet").waitFor();
     await picture(page, "question");
-    await page.unroute("**/api/requests/*");
+    await page.unroute("**/api/requests/*/give-up");
     await question.getByText("This went through.").waitFor();
     await expectCount(1);
     await button(question, "Send as a second request").click();
@@ -363,6 +409,16 @@ describe("a book with money", () => {
     expect(bar!.x + bar!.width).toBeLessThan(balance!.x);
   });
 
+  test("an ended session says nothing of an earlier refusal", async () => {
+    const write = await prepare(suite, KINDS["a bet"]);
+    await outlast(write, loseRequest);
+    await expectEnd(write.page, "refused");
+    await suite.callAs(userOf(write.page).username)("POST", "/api/auth/logout-all");
+    expect(await notice(write.page, "ended").innerText()).toBe(
+      "Your session has ended. Please sign in again.",
+    );
+  });
+
   test("a slip comes back for its own user after an ended session, and for nobody else", async () => {
     const { page } = await prepare(suite, KINDS["a bet"]);
     const anna = userOf(page);
@@ -412,6 +468,79 @@ describe("a book with money", () => {
     await page.getByLabel("Amount").fill("5");
     await button(page, "Deposit").click();
     await button(page, "Deposit").waitFor({ state: "detached" });
+  });
+});
+
+describe("a book with two admins", () => {
+  const alone = startSuite({
+    nodes: 1,
+    settings: async () => ({ ...NO_GUARDS, QUORUMBOOK_SECOND_PERSON: "settle,void,bankroll,payments" }),
+  });
+  const bob: Call = (...request) =>
+    callAs(alone.system.origin, { username: "bob", password: alone.system.admin.password })(...request);
+  /** Bob approves whatever prepares a test. */
+  const suite: Suite = Object.assign(Object.create(alone) as Suite, {
+    call: ((method, path, body) => alone.call(method, path, body, bob)) satisfies Call,
+  });
+  const waiting = async () =>
+    (await bob<{ approvals: Waiting[] }>("GET", "/api/admin/inbox?consistency=linearizable")).approvals;
+  const decline = async () => {
+    for (const { id } of await waiting()) await bob("DELETE", `/api/admin/inbox/${id}`);
+  };
+  beforeAll(() => alone.system.createAdmin("bob"));
+  afterEach(decline);
+
+  const { "a staff credit": credit, ...ofCustomers } = KINDS;
+  const request: Kind = async (suite, page) => ({
+    ...(await credit(suite, page)),
+    count: async () => (await waiting()).length,
+    done: notice(page, "filed"),
+    arrived: "filed",
+  });
+  const approval: Kind = async (suite, page) => {
+    const credentials = { username: `approved-${++serial}`, password: PASSWORD };
+    const { user } = await suite.call<{ user: { id: string } }>("POST", "/api/auth/register", credentials);
+    const call = suite.callAs(credentials.username);
+    const before = await balanceOf(call);
+    const asking = alone.call("POST", `/api/admin/users/${user.id}/credit`, {
+      amount: 2_500,
+      reason: "Goodwill",
+    });
+    await expect(asking).rejects.toThrow("second_person_required");
+    await signIn(page, "bob", suite.system.admin.password);
+    await page.goto("/admin/inbox");
+    return {
+      path: /\/credit$/,
+      press: () => button(page, /^Approve and apply/).click(),
+      count: async () => ((await balanceOf(call)) - before) / 2_500,
+      done: notice(page, "done").or(page.locator(".notice.good")).first(),
+      refusal: /did not go through/,
+    };
+  };
+  const { "the request is lost": lostRequest, "the response is lost": lostResponse } = CASES;
+  testCases(suite, ofCustomers, OUTAGES);
+  testCases(
+    suite,
+    { "a request for approval": request, "an approval": approval },
+    {
+      ...OUTAGES,
+      "the request is lost": lostRequest,
+      "the response is lost": lostResponse,
+    },
+  );
+
+  test.each([
+    ["approved", "done", "This was approved"],
+    ["declined", "refused", "This was not approved"],
+  ])("the notice of a request that is %s ends with it, also after a reload", async (_, state, text) => {
+    const write = await prepare(suite, request);
+    await CASES["the response is lost"](write);
+    await write.page.reload();
+    await notice(write.page, "filed").getByText("Sent for approval.").waitFor();
+    const [{ path, body, approval }] = (await waiting()) as [Waiting];
+    await (state === "done" ? bob("POST", path, body, approval) : decline());
+    await expectEnd(write.page, state);
+    await notice(write.page, state).getByText(text).waitFor();
   });
 });
 

@@ -1,6 +1,7 @@
 // The page's writes against a book that remembers keys, over a network that the test controls.
 import type { Answer } from "@quorumbook/client";
 import { describe, expect, test } from "vitest";
+import { askBook, type Fate } from "../../src/writes/ask-book.ts";
 import { WriteLog } from "../../src/writes/write-log.ts";
 import { IN_NOTICE, isWrite, KEY_LASTS_MS, type Write, type WriteRequest } from "../../src/writes/write.ts";
 import { Writes } from "../../src/writes/writes.ts";
@@ -26,6 +27,10 @@ function newWorld() {
     attempts: [] as (string | undefined)[],
     /** What the book has carried out. */
     done: [] as (string | undefined)[],
+    /** The keys that the book has closed. */
+    closed: [] as string[],
+    /** What the book says of a write that it has not carried out. */
+    fate: undefined as Fate["status"] | undefined,
   };
   let pauses: (() => void)[] = [];
   let keys = 0;
@@ -44,10 +49,13 @@ function newWorld() {
         if (!world.refuses && (key === undefined || !world.done.includes(key))) world.done.push(key);
         return world.network === "up" ? (world.refuses ?? { ok: true, value: key, index: 1 }) : LOST;
       },
-      lookUp: async (key) =>
-        world.network !== "up" || !world.hasLookUp
-          ? refusal("not_found")
-          : { ok: true, value: { status: world.done.includes(key) ? "accepted" : "unknown" }, index: 1 },
+      async giveUp({ key, bookId }) {
+        if (world.network !== "up" || !world.hasLookUp) return undefined;
+        if (world.done.includes(key)) return { status: "accepted", index: 1 };
+        if (world.fate || bookId !== world.bookId) return { status: world.fate ?? "unknown", index: 1 };
+        world.closed.push(key);
+        return { status: "rejected", code: "given_up", index: 1 };
+      },
       checkBasis: async () => (world.newerPick ? refusal("pick_replaced") : null),
       wait: () => new Promise((resolve) => void pauses.push(resolve)),
       newKey: () => `key-${++keys}`,
@@ -109,7 +117,7 @@ describe.each([
       expect([world.done, states()]).toEqual([[key], ["done"]]);
     });
 
-    test.each(["a stop", "a sign-out", "two hours"])("is only looked up after %s", async (end) => {
+    test.each(["a stop", "a sign-out", "two hours"])("is given up after %s", async (end) => {
       const { world, load, pass, states, writes, key } = await begin();
       const attempts = world.attempts.length;
       if (end === "a stop") writes.stop();
@@ -122,23 +130,98 @@ describe.each([
       await pass(100);
       expect(world.attempts).toHaveLength(attempts);
       expect([world.done, states()]).toEqual(
-        network === "loses responses" ? [[key], ["done"]] : [[], ["unknown"]],
+        network === "loses responses" ? [[key], ["done"]] : [[], ["refused"]],
       );
     });
   });
 });
 
-test("a request that arrives late is still found, and sending it again has the same key", async () => {
+test("no write is given up while the page still tries, and each is given up once", async () => {
+  const { world, load, pass, states } = newWorld();
+  const writes = load();
+  world.network = "loses requests";
+  const { key } = writes.send(BET);
+  await pass();
+  world.network = "up";
+  expect([await writes.lookUp(), world.closed]).toEqual([false, []]);
+  writes.stop();
+  expect([await writes.lookUp(), await writes.lookUp(), world.closed]).toEqual([true, true, [key]]);
+  expect(states()).toEqual(["refused"]);
+});
+
+test("a write that the book has forgotten is asked about no more, and sending it again has the same key", async () => {
   const { world, pass, states, inDoubt } = newWorld();
   const { writes, key } = await inDoubt("loses requests");
-  expect(await writes.lookUp()).toBe(false);
-  world.done.push(key);
+  world.fate = "unknown";
+  expect([await writes.lookUp(), states()]).toEqual([true, ["unknown"]]);
   writes.resend(key);
   await pass();
   expect([world.done, states()]).toEqual([[key], ["done"]]);
 });
 
-test("a node without the route for look-ups decides nothing", async () => {
+test.each([
+  ["waiting", "done"],
+  ["filed", "done"],
+  ["filed", "refused"],
+] as const)(
+  "a write that is %s is followed until it is %s, also after its notice was closed",
+  async (fate, end) => {
+    const { world, states, inDoubt } = newWorld();
+    const { writes, key } = await inDoubt("loses requests");
+    world.fate = fate;
+    expect([await writes.lookUp(), states()]).toEqual([false, [fate]]);
+    writes.dismiss(key);
+    Object.assign(world, { fate: undefined, done: end === "done" ? [key] : [] });
+    await writes.lookUp();
+    expect(writes.log.find(key)).toMatchObject({ state: end, isHidden: false });
+  },
+);
+
+test("an approval is like no other write", async () => {
+  const { world, inDoubt } = newWorld();
+  const approval = { ...WITHDRAWAL, approval: "a secret" };
+  const { writes } = await inDoubt("loses responses", approval);
+  expect(world.stored).not.toContain("secret");
+  expect((await writes.send(approval).answer).ok).toBe(true);
+});
+
+test("an ended session marks only the write that was under way, until its user is back", async () => {
+  const { world, pass, inDoubt } = newWorld();
+  const { writes } = await inDoubt("loses requests");
+  await writes.lookUp();
+  world.network = "loses requests";
+  const { key } = writes.send(BET);
+  await pass();
+  const marked = () => writes.log.read().flatMap((write) => (write.wasInterrupted ? write.key : []));
+  writes.interrupt();
+  expect(marked()).toEqual([key]);
+  writes.resume();
+  expect(marked()).toEqual([]);
+});
+
+test("a refusal is stored without its advice for programs", async () => {
+  const { world, load } = newWorld();
+  const advice = "Close it first: POST /api/games/1/close.";
+  world.refuses = refusal("wrong_status", { detail: `The game is open. ${advice}`, facts: { advice } });
+  const writes = load();
+  const { key, answer } = writes.send(WITHDRAWAL);
+  writes.leave();
+  await answer;
+  expect(writes.log.find(key)?.problem?.detail).toBe("The game is open.");
+});
+
+test.each([
+  ["accepted", 0, "accepted"],
+  ["unknown", 0, undefined],
+  ["unknown", KEY_LASTS_MS, "unknown"],
+])("a book that closes no keys is read instead: %s after %i ms is %s", async (status, now, fate) => {
+  const call = async (route: string) =>
+    route.startsWith("GET") ? { ok: true, value: { status }, index: 1 } : refusal("book_version");
+  const write = { ...BET, key: "key-1", sentAt: 0 } as Write;
+  expect((await askBook({ call } as never, write, now))?.status).toBe(fate);
+});
+
+test("a book that cannot be asked decides nothing", async () => {
   const { world, states, inDoubt } = newWorld();
   const { writes } = await inDoubt("loses responses");
   world.hasLookUp = false;
@@ -197,14 +280,14 @@ test("a password is sent once, and never stored", async () => {
   expect(world.stored).not.toContain("secret");
 });
 
-test("an approval is not stored with its refusal", async () => {
+test("a request that waits for a second admin is filed, and its approval is not stored", async () => {
   const { world, load, states } = newWorld();
   const writes = load();
   world.refuses = refusal("second_person_required", { facts: { approval: "a secret" } });
   const { answer } = writes.send(WITHDRAWAL);
   writes.leave();
   await answer;
-  expect(states()).toEqual(["refused"]);
+  expect(states()).toEqual(["filed"]);
   expect(world.stored).not.toContain("secret");
 });
 
@@ -292,7 +375,7 @@ test("a bet leaves no notice when another tab hears of it first", async () => {
 });
 
 test.each([
-  ["loses requests", "unknown"],
+  ["loses requests", "refused"],
   ["loses responses", "done"],
 ] as const)("on a network that %s, the bet of a closed tab ends as %s in another", async (network, state) => {
   const { world, load, pass, states } = newWorld();
@@ -323,9 +406,10 @@ test.each([
   expect(states()).toEqual([state]);
 });
 
-test("a write whose notice was closed is followed for an hour, and forgotten after a day", async () => {
-  const { pass, states, inDoubt } = newWorld();
+test("a write whose notice was closed is forgotten after a day, if the book does not know it", async () => {
+  const { world, pass, states, inDoubt } = newWorld();
   const { writes, key } = await inDoubt("loses requests");
+  world.fate = "unknown";
   writes.dismiss(key);
   await pass(KEY_LASTS_MS);
   await writes.lookUp();

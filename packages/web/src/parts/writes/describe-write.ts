@@ -1,5 +1,6 @@
 // A write and its outcome in words.
 import type { Problem } from "@quorumbook/client";
+import { textInWords } from "@quorumbook/server-kit/text";
 import { rules, writes } from "../../page/client.ts";
 import { problemText, strings } from "../../strings/strings.ts";
 import { writeWords as words } from "../../strings/writes.ts";
@@ -21,7 +22,7 @@ const KINDS: readonly (readonly [path: RegExp, kind: keyof typeof words.kinds])[
 ];
 
 /** Such as `Withdrawal 40.00`, or `Add credit 25.00: user 7` from a dialog of the staff. */
-export function titleOf({ method, path, name, body }: Write): string {
+export function titleOf({ method, path, name, body, isApproval }: Write): string {
   const kind = KINDS.find(([pattern]) => pattern.test(path))?.[1];
   const { amount, price, stake } = (body ?? {}) as Record<string, unknown>;
   const sum = amount ?? price ?? stake;
@@ -32,7 +33,7 @@ export function titleOf({ method, path, name, body }: Write): string {
   const what =
     kind && (isNamed || !name || PAYMENTS.test(path)) ? words.kinds[kind] : (name ?? actionOf(method, path));
   const detail = isNamed ? name : target;
-  return `${what}${typeof sum === "number" ? ` ${formatMoney(sum)}` : ""}${detail ? `: ${detail}` : ""}`;
+  return `${isApproval ? "Approval: " : ""}${what}${typeof sum === "number" ? ` ${formatMoney(sum)}` : ""}${detail ? `: ${detail}` : ""}`;
 }
 
 /** A press without a dialog is named by the last word of its route. The staff's screens are in English. */
@@ -47,16 +48,17 @@ function actionOf(method: string, path: string): string {
 }
 
 export function outcomeOf(write: Write, canResend: boolean): string {
-  const { state, path, problem } = write;
+  const { state, path, problem, wasFiled } = write;
+  if (state === "waiting" || state === "filed") return words[state];
+  if (state === "begun") return `${words.begun} ${canResend ? words.canResend : words.checkFirst}`;
+  if (wasFiled && state === "done") return words.approved;
+  if (wasFiled && problem?.code === "given_up") return words.declined;
   if (state === "done")
     return PAYMENTS.test(path) && rules.value?.payments === "cashier" ? words.requested : words.done;
-  const reason = problem && reasonOf(problem);
-  if (state === "refused") return `${words.refused} ${reason}`;
+  if (state === "refused") return `${words.refused} ${problem ? reasonOf(problem) : ""}`;
   if (state !== "unknown") return words.retrying;
   const advice = adviceOn(path) ?? (canResend ? words.canResend : words.checkFirst);
-  return [words.unknown, writes.isFollowed(write) && words.checking, reason ?? advice]
-    .filter(Boolean)
-    .join(" ");
+  return [words.unknown, writes.isFollowed(write) && words.checking, advice].filter(Boolean).join(" ");
 }
 
 /** A secret that was replaced cannot be looked up. */
@@ -69,5 +71,6 @@ export function adviceOn(path: string): string | undefined {
 function reasonOf(problem: Problem): string {
   const text = new Map(Object.entries(words.reasons)).get(problem.code) ?? problemText(problem);
   // The other refusals are those of the staff's routes.
-  return text === strings.refusals.other ? problem.detail || problem.code.replaceAll("_", " ") : text;
+  if (text !== strings.refusals.other) return text;
+  return textInWords(problem.detail) || `The reason: ${problem.code.replaceAll("_", " ")}.`;
 }

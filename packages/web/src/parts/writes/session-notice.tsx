@@ -20,7 +20,9 @@ export function SessionNotice() {
   const left = state.type === "guest" ? writes.log.all.value.filter((write) => write.userId === userId) : [];
   // A restore may have lost a write that was done.
   const isRestored = (write: Write): boolean => refreshes.value > 0 && write.bookId !== http.history.bookId;
-  const states = left.map((write) => (write.state === "done" && isRestored(write) ? "unknown" : write.state));
+  const states = left
+    .filter(({ wasInterrupted }) => wasInterrupted)
+    .map((write) => (write.state === "done" && isRestored(write) ? "unknown" : write.state));
   const outcomes = (["unknown", "refused", "done"] as const).filter((each) => states.includes(each));
   const hasFailed = how === "here" || how === "everywhere";
   const password = left.find(({ path, state }) => state === "unknown" && path.endsWith("/password"));

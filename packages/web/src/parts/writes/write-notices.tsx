@@ -10,7 +10,16 @@ import { outcomeOf, titleOf } from "./describe-write.ts";
 import { LastingNotice } from "./lasting-notice.tsx";
 import { SessionNotice } from "./session-notice.tsx";
 
-const TONES = { sending: "open", retrying: "open", unknown: "open", done: "good", refused: "bad" };
+const TONES = {
+  sending: "open",
+  retrying: "open",
+  unknown: "open",
+  waiting: "open",
+  filed: "open",
+  begun: "open",
+  done: "good",
+  refused: "bad",
+};
 /** A round of picks can leave ten notices. */
 const CLOSE_ALL_FROM = 3;
 
@@ -65,7 +74,7 @@ function hasRoundInSight(): boolean {
 
 function WriteNotice(props: { write: Write; onClose?: (() => void) | undefined; onResend?: () => void }) {
   const { write } = props;
-  const canResend = write.state === "unknown" && writes.canResend(write);
+  const canResend = (write.state === "unknown" || write.state === "begun") && writes.canResend(write);
   const isOfMoney = /^\/api\/(bets|multiples|deposits|withdrawals|payments|allowance)/.test(write.path);
   const resend = (): void => {
     writes.resend(write.key);

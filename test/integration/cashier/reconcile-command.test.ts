@@ -11,7 +11,7 @@ import { workbook } from "../../../packages/sources/test/workbook.ts";
 import { runProgram } from "../../../packages/system/test/operator/support/run-program.ts";
 
 async function desk(statement: string | Uint8Array, isRestored = true) {
-  const { node, balances } = await restored({ isRestored });
+  const { node, admin, balances } = await restored({ isRestored });
   const home = await mkdtemp(join(tmpdir(), "quorumbook-statement-"));
   onTestFinished(() => rm(home, { recursive: true }));
   await writeFile(join(home, "statement"), statement);
@@ -42,7 +42,7 @@ async function desk(statement: string | Uint8Array, isRestored = true) {
   const lacksUntil = new Date(
     node.node.services.machine.book.restores().at(-1)?.lacksUntil ?? 0,
   ).toISOString();
-  return { reconcile, balances, write, period: ["--period", `2020-01-01..${lacksUntil}`] };
+  return { reconcile, admin, balances, write, period: ["--period", `2020-01-01..${lacksUntil}`] };
 }
 
 it("a terminal shows the effect first, and money moves only after a yes", async () => {
@@ -189,4 +189,16 @@ it("a trader resumes what the restore has suspended, but not under the emergency
   expect((await resume()).json).toEqual([{ fixtures: [], games: [id] }]);
   await node.node.services.emergencyStop.pull("Fire");
   expect((await resume()).error).toMatchObject({ exitCode: 3 });
+});
+
+it("a row is matched to a deposit that was confirmed by hand", async () => {
+  const { reconcile, balances, write, admin } = await desk("", false);
+  await admin("payments/4/confirm", { reference: "by hand" });
+  await write("Day,Code,Narrative,Sum\n2027-08-14,FPI,@4,20.00\n");
+  const [, kind] = /--incoming (\S+)/.exec((await reconcile([])).out)!;
+  const run = (...flags: string[]) => reconcile(["--incoming", kind!, "--overlaps", ...flags]);
+  expect((await run()).error).toMatchObject({ exitCode: 3 });
+  expect((await run("--credit", "2", "--same-as", "1", "--yes")).error).toBeDefined();
+  expect((await run("--credit", "2", "--same-as", "4", "--yes")).out).toContain("Matched to payment 4");
+  expect([(await run()).error, balances()]).toEqual([undefined, [7_000, 7_000]]);
 });

@@ -1,4 +1,5 @@
 // Completes the OpenAPI document: the true type and the fields of refusals, optional bodies, and names.
+import { CHANGED_FACTS } from "@quorumbook/server-kit/edit-schemas";
 import {
   exportedSchemas,
   FieldErrors,
@@ -30,6 +31,7 @@ export const PROBLEM_FACTS: ProblemFacts<ProblemCode> = {
       Type.Literal(true, { description: "Nobody has confirmed a terminal's code yet" }),
     ),
   },
+  changed_meanwhile: CHANGED_FACTS,
   second_factor_required: {
     passkey: Type.Object(
       {

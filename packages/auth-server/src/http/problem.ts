@@ -1,5 +1,6 @@
 // Every refusal of this server, with its status, cause and advice. docs/reference/errors.md is made from them.
 import * as kit from "@quorumbook/server-kit";
+import { CHANGED_MEANWHILE } from "@quorumbook/server-kit/edit-schemas";
 import type { FastifyReply } from "fastify";
 
 export const PROBLEMS = {
@@ -82,6 +83,7 @@ export const PROBLEMS = {
     cause: "The [shown name](docs/security/accounts.md#shown-names) looks like a name of another user.",
     advice: "Add an initial, or choose another.",
   },
+  changed_meanwhile: CHANGED_MEANWHILE,
   payload_too_large: {
     status: 413,
     title: "The body is too large",

@@ -1,4 +1,5 @@
 // The shapes of requests and answers: one source for validation, types and OpenAPI.
+import { IfUnchanged } from "@quorumbook/server-kit/edit-schemas";
 import { OPEN_LIST } from "@quorumbook/server-kit";
 import { type TSchema, Type } from "typebox";
 import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from "../passwords/password-policy.ts";
@@ -95,7 +96,7 @@ export const PasswordBody = Type.Object(
 );
 
 export const UserChangeBody = Type.Object(
-  { role: Type.Optional(RoleSchema), disabled: Type.Optional(Type.Boolean()) },
+  { role: Type.Optional(RoleSchema), disabled: Type.Optional(Type.Boolean()), ifUnchanged: IfUnchanged },
   { ...closed, minProperties: 1 },
 );
 

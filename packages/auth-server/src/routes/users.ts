@@ -16,6 +16,7 @@ import { parseUserId, type UserId } from "../units.ts";
 import { USER_ROUTES } from "../users/contract.ts";
 import { toUserAnswer } from "../users/user-answer.ts";
 import type { Role, User } from "../contract/user.ts";
+import { refuseChanged } from "../http/refuse-changed.ts";
 
 export function usersRoutes(app: App, services: Services): void {
   const { users, clock } = services.accounts;
@@ -48,13 +49,16 @@ export function usersRoutes(app: App, services: Services): void {
     "PATCH /api/auth/users/:id": async (request) => {
       const id = parseUserId(request.params.id);
       const actor = callerOf(request).user.id;
-      if (id !== undefined) await refuseAlone(services, request, id, request.body);
+      const { ifUnchanged: seen, ...change } = request.body;
+      if (id !== undefined) await refuseAlone(services, request, id, change);
+      const before = id && (await users.findCredentialsById(id));
+      if (before && seen) refuseChanged(seen, { role: before.role, disabled: before.disabled }, change);
       const by = { actor, at: clock(), origin: originOf(request) };
       const returning =
         id && services.room && request.body.disabled === false && (await users.findCredentialsById(id));
       for (const replaced of returning ? await prepareReturn(services, returning, by) : [])
         logAudit(request, { action: "disabled_changed", userId: replaced.id, actor, disabled: true });
-      const changed = id && (await users.update(id, request.body, by));
+      const changed = id && (await users.update(id, change, by));
       if (changed === undefined || changed === "not_found") {
         throw new ProblemError({ code: "not_found", detail: "There is no such user." });
       }
@@ -63,8 +67,9 @@ export function usersRoutes(app: App, services: Services): void {
         throw new ProblemError({ code: "forbidden", detail });
       }
       const { role, disabled } = request.body;
-      if (role !== undefined) logAudit(request, { action: "role_changed", userId: changed.id, actor, role });
-      if (disabled !== undefined) {
+      if (role !== undefined && role !== before?.role)
+        logAudit(request, { action: "role_changed", userId: changed.id, actor, role });
+      if (disabled !== undefined && disabled !== before?.disabled) {
         logAudit(request, { action: "disabled_changed", userId: changed.id, actor, disabled });
       }
       return toUserAnswer(changed);

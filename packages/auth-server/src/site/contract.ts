@@ -1,4 +1,5 @@
 // The routes of the site's name, logo, texts and pages.
+import { IfUnchanged } from "@quorumbook/server-kit/edit-schemas";
 import { LANGUAGES } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import type { Routes } from "../contract/route.ts";
@@ -82,6 +83,7 @@ export const SiteBody = Type.Object(
         description: "replaces the dismissed items of `GET /api/cluster/check`, which alone shows them",
       }),
     ),
+    ifUnchanged: IfUnchanged,
     registration: Type.Optional(
       Type.Unknown({ description: "ignored, like `mail` and `oidc`: the server's settings say it" }),
     ),
@@ -110,9 +112,11 @@ export const SITE_ROUTES = {
       "`notice` is shown on every page, and `payText` to a customer who has requested a " +
       "deposit. All texts are shown as plain text. `termsUrl` and `helpUrl` are https links. With " +
       "`termsUrl` or the minimum age `ageMin`, registration needs `accepted: true`. `showNames` lets " +
-      "signed-in users read each other's names. `verificationText` tells an unverified customer what to do.",
+      "signed-in users read each other's names. `verificationText` tells an unverified customer what to do. " +
+      "In `ifUnchanged`, `pages` is the list of slugs and titles, and `pageTexts.SLUG` is the text of one page.",
     body: SiteBody,
     bodyBytesMax: BODY_BYTES_MAX,
+    refusals: ["changed_meanwhile"],
     answer: SiteAnswer,
     access: "admin",
     secondPerson: "bounded",

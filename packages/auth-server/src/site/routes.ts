@@ -1,16 +1,18 @@
 // GET and PUT /api/auth/site, and the site's logo and pages.
 import { SHARED_HEADER } from "@quorumbook/server-kit";
+import type { Seen } from "@quorumbook/server-kit/text";
 import type { Static } from "typebox";
 import { logAudit } from "../http/audit-events.ts";
 import { byCaller, hasAccount } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
 import { invalidField, ProblemError } from "../http/problem.ts";
+import { refuseChanged } from "../http/refuse-changed.ts";
 import { serve } from "../http/serve.ts";
 import type { Services } from "../services.ts";
 import { SITE_ROUTES, type SiteBody } from "./contract.ts";
 import { pictureTypeOf, readLogo } from "./logo.ts";
 import { longColour, readableColour } from "./readable-colour.ts";
-import type { PageChange, Site, SiteChange } from "./site.ts";
+import type { PageChange, Site, SiteChange, SiteStore } from "./site.ts";
 
 export function siteRoutes(app: App, services: Services): void {
   const { site, accounts, registration, outbox, provider, room } = services;
@@ -21,6 +23,7 @@ export function siteRoutes(app: App, services: Services): void {
     oidc: provider === undefined ? null : { label: provider.label },
     ...(room !== undefined && { room: true }),
   });
+  let lastSave = Promise.resolve(false);
 
   serve(app, SITE_ROUTES, {
     "GET /api/auth/site": async (request, reply) => {
@@ -31,8 +34,16 @@ export function siteRoutes(app: App, services: Services): void {
 
     "PUT /api/auth/site": async (request) => {
       const by = byCaller(request, accounts.clock);
-      await site.change(changeOf(request.body, await site.read()), by);
-      logAudit(request, { action: "site_changed", userId: by.actor });
+      const save = async (): Promise<boolean> => {
+        const now = await site.read();
+        const change = changeOf(request.body, now);
+        const { ifUnchanged: seen } = request.body;
+        if (seen !== undefined) refuseChanged(seen, await asSeen(site, now, seen), asWanted(change));
+        return await site.change(change, by);
+      };
+      // Saves take turns, so that none comes between another one's comparison and its change.
+      lastSave = lastSave.then(save, save);
+      if (await lastSave) logAudit(request, { action: "site_changed", userId: by.actor });
       return await answer();
     },
 
@@ -51,6 +62,23 @@ export function siteRoutes(app: App, services: Services): void {
       return { ...page, text: await site.pageText(slug) };
     },
   });
+}
+
+/** The site as `ifUnchanged` names it, with the texts of the pages that it names. */
+async function asSeen(store: SiteStore, site: Site, seen: Seen): Promise<object> {
+  const named = site.pages.filter(({ slug }) => `pageTexts.${slug}` in seen);
+  const texts = await Promise.all(named.map(async ({ slug }) => [slug, await store.pageText(slug)]));
+  return { dismissedAdvice: [], ...site, ...withColours(site), pageTexts: Object.fromEntries(texts) };
+}
+
+function asWanted({ pages, colour, logo, ...others }: SiteChange): object {
+  return {
+    ...others,
+    brandColour: colour,
+    logo: logo && "a new picture",
+    pages: pages?.map(({ slug, title }) => ({ slug, title })),
+    pageTexts: Object.fromEntries(pages?.map(({ slug, text }) => [slug, text]) ?? []),
+  };
 }
 
 function withColours({ dismissedAdvice: _, ...site }: Site) {

@@ -57,7 +57,8 @@ export interface SiteStore {
   read(): Promise<Site>;
   picture(): Promise<Buffer | undefined>;
   pageText(slug: string): Promise<string>;
-  change(change: SiteChange, by: Attribution & { readonly actor: UserId }): Promise<void>;
+  /** @returns whether anything has changed. Only that is written to the access log */
+  change(change: SiteChange, by: Attribution & { readonly actor: UserId }): Promise<boolean>;
 }
 
 const UNSET = {
@@ -107,13 +108,18 @@ export function sqlSiteStore(database: SqlDatabase, defaults: SiteDefaults): Sit
 
     change: ({ logo, pages, ...texts }, by) =>
       inTransaction(database, async (trx) => {
-        const stored = await trx.selectFrom("site").select("field").execute();
-        const fields = {
+        const stored = await trx.selectFrom("site").selectAll().execute();
+        const contents = new Map(stored.map(({ field, content }) => [field, content]));
+        const named = {
           ...texts,
           ...(logo !== undefined && logoFields(logo)),
           ...(pages && pageFields(pages, stored)),
         };
-        for (const [field, value] of Object.entries(fields)) {
+        const changed = Object.entries(named).filter(
+          ([field, value]) => (contents.get(field) ?? "null") !== JSON.stringify(value),
+        );
+        if (changed.length === 0) return false;
+        for (const [field, value] of changed) {
           if (value === null) await trx.deleteFrom("site").where("field", "=", field).execute();
           else
             await trx
@@ -121,10 +127,16 @@ export function sqlSiteStore(database: SqlDatabase, defaults: SiteDefaults): Sit
               .values({ field, content: JSON.stringify(value) })
               .execute();
         }
-        const after = Object.keys(fields)
-          .filter((field) => field !== PICTURE && !field.startsWith(PAGE_TEXT))
-          .join(",");
-        await insertAudit(trx, { ...by, userId: by.actor, action: "site_changed", after });
+        const names = changed.map(([field]) =>
+          field === PICTURE ? "logo" : field.startsWith(PAGE_TEXT) ? "pages" : field,
+        );
+        await insertAudit(trx, {
+          ...by,
+          userId: by.actor,
+          action: "site_changed",
+          after: [...new Set(names)].join(","),
+        });
+        return true;
       }),
   };
 }

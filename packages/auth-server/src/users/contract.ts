@@ -17,6 +17,7 @@ export const USER_ROUTES = {
     ...ofUser,
     summary: "Change a user's role, or disable the account",
     body: UserChangeBody,
+    refusals: ["not_found", "changed_meanwhile"],
     answer: UserAnswer,
     secondPerson: "guarded",
   },

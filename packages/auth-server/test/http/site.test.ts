@@ -22,6 +22,30 @@ async function owned(webRoot?: string) {
 }
 
 describe("the site", () => {
+  it("refuses a field that has changed since its author saw it, and logs only what changes", async () => {
+    const { server, headers, put } = await owned();
+    await put({ payText: "Old bank", pages: [{ slug: "terms", title: "Terms", text: "One" }] });
+    const saves = await Promise.all(
+      ["New bank", "Other bank"].map((payText) => put({ payText, ifUnchanged: { payText: "Old bank" } })),
+    );
+    expect(saves.map(({ statusCode }) => statusCode)).toEqual([200, 409]);
+    expect(saves[1]?.json()).toMatchObject({
+      code: "changed_meanwhile",
+      fields: [{ path: "payText", now: "New bank" }],
+    });
+    const pages = [{ slug: "terms", title: "Terms", text: "Two" }];
+    expect((await put({ pages, ifUnchanged: { "pageTexts.terms": "None" } })).statusCode).toBe(409);
+    await put({ payText: "New bank", notice: "Closed" });
+    await put({ payText: "New bank" });
+    const { items } = (await server.app.inject({ url: "/api/auth/audit", headers })).json();
+    const changes = items.filter(({ action }: { action: string }) => action === "site_changed");
+    expect(changes.map(({ after }: { after: string }) => after)).toEqual([
+      "notice",
+      "payText",
+      "payText,pages",
+    ]);
+  });
+
   it("changes only by an admin, field by field, and takes its own answer back", async () => {
     const { server, put } = await owned();
     expect((await put({ name: "Mine" }, (await server.join("ann")).bearer)).statusCode).toBe(403);

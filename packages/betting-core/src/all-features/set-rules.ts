@@ -68,10 +68,12 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
   houseCause: null,
   subjects: "book",
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { kind } = command;
     const wrong = rulesFault(command) ?? (kind && kindFault(state, command, kind.bankroll));
     if (wrong !== undefined) return invalid(wrong.path, wrong.message);
+    if (trialAt !== undefined) return 0;
     const before = rulesOf(state);
     const isFirst = kind !== undefined && isFirstCashier(state, command);
     if (isFirst) takeFirstCashier(state, kind, command);

@@ -51,6 +51,17 @@ describe("the model's prices", () => {
     expect(due(desk)).toEqual([1, 2]);
   });
 
+  test.each([
+    [9, 2],
+    [10, 0],
+  ])("at version %i, 0–5 in the 89th minute has %i prices", (version, count) => {
+    const desk = deskWith(match([BY_MODEL], { inPlay: true, ...model }), { version });
+    desk.tick(KICK_OFF);
+    desk.accept("setLive", secondHalf([0, 5], [0, 2], { minute: 89 }));
+    lead(desk, MINUTE / 2);
+    expect(oddsOf(desk, 1).filter((odds) => odds !== null)).toHaveLength(count);
+  });
+
   test("do not come from odds that fit no match", () => {
     const from = [{ type: "1x2", odds: prices(1.9, 100, 1.9) }];
     expect(due(deskWith(match([BY_MODEL], { model: { from } })))).toEqual([]);

@@ -24,7 +24,7 @@ test("a request waits for a day, and one that watches a match for 15 minutes, to
   await restored(desk);
   expect([899_999, 900_000, DAY - 1, DAY].map((later) => states(desk, later).length)).toEqual([2, 1, 1, 0]);
   desk.now += DAY;
-  expect(approve(desk, first)).toBe("invalid_request");
+  expect(approve(desk, first)).toBe("request_gone");
 });
 
 test.each([
@@ -46,7 +46,7 @@ test("repeats make one entry, and of the inbox only the latest asking can be app
   expect(desk.book.inbox.approvals(desk.book.at)).toMatchObject([
     { id: first.id, by: "bob", request: "second" },
   ]);
-  expect([approve(desk, first), approve(desk, second)]).toEqual(["invalid_request", "accepted"]);
+  expect([approve(desk, first), approve(desk, second)]).toEqual(["request_replaced", "accepted"]);
   expect(ask(desk).id).toBe(first.id);
   expect(states(desk)).toEqual(["approved"]);
 });
@@ -73,13 +73,13 @@ test("a program renews its own request, and takes the place of a person's once t
 test("once an earlier asking is approved by its header, the latest is not carried out as well", () => {
   const desk = open();
   const [first, second] = [ask(desk), ask(desk)];
-  expect([approve(desk, first, false), approve(desk, second)]).toEqual(["accepted", "invalid_request"]);
+  expect([approve(desk, first, false), approve(desk, second)]).toEqual(["accepted", "request_done"]);
 });
 
 test("of a withdrawal and an approval, the first in the log wins", () => {
   const desk = open();
   const [withdrawn, approved] = [ask(desk), ask(desk, { fingerprint: "b" })];
-  expect([withdraw(desk, withdrawn.id), approve(desk, withdrawn, false)]).toEqual([true, "invalid_request"]);
+  expect([withdraw(desk, withdrawn.id), approve(desk, withdrawn, false)]).toEqual([true, "request_gone"]);
   expect([approve(desk, approved), withdraw(desk, approved.id)]).toEqual(["accepted", false]);
   expect(ask(desk).id).not.toBe(withdrawn.id);
 });
@@ -94,7 +94,7 @@ test("a finished request leaves the list with its repeats, and a refused one sta
   finish();
   desk.accept("decideApproval", { step: "refuse", id: refused.id, refusal: reason });
   expect(desk.book.inbox.approvals(desk.book.at)).toMatchObject([{ state: "refused", refusal: reason }]);
-  expect([approve(desk, finished), approve(desk, refused)]).toEqual(["invalid_request", "invalid_request"]);
+  expect([approve(desk, finished), approve(desk, refused)]).toEqual(["request_done", "request_refused"]);
   expect(approve(desk, finished, false)).toBe("accepted");
 });
 
@@ -111,7 +111,7 @@ test.each([
   expect(states(desk)).toEqual(["open"]);
   live(desk, 2, [1, 0]);
   live(desk, 2);
-  expect([states(desk), approve(desk, entry, false)]).toEqual([["outdated"], "invalid_request"]);
+  expect([states(desk), approve(desk, entry, false)]).toEqual([["outdated"], "request_outdated"]);
   expect(ask(desk, { watched }).id).not.toBe(entry.id);
   expect(states(desk)).toEqual(["open"]);
 });

@@ -49,8 +49,8 @@ test("a multiple that was sold before the book was raised is in no preview", () 
   expect(desk.book.previewFacts(1, FINAL, unixMillis(KICK_OFF))).not.toHaveProperty("multiples");
 });
 
-test("a result elsewhere outdates a preview without need only above 512 multiples", () => {
-  const desk = fundedDesk();
+test("at version 9, a result elsewhere outdates a preview without need only above 512 multiples", () => {
+  const desk = fundedDesk(undefined, deskWith(undefined, { version: 9 }));
   const hash = () => (desk.book.previewFacts(1, FINAL, unixMillis(KICK_OFF)) as FactsPreviewView).previewHash;
   const treble = () =>
     place(desk, 10, [

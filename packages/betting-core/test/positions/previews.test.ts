@@ -137,8 +137,27 @@ describe.each([1, 513])("the hash of a preview with %i multiples", (count) => {
     ["another leg's void", (desk) => desk.accept("voidBets", { gameId: 4, from: START, reason })],
   ];
 
-  test("changes with everything that changes the payouts, and is the same on a restored replica", async () => {
+  test("covers the terms of each bet, and no result of another leg", async () => {
     const desk = fundedDesk();
+    for (let made = 0; made < count; made++) double(desk, 10);
+    const ownVoid = () => desk.accept("voidBets", { gameId: 1, from: START, reason });
+    const changed = [...CHANGES, ["its own leg's void", ownVoid] as const].filter(([, change]) => {
+      const before = previewOf(desk, 1).previewHash;
+      change(desk);
+      return previewOf(desk, 1).previewHash !== before;
+    });
+    expect(changed.map(([name]) => name)).toEqual([
+      "a new multiple",
+      "a void multiple",
+      "its own leg's void",
+    ]);
+    const last = previewOf(desk, 1);
+    expect(previewOf({ book: await restored(desk) }, 1)).toEqual(last);
+    expect(answerWith(desk, last)).toBe("accepted");
+  });
+
+  test("at version 9, changes with everything that changes the payouts, and is the same on a restored replica", async () => {
+    const desk = fundedDesk(undefined, deskWith(undefined, { version: 9 }));
     for (let made = 0; made < count; made++) double(desk, 10);
     for (const [name, change] of CHANGES) {
       const before = previewOf(desk, 1);
@@ -163,8 +182,8 @@ describe("the hash of a preview", () => {
     expect(answerWith(desk, preview)).toBe("accepted");
   });
 
-  test("of a correction changes once that no longer opens a multiple again", () => {
-    const desk = fundedDesk();
+  test("of a correction changes at version 9 once that no longer opens a multiple again", () => {
+    const desk = fundedDesk(undefined, deskWith(undefined, { version: 9 }));
     double(desk);
     finish(desk, 1, 0, 1);
     const preview = previewOf(desk, 1);
@@ -183,8 +202,8 @@ describe("the hash of a preview", () => {
     expect(answers).toEqual(["accepted", "preview_stale"]);
   });
 
-  test("gives way to that of the singles, for results that were previewed together", () => {
-    const desk = fundedDesk(0);
+  test("gives way to that of the singles at version 9, for results that were previewed together", () => {
+    const desk = fundedDesk(0, deskWith(undefined, { version: 9 }));
     desk.accept("putFixture", numberedMatch(1, MARKETS, { inPlay: true, delayMs: 0 }));
     desk.accept("putFixture", numberedMatch(2));
     const asked = () => ({

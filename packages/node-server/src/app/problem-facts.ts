@@ -1,5 +1,6 @@
 // The fields of each refusal. OpenAPI describes them, and the tests check every refusal that they get against them.
 import { FieldErrors, type ProblemFacts } from "@quorumbook/server-kit";
+import { CHANGED_FACTS } from "@quorumbook/server-kit/edit-schemas";
 import { Type } from "typebox";
 import { Facts } from "../features/fixtures/schemas.ts";
 import { resultFields } from "../features/games/schemas.ts";
@@ -43,10 +44,21 @@ export const PROBLEM_FACTS = {
   unauthenticated: {
     keyEndedAt: Type.Optional(Type.With(Time, { description: "The API key has expired or was revoked" })),
   },
-  forbidden: { role: Type.Optional(Type.String()), scope: Type.Optional(Type.String()) },
+  forbidden: {
+    role: Type.Optional(Type.String()),
+    scope: Type.Optional(Type.String()),
+    requestEnded: Type.Optional(
+      Type.Enum(["gone", "outdated", "replaced", "refused"], {
+        description: "Why a request of the inbox cannot be approved",
+      }),
+    ),
+  },
   second_person_required: {
     approval: Type.String({ description: "Another admin sends the request with this as Book-Approval" }),
     inboxId: Type.Optional(Type.Integer({ description: "The id of its entry in the inbox, if it has one" })),
+    replaces: Type.Optional(
+      Type.Literal(true, { description: "It has taken the place of an equal request that waited" }),
+    ),
     mayBeOnlyAdmin: Type.Optional(Type.Literal(true, { description: "The book may have no other admin" })),
     ...next,
   },
@@ -111,6 +123,7 @@ export const PROBLEM_FACTS = {
   margin_exceeded: { excess: Count },
   reveal_too_late: { revealBy: Time },
   preview_stale: { previewHash: PreviewHash },
+  changed_meanwhile: CHANGED_FACTS,
   unknown_outcome: { outcome, leg },
   outcome_not_offered: { outcome, leg },
   not_combinable: { leg },

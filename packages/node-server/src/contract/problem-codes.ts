@@ -1,5 +1,6 @@
 // Every refusal code of a game node, with its status, cause and advice. docs/reference/errors.md is made from them.
 // The client's types lead here, and the rest of server-kit would bring Node's types into a browser's project.
+import { CHANGED_MEANWHILE } from "@quorumbook/server-kit/edit-schemas";
 import * as kit from "@quorumbook/server-kit/problem";
 
 const LOOK_FOR_NODES = "Look for missing or slow nodes in `quorumbook status`.";
@@ -334,9 +335,10 @@ export const PROBLEMS = {
   preview_stale: {
     status: 409,
     title: "The preview no longer holds",
-    cause: "The book has changed since the preview. `previewHash` is that of a new one.",
+    cause: "Bets, cash-outs or the match have changed since the preview. `previewHash` is that of a new one.",
     advice: "Look at a new preview.",
   },
+  changed_meanwhile: CHANGED_MEANWHILE,
   membership_invalid: {
     status: 409,
     title: "The members do not allow this change",

@@ -15,6 +15,16 @@ const STATE_DETAILS: Readonly<Record<FixtureState, string>> = {
   postponed: "The fixture is postponed.",
 };
 
+const ENDED_REQUESTS = {
+  request_gone: ["gone", "The request was withdrawn, or has expired. Ask for a new one."],
+  request_outdated: ["outdated", "The request has ended, because its match has changed. Ask for a new one."],
+  request_replaced: ["replaced", "The request was made again since you read it. Look at it once more."],
+  request_refused: [
+    "refused",
+    "An admin has approved this request, and the book has refused it. The inbox says why.",
+  ],
+} as const;
+
 export function rejectionProblem(rejection: Rejection): Refusal {
   const problem = problemOf(rejection);
   const { leg } = rejection;
@@ -176,7 +186,8 @@ function problemOf(rejection: Rejection): Refusal {
     case "preview_stale":
       return {
         code,
-        detail: "The book has changed since the preview.",
+        detail:
+          "Bets, cash-outs or the match have changed since the preview. Check the new figures, and send the request again.",
         facts: { previewHash: rejection.previewHash },
       };
     case "house_underfunded":
@@ -242,6 +253,18 @@ function problemOf(rejection: Rejection): Refusal {
         code,
         detail:
           "This much profit can be paid only after the customer has requested it, and an admin has reviewed it. Look for this customer in the inbox.",
+      };
+    case "request_gone":
+    case "request_outdated":
+    case "request_replaced":
+    case "request_refused": {
+      const [requestEnded, detail] = ENDED_REQUESTS[code];
+      return { code: "forbidden", detail, facts: { requestEnded } };
+    }
+    case "request_done":
+      return {
+        code: "already_done",
+        detail: "An admin has approved this request already. Do not send it again.",
       };
     case "review_changed":
       return {

@@ -7,14 +7,18 @@
 import type { Book, Command, UserId } from "@quorumbook/betting-core";
 import { isRetry, useOfKey } from "@quorumbook/betting-core/internal";
 import { ProblemError } from "../contract/problem-codes.ts";
+import type { Origin } from "../security/second-person.ts";
 import { digestOfRequest, doneKey } from "./derived-keys.ts";
 import type { RouteRequest } from "./route-request.ts";
 
 /** Whether exactly this request was approved and done within the last day. features/approvals/entries.ts records that. */
 export function wasApproved(book: Book, request: RouteRequest, actor: UserId): boolean {
   const key = request.idempotencyKey;
-  if (key === null) return false;
-  const use = useOfKey(book, { actor, key: doneKey(key, digestOfRequest(request)) });
+  return key !== null && isDone(book, { by: actor, key, digest: digestOfRequest(request) });
+}
+
+export function isDone(book: Book, { by: actor, key, digest }: Origin): boolean {
+  const use = useOfKey(book, { actor, key: doneKey(key, digest) });
   return use?.type === "openAccount" && use.status === "accepted";
 }
 

@@ -6,6 +6,7 @@ import { lifeOf } from "../../src/features/approvals/watched.ts";
 import { GUARDED_LIST } from "../../src/features/guarded-list.ts";
 import { HOUR, MatchDay, RESULT } from "../support/match-day.ts";
 import { type Call, conforms, expectProblem, startMemoryNode } from "../support/memory-node.ts";
+import { withoutChecks } from "../support/without-checks.ts";
 
 const BANKROLL = ["/api/admin/bankroll", { amount: 500, reason: "More room" }] as const;
 const reason = "A wrong price";
@@ -52,7 +53,7 @@ it("repeats make one entry, which waits for a day, takes one press, and acts onc
   for (const who of [ANN, keyOf("read")]) expect(await first(who)).not.toHaveProperty("approval");
   expectProblem(await press(entry, ANN), 403, "forbidden");
   expect((await press(entry)).status).toBeLessThan(300);
-  expectProblem(await press(entry), 403, "forbidden");
+  expectProblem(await press(entry), 409, "already_done");
   expect([house() - before, (await inbox()).approvals]).toEqual([500, []]);
 });
 
@@ -267,6 +268,7 @@ it.for([
   "change of names",
   "push",
 ] as const)("no admin can watch a match without live scores before they approve the %s", async (what) => {
+  withoutChecks();
   const { day, ask, press } = await startWithBets();
   const early = await ask(what);
   await day.pass(HOUR + 1_000);
@@ -323,7 +325,7 @@ it("a route that does not say how long it waits ends with the match in its path,
     lifeOf("POST /api/admin/new", {}, {}, book),
     lifeOf(
       "POST /api/admin/seasons",
-      GUARDED_LIST.get("POST /api/admin/seasons"),
+      GUARDED_LIST.get("POST /api/admin/seasons")!,
       { body: { voidOpen: true } },
       book,
     ),
@@ -339,7 +341,7 @@ it("a result waits only until its match begins if one of its grades returns the 
   const lifeWith = (...grades: string[]) =>
     lifeOf(
       "POST /api/games/:id/settle",
-      GUARDED_LIST.get("POST /api/games/:id/settle"),
+      GUARDED_LIST.get("POST /api/games/:id/settle")!,
       { params: { id: 7 }, body: { grades } },
       book,
     );

@@ -91,13 +91,13 @@ it("results that were previewed together are recorded together, and their repeat
   }
 });
 
-it("a result whose preview is older than another leg's result is refused, also in a list", async () => {
+it("a result whose preview is older than another leg's result is recorded", async () => {
   const { day, previewed } = await start();
   await day.pass(2 * HOUR);
   const result = await previewed(2);
   await day.admin("POST", "/api/fixtures/1/facts", { facts });
   expect((await day.admin("POST", "/api/facts", { results: [result] })).body).toMatchObject({
-    items: [{ code: "preview_stale" }],
+    items: [{ fixture: { state: "final" } }],
   });
 });
 

@@ -4,6 +4,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { MatchDay } from "../support/match-day.ts";
 import { expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
+import { withoutChecks } from "../support/without-checks.ts";
 
 const reason = "A test";
 
@@ -50,6 +51,7 @@ it("one admin's prices pay the default limit at most, by singles and multiples t
 });
 
 it("two admins void a sale, and hear so if there is none", async () => {
+  withoutChecks();
   const { together, sell } = await openBook();
   await sell("bets/1");
   expect(

@@ -2,6 +2,7 @@
 import type { Book } from "@quorumbook/betting-core";
 import { REQUEST_LENGTH_MAX } from "@quorumbook/betting-core/internal";
 import { expect, it, vi } from "vitest";
+import { deskWith } from "../../../betting-core/test/contract/desk.ts";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
 import { closeEntry, fileRequest, takeEntry } from "../../src/features/approvals/entries.ts";
 import type { Approved } from "../../src/security/second-person.ts";
@@ -12,7 +13,7 @@ import type { Identity } from "../../src/security/identity.ts";
 import type { Services } from "../../src/services/all-services.ts";
 
 const entry = { id: 3, askedIndex: 8 };
-const ASKED = { method: "POST", path: "/api/unguarded", body: "" } as Approved;
+const ASKED = { method: "POST", path: "/api/unguarded", body: "", by: "ann", key: "a-key" } as Approved;
 const ANN = { userId: "ann", role: "admin" } as Identity;
 
 function start(outcome: object = { status: "accepted", ...entry }) {
@@ -21,7 +22,7 @@ function start(outcome: object = { status: "accepted", ...entry }) {
     return { outcome };
   });
   const services = {
-    machine: { book: { at: 0, rules: () => ({ currency: { code: "EUR", exponent: 2 } }) } },
+    machine: { book: deskWith().book },
     log: { now: () => 0 },
     protections: { all: () => [], routes: new Map() },
     gateway: { submit },
@@ -58,7 +59,7 @@ it("a request that the book or the log refuses has no entry, but a bug is not hi
 });
 
 it.each([
-  [{ code: "invalid_request", message: "It was withdrawn." }, "It was withdrawn."],
+  [{ code: "invalid_request", path: "id", message: "It was withdrawn." }, "It was withdrawn."],
   [{ code: "frozen" }, "The approval has ended."],
 ])("an approval ends if the book answers %j about its entry", async (rejection, detail) => {
   const { take } = start({ status: "rejected", rejection });
@@ -105,7 +106,7 @@ it.each<[string, object, object]>([
   ["POST /api/admin/seasons", {}, A_DAY],
   ["POST /api/admin/seasons", { voidOpen: true }, briefly()],
 ])("%s with %j waits only while waiting teaches nothing", (route, body, life) => {
-  expect(lifeOf(route, GUARDED_LIST.get(route), { params: { id: 1 }, body }, BOOK)).toEqual(life);
+  expect(lifeOf(route, GUARDED_LIST.get(route)!, { params: { id: 1 }, body }, BOOK)).toEqual(life);
 });
 
 it.each([

@@ -12,6 +12,7 @@ import {
   type MemoryNodeOptions,
   startMemoryNode,
 } from "../support/memory-node.ts";
+import { withoutChecks } from "../support/without-checks.ts";
 
 const [ANN, BOB] = [{ as: "admin" }, { as: "bob", role: "admin" }];
 const reason = "The league says so";
@@ -169,7 +170,7 @@ it("a half-time result stops only its half, and a decline leaves a trader's susp
   await day.kickOff(path);
   await ask(`${path}/facts`, { facts: { state: "halfTime", halfTime: [0, 0] } });
   expect([status(result), status(half)]).toEqual(["open", "suspended"]);
-  const request = await ask(`${path}/facts`, final(0, 0));
+  const request = await ask(`${path}/facts`, { facts: { ...final(0, 0).facts, halfTime: [0, 0] } });
   const setPrices = () => day.admin("PUT", `/api/games/${result}/prices`, { odds: [2, 3.5, 4] });
   await setPrices();
   await day.admin("POST", `${path}/resume`, { keepPrices: true });
@@ -181,6 +182,7 @@ it("a half-time result stops only its half, and a decline leaves a trader's susp
 });
 
 it("a game that staff suspend while its result waits stays suspended after a decline", async () => {
+  withoutChecks();
   const { node, day, ask, decline, status } = await start();
   const ids = [await node.openGame(), await node.openGame()];
   const requests = await Array.fromAsync(ids, (id) => ask(`/api/games/${id}/settle`, { winner: "opt1" }));
@@ -190,6 +192,7 @@ it("a game that staff suspend while its result waits stays suspended after a dec
 });
 
 it("an expired request holds until a person ends it, and staff see why", async () => {
+  withoutChecks();
   const { node, day, match, ask, requests, decline, withdraw, claim, inbox } = await afterWrongResult();
   await ask(`${match.path}/facts`, final(2, 1));
   const [needed, spare] = [await withdraw("cy", 9_001), await withdraw("di", 9_000)];
@@ -425,6 +428,12 @@ it("a member of staff cannot be credited", async () => {
   const { node, ask, approve } = await start();
   await node.get("/api/admin/inbox", { as: "tom", role: "trader" });
   expectProblem(
+    await node.post("/api/admin/users/tom/credit", { amount: 700, reason }, { ...ANN, key: freshKey() }),
+    400,
+    "invalid_request",
+  );
+  withoutChecks();
+  expectProblem(
     await approve(await ask("/api/admin/users/tom/credit", { amount: 700, reason })),
     400,
     "invalid_request",
@@ -470,6 +479,7 @@ it.each(["admin/bets/1/void", "fixtures/1/start", "fixtures/1/void-bets"])(
 it.each([10, 9])(
   "at version %i, an admin declines all of one author, after seeing what that frees",
   async (version) => {
+    withoutChecks();
     const { node, day, match, ask, requests, withdraw, claim, status, book } =
       await afterWrongResult(version);
     const coming = await day.open({ participants: ["Leeds", "Hull"] });

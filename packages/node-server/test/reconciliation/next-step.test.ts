@@ -12,8 +12,12 @@ const [NOTHING, PERSON] = ["nothing", "a person"];
 /** The next step for a cashier's report, and for a row of a statement. */
 function stepsFor(known: object, said: Partial<Movement>): string[] {
   const payment = { id: 1, userId: "ann", amount: 100, reference: null, decidedAt: 1, steps: [], ...known };
-  const book = { at: FINAL_AFTER_MS, findPayment: () => payment } as unknown as Book;
-  const movement: Movement = { reference: "new", amount: 100, status: "done", ...said };
+  const book = {
+    at: FINAL_AFTER_MS,
+    findPayment: (by: { reference?: string }) =>
+      (by.reference ?? payment.reference) === payment.reference ? payment : undefined,
+  } as unknown as Book;
+  const movement: Movement = { reference: "new", lastingId: "known", amount: 100, status: "done", ...said };
   return [undefined, STATEMENT].map((statement) => {
     const { command, conflict } = nextStep(book, movement, statement);
     return command?.type ?? (conflict === undefined ? NOTHING : PERSON);

@@ -6,6 +6,7 @@ import { GUARDED_ACTIONS } from "../../src/contract/route.ts";
 import { HOUR } from "../support/match-day.ts";
 import { type Answer, expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
 import { BOB, reason, Scene, type Write } from "./scene.ts";
+import { withoutChecks } from "../support/without-checks.ts";
 
 const TOKEN = `qbk_${"g".repeat(43)}`;
 const PROGRAM = { headers: { authorization: `Bearer ${TOKEN}` } };
@@ -65,6 +66,7 @@ it("a key belongs to its author", async () => {
 });
 
 it("a retry asks again while its request waits, after a decline, and after the book has refused it", async () => {
+  withoutChecks();
   const [write, key] = [bankroll(500), freshKey()];
   const { inboxId } = (await s.send(write, key)).body;
   expect((await s.send(write, key)).body).toMatchObject({ code: "second_person_required", inboxId });

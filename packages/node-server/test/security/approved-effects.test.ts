@@ -13,11 +13,13 @@ import {
   type MemoryNodeOptions,
   startMemoryNode,
 } from "../support/memory-node.ts";
+import { withoutChecks } from "../support/without-checks.ts";
 
 const reason = "A test";
 const FINAL = { state: "final", score: [2, 1] };
 
 async function start(rules: object = {}, more: MemoryNodeOptions = {}) {
+  withoutChecks();
   const node = await startMemoryNode({ secondPerson: ["settle", "void", "bankroll"], rules, ...more });
   onTestFinished(() => node.close());
   const day = new MatchDay(node);
@@ -258,6 +260,6 @@ it("every guarded route that takes a previewHash is bound to its preview", () =>
   const previewed = routes.filter(
     ([, { body, secondPerson }]) => secondPerson && JSON.stringify(body ?? {}).includes('"previewHash"'),
   );
-  expect(previewed.filter(([name]) => GUARDED_LIST.get(name).effect === undefined)).toEqual([]);
+  expect(previewed.filter(([name]) => GUARDED_LIST.get(name)!.effect === undefined)).toEqual([]);
   expect(previewed.length).toBeGreaterThan(3);
 });

@@ -8,6 +8,7 @@ import type { GuardedAction, RouteConfig } from "../../src/contract/route.ts";
 import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { type Call, expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
+import { withoutChecks } from "../support/without-checks.ts";
 
 const DEFAULT_LIMIT = 200_000;
 const MUCH = 20_000_000;
@@ -321,6 +322,7 @@ async function openBook(secondPerson: readonly GuardedAction[]) {
 }
 
 async function play(secondPerson: readonly GuardedAction[]) {
+  withoutChecks();
   const { node, day, loot, gain, moneyOf } = await openBook(secondPerson);
   const verdicts: Record<string, Verdict[]> = {};
   for (const [name, tries] of Object.entries(triesOf(day))) {

@@ -4,6 +4,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import type { GuardedAction } from "../../src/contract/route.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { expectProblem, startMemoryNode } from "../support/memory-node.ts";
+import { withoutChecks } from "../support/without-checks.ts";
 
 const ACTIONS: readonly GuardedAction[] = ["settle", "void", "bankroll"];
 const reason = "A test";
@@ -25,6 +26,7 @@ const GUARDED: readonly (readonly [GuardedAction, string, object])[] = [
 
 /** A node with one match that has begun, and one bet on it. */
 async function start(secondPerson: readonly GuardedAction[]) {
+  withoutChecks();
   const node = await startMemoryNode({ secondPerson });
   onTestFinished(() => node.close());
   const day = new MatchDay(node);

@@ -5,6 +5,7 @@ import type { Route } from "../../src/contract/route.ts";
 import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import { ROLES } from "../../src/security/roles.ts";
 import { startMemoryNode } from "../support/memory-node.ts";
+import { withoutChecks } from "../support/without-checks.ts";
 
 const node = await startMemoryNode({ secondPerson: ["settle"] });
 afterAll(() => node.close());
@@ -93,6 +94,7 @@ it("the rights name the routes that always need a second admin", async () => {
 });
 
 it("an admin approves each write of a cashier, also where their own would need nobody", async () => {
+  withoutChecks();
   const cass = { as: "cass", role: "cashier" };
   await node.get("/api/balance", { as: "ann" });
   await node.call("PUT", "/api/admin/rules", { as: "admin", body: { ...FIRST_CASHIER, reason: "r" } });

@@ -4,6 +4,15 @@ export { cleanText } from "./clean-text.ts";
 export { columnNames, placeAnswers, placeOfColumn, titleKey } from "./column-names.ts";
 export { decodeText, EncodingError, readEncoding } from "./decode-text.ts";
 export { csvText } from "./csv-text.ts";
+export {
+  changedMeanwhile,
+  changedPaths,
+  isGroup,
+  isSameValue,
+  type Seen,
+  valueAt,
+  withValue,
+} from "./edits.ts";
 export { filledLines } from "./filled-lines.ts";
 export { findDate } from "./find-date.ts";
 export { findGrid, type GridRow, likelyHeader } from "./find-grid.ts";

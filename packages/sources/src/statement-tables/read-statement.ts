@@ -49,7 +49,11 @@ export type MovementRow = Named &
     /** It counts as booked, although the file cannot tell it from an equal transfer. */
     readonly isAssumed?: boolean;
   };
-export type DoubtfulRow = Named & { readonly doubt: string };
+export type DoubtfulRow = Named & {
+  readonly doubt: string;
+  /** The only doubt is whether rows of its kind are money that came in. */
+  readonly awaitsKind?: true;
+};
 
 export interface StatementFile {
   /** The name of a known export. */

@@ -30,7 +30,14 @@ import { factsOf } from "../due/facts.ts";
 import { movesDue } from "../due/moves.ts";
 import { recordOfSingle } from "../due/read-single.ts";
 import { noteDecision } from "./post-moves.ts";
-import { beingDrawn, closedToVoids, excessOfVoiding, voidAll, type Voiding } from "./voiding.ts";
+import {
+  beingDrawn,
+  closedToVoids,
+  excessOfVoiding,
+  voidAll,
+  type Voiding,
+  voidingRefusal,
+} from "./voiding.ts";
 import { whatCanCount } from "./what-can-count.ts";
 import { type Part, partOf } from "../../kernel/keys/parts.ts";
 
@@ -66,7 +73,8 @@ export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; re
     ifArchived: "own",
     subjects: ({ betId }) => [{ betId }],
 
-    decide(state, command) {
+    hasTrial: true,
+    decide(state, command, trialAt) {
       const { type, actor, betId, reason, force, odds } = command;
       if (betId > state.bets.count) return { code: "bet_not_found", betId };
       const game = gameOfBet(state, betId);
@@ -81,7 +89,10 @@ export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; re
         return { code: "bet_closed", betStatus: status };
       const closed = odds === undefined ? undefined : closedToVoids(state, game);
       const refusal = closed ?? closedToVoidOf(state, betId) ?? oddsFault(game, stake, odds);
-      const audit = refusal ?? voidAll(state, voidingOf(state, game, command), force);
+      if (refusal !== undefined) return refusal;
+      const voiding = voidingOf(state, game, command);
+      if (trialAt !== undefined) return voidingRefusal(state, voiding, force) ?? 0;
+      const audit = voidAll(state, voiding, force);
       if ("code" in audit) return audit;
       noteDecision(state, betId, "void");
 

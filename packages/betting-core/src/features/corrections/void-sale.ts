@@ -13,7 +13,7 @@ import { factsOf } from "../due/facts.ts";
 import { movesDue } from "../due/moves.ts";
 import { recordOfSingle } from "../due/read-single.ts";
 import { noteDecision } from "./post-moves.ts";
-import { beingDrawn, excessOfVoiding, voidAll, type Voiding } from "./voiding.ts";
+import { beingDrawn, excessOfVoiding, voidAll, type Voiding, voidingRefusal } from "./voiding.ts";
 import { whatCanCount } from "./what-can-count.ts";
 
 /** Takes the prices of a bet's cash-outs back. If the game has a result by now, that result pays the bet at once. */
@@ -37,12 +37,15 @@ export const voidSale: Declaration<VoidSale, { readonly betId: BetId }> = {
   ifArchived: "own",
   subjects: ({ betId }) => [{ betId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { type, actor, betId, reason, force } = command;
     if (betId > state.bets.count) return { code: "bet_not_found", betId };
     if (!(betId >= 1) || whatCanCount(state, betId).cashOuts.length === 0) return { code: "no_cash_out" };
     const game = gameOfBet(state, betId);
     const { gameId, userId, status, payout } = betView(state, betId);
+    if (trialAt !== undefined)
+      return beingDrawn(state, game) ?? voidingRefusal(state, voidingOf(state, command), force) ?? 0;
     const audit = beingDrawn(state, game) ?? voidAll(state, voidingOf(state, command), force);
     if ("code" in audit) return audit;
     noteDecision(state, betId, "undoCashOuts");

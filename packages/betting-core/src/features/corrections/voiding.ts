@@ -134,11 +134,9 @@ export function voidAll(
 ): { readonly before: AuditFacts; readonly after: AuditFacts } | Rejection {
   const { counters, departures } = state;
   const { game, bets, moves, odds, publicReason, byStart } = voiding;
-  // A creator answers for no more than the subsidy. After the result, a void is tested against that result alone.
-  const isFunded = isSubsidised(state, game);
-  if (isFunded && game.result !== null) return { code: "wrong_status", gameStatus: game.status };
-  const excess = excessOfVoiding(state, voiding);
-  if (excess > 0 && (!force || isFunded)) return { code: "margin_exceeded", excess: trusted(excess) };
+  const refusal = voidingRefusal(state, voiding, force);
+  if (refusal !== undefined) return refusal;
+  const excess = force ? excessOfVoiding(state, voiding) : 0;
 
   const beyondMargin = excess === 0 ? 0 : excessOfVoiding(state, voiding, 0, reachOf(state, game));
   // The margin grows first. A refund can turn up a customer's debt, which lowers the free money that was just counted.
@@ -198,4 +196,13 @@ function placeReplacement(state: BookState, game: GameRecord, voided: number, od
     emitSettled(state, id);
   }
   state.emitBalance(account, game.result === null ? "refund" : "adjustment");
+}
+
+export function voidingRefusal(state: BookState, voiding: Voiding, force = false): Rejection | undefined {
+  const { game } = voiding;
+  // A creator answers for no more than the subsidy. After the result, a void is tested against that result alone.
+  const isFunded = isSubsidised(state, game);
+  if (isFunded && game.result !== null) return { code: "wrong_status", gameStatus: game.status };
+  const excess = force && !isFunded ? 0 : excessOfVoiding(state, voiding);
+  return excess > 0 ? { code: "margin_exceeded", excess: trusted(excess) } : undefined;
 }

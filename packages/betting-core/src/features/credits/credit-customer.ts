@@ -36,12 +36,14 @@ export const creditCustomer: Declaration<CreditCustomer, Booked> = {
   houseCause: "credit",
   subjects: ({ userId }) => [{ kind: "account", userId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { type, actor, userId, amount, reason } = command;
     const account = state.accounts.find(userId);
     if (account === 0) return invalid("userId", "has no account");
     if (reason.trim() === "") return invalid("reason", "must not be empty");
     if (amount > freeMoneyOf(state)) return underfunded(state, command);
+    if (trialAt !== undefined) return 0;
 
     const id = state.version < SINCE.creditReversals ? 0 : recordCredit(state, account, amount);
     const { row, before, after } = postCredit(state, account, CAUSE.credit, id, amount);

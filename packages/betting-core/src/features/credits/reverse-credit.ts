@@ -41,7 +41,8 @@ export const reverseCredit: Declaration<ReverseCredit, Booked> = {
   houseCause: "credit",
   subjects: ({ userId }) => [{ kind: "account", userId }],
 
-  decide(state, { type, actor, userId, creditId, amount, reason }) {
+  hasTrial: true,
+  decide(state, { type, actor, userId, creditId, amount, reason }, trialAt) {
     const { accounts, credits, at } = state;
     const account = accounts.find(userId);
     const credit = reversibleCredit(state, account, creditId);
@@ -50,6 +51,7 @@ export const reverseCredit: Declaration<ReverseCredit, Booked> = {
     if (amount > credit.left)
       return invalid("amount", `must not exceed the ${credit.left} minor units that are left of the credit`);
     if (amount > freeBalanceOf(state, account)) return tooLittleFree(state, account);
+    if (trialAt !== undefined) return 0;
 
     credits.put(creditId, { ...credit, left: credit.left - amount });
     const id = credits.add({ at, creditId, reason });

@@ -34,12 +34,14 @@ export const writeOff: Declaration<WriteOff, WrittenOff> = {
   houseCause: "adjustment",
   subjects: ({ userId }) => [{ kind: "account", userId }],
 
-  decide(state, { type, actor, userId, reason, debtMax = Number.POSITIVE_INFINITY }) {
+  hasTrial: true,
+  decide(state, { type, actor, userId, reason, debtMax = Number.POSITIVE_INFINITY }, trialAt) {
     const { accounts, counters } = state;
     const account = accounts.find(userId);
     if (account === 0) return invalid("userId", "has no account");
     const debt = 0 - state.balanceOf(account);
     if (debt > debtMax) return invalid("debtMax", `is ${debtMax}, but the debt has grown to ${debt}`);
+    if (trialAt !== undefined) return 0;
     credit(state, account);
     const balance = accounts.balance.get(account);
     if (balance < 0) {

@@ -13,10 +13,39 @@ import { type ApprovalRecord, lastsAt, MINUTES_15 } from "./approvals-table.ts";
 import { isOutdated } from "./stamp.ts";
 import { type Part, partOf } from "../../kernel/keys/parts.ts";
 
-const GONE = invalid("id", "The request was withdrawn, or has expired. Ask for a new one.");
-const OUTDATED = invalid("id", "The request has ended, because its match has changed. Ask for a new one.");
-const ASKED_AGAIN = invalid("id", "The request was made again since you read it. Look at it once more.");
-const DECIDED = invalid("id", "An admin has approved this request already.");
+/**
+ * Where a request stands. The first four are stored. An open one is `outdated` once its match has changed. A `superseded`
+ * one is done by an earlier asking that is still being carried out, and protects until then. An `expired` one is still
+ * there only because it protects.
+ */
+type Standing = ApprovalRecord["state"] | "outdated" | "superseded" | "expired" | "gone";
+
+/** The next state, or a refusal. A step that has no entry changes nothing. */
+type Move = "approved" | "refused" | "removed" | keyof typeof SENTENCES;
+
+/**
+ * A `press` is an approval of what the inbox shows. An approval in a header may be repeated, because its request runs
+ * under the same key and finds the first outcome. `finish` is in no row: it ends every request that is not done.
+ */
+const MOVES: Readonly<Record<Standing, { readonly [Step in "press" | DecideApproval["step"]]?: Move }>> = {
+  open: { press: "approved", approve: "approved", withdraw: "removed" },
+  outdated: { press: "request_outdated", approve: "request_outdated", withdraw: "removed" },
+  approved: { refuse: "refused" },
+  superseded: { press: "request_done", refuse: "refused" },
+  done: { press: "request_done" },
+  refused: { press: "request_refused", withdraw: "removed" },
+  expired: { press: "request_gone", approve: "request_gone", withdraw: "removed" },
+  gone: { press: "request_gone", approve: "request_gone" },
+};
+
+/** Before version 10, each of these refusals is `invalid_request`. */
+const SENTENCES = {
+  request_gone: "The request was withdrawn, or has expired. Ask for a new one.",
+  request_outdated: "The request has ended, because its match has changed. Ask for a new one.",
+  request_replaced: "The request was made again since you read it. Look at it once more.",
+  request_done: "An admin has approved this request already.",
+  request_refused: "An admin has approved this request already.",
+};
 
 /**
  * `approve` comes before the request itself is sent, and `finish` or `refuse` after its answer. The caller checks who may
@@ -79,36 +108,49 @@ function takeStep(state: BookState, command: DecideApproval): Rejection | number
     return Number(ended.length > 0);
   }
   const [place = 0, entry] = lasting.find(([, each]) => each.id === id) ?? [];
-  if (entry === undefined) return step === "approve" ? GONE : 0;
-  const isInTime = entry.expiresAt > at;
-  if (step === "approve") return isInTime ? approve(state, place, entry, command) : GONE;
-  const isUnderWay = entry.state === "approved" || (entry.state === "done" && entry.protects !== undefined);
-  if (step === "refuse") {
-    if (!isUnderWay) return 0;
-    approvals.put(place, { ...entry, state: "refused", ...present("refusal", refusal) });
-    return 1;
+  const move = moveOf(state, entry, command);
+  switch (move) {
+    case undefined:
+      return 0;
+    case "removed":
+      approvals.remove(place);
+      return 1;
+    case "refused":
+      approvals.put(place, { ...entry!, state: move, ...present("refusal", refusal) });
+      return 1;
+    case "approved": {
+      // An earlier asking runs under another key, so the latest must not be carried out as well. It protects until then.
+      const { request, protects, askedIndex } = entry!;
+      const superseded = { ...done(state, entry!), ...(protects && { request, protects }) };
+      approvals.put(place, command.askedIndex === askedIndex ? { ...entry!, state: move } : superseded);
+      return 1;
+    }
+    default:
+      return state.version < SINCE.approvalCodes ? invalid("id", SENTENCES[move]) : { code: move };
   }
-  if (isInTime && (isUnderWay || entry.state === "done")) return 0;
-  approvals.remove(place);
-  return 1;
 }
 
-function approve(
+function moveOf(
   state: BookState,
-  place: number,
-  entry: ApprovalRecord,
-  { askedIndex, fromInbox }: DecideApproval,
-): Rejection | number {
-  const isLatest = askedIndex === entry.askedIndex;
-  if (isOutdated(state, entry)) return OUTDATED;
-  if (fromInbox === true && (entry.state === "done" || entry.state === "refused")) return DECIDED;
-  if (fromInbox === true && !isLatest) return ASKED_AGAIN;
-  if (entry.state !== "open") return 0;
-  // An earlier asking runs under another key, so the latest must not be carried out as well. It protects until then.
-  const { request, protects } = entry;
-  const replaced = { ...done(state, entry), ...(protects && { request, protects }) };
-  state.approvals.put(place, isLatest ? { ...entry, state: "approved" } : replaced);
-  return 1;
+  entry: ApprovalRecord | undefined,
+  { step, fromInbox, askedIndex }: DecideApproval,
+): Move | undefined {
+  const standing = standingOf(state, entry, step);
+  if (step !== "approve" || fromInbox !== true) return MOVES[standing][step];
+  const isWaiting = standing === "open" || standing === "approved";
+  return isWaiting && askedIndex !== entry?.askedIndex ? "request_replaced" : MOVES[standing].press;
+}
+
+function standingOf(
+  state: BookState,
+  entry: ApprovalRecord | undefined,
+  step: DecideApproval["step"],
+): Standing {
+  if (entry === undefined) return "gone";
+  // A request that was approved in time can still be refused after its expiry.
+  if (entry.expiresAt <= state.at && step !== "refuse") return "expired";
+  if (isOutdated(state, entry)) return "outdated";
+  return entry.state === "done" && entry.protects !== undefined ? "superseded" : entry.state;
 }
 
 /** The row stays as long as an approval in a header can be repeated. */

@@ -44,7 +44,8 @@ export const setMarginMax: Declaration<SetMarginMax, Changed> = {
   ifArchived: "refused",
   subjects: ({ gameId, fixtureId = 0 }) => [gameId === undefined ? { fixtureId } : { gameId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { type, actor, gameId, fixtureId, marginMax, reason } = command;
     if (marginMax > AMOUNT_MAX) return invalid("marginMax", `must be 0 to ${AMOUNT_MAX}`);
     const games = gamesOf(state, command);
@@ -59,6 +60,7 @@ export const setMarginMax: Declaration<SetMarginMax, Changed> = {
     const moving = games.filter(({ text }) => text.pricing.marginMax !== marginMax);
     const isNew = fixtureId !== undefined && state.fixtureLimits.get(fixtureId) !== marginMax;
     if (moving.length === 0 && !isNew) return 0;
+    if (trialAt !== undefined) return 0;
 
     const before = { marginMax: Math.max(0, ...moving.map(limitOf)) };
     if (fixtureId !== undefined) state.fixtureLimits.put(fixtureId, marginMax);

@@ -36,6 +36,11 @@ import { onLadder } from "./odds-ladder.ts";
 const REFRESH_MS = 5_000;
 /** Prices in play outlast two missed rounds, such as those of an election. */
 const VALID_MS = 15_000;
+/**
+ * One in a million, in hundred-millionths. Late in a decided match, the whole margin falls on the outcomes that cannot
+ * happen any more, so a draw at 0–5 would be offered at odds of about 16.
+ */
+const CHANCE_IN_PLAY_MIN = 100;
 
 const fits = new WeakMap<FixtureModel, MatchModel | undefined>();
 
@@ -82,11 +87,15 @@ function pricesDue(state: BookState, fixture: FixtureRecord, at: number): SetPri
   const isOffered = markets.map(
     (game) => isBreak || at + waitMs < (modelEndOf(state, game) ?? Number.POSITIVE_INFINITY),
   );
+  const isHopeless = ({ chances }: MarketQuote, position: number): boolean =>
+    isInPlay && state.version >= SINCE.hopelessOutcomes && chances.wins[position]! < CHANCE_IN_PLAY_MIN;
   return markets.map(({ text, trading }, place) => ({
     type: "setPrices",
     actor: SYSTEM,
     gameId: trusted(text.id),
-    odds: prices[place]!.odds.map((odds) => (isOffered[place] ? onTick(odds ?? 0, text.pricing.tick) : 0)),
+    odds: prices[place]!.odds.map((odds, position) =>
+      isOffered[place] && !isHopeless(prices[place]!, position) ? onTick(odds ?? 0, text.pricing.tick) : 0,
+    ),
     ...(isInPlay && { validMs: VALID_MS }),
     ifPriceVersion: trading.priceVersion,
     ...(state.version >= SINCE.salesByWorth && { chances: prices[place]!.chances }),

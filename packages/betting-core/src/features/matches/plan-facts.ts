@@ -186,6 +186,7 @@ export function singlesHashOf(
   asked: Pick<RecordFacts, "fixtureId" | "facts" | "previewHash">,
   at: number,
 ): string | undefined {
+  if (state.version >= SINCE.termsInPreviews) return undefined;
   const plan = planFacts(state, { ...asked, reason: "a preview needs none" }, at);
   if ("code" in plan || factsHash(state, plan.fixture, asked.facts, plan.markets) !== asked.previewHash)
     return undefined;

@@ -54,7 +54,7 @@ export interface RecordFacts extends Envelope, Part, FromFeed, Explained {
   /** As given by `previewFacts`; settles only while it still holds. */
   readonly previewHash?: string;
   /**
-   * As given by `singlesHashOf`; while it holds, `previewHash` need not. Results that were previewed together need it,
+   * As given by `singlesHashOf`; while it holds, `previewHash` need not. Before version 10, results that were previewed together need it,
    * because each of them changes what the next does to a multiple. A repeat may have another, or none.
    */
   readonly singlesHash?: string;
@@ -108,22 +108,26 @@ export const recordFacts: Declaration<RecordFacts, FactsRecorded> = {
   ifArchived: "own",
   subjects: ({ fixtureId }) => [{ fixtureId, withTie: true }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { type, actor, fixtureId, reason } = command;
-    const plan = planFacts(state, command, state.at);
+    const plan = planFacts(state, command, trialAt ?? state.at);
     if ("code" in plan) return plan;
     const { fixture, facts, markets, isRepeat, isCorrection } = plan;
     const first = { fixtureId, changed: !isRepeat, ...gradingView(markets) };
     if (isRepeat) {
-      markListedResult(state, fixture, command, false);
+      if (trialAt === undefined) markListedResult(state, fixture, command, false);
       return { reference: 0, first };
     }
     const { previewHash, singlesHash } = command;
-    const holds = singlesHash !== undefined && singlesHash === factsHash(state, fixture, facts, []);
+    const holds =
+      state.version < SINCE.termsInPreviews &&
+      singlesHash !== undefined &&
+      singlesHash === factsHash(state, fixture, facts, []);
     const stale = stalePreview(holds ? undefined : previewHash, () =>
       factsHash(state, fixture, facts, markets),
     );
-    if (stale !== undefined) return stale;
+    if (stale !== undefined || trialAt !== undefined) return stale ?? 0;
 
     const before = {
       facts: fixture.facts === null ? null : factsText(fixture.facts),

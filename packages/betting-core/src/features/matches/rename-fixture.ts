@@ -43,7 +43,8 @@ export const renameFixture: Declaration<RenameFixture, FixtureAnswer> = {
   ifArchived: "own",
   subjects: ({ fixtureId }) => [{ fixtureId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { type, actor, fixtureId, reason } = command;
     const fixture = state.fixtures.get(fixtureId);
     if (fixture === undefined) return { code: "fixture_not_found", fixtureId };
@@ -55,6 +56,7 @@ export const renameFixture: Declaration<RenameFixture, FixtureAnswer> = {
       labelsFault(kinds, next.participants);
     if (wrong !== undefined) return wrong;
     if (next === fixture) return 0;
+    if (trialAt !== undefined) return 0;
     renameMarkets(state, fixture, next);
     state.fixtures.put(fixtureId, next);
     enterNames(state, fixtureId);

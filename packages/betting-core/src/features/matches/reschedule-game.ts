@@ -40,7 +40,8 @@ export const rescheduleGame: Declaration<RescheduleGame, GameChanged> = {
   ifArchived: "unchanged",
   subjects: ({ gameId }) => [{ gameId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     if (state.draws.get(command.gameId) !== undefined) return { code: "drawn_game" };
     const { type, gameId, actor, reason } = command;
     const game = state.games.get(gameId);
@@ -59,6 +60,7 @@ export const rescheduleGame: Declaration<RescheduleGame, GameChanged> = {
       return invalid(command.closesAt === undefined ? "startsAt" : "closesAt", "has passed");
     }
     if (holdOn(state, game)?.status === "closed") return { code: "wrong_status", gameStatus: "closed" };
+    if (trialAt !== undefined) return 0;
     const before = auditOf(game);
     const changed = moveGame(state, game, times, STOP.hand);
     if (fixture?.model !== undefined) state.fixtures.awaitingModel.add(fixture.id);

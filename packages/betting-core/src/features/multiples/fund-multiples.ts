@@ -28,12 +28,14 @@ export const fundMultiples: Declaration<FundMultiples, { readonly fund: MinorUni
   houseCause: "multiples",
   subjects: "book",
 
-  decide(state, { actor, amount, reason }) {
+  hasTrial: true,
+  decide(state, { actor, amount, reason }, trialAt) {
     if (amount === 0 || Math.abs(amount) > AMOUNT_MAX) {
       return invalid("amount", `must be 1 to ${AMOUNT_MAX}, or as much below 0`);
     }
     if (amount > 0 && amount > availableTo(state)) return underfunded(state, amount);
     if (amount < 0 && -amount > state.multiplesFund.free) return exceeded(state, amount);
+    if (trialAt !== undefined) return 0;
     state.multiplesFund.moveIn(amount, actor, reason);
     state.emitBook();
     return 0;

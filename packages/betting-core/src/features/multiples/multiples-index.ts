@@ -56,14 +56,22 @@ export class GameLegs {
   readonly freedLoads: number[] = [];
   /** This sum changes whenever one of them comes, goes, or gets other grades or another payout. */
   readonly mark = new DigestSum();
+  /** By position: a sum that changes when one of them comes, goes, is cashed out or is voided, but with no result. */
+  readonly terms: DigestSum[] = [];
 
   /** This many of them are in memory. */
   get held(): number {
     return this.ids.length - this.gone.size;
   }
 
+  termsOn(position: number): DigestSum {
+    while (this.terms.length <= position) this.terms.push(new DigestSum());
+    return this.terms[position]!;
+  }
+
   transfer(image: Image): void {
     image.all(this.ids, this.gone, this.sold, this.mark);
+    for (let at = 0, count = image.value(this.terms.length); at < count; at++) image.all(this.termsOn(at));
     this.unpaid = image.value(this.unpaid);
     const freed = this.freedLoads;
     for (let at = 0, count = image.value(freed.length); at < count; at++)
@@ -74,6 +82,7 @@ export class GameLegs {
 const hasher = new Hasher();
 /** What one change adds to the mark of each of its games. */
 const markChange = new DigestSum();
+const termsChange = new DigestSum();
 
 export class MultiplesIndex implements StoredIndex {
   readonly name = "the index of multiples";
@@ -133,7 +142,12 @@ export class MultiplesIndex implements StoredIndex {
       const ids = open.of(account).filter((id) => open.revisionOf(id) !== 0);
       add("account", account, [reserves.byAccount.get(account), ...ids]);
     });
-    for (const [game, { ids, gone, sold, held, unpaid, mark, freedLoads }] of this.byGame) {
+    for (const [game, { ids, gone, sold, held, unpaid, mark, terms, freedLoads }] of this.byGame) {
+      add(
+        "terms",
+        game,
+        terms.flatMap(({ low, high }) => [low, high]),
+      );
       add("game", game, [held, unpaid, mark.low, mark.high, ...freedLoads]);
       yield* eachOf(sold.all, (id) => add("sold", game, [id]));
       yield* eachRow(0, ids.length - 1, (place) => {
@@ -159,11 +173,15 @@ export class MultiplesIndex implements StoredIndex {
     markChange.reset();
     if (before !== undefined) markChange.remove(markOf(id, before));
     if (after !== undefined) markChange.add(markOf(id, after));
+    termsChange.reset();
+    if (before !== undefined) termsChange.remove(termsOf(id, before));
+    if (after !== undefined) termsChange.add(termsOf(id, after));
     const unpaid = unpaidOf(after) - unpaidOf(before);
     const sold = Number(isSold(after)) - Number(isSold(before));
-    for (const { game } of picksOf(multiple)) {
+    for (const { game, position } of picksOf(multiple)) {
       const legs = this.byGame.get(game)!;
       legs.mark.add(markChange);
+      legs.termsOn(position).add(termsChange);
       legs.unpaid += unpaid;
       if (sold > 0) legs.sold.add(id);
       if (sold < 0) legs.sold.remove(id);
@@ -252,6 +270,13 @@ function markOf(id: number, multiple: MultipleRecord): Hasher {
   for (const part of parts)
     for (const { picks } of part) for (const pick of picks) hasher.word(packedPick(pick));
   if (isSold(multiple) && status !== "cashedOut") hasher.integer(unsoldOf(multiple).stake);
+  return hasher.finish();
+}
+
+/** Stake, odds and picks never change, so the id stands for them. The price of a cash-out follows the results. */
+function termsOf(id: number, { isVoidedByHand, cashOuts }: MultipleRecord): Hasher {
+  hasher.start(TAG.preview).integer(id).word(Number(isVoidedByHand));
+  for (const { index, stake } of cashOuts) hasher.integer(index).integer(stake);
   return hasher.finish();
 }
 

@@ -32,7 +32,8 @@ export const voidMultipleSale: Declaration<VoidMultipleSale, { readonly multiple
   houseCause: null,
   subjects: ({ multipleId }) => [{ kind: "multiple", id: multipleId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { type, actor, multipleId, reason, force } = command;
     const multiple = state.multiples.held(multipleId);
     if (multiple === undefined) return { code: "bet_not_found", betId: trusted(multipleId) };
@@ -41,6 +42,7 @@ export const voidMultipleSale: Declaration<VoidMultipleSale, { readonly multiple
     if (multiple.cashOuts.length === 0) return { code: "no_cash_out" };
     const excess = excessOfUndoing(state, multiple);
     if (excess > 0 && force !== true) return { code: "margin_exceeded", excess: trusted(excess) };
+    if (trialAt !== undefined) return 0;
     undoMultipleSale(state, multipleId, command.publicReason);
     const now = state.multiples.held(multipleId)!;
     state.note(type, {

@@ -40,7 +40,8 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
   houseCause: null,
   subjects: ({ multipleId }) => [{ kind: "multiple", id: multipleId }],
 
-  decide(state, { type, actor, multipleId, reason, publicReason, force }) {
+  hasTrial: true,
+  decide(state, { type, actor, multipleId, reason, publicReason, force }, trialAt) {
     const multiple = state.multiples.held(multipleId);
     if (multiple === undefined) return { code: "bet_not_found", betId: trusted(multipleId) };
     const { account, status, payout, cost } = multiple;
@@ -53,6 +54,7 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
     const due = voided(state, multiple);
     const excess = shortfallAfter(state, multiple, due);
     if (excess > 0 && force !== true) return { code: "margin_exceeded", excess: trusted(excess) };
+    if (trialAt !== undefined) return 0;
     state.multiplesFund.add({
       paid: changeMultiple(state, multipleId, multiple, due, { reason: publicReason ?? null }),
     });

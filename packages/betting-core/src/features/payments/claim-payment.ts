@@ -83,7 +83,8 @@ export const claimPayment: Declaration<ClaimPayment, PaymentClaimed> = {
   houseCause: null,
   subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
-  decide(state, { type, actor, paymentId, by, providerReference: reference, holder, formerHolder }) {
+  hasTrial: true,
+  decide(state, { type, actor, paymentId, by, providerReference: reference, holder, formerHolder }, trialAt) {
     const payment = waitingWithdrawal(state, paymentId);
     if ("code" in payment) return payment;
     const { claim } = payment;
@@ -96,6 +97,7 @@ export const claimPayment: Declaration<ClaimPayment, PaymentClaimed> = {
     const changesHands = reference === undefined && isColleagues(kept?.holder, holder);
     if (changesHands && kept?.holder !== formerHolder) return CLAIMED;
     if (kept !== undefined && kept.reference === reference && !changesHands) return 0;
+    if (trialAt !== undefined) return 0;
     const next = {
       by: kept?.by ?? by,
       at: kept?.at ?? state.at,
@@ -127,13 +129,15 @@ export const releasePayment: Declaration<ReleasePayment, PaymentClaimed> = {
   houseCause: null,
   subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
-  decide(state, { type, actor, paymentId, reason, cause }) {
+  hasTrial: true,
+  decide(state, { type, actor, paymentId, reason, cause }, trialAt) {
     const payment = waitingWithdrawal(state, paymentId);
     if ("code" in payment) return payment;
     const userId = state.accounts.nameOf(payment.account);
     const { claim, ...unclaimed } = payment;
     const hold = standingHolds(payment).find((each) => each.cause === (cause ?? each.cause));
     if (hold !== undefined && claim?.reference === undefined) {
+      if (trialAt !== undefined) return 0;
       const holds = payment.holds!.map((each) =>
         each === hold ? { ...each, isReleased: true as const } : each,
       );
@@ -144,6 +148,7 @@ export const releasePayment: Declaration<ReleasePayment, PaymentClaimed> = {
     if (claim === undefined || cause !== undefined) return 0;
     // A cashier may be sending it at this moment.
     if (claim.by === "cashier" || claim.reference !== undefined) return CLAIMED;
+    if (trialAt !== undefined) return 0;
     storePayment(state, paymentId, unclaimed);
     state.note(type, { actor, userId, reason, before: { paymentId, by: claim.by } });
     return 1;

@@ -92,11 +92,13 @@ export const failPayment: Declaration<FailPayment, PaymentBooked> = {
   houseCause: null,
   subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { type, actor, paymentId, reason } = command;
     const payment = paymentToClose(state, command);
     if ("code" in payment) return payment;
     if (isClaimedByOther(payment, command)) return { code: "payment_claimed" };
+    if (trialAt !== undefined) return 0;
     takeStep(state, paymentId, payment, { state: "failed", amount: lastStepOf(payment).amount, reason });
     notePayment(state, type, actor, paymentId);
     return 1;

@@ -7,13 +7,23 @@ import { depositRefusal } from "../../kernel/accounts/deposit.ts";
 import { withdrawalRefusal } from "../../kernel/accounts/withdraw.ts";
 import type { Decided } from "../../kernel/apply/declaration.ts";
 import { someAmount } from "../../kernel/base/bytes/first-layouts.ts";
-import { fieldsOf, label, number, oneOf, optional, userId } from "../../kernel/base/bytes/layout.ts";
+import {
+  added,
+  fieldsOf,
+  flag,
+  label,
+  number,
+  oneOf,
+  optional,
+  userId,
+} from "../../kernel/base/bytes/layout.ts";
 import { CHARGEBACKS_MAX, DEPOSITS_MAX } from "../../kernel/base/money.ts";
 import { present } from "../../kernel/base/present.ts";
 import { invalid } from "../../kernel/base/rejected.ts";
 import type { Rejection, RejectionCode } from "../../kernel/base/rejections.ts";
 import type { MinorUnits, UserId } from "../../kernel/base/units.ts";
 import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { isIntegerIn } from "../../kernel/pricing/parameters.ts";
 import { closedAgain, isClosedForGood } from "./close-payment.ts";
 import { judgementOf } from "./hooks.ts";
@@ -33,6 +43,11 @@ export interface ConfirmPayment extends Envelope {
   readonly reference: string;
   /** This much really arrived, if that is not what the customer asked for. */
   readonly amount?: MinorUnits;
+  /**
+   * The deposit is credited already, and the reference names that same transfer. No money moves, and the reference can
+   * credit nothing later; from version 10 on.
+   */
+  readonly sameTransfer?: boolean;
 }
 
 /** Requests and confirms a payment in one entry, under every rule. It is tested like a customer's own request. */
@@ -50,25 +65,40 @@ export const confirmPayment: Declaration<ConfirmPayment, PaymentBooked> = {
   type: "confirmPayment",
   since: 3,
   actor: "any",
-  body: fieldsOf({ paymentId: number, reference: providerReference, amount: optional(someAmount) }),
+  body: fieldsOf({
+    paymentId: number,
+    reference: providerReference,
+    amount: optional(someAmount),
+    sameTransfer: added(SINCE.matchedTransfers, flag),
+  }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
   houseCause: null,
   subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { type, actor, paymentId, reference } = command;
     const known = confirmedOrRefused(state, command);
     if (known !== undefined) return known;
     const payment = state.payments.inMemory(paymentId) as PaymentRecord;
     const last = lastStepOf(payment);
     const { amount = last.amount } = command;
+    if (command.sameTransfer === true) {
+      if (amount !== last.amount) return invalid("amount", `must be the ${last.amount} that were credited`);
+      if (trialAt !== undefined) return 0;
+      state.references.add(reference, paymentId);
+      const after = { paymentId, amount, reference, sameTransferAs: last.reference! };
+      state.note(type, { actor, userId: state.accounts.nameOf(payment.account), after });
+      return paymentId;
+    }
     if (payment.kind === "withdrawal" && amount !== last.amount)
       return invalid("amount", `of a withdrawal cannot change; it is ${last.amount}`);
     const isDeposit = payment.kind === "deposit";
     if (isDeposit && state.counters.deposits + amount > DEPOSITS_MAX)
       return invalid("amount", "is more than the book can hold");
+    if (trialAt !== undefined) return 0;
     const own = last.state === "requested" ? last.amount : 0;
     const breach = isDeposit ? depositRefusal(state, payment.account, amount, own)?.code : undefined;
     takeStep(state, paymentId, payment, {
@@ -103,7 +133,8 @@ export const enterPayment: Declaration<EnterPayment, PaymentBooked> = {
   houseCause: null,
   subjects: ({ userId }) => [{ kind: "account", userId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { type, actor, userId, kind, amount, reference, reason } = command;
     const known = confirmedOrRefused(state, command);
     if (known !== undefined) return known;
@@ -111,6 +142,7 @@ export const enterPayment: Declaration<EnterPayment, PaymentBooked> = {
     if (account === 0) return invalid("userId", "has no account");
     const refusal = REFUSALS[kind](state, account, amount);
     if (refusal !== undefined) return refusal;
+    if (trialAt !== undefined) return 0;
     const id = openPayment(state, account, kind, {
       state: "confirmed",
       amount,
@@ -169,6 +201,11 @@ export function confirmedOrRefused(
   if (command.type === "enterPayment") return undefined;
   const payment = payments.get(command.paymentId) as PaymentRecord;
   const now = lastStepOf(payment).state;
+  if (command.sameTransfer === true) {
+    if (payment.kind !== "deposit" || now !== "confirmed")
+      return invalid("sameTransfer", "is only for a deposit that is credited");
+    return isClosedForGood(state, payment) ? { code: "payment_closed", paymentState: now } : undefined;
+  }
   const isLate = payment.kind === "deposit" && now !== "confirmed" && !isClosedForGood(state, payment);
   return now === "requested" || isLate ? undefined : { code: "payment_closed", paymentState: now };
 }

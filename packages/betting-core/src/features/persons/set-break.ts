@@ -74,7 +74,8 @@ export const liftBreak: Declaration<LiftBreak, Changed> = {
   houseCause: null,
   subjects: ({ userId }) => [{ kind: "account", userId }],
 
-  decide(state, { type, actor, userId, by, until, keepUntil, reason }) {
+  hasTrial: true,
+  decide(state, { type, actor, userId, by, until, keepUntil, reason }, trialAt) {
     const account = state.accounts.find(userId);
     const running = breaksOn(state, account, state.at).find((each) => each.by === by);
     if (running === undefined)
@@ -82,6 +83,7 @@ export const liftBreak: Declaration<LiftBreak, Changed> = {
     if (running.until !== until) return invalid("until", "is not the end that the break has now");
     if (keepUntil !== undefined && (keepUntil <= state.at || keepUntil >= until))
       return invalid("keepUntil", "must be in the future, and before the end of the break");
+    if (trialAt !== undefined) return 0;
     const { since = state.at } = running;
     const kept: Break | undefined =
       keepUntil === undefined

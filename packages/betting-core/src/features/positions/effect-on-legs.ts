@@ -1,10 +1,11 @@
-// What results would do to the multiples that have picked their games. Previews show it, and their hash covers it.
+// What results would do to the multiples that have picked their games. Previews show it.
 
 import type { BookState } from "../../all-features/book-state.ts";
 import { IdSet } from "../../kernel/base/columns/id-set.ts";
 import type { Hasher } from "../../kernel/base/hash/hasher.ts";
 import { type MinorUnits, trusted } from "../../kernel/base/units.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
+import { gradesUnder } from "../../kernel/settlement/decision.ts";
 import type { Grade } from "../../kernel/settlement/grade.ts";
 import { type Due, dueOf } from "../due/due.ts";
 import { factsOf } from "../due/facts.ts";
@@ -50,10 +51,31 @@ export function* effectOnLegs(state: BookState, results: Results): Steps<Multipl
 }
 
 /**
- * Feeds the hasher with the effect, if there is any. For a few multiples that is what each owner gains. For many it is
- * all that this depends on, in constant time, so a result elsewhere may then outdate a preview without need.
+ * Feeds the hasher with the terms of the multiples that the results reach, in constant time. The results of their other
+ * legs are left out. Each of those has an approval of its own, and with them in the hash, every approved result would
+ * outdate all waiting ones that share a multiple with it.
  */
 export function hashEffectOnLegs(state: BookState, hasher: Hasher, results: Results): Hasher {
+  if (state.version < SINCE.termsInPreviews) return hashGains(state, hasher, results);
+  for (const [id, grades] of results) {
+    const terms = state.multiplesIndex.byGame.get(id)?.terms ?? [];
+    const game = state.games.get(id)!;
+    const present = game.result === null ? [] : gradesUnder(game, game.result);
+    // A correction does not stop the cash-out of a multiple whose pick keeps its grade, so that must not outdate it.
+    const reached = [...terms.entries()].filter(
+      ([position, { low, high }]) => (low | high) !== 0 && grades[position] !== present[position],
+    );
+    if (reached.length === 0) continue;
+    hasher.word(id);
+    for (const [position, { low, high }] of reached) hasher.word(position).word(low).word(high);
+    for (const { outcome } of game.withdrawn) hasher.word(outcome);
+    for (const { from, until } of state.voidedSpans.get(id) ?? []) hasher.text(`${from} ${until}`);
+  }
+  return hasher;
+}
+
+/** Before version 10: for a few multiples what each owner gains, and for many all that this depends on. */
+function hashGains(state: BookState, hasher: Hasher, results: Results): Hasher {
   if (state.version < SINCE.positions) return hasher;
   const { byGame, queue } = state.multiplesIndex;
   const lists = [...results.keys()].flatMap((game) => byGame.get(game) ?? []);

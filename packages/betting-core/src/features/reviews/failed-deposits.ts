@@ -84,9 +84,11 @@ export const decideDeposit: Declaration<DecideDeposit, Changed> = {
   houseCause: null,
   subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
-  decide(state, { type, actor, paymentId, reference, reason }) {
+  hasTrial: true,
+  decide(state, { type, actor, paymentId, reference, reason }, trialAt) {
     let payment = state.payments.reviews.get(paymentId);
     if (payment?.kind !== "deposit") return { code: "review_changed" };
+    if (trialAt !== undefined) return 0;
     const userId = state.accounts.nameOf(payment.account);
     const { amount, reference: credited } = lastStepOf(payment);
     if (reference !== undefined) {

@@ -37,7 +37,8 @@ export const joinTeams: Declaration<JoinTeams, Changed> = {
   houseCause: null,
   subjects: "book",
 
-  decide(state, { type, actor, teamId, otherId, name = "", reason }) {
+  hasTrial: true,
+  decide(state, { type, actor, teamId, otherId, name = "", reason }, trialAt) {
     const { teams } = state;
     const team = teams.mainOf(teamId);
     if (team === undefined) return invalid("teamId", "is not the id of a team");
@@ -53,6 +54,7 @@ export const joinTeams: Declaration<JoinTeams, Changed> = {
     if (meeting !== undefined) return invalid(path, `is an opponent of ${team.name}, in ${meeting.ref}`);
     const crowded = roomFault(teams, team, other === undefined ? 1 : namesOf(teams, other).length, path);
     if (crowded !== undefined) return crowded;
+    if (trialAt !== undefined) return 0;
     const joined = other ?? teams.add({ sport, name, ...key });
     if (joined === undefined) return TABLE_FULL;
     joinNames(teams, team, joined);

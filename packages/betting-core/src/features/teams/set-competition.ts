@@ -34,7 +34,8 @@ export const setCompetition: Declaration<SetCompetition, Changed> = {
   houseCause: null,
   subjects: "book",
 
-  decide(state, { type, actor, sport, name, sameAs, reason }) {
+  hasTrial: true,
+  decide(state, { type, actor, sport, name, sameAs, reason }, trialAt) {
     const { competitions } = state;
     if (name === "") return invalid("name", "must not be empty");
     const key = competitionKeyOf(name);
@@ -48,6 +49,7 @@ export const setCompetition: Declaration<SetCompetition, Changed> = {
     const more = known === undefined ? 1 : namesOf(competitions, known).length;
     const crowded = main && roomFault(competitions, main, more, "sameAs");
     if (crowded !== undefined) return crowded;
+    if (trialAt !== undefined) return 0;
     const row = known ?? competitions.add({ sport, name, ...key });
     if (row === undefined) return TABLE_FULL;
     const factsOf = (other: NameRecord | undefined) => ({ competition: name, sameAs: other?.name ?? null });

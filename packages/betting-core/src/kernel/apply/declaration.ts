@@ -104,15 +104,19 @@ export interface Decisions<State, Command extends AnyCommand, Answer, Audited ex
     | HouseMovement["cause"]
     | null
     | ((state: State, row: AuditRow) => HouseMovement | undefined);
+  /** Whether `decide` returns before its first change if it gets `trialAt`. A trial runs outside the log. */
+  readonly hasTrial?: true;
   /**
    * Checks the command, changes the book and writes the audit log. A refusal must change nothing.
    *
+   * @param trialAt given only with `hasTrial`: somebody asks whether the command would be refused at that time
    * @returns a refusal, or the number that `answer` needs. The number is hashed. It may come with a first answer, if
    * that is costly to make twice or says more than a repeat can. It is "waiting" if a later tick decides the command.
    */
   decide(
     state: State,
     command: Command,
+    trialAt?: number,
   ): Rejection | number | "waiting" | { readonly reference: number; readonly first: Answer };
   /** Makes the first answer and every repeat of it, so the two cannot differ. */
   answer(state: State, command: Command, decided: Decided): Answer;

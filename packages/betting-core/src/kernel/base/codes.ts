@@ -187,6 +187,11 @@ export const REQUEST_RESULTS = [
   "review_required",
   "review_changed",
   "given_up",
+  "request_gone",
+  "request_outdated",
+  "request_replaced",
+  "request_done",
+  "request_refused",
 ] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
 export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =

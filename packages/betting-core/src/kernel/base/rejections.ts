@@ -119,6 +119,12 @@ type Reason =
   | { readonly code: "review_required" }
   /** The review has ended, or is about more profit than the approval names. */
   | { readonly code: "review_changed" }
+  /** A request for a second admin cannot be approved: see decide-approval.ts. */
+  | { readonly code: "request_gone" }
+  | { readonly code: "request_outdated" }
+  | { readonly code: "request_replaced" }
+  | { readonly code: "request_done" }
+  | { readonly code: "request_refused" }
   /** The customer has 10 payments that wait, or has made 50 requests in 24 hours. */
   | { readonly code: "too_many_payments" }
   /** The book has no rule `allowance`, or `payments` is not `none`. */

@@ -280,6 +280,14 @@ export const SINCE = {
   holds: 10,
   /** A sender can close the key of a request that has not arrived. The parts of a request name its key. */
   givingUp: 10,
+  /** The preview of a result covers the terms of each multiple, and not the results of its other legs. */
+  termsInPreviews: 10,
+  /** Each refusal of an approval has a code. */
+  approvalCodes: 10,
+  /** A deposit that was confirmed by hand can get the reference of its transfer as a second one. */
+  matchedTransfers: 10,
+  /** In play, the model does not offer an outcome whose chance is below one in a million. */
+  hopelessOutcomes: 10,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -43,6 +43,12 @@ function refusalBySubject(
   const game = state.games.get(gameId);
   const account = state.accounts.find(command.actor);
   switch (code) {
+    case "request_gone":
+    case "request_outdated":
+    case "request_replaced":
+    case "request_done":
+    case "request_refused":
+      return { code };
     case "drawn_game":
     case "idempotency_conflict":
     case "given_up":

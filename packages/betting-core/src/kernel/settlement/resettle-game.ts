@@ -56,7 +56,8 @@ export const resettleGame: KernelDeclaration<ResettleGame, GameSettled> = {
   ifArchived: "own",
   subjects: ({ gameId }) => [{ gameId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { gameId } = command;
     const refusal = resultRefusal(state, gameId);
     if (refusal !== undefined) return refusal;
@@ -73,6 +74,7 @@ export const resettleGame: KernelDeclaration<ResettleGame, GameSettled> = {
       return { reference: 0, first: { gameId, changed: false, ...settlement } };
     const stale = stalePreview(command.previewHash, () => previewHashOf(state, game, result));
     if (stale !== undefined) return stale;
+    if (trialAt !== undefined) return 0;
 
     const reversed = paidUnder(state, game, replaced);
     giveResult(state, game, result, settlement.paid - reversed);

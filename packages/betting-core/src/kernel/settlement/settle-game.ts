@@ -42,13 +42,19 @@ export const settleGame: KernelDeclaration<SettleGame, GameSettled> = {
   ifArchived: "unchanged",
   subjects: ({ gameId }) => [{ gameId }],
 
-  decide: (state, command) => resultRefusal(state, command.gameId) ?? settle(state, command),
+  hasTrial: true,
+  decide: (state, command, trialAt) =>
+    resultRefusal(state, command.gameId) ?? settle(state, command, trialAt),
   answer: gameSettled,
   refusal: verdictRefusal,
 };
 
 /** Settles any closed game, also one whose result nobody may choose. */
-export function settle(state: KernelState, command: SettleGame): ReturnType<typeof settleGame.decide> {
+export function settle(
+  state: KernelState,
+  command: SettleGame,
+  trialAt?: number,
+): ReturnType<typeof settleGame.decide> {
   const { gameId } = command;
   const game = state.games.get(gameId);
   if (game === undefined) return { code: "game_not_found", gameId };
@@ -63,7 +69,7 @@ export function settle(state: KernelState, command: SettleGame): ReturnType<type
   }
   if (game.status !== "closed") return { code: "wrong_status", gameStatus: game.status };
   const stale = stalePreview(command.previewHash, () => previewHashOf(state, game, result));
-  if (stale !== undefined) return stale;
+  if (stale !== undefined || trialAt !== undefined) return stale ?? 0;
 
   const settlement = settlementOf(state, game, result);
   const { paid } = settlement;

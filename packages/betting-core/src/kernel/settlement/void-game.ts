@@ -43,13 +43,15 @@ export const voidGame: KernelDeclaration<VoidGame, GameChanged> = {
   ifArchived: "unchanged",
   subjects: ({ gameId }) => [{ gameId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { gameId } = command;
     const game = state.games.get(gameId);
     if (game === undefined) return { code: "game_not_found", gameId };
     if (game.status === "settled") return { code: "wrong_status", gameStatus: game.status };
     const type = "voidGame";
     if (game.status === "voided") return 0;
+    if (trialAt !== undefined) return 0;
 
     const before = game.status;
     giveVoid(state, gameId);

@@ -23,7 +23,7 @@ export interface StoredIndex extends Transferable {
 
 const KERNEL = "kernel";
 /** Raise the number when an index changes its layout or meaning. Other releases then rebuild theirs. */
-const INDEXES = "indexes 1";
+const INDEXES = "indexes 2";
 
 /** O(pages). */
 export function saveImages(state: KernelState): Images {

@@ -1,4 +1,5 @@
 // The old and new values of settings, each with its unit. The name of a field says which unit it has.
+import { isGroup } from "@quorumbook/server-kit/text";
 import type { Scene, Value } from "./guarded.ts";
 
 const MONEY = /(?:Max|Min|Stake)$|^(?:amount|margin|bankroll)$/;
@@ -25,6 +26,9 @@ const NAMES: Readonly<Record<string, string>> = {
   shareBp: "Share of a market's cap that one bet may take",
   stakeMax: "Largest stake",
   stakeMin: "Smallest stake",
+  marginMax: "Liability limit",
+  startsAt: "Start",
+  closesAt: "Close of betting",
 };
 
 /** A null in `after` turns its setting off. */
@@ -34,10 +38,12 @@ export function changedValues(scene: Scene, after: object, before: object = {}, 
     const name = `${path}${field}`;
     if (isGroup(value) && Object.keys(value).length > 0)
       return changedValues(scene, value, isGroup(old) ? old : {}, `${name}.`);
-    return [
-      [NAMES[name] ?? capitalised(wordsOf(name)), textOf(scene, field, value), textOf(scene, field, old)],
-    ];
+    return [[nameOf(name), textOf(scene, field, value), textOf(scene, field, old)]];
   });
+}
+
+export function nameOf(path: string): string {
+  return NAMES[path] ?? capitalised(wordsOf(path));
 }
 
 export function textOf(scene: Scene, field: string, value: unknown): string {
@@ -50,6 +56,7 @@ export function textOf(scene: Scene, field: string, value: unknown): string {
     );
     return parts.join(", ") || "the defaults";
   }
+  if (typeof value === "string" && field.endsWith("At")) return scene.time(value);
   if (typeof value !== "number")
     return field === "confirmResults" ? wordsOf(value as string) : (value as string);
   if (field.endsWith("Bp")) return `${value / 100} %`;
@@ -66,8 +73,4 @@ function wordsOf(name: string): string {
 
 function capitalised(text: string): string {
   return text.replace(/^./, (first) => first.toUpperCase());
-}
-
-function isGroup(value: unknown): value is object {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -27,6 +27,8 @@ export function guardedRoutes({ protections }: BookServices): ReadonlyMap<string
 export interface Guarded<Request> {
   /** With `secondPerson: "ifRisky"`, this says whether the request needs two admins. */
   readonly risks?: (request: Request, situation: Situation) => Risks;
+  /** Every request has a risk under every word of the setting, so a button can ask for approval at once. */
+  readonly isAlwaysRisky?: true;
   /**
    * How long a request waits for its second admin, who could otherwise watch the match and approve only what suits a friend.
    * By default, it waits until the match in its path begins, and for 15 minutes if the path names none.
@@ -44,6 +46,15 @@ export interface Guarded<Request> {
     services: BookServices,
     call: Scene["call"],
   ) => Effect | undefined | Promise<Effect | undefined>;
+  /** The figures that the hash in its effect covers, by their names. */
+  readonly basis?: (request: Request, scene: Scene) => Readonly<Record<string, string>>;
+  /**
+   * Throws the refusal that the request would get now, so that it is not filed: see checks.ts. A list has none, because
+   * the book refuses its items one by one.
+   */
+  readonly check?: (request: Request, scene: Scene) => void | Promise<void>;
+  /** The provider's reference that it would use up. Two requests with the same one cannot both move money. */
+  readonly reference?: (request: Request) => string;
   /** A route without it submits one command, under the request's own key. */
   readonly keys?: (request: Request, key: string, digest: string) => Keys;
   /** The body that the inbox stores, if the log must not keep all of it. */

@@ -20,10 +20,16 @@ export async function orRefusal<Value>(read: () => Value | Promise<Value>): Prom
   try {
     return await read();
   } catch (error) {
-    if (error instanceof ProblemError && [400, 404, 409, 422].includes(PROBLEMS[error.refusal.code].status))
-      return error.refusal.detail;
+    if (isRefusalOfBook(error)) return error.refusal.detail;
     throw error;
   }
+}
+
+/** Any other error says nothing about the request, such as that of a node without a leader. */
+export function isRefusalOfBook(error: unknown): error is ProblemError {
+  return (
+    error instanceof ProblemError && [400, 403, 404, 409, 422].includes(PROBLEMS[error.refusal.code].status)
+  );
 }
 
 export function wouldRefuse(reason: string, subject = "this"): string {

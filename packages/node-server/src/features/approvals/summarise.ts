@@ -1,9 +1,10 @@
 // The one summary of a request. Its author's dialog, the inbox and `quorumbook approve` all show these sentences.
 import type { UserId } from "@quorumbook/betting-core";
 import { inSlices } from "@quorumbook/server-kit";
+import type { Refusal } from "../../contract/problem-codes.ts";
 import type { Summary } from "../inbox/contract.ts";
 import type { Scene, Value } from "./guarded.ts";
-import { counted } from "./lookups.ts";
+import { counted, isRefusalOfBook, wouldRefuse } from "./lookups.ts";
 import type { GuardedRequest } from "./read-request.ts";
 
 /** A summary lists so many customers and values. Its sums cover all. */
@@ -20,11 +21,16 @@ interface Change {
 
 /** @param seesBalances a trader learns what each customer gains or loses, but not what they have */
 export async function summarise(
-  { declared, parts }: GuardedRequest,
+  request: GuardedRequest,
   scene: Scene,
   seesBalances: boolean,
+  rivals: readonly string[],
 ): Promise<Summary> {
-  const draft = await scene.services.archiveAccess.read(() => declared.summary(parts, scene));
+  const { declared, parts } = request;
+  const refusal = await refusalOf(request, scene);
+  const whole = await scene.services.archiveAccess.read(() => declared.summary(parts, scene));
+  const isVoid = refusal !== undefined && !isMendable(refusal);
+  const draft = isVoid ? { ...whole, gains: new Map<UserId, number>(), notes: [] } : whole;
   const changes: Change[] = [];
   for await (const [userId, change] of inSlices(draft.gains ?? [])) {
     const balance = scene.book.account(userId)?.balance ?? 0;
@@ -66,13 +72,33 @@ export async function summarise(
         " ",
       ),
     })),
+    ...(refusal && { refusal: refusal.detail }),
     warnings: sentencesIn([
+      refusal && wouldRefuse(refusal.detail),
+      ...rivals,
       debts.count > 0 &&
         `It leaves ${counted(debts.count, "customer")} with new debts of ${scene.money(debts.amount)}.`,
       ...warnings,
     ]),
     ...(previewHashes && { previewHashes: [...previewHashes] }),
   };
+}
+
+/** A stale request is no refused one here: its summary has the new figures, with which it can be made again. */
+async function refusalOf({ declared, parts }: GuardedRequest, scene: Scene): Promise<Refusal | undefined> {
+  try {
+    await scene.services.archiveAccess.read(() => declared.check?.(parts, scene));
+    return undefined;
+  } catch (error) {
+    if (!isRefusalOfBook(error)) throw error;
+    return error.refusal.code === "preview_stale" ? undefined : error.refusal;
+  }
+}
+
+/** With `force`, with a reason, or once its market is closed, the request would do what its figures say. */
+function isMendable({ code, facts }: Refusal): boolean {
+  const isOpen = code === "wrong_status" && ["open", "suspended"].includes(facts?.["gameStatus"] as string);
+  return isOpen || code === "margin_exceeded" || code === "already_settled";
 }
 
 /** Adds up the amounts above 0. */

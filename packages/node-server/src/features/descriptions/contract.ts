@@ -1,12 +1,14 @@
 // The routes for what a game's page shows beside the odds: its description, and what others have bet.
 
 import { ADDITIONS_MAX, DESCRIPTION_MAX } from "@quorumbook/betting-core/internal";
+import { IfUnchanged } from "@quorumbook/server-kit/edit-schemas";
 import { Type } from "typebox";
 import { IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { Amount, closed, Count, Odds, OutcomeKey, Time } from "../../contract/scalars.ts";
 
 const DescriptionBody = closed({
+  ifUnchanged: IfUnchanged,
   text: Type.String({
     maxLength: DESCRIPTION_MAX,
     pattern: "^[^\\u0000-\\u0008\\u000b\\u000c\\u000e-\\u001f\\u007f]*$",

@@ -7,26 +7,22 @@ import { changedValues } from "../approvals/changed-values.ts";
 import { ofItems } from "../approvals/earlier-write.ts";
 import { asPreviewed, onlyTheHash } from "../approvals/effects.ts";
 import type { Draft, GuardedRoutes, Scene, Value } from "../approvals/guarded.ts";
-import {
-  counted,
-  gainsOf,
-  labelOf,
-  marketName,
-  oddsText,
-  orRefusal,
-  wouldRefuse,
-} from "../approvals/lookups.ts";
+import { counted, gainsOf, labelOf, marketName, oddsText, orRefusal } from "../approvals/lookups.ts";
 import { firstOf, HIGH_LIMIT, OLD_PRICES } from "../approvals/risks.ts";
 import { A_DAY, briefly, ofGame, untilItBegins } from "../approvals/watched.ts";
 import type { GAME_ROUTES } from "./contract.ts";
 import { withPricing } from "./game-command.ts";
 import { gameNotFound } from "./game-now.ts";
-import { asDeducted, houseNote, priceValues, runnerDraft, wholeRace } from "./market-drafts.ts";
+import { asDeducted, basisOf, houseNote, priceValues, runnerDraft, wholeRace } from "./market-drafts.ts";
 import { previewResult } from "./preview-result.ts";
 import { openingRisk, priceRisk } from "./price-risks.ts";
 import { gradesText } from "./result-text.ts";
 import type { VerdictRequest } from "./schemas.ts";
 import { verdict } from "./verdict.ts";
+import { requirePreviewed, tryCommand } from "../approvals/checks.ts";
+import { merged, refuseChanged } from "../edits/edit.ts";
+import { previewWithdrawal } from "./preview-withdrawal.ts";
+import { rescheduling, timesEdit } from "./times-edit.ts";
 
 interface AskedVerdict {
   readonly params: { readonly id: number };
@@ -71,12 +67,12 @@ export const GUARDED_GAMES: GuardedRoutes<typeof GAME_ROUTES> = {
     }),
   },
   "POST /api/games/:id/void": {
+    check: ({ params, body }, scene) => tryCommand(scene, "voidGame", { gameId: gameId(params.id), ...body }),
     stops: ownGame,
     holds: null,
     async summary({ params: { id } }, scene) {
       const draft = { title: "Void a market", subject: marketName(scene, id) };
-      if (scene.book.game(gameId(id))?.status === "settled")
-        return { ...draft, warnings: [wouldRefuse("The market is settled. Correct its result instead.")] };
+      if (scene.book.game(gameId(id))?.status === "settled") return draft;
       const gains = await gainsOf(scene, { type: "verdict", gameId: id });
       return { ...draft, gains, notes: ["All stakes that still stand are returned."] };
     },
@@ -84,6 +80,11 @@ export const GUARDED_GAMES: GuardedRoutes<typeof GAME_ROUTES> = {
   "POST /api/games/:id/withdraw": {
     effect: ({ params, body }, services, { actor }) =>
       asDeducted(services, { type: "withdrawOutcome", actor, gameId: gameId(params.id), ...body }),
+    check: ({ params, body }, { services, call: { actor } }) =>
+      requirePreviewed(
+        body,
+        previewWithdrawal(services, { type: "withdrawOutcome", actor, gameId: gameId(params.id), ...body }),
+      ),
     stops({ params: { id } }, { book }) {
       const fixtureId = book.game(gameId(id))?.fixtureId;
       return fixtureId === undefined ? { games: [id] } : wholeRace(fixtureId);
@@ -105,6 +106,8 @@ export const GUARDED_GAMES: GuardedRoutes<typeof GAME_ROUTES> = {
     },
     effect: (request, services, call) =>
       asPreviewed(request.body, previewResult(services, call, "settleGame", request, onlyTheHash)),
+    basis: ({ params }, scene) => basisOf(scene, [params.id]),
+    check: (request, scene) => tryVerdict(scene, "settleGame", request),
     stops: ownGame,
     holds: null,
     summary: (request, scene) => verdictDraft(scene, "settleGame", request),
@@ -112,6 +115,8 @@ export const GUARDED_GAMES: GuardedRoutes<typeof GAME_ROUTES> = {
   "POST /api/games/:id/resettle": {
     effect: (request, services, call) =>
       asPreviewed(request.body, previewResult(services, call, "resettleGame", request, onlyTheHash)),
+    basis: ({ params }, scene) => basisOf(scene, [params.id]),
+    check: (request, scene) => tryVerdict(scene, "resettleGame", request),
     stops: null,
     async holds(request, scene) {
       const id = gameId(request.params.id);
@@ -177,9 +182,15 @@ export const GUARDED_GAMES: GuardedRoutes<typeof GAME_ROUTES> = {
       return { bankroll: isRaised(book, game.pricing) && "The game's limit is above the default." };
     },
     waits: "briefly",
+    check({ params, body }, scene) {
+      const edit = timesEdit(scene.book, params.id, body);
+      refuseChanged(edit, scene);
+      tryCommand(scene, "rescheduleGame", rescheduling(params.id, merged(edit)));
+    },
     stops: null,
     holds: null,
-    summary: ({ params: { id }, body }, scene) => {
+    summary: ({ params: { id }, body: asked }, scene) => {
+      const body = merged(timesEdit(scene.book, id, asked));
       const game = scene.book.game(gameId(id));
       const time = (at: number | string | undefined) => (at === undefined ? undefined : scene.time(at));
       return {
@@ -202,6 +213,24 @@ function knownGame(book: Book, id: number): GameView {
   return game;
 }
 
+/** The preview comes first, because it does the work of a large market in slices. */
+async function tryVerdict(
+  scene: Scene,
+  type: "settleGame" | "resettleGame",
+  request: AskedVerdict & { readonly body: { readonly previewHash?: string; readonly voided?: boolean } },
+): Promise<void> {
+  const { params, body } = request;
+  await orRefusal(() => previewResult(scene.services, scene.call, type, request, onlyTheHash));
+  const { previewHash, voided } = body;
+  const fields = {
+    gameId: gameId(params.id),
+    ...verdict(body),
+    ...(previewHash !== undefined && { previewHash }),
+  };
+  if (type === "settleGame") tryCommand(scene, type, fields);
+  else tryCommand(scene, type, { ...fields, reason: "A trial", ...(voided === true && { voided }) });
+}
+
 async function verdictDraft(
   scene: Scene,
   type: "settleGame" | "resettleGame",
@@ -215,8 +244,7 @@ async function verdictDraft(
   const preview = await orRefusal(() =>
     previewResult(scene.services, scene.call, type, request, onlyTheHash),
   );
-  if (typeof preview === "string")
-    return { ...draft, warnings: [wouldRefuse(preview)], previewHashes: [null] };
+  if (typeof preview === "string") return { ...draft, previewHashes: [null] };
   const game = scene.book.game(id)!;
   const before = game.status === "voided" ? "Void" : game.grades && gradesText(game, game.grades);
   return {
@@ -224,10 +252,6 @@ async function verdictDraft(
     values: [["Result", gradesText(game, preview.grades ?? []), before]],
     gains: await gainsOf(scene, { type: "verdict", gameId: id, verdict: verdict(request.body) }),
     notes: [type === "settleGame" && houseNote(scene.money, preview.bookResult)],
-    warnings: [
-      (game.status === "open" || game.status === "suspended") &&
-        "The market must be closed before it can be settled.",
-    ],
     previewHashes: [preview.previewHash],
   };
 }

@@ -1,10 +1,10 @@
 // What the guarded routes of markets and of matches have in common.
-import type { CommandOf, GameView } from "@quorumbook/betting-core";
-import type { Stops } from "@quorumbook/betting-core/internal";
+import { type CommandOf, gameId, type GameView } from "@quorumbook/betting-core";
+import { legCountsOf, type Stops } from "@quorumbook/betting-core/internal";
 import type { Effect } from "../../security/second-person.ts";
 import type { BookServices } from "../../services/book-services.ts";
 import type { Draft, Scene, Value } from "../approvals/guarded.ts";
-import { counted, oddsText, orRefusal, wouldRefuse } from "../approvals/lookups.ts";
+import { counted, oddsText, orRefusal } from "../approvals/lookups.ts";
 import { previewWithdrawal } from "./preview-withdrawal.ts";
 
 /**
@@ -33,7 +33,7 @@ export async function runnerDraft(
 ): Promise<Draft> {
   const draft = { title: "Withdraw a runner", subject };
   const preview = await orRefusal(() => previewWithdrawal(services, command));
-  if (typeof preview === "string") return { ...draft, warnings: [wouldRefuse(preview)] };
+  if (typeof preview === "string") return draft;
   const { betIds, voided, refunded, deduction, legs, excess } = preview;
   const bets = betIds.flatMap((id) => book.bet(id) ?? []);
   const gains = [...Map.groupBy(bets, ({ userId }) => userId)].map(
@@ -70,4 +70,16 @@ export function priceValues(game: GameView | undefined, asked?: readonly (number
 
 export function houseNote(money: Scene["money"], result: number): string {
   return `With the stakes, the house ${result < 0 ? "loses" : "wins"} ${money(Math.abs(result))} on the single bets.`;
+}
+
+/** What the hash of a result covers of its markets, in constant time for each. */
+export function basisOf({ book, money }: Scene, gameIds: readonly number[]): Record<string, string> {
+  const games = gameIds.flatMap((id) => book.game(gameId(id)) ?? []);
+  const { legs, sold } = legCountsOf(book, gameIds);
+  return {
+    "The stakes of single bets": money(games.reduce((sum, { totalStaked }) => sum + totalStaked, 0)),
+    "The number of accumulator legs": `${legs}`,
+    "The number of legs that are cashed out": `${sold}`,
+    "The number of markets with a result": `${games.filter(({ status }) => status === "settled" || status === "voided").length}`,
+  };
 }

@@ -1,4 +1,5 @@
 // The schemas of requests and answers about games, their prices and their results.
+import { IfUnchanged } from "@quorumbook/server-kit/edit-schemas";
 import { Type } from "typebox";
 import { Consistency, paging } from "../../contract/requests.ts";
 import {
@@ -164,6 +165,7 @@ export type GamePrices = Type.Static<typeof GamePrices>;
 /** With more than 100 games, bets would wait behind one request. */
 export const ManyPricesBody = closed({ prices: Type.Array(GamePrices, { minItems: 1, maxItems: 100 }) });
 export const RescheduleBody = closed({
+  ifUnchanged: IfUnchanged,
   startsAt: Type.Optional(Time),
   closesAt: Type.Optional(Time),
   reason: Text,

@@ -2,9 +2,14 @@
 import type { RulesChange } from "@quorumbook/betting-core";
 import { loosensProfitLimits, withFigures } from "@quorumbook/betting-core/internal";
 import { changedValues } from "../approvals/changed-values.ts";
-import type { GuardedRoutes } from "../approvals/guarded.ts";
+import type { GuardedRoutes, Value } from "../approvals/guarded.ts";
 import { underEveryWord } from "../approvals/risks.ts";
 import type { HOUSE_ROUTES } from "./contract.ts";
+import type { AccessServices } from "../../services/access-services.ts";
+import type { SiteServices } from "../../services/site-services.ts";
+import { tryCommand } from "../approvals/checks.ts";
+import { merged, refuseChanged } from "../edits/edit.ts";
+import { rulesEdit, rulesFields } from "./set-rules.ts";
 
 const PAYMENT_RULES = [
   "payments",
@@ -33,13 +38,22 @@ export const GUARDED_HOUSE: GuardedRoutes<typeof HOUSE_ROUTES> = {
         underEveryWord("An exclusion would stop reaching a person's new accounts.")),
     }),
     waits: "aDay",
+    check({ body }, scene) {
+      const edit = rulesEdit(scene.services as SiteServices & AccessServices, body);
+      refuseChanged(edit, scene);
+      tryCommand(scene, "setRules", rulesFields(scene.services as SiteServices, merged(edit)));
+    },
     stops: null,
     holds: null,
-    summary({ body: { reason: _reason, ...change } }, scene) {
+    summary({ body }, scene) {
+      const edit = rulesEdit(scene.services as SiteServices & AccessServices, body);
+      const { reason: _reason, ...change } = merged(edit);
       const rules = scene.book.rules();
       const filled = withFigures(change as RulesChange, rules.currency);
       const named = Object.entries(filled).filter(([name]) => name in change);
-      return { title: "Change the rules", values: changedValues(scene, Object.fromEntries(named), rules) };
+      const values = changedValues(scene, Object.fromEntries(named), rules);
+      const isChanged = ([, after, before]: Value): boolean => edit.seen === undefined || after !== before;
+      return { title: "Change the rules", values: values.filter(isChanged) };
     },
   },
   "POST /api/admin/bankroll": {

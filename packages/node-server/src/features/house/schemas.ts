@@ -1,4 +1,5 @@
 // The schemas of requests and answers about the house's rules, money and audit log.
+import { IfUnchanged } from "@quorumbook/server-kit/edit-schemas";
 import { Type } from "typebox";
 import {
   Amount,
@@ -175,6 +176,7 @@ const ruleFields = {
 };
 export const RulesBody = closed({
   ...ruleFields,
+  ifUnchanged: IfUnchanged,
   bankroll: Type.Optional(
     Type.With(Amount, {
       description:

@@ -30,6 +30,9 @@ const Summary = closed({
       "Up to 20: first those who get into debt, and then the largest changes. Each is a customer's net change",
   }),
   warnings: Sentences,
+  refusal: Type.Optional(
+    Type.String({ description: "Why the book would refuse it now. `warnings` says that too" }),
+  ),
   previewHashes: Type.Optional(
     Type.Array(orNull(Type.String()), {
       description:
@@ -69,6 +72,9 @@ const WaitingRequest = closed({
   ),
   ...protectsFields,
   previewHashes: Type.Optional(Type.Array(Type.String(), { description: "The effects that it is bound to" })),
+  changes: Type.Optional(
+    Type.String({ description: "Which figures of a result have changed since it was made" }),
+  ),
   approval: Type.Optional(Type.String({ description: "For Book-Approval, if the caller may approve it" })),
 });
 export type WaitingRequest = Type.Static<typeof WaitingRequest>;
@@ -167,7 +173,7 @@ export const INBOX_ROUTES = {
   "GET /api/admin/inbox": {
     summary: "What waits for the caller, and their own requests, oldest first",
     description:
-      "The node files each request that gets `second_person_required`, which names the entry in `inboxId`. " +
+      "A request that the book would refuse gets that refusal at once, unless it is a list. The node files each request that gets `second_person_required`, which names the entry in `inboxId`. " +
       "To approve one, send its `method`, `path` and `body` with `approval` in the header `Book-Approval`. " +
       "Its `state` is `approved` while it is carried out. A `refused` or `outdated` one stays with its " +
       "reason until it expires. One that stops markets or holds money stays even then, as `outdated`, until somebody withdraws, declines or repeats it. Retries make one entry, which belongs to whoever asked last. An author has " +
@@ -258,7 +264,15 @@ export const SUMMARY_ROUTES = {
       "Send the `method`, `path` and `body` of a request that waits, or of one that you are about to make. It changes " +
       "nothing. The caller's role must be allowed to make that request, and a trader is not shown balances.",
     query: ReadQuery,
-    body: closed({ ...requestFields, body: Type.Optional(orNull(requestFields.body)) }),
+    body: closed({
+      ...requestFields,
+      body: Type.Optional(orNull(requestFields.body)),
+      isDraft: Type.Optional(
+        Type.Boolean({
+          description: "It is not made yet. `warnings` then names a waiting request that it repeats",
+        }),
+      ),
+    }),
     answer: Summary,
     access: "admin",
     scopes: [],

@@ -1,5 +1,6 @@
 // The routes that move the limit of a market or a match: see docs/reference/pricing.md.
 
+import { IfUnchanged } from "@quorumbook/server-kit/edit-schemas";
 import { IdParams } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { AmountOrZero, closed, Count, Id, Text } from "../../contract/scalars.ts";
@@ -25,5 +26,9 @@ const limit = {
 
 export const MARKET_LIMIT_ROUTES = {
   "PUT /api/games/:id/limit": { ...limit, summary: "Sets the most that the house may lose on a quoted game" },
-  "PUT /api/fixtures/:id/limit": { ...limit, summary: "Sets that limit for each quoted market of a fixture" },
+  "PUT /api/fixtures/:id/limit": {
+    ...limit,
+    summary: "Sets that limit for each quoted market of a fixture",
+    body: closed({ ...limit.body.properties, ifUnchanged: IfUnchanged }),
+  },
 } as const satisfies Routes;

@@ -2,7 +2,7 @@
 import { Type } from "typebox";
 import { Consistency, EmptyBody, IdParams, PageQuery, paging, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
-import { Amount, closed, Id, pageOf, Text, Time, UserId } from "../../contract/scalars.ts";
+import { Amount, closed, Id, orNull, pageOf, Text, Time, UserId } from "../../contract/scalars.ts";
 import {
   HoldCause,
   PaymentAnswer,
@@ -96,7 +96,10 @@ export const PAYMENT_ROUTES = {
       reference: Reference,
       reason: Type.Optional(Text),
       paymentId: Type.Optional(
-        Type.With(Id, { description: "The customer's own deposit that this transfer pays" }),
+        Type.With(orNull(Id), {
+          description:
+            "The customer's own deposit that this transfer pays. With null it is a new deposit, whatever its reference names",
+        }),
       ),
     }),
     status: 201,
@@ -112,7 +115,16 @@ export const PAYMENT_ROUTES = {
       "deposit has `breach` if a limit, an exclusion or a missing verification would have refused it. With two " +
       "admins, the role `cashier` always needs an approval for it, and a cashier's key never does.",
     params: IdParams,
-    body: closed({ reference: Reference, amount: Type.Optional(Amount) }),
+    body: closed({
+      reference: Reference,
+      amount: Type.Optional(Amount),
+      sameTransfer: Type.Optional(
+        Type.Literal(true, {
+          description:
+            "The deposit was credited in the last 30 days, and `reference` names that same transfer. No money moves, and statements then count its row as matching",
+        }),
+      ),
+    }),
   },
   "POST /api/admin/payments/:id/fail": {
     ...cashierWrite,

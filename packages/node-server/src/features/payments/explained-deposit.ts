@@ -1,7 +1,9 @@
 // A transfer that names a customer's own deposit pays that deposit. A new one would leave it open, to be credited again.
-import type { Book, PaymentView, UserId } from "@quorumbook/betting-core";
+import { amount, type Book, type PaymentView, type UserId } from "@quorumbook/betting-core";
 import { FINAL_AFTER_MS } from "@quorumbook/betting-core/internal";
 import { invalidField } from "../../contract/invalid-field.ts";
+import type { BookServices } from "../../services/book-services.ts";
+import { waitingWith } from "../approvals/rivals.ts";
 import { derivedSubjectOf } from "./derived-subject.ts";
 
 interface Entry {
@@ -10,8 +12,51 @@ interface Entry {
   readonly reference: string;
 }
 
-/** Returns the id of the deposit that this entry confirms, or has confirmed. It may read a file. */
-export function depositExplaining(
+/**
+ * Returns the id of the deposit that this entry confirms, or has confirmed. It may read a file.
+ *
+ * @param paymentId null if the caller says that it is a new deposit
+ */
+export function depositToConfirm(
+  services: BookServices,
+  entry: Entry,
+  paymentId?: number | null,
+): number | undefined {
+  if (paymentId === null) return undefined;
+  const found = depositExplaining(services.machine.book, entry, paymentId);
+  const isTaken =
+    found !== undefined && paymentId === undefined && isPromised(services, found, entry.reference);
+  return isTaken ? undefined : found;
+}
+
+/**
+ * Whether another row of a statement waits to confirm this deposit, so that this one is a further transfer. A confirmation
+ * by hand does not count, because it is probably about this very transfer.
+ */
+export function isPromised(services: BookServices, paymentId: number, reference: string): boolean {
+  const { lastingId = "", state } = services.machine.book.payment(paymentId) ?? {};
+  const subject = `/${derivedSubjectOf(lastingId)}/`;
+  if (state === "confirmed" || !reference.includes(subject)) return false;
+  const isOtherRow = (text: string): boolean => text.includes(subject) && !text.includes(reference);
+  return waitingWith(services, subject).some(({ body, effect }) => {
+    const { reference: credited = "", statement } = body as { reference?: string; statement?: string };
+    // The inbox has a statement as the table that statement-extract.ts writes.
+    return statement === undefined
+      ? effect?.fields?.["paymentId"] === paymentId && isOtherRow(credited)
+      : statement.split("\n").some((line) => isOtherRow(line) && line.includes(",done,"));
+  });
+}
+
+/** The fields of `confirmPayment`. */
+export function confirmation(
+  paymentId: number,
+  body: { readonly reference: string; readonly amount?: number; readonly sameTransfer?: true },
+) {
+  const { amount: arrived, ...others } = body;
+  return { paymentId, ...others, ...(arrived !== undefined && { amount: amount(arrived) }) };
+}
+
+function depositExplaining(
   book: Book,
   { userId, kind, reference }: Entry,
   paymentId?: number,

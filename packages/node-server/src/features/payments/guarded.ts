@@ -1,26 +1,36 @@
 // The routes in `contract.ts` that can need a second admin.
-import type { UserId } from "@quorumbook/betting-core";
+import { amount as someAmount, type UserId } from "@quorumbook/betting-core";
 import { breachOfDeposit } from "@quorumbook/betting-core/internal";
 import type { Movement } from "@quorumbook/sources/statement-tables";
 import { refused } from "../../http/route-steps.ts";
 import type { Draft, GuardedRoutes, Scene } from "../approvals/guarded.ts";
 import { heldDebits } from "../approvals/held-money.ts";
-import { gainOf, wouldRefuse } from "../approvals/lookups.ts";
+import { gainOf } from "../approvals/lookups.ts";
 import { underEveryWord } from "../approvals/risks.ts";
 import type { PAYMENT_ROUTES } from "./contract.ts";
-import { canBeConfirmed, depositExplaining } from "./explained-deposit.ts";
+import { canBeConfirmed, confirmation, depositToConfirm, isPromised } from "./explained-deposit.ts";
 import { paidAlready } from "./paid-already.ts";
-import { aboutPayment, BREACHES, debitsOf, KINDS, STATES } from "./payment-drafts.ts";
+import { aboutPayment, BREACHES, debitsOf, KINDS } from "./payment-drafts.ts";
 import { isWaitingWithdrawal } from "./payout-hold.ts";
+import { tryCommand } from "../approvals/checks.ts";
 
 export const GUARDED_PAYMENTS: GuardedRoutes<typeof PAYMENT_ROUTES> = {
   "POST /api/admin/payments": {
     waits: "aDay",
     // If a colleague confirms that deposit meanwhile, the approval must not credit the transfer as a new one.
-    async effect({ body }, { machine, archiveAccess }) {
-      const paymentId = await archiveAccess.read(() => depositExplaining(machine.book, body, body.paymentId));
+    async effect({ body }, services) {
+      const paymentId = await services.archiveAccess.read(() =>
+        depositToConfirm(services, body, body.paymentId),
+      );
       return paymentId === undefined ? undefined : { fields: { paymentId } };
     },
+    check({ body: { paymentId: named, ...body } }, scene) {
+      const paymentId = depositToConfirm(scene.services, body, named);
+      const moved = { reference: body.reference, amount: someAmount(body.amount) };
+      if (paymentId !== undefined) tryCommand(scene, "confirmPayment", { paymentId, ...moved });
+      else tryCommand(scene, "enterPayment", { ...body, userId: body.userId as UserId, ...moved });
+    },
+    reference: ({ body }) => body.reference,
     stops: null,
     // An entered withdrawal is leave to pay like a claim, so a hold of its own would refuse it.
     holds: ({ body }, scene) =>
@@ -29,7 +39,7 @@ export const GUARDED_PAYMENTS: GuardedRoutes<typeof PAYMENT_ROUTES> = {
         : {},
     summary({ body }, scene) {
       const { book, money } = scene;
-      const explained = depositExplaining(book, body, body.paymentId);
+      const explained = depositToConfirm(scene.services, body, body.paymentId);
       if (explained !== undefined) return confirmationDraft(scene, explained, body);
       const open = book.payments({
         userId: body.userId as UserId,
@@ -45,19 +55,32 @@ export const GUARDED_PAYMENTS: GuardedRoutes<typeof PAYMENT_ROUTES> = {
         gains: gainsOfEntry(scene, body),
         warnings: [
           usedReference(scene, body.reference),
-          ...(body.kind === "deposit" ? open : []).map(
-            ({ id, amount }) =>
-              `The customer's deposit ${id} of ${money(amount)} still waits. If this transfer pays it, confirm that instead.`,
-          ),
+          ...(body.kind === "deposit" ? open : [])
+            .filter(({ id }) => !isPromised(scene.services, id, body.reference))
+            .map(
+              ({ id, amount }) =>
+                `The customer's deposit ${id} of ${money(amount)} still waits. If this transfer pays it, confirm that instead.`,
+            ),
         ],
       };
     },
   },
   "POST /api/admin/payments/:id/confirm": {
     waits: "aDay",
+    check: ({ params, body }, scene) => tryCommand(scene, "confirmPayment", confirmation(params.id, body)),
+    reference: ({ body }) => body.reference,
     stops: null,
     holds: null,
-    summary: ({ params, body }, scene) => confirmationDraft(scene, params.id, body),
+    summary: ({ params, body }, scene) =>
+      body.sameTransfer === true
+        ? aboutPayment(scene, params.id, "Match a transfer to a deposit", ({ reference }) => ({
+            values: [
+              ["Reference of the transfer", body.reference],
+              ["Credited under", reference ?? undefined],
+            ],
+            notes: ["The transfer counts as the one that was credited, and cannot be credited again."],
+          }))
+        : confirmationDraft(scene, params.id, body),
   },
   "POST /api/admin/payments/:id/fail": {
     waits: "aDay",
@@ -66,6 +89,15 @@ export const GUARDED_PAYMENTS: GuardedRoutes<typeof PAYMENT_ROUTES> = {
       if (payment?.state !== "confirmed") return { fields: { onlyIfRequested: true } };
       if (body.returned !== true) throw paidAlready(payment);
       return undefined;
+    },
+    check({ params, body: { reason, despiteClaim } }, scene) {
+      // Whose claim it is depends on the caller, so the handler judges that.
+      const isClaimed = scene.book.payment(params.id)?.claim !== undefined;
+      tryCommand(scene, "failPayment", {
+        paymentId: params.id,
+        reason,
+        despiteClaim: despiteClaim ?? isClaimed,
+      });
     },
     stops: null,
     holds: ({ params }, { book }) =>
@@ -86,7 +118,6 @@ export const GUARDED_PAYMENTS: GuardedRoutes<typeof PAYMENT_ROUTES> = {
             isPaid &&
               goesBack &&
               `It was paid, with the reference ${reference}. Approve only if the bank has returned it.`,
-            state !== "requested" && !goesBack && wouldRefuse(`The ${kind} is ${STATES[state]} already.`),
             body.despiteClaim && "It overrides the claim, although somebody may be sending the money.",
           ],
         };
@@ -101,6 +132,13 @@ export const GUARDED_PAYMENTS: GuardedRoutes<typeof PAYMENT_ROUTES> = {
       return underEveryWord(payment.underReview && "A withdrawal under review would count as sent.");
     },
     waits: "aDay",
+    async check({ params: { id: paymentId }, body }, scene) {
+      const { services, book, call } = scene;
+      const claim = async () =>
+        tryCommand(scene, "claimPayment", { paymentId, by: "person", holder: call.actor, ...body });
+      const waiting = body.providerReference === undefined ? book.payment(paymentId) : undefined;
+      await (waiting ? services.protections.unlessHeld(waiting.userId, { paymentId }, claim) : claim());
+    },
     stops: null,
     holds: null,
     summary: ({ params, body: { providerReference } }, scene) =>
@@ -113,6 +151,8 @@ export const GUARDED_PAYMENTS: GuardedRoutes<typeof PAYMENT_ROUTES> = {
   },
   "POST /api/admin/payments/:id/release": {
     waits: "aDay",
+    check: ({ params, body: { reason } }, scene) =>
+      tryCommand(scene, "releasePayment", { paymentId: params.id, reason }),
     stops: null,
     holds: null,
     summary: ({ params }, scene) =>
@@ -129,7 +169,7 @@ function confirmationDraft(
 ): Draft {
   const { book, money } = scene;
   return aboutPayment(scene, id, "Confirm a payment", (payment) => {
-    const { kind, state, userId } = payment;
+    const { kind, userId } = payment;
     const { amount = payment.amount, reference } = body;
     const isCredited = canBeConfirmed(book, payment);
     const breach = isCredited && breachOfDeposit(book, payment, amount);
@@ -142,8 +182,7 @@ function confirmationDraft(
       gains: gainOf(userId, isCredited ? amount : 0),
       notes: [isWaitingWithdrawal(payment) && `${money(amount)} counts as paid out to the customer.`],
       warnings: [
-        usedReference(scene, reference) ??
-          (state !== "requested" && !isCredited && wouldRefuse(`The ${kind} is ${STATES[state]} already.`)),
+        usedReference(scene, reference),
         breach && `The customer ${BREACHES[breach]}, so the deposit must be paid back.`,
       ],
     };

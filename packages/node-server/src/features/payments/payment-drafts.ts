@@ -2,11 +2,11 @@
 import type { PaymentView, UserId } from "@quorumbook/betting-core";
 import type { Debit } from "@quorumbook/betting-core/internal";
 import type { Draft, Scene } from "../approvals/guarded.ts";
-import { gainOf, wouldRefuse } from "../approvals/lookups.ts";
+import { gainOf } from "../approvals/lookups.ts";
 
 export const KINDS = { deposit: "Deposit", withdrawal: "Withdrawal", chargeback: "Chargeback" } as const;
 
-export const STATES = {
+const STATES = {
   requested: "waiting",
   confirmed: "paid",
   failed: "rejected",
@@ -26,7 +26,7 @@ export function aboutPayment(
   more: (payment: PaymentView) => Partial<Draft>,
 ): Draft {
   const payment = scene.book.payment(id);
-  if (payment === undefined) return { title, warnings: [wouldRefuse(`There is no payment ${id}.`)] };
+  if (payment === undefined) return { title };
   const { kind, amount, state, claim, userId } = payment;
   const status = state === "requested" && claim !== undefined ? "claimed" : STATES[state];
   const subject = `${KINDS[kind]} ${id} of ${scene.money(amount)}, ${status}`;

@@ -4,11 +4,21 @@ import type { GuardedRoutes } from "../approvals/guarded.ts";
 import { gainOf } from "../approvals/lookups.ts";
 import { underEveryWord } from "../approvals/risks.ts";
 import type { PERSON_ROUTES } from "./contract.ts";
+import { wireTime } from "../../contract/wire-time.ts";
+import { tryCommand } from "../approvals/checks.ts";
 
 export const GUARDED_PERSONS: GuardedRoutes<typeof PERSON_ROUTES> = {
   "POST /api/admin/users/:id/lift-break": {
     risks: () => underEveryWord("An exclusion would end early."),
+    isAlwaysRisky: true,
     waits: "aDay",
+    check: ({ params, body: { until, keepUntil, ...fields } }, scene) =>
+      tryCommand(scene, "liftBreak", {
+        userId: params.id as UserId,
+        ...fields,
+        until: wireTime(until, "/until"),
+        ...(keepUntil !== undefined && { keepUntil: wireTime(keepUntil, "/keepUntil") }),
+      }),
     stops: null,
     holds: null,
     summary: ({ params, body: { by, until, keepUntil } }, { time }) => ({
@@ -22,6 +32,7 @@ export const GUARDED_PERSONS: GuardedRoutes<typeof PERSON_ROUTES> = {
   },
   "POST /api/admin/users/:id/unlink": {
     risks: () => underEveryWord("The exclusions and limits of one account would stop holding for the other."),
+    isAlwaysRisky: true,
     waits: "aDay",
     stops: null,
     holds: null,

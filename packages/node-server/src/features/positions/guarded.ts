@@ -2,19 +2,12 @@
 import { gameId, type VoidBetsQuery } from "@quorumbook/betting-core";
 import { asPreviewed } from "../approvals/effects.ts";
 import type { Draft, GuardedRoutes, Scene, Value } from "../approvals/guarded.ts";
-import {
-  counted,
-  labelOf,
-  marketName,
-  matchName,
-  oddsText,
-  orRefusal,
-  wouldRefuse,
-} from "../approvals/lookups.ts";
+import { counted, labelOf, marketName, matchName, oddsText, orRefusal } from "../approvals/lookups.ts";
 import { voiding } from "../approvals/voids.ts";
 import type { POSITION_ROUTES } from "./contract.ts";
 import { previewVoids } from "./preview-voids.ts";
 import { spanOf } from "./span.ts";
+import { requirePreviewed } from "../approvals/checks.ts";
 
 const KINDS = {
   single: "Bet",
@@ -30,6 +23,11 @@ export const GUARDED_POSITIONS: GuardedRoutes<typeof POSITION_ROUTES> = {
         body,
         previewVoids(services, call, { gameId: gameId(params.id), ...spanOf(body.from, body.until) }),
       ),
+    check: async ({ params, body }, { services, call }) =>
+      requirePreviewed(
+        body,
+        await previewVoids(services, call, { gameId: gameId(params.id), ...spanOf(body.from, body.until) }),
+      ),
     ...voiding(
       ({ params, body }) => ({
         type: "span",
@@ -41,15 +39,10 @@ export const GUARDED_POSITIONS: GuardedRoutes<typeof POSITION_ROUTES> = {
   },
   "POST /api/fixtures/:id/void-bets": {
     effect: ({ params, body }, services, call) =>
-      asPreviewed(
-        body,
-        previewVoids(services, call, {
-          fixtureId: params.id,
-          ...spanOf(body.from, body.until),
-          ...(body.inSlices && { inSlices: true }),
-        }),
-      ),
+      asPreviewed(body, previewVoids(services, call, spanOfMatch(params.id, body))),
     keys: ({ body }, key) => ({ keys: [key], mayGoOn: body.inSlices === true }),
+    check: async ({ params, body }, { services, call }) =>
+      requirePreviewed(body, await previewVoids(services, call, spanOfMatch(params.id, body))),
     ...voiding(
       ({ params, body }) => ({ type: "span", span: spanOfMatch(params.id, body) }),
       ({ params, body }, scene) => spanDraft(scene, spanOfMatch(params.id, body)),
@@ -73,8 +66,7 @@ async function spanDraft(scene: Scene, span: VoidBetsQuery): Promise<Draft> {
   const subject = "gameId" in span ? marketName(scene, span.gameId) : matchName(scene, span.fixtureId);
   const draft = { title: "Void late bets", subject, values: [period] };
   const preview = await orRefusal(() => previewVoids(scene.services, scene.call, span));
-  if (typeof preview === "string")
-    return { ...draft, warnings: [wouldRefuse(preview)], previewHashes: [null] };
+  if (typeof preview === "string") return { ...draft, previewHashes: [null] };
   const {
     betIds,
     refunded,

@@ -5,7 +5,7 @@ import type { Movement } from "@quorumbook/sources/statement-tables";
 import type { Static } from "typebox";
 import type { GuardedRoutes, Scene, Value } from "../approvals/guarded.ts";
 import { heldDebits } from "../approvals/held-money.ts";
-import { counted, gainOf, wouldRefuse } from "../approvals/lookups.ts";
+import { counted, gainOf } from "../approvals/lookups.ts";
 import { BREACHES, debitsOf, KINDS } from "../payments/payment-drafts.ts";
 import { isWaitingWithdrawal } from "../payments/payout-hold.ts";
 import { compareStatement } from "./compare-statement.ts";
@@ -15,6 +15,7 @@ import { nextStep } from "./movement.ts";
 import { refuseCashierAfterRestore } from "./refuse-cashier.ts";
 import type { Difference, ReconcileBody } from "./schemas.ts";
 import { statementExtract } from "./statement-extract.ts";
+import { ProblemError } from "../../contract/problem-codes.ts";
 
 type StatementBody = Static<typeof ReconcileBody>;
 
@@ -28,6 +29,14 @@ const VERDICTS = {
 export const GUARDED_RECONCILIATION: GuardedRoutes<typeof REPORT_ROUTES & typeof STATEMENT_ROUTES> = {
   "POST /api/admin/payments/report": {
     waits: "aDay",
+    check({ body }, { book }) {
+      const { conflict } = nextStep(book, body);
+      // A restored book may have lost the account too, which the handler then opens.
+      const mayOpen = book.restores().length > 0 && !book.hasAccount(body.userId as UserId);
+      if (conflict !== undefined && !mayOpen)
+        throw new ProblemError({ code: "payment_differs", detail: conflict });
+    },
+    reference: ({ body }) => body.reference,
     stops: null,
     holds({ body }, scene) {
       const { gain, payment } = reportedStep(scene, body);
@@ -36,7 +45,7 @@ export const GUARDED_RECONCILIATION: GuardedRoutes<typeof REPORT_ROUTES & typeof
       return { ...debits, ...(isRejected && { withdrawals: [payment!.id] }) };
     },
     summary({ body }, scene) {
-      const { gain, conflict } = reportedStep(scene, body);
+      const { gain } = reportedStep(scene, body);
       return {
         title: "Enter a provider's payment",
         values: [
@@ -45,7 +54,6 @@ export const GUARDED_RECONCILIATION: GuardedRoutes<typeof REPORT_ROUTES & typeof
           ["Reference", body.reference],
         ],
         gains: gainOf(body.userId, gain),
-        warnings: [conflict !== undefined && wouldRefuse(conflict)],
       };
     },
   },
@@ -100,12 +108,12 @@ export const GUARDED_RECONCILIATION: GuardedRoutes<typeof REPORT_ROUTES & typeof
 
 /** A report may take several commands, and only its end counts. */
 function reportedStep({ book }: Scene, report: Movement) {
-  const { command, payment, conflict } = nextStep(book, report);
+  const { command, payment } = nextStep(book, report);
   const { kind, status, amount } = report;
   const isNew = command?.type === "recoverPayment" || command?.type === "enterPayment";
   const ofDeposit = status === "done" ? amount : 0;
   const ofOthers = status === "failed" ? (isNew ? 0 : amount) : isNew ? -amount : 0;
-  return { payment, conflict, gain: command === undefined ? 0 : kind === "deposit" ? ofDeposit : ofOthers };
+  return { payment, gain: command === undefined ? 0 : kind === "deposit" ? ofDeposit : ofOthers };
 }
 
 async function statementRows({ services, call }: Scene, body: StatementBody) {

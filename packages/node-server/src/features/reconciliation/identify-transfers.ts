@@ -57,7 +57,7 @@ export async function identifyTransfers(file: StatementFile, read: Read): Promis
     isBank: file.kinds !== undefined,
     isAfterRestore: book.restores().at(-1)?.comparedAt === null,
     dayOf: dayReader(book.rules().timeZone),
-    taken: new Set(file.rows.flatMap(({ transfer, reference }) => (transfer ? [] : reference))),
+    taken: new Set(file.rows.flatMap((row) => (row.transfer && !isNamedOnly(row) ? [] : row.reference))),
     used: new Set(),
     restores: book.restores(),
   }));
@@ -86,8 +86,7 @@ async function itemsOf({ rows }: StatementFile, { isBank, restores }: Context, r
   for await (const row of inSlices(rows)) {
     const { lastingId, reference } = row;
     // The extract that a second admin approves has derived references, and is checked again.
-    const isDerived = DERIVED.test(reference);
-    const transfer = isDerived
+    const transfer = isDerived(reference)
       ? { day: undefined, isDayWhole: false, id: reference, stamp: "", text: "" }
       : row.transfer;
     if ("doubt" in row || transfer === undefined || row.status !== "done") continue;
@@ -109,7 +108,7 @@ async function itemsOf({ rows }: StatementFile, { isBank, restores }: Context, r
       named,
       userId: named?.userId ?? (loss && (row.userId as UserId | undefined)),
       requestedAt: loss?.lacksFrom ?? named?.requestedAt ?? Infinity,
-      derived: isDerived ? reference : `${stem}/${counts.get(stem)}`,
+      derived: isDerived(reference) ? reference : `${stem}/${counts.get(stem)}`,
     });
   }
   return items.sort((one, other) => (one.transfer.day ?? 0) - (other.transfer.day ?? 0));
@@ -130,6 +129,15 @@ export function lossOf(
 export function bookingDayOf(reference: string): number | undefined {
   const day = DERIVED.test(reference) ? Date.parse(reference.slice(0, 10)) / DAY_MS : NaN;
   return Number.isNaN(day) ? undefined : day;
+}
+
+export function isDerived(reference: string): boolean {
+  return DERIVED.test(reference);
+}
+
+/** An extract names a further transfer in this way: see statement-extract.ts. */
+function isNamedOnly(row: StatementFile["rows"][number]): boolean {
+  return !("doubt" in row) && row.status === "pending" && isDerived(row.reference);
 }
 
 function digest(text: string, length: number): string {
@@ -184,9 +192,12 @@ function decide(book: Book, item: Item, credits: readonly PaymentView[], context
   const { row, transfer, derived, named, booked } = item;
   const { isBank, isAfterRestore, dayOf, taken, used } = context;
   if (booked !== undefined) {
-    const isCertain = DERIVED.test(booked.reference!)
-      ? transfer.id !== "" || transfer.isDayWhole
-      : booked.reference === transfer.id && (transfer.day ?? 0) <= dayOf(booked.decidedAt!);
+    const isUnder = (reference: string): boolean =>
+      reference !== "" && book.findPayment({ reference })?.id === booked.id;
+    const isCertain =
+      DERIVED.test(booked.reference!) || isUnder(derived)
+        ? transfer.id !== "" || transfer.isDayWhole
+        : isUnder(transfer.id) && (transfer.day ?? 0) <= dayOf(booked.decidedAt!);
     const { kind } = booked;
     return {
       ...row,

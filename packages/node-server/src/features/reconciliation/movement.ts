@@ -123,6 +123,8 @@ function knownDeposit(
     if (state === "requested") return { command: failing(paymentId, movement) };
     return state === "confirmed" ? failedAfterCredit(payment, reference, statement, book) : {};
   }
+  // A deposit that was confirmed by hand has the reference of its transfer as a second one.
+  if (state === "confirmed" && book.findPayment({ reference })?.id === paymentId) return {};
   if (payment.reference === reference) return {};
   if (state !== "confirmed" && book.at < (decidedAt ?? book.at) + FINAL_AFTER_MS)
     return { command: { type: "confirmPayment", paymentId, reference, amount: amount(movement.amount) } };
@@ -174,7 +176,7 @@ function knownWithdrawal(payment: PaymentView, movement: Movement, statement: St
   return status === "failed" ? { command: { ...failing(paymentId, movement), despiteClaim: true } } : {};
 }
 
-function entering(kind: PaymentKind, userId: string, movement: Movement): Unsigned {
+export function entering(kind: PaymentKind, userId: string, movement: Movement): Unsigned {
   const { reference } = movement;
   return { type: "enterPayment", userId: userId as UserId, kind, amount: amount(movement.amount), reference };
 }

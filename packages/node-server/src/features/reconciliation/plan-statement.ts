@@ -10,7 +10,7 @@ import {
   type StatementFile,
   waitingWithdrawals,
 } from "@quorumbook/sources/statement-tables";
-import { nextStep, type Statement, type Step } from "./movement.ts";
+import { entering, nextStep, type Statement, type Step } from "./movement.ts";
 import { lastPaymentBefore } from "./restore-answer.ts";
 import { chargebackDoubt, isArrival, TAKEN_BACK, takenBackAlready } from "./taken-back.ts";
 
@@ -88,7 +88,19 @@ export async function planStatement(file: StatementFile, bookNow: () => Book, re
       ? step
       : { ...rest, conflict: `Row ${other} is about the same payment, and needs a person first.` };
   };
-  return { steps: steps.map(heldBack), doubtful, statement, gap: context.gap };
+  return { steps: inTurn(steps.map(heldBack)), doubtful, statement, gap: context.gap };
+}
+
+/** Each row was judged by the present book. But once a row has confirmed a deposit, a later one is a further transfer. */
+function inTurn(steps: readonly Planned[]): Planned[] {
+  const confirmed = new Set<number>();
+  return steps.map((step) => {
+    const { command, payment, row } = step;
+    if (command?.type !== "confirmPayment" || payment?.kind !== "deposit") return step;
+    const isFurther = confirmed.has(payment.id);
+    confirmed.add(payment.id);
+    return isFurther ? { ...step, command: entering("deposit", payment.userId, row) } : step;
+  });
 }
 
 function waitsAlone({ held, kind }: MovementRow): boolean {

@@ -131,16 +131,20 @@ const Difference = closed({
   change: Type.Optional(Balance),
   breach: PaymentAnswer.properties.breach,
   detail: Type.Optional(Type.String()),
+  awaitsKind: Type.Optional(
+    Type.Literal(true, { description: "It waits only until its kind is named in `incoming`" }),
+  ),
   confirms: Type.Optional(
     Type.With(Id, {
-      description: "With `earlier`: the open deposit that this transfer pays. Pass it on as `paymentId`",
+      description:
+        "With `earlier`: the open deposit that this transfer pays. Pass it on as `paymentId`, and null if it is absent",
     }),
   ),
   earlier: Type.Optional(
     Type.Array(closed({ paymentId: Id, amount: Amount, at: Time, reference: Type.String() }), {
       description:
         "Set if a person can credit this transfer: pass its `userId`, `amount` and `reference` to `POST /api/admin/payments`. " +
-        "It lists up to ten credits that may be the same transfer",
+        "It lists up to ten credits that may be the same transfer. If one is, confirm it with this `reference` and `sameTransfer`",
     }),
   ),
 });

@@ -6,6 +6,7 @@ import { gainOf } from "../approvals/lookups.ts";
 import { underEveryWord } from "../approvals/risks.ts";
 import { aboutPayment } from "../payments/payment-drafts.ts";
 import type { REVIEW_ROUTES } from "./contract.ts";
+import { tryCommand } from "../approvals/checks.ts";
 
 export const GUARDED_REVIEWS: GuardedRoutes<typeof REVIEW_ROUTES> = {
   "POST /api/admin/reviews/approve": {
@@ -36,6 +37,8 @@ export const GUARDED_REVIEWS: GuardedRoutes<typeof REVIEW_ROUTES> = {
   },
   "POST /api/admin/payments/:id/decide-failure": {
     waits: "aDay",
+    check: ({ params, body: { reason } }, scene) =>
+      tryCommand(scene, "decideDeposit", { paymentId: params.id, reason }),
     stops: null,
     holds({ params, body }, scene) {
       const deposit = body.takeBack ? scene.book.payment(params.id) : undefined;

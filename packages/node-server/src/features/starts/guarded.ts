@@ -3,9 +3,10 @@ import { wireTime } from "../../contract/wire-time.ts";
 import { asPreviewed } from "../approvals/effects.ts";
 import type { Draft, GuardedRoutes } from "../approvals/guarded.ts";
 import { heldByDecision } from "../approvals/held-money.ts";
-import { counted, gainsOf, matchName, orRefusal, wouldRefuse } from "../approvals/lookups.ts";
+import { counted, gainsOf, matchName, orRefusal } from "../approvals/lookups.ts";
 import type { START_ROUTES } from "./contract.ts";
 import { previewStart, startOf } from "./preview-start.ts";
+import { requirePreviewed } from "../approvals/checks.ts";
 
 export const GUARDED_STARTS: GuardedRoutes<typeof START_ROUTES> = {
   "POST /api/fixtures/:id/start": {
@@ -17,6 +18,8 @@ export const GUARDED_STARTS: GuardedRoutes<typeof START_ROUTES> = {
     effect: ({ params, body }, services, call) =>
       asPreviewed(body, previewStart(services, call, startOf(params.id, body))),
     keys: (_request, key) => ({ keys: [key], mayGoOn: true }),
+    check: async ({ params, body }, { services, call }) =>
+      requirePreviewed(body, await previewStart(services, call, startOf(params.id, body))),
     stops: ({ params, body }) => ({
       starts: [{ fixtureId: params.id, startsAt: wireTime(body.startsAt, "/startsAt") }],
     }),
@@ -30,8 +33,7 @@ export const GUARDED_STARTS: GuardedRoutes<typeof START_ROUTES> = {
         subject: matchName(scene, id),
         values: [["Start", scene.time(start.startsAt), listed && scene.time(listed)]],
       };
-      if (typeof preview === "string")
-        return { ...draft, warnings: [wouldRefuse(preview)], previewHashes: [null] };
+      if (typeof preview === "string") return { ...draft, previewHashes: [null] };
       const { voided, restored, picks, isDone, previewHash } = preview;
       return {
         ...draft,

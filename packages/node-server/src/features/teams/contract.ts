@@ -1,4 +1,5 @@
 // The routes about teams and competitions: see docs/guides/teams.md.
+import { IfUnchanged } from "@quorumbook/server-kit/edit-schemas";
 import { Type } from "typebox";
 import { IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
@@ -61,7 +62,11 @@ export const TEAM_ROUTES = {
   "PATCH /api/teams/:id": {
     ...ofTeam,
     summary: "Sets the short name or the colours of a team",
-    body: closed({ shortName: Type.Optional(ShortName), colours: Type.Optional(Kit) }),
+    body: closed({
+      shortName: Type.Optional(ShortName),
+      colours: Type.Optional(Kit),
+      ifUnchanged: IfUnchanged,
+    }),
     secondPerson: null,
   },
   "POST /api/teams/:id/join": {

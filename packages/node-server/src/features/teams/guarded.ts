@@ -1,6 +1,7 @@
 // The routes in `contract.ts` that can need a second admin.
 import type { GuardedRoutes, Scene } from "../approvals/guarded.ts";
 import type { TEAM_ROUTES } from "./contract.ts";
+import { tryCommand } from "../approvals/checks.ts";
 
 export const GUARDED_TEAMS: GuardedRoutes<typeof TEAM_ROUTES> = {
   "POST /api/teams/:id/join": {
@@ -8,6 +9,7 @@ export const GUARDED_TEAMS: GuardedRoutes<typeof TEAM_ROUTES> = {
       settle: `${body.name ?? teamName(scene, body.otherId)} would be ${teamName(scene, params.id)}, and its results would settle that team's matches.`,
     }),
     waits: "aDay",
+    check: ({ params, body }, scene) => tryCommand(scene, "joinTeams", { teamId: params.id, ...body }),
     stops: null,
     holds: null,
     summary: ({ params, body }, scene) => ({
@@ -46,6 +48,7 @@ export const GUARDED_TEAMS: GuardedRoutes<typeof TEAM_ROUTES> = {
       };
     },
     waits: "aDay",
+    check: ({ body }, scene) => tryCommand(scene, "setCompetition", { sport: "football", ...body }),
     stops: null,
     holds: null,
     summary: ({ body: { name, sameAs } }, scene) => ({

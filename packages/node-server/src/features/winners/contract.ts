@@ -1,4 +1,5 @@
 // The routes that show who wins, and why: see docs/guides/risk.md.
+import { IfUnchanged } from "@quorumbook/server-kit/edit-schemas";
 import { Type } from "typebox";
 import { Consistency } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
@@ -53,7 +54,7 @@ export const WINNER_ROUTES = {
       "Raising or leaving out a term that the account has is `forbidden`. An admin does that with " +
       `\`PUT /api/admin/users/{id}/terms\`. ${TRADERS}`,
     params: UserParams,
-    body: closed({ ...stakeTermFields, reason: Text }),
+    body: closed({ ...stakeTermFields, reason: Text, ifUnchanged: IfUnchanged }),
     answer: closed({ changed: Type.Boolean() }),
     scopes: [],
     key: "optional",

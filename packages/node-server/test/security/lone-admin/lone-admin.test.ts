@@ -5,6 +5,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { PLAIN_RULES, RECOMMENDED_RULES } from "../../support/operator-rules.ts";
 import { MOVES } from "./moves.ts";
 import { LoneAdmin, type Setting } from "./search.ts";
+import { withoutChecks } from "../../support/without-checks.ts";
 
 const DEFAULT_LIMIT = 200_000;
 const OLDER_RULES = { ...RECOMMENDED_RULES, reviewProfit: null, reviewGains: true };
@@ -13,6 +14,7 @@ const SEEDS = process.env["QUORUMBOOK_SEED"]
   : Array.from({ length: budget(3, 60, 1) }, (_, at) => at + 1);
 
 async function search(seed: number, plays: number, setting: Setting): Promise<LoneAdmin> {
+  withoutChecks();
   const admin = await LoneAdmin.start(setting);
   onTestFinished(() => admin.close());
   await admin.search(seed, plays, DEFAULT_LIMIT);

@@ -251,6 +251,7 @@ function bankRowOf(
     return {
       ...row,
       doubt: `Nobody has confirmed that rows like row ${kind.row} are booked money that came in.`,
+      awaitsKind: true,
     };
   const differs =
     payment !== undefined &&

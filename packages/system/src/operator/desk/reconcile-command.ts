@@ -25,6 +25,7 @@ import { adviceOn, ENCODING_FLAG } from "./input-file.ts";
 
 interface Options extends Pick<Body, "units" | "accept" | "keepHeld" | "period">, BankOptions {
   readonly credit?: number;
+  readonly sameAs?: number;
   readonly encoding?: string;
   readonly overlaps?: true;
   readonly column?: Pick<Body, "columns" | "meanings">;
@@ -101,6 +102,11 @@ export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell)
           .argParser(readCount)
           .conflicts("accept"),
       )
+      .option(
+        "--same-as <payment>",
+        "with --credit: credit nothing, because the row is the transfer of this deposit",
+        readCount,
+      )
       .addOption(
         new Option("--units <units>", "whether amounts are euros or cents").choices(["major", "minor"]),
       )
@@ -143,6 +149,8 @@ async function reconcile(context: Context, file: string | undefined, options: Op
   const { desk, output } = context;
   if (file === undefined && (options.credit ?? options.forget ?? options.period) !== undefined)
     throw new CommandError("--credit, --forget and --period need the statement's file");
+  if (options.sameAs !== undefined && options.credit === undefined)
+    throw new CommandError("--same-as needs --credit with the number of a row");
   const { column, units, accept, keepHeld, period, dryRun, yes } = options;
   if (file === undefined && accept === undefined) {
     const shown = await desk.ask((commands) => commands.call("GET /api/admin/restore", { query: {} }));

@@ -35,6 +35,7 @@ import { WriteLog } from "../writes/write-log.ts";
 import type { Write, WriteRequest } from "../writes/write.ts";
 import { Writes } from "../writes/writes.ts";
 import { WritingClient } from "../writes/writing-client.ts";
+import { rounds } from "./rounds.ts";
 import { dropSignedInCookie, hasSignedInCookie } from "./signed-in-cookie.ts";
 
 export const SIGNED_IN_HINT = "quorumbook.signed-in-as";
@@ -217,6 +218,28 @@ export function keepReading(read: () => Promise<boolean>): () => void {
     isWanted = false;
     dispose();
   };
+}
+
+/** A reading that took long rests for so many times as long, so a large report does not keep a node busy. */
+const REST_FACTOR = 10;
+
+/** Reads again in each round of `rounds.ts`, but not now. @returns a function that ends it */
+export function followRounds(read: () => Promise<unknown>): () => void {
+  let round = rounds.peek();
+  let restsUntil = 0;
+  const readNow = async (): Promise<void> => {
+    const began = performance.now();
+    restsUntil = Number.POSITIVE_INFINITY;
+    try {
+      await read();
+    } finally {
+      restsUntil = performance.now() + REST_FACTOR * (performance.now() - began);
+    }
+  };
+  return rounds.subscribe((next) => {
+    if (next !== round && performance.now() >= restsUntil) void readNow();
+    round = next;
+  });
 }
 
 /** Waits for this time, or until the stream is live again and a retry is likely to succeed. */

@@ -31,3 +31,8 @@ async function readInfo(): Promise<void> {
 export function joinAsGuest(): Promise<Problem | null> {
   return session.register(`guest-${newKey().replace(/\W/g, "").slice(0, 6).toLowerCase()}`, newKey());
 }
+
+/** Nobody knows the password of such an account. */
+export function isDemoGuest(username: string): boolean {
+  return isOpenDemo.value && /^guest-\w{6}$/.test(username);
+}

@@ -1,7 +1,7 @@
 // The owner's name, logo and colour. The browser keeps them, so that the next visit is drawn in them at once.
 import { computed, effect, signal } from "@preact/signals";
 import type { Site } from "@quorumbook/client";
-import { browserStorage, http, keepReading, preferences, rules } from "./client.ts";
+import { browserStorage, followRounds, http, keepReading, preferences, rules } from "./client.ts";
 import { isSimulated } from "./demonstration.ts";
 import { ownerStyle } from "../colours/owner-colours.ts";
 
@@ -69,6 +69,7 @@ export const isRoom = computed(() => site.value.room === true);
 export async function followSite(): Promise<void> {
   effect(() => wear(site.value.brandColour));
   site.subscribe(({ oddsFormat }) => preferences.suggest("oddsFormat", oddsFormat, !!draft.peek()));
+  followRounds(readSite);
   if (!(await readSite())) keepReading(readSite);
 }
 
@@ -79,6 +80,7 @@ async function readSite(): Promise<boolean> {
 }
 
 export function takeSite(answer: Site): void {
+  if (JSON.stringify(answer) === JSON.stringify(published.peek())) return;
   published.value = answer;
   stored.save([answer]);
 }

@@ -6,7 +6,7 @@ import type { RouteAnswer } from "@quorumbook/client";
 type Inbox = RouteAnswer<"GET /api/admin/inbox">;
 type Request = Inbox["approvals"][number];
 /** It has `closed` if it left the inbox so long ago that the book cannot say whether it was approved. */
-type End = "declined" | "expired" | "closed";
+type End = "declined" | "expired" | "closed" | "replaced";
 export type EndedRequest = Request & { readonly end: End };
 
 interface Kept {
@@ -59,8 +59,9 @@ export class OwnRequests {
     const settled = storage.load().flatMap((kept): Kept[] => {
       const fate = fates[left.findIndex(({ request }) => request.id === kept.request.id)];
       if (fate === undefined || kept.end !== undefined) return [kept];
+      if (fate === "done") return [];
       // A colleague's equal request takes the entry over.
-      if (fate !== "gone") return [];
+      if (fate !== "gone") return [{ ...kept, end: "replaced" }];
       const end = endOf(kept, now);
       if (end === "declined") declined.push(kept.request);
       return [{ ...kept, end }];
@@ -85,7 +86,7 @@ export class OwnRequests {
 }
 
 function endOf({ request, seenAt }: Kept, now: number): End {
-  // A request that the book has refused gets another id when an admin resubmits it.
+  // A request that is refused or outdated gets another id when an admin resubmits it.
   if (now - seenAt > APPROVAL_KNOWN_MS || request.state === "refused") return "closed";
-  return Date.parse(request.expiresAt) <= now ? "expired" : "declined";
+  return Date.parse(request.expiresAt) <= now || request.state === "outdated" ? "expired" : "declined";
 }

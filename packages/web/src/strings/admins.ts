@@ -34,6 +34,7 @@ export const admins = {
   export: "Export as CSV",
   exporting: (rows: number) => `Exporting ${counted(rows, "row")}…`,
   notExported: (why: string) => `Export cancelled because the file would be incomplete. ${why}`,
+  nothingChanged: "You have not changed anything.",
   notMoney: (field: string) => `${field}: enter an amount like ${editableMoney(1250)}.`,
   notPercent: (field: string) => `${field}: enter a number from 0 to 100.`,
   notOdds: "Enter decimal odds above 1 (e.g. 1.85) or fractional odds (e.g. 5/6).",

@@ -196,6 +196,8 @@ export const bettors = {
     left: (stake: string) => `Remaining stake: ${stake}.`,
     notNow: "Cash out unavailable",
     resultChecked: "Result being checked",
+    whileStopped: "Cash out unavailable while betting on a selection is suspended or closed.",
+    withoutPrice: "Cash out unavailable: we cannot price this bet at the moment.",
     alreadyWon: "Won (paid at full time)",
   },
   account: {
@@ -242,6 +244,7 @@ export const bettors = {
     newPassword: "New password",
     passwordChanged: "Password changed. Sign in again.",
     change: "Change",
+    guestIsLost: "This guest account has no password. If you sign out, you lose it with its bets.",
     logout: "Sign out",
     logoutEverywhere: "Sign out everywhere",
   },

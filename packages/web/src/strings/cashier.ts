@@ -92,6 +92,9 @@ export const cashier = {
     credit: (amount: string) => `Credit ${amount} as a new deposit`,
     confirms: (id: number, amount: string) => `Confirm deposit ${id} with ${amount}`,
     credited: (id: number) => `Credited as payment ${id}.`,
+    match: "It is this one",
+    matched: (id: number) => `Matched to payment ${id}. Nothing was credited.`,
+    awaitsKind: "Waits until you tick its kind of row above.",
     pressAgain: "No response. It is safe to try again.",
     mayBe: (id: number, amount: string, at: string, reference: string) =>
       `Possible duplicate of payment ${id}: ${amount}, credited ${at} under ${reference}`,

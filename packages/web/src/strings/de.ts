@@ -397,6 +397,8 @@ export const de: typeof strings = {
     left: (stake) => `In der Wette geblieben: ${stake}.`,
     notNow: "Gerade kein Cash-out",
     resultChecked: "Ergebnis wird geprüft",
+    whileStopped: "Kein Cash-out, solange Wetten auf einen Tipp ausgesetzt oder geschlossen sind.",
+    withoutPrice: "Kein Cash-out: Für diese Wette gibt es gerade keinen Preis.",
     alreadyWon: "Gewonnen, zahlt am Ende",
   },
   account: {
@@ -434,6 +436,7 @@ export const de: typeof strings = {
     newPassword: "Neues Passwort",
     passwordChanged: "Passwort geändert. Melden Sie sich neu an.",
     change: "Ändern",
+    guestIsLost: "Dieses Gastkonto hat kein Passwort. Beim Abmelden geht es mit seinen Wetten verloren.",
     logout: "Abmelden",
     logoutEverywhere: "Überall abmelden",
     columns: { at: "Zeit", cause: "Vorgang", amount: "Betrag", balance: "Guthaben" },

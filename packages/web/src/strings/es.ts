@@ -391,6 +391,8 @@ export const es: typeof strings = {
     left: (stake) => `Resto en la apuesta: ${stake}.`,
     notNow: "Sin cierre ahora",
     resultChecked: "Resultado en revisión",
+    whileStopped: "Sin cierre mientras una selección esté suspendida o cerrada.",
+    withoutPrice: "Sin cierre: ahora no podemos valorar esta apuesta.",
     alreadyWon: "Ganada, se paga al final",
   },
   account: {
@@ -428,6 +430,8 @@ export const es: typeof strings = {
     newPassword: "Nueva contraseña",
     passwordChanged: "Contraseña cambiada. Vuelve a entrar.",
     change: "Cambiar",
+    guestIsLost:
+      "Esta cuenta de invitado no tiene contraseña. Si cierras la sesión, la pierdes con sus apuestas.",
     logout: "Cerrar sesión",
     logoutEverywhere: "Cerrar todas las sesiones",
     columns: { at: "Fecha", cause: "Concepto", amount: "Importe", balance: "Saldo" },

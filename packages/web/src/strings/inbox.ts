@@ -54,7 +54,7 @@ export const inbox = {
     done: (count: number) => `${counted(count, "payment")} processed.`,
     filed: (count: number) => `${counted(count, "payment")} awaiting admin approval.`,
     decidedMeanwhile:
-      "This payment has been claimed or processed since the list was loaded. Reload the page to see its status.",
+      "This payment has been claimed or processed since the list was loaded. Close this dialog to see its status.",
   },
   askedBy: (name: string) => `requested by ${name}`,
   filed: "Pending: sent to the inbox for a second admin to approve.",
@@ -68,6 +68,7 @@ export const inbox = {
   askAgain: "Resubmit with these figures",
   asked: "Sent to another admin for approval.",
   requestApproval: "Request approval",
+  requestBy: (author: string) => `A request by ${author}`,
   largeRequest: (author: string) => `A large request by ${author}`,
   states: {
     open: "Awaiting approval",
@@ -75,7 +76,12 @@ export const inbox = {
     refused: "Request rejected",
     outdated: "Request expired",
   },
-  ends: { declined: "Declined", expired: "Request expired", closed: "Closed while you were away" },
+  ends: {
+    declined: "Declined",
+    expired: "Request expired",
+    closed: "Closed while you were away",
+    replaced: "Replaced by a colleague's equal request",
+  },
   declined: (count: number) =>
     `An admin has declined ${count === 1 ? "your request" : `${count} of your requests`}.`,
   dismiss: "Dismiss",
@@ -89,7 +95,7 @@ export const inbox = {
   notes: {
     own: "Awaiting approval by another admin.",
     changed:
-      "Bets have changed since this request was made. Resubmit the request so both admins see the same figures.",
+      "Bets, cash-outs or the match have changed since this request was made. Resubmit the request so both admins see the same figures.",
     byKey:
       "Requested with an API key. One admin must resubmit it in their own name, and another must approve it.",
     tooLarge: "This request is too large for the inbox. To approve it, ask its author for the link.",

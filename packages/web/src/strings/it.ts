@@ -391,6 +391,8 @@ export const it: typeof strings = {
     left: (stake) => `Resto nella scommessa: ${stake}.`,
     notNow: "Ora niente cash out",
     resultChecked: "Risultato in verifica",
+    whileStopped: "Niente cash out finché una selezione è sospesa o chiusa.",
+    withoutPrice: "Niente cash out: ora non possiamo quotare questa scommessa.",
     alreadyWon: "Vinta, paga alla fine",
   },
   account: {
@@ -428,6 +430,7 @@ export const it: typeof strings = {
     newPassword: "Nuova password",
     passwordChanged: "Password cambiata. Accedi di nuovo.",
     change: "Cambia",
+    guestIsLost: "Questo account ospite non ha una password. Se esci, lo perdi con le sue scommesse.",
     logout: "Esci",
     logoutEverywhere: "Esci ovunque",
     columns: { at: "Data", cause: "Causale", amount: "Importo", balance: "Saldo" },

@@ -43,6 +43,11 @@ export const owner = {
     termsUrl: "Terms URL (https)",
     helpUrl: "Help URL (https)",
     ageMin: "Minimum age",
+    changedMeanwhile: (fields: string) =>
+      `Nothing was saved, because somebody else has made a change meanwhile. ${fields} Save again to replace that, or reload the page to keep it.`,
+    bothValues: (name: string, theirs: string, own: string) =>
+      `${name} is now “${theirs}”, and you have entered “${own}”.`,
+    otherLogo: "The site has another logo now.",
     notAnAge: "Enter the minimum age in whole years, such as 18, or leave it blank.",
     leave: "Leave this page? Your changes have not been saved.",
     acceptHint: "New users must accept the terms and confirm their age.",

@@ -8,7 +8,7 @@ const SENTENCES = new Map(
   Object.entries({
     ...problems.problems,
     preview_stale:
-      "The bets have changed since the preview. Check the new figures, or suspend betting first.",
+      "Bets, cash-outs or the match have changed since the preview. Check the new figures, or suspend betting first.",
     prices_out_of_date: "These prices predate the last match event. The market reopens once it is repriced.",
     not_verified: "This customer is not verified yet. Verify them in their file or in the inbox first.",
     no_fit: "The model cannot fit these prices.",
@@ -23,6 +23,7 @@ const SENTENCES = new Map(
 export function problemText(problem: Problem): string {
   const { code, detail, facts } = problem;
   if (code === "in_notice") return "";
+  if (code === "changed_meanwhile") return `${detail} Save again to replace that, or cancel to keep it.`;
   if (code === "margin_exceeded") {
     return `The liability on this market would exceed its reserve by ${formatMoney(factNumber(problem, "excess") ?? 0)}.`;
   }

@@ -148,7 +148,7 @@ export async function readLimits(): Promise<boolean> {
 function takeLimits(read: Limits, index: number): void {
   if (index < limitsAsOf) return;
   limitsAsOf = index;
-  limits.value = read;
+  if (JSON.stringify(read) !== JSON.stringify(limits.peek())) limits.value = read;
 }
 
 export function applyPlaced(

@@ -19,6 +19,7 @@ import {
   cluster,
   commands,
   fixtures,
+  followRounds,
   games,
   http,
   isStranger,
@@ -40,11 +41,12 @@ import {
   watched,
   writes,
 } from "../page/client.ts";
+import { startRounds } from "../page/rounds.ts";
 import { followShown } from "./follow-shown.ts";
 import { currency } from "../text/money.ts";
 import { openSession } from "./sign-in-link.ts";
 import { followOffer } from "./sync-offer.ts";
-import { followUser, readOwn, takePersonal } from "./sync-own.ts";
+import { followUser, readLimits, readOwn, takePersonal } from "./sync-own.ts";
 import { slipAway } from "./sync-writes.ts";
 
 const BOOK_KEY = "quorumbook.book";
@@ -125,6 +127,9 @@ export async function start(): Promise<void> {
   tabStorage.setItem(BOOK_KEY, http.history.bookId ?? null);
   followShown(stream, from, refresh);
   stream.start();
+  startRounds();
+  followRounds(() => whenOk(commands.rules(), takeRules));
+  followRounds(readLimits);
   // This runs at once, and again when a member of a private club signs in.
   isStranger.subscribe(refresh);
   addEventListener("online", () => stream.nudge());
@@ -140,6 +145,8 @@ function refresh(): void {
 }
 
 function takeRules(read: Rules): void {
+  // Everything that shows money would be drawn again.
+  if (JSON.stringify(read) === JSON.stringify(rules.peek())) return;
   rules.value = read;
   currency.value = read.currency;
 }

@@ -1,5 +1,6 @@
 // What a request for approval is about, and which requests contradict each other.
 import type { Facts } from "@quorumbook/client";
+import { valueAt } from "@quorumbook/server-kit/text";
 
 export interface Request {
   readonly id: number;
@@ -17,7 +18,7 @@ const SUBJECT = /\/((?:fixtures|games|bets|multiples|payments|users)\/\d+)(?:[/?
 /** Of these, only one can hold for a subject. Two credits or two deposits do not contradict each other. */
 const DECISION = /\/(facts|settle|resettle|draw|void|confirm|fail|decide-failure)(?:\?|$)/;
 /** They explain a decision, or bind it to the bets of the moment. */
-const REMARKS = new Set(["previewHash", "reason", "publicReason", "partial"]);
+const REMARKS = new Set(["previewHash", "reason", "publicReason", "partial", "ifUnchanged"]);
 
 /** Whether it can still take effect. The others have expired or were refused. */
 export function isWaiting({ state }: Request): boolean {
@@ -65,9 +66,11 @@ function decisionsOf(request: Request): Map<string, string> {
   const { method, path, body } = request;
   const results = [...resultsOf(request)];
   if (results.length > 0) return new Map(results.map(([id, facts]) => [`fixtures/${id}`, textOf(facts)]));
-  // Each field of a PUT replaces one rule, limit or term.
-  if (method !== "POST")
-    return new Map(fieldsOf(body).map(([name, value]) => [`${path} ${name}`, JSON.stringify(value)]));
+  // Each field of a PUT replaces one rule, limit or term. With `ifUnchanged`, only the named ones do.
+  if (method !== "POST") {
+    const names = Object.keys(body["ifUnchanged"] ?? Object.fromEntries(fieldsOf(body)));
+    return new Map(names.map((name) => [`${path} ${name}`, JSON.stringify(valueAt(body, name) ?? null)]));
+  }
   const action = DECISION.exec(path)?.[1];
   return new Map(action ? subjectsOf(request).map((subject) => [subject, action + textOf(body)]) : []);
 }

@@ -2,7 +2,7 @@ import { type Approval, readApproval } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
 import { commands, session } from "../page/client.ts";
 import { BusyButton } from "../parts/controls/busy-button.tsx";
-import { useAnswer } from "../parts/controls/use-answer.ts";
+import { ONCE, useAnswer } from "../parts/controls/use-answer.ts";
 import { useSubmit } from "../parts/controls/use-submit.ts";
 import { hasChanged } from "../parts/inbox/bound-figures.ts";
 import { leftUndone } from "../parts/inbox/request-entry.tsx";
@@ -44,7 +44,7 @@ function Request({ text, approval }: { text: string; approval: Approval }) {
       setLeft(leftUndone(answer));
     },
   );
-  const summary = useAnswer(() => readSummary(approval), []);
+  const summary = useAnswer(() => readSummary(approval), [], ONCE);
   const isOwn = approval.by === session.user.value?.id;
   return (
     <form class="panel form" onSubmit={onSubmit}>

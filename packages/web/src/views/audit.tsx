@@ -73,6 +73,7 @@ export function AuditPage() {
       <div class="panel">
         <PagedTable
           testId="audit"
+          isLogged
           read={read}
           columns={COLUMNS}
           keyOf={(item) => [item.index, item.action, item.gameId, item.userId].join()}
@@ -91,10 +92,12 @@ function Changes({ item: { before = {}, after = {}, gameId = 0 } }: { item: Audi
   const game = games.find(gameId)?.peek();
   return Object.keys({ ...before, ...after }).map((name) => {
     const [old, now] = [before, after].map((fields) => inWords(name, fieldText(name, fields[name], game)));
-    return old === now ? null : (
+    // The amount of a payment says what the entry is about, also if it stays.
+    const isKept = old === now;
+    return isKept && name !== "amount" ? null : (
       <div key={name} class="difference">
-        <span class="quiet">{words.fields[name] ?? fieldLabel(name)}</span> {old !== "" && <del>{old}</del>}{" "}
-        <ins>{now}</ins>
+        <span class="quiet">{words.fields[name] ?? fieldLabel(name)}</span>{" "}
+        {old !== "" && !isKept && <del>{old}</del>} <ins>{now}</ins>
       </div>
     );
   });

@@ -95,6 +95,7 @@ function Statement({ house }: { house: number }) {
     >
       <PagedTable
         testId="house-statement"
+        isLogged
         read={(cursor) => commands.houseStatement({ cursor, limit: 20 })}
         inputs={[house]}
         keyOf={(row) => JSON.stringify(row)}

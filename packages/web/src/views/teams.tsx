@@ -14,6 +14,7 @@ import { Pending, Trouble } from "../parts/staff/trouble.tsx";
 import { strings as bettors } from "../strings/first-load.ts";
 import { strings } from "../strings/staff.ts";
 import { teams as words } from "../strings/teams.ts";
+import { EditButton } from "../parts/staff/edit-dialog.tsx";
 
 interface Editing {
   readonly competitions: readonly Competition[];
@@ -110,16 +111,16 @@ function TeamActions({ team, competitions, onDone }: { team: Team } & Editing) {
   ];
   return (
     <div class="button-row">
-      <ActionButton
+      <EditButton
         text={words.describe}
         title={words.describeTitle(name)}
-        action={strings.save}
         reason="none"
-        send={({ form }) => {
-          const shortName = formText(form, "shortName").trim();
-          const colours = formText(form, "colours").match(/[^\s,]+/g) ?? [];
-          return commands.call("PATCH /api/teams/:id", { params, body: { shortName, colours } });
-        }}
+        shown={team}
+        read={(form) => ({
+          shortName: formText(form, "shortName").trim(),
+          colours: formText(form, "colours").match(/[^\s,]+/g) ?? [],
+        })}
+        save={(body) => commands.call("PATCH /api/teams/:id", { params, body })}
         onDone={onDone}
       >
         <Field name="shortName" label={words.shortName} initial={team.shortName} required />
@@ -129,7 +130,7 @@ function TeamActions({ team, competitions, onDone }: { team: Team } & Editing) {
           initial={team.colours?.join(" ")}
           hint={words.coloursHint}
         />
-      </ActionButton>
+      </EditButton>
       <ActionButton
         text={words.join}
         title={words.joinTitle(name)}

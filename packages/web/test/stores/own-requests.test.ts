@@ -30,7 +30,8 @@ test.each([
   ["gone", 10, ["expired"]],
   ["gone", 15, ["closed"]],
   ["done", 1, []],
-  ["waiting", 1, []],
+  ["waiting", 1, ["replaced"]],
+  ["foreign", 1, ["replaced"]],
   [undefined, 1, []],
 ] as const)(
   "a request that is %s after %i minutes and a reload has the ends %j",

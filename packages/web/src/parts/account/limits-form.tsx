@@ -1,4 +1,4 @@
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { LimitsWanted } from "@quorumbook/client";
 import { commands, limits as known, notices, rules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
@@ -23,16 +23,19 @@ export function LimitsForm({ onRead }: { onRead: () => void }) {
     problem,
     reload,
   } = useAnswer(() => commands.limits().finally(onRead), [known.value?.prompt]);
-  // The fields show the stored limits. A reading that finds them unchanged leaves what was typed.
-  useEffect(() => form.current?.reset(), [JSON.stringify(current)]);
+  // The fields show the stored limits. While somebody types, they stay as they were when the typing began.
+  const [typedOver, setTypedOver] = useState<typeof current>();
+  const shown = typedOver ?? current;
+  useEffect(() => form.current?.reset(), [JSON.stringify(shown)]);
   const { isBusy, trouble, onSubmit } = useSubmit(
     (typed) => {
       const filled = readForm(typed);
       if (typeof filled === "string") return filled;
-      return changeLimits(strings.limits.title, (latest) => limitsWanted(filled, current ?? latest, latest));
+      return changeLimits(strings.limits.title, (latest) => limitsWanted(filled, shown ?? latest, latest));
     },
     () => {
       notices.show("good", strings.limits.saved);
+      setTypedOver(undefined);
       reload();
       void readLimits();
     },
@@ -49,6 +52,7 @@ export function LimitsForm({ onRead }: { onRead: () => void }) {
       )
     );
   const requested = requestedLimits(current);
+  const initial = requestedLimits(shown ?? current);
 
   return (
     <section class="panel">
@@ -64,7 +68,7 @@ export function LimitsForm({ onRead }: { onRead: () => void }) {
       ) : (
         current.pending && <p>{strings.limits.pending(formatTime(current.pending.at))}</p>
       )}
-      <form ref={form} onSubmit={onSubmit}>
+      <form ref={form} onSubmit={onSubmit} onInput={() => setTypedOver(shown)}>
         <div class="limits">
           {LIMIT_KINDS.map((kind) => (
             <fieldset key={kind} hidden={kind === "deposit" && rules.value?.payments === "none"}>
@@ -76,7 +80,7 @@ export function LimitsForm({ onRead }: { onRead: () => void }) {
                     name={`${kind}.${window}`}
                     inputMode="decimal"
                     autocomplete="off"
-                    defaultValue={textOf(requested[kind][window])}
+                    defaultValue={textOf(initial[kind][window])}
                   />
                   {current[kind][window] !== requested[kind][window] && (
                     <span class="hint">

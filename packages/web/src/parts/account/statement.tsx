@@ -163,10 +163,12 @@ async function readMultiples(ids: readonly number[]): Promise<boolean> {
   return true;
 }
 
-/** `Double 7: Arsenal, Leeds` */
+/** `Double 7: Draw (Arsenal – Chelsea), Leeds (Leeds – Fulham)` */
 function multipleText(id: number): string {
   const multiple = multipleOf(id);
   if (!multiple) return `${strings.multiples.kinds.accumulator} ${id}`;
-  const labels = multiple.legs.flatMap(({ picks }) => picks.map(({ label }) => label));
+  const labels = multiple.legs.flatMap(({ picks }) =>
+    picks.map(({ label, question }) => `${label} (${question})`),
+  );
   return `${multipleName(multiple)} ${id}: ${labels.join(", ")}`;
 }

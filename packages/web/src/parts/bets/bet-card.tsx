@@ -34,7 +34,9 @@ export function BetCard({ bet }: { bet: BetRecord }) {
       {status === "open" ? (
         <>
           <div class="spread">
-            <h3>{words.single}</h3>
+            <h3>
+              {words.single} <small class="quiet">{strings.account.betReference(bet.id)}</small>
+            </h3>
             {folded}
           </div>
           <ul>
@@ -59,7 +61,7 @@ export function BetCard({ bet }: { bet: BetRecord }) {
           </div>
           <p class="hint">
             <a href={pathOf(game ?? { id: bet.gameId })}>{playedText(fixture, game) ?? match}</a> ·{" "}
-            {termsText(bet, game)} · {formatTime(bet.placedAt)}
+            {termsText(bet, game)} · {formatTime(bet.placedAt)} · {strings.account.betReference(bet.id)}
           </p>
           <CountedScore fixture={fixture} game={game} />
           <BetNotes bet={bet} game={game} />

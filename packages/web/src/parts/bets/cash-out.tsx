@@ -1,6 +1,6 @@
 // Sells an open bet back to the house. The button shows the amount, and a second press sells at that amount.
 // In between, a slider chooses a part of the stake.
-import type { Answer, CashOutQuote, Fixture } from "@quorumbook/client";
+import type { Answer, CashOutQuote, Fixture, Problem } from "@quorumbook/client";
 import { commands } from "../../page/client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { isPool } from "../../betting/strategy.ts";
@@ -10,7 +10,7 @@ import type { LiveGame } from "../../stores/games.ts";
 import { problemText, strings } from "../../strings/strings.ts";
 import { cashOuts } from "../../sync/sync-cash-outs.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
-import { useAnswer } from "../controls/use-answer.ts";
+import { ONCE, useAnswer } from "../controls/use-answer.ts";
 import { useKeptFocus } from "../controls/use-kept-focus.ts";
 import { useSteady } from "../controls/use-steady.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
@@ -66,11 +66,11 @@ interface CashOutProps {
 
 export function CashOut({ desk, id, stakeLeft, lines, quote, prices, testId }: CashOutProps) {
   const state = desk.states.value.get(id);
-  const { value, problem } = useAnswer(quote, [
-    useThrottled(prices, QUOTE_EVERY_MS),
-    state === undefined,
-    stakeLeft,
-  ]);
+  const { value, problem } = useAnswer(
+    quote,
+    [useThrottled(prices, QUOTE_EVERY_MS), state === undefined, stakeLeft],
+    ONCE,
+  );
   const box = useKeptFocus<HTMLDivElement>(state?.type);
   const words = strings.cashOut;
   return (
@@ -85,11 +85,7 @@ export function CashOut({ desk, id, stakeLeft, lines, quote, prices, testId }: C
         />
       )}
       {state && <Step desk={desk} id={id} state={state} />}
-      {!state && problem && (
-        <span class="badge">
-          {problem.facts["awaitsCorrection"] === true ? words.resultChecked : words.notNow}
-        </span>
-      )}
+      {!state && problem && <span class="hint">{whyNot(problem)}</span>}
       {!state && !problem && (
         <button type="button" class="button small" onClick={() => void desk.ask(id)}>
           {words.ask} <b class="number">{value ? formatMoney(value.price) : "…"}</b>
@@ -97,6 +93,13 @@ export function CashOut({ desk, id, stakeLeft, lines, quote, prices, testId }: C
       )}
     </div>
   );
+}
+
+function whyNot({ code, facts }: Problem): string {
+  const words = strings.cashOut;
+  if (facts["awaitsCorrection"] === true) return words.resultChecked;
+  if (code === "betting_closed" || code === "prices_out_of_date") return words.whileStopped;
+  return code === "no_cash_out" ? words.withoutPrice : words.notNow;
 }
 
 function Step({ desk, id, state }: Pick<CashOutProps, "desk" | "id"> & { state: CashOutState }) {

@@ -4,7 +4,7 @@ import type { Answer } from "@quorumbook/client";
 import { useEffect, useRef } from "preact/hooks";
 import { after } from "../../page/client.ts";
 import { business as words } from "../../strings/business.ts";
-import { type Reading, useAnswer } from "../controls/use-answer.ts";
+import { ONCE, type Reading, useAnswer } from "../controls/use-answer.ts";
 
 const WAIT_MS = 1_000;
 
@@ -30,10 +30,14 @@ export function useCounted<Value extends Counted>(
     value: last,
     problem,
     reload,
-  } = useAnswer(async () => {
-    const answer = await read();
-    return answer.ok ? { ...answer, value: { key, counted: answer.value } } : answer;
-  }, [key, ...inputs]);
+  } = useAnswer(
+    async () => {
+      const answer = await read();
+      return answer.ok ? { ...answer, value: { key, counted: answer.value } } : answer;
+    },
+    [key, ...inputs],
+    ONCE,
+  );
   const value = last?.key === key ? last.counted : undefined;
   useEffect(() => {
     const waitMs = value?.waits ? WAIT_MS : value && (value.progress < 1 ? 0 : everyMs);

@@ -1,10 +1,11 @@
 import type { Transaction } from "@quorumbook/client";
 import { commands, notices } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
-import { may } from "../../page/may.ts";
+import { may, rights } from "../../page/may.ts";
 import { strings } from "../../strings/staff.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { Field } from "../controls/field.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
 import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 import { amountDraft } from "../staff/summary.tsx";
 
@@ -13,7 +14,10 @@ const REVERSE = "POST /api/admin/users/:id/reverse-credit";
 const { columns, customers: words } = strings;
 
 export function CreditButton({ userId, onChange }: { userId: string; onChange: () => void }) {
-  if (!may(ROUTE)) return null;
+  const role = useAnswer(() => commands.usersById([userId]), [userId]).value?.items[0]?.role;
+  // With two admins, staff cannot bet, and so get no credit.
+  const isStaff = rights.value?.hasGuards === true && role !== undefined && role !== "bettor";
+  if (!may(ROUTE) || isStaff) return null;
   const send = ({ form, reason }: ActionInput) => {
     const amount = parseMoney(formText(form, "amount"));
     if (amount === null) return strings.notMoney(columns.amount);

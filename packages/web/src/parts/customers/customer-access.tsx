@@ -14,6 +14,7 @@ import { useAnswer } from "../controls/use-answer.ts";
 import { useFeedAccounts } from "../organiser/feed-accounts.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { CopyField } from "../staff/copy-field.tsx";
+import { EditButton } from "../staff/edit-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
 import { UsedInvitations } from "./used-invitations.tsx";
 
@@ -76,18 +77,14 @@ export function CustomerAccess({ userId, revision }: { userId: string; revision:
             />
           )}
         {mayChange && isChangeable && (
-          <ActionButton
+          <EditButton
             title={words.changeAccess}
-            action={strings.save}
             hint={isFeed ? undefined : words.accessHint}
             reason="none"
             onDone={reload}
-            send={({ form }) =>
-              commands.changeUser(userId, {
-                role: formText(form, "role") as Role,
-                disabled: form.has("disabled"),
-              })
-            }
+            shown={user}
+            read={(form) => ({ role: formText(form, "role") as Role, disabled: form.has("disabled") })}
+            save={(body) => commands.call("PATCH /api/auth/users/:id", { params: { id: userId }, body })}
           >
             {isFeed && <p class="note warn">{competitions.account.warning}</p>}
             <Choice
@@ -98,7 +95,7 @@ export function CustomerAccess({ userId, revision }: { userId: string; revision:
               initial={user.role}
             />
             <Checkbox name="disabled" label={words.block} initial={user.disabled} />
-          </ActionButton>
+          </EditButton>
         )}
         {may("DELETE /api/auth/users/:id/second-factors") && !isOwn && !isServers && !isFeed && (
           <ActionButton

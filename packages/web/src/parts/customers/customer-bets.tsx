@@ -12,7 +12,7 @@ import { strings } from "../../strings/staff.ts";
 import { DrawLink } from "../../virtual/draw-link.tsx";
 import { useScoreCorrections } from "../bets/use-score-corrections.ts";
 import { Facts } from "../controls/facts.tsx";
-import { useAnswer } from "../controls/use-answer.ts";
+import { ONCE, useAnswer } from "../controls/use-answer.ts";
 import { VoidBetButton } from "../house/void-bet-dialog.tsx";
 import { May } from "../staff/may.tsx";
 import { usePlacedOdds } from "../staff/placed-odds.ts";
@@ -50,14 +50,17 @@ function BetStory({ bet, owner }: { bet: BetListing; owner: Owner }) {
   const { value: game, problem } = useAnswer(
     () => commands.game(bet.gameId),
     [bet.status, bet.grade, bet.status === "open" && owner.revision],
+    ONCE,
   );
   const { value: now } = useAnswer(
     () => commands.call("GET /api/admin/bets/:id", { params: { id: bet.id }, query: {} }),
     [bet.status === "open" && owner.revision],
+    ONCE,
   );
   const { value: history } = useAnswer(
     () => commands.call("GET /api/games/:id/odds-history", { params: { id: bet.gameId }, query: {} }),
     [],
+    ONCE,
   );
   const scores = useScoreCorrections(bet);
   const fixtureId = bet.status === "lost" ? game?.fixtureId : undefined;

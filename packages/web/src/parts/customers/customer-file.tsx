@@ -186,7 +186,8 @@ function Statement({
           read={pagesOf(200)}
           columns={{
             at: (row) => row.at,
-            cause: (row) => (row.credit ? "credit" : row.cause),
+            cause: (row) =>
+              row.credit ? "credit" : row.cause === "deposit" && row.amount < 0 ? "chargeback" : row.cause,
             betId: (row) => row.betId,
             gameId: (row) => row.gameId,
             amount: (row) => ({ money: row.amount }),
@@ -200,7 +201,13 @@ function Statement({
       <PagedTable
         testId="customer-statement"
         isNarrow
-        read={pagesOf(10)}
+        // A book without a welcome bonus opens each account with an entry of nothing.
+        read={async (cursor) => {
+          const page = await pagesOf(10)(cursor);
+          if (!page.ok) return page;
+          const items = page.value.items.filter(({ cause, amount }) => cause !== "welcome" || amount !== 0);
+          return { ...page, value: { ...page.value, items } };
+        }}
         inputs={[seq, to]}
         keyOf={(row) => row.seq}
         columns={[

@@ -10,7 +10,7 @@ import { formatTimeExact } from "../../text/time.ts";
 import { strings } from "../../strings/staff.ts";
 import { useScoreCorrections } from "../bets/use-score-corrections.ts";
 import { Facts } from "../controls/facts.tsx";
-import { useAnswer } from "../controls/use-answer.ts";
+import { ONCE, useAnswer } from "../controls/use-answer.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { May } from "../staff/may.tsx";
 import { MultipleReceipt } from "./customer-receipts.tsx";
@@ -57,6 +57,7 @@ function MultipleStory({ multiple, owner: { revision, onChange } }: { multiple: 
   const { value: now } = useAnswer(
     () => commands.call("GET /api/admin/multiples/:id", { params: { id }, query: {} }),
     [status === "open" && revision],
+    ONCE,
   );
   const scores = useScoreCorrections(multiple);
   return (

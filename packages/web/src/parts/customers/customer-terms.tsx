@@ -8,7 +8,7 @@ import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Field } from "../controls/field.tsx";
 import { Verified } from "../payments/verified.tsx";
-import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { EditButton } from "../staff/edit-dialog.tsx";
 import { May } from "../staff/may.tsx";
 import { Panel } from "../staff/panel.tsx";
 
@@ -61,14 +61,20 @@ export function HouseTerms({
       title={words.terms}
       tools={
         <May call="PUT /api/admin/users/:id/terms">
-          <ActionButton
+          <EditButton
             title={words.changeTerms}
-            action={strings.save}
-            send={(entered) => sendTerms(userId, entered)}
+            shown={terms}
+            read={termsIn}
+            save={(edit, { reason }) =>
+              commands.call("PUT /api/admin/users/:id/terms", {
+                params: { id: userId },
+                body: { ...edit, reason },
+              })
+            }
             onDone={onChange}
           >
             <TermFields terms={terms} />
-          </ActionButton>
+          </EditButton>
         </May>
       }
     >
@@ -125,9 +131,4 @@ export function termsIn(form: FormData): StakeTerms | string {
   if (stakeText !== "" && stakeMax === null) return strings.notMoney(words.stakeMax);
   if (shareText !== "" && shareBp === null) return strings.notPercent(words.share);
   return { ...(stakeMax !== null && { stakeMax }), ...(shareBp !== null && { shareBp }) };
-}
-
-function sendTerms(userId: string, { form, reason }: ActionInput) {
-  const terms = termsIn(form);
-  return typeof terms === "string" ? terms : commands.setCustomerTerms(userId, terms, reason);
 }

@@ -6,7 +6,7 @@ import { formatMoney } from "../../text/money.ts";
 import { stakeLimit } from "../../betting/stake-limit.ts";
 import { caller } from "../../strings/caller.ts";
 import { strings } from "../../strings/staff.ts";
-import { useAnswer } from "../controls/use-answer.ts";
+import { ONCE, useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 import { Panel } from "../staff/panel.tsx";
 import { Pending, Trouble } from "../staff/trouble.tsx";
@@ -105,6 +105,7 @@ function Single({ pick, customer, revision }: Asked & { pick: Chosen }) {
         body: { picks: [{ gameId: pick.game.id, outcome: pick.outcome }] },
       }),
     [revision],
+    ONCE,
   );
   if (!game || !own) return <Pending problem={problem ?? ownProblem} />;
   const cap = game.outcomes.find(({ key }) => key === pick.outcome)?.cap ?? 0;
@@ -131,6 +132,7 @@ function Combined({ picks, customer, revision }: Asked & { picks: readonly Chose
         body: { legs },
       }),
     [revision],
+    ONCE,
   );
   if (problem?.code === "not_combinable") return <ReadOut sentence={caller.notCombined(problem.detail)} />;
   if (problem) return <Trouble of={problem} />;

@@ -4,7 +4,7 @@ import { commands, isStranger, rules } from "../../page/client.ts";
 import { isListReady } from "../../page/demonstration.ts";
 import { helpUrl, isPlayMoney, site } from "../../page/site.ts";
 import { strings } from "../../strings/first-load.ts";
-import { useAnswer } from "../controls/use-answer.ts";
+import { ONCE, useAnswer } from "../controls/use-answer.ts";
 import { useOnScreen } from "../day/use-on-screen.ts";
 import { isPointsOnly } from "../../page/has-rounds.ts";
 
@@ -70,7 +70,7 @@ function CreditsInSight({ footer }: { footer: RefObject<HTMLElement | null> }) {
 
 /** The credit lines that the sources of the matches ask for. */
 function Credits() {
-  const { value } = useAnswer(() => commands.call("GET /api/feeds", { query: {} }), []);
+  const { value } = useAnswer(() => commands.call("GET /api/feeds", { query: {} }), [], ONCE);
   const credits = new Map(
     value?.items.flatMap(({ credit }) => (credit ? [[credit.text, credit.url] as const] : [])),
   );

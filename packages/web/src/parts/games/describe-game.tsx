@@ -4,8 +4,8 @@ import { useState } from "preact/hooks";
 import { commands } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { runGame as words } from "../../strings/run-game.ts";
-import { useAnswer } from "../controls/use-answer.ts";
-import { ActionDialog } from "../staff/action-dialog.tsx";
+import { ONCE, useAnswer } from "../controls/use-answer.ts";
+import { EditDialog } from "../staff/edit-dialog.tsx";
 import { descriptionChanges } from "./use-details.ts";
 
 export function DescriptionField({ label, initial = "" }: { label: string; initial?: string | undefined }) {
@@ -33,30 +33,30 @@ function DescribeDialog({ id, onClose }: { id: number; onClose: () => void }) {
   const { value } = useAnswer(
     () => commands.call("GET /api/games/:id/details", { params: { id }, query: {} }),
     [],
+    ONCE,
   );
-  const add = value?.hasHadBets === true;
+  if (value === undefined) return null;
+  const add = value.hasHadBets;
+  const text = add ? undefined : value.description[0]?.text;
   return (
-    <ActionDialog
+    <EditDialog
       title={words.describe}
       action={add ? words.addText : words.saveText}
       hint={add ? words.onlyAdding : words.untilFirstBet}
       reason="none"
-      disabled={value === undefined}
-      send={({ form }) =>
+      shown={{ text }}
+      read={(form) => ({ text: formText(form, "description") })}
+      save={({ text: typed = "", ifUnchanged }) =>
         commands.call("POST /api/games/:id/description", {
           params: { id },
-          body: { text: formText(form, "description"), add },
+          // An addition replaces nothing.
+          body: { text: typed, ...(add ? { add } : { ifUnchanged }) },
         })
       }
       onDone={() => descriptionChanges.value++}
       onClose={onClose}
     >
-      {value && (
-        <DescriptionField
-          label={add ? words.addition : words.description}
-          initial={add ? "" : value.description[0]?.text}
-        />
-      )}
-    </ActionDialog>
+      <DescriptionField label={add ? words.addition : words.description} initial={text} />
+    </EditDialog>
   );
 }

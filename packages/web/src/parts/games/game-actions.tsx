@@ -6,6 +6,7 @@ import { strings } from "../../strings/staff.ts";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
 import { StopToggle } from "../desk/stop-toggle.tsx";
 import { ActionDialog } from "../staff/action-dialog.tsx";
+import { EditDialog } from "../staff/edit-dialog.tsx";
 import { SettleDialog } from "./settle-dialog.tsx";
 import { announceRefusal } from "../staff/requests.ts";
 import { stopsText } from "../desk/stop-list.tsx";
@@ -64,42 +65,64 @@ function Question({ game, action, onClose }: { game: LiveGame; action: Action; o
   useEffect(() => void (action === "resume" && readEmergencyStop()), [action]);
   if (action === "settle" || action === "resettle" || action === "unvoid")
     return <SettleDialog game={game} action={action} onClose={onClose} />;
-  const hasTimes = action === "reschedule" || action === "reopen";
+  const onDone = (changed: Game): void => {
+    games.put(changed);
+    if (!announceStops(changed)) notices.show("good", words.done(words[action]));
+  };
+  const dialog = {
+    title: words.confirmTitle(words[action], game.question),
+    action: words[action],
+    onDone,
+    onClose,
+  };
+  if (action === "reschedule") {
+    const shown = {
+      startsAt: game.startsAt,
+      closesAt: game.closesAt === game.startsAt ? undefined : game.closesAt,
+    };
+    return (
+      <EditDialog
+        {...dialog}
+        hint={words.timesHint}
+        shown={shown}
+        read={timesIn}
+        save={(edit, { reason }) => commands.reschedule(game.id, { ...edit, reason })}
+      >
+        <TimeFields {...shown} />
+      </EditDialog>
+    );
+  }
   const isException = action === "resume" && emergencyStop.value !== undefined;
-  const times = action === "reschedule" ? game : undefined;
+  const hasTimes = action === "reopen";
   return (
     <ActionDialog
-      title={words.confirmTitle(words[action], game.question)}
-      action={words[action]}
+      {...dialog}
       route={action === "void" ? "POST /api/games/:id/void" : undefined}
       draft={() => ({ id: game.id, body: {} })}
       hint={hasTimes ? words.timesHint : isException ? strings.desk.stop.resumeHint : undefined}
       reason={hasTimes || action === "void" ? "required" : "optional"}
       send={({ form, reason }) =>
         hasTimes
-          ? commands.reschedule(game.id, {
-              ...formTime(form, "startsAt"),
-              ...formTime(form, "closesAt"),
-              reason,
-            })
+          ? commands.reschedule(game.id, { ...timesIn(form), reason })
           : commands.changeStatus(game.id, action, reason)
       }
-      onDone={(changed) => {
-        games.put(changed);
-        if (!announceStops(changed)) notices.show("good", words.done(words[action]));
-      }}
-      onClose={onClose}
     >
-      {hasTimes && <TimeInput name="startsAt" label={words.startsAt} initial={times?.startsAt} />}
-      {hasTimes && (
-        <TimeInput
-          name="closesAt"
-          label={words.closesAt}
-          initial={times?.closesAt === times?.startsAt ? undefined : times?.closesAt}
-        />
-      )}
+      {hasTimes && <TimeFields />}
     </ActionDialog>
   );
+}
+
+function TimeFields(times: { startsAt?: string | undefined; closesAt?: string | undefined }) {
+  return (
+    <>
+      <TimeInput name="startsAt" label={words.startsAt} initial={times.startsAt} />
+      <TimeInput name="closesAt" label={words.closesAt} initial={times.closesAt} />
+    </>
+  );
+}
+
+function timesIn(form: FormData) {
+  return { ...formTime(form, "startsAt"), ...formTime(form, "closesAt") };
 }
 
 /** @returns whether a resume has left the market suspended */

@@ -1,5 +1,5 @@
 import type { Rules } from "@quorumbook/client";
-import { commands, rules as knownRules } from "../../page/client.ts";
+import { rules as knownRules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { readTerms } from "../../input/game-terms.ts";
 import { editableMoney, formatMoney } from "../../text/money.ts";
@@ -7,36 +7,23 @@ import { editablePercent, parseMoneyOrZero, parsePercent } from "../../input/typ
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Choice, Field } from "../controls/field.tsx";
-import { useAnswer } from "../controls/use-answer.ts";
-import { ActionButton } from "../staff/action-dialog.tsx";
+import { RulesButton, type RulesChange } from "../staff/rules-button.tsx";
 import { Panel } from "../staff/panel.tsx";
-import { changingRules, type RulesChange } from "../staff/summary.tsx";
-import { Pending } from "../staff/trouble.tsx";
 
 const { admin, customers, rules: words } = strings;
 
 export function HouseRules() {
-  const { value: rules, problem, reload } = useAnswer(() => commands.rules(), []);
-  if (!rules) return <Pending problem={problem} />;
+  const rules = knownRules.value;
+  if (!rules) return null;
   const { currency, welcome, shareBp, pricing } = rules;
   const gift = formatMoney(welcome.amount);
-  const onDone = (changed: Rules): void => {
-    knownRules.value = changed;
-    reload();
-  };
   return (
     <Panel
       title={words.title}
       tools={
-        <ActionButton
-          title={words.change}
-          action={strings.save}
-          hint={words.hint}
-          {...changingRules((form) => rulesIn(form, rules))}
-          onDone={onDone}
-        >
+        <RulesButton title={words.change} hint={words.hint} read={(form) => rulesIn(form, rules)}>
           <RuleFields rules={rules} />
-        </ActionButton>
+        </RulesButton>
       }
     >
       <Facts
@@ -94,7 +81,7 @@ function RuleFields({
   );
 }
 
-function rulesIn(form: FormData, { pricing, confirmResults = "oneSource" }: Rules): RulesChange | string {
+function rulesIn(form: FormData, { pricing }: Rules): RulesChange | string {
   const amount = parseMoneyOrZero(formText(form, "welcome"));
   if (amount === null) return strings.notMoney(words.welcome);
   const shareBp = parsePercent(formText(form, "share"));
@@ -108,14 +95,13 @@ function rulesIn(form: FormData, { pricing, confirmResults = "oneSource" }: Rule
   const wanted = { ...pricing, ...terms, marginMax };
   // A limit that is not above the margin is the same as none.
   if (marginMax <= wanted.margin) Reflect.deleteProperty(wanted, "marginMax");
-  const confirmer = formText(form, "confirmResults") as typeof confirmResults;
   // One minor unit is the same as no least stake.
   const { stakeMin = 1, ...others } = wanted;
   return {
     welcome: { amount, stakeFirst: form.has("stakeFirst") },
     shareBp,
     saleCutBp,
-    ...(confirmer !== confirmResults && { confirmResults: confirmer }),
+    confirmResults: formText(form, "confirmResults") as keyof typeof words.confirmers,
     pricing: { ...others, ...(stakeMin > 1 && { stakeMin }) },
   };
 }

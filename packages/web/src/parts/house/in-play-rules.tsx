@@ -1,12 +1,10 @@
 import { rules as knownRules } from "../../page/client.ts";
 import { formText } from "../../input/form-text.ts";
 import { liveDesk } from "../../strings/live-desk.ts";
-import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Field } from "../controls/field.tsx";
-import { ActionButton } from "../staff/action-dialog.tsx";
+import { RulesButton, type RulesChange } from "../staff/rules-button.tsx";
 import { Panel } from "../staff/panel.tsx";
-import { changingRules, type RulesChange } from "../staff/summary.tsx";
 
 const words = liveDesk.lags;
 const NAMES = ["feedLagMs", "handLagMs"] as const;
@@ -22,13 +20,7 @@ export function InPlayRules() {
     <Panel
       title={words.title}
       tools={
-        <ActionButton
-          title={words.change}
-          action={strings.save}
-          hint={words.hint}
-          {...changingRules(lagsIn)}
-          onDone={(changed) => (knownRules.value = changed)}
-        >
+        <RulesButton title={words.change} hint={words.hint} read={lagsIn}>
           <Checkbox name="isOn" label={words.isOn} initial={inPlay !== undefined} />
           <div class="form-pair">
             {NAMES.map((name) => (
@@ -41,7 +33,7 @@ export function InPlayRules() {
               />
             ))}
           </div>
-        </ActionButton>
+        </RulesButton>
       }
     >
       {inPlay ? (

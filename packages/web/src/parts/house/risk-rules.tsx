@@ -5,9 +5,8 @@ import { parseMoneyOrZero } from "../../input/typed-figures.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Field } from "../controls/field.tsx";
-import { ActionButton } from "../staff/action-dialog.tsx";
+import { RulesButton, type RulesChange } from "../staff/rules-button.tsx";
 import { Panel } from "../staff/panel.tsx";
-import { changingRules, type RulesChange } from "../staff/summary.tsx";
 
 const { risk: words } = strings;
 const NAMES = ["matchMax", "personMax", "dayMax", "smallStake"] as const;
@@ -21,13 +20,7 @@ export function RiskRules() {
     <Panel
       title={words.title}
       tools={
-        <ActionButton
-          title={words.change}
-          action={strings.save}
-          hint={words.hint}
-          {...changingRules(riskIn)}
-          onDone={(changed) => (knownRules.value = changed)}
-        >
+        <RulesButton title={words.change} hint={words.hint} read={riskIn}>
           <Checkbox name="isOn" label={words.isOn} initial={risk !== undefined} />
           <div class="form-pair">
             {NAMES.map((name) => (
@@ -40,7 +33,7 @@ export function RiskRules() {
               />
             ))}
           </div>
-        </ActionButton>
+        </RulesButton>
       }
     >
       {risk ? (

@@ -5,7 +5,7 @@ import { formatClock } from "../../text/time.ts";
 import { may } from "../../page/may.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { strings } from "../../strings/staff.ts";
-import { useAnswer } from "../controls/use-answer.ts";
+import { ONCE, useAnswer } from "../controls/use-answer.ts";
 import { userName } from "../staff/links.tsx";
 import { placedOdds } from "../staff/placed-odds.ts";
 
@@ -58,7 +58,7 @@ function Named({ position }: { position: Position }) {
 }
 
 function NamedBet({ id }: { id: number }) {
-  const { value: bet } = useAnswer(() => commands.customerBet(id), []);
+  const { value: bet } = useAnswer(() => commands.customerBet(id), [], ONCE);
   const terms = bet && [formatClock(Date.parse(bet.placedAt)), userName(bet.userId), termsOf(bet.label, bet)];
   return <span>{[strings.names.bet(id), ...(terms ?? [])].join(" · ")}</span>;
 }

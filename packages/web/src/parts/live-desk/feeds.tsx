@@ -3,7 +3,7 @@ import { formatCount } from "../../text/number.ts";
 import { formatTime } from "../../text/time.ts";
 import { liveDesk } from "../../strings/live-desk.ts";
 import { FailedRead } from "../controls/failed-read.tsx";
-import { useAnswer } from "../controls/use-answer.ts";
+import { ONCE, useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 import { FeedProposal, readFeeds, type Report } from "./feed-proposal.tsx";
 
@@ -17,7 +17,7 @@ const words = liveDesk.feeds;
 /** How each feed is doing, and which matches wait for a person. */
 export function Feeds() {
   const now = useThrottled(serverClock.now.value, READ_EVERY_MS);
-  const { value, reload, problem } = useAnswer(readFeeds, [now]);
+  const { value, reload, problem } = useAnswer(readFeeds, [now], ONCE);
   if (!value || value.items.length === 0) return <FailedRead problem={problem} />;
   return (
     <section class="card panel" data-testid="feeds">

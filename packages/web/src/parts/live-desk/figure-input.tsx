@@ -8,8 +8,8 @@ interface FigureProps {
   readonly isLocked?: boolean;
   /** The text after + or −. */
   readonly step?: (text: string, direction: 1 | -1) => string;
-  /** @returns nothing if the text cannot be read */
-  readonly send: (text: string) => Promise<void> | undefined;
+  /** @param seen the value when the typing began @returns nothing if the text cannot be read */
+  readonly send: (text: string, seen: string) => Promise<void> | undefined;
 }
 
 const STEPS: Readonly<Record<string, 1 | -1>> = { "+": 1, "=": 1, "-": -1 };
@@ -19,7 +19,9 @@ const MOVES: Readonly<Record<string, 1 | -1>> = { ArrowDown: 1, ArrowUp: -1 };
 export function FigureInput({ label, column, value, isLocked = false, step, send }: FigureProps) {
   const [draft, setDraft] = useState<string | null>(null);
   const [isWrong, setWrong] = useState(false);
+  const [seen, setSeen] = useState(value);
   const type = (text: string | null): void => {
+    if (draft === null) setSeen(value);
     setDraft(text);
     setWrong(false);
   };
@@ -32,7 +34,7 @@ export function FigureInput({ label, column, value, isLocked = false, step, send
     } else if (direction && step && !isLocked) type(step(cell.value, direction));
     else if (event.key === "Escape") type(null);
     else if (event.key === "Enter" && draft !== null) {
-      const sent = send(draft);
+      const sent = send(draft, seen);
       if (sent) void sent.then(() => type(null));
       else setWrong(true);
     } else return;

@@ -1,5 +1,6 @@
 import type { ExposedFixture, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
+import { savedMeanwhile } from "../../input/edit.ts";
 import { commands, notices } from "../../page/client.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
@@ -18,10 +19,14 @@ export function MatchLimit({
   // The list of the desk is read again only after a bet.
   const [set, setSet] = useState<{ from: number; to: number } | null>(null);
   const limit = set?.from === read ? set.to : read;
-  const send = async (marginMax: number): Promise<void> => {
-    const body = { marginMax, reason: words.limitReason };
+  const send = async (marginMax: number, seen: number): Promise<void> => {
+    const body = { marginMax, reason: words.limitReason, ifUnchanged: { marginMax: seen } };
     const answer = await commands.call("PUT /api/fixtures/:id/limit", { params: { id: fixture.id }, body });
-    if (!answer.ok) return announceRefusal(answer.problem);
+    if (!answer.ok) {
+      const { marginMax: now } = savedMeanwhile(answer.problem);
+      if (typeof now === "number") setSet({ from: read, to: now });
+      return announceRefusal(answer.problem);
+    }
     setSet({ from: read, to: marginMax });
     notices.show("good", words.limitSet(fixture.name, formatMoney(marginMax)));
   };
@@ -31,9 +36,9 @@ export function MatchLimit({
         label={`${words.columns.limit}, ${fixture.name}`}
         column="limit"
         value={limit === 0 ? "" : editableMoney(limit).replace(/[.,]0+$/, "")}
-        send={(text) => {
+        send={(text, seen) => {
           const amount = parseMoney(text);
-          return amount === null ? undefined : send(amount);
+          return amount === null ? undefined : send(amount, parseMoney(seen) ?? 0);
         }}
       />
     </div>

@@ -124,9 +124,9 @@ export function MatchActions(props: {
   );
 }
 
-async function move({ id }: Fixture, { form }: ActionInput): Promise<Answer<unknown> | string> {
+async function move(match: Fixture, { form }: ActionInput): Promise<Answer<unknown> | string> {
   const { startsAt } = formTime(form, "startsAt");
-  if (startsAt === undefined) return await commands.recordFacts(id, { state: "postponed" }, {});
+  if (startsAt === undefined) return await commands.recordFacts(match.id, { state: "postponed" }, {});
   if (Date.parse(startsAt) <= serverClock.now.peek()) return organiser.question.past;
-  return await changeMatch(id, { startsAt });
+  return await changeMatch(match, { startsAt, ifUnchanged: { startsAt: match.startsAt } });
 }

@@ -65,7 +65,7 @@ function teamThatHasPlayed(
 
 async function move(match: Fixture, { competition, round }: Target): Promise<Answer<unknown> | string> {
   if (round !== undefined && round !== match.round) {
-    const answer = await changeMatch(match.id, { round });
+    const answer = await changeMatch(match, { round, ifUnchanged: { round: match.round ?? null } });
     if (typeof answer === "string" || !answer.ok) return answer;
   }
   return await commands.call("PATCH /api/fixtures/:id", {

@@ -22,7 +22,8 @@ export function Comparison({ of, isPreview = false }: { of: Compared; isPreview?
   const confirming = differences.filter(
     ({ verdict }) => verdict === "confirmed" || verdict === "sent",
   ).length;
-  const discrepancies = differences.length - confirming + missing;
+  const unticked = isPreview ? differences.filter(({ awaitsKind }) => awaitsKind).length : 0;
+  const discrepancies = differences.length - confirming - unticked + missing;
   const listed = differences.filter(({ verdict }, at) => at < LISTED_MAX || verdict === "conflict");
   const { columns, kinds } = cashier;
   const tense = isPreview ? words.planned : words.done;
@@ -31,7 +32,7 @@ export function Comparison({ of, isPreview = false }: { of: Compared; isPreview?
   return (
     <>
       <p role="status">
-        {discrepancies === 0 && (withoutRow > 0 || of.unexplained === undefined)
+        {discrepancies === 0 && (unticked > 0 || withoutRow > 0 || of.unexplained === undefined)
           ? words.matched(agreeing + confirming)
           : words.compared(agreeing + confirming, discrepancies)}{" "}
         {withoutRow > missing && `${cashier.unexplained.open(withoutRow - missing)} `}
@@ -54,7 +55,11 @@ export function Comparison({ of, isPreview = false }: { of: Compared; isPreview?
           rows={listed}
           keyOf={({ row }) => row}
           columns={[
-            { name: words.row, kind: "title", cell: ({ row, reference }) => `${row} · ${reference}` },
+            {
+              name: words.row,
+              kind: "title",
+              cell: ({ row, reference }) => [row, reference].filter(Boolean).join(" · "),
+            },
             {
               name: columns.payment,
               cell: ({ kind, paymentId = "" }) => kind && `${kinds[kind]} ${paymentId}`,
@@ -70,7 +75,9 @@ export function Comparison({ of, isPreview = false }: { of: Compared; isPreview?
               name: columns.state,
               kind: "wide",
               cell: (row) =>
-                row.verdict === "conflict" ? (
+                row.awaitsKind && isPreview ? (
+                  <span class="quiet">{cashier.bank.awaitsKind}</span>
+                ) : row.verdict === "conflict" ? (
                   <>
                     <strong class="loss">{row.detail}</strong>
                     <CreditTransfer key={row.reference} row={row} />

@@ -14,17 +14,22 @@ type Row = RouteAnswer<"POST /api/admin/payments/reconcile">["differences"][numb
 const ROUTE = "POST /api/admin/payments";
 const words = cashier.bank;
 
-/** Credits a transfer that a statement has left to a person. The row's reference makes a second press harmless. */
+/** Credits a transfer that a statement has left to a person, or matches it to a credit. The row's reference makes a second press harmless. */
 export function CreditTransfer({ row: { userId, amount, reference, earlier, confirms } }: { row: Row }) {
   const [state, setState] = useState<{ isBusy?: true; done?: string; trouble?: string }>({});
   if (earlier === undefined || userId === undefined || amount === undefined || !may(ROUTE)) return null;
-  const credit = async (): Promise<void> => {
+  const send = async (sameAs?: number): Promise<void> => {
     setState({ isBusy: true });
-    const answer = await commands.call(ROUTE, {
-      body: { userId, kind: "deposit", amount, reference, ...(confirms && { paymentId: confirms }) },
-    });
+    const answer = await (sameAs === undefined
+      ? commands.call(ROUTE, {
+          body: { userId, kind: "deposit", amount, reference, paymentId: confirms ?? null },
+        })
+      : commands.call("POST /api/admin/payments/:id/confirm", {
+          params: { id: sameAs },
+          body: { amount, reference, sameTransfer: true },
+        }));
     paymentChanges.value++;
-    if (answer.ok) setState({ done: words.credited(answer.value.payment.id) });
+    if (answer.ok) setState({ done: (sameAs ? words.matched : words.credited)(answer.value.payment.id) });
     else if (isFiled(answer.problem)) setState({ done: inbox.asked });
     else setState({ trouble: answer.problem.detail || words.pressAgain });
   };
@@ -33,14 +38,24 @@ export function CreditTransfer({ row: { userId, amount, reference, earlier, conf
     <div class="stack">
       {earlier.map((each) => (
         <small key={each.paymentId}>
-          {words.mayBe(each.paymentId, formatMoney(each.amount), formatTimeExact(each.at), each.reference)}
+          {words.mayBe(each.paymentId, formatMoney(each.amount), formatTimeExact(each.at), each.reference)}{" "}
+          {each.amount === amount && (
+            <button
+              type="button"
+              class="link"
+              disabled={state.isBusy}
+              onClick={() => void send(each.paymentId)}
+            >
+              {words.match}
+            </button>
+          )}
         </small>
       ))}
       <BusyButton
         type="button"
         class="button small"
         isBusy={state.isBusy ?? false}
-        onClick={() => void credit()}
+        onClick={() => void send()}
       >
         {confirms ? words.confirms(confirms, formatMoney(amount)) : words.credit(formatMoney(amount))}
       </BusyButton>

@@ -2,7 +2,7 @@ import type { Payment } from "@quorumbook/client";
 import { commands, rules } from "../../page/client.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { formatTime } from "../../text/time.ts";
-import { useAnswer } from "../controls/use-answer.ts";
+import { ONCE, useAnswer } from "../controls/use-answer.ts";
 
 const words = cashier.payTo;
 
@@ -16,6 +16,7 @@ export function PayTo({ payment }: { payment: Payment }) {
         query: at ? { at } : {},
       }),
     [userId, at],
+    ONCE,
   );
   if (!value) return problem && <span class="loss">{words.unread(problem.detail)}</span>;
   if (value.destination === null)
@@ -40,7 +41,11 @@ export function PayTo({ payment }: { payment: Payment }) {
 /** A thief would change the account first, so it is new until a later request has been paid. */
 function IfNew({ userId, changedAt }: { userId: string; changedAt: string }) {
   const query = { userId, kind: "withdrawal", state: "confirmed", limit: 1 } as const;
-  const { value, problem } = useAnswer(() => commands.call("GET /api/admin/payments", { query }), [userId]);
+  const { value, problem } = useAnswer(
+    () => commands.call("GET /api/admin/payments", { query }),
+    [userId],
+    ONCE,
+  );
   const isNew = value ? (value.items[0]?.requestedAt ?? "") < changedAt : problem !== null;
   return isNew ? <strong class="loss">{words.isNew(formatTime(changedAt))}</strong> : null;
 }

@@ -2,6 +2,7 @@ import { filledProfitLimits } from "@quorumbook/betting-core/internal";
 import type { Rules } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, rules as knownRules } from "../../page/client.ts";
+import type { Edit } from "../../input/edit.ts";
 import { formText } from "../../input/form-text.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { takeSite } from "../../page/site.ts";
@@ -9,13 +10,22 @@ import { cashier } from "../../strings/cashier.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Choice, Field } from "../controls/field.tsx";
-import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { RulesButton, type RulesChange } from "../staff/rules-button.tsx";
+import type { ActionInput } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
-import { changingRules, type RulesChange } from "../staff/summary.tsx";
 import { parseMoneyOrZero } from "../../input/typed-figures.ts";
 
 const words = cashier.rules;
 const PROFIT_LIMITS = ["personMax", "weekMax"] as const;
+const SWITCHES = [
+  "verifiedOnly",
+  "pendingMoney",
+  "reviewGains",
+  "holdSaleGains",
+  "payoutsByClaim",
+  "finalWithdrawals",
+  "table",
+];
 const DAYS_MAX = 365;
 
 /** Who moves money, and what a club has: the table and the allowance. */
@@ -43,13 +53,11 @@ export function PaymentRules() {
     <Panel
       title={words.title}
       tools={
-        <ActionButton
+        <RulesButton
           title={words.change}
-          action={strings.save}
           hint={words.hint}
-          {...changingRules((form) => rulesIn(form, rules))}
-          send={(entered) => sendRules(rules, entered)}
-          onDone={(changed) => (knownRules.value = changed)}
+          read={(form) => rulesIn(form, rules)}
+          save={saveRules}
         >
           <PaymentMode rules={rules} />
           <Checkbox name="verifiedOnly" label={words.verifiedOnly} initial={verifiedOnly} />
@@ -84,7 +92,7 @@ export function PaymentRules() {
             inputMode="numeric"
             initial={String(allowance?.everyDays ?? 7)}
           />
-        </ActionButton>
+        </RulesButton>
       }
     >
       <Facts
@@ -135,15 +143,11 @@ function isFirstCashier({ payments, hadCashier }: Rules, chosen: string): boolea
   return chosen === "cashier" && payments !== "cashier" && hadCashier !== true;
 }
 
-async function sendRules(before: Rules, { form, reason }: ActionInput) {
-  const change = rulesIn(form, before);
-  if (typeof change === "string") return change;
-  const table = form.has("table");
-  if (table !== (before.table ?? false)) {
-    const problem = await switchTable(table, reason);
-    if (problem !== undefined) return problem;
-  }
-  return await commands.setRules({ ...change, reason });
+async function saveRules({ table, ifUnchanged, ...change }: Edit<RulesChange>, { reason }: ActionInput) {
+  const { table: _switched, ...seen } = ifUnchanged;
+  const switched = table === undefined ? undefined : await switchTable(table, reason);
+  if (switched && (!switched.ok || Object.keys(seen).length === 0)) return switched;
+  return await commands.call("PUT /api/admin/rules", { body: { ...change, ifUnchanged: seen, reason } });
 }
 
 function rulesIn(form: FormData, before: Rules): RulesChange | string {
@@ -156,31 +160,15 @@ function rulesIn(form: FormData, before: Rules): RulesChange | string {
   const allowance = amount === null ? null : { amount, everyDays };
   const bankroll = isFirstCashier(before, payments) ? parseMoney(formText(form, "bankroll")) : undefined;
   if (bankroll === null) return strings.notMoney(words.bankroll);
-  const holdSaleGains = form.has("holdSaleGains");
-  const pendingMoney = form.has("pendingMoney");
-  const reviewGains = form.has("reviewGains");
-  const payoutsByClaim = form.has("payoutsByClaim");
-  const finalWithdrawals = form.has("finalWithdrawals");
   const reviewProfit = form.has("reviewProfit") ? profitLimitsIn(form) : null;
   if (typeof reviewProfit === "string") return reviewProfit;
-  // These may need a second admin, so they are sent only when they change.
-  const guarded = {
-    ...(holdSaleGains !== (before.holdSaleGains ?? false) && { holdSaleGains }),
-    ...(pendingMoney !== (before.pendingMoney ?? false) && { pendingMoney }),
-    ...(reviewGains !== (before.reviewGains ?? false) && { reviewGains }),
-    ...(PROFIT_LIMITS.some((name) => reviewProfit?.[name] !== before.reviewProfit?.[name]) && {
-      reviewProfit,
-    }),
-    ...(payoutsByClaim !== (before.payoutsByClaim ?? false) && { payoutsByClaim }),
-    ...(finalWithdrawals !== (before.finalWithdrawals ?? false) && { finalWithdrawals }),
-    ...(payments !== (before.payments ?? "self") && { payments }),
-    ...(JSON.stringify(allowance) !== JSON.stringify(before.allowance ?? null) && { allowance }),
+  return {
+    ...Object.fromEntries(SWITCHES.map((name) => [name, form.has(name)])),
+    payments,
+    allowance,
+    reviewProfit,
+    ...(bankroll !== undefined && { bankroll }),
   };
-  const verifiedOnly = form.has("verifiedOnly");
-  // An untouched box must not turn off what a first cashier turns on.
-  const others =
-    bankroll === undefined ? { verifiedOnly } : { bankroll, ...(verifiedOnly && { verifiedOnly }) };
-  return { ...guarded, ...others };
 }
 
 function profitLimitsIn(form: FormData) {
@@ -201,5 +189,5 @@ async function switchTable(table: boolean, reason: string) {
   if (!shown.ok) return shown;
   knownRules.value = changed.value;
   takeSite(shown.value);
-  return undefined;
+  return changed;
 }

@@ -1,12 +1,10 @@
 import { rules } from "../../page/client.ts";
 import { persons } from "../../strings/persons.ts";
-import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox } from "../controls/field.tsx";
-import { ActionButton } from "../staff/action-dialog.tsx";
+import { RulesButton } from "../staff/rules-button.tsx";
 import { May } from "../staff/may.tsx";
 import { Panel } from "../staff/panel.tsx";
-import { changingRules } from "../staff/summary.tsx";
 
 const words = persons.rules;
 const NAMES = Object.keys(words.names) as (keyof typeof words.names)[];
@@ -20,16 +18,14 @@ export function CareRules() {
       title={words.title}
       tools={
         <May call="PUT /api/admin/rules">
-          <ActionButton
+          <RulesButton
             title={words.change}
-            action={strings.save}
-            {...changingRules((form) => Object.fromEntries(NAMES.map((name) => [name, form.has(name)])))}
-            onDone={(changed) => (rules.value = changed)}
+            read={(form) => Object.fromEntries(NAMES.map((name) => [name, form.has(name)]))}
           >
             {NAMES.map((name) => (
               <Checkbox key={name} name={name} label={words.names[name]} initial={now[name] === true} />
             ))}
-          </ActionButton>
+          </RulesButton>
         </May>
       }
     >

@@ -4,7 +4,7 @@ import type { ComponentChild } from "preact";
 import { commands } from "../../page/client.ts";
 import { reviews as words } from "../../strings/reviews.ts";
 import { formatMoney } from "../../text/money.ts";
-import { useAnswer } from "../controls/use-answer.ts";
+import { ONCE, useAnswer } from "../controls/use-answer.ts";
 import { CustomerLink } from "../staff/links.tsx";
 import { Figures } from "../staff/panel.tsx";
 import { Pending } from "../staff/trouble.tsx";
@@ -14,7 +14,7 @@ type Review = RouteAnswer<"GET /api/admin/reviews/:id">;
 
 /** One withdrawal with where its profit came from. @param actions they appear only together with that evidence */
 export function ReviewCard({ paymentId, actions }: { paymentId: number; actions?: ComponentChild }) {
-  const { value: review, problem } = useAnswer(() => readInTurn(paymentId), [paymentId]);
+  const { value: review, problem } = useAnswer(() => readInTurn(paymentId), [paymentId], ONCE);
   if (!review) return <Pending problem={problem} />;
   const { payment, cause, isSent, isComplete, unlisted, matches } = review;
   const figures = (["profit", "earlier", "won", "spent", "given"] as const).filter(

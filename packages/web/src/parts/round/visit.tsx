@@ -15,7 +15,7 @@ import { countedScoreText, playedText } from "../../matches/counted-score.ts";
 import { LastVisit, type Look } from "../../stores/last-visit.ts";
 import { strings } from "../../strings/strings.ts";
 import { club } from "../../strings/club.ts";
-import { useAnswer } from "../controls/use-answer.ts";
+import { ONCE, useAnswer } from "../controls/use-answer.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { choose } from "../../page/listing.ts";
 import { Icon } from "../graphics/icon.tsx";
@@ -32,15 +32,19 @@ const words = club.visit;
 /** The top of a member's first screen: what has happened, how they stand, and the round. */
 export function Visit({ userId }: { userId: string }) {
   const last = useMemo(() => new LastVisit(browserStorage, tabStorage, userId), [userId]);
-  const { value: news, reload } = useAnswer(async () => {
-    const before = last.before(serverClock.now.peek());
-    const answer = await commands.call("GET /api/visit", { query: before ? { since: before.at } : {} });
-    if (!answer.ok) return answer;
-    const { at, season, own } = answer.value;
-    // A hidden tab has shown nothing.
-    if (!document.hidden) last.note({ at, season, rank: own.rank });
-    return { ...answer, value: { ...answer.value, before } };
-  }, [userId, useClubChanges()]);
+  const { value: news, reload } = useAnswer(
+    async () => {
+      const before = last.before(serverClock.now.peek());
+      const answer = await commands.call("GET /api/visit", { query: before ? { since: before.at } : {} });
+      if (!answer.ok) return answer;
+      const { at, season, own } = answer.value;
+      // A hidden tab has shown nothing.
+      if (!document.hidden) last.note({ at, season, rank: own.rank });
+      return { ...answer, value: { ...answer.value, before } };
+    },
+    [userId, useClubChanges()],
+    ONCE,
+  );
   const { value: sheet } = useSheet(null);
   if (!news) return null;
   const dismiss = (): void => {

@@ -4,7 +4,7 @@ import { router } from "../../page/routing.ts";
 import { strings } from "../../strings/strings.ts";
 import { doors } from "../../strings/doors.ts";
 import { PasswordField } from "./password-field.tsx";
-import { useAnswer } from "../controls/use-answer.ts";
+import { ONCE, useAnswer } from "../controls/use-answer.ts";
 import { DoorForm, DoorScreen } from "./door-form.tsx";
 import { fromFragment } from "./newcomer.tsx";
 import { doorProblemText } from "./problem-text.ts";
@@ -12,7 +12,7 @@ import { doorProblemText } from "./problem-text.ts";
 /** The page of a reset link. Members see only their display name elsewhere, so it reminds them of their username. */
 export function Reset() {
   const token = fromFragment("token") ?? "";
-  const { value: owner, problem } = useAnswer(() => commands.doors.checkReset(token), [token]);
+  const { value: owner, problem } = useAnswer(() => commands.doors.checkReset(token), [token], ONCE);
   const send = async (form: FormData) => {
     const password = formText(form, "password");
     const answer = await commands.doors.reset(token, password);

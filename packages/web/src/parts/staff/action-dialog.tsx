@@ -1,6 +1,6 @@
 import type { RouteName } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { formText } from "../../input/form-text.ts";
 import { strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
@@ -24,7 +24,7 @@ export interface ActionInput {
   readonly force: boolean;
 }
 
-interface ActionProps<Value> {
+export interface ActionProps<Value> {
   readonly title: string;
   /** The text of the button that does it. */
   readonly action: string;
@@ -44,6 +44,8 @@ interface ActionProps<Value> {
   readonly disabled?: boolean;
   readonly send: (entered: ActionInput) => Sent<Value>;
   readonly onDone: (value: Value, index: number) => void;
+  /** Gets the form before anybody has touched it. */
+  readonly onOpen?: (form: FormData) => void;
   readonly onInput?: (form: FormData) => void;
   readonly children?: ComponentChildren;
 }
@@ -58,7 +60,11 @@ export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () =>
   const needsApproval = useNeedsApproval(props.route);
   const element = useRef<HTMLFormElement>(null);
   const [entered, setEntered] = useState<FormData>();
-  useEffect(() => setEntered(new FormData(element.current ?? undefined)), []);
+  useLayoutEffect(() => {
+    const form = new FormData(element.current ?? undefined);
+    props.onOpen?.(form);
+    setEntered(form);
+  }, []);
   const { isBusy, trouble, onSubmit, clearTrouble } = useSubmit(
     async (form) => {
       const publicReason = formText(form, "publicReason").trim();

@@ -2,7 +2,7 @@
 import type { RouteName } from "@quorumbook/client";
 import { useEffect } from "preact/hooks";
 import { withShortNames } from "../../matches/play.ts";
-import { commands, fixtures, games, offer } from "../../page/client.ts";
+import { commands, fixtures, games, offer, session } from "../../page/client.ts";
 import { may } from "../../page/may.ts";
 import { isRoom } from "../../page/site.ts";
 import { UserNames } from "../../stores/user-names.ts";
@@ -13,7 +13,8 @@ const names = new UserNames(commands, () => isRoom.peek());
 
 /** Ids begin with the same digits, so an account without a name is shown by its last ones. */
 export function userName(userId: string): string {
-  const name = may("GET /api/auth/users") ? names.of(userId) : undefined;
+  const own = session.user.value;
+  const name = may("GET /api/auth/users") ? names.of(userId) : own?.id === userId ? own.username : undefined;
   return (
     name ?? (/^\d+$/.test(userId) ? strings.names.account(userId.replace(/^\d+(?=\d{7}$)/, "…")) : userId)
   );

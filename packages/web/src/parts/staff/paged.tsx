@@ -11,6 +11,8 @@ interface PagedProps<Item> {
   /** All shown pages are read again when one of these changes. */
   readonly inputs?: readonly unknown[];
   readonly empty?: string;
+  /** The access log records each reading of this list, so it does not follow the book. */
+  readonly isLogged?: boolean;
 }
 
 /** A list that the server gives in pages. */
@@ -19,7 +21,9 @@ export function Paged<Item>(
 ) {
   const { read, inputs = [], empty = strings.nothingYet, show } = props;
   const [wanted, setWanted] = useState(1);
-  const { value: page, problem } = useAnswer(() => readPages(read, wanted), [wanted, ...inputs]);
+  const { value: page, problem } = useAnswer(() => readPages(read, wanted), [wanted, ...inputs], {
+    follows: props.isLogged !== true,
+  });
   if (!page) return <Pending problem={problem} />;
   return (
     <>

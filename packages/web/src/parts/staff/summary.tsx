@@ -9,7 +9,6 @@ import {
 } from "@quorumbook/client";
 import { formText } from "../../input/form-text.ts";
 import { commands } from "../../page/client.ts";
-import { rights } from "../../page/may.ts";
 import { isRoom } from "../../page/site.ts";
 import { inbox as words } from "../../strings/inbox.ts";
 import { parseMoney } from "../../text/money.ts";
@@ -27,8 +26,6 @@ export interface Draft {
   readonly userName?: string;
 }
 
-export type RulesChange = Omit<Parameters<typeof commands.setRules>[0], "reason">;
-
 /** Stands in for a reason or a reference that is still being typed. A summary does not depend on it. */
 export const ANY_REASON = "…";
 
@@ -43,25 +40,11 @@ export function amountDraft(
   return { ...draft, body: { ...draft.body, reason: ANY_REASON } };
 }
 
-/** The props of a dialog that changes rules. `changeOf` returns a text to say what is wrong with the input. */
-export function changingRules(changeOf: (form: FormData) => RulesChange | string) {
-  return {
-    route: "PUT /api/admin/rules",
-    // Whether rules need a second admin depends on the change.
-    isAlwaysSummarised: rights.value?.hasGuards ?? false,
-    draft(form: FormData): Draft | null {
-      const change = changeOf(form);
-      return typeof change === "string" ? null : { body: { ...change, reason: ANY_REASON } };
-    },
-    send({ form, reason }: { readonly form: FormData; readonly reason: string }) {
-      const change = changeOf(form);
-      return typeof change === "string" ? change : commands.setRules({ ...change, reason });
-    },
-  } as const;
-}
-
-export function readSummary({ method, path, body }: Asked) {
-  return commands.call("POST /api/admin/approvals/preview", { query: {}, body: { method, path, body } });
+export function readSummary({ method, path, body }: Asked, isDraft = false) {
+  return commands.call("POST /api/admin/approvals/preview", {
+    query: {},
+    body: { method, path, body, isDraft },
+  });
 }
 
 /** @param link where the subject leads */
@@ -119,11 +102,14 @@ async function readDraft(
   const user = userName === undefined ? undefined : await commands.userNamed(userName);
   if (user && (!user.ok || user.value === null)) return user as Answer<null>;
   const path = pattern.replace(":id", encodeURIComponent(id));
-  return await readSummary({
-    method,
-    path,
-    body: { ...body, ...(user && { userId: user.value?.id }) },
-  } as Asked);
+  return await readSummary(
+    {
+      method,
+      path,
+      body: { ...body, ...(user && { userId: user.value?.id }) },
+    } as Asked,
+    true,
+  );
 }
 
 /** For a form that has only learnt from its refusal that it needs approval. */

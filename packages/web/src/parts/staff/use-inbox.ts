@@ -4,6 +4,7 @@ import type { Problem, RouteAnswer } from "@quorumbook/client";
 import { useEffect } from "preact/hooks";
 import { SafeStorage } from "../../api/storage.ts";
 import { commands, notices, paymentChanges, serverClock, session } from "../../page/client.ts";
+import { beginRound } from "../../page/rounds.ts";
 import { OwnRequests } from "../../stores/own-requests.ts";
 import { inbox as words } from "../../strings/inbox.ts";
 import { useReading } from "../controls/use-reading.ts";
@@ -43,10 +44,17 @@ export async function readInbox(): Promise<void> {
   shown = turn;
   inboxProblem.value = answer.ok ? null : answer.problem;
   if (!answer.ok) return;
+  const before = inbox.peek();
   inbox.value = answer.value;
+  // A request that comes or goes changes what is held and stopped, on whichever screen that is shown.
+  if (before !== null && statesOf(before) !== statesOf(answer.value)) beginRound();
   const own = answer.value.approvals.filter(({ by, byKey }) => by === userId.peek() && !byKey);
   const declined = await ownRequests.peek().follow(own);
   if (declined.length > 0) notices.show("bad", words.declined(declined.length));
+}
+
+function statesOf({ approvals }: Inbox): string {
+  return approvals.map(({ id, state }) => `${id} ${state}`).join();
 }
 
 export function FollowInbox(): null {

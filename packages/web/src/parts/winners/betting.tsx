@@ -10,7 +10,7 @@ import { winners as words } from "../../strings/winners.ts";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { TermFacts, TermFields, termsIn } from "../customers/customer-terms.tsx";
-import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { EditButton } from "../staff/edit-dialog.tsx";
 import { Figures, Panel } from "../staff/panel.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { formatEdge, Shortened, Signs, signsOf, WinnerLink } from "./signs.tsx";
@@ -56,25 +56,25 @@ export function Betting({ userId: id, days }: { userId: string; days: number }) 
 }
 
 function Terms({ customer, onChange }: { customer: Answer["customer"]; onChange: () => void }) {
-  const send = ({ form, reason }: ActionInput) => {
-    const terms = termsIn(form);
-    if (typeof terms === "string") return terms;
-    const request = { params: { id: customer.userId }, body: { ...terms, reason } };
-    return commands.call("PUT /api/admin/winners/:id/terms", request);
-  };
   return (
     <Panel
       title={strings.customers.terms}
       tools={
-        <ActionButton
+        <EditButton
           title={words.tighten}
           hint={words.tightenHint}
-          action={strings.save}
-          send={send}
+          shown={customer.terms}
+          read={termsIn}
+          save={(edit, { reason }) =>
+            commands.call("PUT /api/admin/winners/:id/terms", {
+              params: { id: customer.userId },
+              body: { ...edit, reason },
+            })
+          }
           onDone={onChange}
         >
           <TermFields terms={customer.terms} />
-        </ActionButton>
+        </EditButton>
       }
     >
       <TermFacts terms={customer.terms} />

@@ -4,9 +4,7 @@ import { ReadQuery } from "../../contract/requests.ts";
 import { type Routes, SCOPES } from "../../contract/route.ts";
 import { closed } from "../../contract/scalars.ts";
 
-const KeyParams = closed({
-  key: Type.String({ minLength: 1, maxLength: 64, description: "The `Idempotency-Key` of the write" }),
-});
+const KEY = { maxLength: 64, description: "The `Idempotency-Key` of the write" };
 
 const RequestFate = closed({
   status: Type.Enum(["accepted", "waiting", "rejected", "unknown", "filed", "begun"], {
@@ -25,10 +23,13 @@ export const REQUEST_ROUTES = {
     description:
       "It carries nothing out, and includes every write that was decided before it. `unknown` is not final: " +
       "the request may still arrive, or its key may have expired, which takes at least an hour. " +
-      "To get a final answer, give the request up.",
-    params: KeyParams,
+      "A list, or a request that waits for a second admin, is `unknown` too. To learn more, give the request up.",
+    params: closed({ key: Type.String(KEY) }),
     query: ReadQuery,
-    answer: RequestFate,
+    answer: closed({
+      ...RequestFate.properties,
+      status: Type.Enum(["accepted", "waiting", "rejected", "unknown"]),
+    }),
     access: "user",
     scopes: ["read", "bets"],
   },
@@ -39,7 +40,7 @@ export const REQUEST_ROUTES = {
       "`given_up`. A late copy then gets that code too. A write that has arrived is only reported, so ask again " +
       "while it is `waiting` or `filed`. The answer is `unknown`, and the key stays open, if the key may have expired, " +
       "if the book was restored since, or if the route ignores its key. It needs version 10 of the book.",
-    params: KeyParams,
+    params: closed({ key: Type.String({ ...KEY, minLength: 1 }) }),
     body: closed({
       request: Type.String({
         maxLength: 500,

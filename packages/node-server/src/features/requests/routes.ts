@@ -24,7 +24,10 @@ export function requestRoutes(
     return fateOfRequest(machine.book, actor, key, logTime(services));
   };
   serve(app, services, REQUEST_ROUTES, {
-    "GET /api/requests/:key": ({ params: { key } }, call) => read(key, call),
+    async "GET /api/requests/:key"({ params: { key } }, call) {
+      const { status, ...rest } = await read(key, call);
+      return { status: status === "filed" || status === "begun" ? ("unknown" as const) : status, ...rest };
+    },
     async "POST /api/requests/:key/give-up"({ params: { key }, body: { request, ageMs } }, call) {
       const { actor, deadline, reply } = call;
       const kind = kindOf(request);

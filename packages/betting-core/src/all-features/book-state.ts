@@ -77,6 +77,8 @@ import { CASHIER_HOOKS, DECISION_HOOKS, HOOKS } from "./hooks.ts";
 import type { Rules } from "./rules.ts";
 import { FOLLOW_UPS, TICK_WORK } from "./tick-work.ts";
 import { EmergencyTable, MarketStopsTable } from "../features/stops/stops-tables.ts";
+import { COMPETITION_SUMS, QuestionRefsTable } from "../features/question-refs/question-refs.ts";
+import { SITE_NAMES } from "../features/site-book/site-users.ts";
 
 const FEATURES: Features<BookState, Command> = {
   commands: COMMANDS,
@@ -192,6 +194,9 @@ export class BookState extends KernelState {
   readonly subsidies = new RecordTable<Subsidy>(this.hasher, SUBSIDIES);
   readonly marketStops = new MarketStopsTable(this.hasher);
   readonly emergency = new EmergencyTable(this.hasher);
+  readonly siteNames = new RecordTable<{ readonly name: string }>(this.hasher, SITE_NAMES);
+  readonly questionRefs = new QuestionRefsTable(this.hasher);
+  readonly competitionSums = new ResultsTable(COMPETITION_SUMS);
   readonly credits = new ArchivedTable(this.hasher, this.files, CREDITS);
 
   // These follow from the tables, so no digest has them. Only those of `indexesOf` are ever stored.
@@ -268,6 +273,9 @@ export class BookState extends KernelState {
       this.subsidies,
       this.marketStops,
       this.emergency,
+      this.siteNames,
+      this.questionRefs,
+      this.competitionSums,
     ];
   }
 

@@ -94,6 +94,7 @@ import { voidGame } from "../kernel/settlement/void-game.ts";
 import { openBook } from "./rules.ts";
 import { setRules } from "./set-rules.ts";
 import { endEmergencyStop, pullEmergencyStop } from "../features/stopping/emergency-stop.ts";
+import { setSiteUser } from "../features/site-book/set-site-user.ts";
 
 export const COMMAND_LIST = [
   openBook,
@@ -197,4 +198,5 @@ export const COMMAND_LIST = [
   sellAllPositions,
   holdPayment,
   giveUpRequest,
+  setSiteUser,
 ] as const;

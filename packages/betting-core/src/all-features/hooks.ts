@@ -72,12 +72,19 @@ import { stopNewGame } from "../features/stopping/emergency-stop.ts";
 import { changeMarketStops } from "../features/stopping/market-stops.ts";
 import { convertSuspensions } from "../features/stopping/older-suspensions.ts";
 import { forgetStops } from "../features/stops/stored-stops.ts";
+import { keepRef, refuseUsedRef } from "../features/question-refs/question-refs.ts";
+import { refuseBetWhileHeld } from "../features/payments/payouts-held.ts";
+import { refuseBlocked } from "../features/site-book/site-users.ts";
 
 export const HOOKS: Hooks<BookState, Command> = {
   refuseBettor: [
     // Every bet comes here, and the engine inlines only a list of one.
     (state, account, at, isHeld) =>
-      refuseWhileLevelling(state) ?? refuseOnBreak(state, account, at, isHeld) ?? notVerified(state, account),
+      refuseWhileLevelling(state) ??
+      refuseOnBreak(state, account, at, isHeld) ??
+      notVerified(state, account) ??
+      refuseBlocked(state, account) ??
+      refuseBetWhileHeld(state),
   ],
   stakeTerms: [termsOfPerson],
   capBet: [capByRisk],
@@ -98,8 +105,8 @@ export const HOOKS: Hooks<BookState, Command> = {
   crediting: [reviewOwed],
 
   formOfGame: [outrightForm],
-  refuseGame: [refuseDraw],
-  gameOpened: [openDraw, keepQuestionKey, stopNewGame],
+  refuseGame: [refuseDraw, refuseUsedRef],
+  gameOpened: [openDraw, keepQuestionKey, keepRef, stopNewGame],
   suspendsGame: [awaitsStop],
   changeStatus: [changeMarketStops, changeMarketStatus],
   gameClosing: [noteClosing],

@@ -6,6 +6,7 @@ import { DEFAULT_RULES } from "../kernel/pricing/default-pricing.ts";
 import { withFigures } from "./default-figures.ts";
 import { recommendedFor } from "./recommended-rules.ts";
 import type { Rules, RulesChange } from "./rules.ts";
+import { siteDefaults } from "../features/site-book/site-defaults.ts";
 
 /** A book of play money opens with so many minor units. Nobody has paid them in, so real money needs a figure of its own. */
 export const PLAY_BANKROLL = 100_000_000;
@@ -23,12 +24,13 @@ export function withKindDefaults<Named extends RulesChange>(
   currency: RulesChange["currency"] = named.currency,
 ): Named {
   const hasCashier = named.payments === "cashier";
-  const defaults = recommendedFor(named.payments)
+  const defaults = recommendedFor(named.payments, named.site !== undefined)
     .filter(({ isPolicy }) => hasCashier || isPolicy !== true)
     .flatMap(({ rules }) => Object.entries(rules));
   return withFigures(
     {
       ...(hasCashier && { welcome: { amount: trusted(0), stakeFirst: true } }),
+      ...(named.site && siteDefaults(named.site)),
       ...Object.fromEntries([...defaults, ...Object.entries(named).filter(([, one]) => one !== undefined)]),
     } as Named,
     currency ?? DEFAULT_RULES.currency,

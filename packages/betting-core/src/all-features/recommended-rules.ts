@@ -5,7 +5,7 @@ import { withFigures } from "./default-figures.ts";
 import { RULES, type Rules, type RulesChange } from "./rules.ts";
 
 type Name = keyof RulesChange;
-type Kind = "play" | "club" | "operator";
+type Kind = "play" | "club" | "operator" | "site";
 
 const KINDS = { self: "play", none: "club", cashier: "operator" } as const;
 
@@ -36,7 +36,7 @@ export interface LackingRule extends Recommendation {
 export const RECOMMENDED_RULES: readonly Recommendation[] = [
   {
     name: "refuseGuessedPrices",
-    kinds: ["operator"],
+    kinds: ["operator", "site"],
     rules: { refuseGuessedPrices: true },
     does: "The book refuses prices that were guessed from results.",
     prevents: "keeps customers from beating prices that are only guesses.",
@@ -45,7 +45,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
   },
   {
     name: "refuseImplausibleOdds",
-    kinds: ["play", "club", "operator"],
+    kinds: ["play", "club", "operator", "site"],
     rules: { refuseImplausibleOdds: true },
     does: "The book refuses odds that no bookmaker would offer, such as those with a misplaced point.",
     prevents: "keeps a typing error in the odds from being paid out.",
@@ -61,7 +61,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
   },
   {
     name: "pendingMoney",
-    kinds: ["operator"],
+    kinds: ["operator", "site"],
     rules: { pendingMoney: true },
     does: "A cash-out can be withdrawn only after its results, or after 24 hours.",
     prevents: "keeps a cash-out at a wrong price from being withdrawn before you can undo it.",
@@ -87,7 +87,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
   },
   {
     name: "inPlay",
-    kinds: ["operator"],
+    kinds: ["operator", "site"],
     rules: { inPlay: {} },
     duty: "If your feed is faster, enter its lag on the desk. The model prices no match in play whose feed reports no red cards: send redCards, take the match over, or turn this rule off.",
     does: "A bet in play waits until a goal or red card would have arrived: 90 seconds, or 10 in a match that a trader has taken over.",
@@ -155,8 +155,8 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
   },
 ];
 
-export function recommendedFor(payments: Rules["payments"] = "self"): Recommendation[] {
-  return RECOMMENDED_RULES.filter(({ kinds }) => kinds.includes(KINDS[payments]));
+export function recommendedFor(payments: Rules["payments"] = "self", isSite = false): Recommendation[] {
+  return RECOMMENDED_RULES.filter(({ kinds }) => kinds.includes(isSite ? "site" : KINDS[payments]));
 }
 
 /** A rule that is on counts, whatever figures its owner has chosen. */
@@ -165,8 +165,8 @@ export function lackingRules(inForce: Readonly<Partial<Record<Name, unknown>>>):
     const value = inForce[name as Name];
     return Boolean(value) && value !== "oneSource";
   };
-  const { payments, currency } = inForce as Partial<Rules>;
-  return recommendedFor(payments)
+  const { payments, currency, site } = inForce as Partial<Rules>;
+  return recommendedFor(payments, site !== undefined)
     .filter(({ rules }) => !Object.keys(rules).every(isOn))
     .map((one) => {
       const { name, does, replaces } = one;

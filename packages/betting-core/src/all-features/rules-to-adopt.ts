@@ -63,7 +63,9 @@ export class RulesHistory {
       rules[name] === undefined &&
       !this.#had.has(name) &&
       !(name === "reviewProfit" && countsProfit(state));
-    const lacking = recommendedFor(isRealMoney ? "cashier" : rules.payments).filter(isNew);
+    const lacking = recommendedFor(isRealMoney ? "cashier" : rules.payments, rules.site !== undefined).filter(
+      isNew,
+    );
     const change: RulesChange = Object.fromEntries(lacking.flatMap((one) => Object.entries(one.rules)));
     const after = { ...rules, ...change };
     // Without its rule, a gain that waits would count as paid in.

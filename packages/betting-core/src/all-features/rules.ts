@@ -49,6 +49,8 @@ import {
 import { DEFAULT_RULES } from "../kernel/pricing/default-pricing.ts";
 import type { BookState } from "./book-state.ts";
 import type { Declaration } from "./declared.ts";
+import { site, siteRulesFault, type WithSiteRules } from "../features/site-book/rules.ts";
+import { invalid } from "../kernel/base/rejected.ts";
 
 /** The rules of a book. */
 export interface Rules
@@ -69,7 +71,8 @@ export interface Rules
     WithRiskRules,
     WithReviewRules,
     WithArchiveRules,
-    WithLadderRules {}
+    WithLadderRules,
+    WithSiteRules {}
 
 /** Rules to replace, each as a whole. What `pricing`, `multiples`, `risk`, `inPlay` and `points` leave out has its default. */
 export type RulesChange = Partial<
@@ -131,6 +134,7 @@ export const RULES: RuleList<Rules, RulesChange> = new RuleList<Rules, RulesChan
     archiveEarly,
     oddsLadder,
     finalWithdrawals,
+    site,
   },
   [
     "currency",
@@ -203,7 +207,15 @@ export function rulesFault(
 /** Opens the book: money and rules that all replicas must share. The first one counts, later ones do nothing. */
 export interface OpenBook extends Opening<RulesChange> {}
 
-export const openBook: Declaration<OpenBook, Changed> = openBookWith(RULES);
+const opening: Declaration<OpenBook, Changed> = openBookWith(RULES);
+
+export const openBook: Declaration<OpenBook, Changed> = {
+  ...opening,
+  decide(state, command) {
+    const wrong = state.counters.opened ? undefined : siteRulesFault(command.rules ?? {});
+    return wrong ? invalid(`rules.${wrong.path}`, wrong.message) : opening.decide(state, command);
+  },
+};
 
 /** The rules of a new book, as far as its configuration leaves them out. */
 export const RULES_BY_DEFAULT: Rules = DEFAULT_RULES;

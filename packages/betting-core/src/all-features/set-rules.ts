@@ -18,6 +18,7 @@ import type { Declaration } from "./declared.ts";
 import { firstCashierRules } from "./kind-defaults.ts";
 import { type Rules, RULES, type RulesChange, rulesFault, type RulesView, rulesView } from "./rules.ts";
 import { followOddsRules } from "../features/stopping/stop-sweeps.ts";
+import { siteChangeFault } from "../features/site-book/rules.ts";
 
 /** Replaces the rules that it names, for what comes later. */
 export interface SetRules extends Envelope, Omit<RulesChange, "currency"> {
@@ -71,10 +72,13 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
   hasTrial: true,
   decide(state, command, trialAt) {
     const { kind } = command;
-    const wrong = rulesFault(command) ?? (kind && kindFault(state, command, kind.bankroll));
+    const before = rulesOf(state);
+    const wrong =
+      rulesFault(command) ??
+      siteChangeFault(before, RULES.changed(before, command, state.version)) ??
+      (kind && kindFault(state, command, kind.bankroll));
     if (wrong !== undefined) return invalid(wrong.path, wrong.message);
     if (trialAt !== undefined) return 0;
-    const before = rulesOf(state);
     const isFirst = kind !== undefined && isFirstCashier(state, command);
     if (isFirst) takeFirstCashier(state, kind, command);
     const change = isFirst ? firstCashierRules(before, command) : command;

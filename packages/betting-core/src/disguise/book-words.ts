@@ -30,7 +30,7 @@ market match matches multiple none oneSource open other outright own payment pay
 quoted ratio/post ratio/pre real reference refuse refused register requested restore result return review
 rule4 score seasons secondHalf self series setAside sets settle settled settlements shared staff start suspended system task teams
 tick total tote twoSources undoCashOuts virtual void voided week winner withOvertime withdrawal withdrawn won
-noResult otherName unpriced unsure disabled gift playMoney upgrade`;
+noResult otherName unpriced unsure disabled gift playMoney upgrade signIn block unblock erase`;
 
 /** The compiler names here each word that a command or a row has gained. Add it to `WORDS`. */
 export function bookWords(): ReadonlySet<string> {

@@ -56,6 +56,9 @@ export interface ResultKeys {
 /** A game, as bettors see it. */
 export interface GameView extends ResultKeys {
   readonly id: GameId;
+  /** Only a game without a fixture has a ref and a competition, and only if it was opened with them. */
+  readonly ref?: string;
+  readonly competition?: string;
   readonly question: string;
   readonly category: Category;
   readonly status: GameStatus;

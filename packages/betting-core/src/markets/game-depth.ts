@@ -1,8 +1,19 @@
 // How deep the moving odds of a new game are, unless the admin chooses.
 import { type Depth, reserveOfDepth } from "./moving-pricing.ts";
 
+/** The depth "few" is 100 units, so it is 25 of a site's usual stakes. One of them then moves even odds by about 3 %. */
+const UNITS_IN_A_STAKE = 4;
+
+/** The unit in which depths are counted, in minor units: a whole unit of the currency, or a part of a site's usual stake. */
+export function depthUnitOf(rules: {
+  readonly currency: { readonly exponent: number };
+  readonly site?: { readonly stake: number };
+}): number {
+  return rules.site ? Math.ceil(rules.site.stake / UNITS_IN_A_STAKE) : Number(`1e${rules.currency.exponent}`);
+}
+
 export interface House {
-  /** How many minor units make a whole one. */
+  /** See `depthUnitOf`. */
   readonly unit: number;
   /** The most that a market may lose by default. */
   readonly defaultLimit: number;

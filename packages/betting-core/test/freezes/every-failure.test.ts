@@ -26,8 +26,11 @@ import { internals } from "../../src/invariants.ts";
 const LIVES_MAX = budget(40, 40, 1);
 const STEPS = budget(700, 700, 150);
 const TICK_PARTS = ["match", "market", "multiple", "payment", "feed", "settlements", "seasons", "keys"];
-/** A draw needs a commitment, which random lives do not make. Its failure has a test in `freezes.test.ts`. */
-const WANTED = [...COMMAND_TYPES.filter((type) => type !== "revealSeed"), ...TICK_PARTS];
+/** Random lives make no commitment for a draw, and no site's book. A draw's failure has a test in `freezes.test.ts`. */
+const WANTED = [
+  ...COMMAND_TYPES.filter((type) => type !== "revealSeed" && type !== "setSiteUser"),
+  ...TICK_PARTS,
+];
 const TICK = encodeCommand(command("expire", { actor: "system" }));
 
 test("the book goes on after any command or part of the tick has thrown", {

@@ -59,8 +59,9 @@ export function replay(log: readonly Logged[], version: number): Replayed {
 
 /** Names what a golden life must have, and these commands lack: each one of that version, and the new fields of older ones. */
 export function lackingIn(accepted: readonly Command[], version: number): string[] {
+  // Only a site's book takes `setSiteUser`, and site-book.test.ts pins one.
   const brought = COMMAND_LIST.flatMap((each) =>
-    each !== "placeBet" && each.since === version ? [each.type] : [],
+    each !== "placeBet" && each.since === version && each.type !== "setSiteUser" ? [each.type] : [],
   );
   const used = new Set<string>(
     accepted.filter((each) => COMMANDS.versionUsedBy(each) === version).map(({ type }) => type),

@@ -61,6 +61,7 @@ const COMMANDS: Readonly<Record<CommandType, string | null>> = {
   ...each(WORKS, "voidSale", "voidMultipleSale", "nameBook", "closeRestore", "recordStart", "linkAccounts"),
   ...each(WORKS, "partAccounts", "setBreak", "liftBreak", "confirmChoice", "passLateBets", "releaseFreeze"),
   ...each(WORKS, "declineProposal", "pullEmergencyStop", "endEmergencyStop", "holdPayment", "giveUpRequest"),
+  ...each(WORKS, "setSiteUser"),
   ...each(WORKS, "putRecord", "setGuards", "proposeResult", "setMemberDisabled", "openRound", "setPick"),
   ...each(WORKS, "setJoker", "rateTeams", "adjustPoints", "describeGame", "beginLeadership"),
 };
@@ -69,6 +70,7 @@ const RULES = {
   welcome: MOVE_COINS,
   payments: MOVE_COINS,
   allowance: MOVE_COINS,
+  site: MOVE_COINS,
   points: "Open another book for a game with points instead.",
   holdSaleGains: NO_HOLDS,
   pendingMoney: NO_HOLDS,

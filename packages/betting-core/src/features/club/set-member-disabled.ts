@@ -1,5 +1,6 @@
 // Takes a disabled member out of the tables, or puts an enabled one back. Their bets and their money stay as they are.
 
+import type { BookState } from "../../all-features/book-state.ts";
 import type { Declaration } from "../../all-features/declared.ts";
 import type { Changed } from "../../kernel/apply/answers.ts";
 import { fieldsOf, flag, userId } from "../../kernel/base/bytes/layout.ts";
@@ -27,15 +28,24 @@ export const setMemberDisabled: Declaration<SetMemberDisabled, Changed, false> =
   houseCause: null,
   subjects: ({ userId }) => [{ kind: "account", userId }],
 
-  decide({ accounts, disabledMembers, results, seasons }, { userId, disabled }) {
-    const account = accounts.find(userId);
+  decide(state, { userId, disabled }) {
+    const account = state.accounts.find(userId);
     if (account === 0) return invalid("userId", "has no account");
-    if (disabled === (disabledMembers.get(account) !== undefined)) return 0;
-    if (disabled) disabledMembers.put(account, { fromSeason: seasons.count });
-    else disabledMembers.remove(account);
-    results.revision += 1;
-    return 1;
+    return setDisabled(state, account, disabled) ? 1 : 0;
   },
 
   answer: (_state, _command, { reference }) => ({ changed: reference === 1 }),
 };
+
+/** @returns whether that has changed anything */
+export function setDisabled(
+  { disabledMembers, results, seasons }: BookState,
+  account: number,
+  disabled: boolean,
+): boolean {
+  if (disabled === (disabledMembers.get(account) !== undefined)) return false;
+  if (disabled) disabledMembers.put(account, { fromSeason: seasons.count });
+  else disabledMembers.remove(account);
+  results.revision += 1;
+  return true;
+}

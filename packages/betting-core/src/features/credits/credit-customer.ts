@@ -15,6 +15,7 @@ import { SINCE } from "../../kernel/base/versions.ts";
 import { freeMoneyOf } from "../../kernel/games/margin.ts";
 import { notePaid } from "../purses/purses.ts";
 import { addPaidIn } from "../reviews/paid-in.ts";
+import { refuseBlocked } from "../site-book/site-users.ts";
 
 /** The house gives a customer some of its free money. */
 export interface CreditCustomer extends Envelope {
@@ -42,6 +43,8 @@ export const creditCustomer: Declaration<CreditCustomer, Booked> = {
     const account = state.accounts.find(userId);
     if (account === 0) return invalid("userId", "has no account");
     if (reason.trim() === "") return invalid("reason", "must not be empty");
+    const blocked = refuseBlocked(state, account);
+    if (blocked !== undefined) return blocked;
     if (amount > freeMoneyOf(state)) return underfunded(state, command);
     if (trialAt !== undefined) return 0;
 

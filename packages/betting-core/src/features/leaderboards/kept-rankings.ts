@@ -23,16 +23,15 @@ class Ranking {
 
 export class KeptRankings {
   readonly #state: BookState;
-  readonly #rank: (from: number, to: number) => readonly Standing[];
   readonly #bySpan = new Map<string, Ranking>();
   #madeAt = "";
 
-  constructor(state: BookState, rank: (from: number, to: number) => readonly Standing[]) {
+  constructor(state: BookState) {
     this.#state = state;
-    this.#rank = rank;
   }
 
-  of(from = 0, to = Number.POSITIVE_INFINITY): Ranking {
+  /** @param span names the results that `rank` counts */
+  of(span: string, rank: () => readonly Standing[]): Ranking {
     const { results, settlements, index } = this.#state;
     // A settlement counts from its entry on, before it has changed any sum. While one is pending, any entry may matter.
     const now =
@@ -41,8 +40,7 @@ export class KeptRankings {
         : `${results.revision} ${index} ${settlements.list.length}`;
     if (now !== this.#madeAt) this.#bySpan.clear();
     this.#madeAt = now;
-    const span = `${from} ${to}`;
-    const ranking = this.#bySpan.get(span) ?? new Ranking(this.#rank(from, to));
+    const ranking = this.#bySpan.get(span) ?? new Ranking(rank());
     this.#bySpan.set(span, ranking);
     if (this.#bySpan.size > SPANS_MAX) this.#bySpan.delete(this.#bySpan.keys().next().value as string);
     return ranking;

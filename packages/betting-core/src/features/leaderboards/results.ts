@@ -15,6 +15,8 @@ import { owedRows } from "../../kernel/settlement/settlement.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { KeptRankings } from "./kept-rankings.ts";
 import { addTo, noTally, ranked, type Sum, sumOf } from "./ranked.ts";
+import { competitionOf } from "../question-refs/question-refs.ts";
+import { groupOf } from "../results/count-in-season.ts";
 
 /** A large settlement takes seconds to reach the sums. An answer adds this many of its bets itself: about 5 ms. */
 const UNWRITTEN_BETS_MAX = 20_000;
@@ -47,19 +49,25 @@ export interface Results {
   table(from?: number, to?: number): readonly Standing[];
   /** Returns one customer's row of that table; undefined if they have none. */
   standing(id: UserId, from?: number, to?: number): Standing | undefined;
+  /** Ranks the customers by their singles on the games and fixtures of one competition, in all seasons. */
+  ofCompetition(name: string): { readonly rows: readonly Standing[]; find(id: UserId): Standing | undefined };
   /** Returns one customer's sums for each run of `daysEach` days, beginning at `from`. */
   ofUser(id: UserId, from: number, to: number, daysEach: number): readonly Tally[];
   /** Returns the house's side of the days that have a bet, newest first. */
   ofHouse(from: number, to: number): readonly HouseDay[];
 }
 
-type Unwritten = (day: number, account: number, match: number, change: ResultSums) => void;
+type Unwritten = (day: number, account: number, match: number, change: ResultSums, game: GameRecord) => void;
 
 export function resultsOf(state: BookState): Results {
-  const rankings = new KeptRankings(state, (from, to) => tableOf(state, from, to));
+  const rankings = new KeptRankings(state);
+  const ofSpan = (from = 0, to = Number.POSITIVE_INFINITY) =>
+    rankings.of(`${from} ${to}`, () => tableOf(state, from, to));
   return {
-    table: (from, to) => rankings.of(from, to).rows,
-    standing: (id, from, to) => rankings.of(from, to).find(id),
+    table: (from, to) => ofSpan(from, to).rows,
+    standing: (id, from, to) => ofSpan(from, to).find(id),
+    // A fixture can move to another competition.
+    ofCompetition: (name) => rankings.of(`in ${state.fixtures.changes} ${name}`, () => tableIn(state, name)),
     ofUser: (id, from, to, daysEach) => ofUser(state, state.accounts.find(id), from, to, daysEach),
     ofHouse: (from, to) => ofHouse(state, from, to),
   };
@@ -71,6 +79,23 @@ function tableOf(state: BookState, from: number, to: number): Standing[] {
   const add = (account: number, change: Tally): void => addTo(sumOf(sums, account), change);
   for (const day of results.days()) if (day >= from && day < to) results.each(day, "accounts", add);
   eachUnwritten(state, from, to, (_day, account, _match, change) => add(account, change));
+  return ranked(state, sums, seasons.count);
+}
+
+function tableIn(state: BookState, competition: string): Standing[] {
+  const { competitionSums, fixtures, questionRefs, seasons, seasonSums } = state;
+  const sums = new Map<number, Sum>();
+  const add = (account: number, change: Tally): void => addTo(sumOf(sums, account), change);
+  const ofQuestions = questionRefs.groupOf(competition);
+  if (ofQuestions !== undefined) competitionSums.each(ofQuestions, "accounts", add);
+  for (const [id, fixture] of fixtures.entries()) {
+    if (fixture.competition !== competition) continue;
+    for (let season = 1; season <= seasons.count; season++)
+      seasonSums.each(groupOf(season, id), "accounts", add);
+  }
+  eachUnwritten(state, 0, Number.POSITIVE_INFINITY, (_day, account, _match, change, game) => {
+    if (competitionOf(state, game) === competition) add(account, change);
+  });
   return ranked(state, sums, seasons.count);
 }
 
@@ -133,7 +158,7 @@ function eachUnwritten(state: BookState, from: number, to: number, visit: Unwrit
         bet,
         owedRows(state, settlement, settlement.effects, bet, 0),
       );
-      if (change !== undefined) visit(day, state.ownerOf(bet), matchOf(game), change);
+      if (change !== undefined) visit(day, state.ownerOf(bet), matchOf(game), change, game);
     }
   }
 }

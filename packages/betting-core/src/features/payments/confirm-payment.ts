@@ -34,6 +34,7 @@ import { lastStepOf, PAYMENT_KINDS, type PaymentKind, type PaymentRecord } from 
 import { arePayoutsHeld } from "./payouts-held.ts";
 import { providerReference, referenceFault } from "./references-table.ts";
 import { doubtAbout } from "./unearned-money.ts";
+import { refuseBlocked } from "../site-book/site-users.ts";
 
 /** Confirms a withdrawal that waits, or a deposit that is not closed for good. Money that has arrived is never refused. */
 export interface ConfirmPayment extends Envelope {
@@ -161,7 +162,8 @@ export const enterPayment: Declaration<EnterPayment, PaymentBooked> = {
 const REFUSALS: Readonly<
   Record<PaymentKind, (state: BookState, account: number, amount: number) => Rejection | undefined>
 > = {
-  deposit: depositRefusal,
+  deposit: (state, account, amount) =>
+    refuseBlocked(state, account) ?? depositRefusal(state, account, amount),
   withdrawal(state, account, amount) {
     if (arePayoutsHeld(state)) return { code: "payouts_held" };
     // A cashier enters a withdrawal before paying it, and takes success as leave to pay. So it cannot wait for a review.

@@ -38,7 +38,8 @@ export const requestPayment: Declaration<RequestPayment, PaymentBooked, false> =
   subjects: "actor",
 
   decide(state, { actor, kind, amount }) {
-    if (state.rules?.payments !== "cashier") return { code: "payments_off" };
+    if (state.rules?.payments !== "cashier" || state.rules.site !== undefined)
+      return { code: "payments_off" };
     const existing = state.accounts.find(actor);
     const refusal = (kind === "deposit" ? depositRefusal : withdrawalRefusal)(state, existing, amount);
     if (refusal !== undefined) return refusal;

@@ -40,7 +40,7 @@ export function countResult(
     state.results.add(dayOf(decidedAt), account, match, change, state.rules?.table === true, rowsMax);
 }
 
-/** Works like `countResult`, and also adds to the sums of the single's season. */
+/** Works like `countResult`, and also adds to the sums of the single's season, and of its question's competition. */
 export function countSingle(
   state: BookState,
   decidedAt: number,
@@ -48,7 +48,10 @@ export function countSingle(
   game: GameRecord,
   change: ResultSums,
 ): void {
-  countDecided(state, decidedAt, state.ownerOf(bet), seasonOfBet(state, bet), matchOf(game), change);
+  const account = state.ownerOf(bet);
+  countDecided(state, decidedAt, account, seasonOfBet(state, bet), matchOf(game), change);
+  const group = state.questionRefs.groupOf(state.questionRefs.get(game.text.id)?.competition);
+  if (group !== undefined) state.competitionSums.addToGroup(group, account, change);
 }
 
 /** Works like `countResult`, and also adds to the sums of that season. A book without seasons has the season 0. */

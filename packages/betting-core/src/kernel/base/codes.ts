@@ -192,6 +192,8 @@ export const REQUEST_RESULTS = [
   "request_replaced",
   "request_done",
   "request_refused",
+  "user_blocked",
+  "account_not_empty",
 ] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
 export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =

@@ -30,6 +30,10 @@ type Reason =
   | { readonly code: "excluded"; readonly excludedUntil: UnixMillis; readonly waitsForReturn?: true }
   /** The rule `verifiedOnly` holds, and the terms of the customer lack `verified`. */
   | { readonly code: "not_verified" }
+  /** In a site's book, the account is blocked or erased, or belongs to staff. */
+  | { readonly code: "user_blocked" }
+  /** A site's user cannot be erased while they have coins, a debt or an open bet. */
+  | { readonly code: "account_not_empty" }
   /** Its odds would be below 1 + tick. */
   | { readonly code: "outcome_not_offered"; readonly outcome: string }
   /** Not a multiple of the game's tick (in ten-thousandths), or below 1 + tick. */

@@ -288,6 +288,10 @@ export const SINCE = {
   matchedTransfers: 10,
   /** In play, the model does not offer an outcome whose chance is below one in a million. */
   hopelessOutcomes: 10,
+  /** The rule `site`, and the users of a site's book. */
+  sites: 10,
+  /** A game without a fixture can have a `ref` and a `competition`. */
+  questionRefs: 10,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -63,6 +63,10 @@ export interface CreateGame extends Envelope {
    * by shares, and under `lmsr` it has positions. One entry may then move all its bets, which suits a library, but not a server.
    */
   readonly isQuestion?: boolean;
+  /** The caller's own id for the game, which no other game may have; from version 10 on. */
+  readonly ref?: string;
+  /** Lists and the leaderboard can be limited to the games and fixtures with this name; from version 10 on. */
+  readonly competition?: string;
 }
 
 export const createGame: KernelDeclaration<CreateGame, { readonly gameId: GameId }> = {

@@ -29,7 +29,7 @@ import type { CreateGame } from "./create-game.ts";
 const PARTIES_MAX = 32;
 
 type Game = Body<CreateGame>;
-type SecondPart = Pick<Game, "marketType" | "line" | "pricing" | "isQuestion">;
+type SecondPart = Pick<Game, "marketType" | "line" | "pricing" | "isQuestion" | "ref" | "competition">;
 
 const chances = listOf(whole(0, BASIS_POINTS), OUTCOMES_MAX);
 
@@ -69,7 +69,7 @@ const drawOrNone: Layout<Draw | undefined> = {
 
 export const gameLayout: Layout<Game> = twoParts<
   Game,
-  Omit<Game, "marketType" | "line" | "isQuestion">,
+  Omit<Game, "marketType" | "line" | "isQuestion" | "ref" | "competition">,
   SecondPart
 >(
   fieldsOf({
@@ -87,6 +87,8 @@ export const gameLayout: Layout<Game> = twoParts<
     line: optional(signed),
     pricing: pricingLayout,
     isQuestion: added(SINCE.predictionMarkets, flag),
+    ref: added(SINCE.questionRefs, text(LABEL_MAX, 1)),
+    competition: added(SINCE.questionRefs, text(LABEL_MAX, 1)),
   }),
   usesSecondPart,
 );

@@ -56,6 +56,8 @@ function refusalBySubject(
     case "prices_out_of_date":
     case "taken_over":
     case "not_verified":
+    case "user_blocked":
+    case "account_not_empty":
     case "no_allowance":
     case "payment_claimed":
     case "payouts_held":

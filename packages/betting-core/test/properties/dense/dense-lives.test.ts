@@ -46,10 +46,12 @@ const MUST_HAPPEN = [
   "the release of a frozen multiple",
 ];
 
-/** From version 5 on, each new command is wanted without being named. */
+/** From version 5 on, each new command is wanted without being named. A site's book has tests of its own. */
 function commandsUpTo(version: number): string[] {
   return COMMAND_LIST.flatMap((each) =>
-    each !== "placeBet" && each.since >= 5 && each.since <= version ? [each.type] : [],
+    each !== "placeBet" && each.since >= 5 && each.since <= version && each.type !== "setSiteUser"
+      ? [each.type]
+      : [],
   );
 }
 

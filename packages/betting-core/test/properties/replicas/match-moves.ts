@@ -112,7 +112,8 @@ export const MATCH_MOVES: Moves = {
     (scene) => {
       const outcomes = ["Red", "Green", "Blue", "Black"].slice(scene.dice.below(3));
       const game = { question: "Which?", outcomes, pricing: pricing(scene, outcomes.length, 50) };
-      return { ...game, category: "real", ...scene.since(9, 50, { isQuestion: true }) };
+      const named = scene.since(10, 50, { ref: `q${scene.dice.below(20)}`, competition: "Cup" });
+      return { ...game, category: "real", ...scene.since(9, 50, { isQuestion: true }), ...named };
     },
   ],
   setPrices: [

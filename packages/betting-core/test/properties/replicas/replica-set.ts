@@ -17,6 +17,8 @@ import { MemoryFiles } from "../../archive/memory-files.ts";
 import { answerOf } from "../../contract/desk.ts";
 import { DAY, paced, START, whole } from "../../fixtures.ts";
 import { reload } from "../../support/reload.ts";
+import { knownOriginOf } from "../../../src/features/payments/unearned-money.ts";
+import { internals } from "../../../src/invariants.ts";
 
 const ARCHIVE_COMMANDS = new Set(["storeSegment", "recallGame", "forgetArchive"]);
 
@@ -126,6 +128,18 @@ export class ReplicaSet {
       outcome.rejection.code === "idempotency_conflict" &&
       answer === "accepted" &&
       this.leader.archive.segments.length > 0
+    ) {
+      this.unarchived = undefined;
+      return;
+    }
+    // Where a customer's money came from is judged by a node, not the book, once their first payments have left memory.
+    if (
+      command.type === "enterPayment" &&
+      outcome.status === "rejected" &&
+      outcome.rejection.code === "review_required" &&
+      answer === "accepted" &&
+      knownOriginOf(internals(this.leader), internals(this.leader).accounts.find(command.userId)) ===
+        undefined
     ) {
       this.unarchived = undefined;
       return;

@@ -8,8 +8,8 @@ const LIVES = budget(21, 3_000, 2);
 const EXTRA_LIVES_MAX = 60;
 /** `QUORUMBOOK_SEED=7` plays that life alone. */
 const ONLY = Number(process.env["QUORUMBOOK_SEED"] ?? 0);
-/** A draw needs a commitment, and has lives of its own. */
-const NOT_PLAYED = new Set(["revealSeed"]);
+/** A draw needs a commitment, and a site's user a site's book. Both have tests of their own. */
+const NOT_PLAYED = new Set(["revealSeed", "setSiteUser"]);
 const SITUATIONS = [
   "a correction of an earlier season",
   "a market graded by its facts",
